@@ -1,4 +1,5 @@
 /** The bot is killed again and again while clusters move; the promises of the README hold all the same. */
+
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -9,6 +10,7 @@ import { press } from '../support/cards.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { messageText } from '../support/flatten-blocks.ts';
 import { Person } from '../support/person.ts';
+import { newSeed, randomOf } from '../support/random.ts';
 import { alone, askIntoSh, KEY } from '../support/scene.ts';
 import { openTown, type Town } from './town.ts';
 
@@ -34,7 +36,7 @@ interface KillOptions {
 /** Gives what did not hold, as sentences; none when everything did. */
 export async function runKills(
   kills: number,
-  { seed = 1 + Math.floor(Math.random() * 99_999), say = () => undefined, database }: KillOptions = {},
+  { seed = newSeed(), say = () => undefined, database }: KillOptions = {},
 ): Promise<string[]> {
   const perRound = database === undefined ? 5 : 1;
   const rounds = Math.ceil(kills / perRound);
@@ -179,13 +181,4 @@ async function isOnDisk(folder: string, secret: string): Promise<boolean> {
   const files = names.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   const contents = await Promise.all(files.map((file) => readFile(file).catch(() => Buffer.alloc(0))));
   return contents.some((bytes) => bytes.includes(secret));
-}
-
-/** Numbers from 0 to 1, the same for the same seed. */
-function randomOf(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state * 48_271) % 2_147_483_647;
-    return state / 2_147_483_647;
-  };
 }
