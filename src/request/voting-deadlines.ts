@@ -29,9 +29,8 @@ export function dueOf(request: MoveRequest, now: Date, approvalTtlMs: number): V
 }
 
 /** Whether a part could not begin for two hours. Then it stays in its OCP. */
-export function hasTriedTooLong(part: RequestPart, now: Date): boolean {
-  const { halt, notes } = part;
-  if (halt === undefined || notes.stop === undefined || !isWaiting(part)) return false;
+export function hasTriedTooLong({ halt, notes }: RequestPart, now: Date): boolean {
+  if (halt === undefined || notes.stop === undefined) return false;
   return now.getTime() - Date.parse(notes.stop.at) >= MAX_DELAY_MS;
 }
 

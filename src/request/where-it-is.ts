@@ -1,6 +1,6 @@
 /** Concludes where the clusters of a part are from what the OCPs show, and whether that needs a second look. */
 import type { Place, Places, Side, Step } from './events.ts';
-import { leadsTo, type Part } from './part.ts';
+import { isWaiting, leadsTo, type Part } from './part.ts';
 
 export interface SeenTask {
   readonly id: number;
@@ -19,12 +19,17 @@ export interface Seen {
   readonly isListed?: boolean | undefined;
   /** One of the clusters is new in an OCP, which still works on it. */
   readonly isBusy?: boolean | undefined;
-  /** The old OCP has all of them. Only then may Moveout say that they stay there. */
+  /** The old OCP has all of them. */
   readonly areInOld?: boolean | undefined;
 }
 
 export function isDone({ name }: Step, { isListed }: Pick<Seen, 'isListed'>): boolean {
   return isListed === (name === 'arrive');
+}
+
+/** Whether a part may end as `stays`. Not while the old OCP is silent: somebody may have moved the cluster out there. */
+export function canStay(part: Part, { areInOld }: Pick<Seen, 'areInOld'>): boolean {
+  return isWaiting(part) && areInOld === true;
 }
 
 /** Whether an OCP must answer. One that has released the part may be switched off, but people may take a stopped part back there. */

@@ -22,6 +22,7 @@ import {
 } from '../request/request.ts';
 import { dueOf, hasTriedTooLong } from '../request/voting-deadlines.ts';
 import { beginOfNext } from '../request/when-it-begins.ts';
+import { canStay } from '../request/where-it-is.ts';
 import { pauseAfterGap } from './after-a-gap.ts';
 import { checkNeeds } from './check-needs.ts';
 import { checkTakeOver } from './check-take-over.ts';
@@ -183,7 +184,7 @@ function whenNotYet({ world, request, part, last }: Job): StepResult | undefined
   const now = world.clock.now();
   const begin = beginOfNext(request, now, world.times);
   if (begin === 'stays')
-    return last.areInOld
+    return canStay(part, last)
       ? { events: [{ type: 'ended', how: 'stays', reason: 'It could not begin in time.' }] }
       : undefined;
   if (begin <= now) return undefined;
@@ -192,8 +193,7 @@ function whenNotYet({ world, request, part, last }: Job): StepResult | undefined
 }
 
 function staysAfterAWhile({ world, part, last }: Job, again: StepResult): StepResult {
-  // Only if the old OCP still shows it: if it does not answer, somebody may have moved the cluster out there.
-  if (!last.areInOld || !hasTriedTooLong(part, world.clock.now())) return again;
+  if (!canStay(part, last) || !hasTriedTooLong(part, world.clock.now())) return again;
   return { events: [{ type: 'ended', how: 'stays', reason: part.notes.stop?.failure?.message }] };
 }
 

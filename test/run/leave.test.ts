@@ -7,6 +7,7 @@ import {
   delayed,
   type Fault,
   lies,
+  neverSent,
   refusal,
   sentTwice,
   throttled,
@@ -68,6 +69,13 @@ it('a gateway sent it twice: the task of the first call is found', async () => {
   world.faults.next('ocp.moveOut', sentTwice('It is MOVINGOUT.'));
   expect(stand(await world.run(id))).toBe('out');
   expect(world.times('ocp.moveOut')).toBe(1);
+});
+
+it('the name server fails once, at the move-out: nobody is asked, and the next cluster follows', async () => {
+  const id = await world.askInto([['payments'], ['analytics']]);
+  world.faults.next('ocp.moveOut', neverSent);
+  expect(stand(await world.run(id))).toBe('arrived,arrived');
+  expect(await world.eventsOf(id)).not.toContain('stopped');
 });
 
 it.each(['readCluster', 'listClusters', 'exportCredentials', 'tasksOf', 'moveOut', 'readTask'])(

@@ -174,6 +174,25 @@ it('one old list changes nothing that people read: it takes a second look', asyn
   expect(needsNow(world.world()).map(({ isUnsure }) => isUnsure)).toEqual([false, false]);
 });
 
+it('one old list of the old OCP does not delete the record of a cluster that no OCP has', async () => {
+  const old = await world.local.ocp.listClusters();
+  const id = await world.ask('payments');
+  await world.approve(id);
+  expect(stand(await world.run(id))).toBe('out');
+  const { store, clusters } = world.world();
+  await store.archive(id);
+  const before = clusters.all();
+  const cluster = await world.local.ocp.readCluster(old.find(({ name }) => name === 'loyalty')?.id ?? 0);
+  world.wait(HOUR);
+  world.says('ocp.listClusters', () => old);
+  // Its hosts seem to answer, too.
+  world.says('ocp.readCluster', () => cluster);
+  world.says('ocp.readBackups', () => ({ strategies: [], unread: [] }));
+  await checkAllClusters(world.world());
+  expect(needsNow(world.world())).toMatchObject([{ isUnsure: true, needs: [{ is: 'an OCP' }] }]);
+  expect(clusters.all()).toEqual(before);
+});
+
 it('an OCP that lists nothing at all has not answered', async () => {
   await move('payments:1001');
   world.says('sh.listClusters', () => [], 99);

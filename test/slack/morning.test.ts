@@ -10,10 +10,15 @@ const LEFT: Kept = { ...KEPT, places: { hz: false }, leftAt: REQUEST.endedAt };
 const ALONE: Need = { is: 'an OCP' };
 
 /** `days` after the end, at a quarter past nine. */
-function said(days: number, change: Partial<Kept> | undefined, needs: readonly Need[] = []) {
+function said(
+  days: number,
+  change: Partial<Kept> | undefined,
+  needs: readonly Need[] = [],
+  isUnsure = false,
+) {
   const now = new Date(`2026-11-${String(2 + days).padStart(2, '0')}T09:15:00Z`);
   const checked: CheckedCluster[] =
-    change === undefined ? [] : [{ kept: { ...LEFT, ...change }, needs, at: now }];
+    change === undefined ? [] : [{ kept: { ...LEFT, ...change }, needs, at: now, isUnsure }];
   return morningAfter(REQUEST, REQUEST.endedAt ?? '', { now, times: TIMES, checked }, ['U0ADMIN']);
 }
 
@@ -27,6 +32,7 @@ it.each<[string, ReturnType<typeof said>, unknown]>([
   ['for a week', said(7, {}, [ALONE]), { isLast: false, text: expect.any(String) }],
   ['and no longer', said(9, {}, [ALONE]), { isLast: false, text: undefined }],
   ['that all is well', said(1, {}), { isLast: true, text: expect.stringMatching(/^✅/) }],
+  ['nothing before the second look, if a list has just changed', said(1, {}, [], true), undefined],
   ['nothing when another OCP has it', said(1, { elsewhere: { ocp: 'ocp-bj', by: ADA } }), { isLast: true }],
   [
     'nothing while people still move it',

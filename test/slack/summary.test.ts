@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { summaryLines } from '../../src/slack/card/details-view.ts';
-import { at, first, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
+import { at, first, KEPT, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
 
 const about = { now: at(9), times: TIMES };
 
@@ -22,4 +22,18 @@ it('names a host that was down and stays in the old OCP', () => {
 it('an old copy does not know that the files were sent, so nobody must import them', () => {
   const arrived = requestAfter(first({ type: 'ended', how: 'arrived' }));
   expect(summaryLines(arrived, about).join('\n')).not.toMatch(/credential files/);
+});
+
+it.each([
+  [true, true],
+  [undefined, false],
+] as const)('names a backup strategy only if it was set from memory (%s)', (isFromMemory, isNamed) => {
+  const strategies = [{ tenant: 'pay', summary: 'NFS /obbackup/old', isFromMemory }];
+  const checked = [{ kept: { ...KEPT, strategies }, needs: [] }];
+  const arrived = requestAfter(first({ type: 'ended', how: 'arrived' }));
+  expect(
+    summaryLines(arrived, { ...about, checked })
+      .join()
+      .includes('/obbackup/old'),
+  ).toBe(isNamed);
 });
