@@ -3,7 +3,7 @@ import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it } from 'vitest';
 import type { ClusterSummary } from '../../src/request/cluster.ts';
 import type { ShownFile, ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
-import { cardWith, press } from '../support/cards.ts';
+import { cardWith, press, questionOf } from '../support/cards.ts';
 import { lies, refusal } from '../support/faults.ts';
 import { messageText } from '../support/flatten-blocks.ts';
 import {
@@ -65,6 +65,7 @@ it('Another OCP gets the cluster only after its online hosts were deleted from t
   const stopped = await ada.waitForChange(card, /^[^⏳▶]/u);
   expect([scene.hostsOf('payments').length, takeOvers()]).toEqual([3, 0]);
   await press(ada, stopped, 'retry');
+  await (await questionOf(ada, 'retry')).submit();
   await cardWith(ada, 'summary', card);
   expect(takeOvers()).toBe(1);
   isOld = false;

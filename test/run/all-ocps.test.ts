@@ -37,6 +37,17 @@ it('the new OCP has refused it, has it by a console, and is silent: the question
   expect(await places()).toEqual(['gone', 'RUNNING']);
 });
 
+it('a host was not deleted, and the old OCP is silent: the question behind Retry names it, since a take-over follows', async () => {
+  world = await createRunWorld();
+  const id = await world.askInto(['payments']);
+  world.says('ocp.hostsLeft', () => [{ name: 'payments-c1', address: '10.20.1.13', isOffline: false }], 9999);
+  expect(stand(await world.run(id))).toBe('host not deleted');
+  world.faults.clear();
+  await takeOverByHand(world.local);
+  silence(world, 'ocp');
+  expect(await world.act(id, GRACE, 'retry', [])).toMatchObject({ refusal: 'card is old' });
+});
+
 it('a slow answer is an answer: Retry sends nothing while somebody takes it back in the old OCP', async () => {
   let isSlow = false;
   world = await createRunWorld({
