@@ -1,9 +1,9 @@
 /** Reads what an OCP manages: clusters, hosts, OBProxies and arbitration services. Deletes hosts. */
 import { z } from 'zod';
-import type { Cluster, ClusterSummary } from '../request/cluster.ts';
+import type { Cluster, ClusterSummary, NamedHost } from '../request/cluster.ts';
 import { clusterKey, isMovedOut, isOffline } from '../request/cluster.ts';
 import type { Leftovers } from '../request/switch-off.ts';
-import { type HostName, type Ocp, unlessRefused } from '../run/ocp-port.ts';
+import { type Ocp, unlessRefused } from '../run/ocp-port.ts';
 import type { OcpApi } from './api.ts';
 import type { ClusterRecord, HostRecord } from './records.ts';
 import { anyCluster, anyHost, bareList, proxyClusterRecord, readList, zonedServerRecord } from './records.ts';
@@ -49,7 +49,7 @@ export function clusterCalls(api: OcpApi, lists: OcpLists): Pick<Ocp, 'listClust
 }
 
 export function hostCalls(api: OcpApi, { hosts, proxies }: OcpLists) {
-  const hostsLeft = async (chosen: readonly HostName[]) =>
+  const hostsLeft = async (chosen: readonly NamedHost[]) =>
     (await hosts())
       .map((host) => ({ ...host, address: host.innerIpAddress, isOffline: isOffline(host) }))
       .filter((one) => chosen.some(({ name, address }) => name === one.name && address === one.address));
@@ -60,7 +60,7 @@ export function hostCalls(api: OcpApi, { hosts, proxies }: OcpLists) {
       return { proxies: all[0], hosts: withAddress, arbitration: all[2] };
     },
     hostsLeft,
-    async deleteHosts(chosen: readonly HostName[]) {
+    async deleteHosts(chosen: readonly NamedHost[]) {
       const hostIdList = (await hostsLeft(chosen)).map(({ id }) => id);
       if (hostIdList.length > 0) await api.post(`${HOSTS}/batchDelete`, { hostIdList });
     },

@@ -107,9 +107,12 @@ export function sortedHosts({ zones, hosts }: Pick<Cluster, 'zones' | 'hosts'>):
   );
 }
 
+/** It takes both to tell hosts apart: two may have the same name, and with VPCs the same address. */
+export type NamedHost = Pick<Host, 'name' | 'address'>;
+
 /** With its address where another host has the same name. */
-export function hostName(host: Pick<Host, 'name' | 'address'>, all: readonly Pick<Host, 'name'>[]): string {
-  const isUnique = all.filter(({ name }) => name === host.name).length <= 1;
+export function hostName(host: NamedHost, all: readonly NamedHost[]): string {
+  const isUnique = all.every(({ name, address }) => name !== host.name || address === host.address);
   return isUnique ? host.name : `${host.name} ${host.address}`;
 }
 

@@ -1,5 +1,5 @@
 /** Builds the move of a cluster as people approve it: its hosts, its state and the warnings. */
-import { type Cluster, hostName, isOffline, sortedHosts } from './cluster.ts';
+import { type Cluster, hostName, isOffline, type NamedHost, sortedHosts } from './cluster.ts';
 import type { HostRef, LeftOut, Move } from './events.ts';
 import { whyHostStays } from './hosts-to-delete.ts';
 import { checkRules, type OcpFacts, type Plan } from './move-out-rules.ts';
@@ -26,6 +26,11 @@ export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan
 
 export function hostsOf({ keepHosts, deleteHosts }: Move): readonly HostRef[] {
   return [...keepHosts, ...deleteHosts];
+}
+
+/** A name that no other host of the part has. Events name hosts so. */
+export function hostNameIn({ moves }: { readonly moves: readonly Move[] }, host: NamedHost): string {
+  return hostName(host, moves.flatMap(hostsOf));
 }
 
 /** Names of the hosts that were added since the approval. */

@@ -1,7 +1,6 @@
 /** What Moveout needs from an OCP: the calls, what they send, and what they answer. */
 import { z } from 'zod';
-import type { Cluster, ClusterIdentity, ClusterSummary, Task } from '../request/cluster.ts';
-import type { HostRef } from '../request/events.ts';
+import type { Cluster, ClusterIdentity, ClusterSummary, NamedHost, Task } from '../request/cluster.ts';
 import type { Failure } from '../request/failure.ts';
 import type { SeenBackup } from '../request/needs.ts';
 import type { Leftovers } from '../request/switch-off.ts';
@@ -121,9 +120,6 @@ export type BackupOutcome =
   /** OCP does not list the tenant yet, or still works on it. */
   | { readonly notReady: string };
 
-/** With VPCs two hosts may have the same address. */
-export type HostName = Pick<HostRef, 'name' | 'address'>;
-
 /** One OCP. Every method throws {@link OcpFault} when OCP refuses or does not answer; a listing is complete or it throws. */
 export interface Ocp {
   readonly name: string;
@@ -143,9 +139,9 @@ export interface Ocp {
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
   hasMoveOutOptions(): Promise<boolean>;
   moveOut(clusterId: number, order: MoveOutOrder): Promise<Task>;
-  hostsLeft(hosts: readonly HostName[]): Promise<readonly (HostName & { readonly isOffline: boolean })[]>;
+  hostsLeft(hosts: readonly NamedHost[]): Promise<readonly (NamedHost & { readonly isOffline: boolean })[]>;
   /** Only starts the deletion: `hostsLeft` shows when the hosts are gone. */
-  deleteHosts(hosts: readonly HostName[]): Promise<void>;
+  deleteHosts(hosts: readonly NamedHost[]): Promise<void>;
   checkTakeOver(order: TakeOverOrder): Promise<TakeOverCheck>;
   /** Sent once. The cluster gets a new id here, which the task names. */
   takeOver(order: TakeOverOrder): Promise<Task>;

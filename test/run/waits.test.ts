@@ -1,10 +1,11 @@
 /** Everything that waits has an end, and somebody hears of it in time. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Task } from '../../src/request/cluster.ts';
+import type { Cluster, Task } from '../../src/request/cluster.ts';
 import { offers } from '../../src/request/offers.ts';
 import { REASONS, stopReason } from '../../src/request/reasons.ts';
 import { type Ocp, OcpFault } from '../../src/run/ocp-port.ts';
 import { warningsOf } from '../../src/run/patience.ts';
+import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
 import { failedInSh, silence } from '../support/between-ocps.ts';
 import { answerLost, lies, refusal, unanswered } from '../support/faults.ts';
 import { createRunWorld, type RunWorld, stand } from '../support/run-world.ts';
@@ -136,6 +137,28 @@ it('a host of the standby that is not deleted says nothing of those of its prima
   await world.act(id, 'U0GRACE', 'retry');
   expect(stand(await world.run(id))).toBe('arrived');
   expect(world.times('ocp.deleteHosts')).toBe(2);
+});
+
+it('of three hosts with one name only the one stays that carries something else by now', async () => {
+  await world.close();
+  const example = exampleInventory();
+  const hosts = example.hosts.map((host) => ({
+    ...host,
+    name: host.name.replace(/^payments.*/, 'localhost'),
+  }));
+  world = await createRunWorld({ wrapOcp: withoutDeletion, inventory: { ...example, hosts } });
+  const id = await world.askInto(['payments']);
+  const withService = (cluster: Cluster) => ({
+    ...cluster,
+    hosts: cluster.hosts.map((host) =>
+      host.address === '10.20.1.13' ? { ...host, services: [{ type: 'OMS', name: 'oms' }] } : host,
+    ),
+  });
+  world.says('ocp.readCluster', withService, 99);
+  const ended = await world.run(id);
+  const left = world.local.state().hosts.filter(({ name }) => name === 'localhost');
+  expect(left.map((host) => host.innerIpAddress)).toEqual(['10.20.1.13']);
+  expect([stand(ended), ended.parts[0]?.notes.keptHosts]).toEqual(['arrived', ['localhost 10.20.1.13']]);
 });
 
 it('one that is offline is not waited for', async () => {
