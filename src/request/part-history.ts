@@ -1,5 +1,7 @@
 /** What has happened to a part: when, by whom, why it stopped, and what people have decided. */
+import { clusterKey } from './cluster.ts';
 import type { Move, PartEvent, Side, StampedPart, Step, Way } from './events.ts';
+import { hostNameIn } from './move.ts';
 import { mayHaveLeft, type Part } from './part.ts';
 
 type Stop = Omit<Extract<PartEvent, { type: 'stopped' }>, 'type'> & {
@@ -26,6 +28,8 @@ interface Notes {
   readonly files: readonly string[];
   /** Hosts that should have been deleted, and stay; by name. */
   readonly keptHosts: readonly string[];
+  /** Hosts that the old OCP has deleted; by name. */
+  readonly deletedHosts: readonly string[];
   readonly task?: { readonly step: Step; readonly id: number };
   /** The newest task of the cluster before the last call. */
   readonly lastTaskId: number;
@@ -48,6 +52,7 @@ export const NO_NOTES: Notes = {
   delivered: [],
   files: [],
   keptHosts: [],
+  deletedHosts: [],
   ids: {},
   statuses: {},
   lastTaskId: 0,
@@ -104,7 +109,7 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'confirmed':
       return { outAt: notes.outAt ?? at };
     case 'hosts deleted':
-      return { keptHosts: [...notes.keptHosts, ...event.keptHosts] };
+      return hostsAfter(was, event.keptHosts);
     case 'decided': {
       const decision = { by, at, what: event.skip === undefined ? event.way : ('skip' as const) };
       // The person goes on although these hosts were not deleted.
@@ -125,4 +130,14 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'went on':
       return {};
   }
+}
+
+/** The old OCP has deleted the hosts of the cluster of the last call, except `stayed`. */
+function hostsAfter(part: RequestPart, stayed: readonly string[]): Partial<Notes> {
+  const { call, moves, notes } = part;
+  const keptHosts = [...notes.keptHosts, ...stayed];
+  const move = moves.find((one) => call.is !== 'none' && clusterKey(one) === call.step.cluster);
+  const chosen = (move?.deleteHosts ?? []).map((host) => hostNameIn(part, host));
+  const deleted = chosen.filter((name) => !keptHosts.includes(name));
+  return { keptHosts, deletedHosts: [...notes.deletedHosts, ...deleted] };
 }

@@ -42,8 +42,9 @@ it('A ticked host is deleted from the old OCP. An unticked one stays there (when
   await form.uncheck(/^billing-b1 /);
   await fillIn(form);
   await form.submit();
-  await cardWith(ada, 'elsewhere', await approved('billing'));
+  const card = await cardWith(ada, 'elsewhere', await approved('billing'));
   expect(scene.hostsOf('billing')).toEqual(['billing-b1']);
+  await ada.waitForReply(card, /^✓ .*: billing-a1, billing-c1$/m);
 });
 
 it('A host with another service has no box and stays', async () => {
@@ -119,12 +120,12 @@ it("The thread shows each step until the cluster is gone from OCP's list", async
   );
   await setHost('ONLINE');
   await press(grace, await cardWith(ada, 'retry', card), 'retry');
-  const lastStep = /\n[✓❌] \D+$/u;
-  const late = await ada.waitForChange(progress, lastStep);
-  expect(lastStep.exec(messageText(late))?.[0]).toMatch(/❌/);
+  const late = await ada.waitForChange(progress, /^(❌ \D+|✓ .*list.*)$/mu);
+  expect(messageText(late)).not.toMatch(/^✓ .*list/m);
   isListed = false;
   await cardWith(ada, 'elsewhere', card);
-  expect(messageText(await ada.reread(progress))).not.toMatch(/^[▶·❌]/m);
+  const done = await ada.waitForChange(progress, /^✓ .*list/m);
+  expect(messageText(done)).not.toMatch(/^[▶·❌]/m);
 });
 
 it('`/moveout status` says where a request stands', async () => {

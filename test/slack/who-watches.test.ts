@@ -2,7 +2,8 @@
 import { expect, it } from 'vitest';
 import type { Task } from '../../src/request/cluster.ts';
 import type { PartEvent, Places } from '../../src/request/events.ts';
-import { describe, stepLines } from '../../src/slack/words/describe.ts';
+import { stepLines } from '../../src/slack/thread/progress.ts';
+import { describe } from '../../src/slack/words/describe.ts';
 import {
   ARRIVE,
   at,

@@ -6,7 +6,8 @@ import type { MoveRequest } from '../../request/request.ts';
 import { readTask } from '../../run/read-task.ts';
 import { failureOf, lastSeen } from '../../run/world.ts';
 import type { Bot } from '../bot.ts';
-import { FIRST_ALONE, shownPart, stepLines } from '../words/describe.ts';
+import { shownPart } from '../thread/progress.ts';
+import { FIRST_ALONE } from '../words/describe.ts';
 import { counted } from '../words/elements.ts';
 import { code, escapeText, person, present } from '../words/mrkdwn.ts';
 import { clusterCode, namesOf, ocpName, partName, routeText } from '../words/names.ts';
@@ -117,7 +118,6 @@ export async function taskLines({ world }: Bot, request: MoveRequest, about: Abo
     // If there are several parts, the card only counts these clusters. Here are their names.
     parts.length > 1 && there.length > 0 && `In ${ocpName(terms.to)}: ${namesOf(terms, there, there.length)}`,
     `*${partName(terms, part?.moves ?? [])}*${task ? ` · OCP task ${task.id}` : ''}`,
-    ...stepLines(request, at, { task }),
     fault,
     ...(task ? [task, ...task.subtasks] : []).map((one) => lineOf(one, about.now)),
     !task && !fault && 'Moveout knows of no OCP task yet.',

@@ -7,7 +7,6 @@ import type { Bot } from '../bot.ts';
 import { card } from '../card/card.ts';
 import { isSlackRefusal, platformError } from '../connection/clients.ts';
 import type { SlackQueue } from '../connection/queue.ts';
-import { shownPart, stepLines } from '../words/describe.ts';
 import { lines, type Message } from '../words/elements.ts';
 import { cut } from '../words/mrkdwn.ts';
 import { partName, routeText } from '../words/names.ts';
@@ -17,6 +16,7 @@ import { alarmsOf, standsStillSince } from './alarms.ts';
 import { tellDirectly } from './direct-messages.ts';
 import { threadLine, toDoText } from './lines.ts';
 import { morningAfter } from './morning.ts';
+import { shownPart, stepLines } from './progress.ts';
 
 /** Slack allows some 50 edits a minute in a workspace, and cards and other requests need some, too. */
 const PROGRESS_EVERY_MS = 3_000;

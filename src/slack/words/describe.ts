@@ -1,18 +1,16 @@
 /** How a request stands, in words, for the card, the thread, the lists and App Home. */
-import type { Task } from '../../request/cluster.ts';
 import type { Move } from '../../request/events.ts';
 import { nextPart } from '../../request/next-part.ts';
 import { recordOfOcp } from '../../request/ocp-troubles.ts';
 import { heldUp, isWrongAnswer } from '../../request/offers.ts';
-import { hasMoved, isReady, isWaiting, mayHaveLeft } from '../../request/part.ts';
+import { hasMoved, isReady, isWaiting } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import { clockRisk, WARNINGS } from '../../request/reasons.ts';
-import { goesAlone, hasEnded, type MoveRequest, movingPart, partOnItsWay } from '../../request/request.ts';
+import { goesAlone, hasEnded, type MoveRequest, movingPart } from '../../request/request.ts';
 import { afterColon } from '../../request/sentence.ts';
 import { MAX_DELAY_MS } from '../../request/voting-deadlines.ts';
 import { beginOfNext } from '../../request/when-it-begins.ts';
 import type { Warning } from '../../run/patience.ts';
-import type { PartSeen } from '../../run/world.ts';
 import { escapeText, person, present } from './mrkdwn.ts';
 import { hostsAlong, namesOf, ocpAt, ocpName, partName, routeText } from './names.ts';
 import { sharedNeeds } from './needs.ts';
@@ -188,47 +186,6 @@ export function heldText(request: MoveRequest, part: RequestPart, about: About):
     ? `${helpsText(request, part)}.`
     : `Moveout tries again until ${hourText(until, about)}.`;
   return `stays in ${ocpName(terms.ocp)} for now: ${why} ${next}`;
-}
-
-/** The part that is on its way; else the last one that has begun. */
-export function shownPart(request: MoveRequest): number {
-  const last = request.parts.findLastIndex(({ notes }) => notes.begunAt !== undefined);
-  return partOnItsWay(request) ?? Math.max(0, last);
-}
-
-/** `✓ Rules checked`, `▶ 7 of 10: Unreserve host on payments-b1`, `· In OCP sh`: a line each, in their order. */
-export function stepLines({ terms, parts }: MoveRequest, at: number, { task }: PartSeen): string[] {
-  const part = parts[at];
-  if (part === undefined) return [];
-  const { clusters, goal, knownPlaces, end, call, halt, notes } = part;
-  const places = Object.values(knownPlaces);
-  const [requester, old, to] = [person(terms.requester), ocpName(terms.ocp), ocpName(terms.to)];
-  const isSent = mayHaveLeft(part) || notes.delivered.length === clusters.length;
-  const isOut = hasMoved(part) || !places.includes('old');
-  const hasArrived = end === 'arrived' || places.every((place) => place === 'new');
-  const step = (isDone: boolean, done: string, doing = done) => ({ isDone, done, doing });
-  const steps = present([
-    step(notes.begunAt !== undefined, 'Rules checked'),
-    !terms.exportedInConsole &&
-      step(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
-    goal === 'old' ? step(end === 'back', `Back in ${old}`, `Back to ${old}`) : step(isOut, `Out of ${old}`),
-    goal === 'new' && step(hasArrived, `In ${to}`, `Into ${to}`),
-  ]);
-  const now = end === undefined ? steps.find(({ isDone }) => !isDone) : undefined;
-  const mark = halt === undefined || notes.begunAt === undefined ? '▶' : '❌';
-  const progress = call.is === 'task' && task?.id === call.id ? taskText(task) : undefined;
-  return steps.map((one) =>
-    one === now ? `${mark} ${progress ?? one.doing}` : `${one.isDone ? '✓' : '·'} ${one.done}`,
-  );
-}
-
-function taskText({ subtasks }: Task): string | undefined {
-  const find = (wanted: string) => subtasks.find(({ status }) => status === wanted);
-  const current = find('FAILED') ?? find('RUNNING');
-  if (current === undefined) return undefined;
-  const host = current.host === undefined ? '' : ` on ${escapeText(current.host, 60)}`;
-  const place = subtasks.indexOf(current) + 1;
-  return `${place} of ${subtasks.length}: ${escapeText(current.name, 100)}${host}`;
 }
 
 /** `11 of 40 are in OCP sh · Now: loans, since 02:31 · Tonight: 7 more · Done on Thursday about 01:20`. View Task has the names of those that have arrived. */

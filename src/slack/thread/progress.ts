@@ -1,0 +1,65 @@
+/** The message in the thread that shows the steps of a move. Moveout edits it as the move continues. */
+import type { Task } from '../../request/cluster.ts';
+import { hasMoved, mayHaveLeft } from '../../request/part.ts';
+import type { RequestPart } from '../../request/part-history.ts';
+import { type MoveRequest, partOnItsWay } from '../../request/request.ts';
+import { enumerateNames } from '../../request/sentence.ts';
+import type { PartSeen } from '../../run/world.ts';
+import { escapeText, person, present } from '../words/mrkdwn.ts';
+import { ocpName } from '../words/names.ts';
+
+/** The part that is on its way; else the last one that has begun. */
+export function shownPart(request: MoveRequest): number {
+  const last = request.parts.findLastIndex(({ notes }) => notes.begunAt !== undefined);
+  return partOnItsWay(request) ?? Math.max(0, last);
+}
+
+/** `✓ Rules checked`, `▶ 7 of 10: Unreserve host on payments-b1`, `· In OCP sh`: a line each, in their order. */
+export function stepLines({ terms, parts }: MoveRequest, at: number, seen: PartSeen): string[] {
+  const part = parts[at];
+  if (part === undefined) return [];
+  const { clusters, goal, knownPlaces, end, call, halt, notes } = part;
+  const [requester, old, to] = [person(terms.requester), ocpName(terms.ocp), ocpName(terms.to)];
+  const isSent = mayHaveLeft(part) || notes.delivered.length === clusters.length;
+  const hasArrived = end === 'arrived' || Object.values(knownPlaces).every((place) => place === 'new');
+  const steps = present([
+    step(notes.begunAt !== undefined, 'Rules checked'),
+    !terms.exportedInConsole &&
+      step(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
+    ...(goal === 'old'
+      ? [step(end === 'back', `Back in ${old}`, `Back to ${old}`)]
+      : stepsOut(part, old, seen)),
+    goal === 'new' && step(hasArrived, `In ${to}`, `Into ${to}`),
+  ]);
+  const now = end === undefined ? steps.find(({ isDone }) => !isDone) : undefined;
+  const mark = halt === undefined || notes.begunAt === undefined ? '▶' : '❌';
+  const progress = call.is === 'task' && seen.task?.id === call.id ? taskText(seen.task) : undefined;
+  return steps.map((one) =>
+    one === now ? `${mark} ${progress ?? one.doing}` : `${one.isDone ? '✓' : '·'} ${one.done}`,
+  );
+}
+
+const step = (isDone: boolean, done: string, doing = done) => ({ isDone, done, doing });
+
+/** The clusters leave the list of the old OCP, and then their hosts. */
+function stepsOut(part: RequestPart, old: string, { places = {} }: PartSeen) {
+  const { clusters, knownPlaces, call, moves, notes } = part;
+  const hasLeft = (key: string) => hasMoved(part) || knownPlaces[key] !== 'old';
+  const isGone = (key: string) => hasLeft(key) || (call.is === 'succeeded' && places[key] === 'neither');
+  const isOut = clusters.every(hasLeft);
+  const hasHosts = isOut ? notes.deletedHosts.length > 0 : moves.some((move) => move.deleteHosts.length > 0);
+  const names = isOut ? `: ${escapeText(enumerateNames(notes.deletedHosts), 400)}` : '';
+  return [
+    step(clusters.every(isGone), `Gone from the cluster list of ${old}`, `Moving out of ${old}`),
+    hasHosts && step(isOut, `Hosts deleted in ${old}${names}`, `Deleting hosts in ${old}`),
+  ];
+}
+
+function taskText({ subtasks }: Task): string | undefined {
+  const find = (wanted: string) => subtasks.find(({ status }) => status === wanted);
+  const current = find('FAILED') ?? find('RUNNING');
+  if (current === undefined) return undefined;
+  const host = current.host === undefined ? '' : ` on ${escapeText(current.host, 60)}`;
+  const place = subtasks.indexOf(current) + 1;
+  return `${place} of ${subtasks.length}: ${escapeText(current.name, 100)}${host}`;
+}
