@@ -4,7 +4,7 @@ import type { EventBody, PartEvent, RequestEvent } from '../../src/request/event
 import type { ActionKind } from '../../src/request/offers.ts';
 import { fold } from '../../src/request/request.ts';
 import { asksOcps } from '../../src/run/act.ts';
-import { questionOf } from '../../src/slack/card/button-labels.ts';
+import { questionOf, shortLabelOf } from '../../src/slack/card/button-labels.ts';
 import { describe } from '../../src/slack/words/describe.ts';
 import {
   ARRIVE,
@@ -83,4 +83,13 @@ it('nobody is told that it still watches the cluster', () => {
   const events = first(...LEAVES.slice(0, 2), { type: 'stopped', why: 'silent' });
   const { headline } = describe(requestAfter([{ type: 'approved' }, ...events]), about);
   expect(headline).toMatch(/not known whether OCP hz still watches it/);
+});
+
+it.each<[ActionKind, string, PartEvent[], RegExp]>([
+  ['cancel', 'it has not begun', [], /^Keep It/],
+  ['back', 'it has not left', [...LEAVES.slice(0, 2), { type: 'stopped', why: 'failed' }], /^Keep It/],
+  ['back', 'it has left', [...left, refused], /^Back/],
+])('the button of the window says what %s does, also with long names, when %s', (kind, _, events, label) => {
+  const request = requestAfter([{ type: 'approved' }, ...first(...events)], { ocp: 'hangzhou-production' });
+  expect(shortLabelOf(kind, request, about)).toMatch(label);
 });
