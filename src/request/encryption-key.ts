@@ -9,7 +9,7 @@ export function keyFault(key: string): string | undefined {
   // OCP takes 8, which are guessed too soon.
   if (key.length < 12 || key.length > 32) return `It has ${key.length} characters. Use 12 to 32.`;
   if (KINDS.filter((kind) => kind.test(key)).length < 3)
-    return 'Use at least three of: digits, upper case, lower case, special characters.';
+    return 'Use at least three of: digits, upper case, lower case, signs.';
   // If something on the way escaped an ampersand, the key that people stored would not open the file.
   return /&(amp|lt|gt);/.test(key) ? 'Leave out &amp; &lt; and &gt;' : undefined;
 }

@@ -95,7 +95,7 @@ function standbyFirst({ cluster, listings }: OcpFacts, { together }: Plan): Find
   const names = enumerateNames(standbys);
   return [
     ...there.map((standby) =>
-      blocks(`Its standby ${clusterKey(standby)} in OCP ${standby.ocp} must go first.`, { standby }),
+      blocks(`Its standby ${clusterKey(standby)} in OCP ${standby.ocp} must move first.`, { standby }),
     ),
     ...unread.map(({ ocp, unreadable: why }) =>
       blocks(`OCP ${ocp} may still have its standby ${names}, and cannot be read: ${why}`, {

@@ -1,4 +1,4 @@
-/** Why a part has stopped and what helps, one row per reason. Card, thread, status and health use it, and docs/on-call.md prints it. */
+/** Why a part has stopped and what helps, one row per reason. Card, thread, status and health use it. */
 import type { Why } from './events.ts';
 import { type ActionKind, isWrongAnswer } from './offers.ts';
 import type { RequestPart } from './part-history.ts';
@@ -75,7 +75,7 @@ export const REASONS: Readonly<Record<ReasonName, Reason>> = {
   },
   'moved by somebody': {
     says: () => 'Somebody has moved, renamed or deleted it in a console.',
-    helps: () => 'Ask who did that, then press Retry to go on',
+    helps: () => 'Ask who did that, then press Retry',
   },
 };
 
@@ -86,7 +86,7 @@ export const WARNINGS = {
   'slow step': {
     says: ({ ocp, why }: ReasonContext) => `${ocp} has worked on ${why} for longer than it may.`,
   },
-  'not saved': { says: ({ why }: ReasonContext) => `${why} Moveout goes on trying.` },
+  'not saved': { says: ({ why }: ReasonContext) => `${why} Moveout tries again.` },
 } as const;
 
 /** Why a part has stopped, or why it did last. */

@@ -31,7 +31,7 @@ export async function findIn(ocp: Ocp, clusters: readonly ClusterSummary[], move
     const isOurs = isSameCluster(move, { ...one, addresses });
     if (isOurs === true) return one;
     if (isOurs === undefined)
-      throw new Error(`OCP ${ocp.name} lists ${clusterKey(one)}, and does not tell its servers.`);
+      throw new Error(`OCP ${ocp.name} lists ${clusterKey(one)}, and does not tell its hosts.`);
   }
   return undefined;
 }

@@ -135,7 +135,7 @@ export interface Ocp {
   readonly exportInConsole?: string | undefined;
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
   /** How a person opens or imports the file that this OCP makes: a short sentence in Slack's mrkdwn. */
-  readonly howToOpenCredentials: string;
+  readonly howToOpenCredentials: (file: string) => string;
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
   hasMoveOutOptions(): Promise<boolean>;
   moveOut(clusterId: number, order: MoveOutOrder): Promise<Task>;

@@ -72,7 +72,7 @@ it('a name in two OCPs is a choice', async () => {
   expect(choice.text().match(/loyalty:1007/g)).toHaveLength(2);
   await choice.check(/loyalty/);
   await choice.submit();
-  await choice.waitFor(/loyalty:1007 can leave/);
+  await choice.waitFor(/loyalty:1007 can move/);
   // Two others may take it over, so people choose.
   expect(choice.text()).not.toMatch(/\[x\] (OCP|I take)/);
   await choice.close();
@@ -103,7 +103,7 @@ it('an OCP that is down is no unknown cluster, and Check Again knows the name', 
   expect(view.text()).not.toContain('No cluster');
   faults.clear();
   await view.click('Check Again');
-  await view.waitFor(/payments:1001 can leave/);
+  await view.waitFor(/payments:1001 can move/);
   await view.close();
 });
 

@@ -8,7 +8,7 @@ it('people must have exported its credentials, and know that OBProxies lose the 
     wrapOcp: (ocp) => ({ ...ocp, exportInConsole, hasMoveOutOptions: async () => false }),
   });
   await ada.command('/moveout orders:1002');
-  await (await ada.waitForView(/cannot leave/)).click('Move Both');
+  await (await ada.waitForView(/cannot move/)).click('Move Both');
   const form = await alone(await ada.waitForView(/Type move out/));
   expect(form.view.blocks.some(({ block_id: id }) => id === 'key')).toBe(false);
   await fillIn(form);

@@ -45,7 +45,7 @@ it('moves a cluster into another OCP, also when its password was changed since t
 
 it('a primary and its standby: Retry asks again for what the new OCP refused', async () => {
   await ada.command('/moveout orders:1002');
-  await (await ada.waitForView(/cannot leave/)).click('Move Both');
+  await (await ada.waitForView(/cannot move/)).click('Move Both');
   const card = await approved('orders:1002 with orders:1003', { credential: 'old-ssh' });
   const stopped = await cardWith(ada, 'retry', card, { timeoutMs: 40_000 });
   await press(ada, stopped, 'retry');

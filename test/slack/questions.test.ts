@@ -5,7 +5,9 @@ import type { ActionKind } from '../../src/request/offers.ts';
 import { fold } from '../../src/request/request.ts';
 import { asksOcps } from '../../src/run/act.ts';
 import { questionOf, shortLabelOf } from '../../src/slack/card/button-labels.ts';
+import { termsLines } from '../../src/slack/card/card.ts';
 import { describe } from '../../src/slack/words/describe.ts';
+import { NOT_OFF_PEAK } from '../../src/slack/words/time.ts';
 import {
   ARRIVE,
   at,
@@ -15,6 +17,7 @@ import {
   LEAVES,
   PAYMENTS,
   requestAfter,
+  TERMS,
   TIMES,
   TWO,
 } from '../support/example-request.ts';
@@ -66,6 +69,14 @@ it('nobody is told that others follow if the first cluster goes alone', () => {
   expect(question('continue', true, { type: 'paused' })).not.toMatch(/then one other/);
   expect(question('skip', undefined, ...failed)).toMatch(/follows/);
   expect(question('skip', true, ...failed)).not.toMatch(/follows/);
+});
+
+it.each([
+  ['when approved', true],
+  ['off-peak', false],
+] as const)('those who approve read whether a start %s may miss the off-peak hours', (kind, isWarned) => {
+  const hours = { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_800 }] };
+  expect(termsLines({ ...TERMS, hours, start: { kind } }).includes(NOT_OFF_PEAK)).toBe(isWarned);
 });
 
 it('Approve says that no OCP watches a cluster that moves out alone', () => {

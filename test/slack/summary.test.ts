@@ -16,7 +16,7 @@ it('names a host that was down and stays in the old OCP', () => {
     requestAfter(first({ type: 'ended', how: 'arrived' }), { parts: [[move]] }),
     about,
   );
-  expect(lines.at(-1)).toMatch(/payments-a1 in OCP hz/);
+  expect(lines.at(-1)).toMatch(/OCP hz still has payments-a1/);
 });
 
 it('an old copy does not know that the files were sent, so nobody must import them', () => {

@@ -44,10 +44,10 @@ function inConsole(ocp: BackEnd, all: readonly BackEnd[]): readonly ConsoleActio
       those: left,
       run: () => Promise.all(left.map(({ id }) => ocp.deleteRecord(id))),
     },
-    { what: 'Tasks: End that of', those: inState('OPERATING'), run: () => ocp.letRun('OPERATING') },
+    { what: 'Tasks: End the task of', those: inState('OPERATING'), run: () => ocp.letRun('OPERATING') },
     // As in a real console: one press for each tenant.
     ...dueTenants(ocp.state()).map((owner) => ({
-      what: 'Backup & Recovery: Back up',
+      what: 'Backup & Recovery: Back Up Now for',
       those: [{ name: `${owner.tenantName} of ${owner.clusterName}:${owner.obClusterId}` }],
       run: () => ocp.setUpBackups([owner]),
     })),

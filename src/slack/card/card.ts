@@ -16,7 +16,7 @@ import { escapeText, person, present } from '../words/mrkdwn.ts';
 import { clusterCode, hostsAlong, MAX_NAMES, namesOf, partName } from '../words/names.ts';
 import { openNeeds } from '../words/needs.ts';
 import { begunAt, leftOutLines, stayingOf } from '../words/outcome.ts';
-import { type About, dayText } from '../words/time.ts';
+import { type About, dayText, NOT_OFF_PEAK } from '../words/time.ts';
 import { actionId, beginText, type CardAction, cardValue, labelOf } from './button-labels.ts';
 
 interface CardContext extends About {
@@ -51,7 +51,7 @@ const ALONE = { parts: [], leftOut: [] };
  * If there are more than `most`, their names are behind Details and Approve.
  */
 export function termsLines(terms: Terms, most = Number.POSITIVE_INFINITY): string[] {
-  const { parts, leftOut, requester, reason } = terms;
+  const { parts, leftOut, requester, reason, hours, start } = terms;
   const all = parts.flat();
   const isRow = parts.length > 1;
   const isNamed = all.length + leftOut.length > 1;
@@ -74,6 +74,7 @@ export function termsLines(terms: Terms, most = Number.POSITIVE_INFINITY): strin
     isRow && parts.length <= most && parts.map(nameOf).join(' · '),
     ...leftOutLines(terms),
     proxyWarning(terms),
+    Boolean(hours?.offPeak.length) && start.kind !== 'off-peak' && NOT_OFF_PEAK,
     ...warningLines(terms),
   ]);
 }

@@ -49,7 +49,7 @@ export async function answerSwitchOff(bot: Bot, ocp: Ocp): Promise<Message> {
     isUnsure &&
       `⚠ ${ocpName(ocp.name)} does not tell its arbitration services. Look there: Arbitration Service.`,
     idle.length > 0 && `Not counted: ${counted(idle.length, 'host')} without a cluster: ${names(idle)}`,
-    behind.length > 0 && `Not counted: hosts that stayed when their cluster moved: ${names(behind)}`,
+    behind.length > 0 && `Not counted: hosts of clusters that it does not have: ${names(behind)}`,
   ].filter((text) => text !== false);
   const free = sortOut(left.clusters, open, records).free.flat();
   const steps =
@@ -87,7 +87,7 @@ function stepsOf(
       : []),
     ...proxies.map(({ name, serves }) => {
       const together = serves.length > 0 ? ` It serves ${names(serves)}: move them in the same night.` : '';
-      return `Move the OBProxy ${names([name])} out.${together}\n${at}, OBProxy > ${names([name])} > More > Migrate Cluster`;
+      return `In a quiet hour, move the OBProxy ${names([name])} out.${together}\n${at}, OBProxy > ${names([name])} > More > Migrate Cluster`;
     }),
     ...arbitration.map(
       (address) =>

@@ -6,7 +6,7 @@ import { enumerateNames } from '../../request/sentence.ts';
 import { beginOf } from '../../request/when-it-begins.ts';
 import { joined, type Secrets } from '../../run/kept-secrets.ts';
 import { checkboxes, context, type Field, field, option, section, textField } from '../words/elements.ts';
-import { dayText } from '../words/time.ts';
+import { dayText, NOT_OFF_PEAK } from '../words/time.ts';
 import { ASK_FIELD } from './ask-field.ts';
 import { type Form, type FormField, isPausedAfterFirst, MYSELF, questionsOf } from './form.ts';
 import { HOSTS, hostBlocks, hostsFault, keptHosts } from './hosts-field.ts';
@@ -55,9 +55,7 @@ export const START_FIELD: FormField = {
       { ...select({ id: START, label: 'Start' }, options, start.kind), dispatch_action: true },
       ...(start.kind === 'at' ? [field({ id: START_AT, label: 'Date and time' }, picker)] : []),
       // Off-peak hours are set, and the requester has chosen something else.
-      ...(offPeak === undefined || start.kind === 'off-peak'
-        ? []
-        : [context('⚠ It may start outside of off-peak hours.')]),
+      ...(offPeak === undefined || start.kind === 'off-peak' ? [] : [context(NOT_OFF_PEAK)]),
     ];
   },
   read: startIn,

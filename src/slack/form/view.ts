@@ -26,7 +26,7 @@ import {
   section,
 } from '../words/elements.ts';
 import { escapeText, present } from '../words/mrkdwn.ts';
-import { clusterCode, ocpName, partName, shortName } from '../words/names.ts';
+import { clusterCode, namesOf, ocpName, partName, shortName } from '../words/names.ts';
 import { leftOutLines } from '../words/outcome.ts';
 import { durationText } from '../words/time.ts';
 import { shownFields } from './fields.ts';
@@ -64,7 +64,7 @@ function newOcpLines({ ocp, newHosts }: TakeOver): string[] {
   const to = ocpName(ocp);
   const clocks = `⚠ ${to} compares the clocks of new hosts by ping. Does your network block ping? ${setClocks(to)} first.`;
   return [
-    `⚠ ${to} is new: set up its alert channels first, or nobody hears of alarms. ${to}, Alert Center.`,
+    `⚠ ${to} is new: set up its alert channels first (${to}, Alert Center), or nobody hears of alarms.`,
     ...(newHosts.length > 0 ? [clocks] : []),
   ];
 }
@@ -94,7 +94,9 @@ function verdict({ parts, refusal, ocp, leftOut, typed }: Form): string[] {
       obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
       counted(hosts.length, 'host'),
     ]).join(' · ');
-  const below = isRow ? [names.join(' · ')] : all.map(factsOf);
+  // The reason is right above the button, which may be out of sight.
+  const stay = leftOut.length === 0 ? [] : [`Not ${namesOf(terms, leftOut)}: see the end of this form.`];
+  const below = [...(isRow ? [names.join(' · ')] : all.map(factsOf)), ...stay];
   const what = isRow ? `${all.length} clusters` : names.join();
   if (refusal !== undefined) {
     const lead = `🚫 *${what} cannot move to ${ocpName(typed.to)} now.*`;
@@ -102,7 +104,7 @@ function verdict({ parts, refusal, ocp, leftOut, typed }: Form): string[] {
   }
   const keep = isRow ? 'The databases keep running.' : 'The database keeps running.';
   const runs = all.every(({ status }) => status === 'RUNNING') ? ` ${keep}` : '';
-  return [`✓ *${what} can leave ${ocpName(ocp.name)} now.*${runs}`, ...below];
+  return [`✓ *${what} can move out of ${ocpName(ocp.name)} now.*${runs}`, ...below];
 }
 
 /** The standbys that must go first: with their primary, or alone. */
@@ -150,7 +152,7 @@ export function pickerView(
       option(clusterKey(one), targetValue({ ocp: one.ocp, clusters: [clusterKey(one)] }), aboutCluster(one)),
     );
   const hint =
-    'Several go one after another, in the order in which you choose them. Standbys go with their primary.';
+    'Several move one after another, in the order in which you choose them. Standbys move with their primary.';
   const asked = { id: PICK, label: `Clusters of one OCP, up to ${MAX_TOGETHER}`, hint };
   const list = { type: 'multi_static_select' as const, max_selected_items: MAX_TOGETHER, ...paged(options) };
   const all = [...counts].flatMap(([ocp, count]) =>

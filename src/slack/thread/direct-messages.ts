@@ -33,13 +33,13 @@ export function createDelivery(client: WebClient): Delivery {
   return {
     async deliver({ id, terms }, move, file, howToOpen) {
       const count = terms.parts.flat().length;
-      const textOf = (what: string) =>
-        `🔑 Passwords of ${what}, which ${ocpName(terms.ocp)} forgets when it leaves. ${howToOpen}`;
+      const leadOf = (what: string) =>
+        `🔑 Passwords of ${what}. ${ocpName(terms.ocp)} forgets them with the move.`;
       try {
         const { channel: { id: channel } = {} } = await client.conversations.open({ users: terms.requester });
         if (channel === undefined) throw new Error('Slack opened no direct message with the requester.');
         if (count > 1 && !threads.has(id)) {
-          const { ts = '' } = await client.chat.postMessage({ channel, text: textOf(`${count} clusters`) });
+          const { ts = '' } = await client.chat.postMessage({ channel, text: leadOf(`${count} clusters`) });
           threads.set(id, ts);
         }
         const thread = threads.get(id);
@@ -48,7 +48,7 @@ export function createDelivery(client: WebClient): Delivery {
           filename: file.name,
           title: file.name,
           file: Buffer.from(file.bytes),
-          initial_comment: count > 1 ? clusterCode(move) : textOf(clusterCode(move)),
+          initial_comment: `${count > 1 ? `${clusterCode(move)}:` : leadOf(clusterCode(move))} ${howToOpen(file.name)}`,
         });
       } catch (error) {
         const seconds = retryAfter(error);

@@ -80,7 +80,7 @@ function stateOf(request: MoveRequest, about: About): { readonly mark: string; r
   if (part?.goal === 'old') {
     const [name, ocp] = [partName(request.terms, part.moves), ocpName(request.terms.ocp)];
     const isOut = part.notes.outAt !== undefined;
-    const text = isOut ? `${name} goes back to ${ocp}` : `${ocp} undoes the move of ${name}`;
+    const text = isOut ? `${name} moves back to ${ocp}` : `${ocp} undoes the move of ${name}`;
     return { mark: '▶', texts: [text] };
   }
   const begin = part === undefined ? beginOfNext(request, about.now, about.times) : 'stays';

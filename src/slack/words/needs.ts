@@ -12,11 +12,11 @@ type Broken = Exclude<Need['is'], 'a first backup'>;
 
 /** A sentence for each kind of need, the most urgent one first. `names`: the clusters that have it; `place`: where to set up their backups. */
 const SAYS: Readonly<Record<Broken, (names: string, ocps: string, place: string) => string>> = {
-  'an OCP': (names) => `No OCP watches ${names}: no alarms, no backups. Press Take Over in the new OCP.`,
+  'an OCP': (names) => `No OCP watches ${names}: alarms and backups are off. Press Take Over in the new OCP.`,
   'one OCP': (names, ocps) =>
     `${ocps} both list ${names}. Choose the one that keeps it. In the console of the other one press Migrate Cluster, never Delete.`,
   'its move': (names) => `${names}.`,
-  'its neighbour': (names, ocps) => `Two OCPs manage one host: move ${names} out of ${ocps}, too.`,
+  'its neighbour': (names, ocps) => `Two OCPs manage one host. Move out of ${ocps}, too: ${names}.`,
   backups: (names, _, place) => `Backups are off: ${names}. Set them up: ${place}.`,
   'a look': (names, ocps) => `It is not known whether an OCP watches ${names}. Look into ${ocps}.`,
   'a look at its backups': (names, _, place) =>
@@ -48,7 +48,7 @@ function needText(kind: Broken, all: readonly Lack[], among: Among, about: About
   const names = own.map(({ kept, need }) => {
     if (need.is === 'its move') return byHandText(kept, shortName(among, kept));
     if (need.is === 'its neighbour')
-      return `${escapeText(need.neighbour)}, which shares it with ${shortName(among, kept)},`;
+      return `${escapeText(need.neighbour)} (shares it with ${shortName(among, kept)})`;
     const since = kind === 'an OCP' && kept.leftAt ? ` (since ${hourText(kept.leftAt, about)})` : '';
     return withTenant(shortName(among, kept), tenantOf(need)) + since;
   });
@@ -74,7 +74,7 @@ export function firstBackupText(all: readonly Lack[], among: Among): string[] {
   const own = firstBackups(all);
   if (own.length === 0) return [];
   const which = own.length === 1 ? 'this tenant' : `each of these ${own.length} tenants`;
-  const press = `Press Back Up Now for ${which}: ${ocpsOf(own)}, Backup & Recovery. Backups run only after that.`;
+  const press = `Backups run only after a first one. In ${ocpsOf(own)}, Backup & Recovery, press Back Up Now for ${which}:`;
   const names = own.map(({ kept, need }) => `◦ ${withTenant(shortName(among, kept), tenantOf(need))}`);
   return [[press, ...names].join('\n')];
 }
@@ -129,9 +129,9 @@ export function withTenant(name: string, tenant = ''): string {
   return tenant === '' ? name : `${name} (${isGroup(tenant) ? '' : 'tenant '}${escapeText(tenant, 80)})`;
 }
 
-/** `It had: full on Tuesday, 02:15.`, and why an OCP did not take that. */
+/** `It had these backups: full on Tuesday, 02:15.`, and why an OCP did not take that. */
 export function hadText({ summary = 'what you wrote down', refusal = '' }: KeptStrategy, who = 'It'): string {
-  return `${who} had: ${escapeText(summary, 400)}. ${escapeText(refusal, 300)}`.trim();
+  return `${who} had these backups: ${escapeText(summary, 400)}. ${escapeText(refusal, 300)}`.trim();
 }
 
 export function elsewhereText(kept: Kept): string {

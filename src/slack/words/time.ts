@@ -36,6 +36,8 @@ export function aboutNow(world: World) {
   };
 }
 
+export const NOT_OFF_PEAK = '⚠ It may start outside of off-peak hours.';
+
 /** `Tuesday 22:00 UTC+8`, and with the date when it is more than six days away. */
 export function dayText(when: Date | string, { now, times }: About, format?: string): string {
   const zone = times.calendar.timezone;

@@ -21,7 +21,7 @@ export function createRail(rail: HTMLElement): (state: PageState) => void {
     const heading = element('h2', { attributes: { id } }, title);
     return { heading, list: element('ul', { attributes: { 'aria-labelledby': id } }) };
   });
-  const again = 'Everything here is in memory. To start over, stop it and run npm start again.';
+  const again = 'Nothing here is kept. To start over, stop Moveout and start it again.';
   const box = element(
     'details',
     {},
