@@ -27,8 +27,8 @@ async function main(args: readonly string[]): Promise<void> {
     }
     const { requests, faults } = await verifyRequests(files);
     for (const fault of faults) say(fault);
-    const whole = key === undefined ? 'Whole' : 'Whole and signed';
-    say(`${faults.length === 0 ? whole : 'The others are whole'} in ${files.place}: ${requests} requests.`);
+    const sound = key === undefined ? 'undamaged' : 'undamaged and signed';
+    say(`Requests in ${files.place} that are ${sound}: ${requests}.`);
     process.exitCode = faults.length === 0 ? 0 : 1;
   } finally {
     await close();
