@@ -22,25 +22,26 @@ interface Then {
   readonly step: (sight: Sight) => NextStep;
 }
 
-/** These reasons may pass by themselves, so Moveout looks again before it stops. For any other it stops at once. */
+/** How docs/how-it-moves.md says it. For any other reason Moveout stops at once, and asks a person. */
 const STOPS: Readonly<Partial<Record<Why, string>>> = {
   silent: 'looks again, then stops until that OCP answers',
-  'not listed': 'looks again, then stops until the list has changed',
+  'not listed': 'looks again, then stops until the list agrees',
   'no answer': 'looks again, then stops, and asks a person',
+  'in both': 'stops until people have moved it out of one',
 };
 
 /** How far the last call has come; what the OCPs show; and what follows. */
 export type Row = readonly [call: Call['is'] | 'any', sees: string, holds: Test, then: Then];
 
 export const ROWS: readonly Row[] = [
-  ['any', 'one OCP was to take the cluster over and has not, and another OCP has it', isElsewhere, giveUp()],
+  ['any', 'a take-over has stopped, and another OCP has the cluster by now', isElsewhere, giveUp()],
   [
     'any',
-    'it had stopped because an OCP was silent or two had the cluster, and that is over',
+    'it had stopped for a silent OCP, or for a cluster in two OCPs, and that is over',
     isReasonGone,
     goOn(),
   ],
-  ['any', 'the OCP of its last call does not answer', isUnclear, stop('silent')],
+  ['any', 'the OCP that got the open call does not answer', isUnclear, stop('silent')],
 
   ['sent', 'the OCP has a task for the call', hasTask(), followTask()],
   ['sent', 'the cluster has left, or arrived, as the call asked', isListed, noteSuccess()],
@@ -48,41 +49,42 @@ export const ROWS: readonly Row[] = [
 
   ['task', 'the task has succeeded', hasTask('succeeded'), noteSuccess()],
   ['task', 'the task was rolled back or aborted', hasTask('undone'), giveUp()],
-  ['task', 'the task has failed, and a person has pressed a button', isDecided, steer()],
+  ['task', 'the task has failed, and a person has pressed Retry, Skip or Back', isDecided, steer()],
   ['task', 'the task has failed', hasTask('failed'), stop('failed')],
   ['task', 'somebody has retried the task in the console', isRetried, goOn()],
 
-  ['succeeded', 'the list of clusters does not show that yet', not(isListed), stop('not listed')],
+  ['succeeded', 'the list of clusters does not show the move yet', not(isListed), stop('not listed')],
   [
     'succeeded',
-    'the cluster has left the old OCP, and its hosts are still to be deleted there',
+    'the cluster has left the old OCP, and its ticked hosts are not deleted there yet',
     hasHosts,
-    deleteHosts(),
+    removeHosts(),
   ],
-  ['succeeded', 'the list of clusters shows that', always, confirm()],
+  ['succeeded', 'the list of clusters shows the move', always, confirm()],
 
-  ['none', 'somebody works on a cluster in a console', hasTask('running', 'undoing'), wait()],
+  ['none', 'a task that somebody began in a console is running', hasTask('running', 'undoing'), wait()],
   ['none', 'a task that somebody began in a console has failed', isToFollow, adoptTask()],
   ['none', 'an OCP does not tell whether it has a cluster', isAny('unknown'), stop('silent')],
   ['none', 'two OCPs have a cluster', isAny('both'), stop('in both')],
   [
     'none',
-    'all are in the new OCP, which still works on one',
+    'all are in the new OCP, and one is still busy there',
     both(areAll('new'), isBusy),
     stop('not listed'),
   ],
   [
     'none',
-    'all are in the new OCP, or back in the old one, and their backups are not set yet',
+    'all are in the new OCP, or have come back to the old one, and their backups are not set yet',
     both(haveArrived, not(haveBackups)),
-    setBackups(),
+    restoreBackups(),
   ],
-  ['none', 'all are in the new OCP', areAll('new'), end('arrived')],
-  ['none', 'all are back in the old OCP', haveArrived, end('back')],
-  ['none', 'somebody else has moved a cluster', isMovedByOthers, stop('moved by somebody')],
-  ['none', 'one has not left the old OCP yet', both(isAny('old'), not(goesBack)), send('leave')],
-  ['none', 'all have left, and people take them over without Moveout', not(goesOn), end('out')],
-  ['none', 'one is in no OCP', isAny('neither'), send('arrive')],
+  ['none', 'all are in the new OCP', areAll('new'), endAs('arrived')],
+  ['none', 'all have come back to the old OCP', haveArrived, endAs('back')],
+  ['none', 'a cluster is not where Moveout saw it last', isMovedByOthers, stop('moved by somebody')],
+  ['none', 'one must still move, but Moveout has stopped and nobody has pressed a button', isHeld, wait()],
+  ['none', 'one has not left the old OCP yet', mustLeave, sendCall('leave')],
+  ['none', 'all have left, and the request names no new OCP', not(goesOn), endAs('out')],
+  ['none', 'one is in no OCP', mustArrive, sendCall('arrive')],
   ['none', 'one is back in the old OCP, and one in the new', always, stop('moved by somebody')],
 ];
 
@@ -107,22 +109,22 @@ function goOn(): Then {
   return { says: 'continues', step: () => record({ type: 'went on' }) };
 }
 function noteSuccess(): Then {
-  return { says: 'checks the list of clusters', step: () => record({ type: 'succeeded' }) };
+  return { says: 'notes the success', step: () => record({ type: 'succeeded' }) };
 }
 function confirm(): Then {
-  return { says: 'notes where the cluster is', step: () => record({ type: 'confirmed' }) };
+  return { says: 'closes the call', step: () => record({ type: 'confirmed' }) };
 }
 function steer(): Then {
-  return { says: 'has the OCP retry the task, skip a step, or roll back', step: () => ({ do: 'steer' }) };
+  return { says: 'has the OCP do that with the task', step: () => ({ do: 'steer' }) };
 }
-function deleteHosts(): Then {
-  return { says: 'has the old OCP delete them (they keep running)', step: () => ({ do: 'delete hosts' }) };
+function removeHosts(): Then {
+  return { says: 'has the old OCP delete them from its list of hosts', step: () => ({ do: 'delete hosts' }) };
 }
-function setBackups(): Then {
-  return { says: 'sets them as they were', step: () => ({ do: 'set backups' }) };
+function restoreBackups(): Then {
+  return { says: 'sets the backup strategies that they had', step: () => ({ do: 'set backups' }) };
 }
-function end(how: End): Then {
-  return { says: `ends: ${how}`, step: () => record({ type: 'ended', how }) };
+function endAs(how: End): Then {
+  return { says: `ends the move as "${how}"`, step: () => record({ type: 'ended', how }) };
 }
 
 /** Records a reason only once. A part that has stopped without an open call keeps its reason when an OCP falls silent. */
@@ -131,9 +133,9 @@ function stop(why: Why): Then {
     const { halt, call } = part;
     // The event stores the new places, so this is news only once.
     const isNews = why === 'moved by somebody' && isMovedByOthers({ part, places });
-    const isTold = halt === why || (why === 'silent' && call.is === 'none' && halt !== undefined);
+    const isRecorded = halt === why || (why === 'silent' && call.is === 'none' && halt !== undefined);
     if (isNews) return record({ type: 'stopped', why, places });
-    return isTold ? { do: 'wait' } : record({ type: 'stopped', why });
+    return isRecorded ? { do: 'wait' } : record({ type: 'stopped', why });
   };
   return { says: STOPS[why] ?? 'stops, and asks a person', step };
 }
@@ -160,21 +162,21 @@ function giveUp(): Then {
     const cluster = call.is === 'none' ? '' : call.step.cluster;
     return record({ type: 'undone', place: places[cluster] ?? 'unknown' });
   };
-  return { says: 'drops its call, and looks where the cluster is', step };
+  return { says: 'closes the call, and looks where the cluster is', step };
 }
 
-/** While a part has stopped nothing is sent. */
-function send(name: Step['name']): Then {
+function sendCall(name: Step['name']): Then {
   const step = (sight: Sight): NextStep => {
-    const { goal, halt } = sight.part;
+    const { goal } = sight.part;
     const cluster = name === 'leave' ? those(sight, 'old')[0] : those(sight, 'neither').at(-1);
-    if (halt !== undefined || cluster === undefined) return { do: 'wait' };
+    if (cluster === undefined) return { do: 'wait' };
     return { do: 'send', step: { name, cluster, ocp: name === 'arrive' && goal === 'new' ? 'new' : 'old' } };
   };
-  const says = { leave: 'moves it out, standbys first', arrive: 'has it taken over, the primary first' }[
-    name
-  ];
-  return { says, step };
+  const says = {
+    leave: 'has the old OCP move it out, standbys first',
+    arrive: 'has the new OCP take it over (after Back: the old one), the primary first',
+  };
+  return { says: says[name], step };
 }
 
 // ---- what holds
@@ -200,8 +202,14 @@ function areAll(place: Place): Test {
 function hasTask(...states: SeenTask['is'][]): Test {
   return ({ task }) => task !== undefined && (states.length === 0 || states.includes(task.is));
 }
-function goesBack({ part }: Sight): boolean {
-  return part.goal === 'old';
+function mustLeave(sight: Sight): boolean {
+  return sight.part.goal !== 'old' && isAny('old')(sight);
+}
+function mustArrive(sight: Sight): boolean {
+  return goesOn(sight) && isAny('neither')(sight);
+}
+function isHeld(sight: Sight): boolean {
+  return sight.part.halt !== undefined && (mustLeave(sight) || mustArrive(sight));
 }
 function goesOn({ part }: Sight): boolean {
   return part.goal !== 'neither';

@@ -1,6 +1,7 @@
 /** MOVEOUT_PASSWORD_COMMAND: nobody types a password into Slack. */
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { ROWS } from '../../src/request/next-step.ts';
 import { press } from '../support/cards.ts';
 import { messageText } from '../support/flatten-blocks.ts';
 import type { Modal } from '../support/modal.ts';
@@ -31,12 +32,14 @@ it('a program that fails is told at the form, before anybody approves', async ()
   await form.close();
 });
 
-it('the cluster arrives with the password that the program gave, which is in no log', async () => {
+it('the cluster arrives with the password that the program gave, which is in no log; the rows of the table are', async () => {
   await ask(await openIntoSh('payments'));
   const card = await ada.waitForMessage(CHANNEL, /^⏳/);
   await press(grace, card, 'approve');
   await ada.waitForMessage(CHANNEL, /payments:1001 is in OCP sh/);
   expect(scene.log()).not.toMatch(/example-sys|secret-2/);
+  const logged = ROWS.filter(([call, sees]) => scene.log().includes(`"${call}: ${sees}"`));
+  expect(new Set(logged.map(([call]) => call))).toEqual(new Set(['none', 'task', 'succeeded']));
 });
 
 it('of several clusters one without a password stays, with the reason', async () => {

@@ -42,7 +42,9 @@ it('signs what is older than the key, and then tells of a vote that nobody gave'
 
   expect(await verify(folder, [data])).toMatch(/^0 .* undamaged: 1\./);
   expect(await verify(folder, [data], key)).toMatch(/^1 .*MOVEOUT_KEY_FILE.*verify\.js --sign/);
-  expect(await verify(folder, ['--sign', data], key)).toMatch(/^0 Signed: 3 files.\n.* undamaged and signed: 1\./);
+  expect(await verify(folder, ['--sign', data], key)).toMatch(
+    /^0 Signed: 3 files.\n.* undamaged and signed: 1\./,
+  );
   // Otherwise the next start takes the data for an old copy, and pauses what has not begun.
   expect(await signsOfLife(signedFiles(files, 'k'.repeat(64))).last()).toBe(lastSign);
   if (isRoot) expect((await stat(file)).uid).toBe(4_242);

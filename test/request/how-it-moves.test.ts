@@ -4,23 +4,25 @@ import { ROWS } from '../../src/request/next-step.ts';
 
 const CALLS = {
   any: 'Always first',
-  sent: 'A call to move a cluster was sent, and its answer is missing',
-  task: 'An OCP works on the move of a cluster',
-  succeeded: 'That task has succeeded',
-  none: 'No call is on its way',
+  sent: 'A call is open, and its answer is missing',
+  task: 'A call is open, and Moveout follows its task',
+  succeeded: 'A call is open, and Moveout has noted its success',
+  none: 'No call is open',
 };
 
 const INTRO = `# How it moves
 
-Moveout asks the OCPs where the clusters are, and what works on them. It reads the first table below, then the one whose heading fits, and
-does what the first true line says. If no line is true, it waits. Then it asks again. Every line is a row of the table in
-\`src/request/next-step.ts\`, and the log names it as \`next step\`.
+A move is two calls: the old OCP moves the cluster out, then the new OCP takes it over. Each call starts a task in that OCP. A primary and
+its standbys move together: "all" and "one" mean these clusters.
 
-- **Looks again**: for five minutes, or for two while a cluster is in no OCP.
-- **Stops until ...**: it tells people, and continues by itself.
-- **Stops, and asks a person**: it tells people, and waits for a button.
+Once a move is approved and its time has come, Moveout asks the OCPs again and again what they have. It reads the first table, then the one
+whose heading fits, and does what the first true row says. If none is true, it waits. If an OCP refuses a call, Moveout closes the call, stops,
+and asks a person. If nothing has moved yet, it also tries again by itself for two hours.
 
-"The clusters" are those that move together: one, or a primary with its standbys.
+- **Looks again**: for five minutes, or two minutes while a cluster is in no OCP.
+- **Stops**: it tells people in Slack, and goes on reading the tables.
+
+This page is printed from \`src/request/next-step.ts\`. The log names each row under \`next step\`.
 `;
 
 it('docs/how-it-moves.md has every row of the table', async () => {
