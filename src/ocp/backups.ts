@@ -87,7 +87,7 @@ async function newestBackup(api: OcpApi, clusterId: number, { id, name: tenant }
   const path = `${pathOf(clusterId, id)}/task/dataBackupTasks`;
   const query = { page: 1, size: api.limits.pageSize };
   const read = dataBackups.safeParse(await unlessRefused(api.get(path, query)));
-  if (!read.success) return { tenant, newest: 'not told' as const };
+  if (!read.success) return { tenant, newest: 'unread' as const };
   const done = read.data.contents.filter(({ status }) => status === 'DONE');
   const ends = done.flatMap(({ finishTime }) => finishTime ?? []);
   ends.sort((one, other) => other.getTime() - one.getTime());

@@ -1,7 +1,8 @@
 /** "All 39 that can go": the clusters of an OCP that one request can move, and their order. */
-import { claimOn, claimsOf } from './claims.ts';
+
 import { type ClusterSummary, clusterKey, isAtRest, isMovedOut } from './cluster.ts';
-import { isOcpsOwn, type Kept } from './needs.ts';
+import { isOcpsOwn, type KeptCluster } from './cluster-record.ts';
+import { claimOn, claimsOf } from './one-request-per-cluster.ts';
 import type { MoveRequest } from './request.ts';
 import { byName } from './sentence.ts';
 import type { Leftovers } from './switch-off.ts';
@@ -22,7 +23,7 @@ export function partsOf(chosen: readonly ClusterSummary[], listed: readonly Clus
 }
 
 /** Whether a cluster can go, as far as its OCP's list and our records tell. */
-function canGo(cluster: ClusterSummary, records: readonly Kept[]): boolean {
+function canGo(cluster: ClusterSummary, records: readonly KeptCluster[]): boolean {
   return isAtRest(cluster) && !isOcpsOwn(records, cluster);
 }
 
@@ -30,7 +31,7 @@ function canGo(cluster: ClusterSummary, records: readonly Kept[]): boolean {
 export function sortOut(
   listed: readonly ClusterSummary[],
   open: readonly Pick<MoveRequest, 'terms'>[],
-  records: readonly Kept[],
+  records: readonly KeptCluster[],
 ) {
   const claims = open.flatMap(({ terms }) => claimsOf(terms));
   const here = listed.filter((one) => !isMovedOut(one) && !claims.includes(claimOn(one, one.ocp)));
@@ -51,7 +52,7 @@ export function firstToGo(free: Parts, { hosts, proxies }: Leftovers): Parts {
     .map(({ part }) => [part]);
   // Hosts first, so that clusters on one host stay together within those of one OBProxy.
   const shared = [...carried, ...proxies.map(({ serves }) => serves)].filter((keys) => keys.length > 1);
-  const row = shared.reduce(joined, sorted).flat();
+  const row = shared.reduce(groupedByNeighbours, sorted).flat();
   return row.filter((_, at) => row.slice(0, at + 1).flat().length <= MAX_TOGETHER);
 }
 
@@ -59,7 +60,7 @@ const hasAny = (part: Parts[number], keys: readonly string[]) =>
   part.some((one) => keys.includes(clusterKey(one)));
 
 /** Joins the groups that have one of these clusters, in the place of the first group. */
-function joined(groups: Parts[], keys: readonly string[]): Parts[] {
+function groupedByNeighbours(groups: Parts[], keys: readonly string[]): Parts[] {
   const [first, ...others] = groups.filter((group) => group.some((part) => hasAny(part, keys)));
   return groups
     .filter((group) => !others.includes(group))

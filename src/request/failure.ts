@@ -58,3 +58,7 @@ export const taskFailure = z.object({
   isGone: z.literal(true).optional(),
   subtasks: z.array(failedSubtask),
 });
+
+export function isWrongAnswer(failure?: Failure): boolean {
+  return failure?.kind !== undefined && failure.kind in WRONG_ANSWERS;
+}

@@ -1,8 +1,8 @@
 /** Which hosts the old OCP deletes when a cluster leaves it, and why others stay. */
 import { clusterKey, type Host, listedClusters, otherServices } from './cluster.ts';
 import type { Move } from './events.ts';
-import type { OcpFacts } from './move-out-rules.ts';
 import { enumerate } from './sentence.ts';
+import type { OcpFacts } from './what-blocks-or-warns.ts';
 
 /** The hosts that were chosen, as their OCP has them today. One that carries something else by now stays. */
 export function hostsToDelete({ deleteHosts }: Move, facts: OcpFacts): readonly Host[] {

@@ -37,7 +37,7 @@ interface Night {
  * The nights that the parts that are left still take if each takes `ms`, as if it were approved or continued now.
  * Undefined if none is left, or if there is no time for one of them.
  */
-export function planOf(
+export function nightsOf(
   { terms, parts, approvals, isApproved }: MoveRequest,
   ms: number,
   now: Date,
@@ -49,7 +49,7 @@ export function planOf(
   let end = now;
   for (const part of left.toSorted((a, b) => Number(isOnItsWay(b)) - Number(isOnItsWay(a)))) {
     const since = end.toISOString();
-    const begin = begunAt(part, now) ?? beginOfNext({ terms, approvals: votes, since }, end, times);
+    const begin = countsFrom(part, now) ?? beginOfNext({ terms, approvals: votes, since }, end, times);
     if (begin === 'stays') return undefined;
     const night = nights.at(-1);
     if (night === undefined || begin > end) nights.push({ begin, clusters: part.moves.length });
@@ -60,7 +60,7 @@ export function planOf(
 }
 
 /** Undefined if it has not begun. One that has stopped may take the whole time again. */
-function begunAt(part: RequestPart, now: Date): Date | undefined {
+function countsFrom(part: RequestPart, now: Date): Date | undefined {
   const { begunAt, stoppedMs } = part.notes;
   if (!isOnItsWay(part)) return undefined;
   return part.halt === undefined && begunAt ? new Date(Date.parse(begunAt) + stoppedMs) : now;

@@ -2,7 +2,7 @@
 import { type Cluster, hostName, isOffline, type NamedHost, sortedHosts } from './cluster.ts';
 import type { HostRef, LeftOut, Move } from './events.ts';
 import { whyHostStays } from './hosts-to-delete.ts';
-import { checkRules, type OcpFacts, type Plan } from './move-out-rules.ts';
+import { checkRules, type OcpFacts, type Plan } from './what-blocks-or-warns.ts';
 
 /** The move with these hosts deleted; one that carries something else stays, whatever was chosen. */
 export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan: Plan): Move {

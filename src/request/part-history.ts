@@ -16,7 +16,7 @@ interface Notes {
   readonly begunAt?: string | undefined;
   readonly endedAt?: string;
   readonly haltedAt?: string;
-  /** How long it has stood still since it began. */
+  /** How long it was stopped since it began. */
   readonly stoppedMs: number;
   readonly by?: string;
   readonly reason?: string | undefined;

@@ -2,7 +2,8 @@
 
 import { clusterKey } from './cluster.ts';
 import type { Move, PartEvent, RequestEvent, StampedPart, StampedVote, Terms, VoteEvent } from './events.ts';
-import { pausesOthers, type Row, settled } from './next-part.ts';
+import { goesAlone } from './first-cluster-alone.ts';
+import { pausesOthers, type Row, settled } from './next-part-and-pause.ts';
 import { foldPart, hasMoved, isOnItsWay, isWaiting, mayHaveLeft, newPart } from './part.ts';
 import { NO_NOTES, noted, type RequestPart } from './part-history.ts';
 import { reasonOf } from './sentence.ts';
@@ -99,11 +100,6 @@ function moved(request: MoveRequest, event: StampedPart): MoveRequest {
     since: isTurnOf(event, was) ? event.at : request.since,
     ...(by && !request.isPaused ? { isPaused: true, paused: { by, at: event.at, part: event.part } } : {}),
   };
-}
-
-/** The first part that moves goes alone. Then the others wait until somebody has looked. */
-export function goesAlone({ terms, parts }: Pick<MoveRequest, 'terms' | 'parts'>): boolean {
-  return terms.pauseAfterFirst === true && !parts.some(hasMoved);
 }
 
 /** Then the data may be an old copy: its clusters may have moved since, or their move was cancelled. */

@@ -1,10 +1,10 @@
 /** Whether two records are of one cluster: by name, number and the addresses of its servers. */
 import { clusterKey } from './cluster.ts';
+import type { KeptCluster } from './cluster-record.ts';
 import type { Move } from './events.ts';
 import { hostsOf } from './move.ts';
-import type { Kept } from './needs.ts';
 
-type Located = Pick<Kept, 'name' | 'obClusterId' | 'addresses'>;
+type Located = Pick<KeptCluster, 'name' | 'obClusterId' | 'addresses'>;
 
 /** With the names of the hosts, since some OCPs list servers by name. */
 export function addressesOf(move: Move): readonly string[] {

@@ -1,8 +1,8 @@
 /** When a part begins: one rule for the first and the others, whatever was chosen. */
 import { type Calendar, HOUR_MS, latest, offPeakHours, unfrozen } from './calendar.ts';
 import type { Start } from './events.ts';
+import { APPROVAL_LASTS_MS, MAX_DELAY_MS, votingClosesAt } from './reminder-and-deadlines.ts';
 import type { MoveRequest } from './request.ts';
-import { APPROVAL_LASTS_MS, MAX_DELAY_MS, votingClosesAt } from './voting-deadlines.ts';
 
 const MIN_NIGHT_LEFT_MS = HOUR_MS / 2;
 

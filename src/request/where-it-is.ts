@@ -60,7 +60,7 @@ export function placeOf(
   return elsewhere ? 'elsewhere' : 'neither';
 }
 
-/** Whether the clusters are where our calls have put them. If not, the list may be old, and needs a second look. */
+/** Whether the clusters are where our calls have moved them. If not, the list may be old, and needs a second look. */
 export function isExpected({ knownPlaces, call, clusters }: Part, seen: Seen): boolean {
   const { places, task } = seen;
   if (task?.isGuess || (call.is === 'sent' && task === undefined && isDone(call.step, seen))) return false;

@@ -1,5 +1,5 @@
 /** Who may do what. What Slack says of a person is read in slack/people/people.ts. */
-import type { ActionKind } from './offers.ts';
+import type { ActionKind } from './which-buttons.ts';
 
 /** `member`: of the workspace, and perhaps not of the channel. */
 export type Role = 'requester' | 'approver' | 'viewer' | 'member';
@@ -20,6 +20,29 @@ export interface Person {
   readonly notApprover?: NotAllowed | undefined;
 }
 
+/** What Slack says of one person. Each question is a call, so the rule asks only what it needs. */
+export interface Membership {
+  isInChannel(): Promise<boolean>;
+  isFullMember(): Promise<boolean>;
+  isInGroup(id: string): Promise<boolean>;
+}
+
+/** Requesters and approvers are full members who are in the channel, and on `roster` if there is one. */
+export async function whyNotInRole(
+  person: string,
+  role: Role,
+  roster: Roster | undefined,
+  membership: Membership,
+): Promise<NotAllowed | undefined> {
+  if (role !== 'member' && !(await membership.isInChannel())) return 'not in the channel';
+  if (role === 'viewer') return undefined;
+  if (!(await membership.isFullMember())) return 'no full member';
+  if (role === 'member' || roster === undefined || roster.people.includes(person)) return undefined;
+  const inGroups = await Promise.all(roster.groups.map((id) => membership.isInGroup(id)));
+  return inGroups.includes(true) ? undefined : 'not on the list';
+}
+
+/** Why somebody may not press this button of a request. */
 export function whyNot(requester: string, kind: ActionKind, person: Person) {
   const { id, isAdmin, notApprover, notRequester } = person;
   const isOwn = id === requester;

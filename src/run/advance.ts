@@ -5,14 +5,11 @@ import { HOUR_MS } from '../request/calendar.ts';
 import { isAtRest } from '../request/cluster.ts';
 import type { PartEvent, RequestEvent } from '../request/events.ts';
 import { pastMovesOf } from '../request/how-long.ts';
-import { ABORTED } from '../request/move-out-rules.ts';
-import { isDriven, nextPart } from '../request/next-part.ts';
+import { isDriven, nextPart } from '../request/next-part-and-pause.ts';
 import { nextStep } from '../request/next-step.ts';
-import { learned, ocpRecordId, shownBy } from '../request/ocp-troubles.ts';
-import { heldUp } from '../request/offers.ts';
 import { foldPart, mayHaveLeft } from '../request/part.ts';
 import type { RequestPart } from '../request/part-history.ts';
-import { REASONS } from '../request/reasons.ts';
+import { dueOf, hasTriedTooLong } from '../request/reminder-and-deadlines.ts';
 import {
   hasEnded,
   isPausedAfterGap,
@@ -20,9 +17,12 @@ import {
   mayNeedSomething,
   partOnItsWay,
 } from '../request/request.ts';
-import { dueOf, hasTriedTooLong } from '../request/voting-deadlines.ts';
+import { REASONS } from '../request/stop-reasons.ts';
+import { learned, ocpRecordId, shownBy } from '../request/trouble-for-next-cluster.ts';
+import { ABORTED } from '../request/what-blocks-or-warns.ts';
 import { beginOfNext } from '../request/when-it-begins.ts';
 import { canStay } from '../request/where-it-is.ts';
+import { heldUp } from '../request/which-buttons.ts';
 import { pauseAfterGap } from './after-a-gap.ts';
 import { checkNeeds } from './check-needs.ts';
 import { checkTakeOver } from './check-take-over.ts';

@@ -8,14 +8,8 @@ import {
   type Listing,
   listedClusters,
 } from '../request/cluster.ts';
-import {
-  type Kept,
-  type Need,
-  needsOf,
-  recordAfter,
-  type SeenBackup,
-  type SeenCluster,
-} from '../request/needs.ts';
+import type { KeptCluster } from '../request/cluster-record.ts';
+import { type Need, needsOf, recordAfterLook, type SeenBackup, type SeenCluster } from '../request/needs.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
 import { seenIn } from './find-cluster.ts';
@@ -28,7 +22,7 @@ import { ocpNamed, sinceWhen, type World } from './world.ts';
 const CHECKS_AT_ONCE = 4;
 
 export interface CheckedCluster {
-  readonly kept: Kept;
+  readonly kept: KeptCluster;
   readonly needs: readonly Need[];
   readonly ocp?: string | undefined;
   /** When the OCPs said so; undefined where nobody has looked since the start. */
@@ -51,12 +45,12 @@ export function needsNow({
 }
 
 /** Whether this cluster has left the OCP, or a request moves it out. */
-function isFollowing(kept: Kept, key: string, from: string): boolean {
+function isFollowing(kept: KeptCluster, key: string, from: string): boolean {
   return clusterKey(kept) === key && kept.from === from && (kept.isMoving || kept.places[from] === false);
 }
 
 /** What the record says while nobody has looked since the start. */
-function seenBefore({ places }: Kept): SeenCluster {
+function seenBefore({ places }: KeptCluster): SeenCluster {
   const ocps = Object.keys(places).filter((name) => places[name]);
   const isKnown = Object.keys(places).length > 0;
   return { ocps: isKnown ? ocps : undefined, isSure: false };
@@ -66,7 +60,7 @@ function seenBefore({ places }: Kept): SeenCluster {
 async function checkClusters(world: World, wanted = world.clusters.all()): Promise<void> {
   if (wanted.length === 0) return;
   const listings = await Promise.all(world.ocps.map((ocp) => listingOf(world, ocp, wanted)));
-  const check = async (kept: Kept) => {
+  const check = async (kept: KeptCluster) => {
     const found = await findEverywhere(world, kept, listings).catch(() => undefined);
     if (found === undefined) return;
     const { places, ...seen } = found;
@@ -109,13 +103,13 @@ export async function checkNeeds(world: World, request: MoveRequest, part: Reque
   return isUnsure();
 }
 
-function listingOf({ pace }: World, ocp: Ocp, wanted: readonly Kept[]): Promise<Listing> {
+function listingOf({ pace }: World, ocp: Ocp, wanted: readonly KeptCluster[]): Promise<Listing> {
   const isNeeded = wanted.some(({ places }) => places[ocp.name] !== false);
   return readListing(ocp, isNeeded ? pace.watch : pace.secondLook);
 }
 
 /** Undefined while none was seen with it, and not all answer. */
-async function findEverywhere(world: World, kept: Kept, listings: readonly Listing[]) {
+async function findEverywhere(world: World, kept: KeptCluster, listings: readonly Listing[]) {
   const found = await Promise.all(listings.map((listing) => findThere(world, kept, listing)));
   const there = found.filter(({ isThere }) => isThere === true);
   // One that is not in the settings any more may still have it.
@@ -137,7 +131,10 @@ async function findEverywhere(world: World, kept: Kept, listings: readonly Listi
   return { places, ocps, isSure, isBusy, neighbours, backups };
 }
 
-function neighboursOf({ from, addresses, ...kept }: Kept, listings: readonly Listing[]): readonly string[] {
+function neighboursOf(
+  { from, addresses, ...kept }: KeptCluster,
+  listings: readonly Listing[],
+): readonly string[] {
   const isNear = (one: ClusterSummary) =>
     one.ocp === from && one.addresses.some((address) => addresses.includes(address));
   return listedClusters(listings)
@@ -147,21 +144,23 @@ function neighboursOf({ from, addresses, ...kept }: Kept, listings: readonly Lis
 }
 
 /** `isThere` is undefined while that is not known. An OCP that was seen without it may be switched off. */
-async function findThere(world: World, kept: Kept, listing: Listing) {
+async function findThere(world: World, kept: KeptCluster, listing: Listing) {
   const ocp = ocpNamed(world, listing.ocp);
   const seen = 'clusters' in listing ? await seenIn(ocp, listing.clusters, kept) : undefined;
   const unread = { record: undefined, isThere: kept.places[ocp.name] === false ? false : undefined };
   return { ocp, ...(seen ?? unread) };
 }
 
-function seenBackups({ strategies: had }: Kept, backups: Backups): ReadonlyMap<string, SeenBackup> {
+function seenBackups({ strategies: had }: KeptCluster, backups: Backups): ReadonlyMap<string, SeenBackup> {
   const { strategies, unread, isForEvery, waiting = [] } = backups;
-  const untold = unread.includes('every tenant') ? had.map(({ tenant }) => tenant).filter(Boolean) : [];
+  const unreadTenants = unread.includes('every tenant')
+    ? had.map(({ tenant }) => tenant).filter(Boolean)
+    : [];
   return new Map<string, SeenBackup>([
     ...(isForEvery ? (['', 'every tenant'] as const) : []).map((owner) => [owner, 'on'] as const),
     ...strategies.map(({ tenant }) => [tenant, 'on'] as const),
     ...waiting.map(({ tenant, newest }) => [tenant, newest] as const),
-    ...[...unread.map(tenantOf), ...untold].map((owner) => [owner, 'not told'] as const),
+    ...[...unread.map(tenantOf), ...unreadTenants].map((owner) => [owner, 'unread'] as const),
   ]);
 }
 
@@ -176,7 +175,7 @@ export async function checkAllClusters(world: World): Promise<void> {
     if (!active.has(kept.request) && kept.leftAt === undefined) await world.vault.forget(kept.id);
     if (active.has(kept.request) || seen === undefined || surprise || at === undefined || at < begun)
       continue;
-    const next = recordAfter(kept, seen, begun);
+    const next = recordAfterLook(kept, seen, begun);
     if (next === kept) continue;
     // A person or another request may have changed the record while the OCPs were read.
     await world.clusters.change(kept.id, (known) => (known === kept ? next : known));

@@ -2,9 +2,9 @@
 import { type ClusterSummary, clusterKey, isMovedOut } from '../request/cluster.ts';
 import type { HostRef, Move, Terms } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
+import { isWrongAnswer } from '../request/failure.ts';
 import { hostsOf } from '../request/move.ts';
-import { proxiesOf } from '../request/move-out-rules.ts';
-import { isWrongAnswer } from '../request/offers.ts';
+import { proxiesOf } from '../request/obproxies.ts';
 import { enumerateNames } from '../request/sentence.ts';
 import { addSecrets, forgetWrong, knownSecrets, type Secrets } from './kept-secrets.ts';
 import { type Ocp, OcpFault, type TakeOverCheck, type TakeOverOrder } from './ocp-port.ts';

@@ -7,21 +7,26 @@ import {
   isOffline,
   type Task,
 } from '../request/cluster.ts';
+import type { KeptCluster } from '../request/cluster-record.ts';
 import type { Move } from '../request/events.ts';
-import type { Kept } from '../request/needs.ts';
 import { isSameCluster } from '../request/same-cluster.ts';
 import { type Ocp, unlessRefused } from './ocp-port.ts';
 import { Blocked } from './ports.ts';
 
 /** Throws {@link Blocked} when the OCP does not list it, and something else when nobody can know. */
-export async function findCluster(ocp: Ocp, move: Move | Kept): Promise<ClusterSummary> {
+export async function findCluster(ocp: Ocp, move: Move | KeptCluster): Promise<ClusterSummary> {
   const found = await findIn(ocp, await ocp.listClusters(), move);
   if (found === undefined) throw new Blocked(`OCP ${ocp.name} no longer lists ${clusterKey(move)}.`);
   return found;
 }
 
 /** `id`: of the cluster, from this OCP's answer to a take-over. */
-export async function findIn(ocp: Ocp, clusters: readonly ClusterSummary[], move: Move | Kept, id?: number) {
+export async function findIn(
+  ocp: Ocp,
+  clusters: readonly ClusterSummary[],
+  move: Move | KeptCluster,
+  id?: number,
+) {
   const same = clusters.filter((one) => clusterKey(one) === clusterKey(move) && !isMovedOut(one));
   for (const one of same) {
     if (one.id === id) return one;
@@ -52,7 +57,7 @@ async function isThere(ocp: Ocp, record?: ClusterSummary): Promise<boolean | und
 }
 
 /** The record of the cluster, if there is one, and whether this OCP has it. Undefined if the OCP does not tell. */
-export async function seenIn(ocp: Ocp, clusters: readonly ClusterSummary[], move: Move | Kept) {
+export async function seenIn(ocp: Ocp, clusters: readonly ClusterSummary[], move: Move | KeptCluster) {
   try {
     const record = await findIn(ocp, clusters, move);
     return { record, isThere: await isThere(ocp, record) };

@@ -3,9 +3,9 @@ import type { Subtask, Task } from '../request/cluster.ts';
 import type { Why } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
 import { isBetween } from '../request/part.ts';
-import { REASONS, type WARNINGS } from '../request/reasons.ts';
 import { hasEnded, type MoveRequest } from '../request/request.ts';
 import { subtaskName } from '../request/sentence.ts';
+import { REASONS, type WARNINGS } from '../request/stop-reasons.ts';
 import { StoreFault } from './ports.ts';
 import { failureOf, isOver, type Job, lastSeen, later, ocpAt, type StepResult, type World } from './world.ts';
 

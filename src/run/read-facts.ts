@@ -1,7 +1,7 @@
 /** Reads from the OCPs what the rules before a move need to know. */
 import pTimeout from 'p-timeout';
 import { isAtRest, type Listing } from '../request/cluster.ts';
-import { isOcpsOwn } from '../request/needs.ts';
+import { isOcpsOwn } from '../request/cluster-record.ts';
 import { taskOn } from './find-cluster.ts';
 import type { Ocp } from './ocp-port.ts';
 import { Blocked } from './ports.ts';

@@ -2,8 +2,13 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { clusterKey } from '../request/cluster.ts';
+import {
+  type KeptCluster,
+  type KeptStrategy,
+  recordAfterPart,
+  recordBeforeLeaving,
+} from '../request/cluster-record.ts';
 import type { Move } from '../request/events.ts';
-import { followed, type Kept, type KeptStrategy, keep } from '../request/needs.ts';
 import { isWaiting } from '../request/part.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
@@ -32,7 +37,7 @@ async function readStrategies(vault: Vault, ocp: Ocp, clusterId: number, id: str
 
 export const tenantOf = (owner: string) => (owner === 'the cluster' ? '' : owner);
 
-export function recordOf({ clusters }: Pick<World, 'clusters'>, move: Move): Kept | undefined {
+export function recordOf({ clusters }: Pick<World, 'clusters'>, move: Move): KeptCluster | undefined {
   return clusters.all().find((one) => isSameCluster(move, one));
 }
 
@@ -46,7 +51,11 @@ export async function recordCluster(world: World, request: MoveRequest, ocp: Ocp
   const now = { id, name, obClusterId, addresses, strategies, request: request.id, from: ocp.name };
   const places = { [ocp.name]: true };
   await world.clusters.change(id, (known) => {
-    const { hasAll: _, byHand: _by, ...kept } = keep(known, { ...now, isMoving: true, places });
+    const {
+      hasAll: _,
+      byHand: _by,
+      ...kept
+    } = recordBeforeLeaving(known, { ...now, isMoving: true, places });
     return kept;
   });
   // The card of the earlier request no longer shows this cluster's needs.
@@ -84,7 +93,7 @@ export async function followPart(
   for (const move of part.moves) {
     const kept = recordOf(world, move);
     if (kept === undefined || kept.request !== id || !kept.isMoving) continue;
-    await world.clusters.change(kept.id, (known) => known && followed(known, part, terms, now));
+    await world.clusters.change(kept.id, (known) => known && recordAfterPart(known, part, terms, now));
     const next = recordOf(world, move);
     // What was seen of it before it left is old.
     if (next?.leftAt !== kept.leftAt) world.checked.delete(kept.id);

@@ -1,14 +1,15 @@
 /** What a run works with: OCPs, store, clocks, waiting times, and what was last seen of each part. */
 import type { Calendar } from '../request/calendar.ts';
 import type { ClusterSummary, Task } from '../request/cluster.ts';
+import type { KeptCluster } from '../request/cluster-record.ts';
 import type { PartEvent, Places, Side, Why } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
 import { type PastMove, pastMovesOf } from '../request/how-long.ts';
-import type { Kept, SeenCluster } from '../request/needs.ts';
-import type { OcpRecord } from '../request/ocp-troubles.ts';
+import type { SeenCluster } from '../request/needs.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
 import { reasonOf } from '../request/sentence.ts';
+import type { OcpRecord } from '../request/trouble-for-next-cluster.ts';
 import { type BackupOutcome, type Ocp, OcpFault } from './ocp-port.ts';
 import type {
   Clock,
@@ -91,7 +92,7 @@ export interface World {
   readonly vault: Vault;
   readonly signs: SignsOfLife;
   /** What the clusters of requests had and need. */
-  readonly clusters: Records<Kept>;
+  readonly clusters: Records<KeptCluster>;
   /** What the OCPs that take clusters over have shown. */
   readonly ocpRecords: Records<OcpRecord>;
   /** What the OCPs said last of the clusters that are kept, by their ids. Read again after a restart. */

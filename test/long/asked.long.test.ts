@@ -67,8 +67,8 @@ const BREAKS: readonly Break[] = [
   {
     sentence: 'Nothing is asked for until `move out` is typed',
     file: 'slack/form/fields.ts',
-    search: '/^\\s*move\\s+out\\s*$/i.test(typedText(state, PHRASE))',
-    replacement: 'true',
+    search: 'phraseFault(typedText(state, PHRASE))',
+    replacement: 'undefined',
   },
   {
     sentence: 'Only a cluster that is STOPPED, RUNNING or UNAVAILABLE can go',
@@ -78,7 +78,7 @@ const BREAKS: readonly Break[] = [
   },
   {
     sentence: 'A standby goes before its primary, also when another OCP manages the standby',
-    file: 'request/move-out-rules.ts',
+    file: 'request/what-blocks-or-warns.ts',
     search: 'const there = listedClusters(listings)',
     replacement: 'const there = listedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
   },

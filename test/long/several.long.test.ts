@@ -1,7 +1,7 @@
 /** A process that dies at any call goes on in the right place: each cluster leaves once and arrives once. */
 import { expect, it } from 'vitest';
-import { type ActionKind, offers } from '../../src/request/offers.ts';
 import { hasEnded, type MoveRequest } from '../../src/request/request.ts';
+import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
 import { createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
 
 const [OUT, INTO] = ['ocp.moveOut', 'sh.takeOver'];

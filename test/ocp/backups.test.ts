@@ -79,8 +79,8 @@ describe('reading', () => {
       { newest: new Date('2026-01-05T18:00:00Z') },
     ],
     ['that there is none', data({ contents: [] }), { newest: undefined }],
-    ['that it may not tell', refusal(403, 'IAM11000', 'no'), 'not told'],
-    ['something else', data([1]), 'not told'],
+    ['that it may not tell', refusal(403, 'IAM11000', 'no'), 'unread'],
+    ['something else', data([1]), 'unread'],
   ])('where a strategy waits for a backup by hand: %s', async (_what, answer, newest) => {
     const ocp = await ocpWith({ [OF_PAY]: data(RECORD), [TASKS]: answer });
     expect(await ocp.readBackups(5, true)).toMatchObject({

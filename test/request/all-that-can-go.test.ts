@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { firstToGo, partsOf, sortOut } from '../../src/request/all-that-can-go.ts';
 import type { ClusterSummary } from '../../src/request/cluster.ts';
-import type { Kept } from '../../src/request/needs.ts';
+import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import { ORDERS } from '../support/example-cluster.ts';
 import { KEPT, moveOf, requestAfter } from '../support/example-request.ts';
 
@@ -67,7 +67,7 @@ it('what is busy is told, and clusters of open requests are left out', () => {
     named('g', { status: 'OPERATING', standbys: [standby] }),
   ];
   const request = requestAfter([], { parts: [[moveOf({ name: 'd', obClusterId: 1 })]] });
-  const record: Kept = { ...KEPT, name: 'own', obClusterId: 1, isOcpsOwn: true };
+  const record: KeptCluster = { ...KEPT, name: 'own', obClusterId: 1, isOcpsOwn: true };
   const { free, busy } = sortOut(listed, [request], [record]);
   expect([namesOf(free), namesOf(busy)]).toEqual(['a e', 'b own f+g']);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keyFault } from '../../src/request/encryption-key.ts';
+import { keyFault } from '../../src/request/key-and-phrase.ts';
 
 const SPECIALS = '~!@#%^&*_-+=\\|(){}[]:;,.?/';
 

@@ -1,7 +1,7 @@
 /** When a request is done: what earlier moves took, without their stops, in the hours in which parts may begin. */
 import { expect, it } from 'vitest';
 import type { PartEvent, Start } from '../../src/request/events.ts';
-import { pastMovesOf, planOf, usualMs } from '../../src/request/how-long.ts';
+import { nightsOf, pastMovesOf, usualMs } from '../../src/request/how-long.ts';
 import { calendarOf } from '../support/calendar-of.ts';
 import { ARRIVES, first, LEAVES, moveOf, requestAfter } from '../support/example-request.ts';
 
@@ -23,7 +23,7 @@ it.each<[string, string, Start['kind'], number, number, string, number[]]>([
   const start = kind === 'at' ? { kind, at: at('03T22:00').toISOString() } : { kind };
   const request = requestAfter([], { start, parts: partsOf(count) });
   const calendar = calendarOf(hours);
-  const plan = planOf(request, minutes * MINUTE, at('02T10:00'), { calendar });
+  const plan = nightsOf(request, minutes * MINUTE, at('02T10:00'), { calendar });
   expect(plan?.end).toEqual(end === '' ? undefined : at(end));
   expect(plan?.nights.map(({ clusters }) => clusters) ?? []).toEqual(nights);
 });

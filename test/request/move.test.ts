@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { whyHostStays } from '../../src/request/hosts-to-delete.ts';
 import { hostsOf, moveWith, newHosts } from '../../src/request/move.ts';
-import type { OcpFacts } from '../../src/request/move-out-rules.ts';
 import { isSameCluster } from '../../src/request/same-cluster.ts';
+import type { OcpFacts } from '../../src/request/what-blocks-or-warns.ts';
 import { factsOf, hostWith, ORDERS } from '../support/example-cluster.ts';
 
 const plan = { together: ['orders:1002'] };

@@ -1,23 +1,20 @@
 /** What a cluster had and lacks, whichever request moved it. */
 import { expect, it } from 'vitest';
 import {
-  type Kept,
+  type KeptCluster,
   type KeptStrategy,
-  keep,
-  left,
-  needsOf,
-  recordAfter,
-  type SeenBackup,
-  type SeenCluster,
+  recordAfterLeaving,
+  recordBeforeLeaving,
   withoutBackups,
-} from '../../src/request/needs.ts';
+} from '../../src/request/cluster-record.ts';
+import { needsOf, recordAfterLook, type SeenBackup, type SeenCluster } from '../../src/request/needs.ts';
 import { KEPT } from '../support/example-request.ts';
 
 const time = (minute: number) => new Date(Date.UTC(2026, 10, 2, 10, minute));
 const WEEKLY: KeptStrategy = { tenant: 'pay', summary: 'weekly' };
-const UNTOLD: KeptStrategy = { tenant: 'pay' };
+const UNREAD: KeptStrategy = { tenant: 'pay' };
 
-const LEFT = left({ ...KEPT, strategies: [WEEKLY] }, time(1).toISOString());
+const LEFT = recordAfterLeaving({ ...KEPT, strategies: [WEEKLY] }, time(1).toISOString());
 const seen = (ocps: readonly string[] | undefined): SeenCluster => ({
   ocps,
   isSure: true,
@@ -26,16 +23,16 @@ const seen = (ocps: readonly string[] | undefined): SeenCluster => ({
 const byHand = { by: 'U0ADA' };
 const elsewhere = { ocp: 'ocp-bj', by: 'U0ADA' };
 
-it.each<[string, Kept, readonly string[] | undefined, readonly string[]]>([
+it.each<[string, KeptCluster, readonly string[] | undefined, readonly string[]]>([
   ['not known is not "fine"', LEFT, undefined, ['a look']],
   ['two OCPs have it', LEFT, ['hz', 'sh'], ['one OCP']],
   ['its card says how it stands', { ...LEFT, isMoving: true }, [], []],
   ['another OCP has it, says Ada', { ...LEFT, elsewhere }, [], []],
   ['and one of ours takes it over', { ...LEFT, elsewhere }, ['sh'], ['backups']],
-  ['it leaves once more', left({ ...LEFT, elsewhere }, time(2).toISOString()), [], ['an OCP']],
+  ['it leaves once more', recordAfterLeaving({ ...LEFT, elsewhere }, time(2).toISOString()), [], ['an OCP']],
   [
     'people have moved it by hand before',
-    left({ ...LEFT, byHand }, time(2).toISOString()),
+    recordAfterLeaving({ ...LEFT, byHand }, time(2).toISOString()),
     ['hz'],
     ['backups'],
   ],
@@ -43,7 +40,7 @@ it.each<[string, Kept, readonly string[] | undefined, readonly string[]]>([
   expect(needsOf(kept, seen(ocps)).map(({ is }) => is)).toEqual(needs);
 });
 
-it.each<[string, Partial<Kept>, boolean, readonly string[]]>([
+it.each<[string, Partial<KeptCluster>, boolean, readonly string[]]>([
   ['it never left', { leftAt: undefined }, false, []],
   ['people move it by hand', { byHand }, false, []],
   ['its task has failed there', { byHand }, true, ['its move']],
@@ -55,11 +52,11 @@ it.each<[string, Partial<Kept>, boolean, readonly string[]]>([
 it.each<[string, KeptStrategy, SeenBackup | undefined, readonly string[]]>([
   ['OCP sh runs it', WEEKLY, 'on', []],
   ['OCP sh has none', WEEKLY, undefined, ['backups']],
-  ['nobody knows whether it had one', UNTOLD, undefined, ['a look at its backups']],
-  ['OCP sh does not tell', WEEKLY, 'not told', ['a look at its backups']],
+  ['nobody knows whether it had one', UNREAD, undefined, ['a look at its backups']],
+  ['OCP sh does not tell', WEEKLY, 'unread', ['a look at its backups']],
   ['OCP sh waits for a first backup', WEEKLY, { newest: undefined }, ['a first backup']],
   ['its last backup is older than the move', WEEKLY, { newest: time(0) }, ['a first backup']],
-  ['it has a new backup', UNTOLD, { newest: time(2) }, []],
+  ['it has a new backup', UNREAD, { newest: time(2) }, []],
 ])('a tenant had backups, and %s', (_, strategy, backup, needs) => {
   const backups = new Map(backup && [['pay', backup]]);
   const found = needsOf({ ...LEFT, strategies: [strategy] }, { ...seen(['sh']), backups });
@@ -77,33 +74,33 @@ const fromMemory = { ...WEEKLY, isFromMemory: true };
 const [daily, crm, every] = [{ ...WEEKLY, summary: 'daily' }, { tenant: 'crm' }, { tenant: 'every tenant' }];
 it.each<[string, KeptStrategy[], object[]]>([
   ['tells another one', [daily], [daily]],
-  ['is mute', [UNTOLD], [fromMemory]],
+  ['is mute', [UNREAD], [fromMemory]],
   ['is mute about all', [every], [fromMemory, every]],
   ['has none', [], [WEEKLY]],
   ['has one more', [crm], [WEEKLY, crm]],
 ])('it was weekly, and the next OCP %s', (_, strategies, expected) => {
-  expect(keep(LEFT, { ...KEPT, strategies }).strategies).toEqual(expected);
+  expect(recordBeforeLeaving(LEFT, { ...KEPT, strategies }).strategies).toEqual(expected);
 });
 
 const WELL = { ...LEFT, strategies: [] };
 const days = (count: number) => time(1 + count * 24 * 60);
 
 it('a record stays for 30 days after all is well: a second OCP may come back with the cluster', () => {
-  const kept = recordAfter(WELL, seen(['sh']), days(1));
+  const kept = recordAfterLook(WELL, seen(['sh']), days(1));
   expect(kept).toMatchObject({ hasAll: true });
   if (kept === undefined) return;
   expect(needsOf(kept, seen([]))).toEqual([]);
   expect(needsOf(kept, seen(['hz', 'sh']))).toEqual([{ is: 'one OCP', ocps: ['hz', 'sh'] }]);
-  expect(recordAfter(kept, seen(['hz', 'sh']), days(31))).toBe(kept);
-  expect(recordAfter(kept, seen(['sh']), days(31))).toBeUndefined();
+  expect(recordAfterLook(kept, seen(['hz', 'sh']), days(31))).toBe(kept);
+  expect(recordAfterLook(kept, seen(['sh']), days(31))).toBeUndefined();
 });
 
-it.each<[string, Kept, SeenCluster]>([
+it.each<[string, KeptCluster, SeenCluster]>([
   ['it is moving', { ...WELL, isMoving: true }, seen(['hz'])],
   ['people still move it by hand', { ...WELL, byHand }, seen(['hz'])],
   ['an OCP does not answer', WELL, { ...seen(['sh']), isSure: false }],
   ['people say that another OCP has it', { ...WELL, elsewhere }, seen([])],
   ['it needs backups', LEFT, seen(['sh'])],
 ])('a record stays as it is while %s', (_, kept, now) => {
-  expect(recordAfter(kept, now, days(1))).toBe(kept);
+  expect(recordAfterLook(kept, now, days(1))).toBe(kept);
 });

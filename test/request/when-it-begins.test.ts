@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Start } from '../../src/request/events.ts';
-import { votingClosesAt } from '../../src/request/voting-deadlines.ts';
+import { votingClosesAt } from '../../src/request/reminder-and-deadlines.ts';
 import { beginOf, beginOfNext } from '../../src/request/when-it-begins.ts';
 import { calendarOf } from '../support/calendar-of.ts';
 import { TERMS } from '../support/example-request.ts';

@@ -1,6 +1,6 @@
 /** Before a cluster is taken over anywhere, all our OCPs are asked whether they have it: none is left alone, and none is in two. */
 import { afterEach, expect, it } from 'vitest';
-import { offers } from '../../src/request/offers.ts';
+import { offers } from '../../src/request/which-buttons.ts';
 import { failedInSh, moveOutByHand, refusedBySh, silence, takeOverByHand } from '../support/between-ocps.ts';
 import { neverSent, refusal } from '../support/faults.ts';
 import { createRunWorld, GRACE, type RunWorld, stand } from '../support/run-world.ts';

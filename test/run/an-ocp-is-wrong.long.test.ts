@@ -1,7 +1,7 @@
 /** What an OCP's word is worth: old lists, an OCP that was set up anew, a user who sees half. No cluster is lost by it. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type ClusterSummary, clusterKey } from '../../src/request/cluster.ts';
-import { offers } from '../../src/request/offers.ts';
+import { offers } from '../../src/request/which-buttons.ts';
 import { lastSeen } from '../../src/run/world.ts';
 import type { OcpState } from '../../src/simulators/ocp/state.ts';
 import { failedInSh, moveOutByHand, refusedBySh } from '../support/between-ocps.ts';

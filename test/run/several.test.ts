@@ -1,7 +1,7 @@
 /** A row of parts: what the others do while one arrives, cannot begin, stands still half-way, or comes back. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { offers } from '../../src/request/offers.ts';
 import type { MoveRequest } from '../../src/request/request.ts';
+import { offers } from '../../src/request/which-buttons.ts';
 import { needsNow } from '../../src/run/check-needs.ts';
 import { standsStillSince } from '../../src/slack/thread/alarms.ts';
 import { calendarOf } from '../support/calendar-of.ts';

@@ -1,8 +1,8 @@
 /** Everything that waits has an end, and somebody hears of it in time. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Cluster, Task } from '../../src/request/cluster.ts';
-import { offers } from '../../src/request/offers.ts';
-import { REASONS, stopReason } from '../../src/request/reasons.ts';
+import { REASONS, stopReason } from '../../src/request/stop-reasons.ts';
+import { offers } from '../../src/request/which-buttons.ts';
 import { type Ocp, OcpFault } from '../../src/run/ocp-port.ts';
 import { warningsOf } from '../../src/run/patience.ts';
 import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';

@@ -1,8 +1,8 @@
 /** What Moveout has learnt of a cluster or an OCP, it knows the next time: in another request, and after a restart. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { clusterKey } from '../../src/request/cluster.ts';
-import { checkRules } from '../../src/request/move-out-rules.ts';
-import { learned } from '../../src/request/ocp-troubles.ts';
+import { learned } from '../../src/request/trouble-for-next-cluster.ts';
+import { checkRules } from '../../src/request/what-blocks-or-warns.ts';
 import { needsNow } from '../../src/run/check-needs.ts';
 import { readFacts } from '../../src/run/read-facts.ts';
 import { troublesAhead } from '../../src/slack/words/describe.ts';

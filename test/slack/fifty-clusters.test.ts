@@ -1,8 +1,8 @@
 /** 50 clusters in one request, with names as long as OceanBase takes them: Slack refuses no text, and no name is left out. */
 import { expect, it } from 'vitest';
+import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody, PartEvent } from '../../src/request/events.ts';
-import type { Kept } from '../../src/request/needs.ts';
-import { offers } from '../../src/request/offers.ts';
+import { offers } from '../../src/request/which-buttons.ts';
 import { readMessageBlocks } from '../../src/simulators/slack/block-kit/read-blocks.ts';
 import { LIMITS } from '../../src/simulators/slack/limits.ts';
 import type { Json } from '../../src/simulators/slack/page/protocol.ts';
@@ -42,7 +42,7 @@ it.each<[string, readonly EventBody[]]>([
   ['has ended', allOf(50)],
 ])('a request that %s', async (_, events) => {
   const request = requestAfter(events, { parts });
-  const kept = request.parts.flatMap(({ end, moves }): Kept[] =>
+  const kept = request.parts.flatMap(({ end, moves }): KeptCluster[] =>
     end === undefined
       ? []
       : moves.map(({ name }) => ({ ...KEPT, id: `CL-${name}`, name, places: { sh: true } })),

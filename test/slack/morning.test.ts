@@ -1,18 +1,19 @@
 /** What the thread says at nine in the morning, and until when. */
 import { expect, it } from 'vitest';
-import { type Kept, type Need, needsOf } from '../../src/request/needs.ts';
+import type { KeptCluster } from '../../src/request/cluster-record.ts';
+import { type Need, needsOf } from '../../src/request/needs.ts';
 import type { CheckedCluster } from '../../src/run/check-needs.ts';
 import { morningAfter } from '../../src/slack/thread/morning.ts';
 import { ADA, first, GRACE, KEPT, LEAVES, requestAfter, TIMES } from '../support/example-request.ts';
 
 const REQUEST = requestAfter([{ type: 'approved' }, ...first(...LEAVES, { type: 'ended', how: 'out' })]);
-const LEFT: Kept = { ...KEPT, places: { hz: false }, leftAt: REQUEST.endedAt };
+const LEFT: KeptCluster = { ...KEPT, places: { hz: false }, leftAt: REQUEST.endedAt };
 const ALONE: Need = { is: 'an OCP' };
 
 /** `days` after the end, at a quarter past nine. */
 function said(
   days: number,
-  change: Partial<Kept> | undefined,
+  change: Partial<KeptCluster> | undefined,
   needs: readonly Need[] = [],
   isUnsure = false,
 ) {

@@ -1,13 +1,13 @@
 /** A request that has ended says where its clusters are by now, not where it took them. */
 import { expect, it } from 'vitest';
+import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody } from '../../src/request/events.ts';
-import type { Kept } from '../../src/request/needs.ts';
 import { describe } from '../../src/slack/words/describe.ts';
 import { at, KEPT, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
 
 const NAMES = ['payments', 'loyalty', 'orders'];
 
-function headline(count: number, changes: Readonly<Record<string, Partial<Kept>>>): string {
+function headline(count: number, changes: Readonly<Record<string, Partial<KeptCluster>>>): string {
   const ended = NAMES.slice(0, count).map((_, part): EventBody => ({ part, type: 'ended', how: 'arrived' }));
   const parts = NAMES.slice(0, count).map((name, id) => [moveOf({ id, name })]);
   const request = requestAfter([{ type: 'approved' }, ...ended], { parts });
@@ -19,7 +19,7 @@ function headline(count: number, changes: Readonly<Record<string, Partial<Kept>>
   return [said.headline, ...said.lines].join(' ');
 }
 
-it.each<[string, number, Readonly<Record<string, Partial<Kept>>>, RegExp]>([
+it.each<[string, number, Readonly<Record<string, Partial<KeptCluster>>>, RegExp]>([
   ['nothing else has happened', 3, {}, /^3 clusters are in OCP sh\.$/],
   [
     'a later request has moved one',

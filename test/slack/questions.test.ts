@@ -1,8 +1,8 @@
 /** Before a person sends a cluster into an OCP, all others are asked whether they have it, and the question names the silent ones. */
 import { expect, it } from 'vitest';
 import type { EventBody, PartEvent, RequestEvent } from '../../src/request/events.ts';
-import type { ActionKind } from '../../src/request/offers.ts';
 import { fold } from '../../src/request/request.ts';
+import type { ActionKind } from '../../src/request/which-buttons.ts';
 import { asksOcps } from '../../src/run/act.ts';
 import { questionOf, shortLabelOf } from '../../src/slack/card/button-labels.ts';
 import { termsLines } from '../../src/slack/card/card.ts';

@@ -1,8 +1,8 @@
 /** `/moveout status hz` never says Yes wrongly: who believes it deletes an OCP. */
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../src/request/cluster.ts';
+import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { Terms } from '../../src/request/events.ts';
-import type { Kept } from '../../src/request/needs.ts';
 import type { Leftovers } from '../../src/request/switch-off.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import type { Bot } from '../../src/slack/bot.ts';
@@ -15,7 +15,7 @@ interface Left extends Partial<Leftovers> {
   readonly clusters?: readonly ClusterSummary[];
   /** An open request. */
   readonly terms?: Partial<Terms>;
-  readonly kept?: Partial<Kept>;
+  readonly kept?: Partial<KeptCluster>;
   /** What OCP sh has. */
   readonly moved?: readonly ClusterSummary[];
 }

@@ -1,6 +1,6 @@
 /** What an OCP says of a cluster with three hosts, and of one in another OCP. */
 import type { Cluster, Host, Service } from '../../src/request/cluster.ts';
-import type { OcpFacts } from '../../src/request/move-out-rules.ts';
+import type { OcpFacts } from '../../src/request/what-blocks-or-warns.ts';
 
 const own: Service = { type: 'OB_CLUSTER', name: 'orders:1002' };
 

@@ -1,7 +1,7 @@
 /** Requests as they stand after any events, without a run. */
 
+import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody, Move, PartEvent, RequestEvent, Step, Terms } from '../../src/request/events.ts';
-import type { Kept } from '../../src/request/needs.ts';
 import { fold, type MoveRequest } from '../../src/request/request.ts';
 import type { Store } from '../../src/run/ports.ts';
 
@@ -42,7 +42,7 @@ export const TERMS: Terms = {
 export const TWO: Partial<Terms> = { parts: [[moveOf()], [moveOf({ id: 2, name: 'loyalty' })]] };
 
 /** What Moveout keeps of that cluster. */
-export const KEPT: Kept = {
+export const KEPT: KeptCluster = {
   id: 'CL-000000000001',
   name: 'payments',
   obClusterId: 1001,

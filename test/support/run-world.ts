@@ -1,12 +1,12 @@
 /** Everything that a run works with but Slack: the real store, two local OCPs, and a clock that the test moves. */
 import { Memory } from 'lowdb';
+import { seenOf } from '../../src/request/accept-or-refuse-click.ts';
 import { clusterKey } from '../../src/request/cluster.ts';
-import { seenOf } from '../../src/request/decide.ts';
 import type { Terms } from '../../src/request/events.ts';
 import { moveWith } from '../../src/request/move.ts';
-import { nextPart } from '../../src/request/next-part.ts';
-import type { ActionKind } from '../../src/request/offers.ts';
+import { nextPart } from '../../src/request/next-part-and-pause.ts';
 import { BrokenHistory, hasEnded, type MoveRequest, partOnItsWay } from '../../src/request/request.ts';
+import type { ActionKind } from '../../src/request/which-buttons.ts';
 import type { NotAllowed, Role } from '../../src/request/who-may.ts';
 import { type Acted, act, openRequest, silentBehind } from '../../src/run/act.ts';
 import { advanceHeldUp, advanceNext, advanceVote } from '../../src/run/advance.ts';

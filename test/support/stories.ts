@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { clusterKey } from '../../src/request/cluster.ts';
-import { type ActionKind, offers } from '../../src/request/offers.ts';
 import type { RequestPart } from '../../src/request/part-history.ts';
 import { hasEnded, type MoveRequest } from '../../src/request/request.ts';
+import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
 import type { Acted } from '../../src/run/act.ts';
 import { StoreFault } from '../../src/run/ports.ts';
 import { answerLost, delayed, type Fault, refused, throttled, unanswered } from './faults.ts';

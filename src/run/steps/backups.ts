@@ -1,6 +1,7 @@
 /** Wherever a cluster arrives, it gets the backup strategies that it had: an OCP makes no backups without one. */
+
+import type { KeptCluster, KeptStrategy } from '../../request/cluster-record.ts';
 import type { Side } from '../../request/events.ts';
-import type { Kept, KeptStrategy } from '../../request/needs.ts';
 import { findCluster } from '../find-cluster.ts';
 import type { BackupOutcome, BackupStrategy, Ocp } from '../ocp-port.ts';
 import { recordOf, settingsOf } from '../record-clusters.ts';
@@ -25,7 +26,7 @@ export async function setBackups(job: Job, side: Side): Promise<StepResult> {
 async function setFor(
   world: World,
   ocp: Ocp,
-  kept: Kept,
+  kept: KeptCluster,
   { answers, isLate }: { readonly answers: Map<string, BackupOutcome>; readonly isLate: boolean },
 ): Promise<boolean> {
   const { id } = await findCluster(ocp, kept);

@@ -1,14 +1,14 @@
 /** The bot's message about a request: a question while it waits, then one line, and what is at risk. */
 import type { ActionsBlock } from '@slack/types';
 import type { Move, Terms } from '../../request/events.ts';
-import { proxiesOf } from '../../request/move-out-rules.ts';
-import { type ActionKind, offers } from '../../request/offers.ts';
+import { proxiesOf } from '../../request/obproxies.ts';
 import type { RequestPart } from '../../request/part-history.ts';
-import { stopReason } from '../../request/reasons.ts';
+import { votingClosesAt } from '../../request/reminder-and-deadlines.ts';
 import { hasEnded, type MoveRequest, partOnItsWay } from '../../request/request.ts';
 import { enumerateNames } from '../../request/sentence.ts';
+import { stopReason } from '../../request/stop-reasons.ts';
 import { missingApprovals } from '../../request/vote.ts';
-import { votingClosesAt } from '../../request/voting-deadlines.ts';
+import { type ActionKind, offers } from '../../request/which-buttons.ts';
 import type { World } from '../../run/world.ts';
 import { describe } from '../words/describe.ts';
 import { button, context, counted, type Message, option, lines as packed } from '../words/elements.ts';
@@ -129,7 +129,7 @@ const MENU_SIZE = 5;
 /** Left out, in this order, where there are more. */
 const LEAST: readonly CardAction[] = ['details', 'pause', 'skip'];
 
-/** What is possible: request/offers.ts. People vote in the channel alone, where they see what was said. */
+/** What is possible: request/which-buttons.ts. People vote in the channel alone, where they see what was said. */
 function cardButtons(request: MoveRequest, about: CardContext): ActionsBlock {
   const { parts } = request;
   const at = partOnItsWay(request) ?? -1;

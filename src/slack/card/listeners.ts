@@ -1,11 +1,11 @@
 /** Clicks on a card: what each button does, and what is asked behind it. */
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
 import { aboutRequest } from '../../monitoring/log.ts';
+import type { Action, Refusal } from '../../request/accept-or-refuse-click.ts';
 import { clusterKey } from '../../request/cluster.ts';
-import type { Action, Refusal } from '../../request/decide.ts';
 import type { Move } from '../../request/events.ts';
-import { type ActionKind, askedFirst } from '../../request/offers.ts';
 import type { MoveRequest } from '../../request/request.ts';
+import { type ActionKind, askedFirst } from '../../request/which-buttons.ts';
 import { whyNot } from '../../request/who-may.ts';
 import { act, asksOcps, personOf, readClicked, silentBehind } from '../../run/act.ts';
 import { joined, knownSecrets, type Secrets } from '../../run/kept-secrets.ts';

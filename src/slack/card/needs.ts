@@ -2,7 +2,7 @@
 import type { App, BlockAction, ButtonAction } from '@slack/bolt';
 import type { KnownBlock, SectionBlock } from '@slack/types';
 import { clusterKey } from '../../request/cluster.ts';
-import { type Kept, withoutBackups } from '../../request/needs.ts';
+import { type KeptCluster, withoutBackups } from '../../request/cluster-record.ts';
 import { whyNot } from '../../request/who-may.ts';
 import { personOf } from '../../run/act.ts';
 import type { Bot } from '../bot.ts';
@@ -104,10 +104,10 @@ export function askAbout(bot: Bot, person: string, ids: readonly string[], tenan
     const ocp = typedText(state, OCP).trim();
     const statement =
       tenant === undefined
-        ? { what: `in ${ocp}`, change: (kept: Kept) => ({ ...kept, elsewhere: { ocp, by: person } }) }
+        ? { what: `in ${ocp}`, change: (kept: KeptCluster) => ({ ...kept, elsewhere: { ocp, by: person } }) }
         : {
             what: `no backups needed: ${tenant}`,
-            change: (kept: Kept) => withoutBackups(kept, tenant),
+            change: (kept: KeptCluster) => withoutBackups(kept, tenant),
           };
     for (const id of ids) await say(bot, person, id, statement);
     return undefined;
@@ -118,7 +118,7 @@ export function askAbout(bot: Bot, person: string, ids: readonly string[], tenan
 /** What a person says about a cluster: for the log, and how it changes the record. */
 interface Statement {
   readonly what: string;
-  change(kept: Kept): Kept;
+  change(kept: KeptCluster): KeptCluster;
 }
 
 const NOT_ELSEWHERE: Statement = {

@@ -2,8 +2,8 @@
 import type { App } from '@slack/bolt';
 import pTimeout from 'p-timeout';
 import { REQUEST_ID } from '../../request/events.ts';
-import { ACTION_KINDS } from '../../request/offers.ts';
 import { reasonOf } from '../../request/sentence.ts';
+import { ACTION_KINDS } from '../../request/which-buttons.ts';
 import { type Bot, type Checkup, whyNotLook } from '../bot.ts';
 import { openForm } from '../form/open.ts';
 import { type Message, message } from '../words/elements.ts';

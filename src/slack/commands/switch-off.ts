@@ -2,7 +2,7 @@
 import type { KnownBlock } from '@slack/types';
 import { sortOut } from '../../request/all-that-can-go.ts';
 import { type ClusterSummary, clusterKey, listedClusters } from '../../request/cluster.ts';
-import { isOcpsOwn } from '../../request/needs.ts';
+import { isOcpsOwn } from '../../request/cluster-record.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { canBeSwitchedOff, type StillThere, stillThere } from '../../request/switch-off.ts';
 import type { Ocp } from '../../run/ocp-port.ts';

@@ -1,7 +1,8 @@
 /** The fields of the form Move Out Cluster: what each one shows, reads and refuses. */
-import { keyFault } from '../../request/encryption-key.ts';
+
 import type { Start } from '../../request/events.ts';
-import { proxiesOf } from '../../request/move-out-rules.ts';
+import { keyFault, phraseFault } from '../../request/key-and-phrase.ts';
+import { proxiesOf } from '../../request/obproxies.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { beginOf } from '../../request/when-it-begins.ts';
 import { joined, type Secrets } from '../../run/kept-secrets.ts';
@@ -183,8 +184,7 @@ const FIELDS: readonly FormField[] = [
   {
     id: PHRASE,
     blocks: () => [textField({ id: PHRASE, label: 'Type move out to confirm' })],
-    fault: (state) =>
-      /^\s*move\s+out\s*$/i.test(typedText(state, PHRASE)) ? undefined : 'Type the two words: move out',
+    fault: (state) => phraseFault(typedText(state, PHRASE)),
   },
 ];
 

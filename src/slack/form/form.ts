@@ -3,9 +3,16 @@ import type { KnownBlock } from '@slack/types';
 import { z } from 'zod';
 import { clusterKey, type Host, isOffline, sortedHosts } from '../../request/cluster.ts';
 import type { LeftOut, Start, Terms } from '../../request/events.ts';
+import { MAX_WITHOUT_PAUSE } from '../../request/first-cluster-alone.ts';
 import { moveWith, staying } from '../../request/move.ts';
-import { checkRules, type Finding, namedIn, type OcpFacts, type Plan } from '../../request/move-out-rules.ts';
 import { fold, type MoveRequest } from '../../request/request.ts';
+import {
+  checkRules,
+  type Finding,
+  namedIn,
+  type OcpFacts,
+  type Plan,
+} from '../../request/what-blocks-or-warns.ts';
 import type { Secrets } from '../../run/kept-secrets.ts';
 import type { Ocp } from '../../run/ocp-port.ts';
 import { questionsFor, type TakeOver, type TakeOverQuestions } from '../../run/take-over-questions.ts';
@@ -145,11 +152,9 @@ export function isKept({ questions, typed }: Form, host: Host): boolean {
   return isLeftOut && (questions === undefined || isOffline(host));
 }
 
-const MANY = 5;
-
 /** Whether the others wait after the first one. By default only if there are many. */
 export function isPausedAfterFirst({ parts, typed }: Form): boolean {
-  return parts.length > 1 && (typed.pauseAfterFirst ?? parts.flat().length > MANY);
+  return parts.length > 1 && (typed.pauseAfterFirst ?? parts.flat().length > MAX_WITHOUT_PAUSE);
 }
 
 export function termsOf(form: Form): Terms {

@@ -1,7 +1,7 @@
 /** What happens in the form: picking, choices that bring other fields, Check Again, and the submission. */
 import type { App, BlockAction, ButtonAction, ViewClosedAction, ViewSubmitAction } from '@slack/bolt';
 import { clusterKey } from '../../request/cluster.ts';
-import type { OcpFacts } from '../../request/move-out-rules.ts';
+import type { OcpFacts } from '../../request/what-blocks-or-warns.ts';
 import { type Asked, openRequest } from '../../run/act.ts';
 import { failureOf } from '../../run/world.ts';
 import { type Bot, lineAbout, type Outcome } from '../bot.ts';

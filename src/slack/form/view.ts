@@ -8,7 +8,7 @@ import {
   clusterKey,
 } from '../../request/cluster.ts';
 import type { Terms } from '../../request/events.ts';
-import { setClocks } from '../../request/reasons.ts';
+import { setClocks } from '../../request/stop-reasons.ts';
 import type { TakeOver } from '../../run/take-over-questions.ts';
 import type { Shown } from '../bot.ts';
 import { warningLines } from '../card/card.ts';

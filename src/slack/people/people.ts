@@ -1,7 +1,7 @@
 /** What Slack says of people. Who may do what is decided in request/who-may.ts. */
 import type { WebClient } from '@slack/web-api';
 import { z } from 'zod';
-import type { NotAllowed, Role, Roster } from '../../request/who-may.ts';
+import { type Role, type Roster, whyNotInRole } from '../../request/who-may.ts';
 import { keptAnswers } from '../../run/kept-answers.ts';
 import type { People } from '../../run/ports.ts';
 import { platformError } from '../connection/clients.ts';
@@ -21,16 +21,12 @@ export function createPeople(client: WebClient, settings: PeopleSettings): Peopl
   const members = keptAnswers(KEPT_MS, (channel) => readMembers(client, channel));
   const isFullMember = keptAnswers(KEPT_MS, async (id) => readMember(client, id, await settings.identity));
   const group = keptAnswers(KEPT_MS, (id) => readGroup(client, id));
-  async function whyNot(person: string, role: Role): Promise<NotAllowed | undefined> {
-    if (role !== 'member' && !(await members(settings.channel)).includes(person)) return 'not in the channel';
-    if (role === 'viewer') return undefined;
-    if (!(await isFullMember(person))) return 'no full member';
-    if (role === 'member') return undefined;
-    const listed = role === 'requester' ? settings.requesters : settings.approvers;
-    if (listed === undefined || listed.people.includes(person)) return undefined;
-    const inGroups = (await Promise.all(listed.groups.map(group))).flat();
-    return inGroups.includes(person) ? undefined : 'not on the list';
-  }
+  const whyNot = (person: string, role: Role) =>
+    whyNotInRole(person, role, role === 'requester' ? settings.requesters : settings.approvers, {
+      isInChannel: async () => (await members(settings.channel)).includes(person),
+      isFullMember: () => isFullMember(person),
+      isInGroup: async (id) => (await group(id)).includes(person),
+    });
   return {
     whyNot: (person, role) => whyNot(person, role).catch(() => 'unknown'),
     async peopleIn(ids) {

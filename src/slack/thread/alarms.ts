@@ -1,5 +1,5 @@
 /** Alarms in the thread of a request. Moveout repeats them every hour while the trouble lasts. */
-import { nextPart } from '../../request/next-part.ts';
+import { nextPart } from '../../request/next-part-and-pause.ts';
 import { hasEnded, type MoveRequest, movingPart } from '../../request/request.ts';
 import { lastingWarnings, warningText } from '../words/describe.ts';
 import type { About } from '../words/time.ts';

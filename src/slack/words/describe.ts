@@ -1,15 +1,17 @@
 /** How a request stands, in words, for the card, the thread, the lists and App Home. */
 import type { Move } from '../../request/events.ts';
-import { nextPart } from '../../request/next-part.ts';
-import { recordOfOcp } from '../../request/ocp-troubles.ts';
-import { heldUp, isWrongAnswer } from '../../request/offers.ts';
+import { isWrongAnswer } from '../../request/failure.ts';
+import { goesAlone } from '../../request/first-cluster-alone.ts';
+import { nextPart } from '../../request/next-part-and-pause.ts';
 import { hasMoved, isReady, isWaiting } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
-import { clockRisk, WARNINGS } from '../../request/reasons.ts';
-import { goesAlone, hasEnded, type MoveRequest, movingPart } from '../../request/request.ts';
+import { MAX_DELAY_MS } from '../../request/reminder-and-deadlines.ts';
+import { hasEnded, type MoveRequest, movingPart } from '../../request/request.ts';
 import { afterColon } from '../../request/sentence.ts';
-import { MAX_DELAY_MS } from '../../request/voting-deadlines.ts';
+import { clockRisk, WARNINGS } from '../../request/stop-reasons.ts';
+import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
 import { beginOfNext } from '../../request/when-it-begins.ts';
+import { heldUp } from '../../request/which-buttons.ts';
 import type { Warning } from '../../run/patience.ts';
 import { escapeText, person, present } from './mrkdwn.ts';
 import { hostsAlong, namesOf, ocpAt, ocpName, partName, routeText } from './names.ts';

@@ -1,6 +1,7 @@
 /** What clusters need after a move, in words: for the card, the thread, lists and App Home. */
 import { clusterKey } from '../../request/cluster.ts';
-import { isGroup, type Kept, type KeptStrategy, type Need } from '../../request/needs.ts';
+import { isGroup, type KeptCluster, type KeptStrategy } from '../../request/cluster-record.ts';
+import type { Need } from '../../request/needs.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import type { CheckedCluster } from '../../run/check-needs.ts';
@@ -80,7 +81,7 @@ export function firstBackupText(all: readonly Lack[], among: Among): string[] {
 }
 
 /** `Grace finishes the move of billing by hand: task 1001 in OCP hz has failed` */
-function byHandText({ byHand, from }: Kept, name: string): string {
+function byHandText({ byHand, from }: KeptCluster, name: string): string {
   const { by = '', task } = byHand ?? {};
   const why = task === undefined ? '' : `: task ${task} in ${ocpName(from)} has failed`;
   return `${person(by)} finishes the move of ${name} by hand${why}`;
@@ -134,7 +135,7 @@ export function hadText({ summary = 'what you wrote down', refusal = '' }: KeptS
   return `${who} had these backups: ${escapeText(summary, 400)}. ${escapeText(refusal, 300)}`.trim();
 }
 
-export function elsewhereText(kept: Kept): string {
+export function elsewhereText(kept: KeptCluster): string {
   const { ocp = '', by = '' } = kept.elsewhere ?? {};
   return `${clusterCode(kept)} is in ${escapeText(ocp, 100)}, says ${person(by)}`;
 }

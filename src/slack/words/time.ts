@@ -2,9 +2,9 @@
 import { DateTime } from 'luxon';
 import prettyMilliseconds from 'pretty-ms';
 import { HOUR_MS } from '../../request/calendar.ts';
-import { type PastMove, pastMovesOf, planOf, usualMs } from '../../request/how-long.ts';
-import type { OcpRecord } from '../../request/ocp-troubles.ts';
+import { nightsOf, type PastMove, pastMovesOf, usualMs } from '../../request/how-long.ts';
 import type { MoveRequest } from '../../request/request.ts';
+import type { OcpRecord } from '../../request/trouble-for-next-cluster.ts';
 import { type CheckedCluster, needsNow } from '../../run/check-needs.ts';
 import { type Warning, warningsOf } from '../../run/patience.ts';
 import { lastSeen, type PartSeen, type Times, type World } from '../../run/world.ts';
@@ -68,7 +68,7 @@ const rounded = (ms: number) => Math.ceil(ms / STEP_MS) * STEP_MS;
 /** Undefined before a cluster has moved between these OCPs. */
 export function planNow(request: MoveRequest, { past = [], now, times }: About) {
   const ms = usualMs(request.terms, [...past, ...pastMovesOf(request)]);
-  return ms === undefined ? undefined : planOf(request, ms, now, times);
+  return ms === undefined ? undefined : nightsOf(request, ms, now, times);
 }
 
 /** `about 03:10`, or `on Thursday about 01:20`. */

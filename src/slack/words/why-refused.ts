@@ -1,5 +1,5 @@
 /** What people are told when Moveout refuses a click or a form, or when that fails. */
-import type { Refusal } from '../../request/decide.ts';
+import type { Refusal } from '../../request/accept-or-refuse-click.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import type { NotAllowed } from '../../request/who-may.ts';
 import { NotKnown, StoreFault } from '../../run/ports.ts';

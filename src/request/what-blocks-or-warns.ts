@@ -163,10 +163,3 @@ function lostWithMove({ cluster, unreadBackups, followers = [] }: OcpFacts): Fin
     ...(unreadBackups.length === 0 ? [] : [{ ...warns(backups), isUnread: true as const }]),
   ];
 }
-
-/** The OBProxy clusters by which applications reach it; undefined when OCP did not say. Never those of a standby. */
-export function proxiesOf(clusters: readonly Pick<Cluster, 'type' | 'proxyClusters'>[]) {
-  const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
-  if (primaries.some(({ proxyClusters }) => proxyClusters === undefined)) return undefined;
-  return primaries.flatMap(({ proxyClusters }) => proxyClusters ?? []);
-}

@@ -1,7 +1,12 @@
 /** The table "Before the move-out" of the product, row by row. */
 import { describe, expect, it } from 'vitest';
 import type { Cluster, ClusterSummary, Task } from '../../src/request/cluster.ts';
-import { checkRules, type Finding, type OcpFacts, type Plan } from '../../src/request/move-out-rules.ts';
+import {
+  checkRules,
+  type Finding,
+  type OcpFacts,
+  type Plan,
+} from '../../src/request/what-blocks-or-warns.ts';
 import { factsOf, hostWith, ORDERS } from '../support/example-cluster.ts';
 
 const ALONE: Plan = { together: ['orders:1002'] };

@@ -1,9 +1,9 @@
 /** Each button: when it is there, who may press it, and what is refused. */
 import { describe, expect, it } from 'vitest';
-import { type Action, decide, type Refusal, seenOf } from '../../src/request/decide.ts';
+import { type Action, decide, type Refusal, seenOf } from '../../src/request/accept-or-refuse-click.ts';
 import type { EventBody, PartEvent, Places, Terms, Why } from '../../src/request/events.ts';
-import { type ActionKind, offers } from '../../src/request/offers.ts';
 import { apply, type MoveRequest } from '../../src/request/request.ts';
+import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
 import type { NotAllowed, Person } from '../../src/request/who-may.ts';
 import {
   ADA,

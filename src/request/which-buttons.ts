@@ -1,10 +1,11 @@
 /** Which buttons a request has now. Who may press them is in who-may.ts. */
 import { clusterKey } from './cluster.ts';
 import type { Place, Places, Way } from './events.ts';
-import { type FailedSubtask, type Failure, WRONG_ANSWERS } from './failure.ts';
+import { type FailedSubtask, isWrongAnswer } from './failure.ts';
+import { goesAlone } from './first-cluster-alone.ts';
 import { isWaiting, mayHaveLeft, type Part } from './part.ts';
 import type { RequestPart } from './part-history.ts';
-import { goesAlone, hasEnded, type MoveRequest, movingPart } from './request.ts';
+import { hasEnded, type MoveRequest, movingPart } from './request.ts';
 import { isTakenBefore } from './where-it-is.ts';
 
 /** In the order in which a card has them. */
@@ -49,7 +50,7 @@ export function offers(request: MoveRequest, places?: Places): readonly ActionKi
   return hasEnded(request) ? [] : ACTION_KINDS.filter((kind) => can[kind]);
 }
 
-/** What can be done about a part that stands still. Finish by Hand is always there. */
+/** What can be done about a part that has stopped. Finish by Hand is always there. */
 export function waysOf(part: Part, places: Places = {}): readonly Way[] {
   const { call, halt, goal, clusters, knownPlaces } = part;
   const seen = Object.entries(places).filter(([, place]) => place !== 'unknown');
@@ -83,10 +84,6 @@ export function heldUp({ parts }: Pick<MoveRequest, 'parts'>): readonly number[]
 export function skippable({ halt, notes }: RequestPart): readonly FailedSubtask[] {
   const subtasks = halt === 'failed' ? (notes.stop?.task?.subtasks ?? []) : [];
   return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
-}
-
-export function isWrongAnswer(failure?: Failure): boolean {
-  return failure?.kind !== undefined && failure.kind in WRONG_ANSWERS;
 }
 
 /** The OCP that may need new answers before it takes clusters over, and these clusters. Undefined if there is none. */

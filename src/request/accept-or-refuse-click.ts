@@ -1,9 +1,9 @@
 /** Decides what a click on a button leads to: events to store, or a refusal. */
 import type { EventBody, Places, Terms, Way } from './events.ts';
-import { type ActionKind, heldUp, offers, skippable } from './offers.ts';
 import { isWaiting } from './part.ts';
 import { type MoveRequest, partOnItsWay } from './request.ts';
 import { hasApproved } from './vote.ts';
+import { type ActionKind, heldUp, offers, skippable } from './which-buttons.ts';
 import { type Person, whyNot } from './who-may.ts';
 
 export interface Action {

@@ -1,4 +1,4 @@
-/** The key under which the credentials are exported. It is a secret, so no sentence here repeats any of it. */
+/** The encryption key of the credential file, and the phrase that confirms a request. The key is a secret: no sentence repeats it. */
 const KINDS = [/[0-9]/, /[A-Z]/, /[a-z]/, /[~!@#%^&*_+=\\|(){}[\]:;,.?/-]/];
 
 /** What is wrong with a key, exactly as it was typed; undefined when it may be used. */
@@ -12,4 +12,9 @@ export function keyFault(key: string): string | undefined {
     return 'Use at least three of: digits, upper case, lower case, signs.';
   // If something on the way escaped an ampersand, the key that people stored would not open the file.
   return /&(amp|lt|gt);/.test(key) ? 'Leave out &amp; &lt; and &gt;' : undefined;
+}
+
+/** Upper and lower case do not matter. */
+export function phraseFault(phrase: string): string | undefined {
+  return /^\s*move\s+out\s*$/i.test(phrase) ? undefined : 'Type the two words: move out';
 }

@@ -1,7 +1,8 @@
 /** Why a part has stopped and what helps, one row per reason. Card, thread, status and health use it. */
 import type { Why } from './events.ts';
-import { type ActionKind, isWrongAnswer } from './offers.ts';
+import { isWrongAnswer } from './failure.ts';
 import type { RequestPart } from './part-history.ts';
+import type { ActionKind } from './which-buttons.ts';
 
 export interface ReasonContext {
   /** The one that was asked, such as `OCP sh`. */

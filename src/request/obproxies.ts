@@ -1,0 +1,15 @@
+/** OBProxies that link to a cluster must still find it after the move. */
+import type { Cluster } from './cluster.ts';
+import type { Move, Terms } from './events.ts';
+
+/** The OBProxy clusters by which applications reach it; undefined when OCP did not say. Never those of a standby. */
+export function proxiesOf(clusters: readonly Pick<Cluster, 'type' | 'proxyClusters'>[]) {
+  const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
+  if (primaries.some(({ proxyClusters }) => proxyClusters === undefined)) return undefined;
+  return primaries.flatMap(({ proxyClusters }) => proxyClusters ?? []);
+}
+
+/** Whether the old OCP is to keep the address of the cluster for its OBProxies. Only if one may link to it, never for a standby. */
+export function keepsClusterInfo(terms: Terms, approved: Move, today: Cluster) {
+  return today.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && terms.keepClusterInfo;
+}
