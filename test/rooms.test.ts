@@ -19,9 +19,9 @@ const ROOMS: readonly { room: string; ours: readonly string[]; packages?: readon
     packages: ['node:crypto', 'node:util', 'node-cron', 'p-queue', 'p-timeout', 'zod'],
   },
   { room: 'store', ours: ['request', ...PORTS, 'store'] },
-  { room: 'ocp', ours: ['request', ...PORTS, 'run/kept-answers.ts', 'ocp', 'monitoring/log.ts'] },
+  { room: 'ocp', ours: ['request', ...PORTS, 'run/cache.ts', 'ocp', 'monitoring/log.ts'] },
   { room: 'slack', ours: ['request', 'run', 'slack', 'monitoring/log.ts'] },
-  { room: 'monitoring', ours: ['request', ...PORTS, 'run/kept-answers.ts', 'monitoring', GUARD] },
+  { room: 'monitoring', ours: ['request', ...PORTS, 'run/cache.ts', 'monitoring', GUARD] },
   { room: 'practice', ours: ['practice', 'simulators/ocp', 'ocp', 'request', ...PORTS, 'monitoring/log.ts'] },
   { room: 'simulators/slack', ours: ['simulators/slack', GUARD] },
   {

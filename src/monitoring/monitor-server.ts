@@ -4,7 +4,7 @@ import { createServer, type ServerResponse } from 'node:http';
 import pTimeout from 'p-timeout';
 import type { Registry } from 'prom-client';
 import { reasonOf } from '../request/sentence.ts';
-import { keptAnswer } from '../run/kept-answers.ts';
+import { cached } from '../run/cache.ts';
 
 export interface HealthCheck {
   readonly name: string;
@@ -25,7 +25,7 @@ interface Served {
 
 export async function serveMonitor(served: Served) {
   const { host, port, registry, checks, isAtWork, keepMs } = served;
-  const healthNow = keptAnswer(keepMs, () => readHealth(checks, isAtWork()));
+  const healthNow = cached(keepMs, () => readHealth(checks, isAtWork()));
   async function answer(path: string | undefined, response: ServerResponse): Promise<void> {
     // For all probes. Trouble with an OCP or a move must not restart the process: it is needed just then.
     if (path === '/livez') return reply(response, 200, 'alive\n');

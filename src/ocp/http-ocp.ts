@@ -1,6 +1,6 @@
 /** Implements the port `Ocp` with calls to OCP's API. Copies and local OCPs use it, too, with another transport. */
 import { z } from 'zod';
-import { keptAnswer } from '../run/kept-answers.ts';
+import { cached } from '../run/cache.ts';
 import type { Ocp } from '../run/ocp-port.ts';
 import { type ApiOptions, type OcpApi, openOcpApi } from './api.ts';
 import { backupCalls } from './backups.ts';
@@ -25,8 +25,7 @@ export type HttpOcp = ReturnType<typeof openHttpOcp>;
 export function openHttpOcp(connection: OcpConnection, options: ApiOptions) {
   const { steady } = options;
   const api = openOcpApi(connection, options);
-  const shared = <T>(ms: number, read: () => Promise<T>) =>
-    keptAnswer(ms, read, () => steady.now().getTime());
+  const shared = <T>(ms: number, read: () => Promise<T>) => cached(ms, read, () => steady.now().getTime());
   const version = shared(VERSION_MS, () => readVersion(api));
   const hasMoveOutOptions = async () => (await version()) >= WITH_OPTIONS;
   const lists = listsOf(api);

@@ -62,3 +62,7 @@ export const taskFailure = z.object({
 export function isWrongAnswer(failure?: Failure): boolean {
   return failure?.kind !== undefined && failure.kind in WRONG_ANSWERS;
 }
+
+export interface Cannot {
+  readonly cannot: Failure;
+}

@@ -1,22 +1,14 @@
 /** Makes OCP follow the events of a request. What comes next is decided in request/next-step.ts; here it is done. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { HOUR_MS } from '../request/calendar.ts';
 import { isAtRest } from '../request/cluster.ts';
 import type { PartEvent, RequestEvent } from '../request/events.ts';
-import { pastMovesOf } from '../request/how-long.ts';
 import { isDriven, nextPart } from '../request/next-part-and-pause.ts';
 import { nextStep } from '../request/next-step.ts';
 import { foldPart, mayHaveLeft } from '../request/part.ts';
 import type { RequestPart } from '../request/part-history.ts';
-import { dueOf, hasTriedTooLong } from '../request/reminder-and-deadlines.ts';
-import {
-  hasEnded,
-  isPausedAfterGap,
-  type MoveRequest,
-  mayNeedSomething,
-  partOnItsWay,
-} from '../request/request.ts';
+import { hasTriedTooLong } from '../request/reminder-and-deadlines.ts';
+import { isPausedAfterGap, type MoveRequest, partOnItsWay } from '../request/request.ts';
 import { REASONS } from '../request/stop-reasons.ts';
 import { learned, ocpRecordId, shownBy } from '../request/trouble-for-next-cluster.ts';
 import { ABORTED } from '../request/what-blocks-or-warns.ts';
@@ -25,15 +17,16 @@ import { canStay } from '../request/where-it-is.ts';
 import { heldUp } from '../request/which-buttons.ts';
 import { pauseAfterGap } from './after-a-gap.ts';
 import { checkNeeds } from './check-needs.ts';
-import { checkTakeOver } from './check-take-over.ts';
-import { forgetSecrets, knownSecrets } from './kept-secrets.ts';
-import { type Looked, look } from './look.ts';
-import { inTrouble, nextSubtask, notRecorded, whenItLasts } from './patience.ts';
-import { followPart, recordApproved } from './record-clusters.ts';
-import { setBackups } from './steps/backups.ts';
-import { steerTask, whyTaskFailed } from './steps/failed-task.ts';
-import { arrive, deleteHosts, leave } from './steps/move-cluster.ts';
-import { checkPart, prepare } from './steps/prepare.ts';
+import { knownSecrets } from './keep-and-delete-secrets.ts';
+import { type Looked, look } from './look-at-all-ocps.ts';
+import { afterError, nextSubtask, noteStoreFault, retryThenStop } from './nothing-waits-forever.ts';
+import { checkTakeOver } from './precheck.ts';
+import { followPart } from './record-clusters.ts';
+import { checkPart, prepare } from './steps/check-again-before-start.ts';
+import { deleteHosts } from './steps/delete-hosts.ts';
+import { arrive, leave } from './steps/move-out-and-take-over.ts';
+import { steerTask, whyTaskFailed } from './steps/retry-skip-or-roll-back.ts';
+import { setBackups } from './steps/set-backups.ts';
 import {
   isOver,
   type Job,
@@ -76,10 +69,10 @@ async function advance(world: World, id: string, at: number, isHeld = false): Pr
     // A part that can continue is the work of advanceNext.
     if (!isDriven(withLooks(request), at) || (isHeld && part.halt === undefined)) return undefined;
     const job: Job = { ...lookingAt(world, request, at, part), record: recorder(world, request, at) };
-    const done = await step(job).catch((error: unknown) => inTrouble(job, error));
-    const result = 'again' in done ? staysAfterAWhile(job, done) : done;
+    const done = await step(job).catch((error: unknown) => afterError(job, error));
+    const result = 'again' in done ? endIfTooLate(job, done) : done;
     if ('again' in result) return result.again;
-    await job.record(...result.events).catch((error: unknown) => notRecorded(job, error));
+    await job.record(...result.events).catch((error: unknown) => noteStoreFault(job, error));
     job.last.trouble = undefined;
   }
 }
@@ -139,7 +132,7 @@ async function step(job: Job): Promise<StepResult> {
   const hasNoneMoved = Object.values(seen.places).every((place) => ['old', 'unknown'].includes(place));
   // After a gap the request has just been paused, so look at it again.
   if (!mayHaveLeft(part) && (await pauseAfterGap(world))) return { again: world.clock.now() };
-  const notYet = hasNoneMoved ? whenNotYet(job) : undefined;
+  const notYet = hasNoneMoved ? waitForStart(job) : undefined;
   if (notYet !== undefined) return notYet;
   const next = nextStep(part, seen);
   // While an OCP is silent the same row decides every few seconds.
@@ -178,7 +171,7 @@ async function canBeginNow(job: Job): Promise<boolean> {
 }
 
 /** Waits for the start time, or ends a part that has missed it. Undefined when the part may begin, or has begun. */
-function whenNotYet({ world, request, part, last }: Job): StepResult | undefined {
+function waitForStart({ world, request, part, last }: Job): StepResult | undefined {
   if (mayHaveLeft(part) || part.halt !== undefined) return undefined;
   if (request.isPaused) return { again: later(world, world.pace.watch) };
   const now = world.clock.now();
@@ -192,7 +185,7 @@ function whenNotYet({ world, request, part, last }: Job): StepResult | undefined
   return until === part.notes.waitsUntil ? { again: begin } : { events: [{ type: 'waits', until }] };
 }
 
-function staysAfterAWhile({ world, part, last }: Job, again: StepResult): StepResult {
+function endIfTooLate({ world, part, last }: Job, again: StepResult): StepResult {
   if (!canStay(part, last) || !hasTriedTooLong(part, world.clock.now())) return again;
   return { events: [{ type: 'ended', how: 'stays', reason: part.notes.stop?.failure?.message }] };
 }
@@ -206,16 +199,17 @@ async function withDetails(
   const { call } = part;
   const [event] = events;
   if (event?.type === 'stopped') {
-    if (event.why === 'silent') return whenItLasts(job, 'silent', { message: fault ?? '', ocp: unclear[0] });
+    if (event.why === 'silent')
+      return retryThenStop(job, 'silent', { message: fault ?? '', ocp: unclear[0] });
     // These are about the OCP of the call. Another one may be silent, too.
-    if (REASONS[event.why].lasts) return whenItLasts(job, event.why);
+    if (REASONS[event.why].lasts) return retryThenStop(job, event.why);
     // `fault` names the third OCP that has it.
     if (Object.values(event.places ?? {}).includes('elsewhere') && fault !== undefined)
       return { events: [{ ...event, failure: { message: fault } }] };
     if (call.is === 'task' && last.task !== undefined)
       return { events: [{ ...event, ...(await whyTaskFailed(job, last.task, call.step)) }] };
   }
-  if (event?.type === 'went on') return { events: [event, ...(await whatIsReady(job))] };
+  if (event?.type === 'went on') return { events: [event, ...(await checkAfterSilence(job))] };
   if (event?.type === 'ended') {
     // The part has ended, so people can now read what its clusters lack.
     await checkNeeds(world, request, { ...part, ...foldPart(part, event) });
@@ -226,7 +220,7 @@ async function withDetails(
 }
 
 /** The OCPs answer again. Checks that they also answer all that the next step asks, and throws if not. */
-async function whatIsReady(job: Job): Promise<readonly PartEvent[]> {
+async function checkAfterSilence(job: Job): Promise<readonly PartEvent[]> {
   const { world, request, part } = job;
   const { halt, call, goal, moves } = part;
   if (halt !== 'silent' || call.is !== 'none') return [];
@@ -236,37 +230,4 @@ async function whatIsReady(job: Job): Promise<readonly PartEvent[]> {
     await checkTakeOver(ocpAt(world, request, goal), next, await knownSecrets(world.vault, request.id));
   // Drops other results: the rules are checked again when the part begins.
   return event?.type === 'delivered' ? [event] : [];
-}
-
-/** Works on the request as a whole: reminds people, ends it when nobody decides, deletes secrets, checks needs. */
-export async function advanceVote(world: World, id: string): Promise<Date | undefined> {
-  for (;;) {
-    const stored = await world.store.read(id);
-    if (stored === undefined) return undefined;
-    const { request } = stored;
-    // Runs each time, so that no caller has to report a change.
-    await forgetSecrets(world.vault, request);
-    await recordApproved(world, request);
-    let isUnsure = false;
-    for (const part of request.parts) isUnsure = (await checkNeeds(world, request, part)) || isUnsure;
-    const secondLook = isUnsure ? later(world, world.pace.surprise) : undefined;
-    if (hasEnded(request)) return secondLook ?? clearUp(world, request);
-    const owed = dueOf(request, world.clock.now(), world.times.approvalTtlMs);
-    if (owed instanceof Date || owed === undefined) return secondLook ?? owed;
-    const at = world.clock.now().toISOString();
-    await world.store.append(request, [{ ...owed, at, actor: 'moveout' }]);
-    world.jobs.wake(id);
-  }
-}
-
-/** It is archived when Slack was told everything, and the thread has nothing more to say in the morning. */
-async function clearUp(world: World, request: MoveRequest): Promise<Date | undefined> {
-  const { id, seq } = request;
-  world.seen.delete(id);
-  world.pastMoves.set(id, pastMovesOf(request));
-  const { postedSeq, isMorningOver } = await world.store.cursor(id);
-  if (postedSeq < seq) return later(world, world.pace.watch);
-  if (request.parts.some(mayNeedSomething) && !isMorningOver) return later(world, HOUR_MS);
-  await world.store.archive(id);
-  return undefined;
 }

@@ -12,7 +12,7 @@ import type { KeptCluster } from '../request/cluster-record.ts';
 import { type Need, needsOf, recordAfterLook, type SeenBackup, type SeenCluster } from '../request/needs.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
-import { seenIn } from './find-cluster.ts';
+import { seenIn } from './ocp-has-cluster.ts';
 import type { Backups, Ocp } from './ocp-port.ts';
 import { readListing } from './read-facts.ts';
 import { followPart, recordOf, tenantOf } from './record-clusters.ts';

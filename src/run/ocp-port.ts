@@ -49,7 +49,7 @@ export interface MoveOutOrder {
   readonly deleteHostIds: readonly number[];
   /** Hosts on which OCP executes nothing. */
   readonly skipHostIds: readonly number[];
-  /** Whether its config server goes on answering for the cluster; false unless told. */
+  /** Whether its config server goes on answering for the cluster; false if absent. */
   readonly keepClusterInfo?: boolean | undefined;
 }
 

@@ -2,7 +2,7 @@
 import pTimeout from 'p-timeout';
 import { isAtRest, type Listing } from '../request/cluster.ts';
 import { isOcpsOwn } from '../request/cluster-record.ts';
-import { taskOn } from './find-cluster.ts';
+import { taskOn } from './ocp-has-cluster.ts';
 import type { Ocp } from './ocp-port.ts';
 import { Blocked } from './ports.ts';
 import { failureOf, type World } from './world.ts';

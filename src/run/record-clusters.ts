@@ -13,7 +13,7 @@ import { isWaiting } from '../request/part.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
 import { addressesOf, isSameCluster } from '../request/same-cluster.ts';
-import { findCluster } from './find-cluster.ts';
+import { findCluster } from './ocp-has-cluster.ts';
 import { type BackupStrategy, backupStrategy, type Ocp } from './ocp-port.ts';
 import { Blocked, StoreFault, type Vault } from './ports.ts';
 import { ocpNamed, type World } from './world.ts';

@@ -27,7 +27,7 @@ import type {
 export const PACE = {
   /** Between two looks at a running task. */
   follow: 1_000,
-  /** Between two looks at what stands still: somebody may go on with it in a console. */
+  /** Between two looks at a part that has stopped: somebody may go on with it in a console. */
   watch: 15_000,
   secondLook: 2_000,
   /** How long an OCP may take to say whether it has a cluster, before another one takes that over. */
@@ -74,7 +74,7 @@ export interface PartSeen {
   /** What is not known, or cannot be done now. `isOurs`: Moveout cannot record it. */
   trouble?: (Lasting & { readonly isOurs?: boolean | undefined }) | undefined;
   running?: Lasting | undefined;
-  /** The cluster has left, and its hosts should follow. `isAsked`: the OCP was told to delete them. */
+  /** The cluster has left, and its hosts should follow. `isAsked`: Moveout has asked the OCP to delete them. */
   leaving?: { readonly since: Date; isAsked?: true; refusal?: Failure | undefined } | undefined;
   steeredAt?: Date | undefined;
   triedAt?: Date | undefined;

@@ -3,11 +3,12 @@ import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import { aboutRequest, type Log, logDecisions } from '../monitoring/log.ts';
 import { reasonOf } from '../request/sentence.ts';
-import { forgetStaleSecrets } from '../run/act.ts';
-import { advanceHeldUp, advanceNext, advanceVote } from '../run/advance.ts';
+import { advanceHeldUp, advanceNext } from '../run/advance.ts';
+import { advanceRequest } from '../run/advance-request.ts';
 import { pauseAfterGap, SIGN_EVERY_MS } from '../run/after-a-gap.ts';
+import { cachedBy } from '../run/cache.ts';
 import { checkAllClusters } from '../run/check-needs.ts';
-import { keptAnswers } from '../run/kept-answers.ts';
+import { forgetStaleSecrets } from '../run/keep-and-delete-secrets.ts';
 import { createLoop, everyHour, type LoopOptions } from '../run/loop.ts';
 import type { Clock } from '../run/ports.ts';
 import { PACE, type Pace, readPastMoves, type World } from '../run/world.ts';
@@ -54,7 +55,7 @@ export interface Start {
   readonly hours?: typeof everyHour;
 }
 
-const ADVANCE = { vote: advanceVote, next: advanceNext, 'held up': advanceHeldUp };
+const ADVANCE = { vote: advanceRequest, next: advanceNext, 'held up': advanceHeldUp };
 const SILENT_MS = 3_000;
 
 export type Stop = () => unknown;
@@ -125,7 +126,7 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
     await app.stop();
   });
   /** Links to cards, each asked for once. The key has the card's own channel, since MOVEOUT_CHANNEL may have changed. */
-  const links = keptAnswers(Number.POSITIVE_INFINITY, async (card) => {
+  const links = cachedBy(Number.POSITIVE_INFINITY, async (card) => {
     const [place = '', message_ts = ''] = card.split(' ');
     return (await interactive.chat.getPermalink({ channel: place, message_ts })).permalink;
   });

@@ -47,7 +47,7 @@ const BREAKS: readonly Break[] = [
   {
     sentence:
       'Another OCP gets the cluster only after its online hosts were deleted from the old one, or after a person has pressed Retry',
-    file: 'run/steps/move-cluster.ts',
+    file: 'run/steps/delete-hosts.ts',
     search: 'if (chosen.length === 0)',
     replacement: 'if (true)',
   },
@@ -60,7 +60,7 @@ const BREAKS: readonly Break[] = [
   {
     sentence:
       "The credential file is in the requester's direct messages before the cluster leaves, and opens with that key only",
-    file: 'run/steps/prepare.ts',
+    file: 'run/steps/check-again-before-start.ts',
     search: 'if (move === undefined || request.terms.exportedInConsole)',
     replacement: 'if (true)',
   },
@@ -91,7 +91,7 @@ const BREAKS: readonly Break[] = [
   {
     sentence:
       "If OCP does not allow Moveout's user to move or take over clusters, people read it before anybody approves",
-    file: 'run/check-take-over.ts',
+    file: 'run/precheck.ts',
     search: "(kind === 'still managed' && leaving > 0)",
     replacement: "kind === 'no permission'",
   },

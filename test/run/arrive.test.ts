@@ -1,7 +1,7 @@
 /** Into another OCP: whatever happens, a cluster leaves once, arrives once, and no cluster is left between the two. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
-import { knownSecrets } from '../../src/run/kept-secrets.ts';
+import { knownSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { TakeOverCheck, TakeOverOrder } from '../../src/run/ocp-port.ts';
 import { refusedBySh, takeOverByHand } from '../support/between-ocps.ts';
 import {

@@ -1,7 +1,7 @@
 /** A cluster leaves OCP: its move-out is sent at most once, whatever OCP answers, and people hear what OCP said. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Cluster } from '../../src/request/cluster.ts';
-import { knownSecrets } from '../../src/run/kept-secrets.ts';
+import { knownSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import {
   answerLost,
   delayed,

@@ -1,9 +1,9 @@
 /** What a cluster had it has again, or people read what it lacks: whichever request moved it, and however often. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { clusterKey } from '../../src/request/cluster.ts';
-import { forgetStaleSecrets } from '../../src/run/act.ts';
-import { advanceVote } from '../../src/run/advance.ts';
+import { advanceRequest } from '../../src/run/advance-request.ts';
 import { checkAllClusters, needsNow } from '../../src/run/check-needs.ts';
+import { forgetStaleSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { BackupOutcome } from '../../src/run/ocp-port.ts';
 import { isThere } from '../../src/slack/words/outcome.ts';
 import { aboutNow } from '../../src/slack/words/time.ts';
@@ -257,7 +257,7 @@ it('an old OCP that is no longer in the settings holds up nothing', async () => 
   const id = await world.askInto(['loyalty:1007']);
   expect(stand(await world.run(id))).toBe('arrived');
   const others = world.world().ocps.filter(({ name }) => name !== 'hz');
-  await expect(advanceVote({ ...world.world(), ocps: others }, id)).resolves.toBeDefined();
+  await expect(advanceRequest({ ...world.world(), ocps: others }, id)).resolves.toBeDefined();
 });
 
 it('a second move by hand, before its night: it still gets the backups that it had', async () => {

@@ -1,9 +1,9 @@
 /** Between two OCPs a cluster waits for no program: the password that its new OCP has taken counts. */
 import { afterEach, expect, it } from 'vitest';
-import { checkWithSealed } from '../../src/run/check-take-over.ts';
-import { addSecrets, knownSecrets } from '../../src/run/kept-secrets.ts';
+import { addSecrets, knownSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import { Blocked, type Vault } from '../../src/run/ports.ts';
+import { checkWithSealed } from '../../src/run/precheck.ts';
 import { openVault } from '../../src/store/vault.ts';
 import { moveOf, requestAfter } from '../support/example-request.ts';
 import { memoryFiles } from '../support/memory-files.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { EventBody, PartEvent, RequestEvent } from '../../src/request/events.ts';
 import { fold } from '../../src/request/request.ts';
 import type { ActionKind } from '../../src/request/which-buttons.ts';
-import { asksOcps } from '../../src/run/act.ts';
+import { asksOcps } from '../../src/run/carry-out-click.ts';
 import { questionOf, shortLabelOf } from '../../src/slack/card/button-labels.ts';
 import { termsLines } from '../../src/slack/card/card.ts';
 import { describe } from '../../src/slack/words/describe.ts';

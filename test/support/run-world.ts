@@ -8,10 +8,12 @@ import { nextPart } from '../../src/request/next-part-and-pause.ts';
 import { BrokenHistory, hasEnded, type MoveRequest, partOnItsWay } from '../../src/request/request.ts';
 import type { ActionKind } from '../../src/request/which-buttons.ts';
 import type { NotAllowed, Role } from '../../src/request/who-may.ts';
-import { type Acted, act, openRequest, silentBehind } from '../../src/run/act.ts';
-import { advanceHeldUp, advanceNext, advanceVote } from '../../src/run/advance.ts';
-import { addSecrets, type Secrets } from '../../src/run/kept-secrets.ts';
+import { advanceHeldUp, advanceNext } from '../../src/run/advance.ts';
+import { advanceRequest } from '../../src/run/advance-request.ts';
+import { type Acted, act, silentBehind } from '../../src/run/carry-out-click.ts';
+import { addSecrets, type Secrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
+import { openRequest } from '../../src/run/open-request.ts';
 import { type Delivery, StoreFault } from '../../src/run/ports.ts';
 import { readFacts } from '../../src/run/read-facts.ts';
 import { ocpNamed, PACE, type Pace, type World } from '../../src/run/world.ts';
@@ -159,7 +161,7 @@ export async function createRunWorld({
     try {
       const due = await faults.alive(async () => {
         const looks = [];
-        for (const lane of [advanceVote, advanceNext, advanceHeldUp]) looks.push(await lane(world, id));
+        for (const lane of [advanceRequest, advanceNext, advanceHeldUp]) looks.push(await lane(world, id));
         return looks.filter((look) => look !== undefined).toSorted((a, b) => a.getTime() - b.getTime())[0];
       });
       faultsInARow = 0;

@@ -7,10 +7,10 @@ import type { Move } from '../../request/events.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import { type ActionKind, askedFirst } from '../../request/which-buttons.ts';
 import { whyNot } from '../../request/who-may.ts';
-import { act, asksOcps, personOf, readClicked, silentBehind } from '../../run/act.ts';
-import { joined, knownSecrets, type Secrets } from '../../run/kept-secrets.ts';
+import { act, asksOcps, personOf, readClicked, silentBehind } from '../../run/carry-out-click.ts';
+import { knownSecrets, mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
 import { OcpFault } from '../../run/ocp-port.ts';
-import { questionsFor, readTakeOver, type TakeOverQuestions } from '../../run/take-over-questions.ts';
+import { questionsFor, readTakeOver, type TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
 import { ocpAt } from '../../run/world.ts';
 import { type Bot, type Outcome, type Shown, whyNotLook } from '../bot.ts';
 import { tellPrivately } from '../connection/clients.ts';
@@ -179,7 +179,7 @@ function viewOf(bot: Bot, asked: Asked): Shown {
   ];
   const answer = (state: ViewState) =>
     aboutRequest(decision.id, async () => {
-      const answers = joined(asked.answers ?? {}, answersIn(questions, state));
+      const answers = mergeSecrets(asked.answers ?? {}, answersIn(questions, state));
       const wrong = await whatIsWrong(bot, state, { ...asked, answers });
       return (
         wrong ?? recordDecision(bot, { ...decision, reason: typedText(state, REASON) }, questions && answers)
@@ -197,7 +197,7 @@ async function whatIsWrong(bot: Bot, state: ViewState, asked: Asked): Promise<Ou
   const isTyped = (key: string) =>
     answers.passwords?.[key] !== undefined || answers.proxyro?.[key] !== undefined;
   const parts = [moves.filter((move) => isTyped(clusterKey(move)))];
-  const secrets = joined(await knownSecrets(bot.world.vault, decision.id), answers);
+  const secrets = mergeSecrets(await knownSecrets(bot.world.vault, decision.id), answers);
   const given = { person: decision.person, ocp: questions.ocp, parts, secrets };
   const checked = await checkAnswers(bot, given).catch((error: unknown) => {
     if (!(error instanceof OcpFault)) throw error;

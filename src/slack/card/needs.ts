@@ -4,7 +4,7 @@ import type { KnownBlock, SectionBlock } from '@slack/types';
 import { clusterKey } from '../../request/cluster.ts';
 import { type KeptCluster, withoutBackups } from '../../request/cluster-record.ts';
 import { whyNot } from '../../request/who-may.ts';
-import { personOf } from '../../run/act.ts';
+import { personOf } from '../../run/carry-out-click.ts';
 import type { Bot } from '../bot.ts';
 import { tellPrivately } from '../connection/clients.ts';
 import { type Head, openModal, questionView } from '../form/open-views.ts';

@@ -1,6 +1,6 @@
 /** Who should approve. Slack's list of people cannot be narrowed, so those who cannot approve are refused here. */
 import { whyNot } from '../../request/who-may.ts';
-import { personOf } from '../../run/act.ts';
+import { personOf } from '../../run/carry-out-click.ts';
 import type { Bot } from '../bot.ts';
 import { nameOf } from '../people/people.ts';
 import { field } from '../words/elements.ts';

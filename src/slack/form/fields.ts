@@ -5,7 +5,7 @@ import { keyFault, phraseFault } from '../../request/key-and-phrase.ts';
 import { proxiesOf } from '../../request/obproxies.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { beginOf } from '../../request/when-it-begins.ts';
-import { joined, type Secrets } from '../../run/kept-secrets.ts';
+import { mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
 import { checkboxes, context, type Field, field, option, section, textField } from '../words/elements.ts';
 import { dayText, NOT_OFF_PEAK } from '../words/time.ts';
 import { ASK_FIELD } from './ask-field.ts';
@@ -206,7 +206,7 @@ export function filledIn(form: Form, state: ViewState, ids: readonly string[] = 
 }
 
 export function secretsIn(state: ViewState, form: Form): Secrets {
-  const answers = joined(form.answers ?? {}, answersIn(questionsOf(form), state));
+  const answers = mergeSecrets(form.answers ?? {}, answersIn(questionsOf(form), state));
   return { ...answers, key: typedText(state, KEY) };
 }
 

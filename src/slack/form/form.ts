@@ -13,9 +13,9 @@ import {
   type OcpFacts,
   type Plan,
 } from '../../request/what-blocks-or-warns.ts';
-import type { Secrets } from '../../run/kept-secrets.ts';
+import type { Secrets } from '../../run/keep-and-delete-secrets.ts';
 import type { Ocp } from '../../run/ocp-port.ts';
-import { questionsFor, type TakeOver, type TakeOverQuestions } from '../../run/take-over-questions.ts';
+import { questionsFor, type TakeOver, type TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
 import type { Times } from '../../run/world.ts';
 import type { About } from '../words/time.ts';
 import type { ViewState } from './view-state.ts';

@@ -2,7 +2,7 @@
 import type { App, BlockAction, ButtonAction, ViewClosedAction, ViewSubmitAction } from '@slack/bolt';
 import { clusterKey } from '../../request/cluster.ts';
 import type { OcpFacts } from '../../request/what-blocks-or-warns.ts';
-import { type Asked, openRequest } from '../../run/act.ts';
+import { type Asked, openRequest } from '../../run/open-request.ts';
 import { failureOf } from '../../run/world.ts';
 import { type Bot, lineAbout, type Outcome } from '../bot.ts';
 import { escapeText } from '../words/mrkdwn.ts';

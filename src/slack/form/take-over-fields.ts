@@ -6,15 +6,16 @@ import type { Move, Terms } from '../../request/events.ts';
 import { WRONG_ANSWERS } from '../../request/failure.ts';
 import { enumerate, enumerateNames } from '../../request/sentence.ts';
 import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
-import { checkTakeOver, withReadPasswords } from '../../run/check-take-over.ts';
-import { joined, type Secrets } from '../../run/kept-secrets.ts';
+import { mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
 import type { Named } from '../../run/ocp-port.ts';
+import { withReadPasswords } from '../../run/passwords-from-program.ts';
+import { checkTakeOver } from '../../run/precheck.ts';
 import {
   type Account,
   MAX_TYPED,
   type PasswordQuestion,
   type TakeOverQuestions,
-} from '../../run/take-over-questions.ts';
+} from '../../run/which-passwords-to-ask.ts';
 import { ocpNamed } from '../../run/world.ts';
 import type { Bot } from '../bot.ts';
 import { counted, type Field, field, option, textField } from '../words/elements.ts';
@@ -123,7 +124,7 @@ export function answersIn(questions: TakeOverQuestions | undefined, state: ViewS
   const [only, ...more] = choices.types;
   const hostTypeId = more.length === 0 ? only?.id : Number(chosenValue(state, HOST_TYPE));
   const hosts = asksCredential ? { [ocp]: { credentialId: credentialIn(state), hostTypeId } } : {};
-  return [...typed, { hosts }].reduce(joined, {});
+  return [...typed, { hosts }].reduce(mergeSecrets, {});
 }
 
 /** `ocp` takes the clusters over. If `terms` are there, MOVEOUT_PASSWORD_COMMAND gives the passwords, provided that it is set. */

@@ -9,7 +9,7 @@ import {
 } from '../../request/cluster.ts';
 import type { Terms } from '../../request/events.ts';
 import { setClocks } from '../../request/stop-reasons.ts';
-import type { TakeOver } from '../../run/take-over-questions.ts';
+import type { TakeOver } from '../../run/which-passwords-to-ask.ts';
 import type { Shown } from '../bot.ts';
 import { warningLines } from '../card/card.ts';
 import { troublesAhead } from '../words/describe.ts';

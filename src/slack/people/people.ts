@@ -2,7 +2,7 @@
 import type { WebClient } from '@slack/web-api';
 import { z } from 'zod';
 import { type Role, type Roster, whyNotInRole } from '../../request/who-may.ts';
-import { keptAnswers } from '../../run/kept-answers.ts';
+import { cachedBy } from '../../run/cache.ts';
 import type { People } from '../../run/ports.ts';
 import { platformError } from '../connection/clients.ts';
 
@@ -18,9 +18,9 @@ export interface PeopleSettings {
 const KEPT_MS = 1_000;
 
 export function createPeople(client: WebClient, settings: PeopleSettings): People {
-  const members = keptAnswers(KEPT_MS, (channel) => readMembers(client, channel));
-  const isFullMember = keptAnswers(KEPT_MS, async (id) => readMember(client, id, await settings.identity));
-  const group = keptAnswers(KEPT_MS, (id) => readGroup(client, id));
+  const members = cachedBy(KEPT_MS, (channel) => readMembers(client, channel));
+  const isFullMember = cachedBy(KEPT_MS, async (id) => readMember(client, id, await settings.identity));
+  const group = cachedBy(KEPT_MS, (id) => readGroup(client, id));
   const whyNot = (person: string, role: Role) =>
     whyNotInRole(person, role, role === 'requester' ? settings.requesters : settings.approvers, {
       isInChannel: async () => (await members(settings.channel)).includes(person),

@@ -1,6 +1,6 @@
 /** Makes Slack follow the events of a request: its card, the progress, and a line for each event that matters. */
 import { fold, hasEnded, type MoveRequest, mayNeedSomething, partOnItsWay } from '../../request/request.ts';
-import { warningsOf } from '../../run/patience.ts';
+import { warningsOf } from '../../run/nothing-waits-forever.ts';
 import { type Cursor, type StoredRequest, StoreFault } from '../../run/ports.ts';
 import { lastSeen, later } from '../../run/world.ts';
 import type { Bot } from '../bot.ts';

@@ -12,7 +12,7 @@ import { clockRisk, WARNINGS } from '../../request/stop-reasons.ts';
 import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
 import { beginOfNext } from '../../request/when-it-begins.ts';
 import { heldUp } from '../../request/which-buttons.ts';
-import type { Warning } from '../../run/patience.ts';
+import type { Warning } from '../../run/nothing-waits-forever.ts';
 import { escapeText, person, present } from './mrkdwn.ts';
 import { hostsAlong, namesOf, ocpAt, ocpName, partName, routeText } from './names.ts';
 import { sharedNeeds } from './needs.ts';

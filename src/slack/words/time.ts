@@ -6,7 +6,7 @@ import { nightsOf, type PastMove, pastMovesOf, usualMs } from '../../request/how
 import type { MoveRequest } from '../../request/request.ts';
 import type { OcpRecord } from '../../request/trouble-for-next-cluster.ts';
 import { type CheckedCluster, needsNow } from '../../run/check-needs.ts';
-import { type Warning, warningsOf } from '../../run/patience.ts';
+import { type Warning, warningsOf } from '../../run/nothing-waits-forever.ts';
 import { lastSeen, type PartSeen, type Times, type World } from '../../run/world.ts';
 
 export interface About {

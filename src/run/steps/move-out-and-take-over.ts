@@ -1,29 +1,22 @@
 /** The calls that move a cluster: out of its OCP, and into one. Each is sent once; only a person can have it sent again. */
-import {
-  type ClusterSummary,
-  clusterKey,
-  isOffline,
-  type NamedHost,
-  type Task,
-} from '../../request/cluster.ts';
+import { type ClusterSummary, clusterKey, isOffline, type Task } from '../../request/cluster.ts';
 import type { PartEvent, Step } from '../../request/events.ts';
 import type { Failure } from '../../request/failure.ts';
 import { hostsToDelete } from '../../request/hosts-to-delete.ts';
-import { hostNameIn } from '../../request/move.ts';
 import { keepsClusterInfo } from '../../request/obproxies.ts';
 import { foldPart, mayHaveLeft } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
 import { ownText } from '../../request/what-blocks-or-warns.ts';
 import { isDone } from '../../request/where-it-is.ts';
-import { aboutRecord, checkWithSealed } from '../check-take-over.ts';
-import { findCluster, tasksOn } from '../find-cluster.ts';
-import { forgetWrong } from '../kept-secrets.ts';
-import { look } from '../look.ts';
-import { isRefusal, OcpFault, refusalIn } from '../ocp-port.ts';
+import { forgetWrong } from '../keep-and-delete-secrets.ts';
+import { look } from '../look-at-all-ocps.ts';
+import { findCluster, tasksOn } from '../ocp-has-cluster.ts';
+import { isRefusal, OcpFault } from '../ocp-port.ts';
+import { aboutRecord, checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
 import { recordCluster, recordOf } from '../record-clusters.ts';
-import { isOver, type Job, later, ocpAt, type StepResult } from '../world.ts';
-import { prepare } from './prepare.ts';
+import { type Job, ocpAt, type StepResult } from '../world.ts';
+import { prepare } from './check-again-before-start.ts';
 
 /** Moves a cluster out. Before the first one of a part, the rules are checked again and can still stop the part. */
 export async function leave(job: Job, step: Step): Promise<StepResult> {
@@ -84,7 +77,7 @@ async function sendOnce(
   } catch (error) {
     if (error instanceof OcpFault && error.nextTryMs !== undefined) {
       await job.record({ type: 'put off' });
-      // It is tried again, and people are told when that lasts.
+      // Moveout tries again, and tells people if that lasts.
       throw error;
     }
     // A gateway may have sent it twice: then OCP says no to the second.
@@ -118,36 +111,4 @@ async function isTaken(job: Job, intent: Intent): Promise<boolean> {
   // If the OCP cannot be read now, its refusal counts.
   if (seen.silent.includes(ocpAt(job.world, job.request, intent.step.ocp).name)) return false;
   return seen.task !== undefined || seen.isListed === undefined || isDone(intent.step, seen);
-}
-
-/** The hosts of a cluster that has left are deleted, too: the new OCP must not meet the old one's agents there. */
-export async function deleteHosts(job: Job): Promise<StepResult> {
-  const { world, request, part, last } = job;
-  const cluster = part.call.is === 'none' ? '' : part.call.step.cluster;
-  const ocp = ocpAt(world, request, 'old');
-  const { deleteHosts } = moveIn(part, cluster);
-  const nameOf = (host: NamedHost) => hostNameIn(part, host);
-  const chosen = deleteHosts.filter((host) => !part.notes.keptHosts.includes(nameOf(host)));
-  if (chosen.length === 0) return { events: [{ type: 'hosts deleted', keptHosts: [] }] };
-  last.leaving ??= { since: world.steady.now() };
-  const { leaving } = last;
-  const isLate = leaving.refusal !== undefined || isOver(world, leaving.since, world.pace.hosts);
-  const there = await ocp.hostsLeft(chosen).catch((error: unknown) => {
-    if (!isLate) throw error;
-    return chosen.map((host) => ({ ...host, isOffline: true }));
-  });
-  if (there.length > 0 && !leaving.isAsked && !(await ocp.hasMoveOutOptions())) {
-    leaving.refusal = await ocp.deleteHosts(chosen).then(() => undefined, refusalIn);
-    leaving.isAsked = true;
-    return { again: later(world, world.pace.follow) };
-  }
-  // OCP does not delete an offline host, so do not wait for it.
-  const hosts = there.filter(({ isOffline }) => !isOffline).map(nameOf);
-  if (hosts.length === 0 || (isLate && request.terms.to === undefined)) {
-    last.leaving = undefined;
-    return { events: [{ type: 'hosts deleted', keptHosts: there.map(nameOf) }] };
-  }
-  if (part.halt !== undefined) return { again: later(world, world.pace.watch) };
-  if (!isLate) return { again: later(world, world.pace.secondLook) };
-  return { events: [{ type: 'stopped', why: 'host not deleted', hosts, failure: leaving.refusal }] };
 }

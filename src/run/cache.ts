@@ -1,5 +1,5 @@
 /** Caches each answer for `ms`. Callers that ask at the same time share one read. Errors are not cached. */
-export function keptAnswers<T>(
+export function cachedBy<T>(
   ms: number,
   read: (about: string) => Promise<T>,
   nowMs = () => performance.now(),
@@ -16,7 +16,7 @@ export function keptAnswers<T>(
 }
 
 /** The same for a single question. */
-export function keptAnswer<T>(ms: number, read: () => Promise<T>, nowMs?: () => number): () => Promise<T> {
-  const answer = keptAnswers(ms, read, nowMs);
+export function cached<T>(ms: number, read: () => Promise<T>, nowMs?: () => number): () => Promise<T> {
+  const answer = cachedBy(ms, read, nowMs);
   return () => answer('');
 }

@@ -1,7 +1,12 @@
 /** Each secret is forgotten after its last use, and none before: until its part has ended, a cluster may have to go back. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EventBody, PartEvent, Terms } from '../../src/request/events.ts';
-import { addSecrets, forgetSecrets, knownSecrets, type Secrets } from '../../src/run/kept-secrets.ts';
+import {
+  addSecrets,
+  forgetSecrets,
+  knownSecrets,
+  type Secrets,
+} from '../../src/run/keep-and-delete-secrets.ts';
 import type { Vault } from '../../src/run/ports.ts';
 import { openVault } from '../../src/store/vault.ts';
 import { ARRIVES, first, LEAVES, PAYMENTS, requestAfter, TWO } from '../support/example-request.ts';

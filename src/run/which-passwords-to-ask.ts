@@ -3,7 +3,7 @@ import { type Cluster, clusterKey } from '../request/cluster.ts';
 import type { Move } from '../request/events.ts';
 import { hostsOf } from '../request/move.ts';
 import { proxiesOf } from '../request/obproxies.ts';
-import type { Secrets } from './kept-secrets.ts';
+import type { Secrets } from './keep-and-delete-secrets.ts';
 import type { Ocp } from './ocp-port.ts';
 
 /** Of root@sys, or of proxyro@sys. */

@@ -1,11 +1,14 @@
 /** Keeps the passwords and the key of a request sealed in the vault, and deletes each after its last use. */
+
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
+import { REQUEST_ID } from '../request/events.ts';
 import { type Failure, WRONG_ANSWERS } from '../request/failure.ts';
 import { needsPasswords } from '../request/part.ts';
 import { hasEnded, type MoveRequest } from '../request/request.ts';
 import type { Vault } from './ports.ts';
+import type { World } from './world.ts';
 
 const hostAnswer = z.object({ credentialId: z.number().optional(), hostTypeId: z.number().optional() });
 
@@ -46,10 +49,10 @@ const withoutEmpty = (secrets: Secrets) =>
   Object.fromEntries(Object.entries(secrets).filter(([, one = {}]) => Object.keys(one).length > 0));
 
 export async function addSecrets(vault: Vault, id: string, secrets: Secrets): Promise<void> {
-  await change(vault, id, (known) => joined(known, secrets));
+  await change(vault, id, (known) => mergeSecrets(known, secrets));
 }
 
-export function joined(known: Secrets, newer: Secrets): Secrets {
+export function mergeSecrets(known: Secrets, newer: Secrets): Secrets {
   return {
     ...known,
     ...newer,
@@ -89,4 +92,17 @@ export async function forgetWrong(vault: Vault, id: string, cluster: string, { k
     const { [cluster]: _, ...others } = known[what] ?? {};
     return { ...known, [what]: what === 'hosts' ? {} : others };
   });
+}
+
+/** Deletes secrets that a crash left behind, of requests that were never opened or have ended. Called before requests are taken. */
+export async function forgetStaleSecrets({ vault, store }: Pick<World, 'vault' | 'store'>): Promise<void> {
+  // Secrets of clusters go with their records. A damaged request keeps its own: it may be restored from a backup.
+  for (const id of (await vault.sealed()).filter((one) => REQUEST_ID.test(one))) {
+    const isNeeded = await store.read(id).then(
+      (stored) => stored !== undefined && !hasEnded(stored.request),
+      () => true,
+    );
+    // A Moveout with another bot token may have sealed them, and need them again.
+    if (!isNeeded && (await vault.unseal(id)) !== undefined) await vault.forget(id);
+  }
 }

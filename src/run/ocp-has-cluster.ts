@@ -49,7 +49,7 @@ export const THERE = [
 ];
 
 /** Whether this OCP has the cluster of a record, busy or at rest; undefined while it takes it over, or reaches none of its hosts. */
-async function isThere(ocp: Ocp, record?: ClusterSummary): Promise<boolean | undefined> {
+async function hasCluster(ocp: Ocp, record?: ClusterSummary): Promise<boolean | undefined> {
   if (record === undefined) return false;
   if (record.status === 'TAKINGOVER')
     return (await taskOn(ocp, record))?.state === 'given up' ? false : undefined;
@@ -60,7 +60,7 @@ async function isThere(ocp: Ocp, record?: ClusterSummary): Promise<boolean | und
 export async function seenIn(ocp: Ocp, clusters: readonly ClusterSummary[], move: Move | KeptCluster) {
   try {
     const record = await findIn(ocp, clusters, move);
-    return { record, isThere: await isThere(ocp, record) };
+    return { record, isThere: await hasCluster(ocp, record) };
   } catch {
     return undefined;
   }

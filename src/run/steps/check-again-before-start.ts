@@ -6,13 +6,12 @@ import { hostNameIn, newHosts } from '../../request/move.ts';
 import { proxiesOf } from '../../request/obproxies.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { checkRules, namedIn, type Plan } from '../../request/what-blocks-or-warns.ts';
-import { checkWithSealed } from '../check-take-over.ts';
-import { findCluster } from '../find-cluster.ts';
-import { knownSecrets } from '../kept-secrets.ts';
-import { isRefusal } from '../ocp-port.ts';
+import { findCluster } from '../ocp-has-cluster.ts';
 import { Blocked } from '../ports.ts';
+import { checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
 import { type Job, ocpAt } from '../world.ts';
+import { sendCredentials } from './send-credentials.ts';
 
 /** The next event before the first call; undefined when everything is ready. Throws if something must be tried again. */
 export async function prepare(job: Job): Promise<PartEvent | undefined> {
@@ -22,7 +21,7 @@ export async function prepare(job: Job): Promise<PartEvent | undefined> {
     if (part.notes.begunAt === undefined) return began;
     const move = part.moves.find((one) => !part.notes.delivered.includes(clusterKey(one)));
     if (move === undefined || request.terms.exportedInConsole) return undefined;
-    return { type: 'delivered', cluster: clusterKey(move), file: await deliver(job, move) };
+    return { type: 'delivered', cluster: clusterKey(move), file: await sendCredentials(job, move) };
   } catch (error) {
     if (!(error instanceof Blocked)) throw error;
     return { type: 'stopped', why: 'blocked', failure: error.failure };
@@ -67,18 +66,4 @@ async function requireNewOcp(job: Job, move: Move, now: Cluster): Promise<void> 
   const today = { ...move, type: now.type };
   const order = await checkWithSealed(job, ocpAt(world, request, 'new'), today, part.moves.length);
   if ('cannot' in order) throw new Blocked(order.cannot);
-}
-
-/** Sends the credentials and gives the name of the file. After a crash the file may come twice. */
-async function deliver({ world, request }: Job, move: Move): Promise<string> {
-  const { key } = await knownSecrets(world.vault, request.id);
-  if (key === undefined) throw new Blocked('The encryption key is lost. Ask again, with a new one.');
-  const ocp = ocpAt(world, request, 'old');
-  try {
-    const file = await ocp.exportCredentials(await findCluster(ocp, move), key);
-    await world.delivery.deliver(request, move, file, ocp.howToOpenCredentials);
-    return file.name;
-  } catch (error) {
-    throw isRefusal(error) ? new Blocked(error.message) : error;
-  }
 }

@@ -2,7 +2,7 @@
 
 import type { KeptCluster, KeptStrategy } from '../../request/cluster-record.ts';
 import type { Side } from '../../request/events.ts';
-import { findCluster } from '../find-cluster.ts';
+import { findCluster } from '../ocp-has-cluster.ts';
 import type { BackupOutcome, BackupStrategy, Ocp } from '../ocp-port.ts';
 import { recordOf, settingsOf } from '../record-clusters.ts';
 import { failureOf, isOver, type Job, later, ocpAt, type StepResult, type World } from '../world.ts';

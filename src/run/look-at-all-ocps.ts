@@ -11,7 +11,7 @@ import {
   type Seen,
   taskThatMatters,
 } from '../request/where-it-is.ts';
-import { type Found, lookAt, lookElsewhere } from './look-at-ocp.ts';
+import { type Found, lookAt, lookElsewhere } from './look-at-one-ocp.ts';
 import { OcpFault, unlessRefused } from './ocp-port.ts';
 import { readCallTask } from './read-task.ts';
 import { needsSecondLook } from './second-look.ts';
@@ -24,7 +24,7 @@ export interface Looked extends Seen {
   /** Names of the OCPs that do not say whether they have its clusters; undefined if none was asked. */
   readonly unclear?: readonly string[];
   readonly isEmpty?: boolean;
-  /** It is not as our calls have put it, and was seen so for less than a minute; or somebody works on it, too. */
+  /** A list has shown something unexpected for less than a minute, or somebody works on the cluster in a console. */
   readonly isUnsure?: boolean;
   readonly fault?: string | undefined;
 }
@@ -72,7 +72,7 @@ function believed(job: Looking, seen: Looked): Looked {
   last.surprise = surprise;
   if (!needsSecondLook(world, surprise, seen.isEmpty)) return seen;
   const places = Object.fromEntries(part.clusters.map((key) => [key, 'unknown' as const]));
-  const fault = 'An OCP lists it where Moveout has not put it. Moveout looks again in a minute.';
+  const fault = 'An OCP lists it where Moveout has not moved it. Moveout looks again in a minute.';
   return { ...seen, places, isListed: undefined, task: undefined, isUnsure: true, fault };
 }
 

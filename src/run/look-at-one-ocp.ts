@@ -3,7 +3,7 @@ import pTimeout from 'p-timeout';
 import { type ClusterSummary, clusterKey } from '../request/cluster.ts';
 import type { Move, Side } from '../request/events.ts';
 import { isDue, isNeeded, type SeenTask } from '../request/where-it-is.ts';
-import { findIn, reachesHost, seenIn, THERE, taskOn } from './find-cluster.ts';
+import { findIn, reachesHost, seenIn, THERE, taskOn } from './ocp-has-cluster.ts';
 import type { Ocp } from './ocp-port.ts';
 import { readListing } from './read-facts.ts';
 import { failureOf, type Looking, ocpNamed } from './world.ts';
@@ -70,10 +70,10 @@ async function withoutRecord({ part }: Looking, side: Side, ocp: Ocp, move: Move
 async function withRecord({ part }: Looking, side: Side, ocp: Ocp, record: ClusterSummary): Promise<Seen> {
   const { id, status } = record;
   const key = clusterKey(record);
-  const isPut = part.knownPlaces[key] === side;
+  const isKnownThere = part.knownPlaces[key] === side;
   if (THERE.includes(status)) {
     // After our own call the list is enough.
-    const isOurs = isPut || (part.call.is !== 'none' && part.call.step.ocp === side);
+    const isOurs = isKnownThere || (part.call.is !== 'none' && part.call.step.ocp === side);
     if (isOurs || (await reachesHost(ocp, record))) return { isThere: true };
     const fault = `OCP ${ocp.name} lists ${key}, and reaches none of its hosts.`;
     return { isThere: undefined, isSilent: true, fault };
@@ -89,7 +89,7 @@ async function withRecord({ part }: Looking, side: Side, ocp: Ocp, record: Clust
   if (task.state === 'given up') return { isThere: name === 'leave' };
   const is = task.state === 'failed' ? 'failed' : task.isUndo ? 'undoing' : 'running';
   return {
-    isThere: isPut,
+    isThere: isKnownThere,
     task: { id: task.id, clusterId: id, step: { name, cluster: key, ocp: side }, is },
   };
 }

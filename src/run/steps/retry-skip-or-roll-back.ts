@@ -5,8 +5,8 @@ import type { Failure } from '../../request/failure.ts';
 import type { Call } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
 import { subtaskName } from '../../request/sentence.ts';
-import { checkWithSealed } from '../check-take-over.ts';
 import { type Ocp, OcpFault, refusalIn } from '../ocp-port.ts';
+import { checkWithSealed } from '../precheck.ts';
 import { readTask } from '../read-task.ts';
 import { failureOf, type Job, later, ocpAt, type StepResult } from '../world.ts';
 
@@ -54,7 +54,7 @@ export async function steerTask(job: Job): Promise<StepResult> {
   if (!(await job.record({ type: 'steered' }))) return again;
   job.last.steeredAt = world.steady.now();
   const failure =
-    why ?? (await send(ocp, task, call).then(nothing, (error: unknown) => whyRefused(job, call, error)));
+    why ?? (await callOcp(ocp, task, call).then(nothing, (error: unknown) => whyRefused(job, call, error)));
   if (failure === undefined) return again;
   job.last.steeredAt = undefined;
   return { events: [{ type: 'stopped', why: 'failed', failure, task: part.notes.stop?.task }] };
@@ -86,7 +86,7 @@ function isFinal(task: Task, { step }: Pick<TaskCall, 'step'>): boolean {
   return task.prohibitRollback && !task.isUndo && step.name === 'arrive';
 }
 
-async function send(ocp: Ocp, task: Task, { wish, skip = [], step }: TaskCall): Promise<void> {
+async function callOcp(ocp: Ocp, task: Task, { wish, skip = [], step }: TaskCall): Promise<void> {
   if (wish === 'retry' && skip.length === 0) return ocp.retryTask(task.id);
   if (wish === 'undo') {
     // A rollback that has failed can only be retried.

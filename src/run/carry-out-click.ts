@@ -1,15 +1,13 @@
-/** Does what people ask for in Slack: opens a request, or carries out a click on its card. */
-import { createHash } from 'node:crypto';
 import { type Action, decide, type Now, type Refusal } from '../request/accept-or-refuse-click.ts';
-import { REQUEST_ID, type RequestEvent, type Terms, type Way } from '../request/events.ts';
+import type { RequestEvent, Way } from '../request/events.ts';
 import { isOnItsWay, mayAlsoHaveIt } from '../request/part.ts';
 import { votingClosesAt } from '../request/reminder-and-deadlines.ts';
-import { hasEnded, type MoveRequest, partOnItsWay } from '../request/request.ts';
+import { type MoveRequest, partOnItsWay } from '../request/request.ts';
 import { type ActionKind, heldUp } from '../request/which-buttons.ts';
 import type { Person } from '../request/who-may.ts';
 import { checkNeeds } from './check-needs.ts';
-import { addSecrets, type Secrets } from './kept-secrets.ts';
-import { lookForPerson } from './look.ts';
+import { addSecrets, type Secrets } from './keep-and-delete-secrets.ts';
+import { lookForPerson } from './look-at-all-ocps.ts';
 import { type StoredRequest, StoreFault } from './ports.ts';
 import { lookingAt, ocpAt, type World } from './world.ts';
 
@@ -113,45 +111,4 @@ async function readNow(world: World, request: MoveRequest, kind: ActionKind) {
     return [at, { places, clusters, isUnsure, silent, isCallUnread }];
   };
   return new Map(await Promise.all(parts.map(read)));
-}
-
-export interface Asked {
-  readonly viewId: string;
-  readonly terms: Terms;
-  readonly secrets: Secrets;
-}
-
-/** Seals the key and opens the request; `busy` is the one that is open for that cluster. Throws when the store refuses; then nothing is kept. */
-export async function openRequest(world: World, { viewId, terms, secrets }: Asked) {
-  const id = idOf(viewId);
-  await addSecrets(world.vault, id, secrets);
-  const at = world.clock.now().toISOString();
-  const event: RequestEvent = { type: 'requested', at, actor: terms.requester, terms };
-  const result = await world.store.open(id, event).catch((fault: unknown) => ({ fault }));
-  // Also when nobody knows yet whether it was stored.
-  world.jobs.wake(id);
-  // The same form submitted twice: the first one has opened it, and needs the key.
-  const opened = 'opened' in result ? result.opened : await world.store.read(id);
-  if (opened !== undefined) return { opened };
-  await world.vault.forget(id);
-  if ('fault' in result) throw result.fault;
-  return result;
-}
-
-function idOf(viewId: string): string {
-  const number = createHash('sha256').update(viewId).digest().readUIntBE(0, 6) % 36 ** 6;
-  return `MO-${number.toString(36).toUpperCase().padStart(6, '0')}`;
-}
-
-/** Deletes secrets that a crash left behind, of requests that were never opened or have ended. Called before requests are taken. */
-export async function forgetStaleSecrets({ vault, store }: Pick<World, 'vault' | 'store'>): Promise<void> {
-  // Secrets of clusters go with their records. A damaged request keeps its own: it may be restored from a backup.
-  for (const id of (await vault.sealed()).filter((one) => REQUEST_ID.test(one))) {
-    const isNeeded = await store.read(id).then(
-      (stored) => stored !== undefined && !hasEnded(stored.request),
-      () => true,
-    );
-    // A Moveout with another bot token may have sealed them, and need them again.
-    if (!isNeeded && (await vault.unseal(id)) !== undefined) await vault.forget(id);
-  }
 }

@@ -21,7 +21,7 @@ function noteTrouble(job: Job, what: string, isOurs?: boolean): Date {
 }
 
 /** `fault`: why something is not known. */
-export function whenItLasts(job: Job, why: Why, fault: Failure = { message: '' }): StepResult {
+export function retryThenStop(job: Job, why: Why, fault: Failure = { message: '' }): StepResult {
   const { world, request, part } = job;
   const { pace } = world;
   // Without a call only the new OCP can be the one whose list does not agree.
@@ -37,15 +37,15 @@ export function whenItLasts(job: Job, why: Why, fault: Failure = { message: '' }
 }
 
 /** If the store fails, no event can say so. Moveout notes it in memory, and the card shows it. */
-export function notRecorded(job: Job, error: unknown): never {
+export function noteStoreFault(job: Job, error: unknown): never {
   if (error instanceof StoreFault) noteTrouble(job, error.message, true);
   throw error;
 }
 
 /** What follows from an error: another try, or a stop if it has lasted too long. */
-export function inTrouble(job: Job, error: unknown): StepResult {
-  if (error instanceof StoreFault) return notRecorded(job, error);
-  return whenItLasts(job, 'silent', failureOf(error));
+export function afterError(job: Job, error: unknown): StepResult {
+  if (error instanceof StoreFault) return noteStoreFault(job, error);
+  return retryThenStop(job, 'silent', failureOf(error));
 }
 
 export interface Warning {

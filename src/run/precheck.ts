@@ -1,24 +1,24 @@
 /** Asks an OCP whether it can take a cluster over, with the passwords that Moveout has. */
-import { type ClusterSummary, clusterKey, isMovedOut } from '../request/cluster.ts';
-import type { HostRef, Move, Terms } from '../request/events.ts';
+import { clusterKey, isMovedOut } from '../request/cluster.ts';
+import type { HostRef, Move } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
-import { isWrongAnswer } from '../request/failure.ts';
+import { type Cannot, isWrongAnswer } from '../request/failure.ts';
 import { hostsOf } from '../request/move.ts';
 import { proxiesOf } from '../request/obproxies.ts';
 import { enumerateNames } from '../request/sentence.ts';
-import { addSecrets, forgetWrong, knownSecrets, type Secrets } from './kept-secrets.ts';
+import { addSecrets, forgetWrong, knownSecrets, type Secrets } from './keep-and-delete-secrets.ts';
 import { type Ocp, OcpFault, type TakeOverCheck, type TakeOverOrder } from './ocp-port.ts';
-import { Blocked, type ReadPassword } from './ports.ts';
-import type { Job, World } from './world.ts';
+import { withReadPasswords } from './passwords-from-program.ts';
+import type { Job } from './world.ts';
 
 /** A cluster has no majority without two of three zones, so one of these hosts must answer. */
-const MAX_DOORS = 3;
+const MAX_HOSTS_ASKED = 3;
 
 /** The hosts through which an OCP can reach the cluster, one per zone; those that are offline come last. */
-function doorsOf(move: Move): readonly HostRef[] {
+function hostsToAsk(move: Move): readonly HostRef[] {
   const hosts = hostsOf(move).toSorted((a, b) => Number(a.isOffline ?? false) - Number(b.isOffline ?? false));
   const isFirst = (host: HostRef) => hosts.find(({ zone }) => zone === host.zone) === host;
-  return hosts.toSorted((a, b) => Number(isFirst(b)) - Number(isFirst(a))).slice(0, MAX_DOORS);
+  return hosts.toSorted((a, b) => Number(isFirst(b)) - Number(isFirst(a))).slice(0, MAX_HOSTS_ASKED);
 }
 
 /** Why our user may not take clusters over in this OCP; undefined when it may, or when that cannot be found out. */
@@ -31,10 +31,6 @@ export async function whyNoTakeOvers(ocp: Ocp): Promise<string | undefined> {
   return kind === 'no permission' ? message : undefined;
 }
 
-export interface Cannot {
-  readonly cannot: Failure;
-}
-
 /** Runs the OCP's precheck through a host that answers. `leaving`: how many clusters must still leave the old OCP, with this one. */
 export async function checkTakeOver(
   ocp: Ocp,
@@ -45,7 +41,7 @@ export async function checkTakeOver(
   const key = clusterKey(move);
   const login = { rootSysPassword: secrets.passwords?.[key] ?? '', proxyroPassword: secrets.proxyro?.[key] };
   let refused: Failure | OcpFault = { message: 'it has no host.' };
-  for (const { address, sqlPort: port } of doorsOf(move)) {
+  for (const { address, sqlPort: port } of hostsToAsk(move)) {
     const order = { address, port, ...login };
     const check = await verdictOf(ocp, order);
     if (check instanceof OcpFault) {
@@ -145,39 +141,6 @@ function whyNotTaken(
 
 const OTHER_PLACE =
   'Make both the same: in the cluster with ALTER SYSTEM ALTER ZONE … SET IDC (or REGION), or at the host in the new OCP.';
-
-/** The secrets with passwords that were just read; those of proxyro only of clusters that are `proxied`. `missing`: why there is none, by cluster. */
-export async function withReadPasswords(
-  readPassword: ReadPassword,
-  { ocp, proxied = [] }: Pick<Terms, 'ocp' | 'proxied'>,
-  moves: readonly Move[],
-  secrets: Secrets,
-) {
-  const passwords: Record<string, string> = { ...secrets.passwords };
-  const proxyro: Record<string, string> = { ...secrets.proxyro };
-  const missing: Record<string, Cannot> = {};
-  const read = async (move: Move) => {
-    const key = clusterKey(move);
-    try {
-      passwords[key] = await readPassword(ocp, move, 'root@sys');
-      if (proxied.includes(key)) proxyro[key] = await readPassword(ocp, move, 'proxyro@sys');
-    } catch (error) {
-      if (!(error instanceof Blocked)) throw error;
-      missing[key] = { cannot: { message: error.message } };
-    }
-  };
-  await Promise.all(moves.map(read));
-  return { secrets: { ...secrets, passwords, proxyro }, missing };
-}
-
-/** The clusters whose proxyro password the program knows, so that nobody has to type it. */
-export async function proxyroKnownTo({ readPassword }: World, clusters: readonly ClusterSummary[]) {
-  if (readPassword === undefined) return [];
-  const answers = await Promise.allSettled(
-    clusters.map((one) => readPassword(one.ocp, one, 'proxyro@sys', true)),
-  );
-  return clusters.filter((_, at) => answers[at]?.status === 'fulfilled').map(clusterKey);
-}
 
 function whatIsMissing({ passwords, proxyro }: Secrets, key: string, isProxied: boolean): Cannot | undefined {
   const again = (user: string) => `The password of ${user} is needed again.`;

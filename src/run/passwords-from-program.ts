@@ -1,0 +1,40 @@
+/** Gets the passwords of clusters from MOVEOUT_PASSWORD_COMMAND, so that nobody types them. */
+import { type ClusterSummary, clusterKey } from '../request/cluster.ts';
+import type { Move, Terms } from '../request/events.ts';
+import type { Cannot } from '../request/failure.ts';
+import type { Secrets } from './keep-and-delete-secrets.ts';
+import { Blocked, type ReadPassword } from './ports.ts';
+import type { World } from './world.ts';
+
+/** The secrets with passwords that were just read; those of proxyro only of clusters that are `proxied`. `missing`: why there is none, by cluster. */
+export async function withReadPasswords(
+  readPassword: ReadPassword,
+  { ocp, proxied = [] }: Pick<Terms, 'ocp' | 'proxied'>,
+  moves: readonly Move[],
+  secrets: Secrets,
+) {
+  const passwords: Record<string, string> = { ...secrets.passwords };
+  const proxyro: Record<string, string> = { ...secrets.proxyro };
+  const missing: Record<string, Cannot> = {};
+  const read = async (move: Move) => {
+    const key = clusterKey(move);
+    try {
+      passwords[key] = await readPassword(ocp, move, 'root@sys');
+      if (proxied.includes(key)) proxyro[key] = await readPassword(ocp, move, 'proxyro@sys');
+    } catch (error) {
+      if (!(error instanceof Blocked)) throw error;
+      missing[key] = { cannot: { message: error.message } };
+    }
+  };
+  await Promise.all(moves.map(read));
+  return { secrets: { ...secrets, passwords, proxyro }, missing };
+}
+
+/** The clusters whose proxyro password the program knows, so that nobody has to type it. */
+export async function proxyroKnownTo({ readPassword }: World, clusters: readonly ClusterSummary[]) {
+  if (readPassword === undefined) return [];
+  const answers = await Promise.allSettled(
+    clusters.map((one) => readPassword(one.ocp, one, 'proxyro@sys', true)),
+  );
+  return clusters.filter((_, at) => answers[at]?.status === 'fulfilled').map(clusterKey);
+}
