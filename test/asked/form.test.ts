@@ -4,7 +4,7 @@ import type { Cluster, ClusterSummary } from '../../src/request/cluster.ts';
 import { cardWith, press } from '../support/cards.ts';
 import { lies, refusal } from '../support/faults.ts';
 import type { Modal } from '../support/modal.ts';
-import { alone, askIntoSh, fillIn, openMoveOut, openScene } from '../support/scene.ts';
+import { alone, askIntoSh, choose, fillIn, openMoveOut, openScene } from '../support/scene.ts';
 
 const scene = await openScene();
 afterAll(() => scene.stop());
@@ -30,6 +30,13 @@ it('The form has a ticked box for each host that OCP will delete (more than ten 
   const few = await formOf('payments');
   expect(few.checked().map((text) => text.split(' ')[0])).toEqual(scene.hostsOf('payments'));
   await few.close();
+  faults.next(
+    'hz.readCluster',
+    lies((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
+  );
+  const ten = await formOf('analytics');
+  expect(ten.checked()).toHaveLength(10);
+  await ten.close();
   const many = await formOf('analytics');
   for (const host of scene.hostsOf('analytics')) expect(many.text()).toContain(host);
   await many.close();
@@ -37,16 +44,25 @@ it('The form has a ticked box for each host that OCP will delete (more than ten 
 
 it('The key has 12 to 32 characters of three kinds; any other key is refused at its field', async () => {
   const form = await openMoveOut(ada, 'billing');
-  for (const key of ['Short-key-1', `Long-${'k3y'.repeat(10)}`, 'only-two-kinds-of-signs']) {
+  const longest = 'Key3'.repeat(8);
+  for (const key of ['Short-key-1', `${longest}x`, `${longest} `, 'only-two-kinds-of-signs']) {
     await fillIn(form, { key });
     expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['key']);
   }
-  await fillIn(form, { key: 'Long-enough1' });
+  await fillIn(form, { key: longest, phrase: 'not yet' });
+  expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['phrase']);
+  await fillIn(form, { key: 'long-enough1' });
   await form.submit();
   await cardWith(ada, 'approve', 'billing');
 });
 
 it('Nothing is asked for until `move out` is typed', async () => {
+  for (const clusters of [['payments'], ['payments', 'loyalty']]) {
+    await choose(ada, ...clusters);
+    const intoSh = await askIntoSh(ada, { phrase: 'do not move out' });
+    expect(Object.keys(intoSh.errors)).toEqual([expect.stringMatching(/Type move out/)]);
+    await intoSh.close();
+  }
   const form = await openMoveOut(ada, 'coupons');
   await fillIn(form);
   await form.type(/Type move out/, 'move');
@@ -58,24 +74,25 @@ it('Nothing is asked for until `move out` is typed', async () => {
 });
 
 it('Only a cluster that is STOPPED, RUNNING or UNAVAILABLE can go', async () => {
-  const canGo = async (status: string) => {
+  const canGo = async (status: string, name = 'loyalty') => {
     faults.next(
       'hz.readCluster',
       lies((cluster: Cluster) => ({ ...cluster, status })),
     );
-    const form = await formOf('loyalty');
+    const form = await formOf(name);
     await form.close();
     return form.view.submit !== undefined;
   };
   for (const status of ['STOPPED', 'RUNNING', 'UNAVAILABLE']) expect(await canGo(status)).toBe(true);
   for (const status of ['RESTARTING', 'OPERATING', 'UPGRADING']) expect(await canGo(status)).toBe(false);
+  expect(await canGo('RESTARTING', 'orders:1003'), 'a standby').toBe(false);
 });
 
 it('A standby goes before its primary, also when another OCP manages the standby', async () => {
   const orders = (await scene.listClusters()).filter(({ name }) => name === 'orders');
   const isStandby = ({ type }: ClusterSummary) => type === 'STANDBY';
-  // OCP sh manages the standby.
-  const elsewhere = orders.filter(isStandby).map((one) => ({ ...one, ocp: 'sh' }));
+  // OCP sh manages the standby, which does not even run.
+  const elsewhere = orders.filter(isStandby).map((one) => ({ ...one, ocp: 'sh', status: 'STOPPED' }));
   faults.next(
     'hz.listClusters',
     lies((all: ClusterSummary[]) => all.filter((one) => !isStandby(one))),
@@ -111,6 +128,11 @@ it("If OCP does not allow Moveout's user to move or take over clusters, people r
   expect(none.view.submit).toBeUndefined();
   expect(none.text()).toContain('Not for this user.');
   await none.close();
+
+  faults.next('sh.hostChoices', refusal('Not for this user.', 'no permission'));
+  const noHosts = await formOf('logistics');
+  expect(noHosts.text()).toContain('Not for this user.');
+  await noHosts.close();
 
   faults.next('sh.checkTakeOver', refusal('Not for this user.', 'no permission'), 99);
   await formOf('logistics');

@@ -1,12 +1,17 @@
 /** The sentence about the morning after. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { DateTime } from 'luxon';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { DAY_MS, lastMorning } from '../../src/request/calendar.ts';
 import { cardWith, press } from '../support/cards.ts';
+import { messageText } from '../support/flatten-blocks.ts';
 import { askToMove, openScene } from '../support/scene.ts';
 
+/** Nine there is no full hour in UTC. */
+const zone = 'Asia/Kolkata';
+const MORNING = /^@U0ADA @U0GRACE\n⚠ .*payments/;
+
 it('At nine in the morning people read what a moved cluster still lacks (with the real node-cron and a set clock)', async () => {
-  const scene = await openScene({ cron: true });
+  const scene = await openScene({ cron: true, env: { MOVEOUT_TIMEZONE: zone } });
   onTestFinished(async () => {
     vi.useRealTimers();
     await scene.stop();
@@ -15,17 +20,17 @@ it('At nine in the morning people read what a moved cluster still lacks (with th
   const card = await askToMove(ada, 'payments');
   await press(grace, card, 'approve');
   await cardWith(ada, 'elsewhere', card);
-  const replies = async () => (await ada.thread(card.channel, card.ts)).length;
+  const replies = async () => (await ada.thread(card.channel, card.ts)).map(messageText);
   await ada.waitForReply(card, /^⚠ @U0ADA .*payments/);
 
-  const nine = lastMorning(new Date(Date.now() + DAY_MS), 'UTC');
+  const today = DateTime.fromObject({ hour: 9 }, { zone });
+  const nine = today.plus({ days: today > DateTime.now() ? 0 : 1 }).toJSDate();
   // The clock stands still, and node-cron waits for it.
   vi.useFakeTimers({ toFake: ['Date'], now: nine.getTime() - 100 });
   await scene.restart();
-  const before = await replies();
   // Time for what the restart posts.
   await pause(700);
-  expect(await replies()).toBe(before);
+  expect(await replies()).not.toContainEqual(expect.stringMatching(MORNING));
   vi.setSystemTime(nine);
-  await ada.waitForReply(card, /^@U0ADA @U0GRACE\n⚠ .*payments/);
+  await ada.waitForReply(card, MORNING);
 });

@@ -1,7 +1,7 @@
 /** The sentences about a move, from the approval to the end. */
 import { Decrypter } from 'age-encryption';
-import { afterAll, expect, it } from 'vitest';
-import type { ClusterSummary } from '../../src/request/cluster.ts';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import type { ClusterSummary, Task } from '../../src/request/cluster.ts';
 import type { ShownFile, ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
 import { cardWith, press, questionOf } from '../support/cards.ts';
 import { lies, refusal } from '../support/faults.ts';
@@ -45,6 +45,15 @@ it('A ticked host is deleted from the old OCP. An unticked one stays there (when
   const card = await cardWith(ada, 'elsewhere', await approved('billing'));
   expect(scene.hostsOf('billing')).toEqual(['billing-b1']);
   await ada.waitForReply(card, /^✓ .*: billing-a1, billing-c1$/m);
+
+  isOld = true;
+  const inOld = await openMoveOut(ada, 'orders:1003');
+  await inOld.uncheck(/^orders-dr-b1 /);
+  await fillIn(inOld);
+  await inOld.submit();
+  await cardWith(ada, 'elsewhere', await approved('orders'));
+  isOld = false;
+  expect(scene.hostsOf('orders-dr')).toEqual(['orders-dr-b1']);
 });
 
 it('A host with another service has no box and stays', async () => {
@@ -77,7 +86,11 @@ it("The credential file is in the requester's direct messages before the cluster
   const look = async () => void files.push(...(await ada.directMessages()).flatMap((one) => one.files ?? []));
   faults.next('hz.moveOut', { kind: 'preceded', by: look });
   const card = await askToMove(ada, 'coupons', { key: KEY });
+  await scene.controls.setApp({ uploads: false });
   await press(grace, card, 'approve');
+  const stopped = await ada.waitForChange(card, /^[^⏳▶]/u);
+  await scene.controls.setApp({ uploads: true });
+  await press(ada, stopped, 'retry others');
   await cardWith(ada, 'elsewhere', card);
   const file = files.find(({ name }) => name.startsWith('coupons'));
   const opened = async (key: string) => {
@@ -90,16 +103,31 @@ it("The credential file is in the requester's direct messages before the cluster
 });
 
 it("View Task shows OCP's task and its steps", async () => {
-  const card = await askToMove(ada, 'logistics');
-  await press(grace, card, 'approve');
+  await ada.command('/moveout logistics');
+  await askIntoSh(ada);
+  const card = await approved('logistics');
   const stopped = await cardWith(ada, 'retry', card);
   const task = scene.ocpState().tasks.at(-1)?.record;
   await press(ada, stopped, 'task');
   const shown = await ada.waitForView(new RegExp(`OCP task ${task?.id}`));
-  const steps = task?.subtasks.map(({ name, status }) => `${name}.* ${status}`) ?? [];
+  const steps = (task ? [task, ...task.subtasks] : []).map(({ name, status }) => `${name}.* ${status}`);
   expect(shown.text()).toMatch(new RegExp(steps.join('.*'), 's'));
   await shown.close();
-  await press(ada, stopped, 'back');
+
+  // Then that of the OCP which takes the cluster over.
+  let next: Task | undefined;
+  faults.next(
+    'sh.takeOver',
+    lies((begun: Task) => (next = begun)),
+  );
+  for (const { id, status } of scene.ocpState().hosts)
+    if (status === 'OFFLINE') await scene.setHostStatus(id, 'ONLINE');
+  await press(ada, stopped, 'retry');
+  await press(ada, await cardWith(ada, 'summary', card), 'task');
+  const later = await ada.waitForView(/OCP task/);
+  expect(later.text()).toContain(`OCP task ${next?.id}`);
+  expect(later.text()).toContain(next?.name);
+  await later.close();
 });
 
 it("The thread shows each step until the cluster is gone from OCP's list", async () => {
@@ -129,12 +157,20 @@ it("The thread shows each step until the cluster is gone from OCP's list", async
 });
 
 it('`/moveout status` says where a request stands', async () => {
+  // With no other requests than these two.
+  const { ada, grace, faults, stop } = await openScene();
+  onTestFinished(stop);
   const status = () => toldPrivately(ada, () => ada.command('/moveout status'));
   const card = await askToMove(ada, 'orders:1003');
-  const [id = ''] = /MO-\w{6}/.exec(messageText(card)) ?? [];
-  expect(await status()).toMatch(new RegExp(`^⏳ .*${id}$`, 'm'));
+  const other = await askToMove(ada, 'payments');
+  const [id, otherId] = [card, other].map((one) => /MO-\w{6}/.exec(messageText(one))?.[0]);
+  const waiting = await status();
+  for (const one of [id, otherId]) expect(waiting).toMatch(new RegExp(`^⏳ .*${one}$`, 'm'));
+  let moving = '';
+  faults.next('hz.exportCredentials', { kind: 'preceded', by: async () => (moving = await status()) });
   faults.next('hz.moveOut', refusal('A backup runs.'));
   await press(grace, card, 'approve');
   await cardWith(ada, 'retry others', card);
+  expect(moving).toMatch(new RegExp(`^▶ .*${id}$`, 'm'));
   expect(await status()).toMatch(new RegExp(`^❌ .*A backup runs.*${id}$`, 'm'));
 });

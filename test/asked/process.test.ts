@@ -1,7 +1,10 @@
 /** The sentences about the process: it is killed, set up wrongly, or gets an odd answer. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { BackEnd } from '../../src/simulators/ocp/back-end.ts';
+import type { TaskRecord } from '../../src/simulators/ocp/records.ts';
+import { wireTime } from '../../src/simulators/ocp/refusal.ts';
 import { openTown } from '../chaos/town.ts';
 import { startBot } from '../support/bot-process.ts';
 import { cardWith, press } from '../support/cards.ts';
@@ -18,6 +21,18 @@ async function takenCalls(folder: string): Promise<number> {
   return texts.join().split('"accepted"').length - 1;
 }
 
+/** The OCP makes a task for its next call, and never answers. The task stands still until it is requested again. */
+function takenInSilence(ocp: BackEnd): Promise<TaskRecord> {
+  return new Promise((resolve) => {
+    vi.spyOn(ocp, 'request').mockImplementationOnce(async (next) => {
+      const [state, task] = next(ocp.surroundings(), wireTime(new Date()));
+      await ocp.change(() => state);
+      resolve(task);
+      return new Promise(() => undefined);
+    });
+  });
+}
+
 it('Kill the process at any of these steps, start it again: the move goes on and happens once', async () => {
   const { slack, hz, sh, dataFolder, killAndStart, close } = await openTown(1);
   onTestFinished(close);
@@ -27,10 +42,14 @@ it('Kill the process at any of these steps, start it again: the move goes on and
   const card = await cardWith(ada, 'approve', 'c1');
   await ada.waitForReply(card, /U0GRACE/);
   await killAndStart();
+  const taken = takenInSilence(hz);
   await press(grace, card, 'approve');
+  const task = await taken;
+  await killAndStart();
   for (const calls of [1, 2]) {
     const isTaken = async () => (await takenCalls(dataFolder)) >= calls || undefined;
     await waitUntil(isTaken, () => `No OCP has taken call ${calls}.`);
+    if (calls === 1) await hz.request(({ state }) => [state, task]);
     await killAndStart();
   }
   await cardWith(ada, 'summary', card);

@@ -1,24 +1,34 @@
-/** The sentences that need settings: off-peak hours and two approvals. */
-import { afterAll, expect, it } from 'vitest';
+/** The sentences that need settings: off-peak hours and several approvals. */
+import { DateTime } from 'luxon';
+import { expect, it, onTestFinished } from 'vitest';
 import { cardWith, press, refusedWith } from '../support/cards.ts';
-import { askToMove, openMoveOut, openScene } from '../support/scene.ts';
+import { askToMove, CHANNEL, fillIn, openMoveOut, openScene } from '../support/scene.ts';
 
-const env = { MOVEOUT_OFF_PEAK: 'Mon-Sun 00:00-24:00', MOVEOUT_APPROVALS: '2' };
-const scene = await openScene({ env });
-afterAll(() => scene.stop());
-const { ada, grace, linus, olga } = scene;
+async function sceneWith(env: Readonly<Record<string, string>>) {
+  const scene = await openScene({ env });
+  onTestFinished(scene.stop);
+  return scene;
+}
 
 it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected; another start brings a warning', async () => {
+  // They are not now.
+  const day = DateTime.utc().plus({ days: 2 }).toFormat('ccc', { locale: 'en' });
+  const { ada } = await sceneWith({ MOVEOUT_OFF_PEAK: `${day} 01:00-05:00` });
   const form = await openMoveOut(ada, 'payments');
   const warnings = () => form.text().match(/⚠/g)?.length ?? 0;
   expect(form.values.start?.start?.selected_option).toMatchObject({ value: 'off-peak' });
   const before = warnings();
   await form.select('When approved');
   await expect.poll(() => form.refresh().then(warnings)).toBe(before + 1);
+  await form.select('At a date and time');
+  await form.waitFor(/Date and time/);
+  expect(warnings()).toBe(before + 1);
   await form.close();
 });
 
 it('Only members of the channel approve, nobody their own request, nobody twice', async () => {
+  const scene = await sceneWith({ MOVEOUT_APPROVALS: '2' });
+  const { ada, grace, linus, olga } = scene;
   const card = await askToMove(ada, 'payments', { ask: [grace.id, linus.id], reason: 'Change 4812' });
   for (const person of [ada, olga]) await refusedWith(person, card, 'approve');
   for (const person of [grace, grace]) await press(person, card, 'approve');
@@ -28,4 +38,20 @@ it('Only members of the channel approve, nobody their own request, nobody twice'
   await press(ada, moved, 'details');
   const details = await ada.waitForView(/Change 4812/);
   expect(details.text().match(/U0(GRACE|LINUS|OUTSIDE)/g)).toEqual([grace.id, linus.id]);
+
+  // A place on the list of approvers does not make a member, and nobody counts again after somebody else.
+  const ask = [grace.id, linus.id, olga.id];
+  const three = await sceneWith({ MOVEOUT_APPROVALS: '3', MOVEOUT_APPROVERS: ask.join() });
+  const form = await openMoveOut(three.ada, 'payments');
+  await fillIn(form, { ask, reason: 'Change 4813' });
+  const faultyFields = async () => Object.keys((await form.submit()).errors ?? {});
+  expect(await faultyFields()).toEqual(['ask']);
+  await three.controls.join(CHANNEL, olga.id);
+  await expect.poll(faultyFields, { interval: 200, timeout: 20_000 }).toEqual([]);
+  const next = await cardWith(three.ada, 'approve', 'payments');
+  for (const person of [three.grace, three.linus, three.grace, three.olga])
+    await press(person, next, 'approve');
+  await press(three.ada, await cardWith(three.ada, 'elsewhere', next), 'details');
+  const counted = await three.ada.waitForView(/Change 4813/);
+  expect(counted.text().match(/U0(GRACE|LINUS|OUTSIDE)/g)).toEqual(ask);
 });

@@ -211,12 +211,12 @@ export async function alone(form: Modal): Promise<Modal> {
 
 export async function fillIn(
   form: Modal,
-  { ask = ['U0GRACE'], reason = 'It moves to the new OCP', key = KEY } = {},
+  { ask = ['U0GRACE'], reason = 'It moves to the new OCP', key = KEY, phrase = 'move out' } = {},
 ): Promise<void> {
   if (/Encryption key/.test(form.text())) await form.type(/Encryption key/, key);
   await form.type('Reason', reason);
   await form.choosePeople(/^Ask/, ask);
-  await form.type(PHRASE, 'move out');
+  await form.type(PHRASE, phrase);
 }
 
 const PHRASE = /Type move out/;
