@@ -1,4 +1,4 @@
-/** Who may do what. What Slack says of a person is read in slack/people/people.ts. */
+/** Who may do what. What Slack says of a person is read in slack/people/read-people.ts. */
 import type { ActionKind } from './which-buttons.ts';
 
 /** `member`: of the workspace, and perhaps not of the channel. */

@@ -13,8 +13,8 @@ import { isLoopback, urlOf } from '../settings/environment.ts';
 import type { Bot, Checkup } from '../slack/bot.ts';
 import type { Connections } from '../slack/connection/app.ts';
 import { isTokenFault, refusedToken, type SlackClients } from '../slack/connection/clients.ts';
-import { standsStillSince } from '../slack/thread/alarms.ts';
-import { describe, lastingWarnings } from '../slack/words/describe.ts';
+import { stoppedSince } from '../slack/thread/alarms.ts';
+import { describe, lastingWarnings } from '../slack/words/card-text.ts';
 import { aboutNow } from '../slack/words/time.ts';
 import { type Files, probeFiles } from '../store/files.ts';
 import type { Data } from '../store/open-data.ts';
@@ -174,7 +174,7 @@ async function requireSlack({ interactive }: SlackClients, connections: Connecti
 async function requireNoneStuck(world: World, damaged: ReadonlySet<string>): Promise<void> {
   const about = aboutNow(world);
   const stuck = (await world.store.active()).flatMap(({ request }) => {
-    if (standsStillSince(request) === undefined && lastingWarnings(request, about).length === 0) return [];
+    if (stoppedSince(request) === undefined && lastingWarnings(request, about).length === 0) return [];
     const { headline, lines, more } = describe(request, about);
     return [[`${request.id}:`, headline, ...lines, ...more].join(' ')];
   });

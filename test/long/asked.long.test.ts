@@ -103,7 +103,7 @@ const BREAKS: readonly Break[] = [
   },
   {
     sentence: "View Task shows OCP's task and its steps",
-    file: 'slack/card/details-view.ts',
+    file: 'slack/card/view-task.ts',
     search: '[task, ...task.subtasks]',
     replacement: '[]',
   },
@@ -115,7 +115,7 @@ const BREAKS: readonly Break[] = [
   },
   {
     sentence: '`/moveout status` says where a request stands',
-    file: 'slack/commands/lists.ts',
+    file: 'slack/commands/list-status-history.ts',
     search: 'const open = await openRequestsOf(bot);',
     replacement: 'const open = [];',
   },

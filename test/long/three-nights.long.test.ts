@@ -5,7 +5,7 @@ import { apply, fold, type MoveRequest } from '../../src/request/request.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import type { JsonObject } from '../../src/simulators/slack/page/protocol.ts';
 import { card } from '../../src/slack/card/card.ts';
-import { threadLine } from '../../src/slack/thread/lines.ts';
+import { threadLine } from '../../src/slack/thread/lines-and-mentions.ts';
 import { aboutNow, durationText } from '../../src/slack/words/time.ts';
 import { calendarOf } from '../support/calendar-of.ts';
 import { flattenBlocks } from '../support/flatten-blocks.ts';

@@ -5,7 +5,7 @@ import { advanceRequest } from '../../src/run/advance-request.ts';
 import { checkAllClusters, needsNow } from '../../src/run/check-needs.ts';
 import { forgetStaleSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { BackupOutcome } from '../../src/run/ocp-port.ts';
-import { isThere } from '../../src/slack/words/outcome.ts';
+import { isAtGoal } from '../../src/slack/words/how-it-ended.ts';
 import { aboutNow } from '../../src/slack/words/time.ts';
 import { moveOutByHand, refusedBySh, takeOverByHand } from '../support/between-ocps.ts';
 import { type Fault, refused, unanswered } from '../support/faults.ts';
@@ -129,7 +129,7 @@ it('of what people finish by hand the failed task is told while its OCP has it, 
   expect(needs()).toEqual(['an OCP']);
   const isDone = async () => {
     const request = await world.read(id);
-    return request.parts.map((part) => isThere(request, part, aboutNow(world.world())));
+    return request.parts.map((part) => isAtGoal(request, part, aboutNow(world.world())));
   };
   expect(await isDone()).toEqual([false]);
   await takeOverByHand(world.sh, '10.20.5.11');

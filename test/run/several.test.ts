@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { MoveRequest } from '../../src/request/request.ts';
 import { offers } from '../../src/request/which-buttons.ts';
 import { needsNow } from '../../src/run/check-needs.ts';
-import { standsStillSince } from '../../src/slack/thread/alarms.ts';
+import { stoppedSince } from '../../src/slack/thread/alarms.ts';
 import { calendarOf } from '../support/calendar-of.ts';
 import { lies, refused } from '../support/faults.ts';
 import { createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
@@ -45,7 +45,7 @@ it('the first one goes alone: the others wait, once, until somebody has looked',
   const paused = await world.run(id, ({ isPaused }) => isPaused);
   expect(ends(paused)).toEqual(['blocked', 'arrived', 'waits']);
   // That was intended.
-  expect(standsStillSince(paused)).toBeUndefined();
+  expect(stoppedSince(paused)).toBeUndefined();
   await world.act(id, GRACE, 'continue');
   expect(ends(await world.run(id))).toEqual(['blocked', 'arrived', 'arrived']);
 });

@@ -7,11 +7,12 @@ import { readMessageBlocks } from '../../src/simulators/slack/block-kit/read-blo
 import { LIMITS } from '../../src/simulators/slack/limits.ts';
 import type { Json } from '../../src/simulators/slack/page/protocol.ts';
 import type { Bot } from '../../src/slack/bot.ts';
-import { questionOf } from '../../src/slack/card/button-labels.ts';
+import { questionOf } from '../../src/slack/card/button-questions.ts';
 import { card } from '../../src/slack/card/card.ts';
-import { detailLines, summaryLines, taskLines } from '../../src/slack/card/details-view.ts';
-import { needBlocks } from '../../src/slack/card/needs.ts';
-import { toDoText } from '../../src/slack/thread/lines.ts';
+import { detailLines, summaryLines } from '../../src/slack/card/details-and-summary.ts';
+import { needBlocks } from '../../src/slack/card/need-buttons.ts';
+import { taskLines } from '../../src/slack/card/view-task.ts';
+import { toDoText } from '../../src/slack/thread/lines-and-mentions.ts';
 import { lines } from '../../src/slack/words/elements.ts';
 import { ARRIVE, at, KEPT, LEAVE, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
 

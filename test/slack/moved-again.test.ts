@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody } from '../../src/request/events.ts';
-import { describe } from '../../src/slack/words/describe.ts';
+import { describe } from '../../src/slack/words/card-text.ts';
 import { at, KEPT, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
 
 const NAMES = ['payments', 'loyalty', 'orders'];

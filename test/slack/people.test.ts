@@ -1,7 +1,7 @@
 /** Who somebody is, by what Slack answers. What it leaves out is not known, and that is no yes. */
 import { WebClient } from '@slack/web-api';
 import { expect, it } from 'vitest';
-import { createPeople } from '../../src/slack/people/people.ts';
+import { createPeople } from '../../src/slack/people/read-people.ts';
 
 const MEMBER = {
   id: 'U0GRACE',

@@ -4,9 +4,10 @@ import type { EventBody, PartEvent, RequestEvent } from '../../src/request/event
 import { fold } from '../../src/request/request.ts';
 import type { ActionKind } from '../../src/request/which-buttons.ts';
 import { asksOcps } from '../../src/run/carry-out-click.ts';
-import { questionOf, shortLabelOf } from '../../src/slack/card/button-labels.ts';
+import { shortLabelOf } from '../../src/slack/card/button-labels.ts';
+import { questionOf } from '../../src/slack/card/button-questions.ts';
 import { termsLines } from '../../src/slack/card/card.ts';
-import { describe } from '../../src/slack/words/describe.ts';
+import { describe } from '../../src/slack/words/card-text.ts';
 import { NOT_OFF_PEAK } from '../../src/slack/words/time.ts';
 import {
   ARRIVE,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { START_FIELD } from '../../src/slack/form/fields.ts';
 import type { Form } from '../../src/slack/form/form.ts';
+import { START_FIELD } from '../../src/slack/form/start-field.ts';
 import type { ViewState } from '../../src/slack/form/view-state.ts';
 import { calendarOf } from '../support/calendar-of.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { summaryLines } from '../../src/slack/card/details-view.ts';
+import { summaryLines } from '../../src/slack/card/details-and-summary.ts';
 import { at, first, KEPT, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
 
 const about = { now: at(9), times: TIMES };

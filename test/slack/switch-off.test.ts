@@ -6,7 +6,7 @@ import type { Terms } from '../../src/request/events.ts';
 import type { Leftovers } from '../../src/request/switch-off.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import type { Bot } from '../../src/slack/bot.ts';
-import { answerSwitchOff } from '../../src/slack/commands/switch-off.ts';
+import { answerSwitchOff } from '../../src/slack/commands/status-of-ocp.ts';
 import type { Message } from '../../src/slack/words/elements.ts';
 import { ORDERS } from '../support/example-cluster.ts';
 import { KEPT, requestAfter, TIMES } from '../support/example-request.ts';

@@ -1,8 +1,8 @@
 /** What the thread says of a real run: whom it asks, and what it must not tell. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { fold, hasEnded, type MoveRequest } from '../../src/request/request.ts';
-import { threadLine } from '../../src/slack/thread/lines.ts';
-import { describe } from '../../src/slack/words/describe.ts';
+import { threadLine } from '../../src/slack/thread/lines-and-mentions.ts';
+import { describe } from '../../src/slack/words/card-text.ts';
 import { calendarOf } from '../support/calendar-of.ts';
 import { lies, refusal } from '../support/faults.ts';
 import { ADA, createRunWorld, GRACE, isStill, LINUS, type RunWorld, stand } from '../support/run-world.ts';

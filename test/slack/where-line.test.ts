@@ -1,7 +1,7 @@
 /** When all is done is a guess from the clusters before, and some things end it. */
 import { expect, it } from 'vitest';
 import type { EventBody, PartEvent } from '../../src/request/events.ts';
-import { describe } from '../../src/slack/words/describe.ts';
+import { describe } from '../../src/slack/words/card-text.ts';
 import { ARRIVE, at, LEAVE, requestAfter, TIMES, TWO } from '../support/example-request.ts';
 
 const LOYALTY = 'loyalty:1001';

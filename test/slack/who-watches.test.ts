@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Task } from '../../src/request/cluster.ts';
 import type { PartEvent, Places } from '../../src/request/events.ts';
 import { stepLines } from '../../src/slack/thread/progress.ts';
-import { describe } from '../../src/slack/words/describe.ts';
+import { describe } from '../../src/slack/words/card-text.ts';
 import {
   ARRIVE,
   at,

@@ -10,14 +10,15 @@ import { stopReason } from '../../request/stop-reasons.ts';
 import { missingApprovals } from '../../request/vote.ts';
 import { type ActionKind, offers } from '../../request/which-buttons.ts';
 import type { World } from '../../run/world.ts';
-import { describe } from '../words/describe.ts';
+import { describe } from '../words/card-text.ts';
 import { button, context, counted, type Message, option, lines as packed } from '../words/elements.ts';
+import { begunAt, leftOutLines, stayingOf } from '../words/how-it-ended.ts';
 import { escapeText, person, present } from '../words/mrkdwn.ts';
 import { clusterCode, hostsAlong, MAX_NAMES, namesOf, partName } from '../words/names.ts';
 import { openNeeds } from '../words/needs.ts';
-import { begunAt, leftOutLines, stayingOf } from '../words/outcome.ts';
 import { type About, dayText, NOT_OFF_PEAK } from '../words/time.ts';
-import { actionId, beginText, type CardAction, cardValue, labelOf } from './button-labels.ts';
+import { actionId, type CardAction, cardValue, labelOf } from './button-labels.ts';
+import { beginText } from './button-questions.ts';
 
 interface CardContext extends About {
   readonly times: World['times'];

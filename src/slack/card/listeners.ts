@@ -12,24 +12,19 @@ import { knownSecrets, mergeSecrets, type Secrets } from '../../run/keep-and-del
 import { OcpFault } from '../../run/ocp-port.ts';
 import { questionsFor, readTakeOver, type TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
 import { ocpAt } from '../../run/world.ts';
-import { type Bot, type Outcome, type Shown, whyNotLook } from '../bot.ts';
+import type { Bot, Outcome, Shown } from '../bot.ts';
 import { tellPrivately } from '../connection/clients.ts';
+import { checkAnswers, errorsAt } from '../form/check-passwords.ts';
 import { typedOf } from '../form/form.ts';
 import { openForm } from '../form/open.ts';
 import { answerView, type Head, openModal, questionView, refusing } from '../form/open-views.ts';
-import {
-  answersIn,
-  CREDENTIAL,
-  checkAnswers,
-  credentialFault,
-  errorsAt,
-  takeOverBlocks,
-} from '../form/take-over-fields.ts';
+import { answersIn, CREDENTIAL, credentialFault, takeOverBlocks } from '../form/take-over-fields.ts';
 import { typedText, type ViewState } from '../form/view-state.ts';
+import { whyNotView } from '../people/who-may-view.ts';
 import { lines, link, section, textField } from '../words/elements.ts';
+import { stayingOf } from '../words/how-it-ended.ts';
 import { channel, escapeText } from '../words/mrkdwn.ts';
 import { openNeeds } from '../words/needs.ts';
-import { stayingOf } from '../words/outcome.ts';
 import { aboutNow } from '../words/time.ts';
 import { refusalText } from '../words/why-refused.ts';
 import {
@@ -39,12 +34,13 @@ import {
   isDecision,
   labelOf,
   parseCardValue,
-  questionOf,
   shortLabelOf,
 } from './button-labels.ts';
+import { questionOf } from './button-questions.ts';
 import { termsLines } from './card.ts';
-import { detailLines, summaryLines, taskLines } from './details-view.ts';
-import { askAbout, registerNeeds } from './needs.ts';
+import { detailLines, summaryLines } from './details-and-summary.ts';
+import { askAbout, registerNeeds } from './need-buttons.ts';
+import { taskLines } from './view-task.ts';
 
 const REASON = 'reason';
 
@@ -92,7 +88,7 @@ async function clicked(bot: Bot, click: Click, request: MoveRequest, value: Card
   };
   if (!isDecision(action))
     return openModal(bot, triggerId, head, async () => {
-      const because = request.terms.requester === person ? undefined : await whyNotLook(bot, person);
+      const because = request.terms.requester === person ? undefined : await whyNotView(bot, person);
       if (because !== undefined) return [because];
       if (action === 'task') return taskLines(bot, request, about);
       if (action === 'summary') return summaryLines(request, about);
@@ -141,7 +137,7 @@ interface Asked {
   readonly head: Head;
   readonly decision: Decision;
   readonly text?: string;
-  /** What an OCP must be told first, before it takes these clusters over. */
+  /** What an OCP needs before it takes these clusters over. */
   readonly questions?: TakeOverQuestions;
   readonly moves?: readonly Move[];
   /** What was typed before, and was right. */
@@ -213,7 +209,7 @@ async function whatIsWrong(bot: Bot, state: ViewState, asked: Asked): Promise<Ou
   };
 }
 
-/** Gives what the person must be told. `answers`: what an OCP needs for it. */
+/** Gives the refusal, if there is one. `answers`: what an OCP needs for it. */
 async function recordDecision(bot: Bot, decision: Decision, answers?: Secrets): Promise<Outcome | undefined> {
   const acted = await act(bot.world, decision.id, decision.person, decision, answers);
   if ('done' in acted) return undefined;

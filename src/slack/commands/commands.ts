@@ -4,11 +4,12 @@ import pTimeout from 'p-timeout';
 import { REQUEST_ID } from '../../request/events.ts';
 import { reasonOf } from '../../request/sentence.ts';
 import { ACTION_KINDS } from '../../request/which-buttons.ts';
-import { type Bot, type Checkup, whyNotLook } from '../bot.ts';
+import type { Bot, Checkup } from '../bot.ts';
 import { openForm } from '../form/open.ts';
+import { whyNotView } from '../people/who-may-view.ts';
 import { type Message, message } from '../words/elements.ts';
 import { escapeText } from '../words/mrkdwn.ts';
-import { answerHistory, answerList, answerStatus } from './lists.ts';
+import { answerHistory, answerList, answerStatus } from './list-status-history.ts';
 
 interface Command {
   readonly word: string;
@@ -48,7 +49,7 @@ export function registerCommands(app: App, bot: Bot): void {
     // No name is longer, and an answer may repeat it.
     const { asked, about } = meant(command.text.trim().slice(0, 300).split(/\s+/));
     if (asked === undefined) return openForm(bot, command.trigger_id, { person, target: about });
-    const because = await whyNotLook(bot, person, asked.isForAll ? 'member' : 'viewer');
+    const because = await whyNotView(bot, person, asked.isForAll ? 'member' : 'viewer');
     const answer = because === undefined ? await asked.answer(bot, about, person) : message(because);
     await respond({ ...answer, response_type: 'ephemeral' });
   });
@@ -67,7 +68,7 @@ function meant(words: readonly string[]): { readonly asked?: Command; readonly a
 
 /** What is wrong first, then how much else is fine. */
 async function answerDoctor(bot: Bot, _: string, person: string): Promise<Message> {
-  const isMember = (await whyNotLook(bot, person)) === undefined;
+  const isMember = (await whyNotView(bot, person)) === undefined;
   const checkups = bot.checkups.filter(({ isForMembers }) => isMember || !isForMembers);
   const wrong: string[] = [];
   const hints: string[] = [];

@@ -65,11 +65,11 @@ export function clientOptions(
   timeout = 5_000,
 ): WebClientOptions {
   // Typed as `object`: Node's own fetch takes the dispatcher, but its types are from another version of undici.
-  const through: object = { dispatcher: dispatcherOf(proxy) };
+  const viaProxy: object = { dispatcher: dispatcherOf(proxy) };
   return {
     logger,
     timeout,
-    fetch: (url, init) => fetch(url, { ...init, ...through }),
+    fetch: (url, init) => fetch(url, { ...init, ...viaProxy }),
     retryConfig: { retries: 0 },
     rejectRateLimitedCalls: true,
     // Always given: without it Bolt reads SLACK_API_URL itself, unchecked.
@@ -116,7 +116,7 @@ export function createBoltLogger(log: Log): Logger {
   };
 }
 
-/** An error is told by its message alone: its other properties may hold a payload. */
+/** Logs only the message of an error: its other properties may hold a payload. */
 function words(part: unknown): string {
   if (part instanceof Error) return part.message;
   return typeof part === 'string' ? part : typeof part;

@@ -2,7 +2,7 @@
 import { whyNot } from '../../request/who-may.ts';
 import { personOf } from '../../run/carry-out-click.ts';
 import type { Bot } from '../bot.ts';
-import { nameOf } from '../people/people.ts';
+import { nameOf } from '../people/read-people.ts';
 import { field } from '../words/elements.ts';
 import type { Form, FormField } from './form.ts';
 import { elementOf } from './view-state.ts';

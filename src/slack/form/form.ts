@@ -74,7 +74,7 @@ export interface Form extends Filling, ReadClusters, About {
   readonly approvals: number;
   readonly approverGroups: readonly string[];
   readonly newOcps: readonly string[];
-  /** What the chosen OCP must be told; absent while it cannot take them, or does not answer. */
+  /** What the chosen OCP needs; absent while it cannot take them, or does not answer. */
   readonly questions?: TakeOver | undefined;
   /** What was typed before, and was right. In memory only, and never the encryption key. */
   readonly answers?: Secrets | undefined;
@@ -142,7 +142,7 @@ export function blocksOf(part: readonly OcpFacts[], to?: string): Finding[] {
   );
 }
 
-export function hostsOf({ parts }: Form): Host[] {
+export function allHosts({ parts }: Form): Host[] {
   return parts.flat().flatMap(({ cluster }) => sortedHosts(cluster));
 }
 
@@ -162,7 +162,7 @@ export function termsOf(form: Form): Terms {
   const { reason = '', ask = [], start, keepClusterInfo } = typed;
   const { timezone, offPeak = [] } = form.times.calendar;
   const questions = questionsOf(form);
-  const leaving = hostsOf(form).filter((host) => !isKept(form, host));
+  const leaving = allHosts(form).filter((host) => !isKept(form, host));
   const hostIds = leaving.map(({ id }) => id);
   return {
     requester,

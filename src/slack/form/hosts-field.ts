@@ -6,7 +6,7 @@ import { enumerate } from '../../request/sentence.ts';
 import { checkboxes, counted, field, option, paged, section } from '../words/elements.ts';
 import { escapeText, LIMITS } from '../words/mrkdwn.ts';
 import { ocpName } from '../words/names.ts';
-import { type Form, hostsOf, isKept } from './form.ts';
+import { allHosts, type Form, isKept } from './form.ts';
 import { tickedValues, type ViewState } from './view-state.ts';
 
 export const HOSTS = 'hosts';
@@ -26,7 +26,7 @@ export function hostBlocks(form: Form): KnownBlock[] {
   // A host that two of the clusters share is named once.
   const isFirst = ({ host }: (typeof carrying)[number]) =>
     carrying.find((one) => one.host.address === host.address)?.host === host;
-  const names = carrying.filter(isFirst).map(({ host, why }) => `${hostName(host, hostsOf(form))} (${why})`);
+  const names = carrying.filter(isFirst).map(({ host, why }) => `${hostName(host, allHosts(form))} (${why})`);
   const stay = `Stay in ${ocpName(form.ocp.name)}: ${escapeText(enumerate(names), 1_000)}`;
   return [...leaving(form), ...(names.length === 0 ? [] : [section(stay)])];
 }

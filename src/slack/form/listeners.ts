@@ -4,15 +4,16 @@ import { clusterKey } from '../../request/cluster.ts';
 import type { OcpFacts } from '../../request/what-blocks-or-warns.ts';
 import { type Asked, openRequest } from '../../run/open-request.ts';
 import { failureOf } from '../../run/world.ts';
-import { type Bot, lineAbout, type Outcome } from '../bot.ts';
+import type { Bot, Outcome } from '../bot.ts';
+import { lineAbout } from '../commands/request-lines.ts';
 import { escapeText } from '../words/mrkdwn.ts';
 import { notAllowedText } from '../words/why-refused.ts';
 import { ASK, askFault } from './ask-field.ts';
-import { CHOICES, faultsIn, filledIn, PHRASE, secretsIn, TO } from './fields.ts';
+import { type Checked, checkAnswers, errorsAt } from './check-passwords.ts';
+import { CHOICES, faultsIn, filledIn, PHRASE, TO, typedSecrets } from './fields.ts';
 import { type Filling, type Form, MYSELF, parseTarget, questionsOf, termsOf, withoutParts } from './form.ts';
 import { fillForm, loadingView, openForm } from './open.ts';
 import { answerView, FORGOTTEN, refusing, showIn } from './open-views.ts';
-import { type Checked, checkAnswers, errorsAt } from './take-over-fields.ts';
 import { AGAIN, chosenClusters, FORM, formView, OPEN, PICK, sentenceView } from './view.ts';
 import type { ViewState } from './view-state.ts';
 
@@ -96,7 +97,7 @@ async function submitForm(bot: Bot, viewId: string, form: Form, state: ViewState
   if (unable !== undefined) return formAgain(form, unable, { [ASK]: unable });
 
   const terms = termsOf(form);
-  const secrets = secretsIn(state, form);
+  const secrets = typedSecrets(state, form);
   const questions = questionsOf(form);
   if (questions === undefined) return open(bot, { viewId, terms, secrets });
   const { requester: person, parts } = terms;

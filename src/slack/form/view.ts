@@ -12,7 +12,7 @@ import { setClocks } from '../../request/stop-reasons.ts';
 import type { TakeOver } from '../../run/which-passwords-to-ask.ts';
 import type { Shown } from '../bot.ts';
 import { warningLines } from '../card/card.ts';
-import { troublesAhead } from '../words/describe.ts';
+import { troublesAhead } from '../words/card-text.ts';
 import {
   button,
   buttonRow,
@@ -25,9 +25,9 @@ import {
   paged,
   section,
 } from '../words/elements.ts';
+import { leftOutLines } from '../words/how-it-ended.ts';
 import { escapeText, present } from '../words/mrkdwn.ts';
 import { clusterCode, namesOf, ocpName, partName, shortName } from '../words/names.ts';
-import { leftOutLines } from '../words/outcome.ts';
 import { durationText } from '../words/time.ts';
 import { shownFields } from './fields.ts';
 import { type ClusterTarget, type Form, parseTarget, requestOf, targetValue } from './form.ts';

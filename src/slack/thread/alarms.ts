@@ -1,12 +1,12 @@
 /** Alarms in the thread of a request. Moveout repeats them every hour while the trouble lasts. */
 import { nextPart } from '../../request/next-part-and-pause.ts';
 import { hasEnded, type MoveRequest, movingPart } from '../../request/request.ts';
-import { lastingWarnings, warningText } from '../words/describe.ts';
+import { lastingWarnings, warningText } from '../words/card-text.ts';
 import type { About } from '../words/time.ts';
-import { standsStill, whoDecides } from './lines.ts';
+import { stoppedText, whoDecides } from './lines-and-mentions.ts';
 
-/** Since when the request has stood still and needs a person's decision; undefined if it does not. */
-export function standsStillSince(request: MoveRequest): string | undefined {
+/** Since when the request has been stopped and needs a person's decision; undefined if it does not. */
+export function stoppedSince(request: MoveRequest): string | undefined {
   const { parts, paused } = request;
   if (hasEnded(request)) return undefined;
   const next = nextPart(request);
@@ -16,7 +16,7 @@ export function standsStillSince(request: MoveRequest): string | undefined {
   return next === 'people' ? part?.notes.stop?.at : undefined;
 }
 
-/** The alarms that are due now: warnings at once, a standstill after 15 minutes, then both every hour. `postedAt`: the last time, by key. */
+/** The alarms that are due now: warnings at once, a stop after 15 minutes, then both every hour. `postedAt`: the last time, by key. */
 export function alarmsOf(
   request: MoveRequest,
   about: About,
@@ -25,10 +25,10 @@ export function alarmsOf(
 ): readonly { readonly key: string; readonly text: string }[] {
   // If the clock was set back, `at` is in the future. The alarm is due then, too: too early is better than never.
   const isOver = (at: Date, ms: number) => at > about.now || about.now.getTime() - at.getTime() >= ms;
-  const since = standsStillSince(request);
-  const isStill = since !== undefined && isOver(new Date(since), 15 * 60_000);
+  const since = stoppedSince(request);
+  const isStopped = since !== undefined && isOver(new Date(since), 15 * 60_000);
   const all = [
-    ...(isStill ? [{ key: `${request.id} ${since}`, text: standsStill(request, about, admins) }] : []),
+    ...(isStopped ? [{ key: `${request.id} ${since}`, text: stoppedText(request, about, admins) }] : []),
     ...lastingWarnings(request, about).map((warning) => {
       const key = `${request.id} ${warning.part} ${warning.is}`;
       const whom = whoDecides(request, postedAt.has(key) ? admins : []);

@@ -4,7 +4,7 @@ import type { MoveRequest } from '../../request/request.ts';
 import { namesOf } from '../words/names.ts';
 import { checkedOf, sharedNeeds } from '../words/needs.ts';
 import type { About } from '../words/time.ts';
-import { whoDecides } from './lines.ts';
+import { whoDecides } from './lines-and-mentions.ts';
 
 /** What the thread says this morning; undefined if that is not due, or not certain yet. `isLast`: no other morning follows. */
 export function morningAfter(

@@ -8,13 +8,13 @@ import { card } from '../card/card.ts';
 import { isSlackRefusal, platformError } from '../connection/clients.ts';
 import type { SlackQueue } from '../connection/queue.ts';
 import { lines, type Message } from '../words/elements.ts';
+import { begunAt } from '../words/how-it-ended.ts';
 import { cut } from '../words/mrkdwn.ts';
 import { partName, routeText } from '../words/names.ts';
-import { begunAt } from '../words/outcome.ts';
 import { aboutNow } from '../words/time.ts';
-import { alarmsOf, standsStillSince } from './alarms.ts';
+import { alarmsOf, stoppedSince } from './alarms.ts';
 import { tellDirectly } from './direct-messages.ts';
-import { threadLine, toDoText } from './lines.ts';
+import { threadLine, toDoText } from './lines-and-mentions.ts';
 import { morningAfter } from './morning.ts';
 import { shownPart, stepLines } from './progress.ts';
 
@@ -40,7 +40,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   }
   /** It may have stopped since this pass began. */
   const isUrgent = (request: MoveRequest) => () =>
-    standsStillSince(request) !== undefined ||
+    stoppedSince(request) !== undefined ||
     warningsOf(world, request).length > 0 ||
     request.parts.some(({ end }, at) => end === undefined && lastSeen(world, request, at).halt !== undefined);
   const alarms = (request: MoveRequest) => alarmsOf(request, aboutNow(world), postedAt, world.admins);

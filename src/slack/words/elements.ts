@@ -1,6 +1,7 @@
 /** Builds Slack's blocks and elements, and keeps their texts within Slack's limits. */
+
 import type * as slack from '@slack/types';
-import type { SectionBlock } from '@slack/types';
+import type { PlainTextOption, SectionBlock } from '@slack/types';
 import { cut, LIMITS, length, mrkdwn, oneLine } from './mrkdwn.ts';
 
 function plain(text: string, limit: number): slack.PlainTextElement {
@@ -166,4 +167,22 @@ export function message(text: string, rest: readonly string[] = []): Message {
 
 export function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+export function select(asked: Field, options: PlainTextOption[], chosen: string | number | undefined) {
+  const initial = options.find(({ value }) => value === String(chosen));
+  return field(asked, {
+    type: 'static_select',
+    action_id: asked.id,
+    options,
+    ...(initial && { initial_option: initial }),
+  });
+}
+
+/** One box. Slack itself wants the tick where it is not optional. */
+export function tick(asked: Field, text: string, isOn = false) {
+  return field(
+    asked,
+    checkboxes(asked.id, [option(text, 'yes')], () => isOn),
+  );
 }

@@ -41,7 +41,7 @@ export function ocpName(name = ''): string {
 }
 
 /** The OCP that the clusters leave, or the one that takes them over. */
-export function ocpAt({ ocp, to }: Pick<Terms, 'ocp' | 'to'>, side: Side = 'old'): string {
+export function ocpNameAt({ ocp, to }: Pick<Terms, 'ocp' | 'to'>, side: Side = 'old'): string {
   return ocpName(side === 'old' ? ocp : to);
 }
 

@@ -1,4 +1,4 @@
-/** What people are told when Moveout refuses a click or a form, or when that fails. */
+/** What people read when Moveout refuses a click or a form, or when that fails. */
 import type { Refusal } from '../../request/accept-or-refuse-click.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import type { NotAllowed } from '../../request/who-may.ts';
@@ -36,7 +36,7 @@ function tooLateText({ approvals, isApproved, parts }: MoveRequest): string {
     : 'That is not possible any more. The card shows where it stands.';
 }
 
-/** What a person is told whose click or form did not work. After `NotKnown` it may have been saved, so the text does not deny that. */
+/** For a click or a form that has failed. After `NotKnown` it may have been saved, so the text does not deny that. */
 export function faultText(error: unknown): string {
   if (error instanceof StoreFault) return `Nothing was saved: ${error.message} Try again.`;
   const lead = error instanceof NotKnown ? error.message : 'That did not work.';

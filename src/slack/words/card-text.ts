@@ -1,4 +1,4 @@
-/** How a request stands, in words, for the card, the thread, the lists and App Home. */
+/** The lines of the card: how a request stands, where its clusters are, and what is at risk. Thread and lists use them, too. */
 import type { Move } from '../../request/events.ts';
 import { isWrongAnswer } from '../../request/failure.ts';
 import { goesAlone } from '../../request/first-cluster-alone.ts';
@@ -13,21 +13,12 @@ import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
 import { beginOfNext } from '../../request/when-it-begins.ts';
 import { heldUp } from '../../request/which-buttons.ts';
 import type { Warning } from '../../run/nothing-waits-forever.ts';
+import { countText, describeEnd, isAtGoal, placeText, together } from './how-it-ended.ts';
 import { escapeText, person, present } from './mrkdwn.ts';
-import { hostsAlong, namesOf, ocpAt, ocpName, partName, routeText } from './names.ts';
+import { hostsAlong, namesOf, ocpName, ocpNameAt, partName, routeText } from './names.ts';
 import { sharedNeeds } from './needs.ts';
-import {
-  countText,
-  describeEnd,
-  describeStop,
-  helpsText,
-  isThere,
-  placeText,
-  reasonText,
-  together,
-  unwatchedText,
-} from './outcome.ts';
 import { type About, dayText, endTimeText, hourText, nightText, planNow } from './time.ts';
+import { describeStop, helpsText, reasonText, unwatchedText } from './why-it-stopped.ts';
 
 /** Texts of one line. The headline tells everything that matters by itself; `lines`: why, and what to do; `more`: where the clusters are, and what is at risk. */
 export function describe(request: MoveRequest, about: About) {
@@ -49,7 +40,7 @@ export function describe(request: MoveRequest, about: About) {
 /** Where the clusters of a request are, and why some are not where it should take them. */
 function rowLines(request: MoveRequest, about: About): string[] {
   const { terms, parts } = request;
-  const hasMovedAgain = (part: RequestPart) => hasMoved(part) && !isThere(request, part, about);
+  const hasMovedAgain = (part: RequestPart) => hasMoved(part) && !isAtGoal(request, part, about);
   const others = parts.filter((part) => staysWithReason(part) || hasMovedAgain(part));
   return present([
     whereLine(request, about),
@@ -95,7 +86,7 @@ function stateOf(request: MoveRequest, about: About): { readonly mark: string; r
 export function warningText(request: MoveRequest, { is, part: at, why }: Warning, about: About): string {
   const { terms, parts } = request;
   const part = parts[at];
-  const ocp = ocpAt(terms, part === undefined || part.call.is === 'none' ? 'new' : part.call.step.ocp);
+  const ocp = ocpNameAt(terms, part === undefined || part.call.is === 'none' ? 'new' : part.call.step.ocp);
   const text = WARNINGS[is].says({ ocp, host: '', why: escapeText(why, 800) });
   if (is !== 'no OCP' || part === undefined) return text;
   const since = hourText(part.notes.outAt ?? about.now, about);
@@ -204,7 +195,7 @@ function whereLine(request: MoveRequest, about: About): string {
   return present([
     countText(request, about),
     now !== undefined && !now.halt && `Now: ${partName(terms, now.moves)}, since ${since}`,
-    named('By hand', (part) => part.end === 'by hand' && !isThere(request, part, about)),
+    named('By hand', (part) => part.end === 'by hand' && !isAtGoal(request, part, about)),
     named(`Stays in ${ocpName(terms.ocp)}`, (part) => isBehind(part) && !staysWithReason(part)),
     ...laterTexts(request, about, (label) => named(label, isReady)),
   ]).join(' · ');

@@ -1,26 +1,16 @@
-/** The texts behind the buttons Details, Summary and View Task. */
-import { hostName, type Subtask, type Task } from '../../request/cluster.ts';
+/** The texts behind the buttons Details and Summary. */
+import { hostName } from '../../request/cluster.ts';
 import type { Move } from '../../request/events.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import type { MoveRequest } from '../../request/request.ts';
-import { readTask } from '../../run/read-task.ts';
-import { failureOf, lastSeen } from '../../run/world.ts';
-import type { Bot } from '../bot.ts';
-import { shownPart } from '../thread/progress.ts';
-import { FIRST_ALONE } from '../words/describe.ts';
+import { FIRST_ALONE } from '../words/card-text.ts';
 import { counted } from '../words/elements.ts';
+import { begunAt, DECISIONS, isAtGoal, leftOutLines, placeText } from '../words/how-it-ended.ts';
+import { leftToDo } from '../words/left-to-do.ts';
 import { code, escapeText, person, present } from '../words/mrkdwn.ts';
-import { clusterCode, namesOf, ocpName, partName, routeText } from '../words/names.ts';
-import {
-  begunAt,
-  DECISIONS,
-  isThere,
-  leftOutLines,
-  leftToDo,
-  placeText,
-  reasonText,
-} from '../words/outcome.ts';
+import { clusterCode, ocpName, partName, routeText } from '../words/names.ts';
 import { type About, dayText, elapsed } from '../words/time.ts';
+import { reasonText } from '../words/why-it-stopped.ts';
 
 /** Dates have a year here: change tickets are read much later. */
 const dateText = (when: string, about: About) => dayText(when, about, 'yyyy-MM-dd HH:mm');
@@ -60,7 +50,7 @@ export function summaryLines(request: MoveRequest, about: About): string[] {
   const begun = begunAt(request);
   const toDo = leftToDo(request, about);
   const isDone =
-    endedAt !== undefined && parts.every((part) => part.end !== 'by hand' || isThere(request, part, about));
+    endedAt !== undefined && parts.every((part) => part.end !== 'by hand' || isAtGoal(request, part, about));
   const ended = endedAt === undefined ? '' : `, ended ${dateText(endedAt, about)}`;
   return present([
     `${id}: ${counted(terms.parts.flat().length, 'cluster')} ${routeText(terms)}`,
@@ -99,37 +89,4 @@ function peopleLines({ terms, approvals, requestedAt }: MoveRequest, about: Abou
     `Asked by ${person(terms.requester)}, ${dateText(requestedAt, about)}`,
     ...approvals.map((one) => `Approved by ${person(one.person)}, ${dateText(one.at, about)}`),
   ];
-}
-
-/** As OCP shows the task now; as it was seen last where OCP does not answer. */
-export async function taskLines({ world }: Bot, request: MoveRequest, about: About): Promise<string[]> {
-  const { terms, parts } = request;
-  const at = shownPart(request);
-  const part = parts[at];
-  const call = part?.notes.task;
-  let fault = '';
-  const last = (error: unknown) => {
-    fault = `⚠ ${escapeText(failureOf(error).message, 1_000)}`;
-    return lastSeen(world, request, at).task;
-  };
-  const task = part && call && (await readTask({ world, request, part }, call).catch(last));
-  const there = parts.filter(({ end }) => end === 'arrived').flatMap(({ moves }) => moves);
-  return present([
-    // If there are several parts, the card only counts these clusters. Here are their names.
-    parts.length > 1 && there.length > 0 && `In ${ocpName(terms.to)}: ${namesOf(terms, there, there.length)}`,
-    `*${partName(terms, part?.moves ?? [])}*${task ? ` · OCP task ${task.id}` : ''}`,
-    fault,
-    ...(task ? [task, ...task.subtasks] : []).map((one) => lineOf(one, about.now)),
-    !task && !fault && 'Moveout knows of no OCP task yet.',
-  ]);
-}
-
-const MARKS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAILED: '❌', RUNNING: '▶' };
-
-/** `✓ Unreserve host on payments-b1 · SUCCESSFUL · 3s` */
-function lineOf(one: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
-  const { name, status, startTime, finishTime } = one;
-  const on = 'host' in one && one.host !== undefined ? ` on ${code(one.host, 60)}` : '';
-  const took = startTime === undefined ? '' : ` · ${elapsed(startTime, finishTime ?? now)}`;
-  return `${MARKS[status] ?? '·'} ${escapeText(name, 120)}${on} · ${escapeText(status, 40)}${took}`;
 }

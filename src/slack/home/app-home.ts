@@ -3,10 +3,12 @@ import type { App } from '@slack/bolt';
 import type { KnownBlock } from '@slack/types';
 import type { MoveRequest } from '../../request/request.ts';
 import { hasApproved } from '../../request/vote.ts';
-import { type Bot, lineAbout, openRequestsOf, whyNotLook } from '../bot.ts';
-import { needBlocks } from '../card/needs.ts';
+import { type Bot, openRequestsOf } from '../bot.ts';
+import { needBlocks } from '../card/need-buttons.ts';
+import { lineAbout } from '../commands/request-lines.ts';
 import { targetValue } from '../form/form.ts';
 import { OPEN } from '../form/view.ts';
+import { whyNotView } from '../people/who-may-view.ts';
 import { button, buttonRow, lines, section } from '../words/elements.ts';
 import { aboutNow } from '../words/time.ts';
 
@@ -23,7 +25,7 @@ async function homeBlocks(bot: Bot, person: string): Promise<KnownBlock[]> {
   const first = buttonRow([
     button('Move Out a Cluster', `${OPEN}.home`, targetValue(''), { style: 'primary' }),
   ]);
-  const because = await whyNotLook(bot, person);
+  const because = await whyNotView(bot, person);
   if (because !== undefined) return [...first, section(because)];
   const open = await openRequestsOf(bot);
   const mayApprove = (await people.whyNot(person, 'approver')) === undefined;

@@ -1,15 +1,16 @@
-/** The lines in the thread of a request: one for each event that people should read. */
+/** The lines in the thread of a request: one for each event that people should read, and whom it mentions. */
 import type { RequestEvent, StampedPart, StampedVote } from '../../request/events.ts';
 import { hasMoved, mayHaveLeft } from '../../request/part.ts';
 import { hasEnded, type MoveRequest } from '../../request/request.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { hasApproved, missingApprovals } from '../../request/vote.ts';
-import { describe, firstHeld, heldText, pausedText } from '../words/describe.ts';
+import { describe, firstHeld, heldText, pausedText } from '../words/card-text.ts';
 import { counted } from '../words/elements.ts';
+import { begunAt, DECISIONS } from '../words/how-it-ended.ts';
+import { leftToDo } from '../words/left-to-do.ts';
 import { escapeText, person } from '../words/mrkdwn.ts';
 import { ocpName, partName } from '../words/names.ts';
 import { checkedOf, needsToMeet, sharedNeeds } from '../words/needs.ts';
-import { begunAt, DECISIONS, leftToDo } from '../words/outcome.ts';
 import { type About, dayText, elapsed } from '../words/time.ts';
 
 /** The line about an event, in mrkdwn; `request` is as it stood right after it. */
@@ -68,8 +69,8 @@ function partLine(event: StampedPart, request: MoveRequest, about: About): strin
   if (part.notes.stop?.failure?.kind === 'metadata cluster') return undefined;
   // Moveout has tried again by itself and got the same refusal: people know it already.
   if (type === 'refused' && part.notes.stop?.at !== event.at) return undefined;
-  // `standsStill` repeats the card, whose headline may be about another part. So a part that has not left gets its own text.
-  if (mayHaveLeft(part)) return standsStill(request, about);
+  // `stoppedText` repeats the card, whose headline may be about another part. So a part that has not left gets its own text.
+  if (mayHaveLeft(part)) return stoppedText(request, about);
   // If one reason holds up many, people read it once.
   if (firstHeld(request, part) !== part) return undefined;
   return `❌ ${whoDecides(request)} ${name} ${heldText(request, part, about)}`;
@@ -90,7 +91,7 @@ export function toDoText(request: MoveRequest, about: About): string | undefined
   return toDo.length === 0 ? undefined : ['⚠ Left to do:', ...toDo.map((text) => `• ${text}`)].join('\n');
 }
 
-export function standsStill(request: MoveRequest, about: About, others: readonly string[] = []): string {
+export function stoppedText(request: MoveRequest, about: About, others: readonly string[] = []): string {
   const { mark, headline, lines } = describe(request, about);
   return [`${mark} ${whoDecides(request, others)} ${headline}`, ...lines].join('\n');
 }

@@ -1,4 +1,4 @@
-/** What clusters need, with the buttons by which people say that it is met: where no OCP of ours can tell. */
+/** The list of what clusters need, with the buttons Another OCP Has It, It Has Not and Not Needed. */
 import type { App, BlockAction, ButtonAction } from '@slack/bolt';
 import type { KnownBlock, SectionBlock } from '@slack/types';
 import { clusterKey } from '../../request/cluster.ts';

@@ -6,17 +6,18 @@ import type { MoveRequest } from '../../request/request.ts';
 import { checkOpenNeeds } from '../../run/check-needs.ts';
 import { COMMAND_MS, readListings } from '../../run/read-facts.ts';
 import { failureOf } from '../../run/world.ts';
-import { type Bot, lineAbout, openRequestsOf, standing } from '../bot.ts';
+import { type Bot, openRequestsOf } from '../bot.ts';
 import { card } from '../card/card.ts';
-import { summaryLines } from '../card/details-view.ts';
-import { needBlocks } from '../card/needs.ts';
+import { summaryLines } from '../card/details-and-summary.ts';
+import { needBlocks } from '../card/need-buttons.ts';
 import { aboutName } from '../form/open.ts';
-import { standsStillSince } from '../thread/alarms.ts';
+import { stoppedSince } from '../thread/alarms.ts';
 import { counted, link, type Message, message, section } from '../words/elements.ts';
 import { escapeText } from '../words/mrkdwn.ts';
 import { clusterCode, ocpName } from '../words/names.ts';
 import { aboutNow } from '../words/time.ts';
-import { answerSwitchOff } from './switch-off.ts';
+import { lineAbout, statusLines } from './request-lines.ts';
+import { answerSwitchOff } from './status-of-ocp.ts';
 
 export async function answerList(bot: Bot, about: string): Promise<Message> {
   const listings = await readListings(bot.world, COMMAND_MS);
@@ -48,10 +49,10 @@ export async function answerStatus(bot: Bot, about: string): Promise<Message> {
   const open = await openRequestsOf(bot);
   const now = aboutNow(bot.world);
   if (about === '') {
-    const { text, blocks } = message(counted(open.length, 'open request'), await standing(bot, open));
+    const { text, blocks } = message(counted(open.length, 'open request'), await statusLines(bot, open));
     const needs = needBlocks(now);
-    // What stands still comes first.
-    return { text, blocks: open.some(standsStillSince) ? [...blocks, ...needs] : [...needs, ...blocks] };
+    // Requests that have stopped come first.
+    return { text, blocks: open.some(stoppedSince) ? [...blocks, ...needs] : [...needs, ...blocks] };
   }
   const typed = about.toLowerCase().replace(/^ocp /, '');
   // In practice people may leave out that it is a copy.
@@ -64,7 +65,7 @@ export async function answerStatus(bot: Bot, about: string): Promise<Message> {
   const found = named
     ? [named]
     : open.filter((one) => one.terms.parts.flat().some((move) => canMean(about, move)));
-  if (found.length > 1) return message('Which one?', await standing(bot, found));
+  if (found.length > 1) return message('Which one?', await statusLines(bot, found));
   const [request] = found;
   if (request !== undefined) {
     const own = card(request, { ...now, isPrivate: true });

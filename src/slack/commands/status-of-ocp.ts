@@ -7,13 +7,14 @@ import { enumerateNames } from '../../request/sentence.ts';
 import { canBeSwitchedOff, type StillThere, stillThere } from '../../request/switch-off.ts';
 import type { Ocp } from '../../run/ocp-port.ts';
 import { COMMAND_MS, readListings } from '../../run/read-facts.ts';
-import { type Bot, openRequestsOf, standing } from '../bot.ts';
-import { needBlocks } from '../card/needs.ts';
+import { type Bot, openRequestsOf } from '../bot.ts';
+import { needBlocks } from '../card/need-buttons.ts';
 import { allButton } from '../form/view.ts';
 import { counted, lines, type Message, section } from '../words/elements.ts';
 import { escapeText } from '../words/mrkdwn.ts';
 import { ocpName } from '../words/names.ts';
 import { aboutNow } from '../words/time.ts';
+import { statusLines } from './request-lines.ts';
 
 export async function answerSwitchOff(bot: Bot, ocp: Ocp): Promise<Message> {
   const [clusters, leftovers, listings] = await Promise.all([
@@ -56,7 +57,7 @@ export async function answerSwitchOff(bot: Bot, ocp: Ocp): Promise<Message> {
     can === 'no'
       ? stepsOf(ocp, { ...left, clusters: left.clusters.filter((one) => !isOwn(one)) }, free.length)
       : [];
-  const moves = lines(await standing(bot, open), { blocks: 5 });
+  const moves = lines(await statusLines(bot, open), { blocks: 5 });
   const blocks = [
     section(text),
     ...moves,

@@ -1,0 +1,43 @@
+/** The text behind View Task: OCP's task and its steps. */
+import type { Subtask, Task } from '../../request/cluster.ts';
+import type { MoveRequest } from '../../request/request.ts';
+import { readTask } from '../../run/read-task.ts';
+import { failureOf, lastSeen } from '../../run/world.ts';
+import type { Bot } from '../bot.ts';
+import { shownPart } from '../thread/progress.ts';
+import { code, escapeText, present } from '../words/mrkdwn.ts';
+import { namesOf, ocpName, partName } from '../words/names.ts';
+import { type About, elapsed } from '../words/time.ts';
+
+/** As OCP shows the task now; as it was seen last where OCP does not answer. */
+export async function taskLines({ world }: Bot, request: MoveRequest, about: About): Promise<string[]> {
+  const { terms, parts } = request;
+  const at = shownPart(request);
+  const part = parts[at];
+  const call = part?.notes.task;
+  let fault = '';
+  const last = (error: unknown) => {
+    fault = `⚠ ${escapeText(failureOf(error).message, 1_000)}`;
+    return lastSeen(world, request, at).task;
+  };
+  const task = part && call && (await readTask({ world, request, part }, call).catch(last));
+  const there = parts.filter(({ end }) => end === 'arrived').flatMap(({ moves }) => moves);
+  return present([
+    // If there are several parts, the card only counts these clusters. Here are their names.
+    parts.length > 1 && there.length > 0 && `In ${ocpName(terms.to)}: ${namesOf(terms, there, there.length)}`,
+    `*${partName(terms, part?.moves ?? [])}*${task ? ` · OCP task ${task.id}` : ''}`,
+    fault,
+    ...(task ? [task, ...task.subtasks] : []).map((one) => lineOf(one, about.now)),
+    !task && !fault && 'Moveout knows of no OCP task yet.',
+  ]);
+}
+
+const MARKS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAILED: '❌', RUNNING: '▶' };
+
+/** `✓ Unreserve host on payments-b1 · SUCCESSFUL · 3s` */
+function lineOf(one: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
+  const { name, status, startTime, finishTime } = one;
+  const on = 'host' in one && one.host !== undefined ? ` on ${code(one.host, 60)}` : '';
+  const took = startTime === undefined ? '' : ` · ${elapsed(startTime, finishTime ?? now)}`;
+  return `${MARKS[status] ?? '·'} ${escapeText(name, 120)}${on} · ${escapeText(status, 40)}${took}`;
+}

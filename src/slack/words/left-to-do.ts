@@ -1,0 +1,55 @@
+/** What people must still do after a move: for the last message of the thread, and for the summary. */
+import { hostNameIn } from '../../request/move.ts';
+import { proxiesOf } from '../../request/obproxies.ts';
+import { hasMoved } from '../../request/part.ts';
+import type { RequestPart } from '../../request/part-history.ts';
+import type { MoveRequest } from '../../request/request.ts';
+import { enumerateNames } from '../../request/sentence.ts';
+import { escapeText, person, present } from './mrkdwn.ts';
+import { ocpName, shortName } from './names.ts';
+import { checkedOf, hadText, needsToMeet, withTenant } from './needs.ts';
+import type { About } from './time.ts';
+
+/** `needs`: what its clusters need, as it is said there. */
+export function leftToDo(request: MoveRequest, about: About, needs = needsToMeet(request, about)): string[] {
+  const { terms, parts } = request;
+  const [old, to] = [ocpName(terms.ocp), terms.to === undefined ? 'its new OCP' : ocpName(terms.to)];
+  const gone = parts.filter(hasMoved);
+  const proxies = proxiesOf(gone.flatMap(({ moves }) => moves)) ?? [];
+  const names = (all: readonly string[]) => escapeText(enumerateNames([...new Set(all)]), 400);
+  const neverChosen = (part: RequestPart) =>
+    part.moves.flatMap(({ keepHosts }) => keepHosts).map((host) => hostNameIn(part, host));
+  const kept = gone.flatMap((part) => [
+    ...part.notes.keptHosts,
+    ...(terms.to === undefined ? [] : neverChosen(part)),
+  ]);
+  const hosts = kept.length === 1 ? 'that host' : 'these hosts';
+  const files = gone.flatMap(({ notes }) => notes.files);
+  return present([
+    ...needs,
+    ...rememberedText(request, about),
+    proxies.length > 0 &&
+      `In a quiet hour, move the OBProxy ${names(proxies)} from ${old} into ${to}, too: that restarts it, which breaks connections.`,
+    terms.to !== undefined &&
+      files.length > 0 &&
+      `${person(terms.requester)}: import ${names(files)} from your direct messages, with your key: ${to}, System Management > Credential Management > Import Credential.`,
+    kept.length > 0 &&
+      (terms.to === undefined
+        ? `${old} still has ${names(kept)}. Delete ${hosts} there before another OCP takes the cluster over.`
+        : `${old} still has ${names(kept)}. Do not delete ${hosts} there: ${to} could lose ${hosts}, too.`),
+  ]);
+}
+
+/** Backup strategies that Moveout knows only from an earlier move, since the old OCP did not tell them. Their storage may have changed. */
+function rememberedText(request: MoveRequest, about: About): string[] {
+  const { terms } = request;
+  const own = checkedOf(request, about).filter(({ needs }) => needs.length === 0);
+  const those = own.flatMap(({ kept }) =>
+    kept.strategies
+      .filter(({ isFromMemory }) => isFromMemory)
+      .map((one) => hadText(one, withTenant(shortName(terms, kept), one.tenant))),
+  );
+  return those.length === 0
+    ? []
+    : ['These backups run as before an earlier move. Is their storage still the right one?', ...those];
+}
