@@ -4,12 +4,12 @@ import { readConfig } from './settings/config.ts';
 import { withoutEmpty } from './settings/environment.ts';
 import { openData } from './store/open-data.ts';
 import { verifyRequests } from './store/requests.ts';
+import { age, resealUnder } from './store/seal-secrets.ts';
 import { signAll, signedFiles } from './store/signed-files.ts';
-import { age, resealUnder } from './store/vault.ts';
 
 const say = (line: string) => process.stdout.write(`${line}\n`);
 
-async function main(args: readonly string[]): Promise<void> {
+async function verify(args: readonly string[]): Promise<void> {
   // Without NODE_ENV: readConfig refuses "production" if there are no Slack tokens, and this program needs none.
   const { NODE_ENV: _, ...set } = withoutEmpty();
   const { data, key, slack } = readConfig(set);
@@ -47,7 +47,7 @@ async function asOwnerOf(place: string): Promise<string> {
   return '.';
 }
 
-main(process.argv.slice(2)).catch((error: unknown) => {
+verify(process.argv.slice(2)).catch((error: unknown) => {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 2;
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { SCOPES } from '../src/start/checkups.ts';
+import { SCOPES } from '../src/start/doctor.ts';
 
 const manifest: unknown = parse(readFileSync('manifest.yml', 'utf8'));
 

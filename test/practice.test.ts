@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { OcpConnection } from '../src/ocp/connection.ts';
 import { openCopies } from '../src/practice/open-copies.ts';
-import { readAll } from '../src/start/checkups.ts';
+import { faultsOfReading } from '../src/start/doctor.ts';
 import { type Answer, data, list, oddServer, refusal } from './ocp/odd-server.ts';
 
 const CLUSTERS = '/api/v2/ob/clusters';
@@ -40,7 +40,7 @@ it('what cannot be read is named, and the rest is there', async () => {
   expect(warned.join()).toMatch(/OCP hz refused.*obproxy/);
   expect((await copy.listClusters()).map(({ status }) => status)).toEqual(['RUNNING', 'MOVED_OUT']);
   expect(await copy.readCluster(6)).toMatchObject({ ocp: 'practice-hz', hosts: [{ address: '10.0.0.1' }] });
-  expect((await readAll(copy)).join('\n')).toMatch(/tenants/);
+  expect((await faultsOfReading(copy)).join('\n')).toMatch(/tenants/);
   await stop();
 });
 

@@ -60,7 +60,7 @@ export function maskerOf(secrets: readonly string[]): (line: string) => string {
   const longestFirst = [...new Set([...secrets, ...secrets.flatMap(quotedInSql)])]
     .filter((secret) => secret.length >= SHORTEST_SECRET)
     .sort((a, b) => b.length - a.length);
-  const spellings = longestFirst.map((secret) => [...secret].map(spelled).join(''));
+  const spellings = longestFirst.map((secret) => [...secret].map(patternOfChar).join(''));
   const anyOf = new RegExp(spellings.join('|') || '(?!)', 'giu');
   return (line) => line.replace(anyOf, MASK).replace(SECRET_LOOKS, `$1${MASK}`);
 }
@@ -71,7 +71,7 @@ function quotedInSql(secret: string): string[] {
 }
 
 /** A pattern that finds a character as it is, or escaped for JSON, URLs or HTML, also several times over. */
-function spelled(char: string): string {
+function patternOfChar(char: string): string {
   if (/\w/.test(char)) return char;
   const itself = `\\u{${char.codePointAt(0)?.toString(16)}}`;
   const inUrl = `(?:%(?:25){0,3}\\w\\w){${Buffer.byteLength(char)}}`;

@@ -16,3 +16,11 @@ export interface OcpConnection {
 export function settingOf(ocp: string, what: string): string {
   return `OCP_${ocp.toUpperCase().replaceAll('-', '_')}_${what}`;
 }
+
+export interface OcpCall {
+  readonly method: 'GET' | 'POST';
+  /** From `/api` on. */
+  readonly path: string;
+  readonly query?: Readonly<Record<string, string | number>> | undefined;
+  readonly body?: unknown;
+}

@@ -3,10 +3,11 @@ import { z } from 'zod';
 import { maskerOf } from '../monitoring/log.ts';
 import type { FaultKind } from '../request/failure.ts';
 import { OcpFault } from '../run/ocp-port.ts';
+import type { OcpCall } from './connection.ts';
 import { type OcpConnection, settingOf } from './connection.ts';
 import { faultKindOf, refusalSentence } from './fault-kind.ts';
 import { basicLogin } from './signature.ts';
-import type { OcpCall, RawAnswer } from './transport.ts';
+import type { RawAnswer } from './transport.ts';
 
 export const anyText = z.union([z.string(), z.number()]).transform(String).catch('');
 

@@ -1,8 +1,8 @@
 /** Finds out what a refusal of OCP means: by its code, or by its text if the code is missing or not listed here. */
 import type { FaultKind } from '../request/failure.ts';
 import { deepest } from '../request/sentence.ts';
+import type { OcpCall } from './connection.ts';
 import { type OcpConnection, settingOf } from './connection.ts';
-import type { OcpCall } from './transport.ts';
 
 /** From OCP's error table: numbers up to V4.2.1, texts from V4.2.2 on. `OBE11033` also stands for the older number 11033. */
 const CODES: readonly (readonly [FaultKind, string])[] = [

@@ -1,27 +1,16 @@
 /** Sends one request to an OCP and takes its answer as it comes, in a bounded time and size. */
+
 import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
 import { Agent, DecoratorHandler, type Dispatcher, interceptors, ProxyAgent, request } from 'undici';
-import type { OcpConnection } from './connection.ts';
+import type { OcpCall, OcpConnection } from './connection.ts';
+import { NeverSent } from './never-sent.ts';
 import { refuseChanges } from './read-only.ts';
 import { headersFor, signedQuery } from './signature.ts';
-
-export interface OcpCall {
-  readonly method: 'GET' | 'POST';
-  /** From `/api` on. */
-  readonly path: string;
-  readonly query?: Readonly<Record<string, string | number>> | undefined;
-  readonly body?: unknown;
-}
 
 export interface RawAnswer {
   readonly status: number;
   readonly body: Buffer;
-}
-
-/** OCP got nothing of a call: there was no address, no connection or no TLS, or a proxy refused. `cause` says which. */
-export class NeverSent extends Error {
-  override readonly name = 'NeverSent';
 }
 
 export type Transport = ReturnType<typeof createTransport>;
@@ -67,19 +56,6 @@ export function createTransport(connection: OcpConnection, { answerBytes, readAg
   };
 }
 
-/** Calls `begins` right before a request is written to its connection. */
-function whenConnected(dispatcher: Dispatcher, begins: () => void): Dispatcher {
-  return dispatcher.compose((dispatch) => (options, handler) => {
-    const next: Dispatcher.DispatchHandler = new DecoratorHandler(handler);
-    const start = next.onRequestStart?.bind(next);
-    next.onRequestStart = (...args) => {
-      begins();
-      start?.(...args);
-    };
-    return dispatch(options, next);
-  });
-}
-
 /** `pipelining` 0 closes every connection after its request. */
 function openDispatcher(
   { ca, proxy }: OcpConnection,
@@ -92,4 +68,17 @@ function openDispatcher(
   if (proxy === undefined) return new Agent({ connect, ...common });
   const tls = { requestTls: connect, proxyTls: connect };
   return new ProxyAgent({ ...common, ...tls, uri: proxy.href, proxyTunnel: true });
+}
+
+/** Calls `begins` right before a request is written to its connection. */
+function whenConnected(dispatcher: Dispatcher, begins: () => void): Dispatcher {
+  return dispatcher.compose((dispatch) => (options, handler) => {
+    const next: Dispatcher.DispatchHandler = new DecoratorHandler(handler);
+    const start = next.onRequestStart?.bind(next);
+    next.onRequestStart = (...args) => {
+      begins();
+      start?.(...args);
+    };
+    return dispatch(options, next);
+  });
 }

@@ -3,12 +3,11 @@ import { inspect, isDeepStrictEqual } from 'node:util';
 import { Memory } from 'lowdb';
 import type { Log } from '../monitoring/log.ts';
 import { type OcpApi, openOcpApi, type SeenCall } from '../ocp/api.ts';
-import type { OcpConnection } from '../ocp/connection.ts';
+import type { OcpCall, OcpConnection } from '../ocp/connection.ts';
 import { exportAddress } from '../ocp/credential-export.ts';
 import { findExportCall } from '../ocp/find-export-call.ts';
 import { openHttpOcp } from '../ocp/http-ocp.ts';
 import { clusterAs, hostAs, readList } from '../ocp/records.ts';
-import type { OcpCall } from '../ocp/transport.ts';
 import { reasonOf } from '../request/sentence.ts';
 import type { Clock } from '../run/ports.ts';
 import { type BackEnd, openBackEnd } from '../simulators/ocp/back-end.ts';
@@ -32,7 +31,7 @@ export interface CopyOptions {
   /** Measures pauses. It does not jump when somebody sets the system time. */
   readonly steady: Clock;
   readonly log: Log;
-  /** Is told of every call of a real OCP. */
+  /** Called for every call of a real OCP. */
   readonly seen: (call: SeenCall) => void;
 }
 

@@ -44,8 +44,18 @@ export async function findIn(
 /** OCP's documented statuses of a cluster that it has. What is in no list of ours is not known. */
 export const THERE = [
   ...AT_REST,
-  ...['CREATING', 'DELETING', 'RESTARTING', 'STARTING', 'STARTING_IN_READ_ONLY', 'STOPPING', 'SWITCHOVER'],
-  ...['FAILOVER', 'UPGRADING', 'OPERATING', 'ABANDONED', 'DISCONNECTING'],
+  'CREATING',
+  'DELETING',
+  'RESTARTING',
+  'STARTING',
+  'STARTING_IN_READ_ONLY',
+  'STOPPING',
+  'SWITCHOVER',
+  'FAILOVER',
+  'UPGRADING',
+  'OPERATING',
+  'ABANDONED',
+  'DISCONNECTING',
 ];
 
 /** Whether this OCP has the cluster of a record, busy or at rest; undefined while it takes it over, or reaches none of its hosts. */

@@ -12,12 +12,12 @@ import {
   matching,
   secretsIn,
   textIn,
-  unknownFaults,
   urlOf,
   wholeNumber,
   withoutEmpty,
 } from './environment.ts';
 import { EXAMPLE, readOcps } from './ocps.ts';
+import { unknownFaults } from './unknown-settings.ts';
 import { calendarOf, whoAndWhen } from './who-and-when.ts';
 
 export type Config = ReturnType<typeof readConfig>;

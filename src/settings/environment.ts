@@ -1,4 +1,4 @@
-/** How every program of this project reads its environment: empty counts as unset, and every fault is told at once. */
+/** How every program of this project reads its environment: empty counts as unset, and one error names all faults. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { maskerOf } from '../monitoring/log.ts';
@@ -20,21 +20,6 @@ export function configError(program: string, faults: readonly EnvironmentFault[]
   const text = [`${program} does not start, because the environment is wrong:`, ...lines].join('\n');
   // A text may quote a part of a value, and somebody may have put a token into the wrong variable.
   return new ConfigError(maskerOf(secretsIn(set))(text));
-}
-
-const UNKNOWN = 'is no setting of Moveout; rename or unset it. docs/settings.md lists what there is';
-
-const INVISIBLE = /[\p{C}\u00A0]/gu;
-const MARKED =
-  'has an invisible character in its name; save the file as UTF-8 without BOM, or type the line again';
-
-/** A misspelt setting would be ignored: each variable that begins with `MOVEOUT_` must be one of `settings`. */
-export function unknownFaults(set: Environment, settings: readonly string[]): readonly EnvironmentFault[] {
-  return Object.keys(set).flatMap((name) => {
-    const seen = name.replaceAll(INVISIBLE, '');
-    if (seen !== name) return [{ name: seen, fault: MARKED }];
-    return /^MOVEOUT_/i.test(name) && !settings.includes(name) ? [{ name, fault: UNKNOWN }] : [];
-  });
 }
 
 /** Tokens, secrets, and the passwords in URLs, as they are written there and decoded. */

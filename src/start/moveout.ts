@@ -28,12 +28,13 @@ import type { Files } from '../store/files.ts';
 import { openData } from '../store/open-data.ts';
 import { openRecords } from '../store/records.ts';
 import { openRequests } from '../store/requests.ts';
+import { openVault } from '../store/seal-secrets.ts';
 import { signedFiles } from '../store/signed-files.ts';
 import { signsOfLife } from '../store/signs-of-life.ts';
-import { openVault } from '../store/vault.ts';
-import { checkupsOf, healthChecks, openMonitor } from './checkups.ts';
+import { checkupsOf } from './doctor.ts';
+import { healthChecks, openMonitor } from './health-checks.ts';
 import { type OpenedOcps, ocpThrough, onlyWithLease, openOcps, steadyClock } from './open-ocps.ts';
-import { passwordCommand } from './password-command.ts';
+import { passwordCommand } from './run-password-command.ts';
 
 export interface Start {
   readonly config: Config;
@@ -80,7 +81,7 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
   stops.push(opened.stop);
   const logger = createBoltLogger(log);
   const guarded = onlyWithLease(lease.isOurs, metrics.timed);
-  // Also works without the lease: a person who waits is told why nothing was saved.
+  // Also works without the lease: a person who waits must read why nothing was saved.
   const interactive = new SlackClient({ ...slack, logger }, metrics.timed);
   const clients = { interactive, background: new SlackClient({ ...slack, logger }, guarded, 20_000) };
   const stopped = new AbortController();
@@ -196,7 +197,7 @@ export async function stopAll(stops: Stop[], log: Log): Promise<void> {
 }
 
 async function openStores(files: Files, secret: string, log: Log) {
-  /** Each is told once; health shows them until the next start. */
+  /** Each is logged once; health shows them until the next start. */
   const damaged = new Set<string>();
   const leftOut = ({ message }: Error) => {
     if (!damaged.has(message)) log.error('a file is left out', { why: message });

@@ -9,7 +9,7 @@ import PQueue from 'p-queue';
 import { z } from 'zod';
 import { NotKnown, StoreFault } from '../run/ports.ts';
 import { checked, type Files, notOurs } from './files.ts';
-import { createLease, type LeaseRecord, type LeaseTerms } from './lease.ts';
+import { createLease, type LeaseRecord, type LeaseTerms } from './one-process-works.ts';
 
 export function openFolder(folder: string, terms: LeaseTerms) {
   const record = folderLease(folder, terms.mark);

@@ -17,12 +17,12 @@ const SIGN =
 export type OnDamage = (damage: Error) => void;
 type Schema<T> = z.ZodType<T & { readonly id: string }>;
 
-export async function writeRecord(files: Files, path: string, content: unknown): Promise<void> {
+export async function writeStored(files: Files, path: string, content: unknown): Promise<void> {
   await databaseAt(files, path, content).write();
 }
 
 /** Undefined when there is no such file. Throws when it is damaged, or holds another id than its name. */
-export async function readRecord<T>(files: Files, path: string, schema: Schema<T>): Promise<T | undefined> {
+export async function readStored<T>(files: Files, path: string, schema: Schema<T>): Promise<T | undefined> {
   const database = databaseAt(files, path, null);
   try {
     await database.read();
@@ -39,10 +39,10 @@ export async function readRecord<T>(files: Files, path: string, schema: Schema<T
 }
 
 /** The records of a folder, the last name first. Reports a damaged file to `leftOut` and reads the others. */
-export async function* readRecords<T>(files: Files, folder: string, schema: Schema<T>, leftOut?: OnDamage) {
+export async function* readAllStored<T>(files: Files, folder: string, schema: Schema<T>, leftOut?: OnDamage) {
   for (const path of (await recordsIn(files, folder)).reverse())
     try {
-      const record = await readRecord(files, path, schema);
+      const record = await readStored(files, path, schema);
       if (record !== undefined) yield record;
     } catch (error) {
       if (error instanceof SilentStore || error instanceof NotKnown) throw error;
@@ -80,7 +80,7 @@ async function readAll<T extends { readonly id: string }>(
   leftOut?: OnDamage,
 ): Promise<Records<T>> {
   const known = new Map<string, T>();
-  for await (const record of readRecords(files, folder, schema, leftOut)) known.set(record.id, record);
+  for await (const record of readAllStored(files, folder, schema, leftOut)) known.set(record.id, record);
   const changes = new PQueue({ concurrency: 1 });
   return {
     all: () => [...known.values()],
@@ -90,7 +90,7 @@ async function readAll<T extends { readonly id: string }>(
         const next = to(before);
         if (next === before) return;
         if (next === undefined) await files.remove(`${folder}/${id}.json`);
-        else await writeRecord(files, `${folder}/${id}.json`, next);
+        else await writeStored(files, `${folder}/${id}.json`, next);
         if (next === undefined) known.delete(id);
         else known.set(id, next);
       }),

@@ -11,14 +11,14 @@ import { fold, hasEnded, type MoveRequest } from '../request/request.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
 import { cursorSchema, type Store, type StoredRequest, StoreFault } from '../run/ports.ts';
 import type { Files } from './files.ts';
-import { type OnDamage, readRecord, readRecords, writeRecord } from './records.ts';
+import { type OnDamage, readAllStored, readStored, writeStored } from './records.ts';
 
 /** Of the stored data. Raise it when earlier versions of Moveout cannot read them any more. What those have written stays readable. */
 const VERSION = '1';
 
 type OnEvents = (request: MoveRequest, events: readonly RequestEvent[]) => void;
 
-/** Needs the lease. `leftOut` is told of damaged requests that had not ended. */
+/** Needs the lease. `leftOut` is called for damaged requests that had not ended. */
 export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: OnEvents): Promise<Store> {
   if (!(await hasData(files))) await files.write('version', VERSION);
   for (const name of await files.names('active')) {
@@ -29,7 +29,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
   /** One after the other, so that no cluster is taken twice. */
   const changes = new PQueue({ concurrency: 1 });
   const activePath = (id: string) => `active/${id}.json`;
-  const readActive = (id: string) => readRecord(files, activePath(id), requestSchema);
+  const readActive = (id: string) => readStored(files, activePath(id), requestSchema);
 
   async function read(id: string): Promise<RequestFile | undefined> {
     if (!REQUEST_ID.test(id)) return undefined;
@@ -42,7 +42,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
   }
   async function active(onDamage = leftOut): Promise<readonly StoredRequest[]> {
     const found: StoredRequest[] = [];
-    for await (const file of readRecords(files, 'active', requestSchema, onDamage)) found.push(file);
+    for await (const file of readAllStored(files, 'active', requestSchema, onDamage)) found.push(file);
     return found.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
   }
   /** Returns the content as it will be read. Throws before it writes something that could not be read again. */
@@ -51,7 +51,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
     const { request, ...plain } = written;
     // Logged before it is written: somebody with access to the database could catch the signed text, and store it later.
     onEvents?.(request, added);
-    await writeRecord(files, path, plain);
+    await writeStored(files, path, plain);
     return written;
   }
 
@@ -82,7 +82,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
         cluster === undefined || request.terms.parts.flat().some((one) => canMean(cluster, one));
       const found = (await active()).filter((file) => hasEnded(file.request) && isWanted(file));
       const enough = found.length + limit;
-      for await (const file of readRecords(files, 'archive', requestSchema)) {
+      for await (const file of readAllStored(files, 'archive', requestSchema)) {
         if (isWanted(file)) found.push(file);
         if (found.length === enough) break;
       }
@@ -119,9 +119,9 @@ export async function verifyRequests(files: Files) {
   const leftOut = ({ message }: Error) => faults.push(message);
   // In this order, since a bot may archive a request meanwhile.
   for (const folder of ['active', 'archive'])
-    for await (const { id } of readRecords(files, folder, requestSchema, leftOut)) whole.add(id);
-  for await (const _ of readRecords(files, 'clusters', clusterRecordSchema, leftOut));
-  for await (const _ of readRecords(files, 'ocps', ocpRecordSchema, leftOut));
+    for await (const { id } of readAllStored(files, folder, requestSchema, leftOut)) whole.add(id);
+  for await (const _ of readAllStored(files, 'clusters', clusterRecordSchema, leftOut));
+  for await (const _ of readAllStored(files, 'ocps', ocpRecordSchema, leftOut));
   return { requests: whole.size, faults };
 }
 
@@ -137,7 +137,7 @@ async function hasData(files: Files): Promise<boolean> {
 
 async function readArchived(files: Files, id: string): Promise<RequestFile | undefined> {
   const name = (await files.names('archive')).find((one) => one.endsWith(`${id}.json`));
-  return name === undefined ? undefined : readRecord(files, `archive/${name}`, requestSchema);
+  return name === undefined ? undefined : readStored(files, `archive/${name}`, requestSchema);
 }
 
 /** The last event of an ended request is its end. */

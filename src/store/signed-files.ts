@@ -35,7 +35,7 @@ export function signedFiles(files: Files, key?: string): Files {
   };
 }
 
-/** Signs what is there, whoever wrote it. Needs the lease. Gives how many files there are. */
+/** Signs all files, also those that somebody else has written. Needs the lease. Gives how many files there are. */
 export async function signAll(files: Files, key: string): Promise<number> {
   const folders = ['active', 'archive', 'clusters', 'ocps'].map((folder) => recordsIn(files, folder));
   const alive = (await files.read('alive.json')) === undefined ? [] : ['alive.json'];

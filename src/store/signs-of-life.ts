@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { NotKnown, type SignsOfLife, StoreFault } from '../run/ports.ts';
 import type { Files } from './files.ts';
-import { readRecord, writeRecord } from './records.ts';
+import { readStored, writeStored } from './records.ts';
 
 const schema = z.object({ id: z.literal('alive'), at: z.iso.datetime() });
 
@@ -11,13 +11,13 @@ export function signsOfLife(files: Files): SignsOfLife {
   return {
     async last() {
       try {
-        return (await readRecord(files, 'alive.json', schema))?.at;
+        return (await readStored(files, 'alive.json', schema))?.at;
       } catch (error) {
         if (error instanceof StoreFault || error instanceof NotKnown) throw error;
         // Damaged, or signed with another key.
         return undefined;
       }
     },
-    give: (at) => writeRecord(files, 'alive.json', { id: 'alive', at }),
+    give: (at) => writeStored(files, 'alive.json', { id: 'alive', at }),
   };
 }

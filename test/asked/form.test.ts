@@ -116,9 +116,13 @@ it('A standby goes before its primary, also when another OCP manages the standby
   const card = await cardWith(ada, 'approve', 'orders');
   await press(grace, card, 'approve');
   await cardWith(ada, 'elsewhere', card);
-  const left = faults.calls.filter(({ name }) => name === 'hz.moveOut').map(({ args: [id] }) => id);
+  const left = faults.calls.filter(({ name }) => name === 'hz.moveOut').map(({ args }) => args);
   const [primary, standby] = orders.toSorted((a, b) => a.type.localeCompare(b.type));
-  expect(left).toEqual([standby?.id, primary?.id]);
+  // OBProxies link to the primary only, so OCP keeps only its address.
+  expect(left).toMatchObject([
+    [standby?.id, { keepClusterInfo: false }],
+    [primary?.id, { keepClusterInfo: true }],
+  ]);
 });
 
 it("If OCP does not allow Moveout's user to move or take over clusters, people read it before anybody approves", async () => {

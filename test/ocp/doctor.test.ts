@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { openHttpOcp } from '../../src/ocp/http-ocp.ts';
 import { readConfig } from '../../src/settings/config.ts';
-import { readAll } from '../../src/start/checkups.ts';
+import { faultsOfReading } from '../../src/start/doctor.ts';
 import { openInProcess, openOverHttp, serveOcp } from '../support/open-ocps.ts';
 import { CHANNEL, KEY, openScene, toldPrivately } from '../support/scene.ts';
 import { type Answer, data, json, list, oddServer, refusal } from './odd-server.ts';
@@ -39,14 +39,14 @@ it.each<[string, Readonly<Record<string, Answer>>, RegExp]>([
     [`${CLUSTERS}/6/tenants/9/backup/config/backupStrategy`]: data(null),
   };
   const server = await oddServer({ ...known, ...answers });
-  const faults = (await readAll(server.client().ocp)).join('\n');
+  const faults = (await faultsOfReading(server.client().ocp)).join('\n');
   expect(faults).toMatch(named);
   expect(faults).not.toContain(SECRET);
 });
 
 it('Nothing is odd about the local OCP', async () => {
   const { hz, sh, stop } = await openOverHttp();
-  expect([await readAll(hz), await readAll(sh)]).toEqual([[], []]);
+  expect([await faultsOfReading(hz), await faultsOfReading(sh)]).toEqual([[], []]);
   await stop();
 });
 

@@ -6,9 +6,9 @@ import { expect, it } from 'vitest';
 import { openData } from '../../src/store/open-data.ts';
 import { openRecords } from '../../src/store/records.ts';
 import { openRequests } from '../../src/store/requests.ts';
+import { openVault } from '../../src/store/seal-secrets.ts';
 import { signedFiles } from '../../src/store/signed-files.ts';
 import { signsOfLife } from '../../src/store/signs-of-life.ts';
-import { openVault } from '../../src/store/vault.ts';
 import { approved, KEPT, requested } from '../support/example-request.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

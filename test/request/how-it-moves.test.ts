@@ -17,7 +17,7 @@ its standbys move together: "all" and "one" mean these clusters.
 
 Once a move is approved and its time has come, Moveout asks the OCPs again and again what they have. It reads the first table, then the one
 whose heading fits, and does what the first true row says. If none is true, it waits. If an OCP refuses a call, Moveout closes the call, stops,
-and asks a person. If nothing has moved yet, it also tries again by itself for two hours.
+and asks a person. If no cluster has left yet, it also tries again by itself for two hours.
 
 - **Looks again**: for five minutes, or two minutes while a cluster is in no OCP.
 - **Stops**: it tells people in Slack, and goes on reading the tables.

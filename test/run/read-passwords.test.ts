@@ -4,7 +4,7 @@ import { addSecrets, knownSecrets } from '../../src/run/keep-and-delete-secrets.
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import { Blocked, type Vault } from '../../src/run/ports.ts';
 import { checkWithSealed } from '../../src/run/precheck.ts';
-import { openVault } from '../../src/store/vault.ts';
+import { openVault } from '../../src/store/seal-secrets.ts';
 import { moveOf, requestAfter } from '../support/example-request.ts';
 import { memoryFiles } from '../support/memory-files.ts';
 import { createRunWorld, GRACE, type RunWorld, stand } from '../support/run-world.ts';

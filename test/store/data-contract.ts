@@ -1,7 +1,7 @@
 /** What holds wherever the data are. */
 import { spawn } from 'node:child_process';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { LeaseNews } from '../../src/store/lease.ts';
+import type { LeaseNews } from '../../src/store/one-process-works.ts';
 import { openData } from '../../src/store/open-data.ts';
 import { openRecords } from '../../src/store/records.ts';
 import { openRequests, verifyRequests } from '../../src/store/requests.ts';

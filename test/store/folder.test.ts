@@ -5,7 +5,7 @@ import { StoreFault } from '../../src/run/ports.ts';
 import { folderFiles, folderLease } from '../../src/store/folder.ts';
 import { openData } from '../../src/store/open-data.ts';
 import { openRequests } from '../../src/store/requests.ts';
-import { openVault } from '../../src/store/vault.ts';
+import { openVault } from '../../src/store/seal-secrets.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { testData } from './data-contract.ts';
 

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import type { Files } from '../../src/store/files.ts';
 import { openRecords } from '../../src/store/records.ts';
 import { openRequests } from '../../src/store/requests.ts';
+import { openVault } from '../../src/store/seal-secrets.ts';
 import { signsOfLife } from '../../src/store/signs-of-life.ts';
-import { openVault } from '../../src/store/vault.ts';
 import { stand } from '../support/run-world.ts';
 
 export const RELEASED = join(import.meta.dirname, 'released');

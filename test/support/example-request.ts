@@ -59,12 +59,16 @@ export const LEAVE: Step = { name: 'leave', cluster: PAYMENTS, ocp: 'old' };
 export const ARRIVE: Step = { name: 'arrive', cluster: PAYMENTS, ocp: 'new' };
 
 export const LEAVES: readonly PartEvent[] = [
-  ...[{ type: 'intended', step: LEAVE, lastTaskId: 7 } as const, { type: 'accepted', taskId: 8 } as const],
-  ...[{ type: 'succeeded' } as const, { type: 'confirmed' } as const],
+  { type: 'intended', step: LEAVE, lastTaskId: 7 },
+  { type: 'accepted', taskId: 8 },
+  { type: 'succeeded' },
+  { type: 'confirmed' },
 ];
 export const ARRIVES: readonly PartEvent[] = [
-  ...[{ type: 'intended', step: ARRIVE, lastTaskId: 0 } as const, { type: 'accepted', taskId: 9 } as const],
-  ...[{ type: 'succeeded' } as const, { type: 'confirmed' } as const],
+  { type: 'intended', step: ARRIVE, lastTaskId: 0 },
+  { type: 'accepted', taskId: 9 },
+  { type: 'succeeded' },
+  { type: 'confirmed' },
 ];
 
 export const first = (...events: readonly PartEvent[]): EventBody[] =>

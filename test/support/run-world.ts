@@ -24,7 +24,7 @@ import { hostsOnly } from '../../src/simulators/ocp/local-ocps.ts';
 import type { Files } from '../../src/store/files.ts';
 import { openRecords } from '../../src/store/records.ts';
 import { openRequests } from '../../src/store/requests.ts';
-import { openVault } from '../../src/store/vault.ts';
+import { openVault } from '../../src/store/seal-secrets.ts';
 import { Crash, createFaults, lies } from './faults.ts';
 import { memoryFiles } from './memory-files.ts';
 

@@ -10,7 +10,7 @@ import { openOcpStore, type StoreOptions } from './store.ts';
 import type { Surroundings } from './take-over.ts';
 
 export interface BackEndOptions extends StoreOptions {
-  /** `hz` unless told. */
+  /** `hz` if absent. */
   readonly name?: string | undefined;
   /** How long a subtask takes, in milliseconds. */
   readonly paceMs: number;

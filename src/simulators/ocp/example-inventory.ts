@@ -9,7 +9,7 @@ interface Sketch {
   readonly type?: string;
   readonly status?: string;
   readonly obVersion?: string;
-  /** How many hosts each zone has; one each in three zones unless told. */
+  /** How many hosts each zone has; one each in three zones if absent. */
   readonly zoneSizes?: readonly number[];
   readonly tenants: readonly string[];
   readonly metaDb?: true;
@@ -21,7 +21,7 @@ interface Sketch {
   readonly goesDown?: number;
   /** The IDC of its second host, where that is not what the cluster says: no other OCP takes it over so. */
   readonly hostIdc?: string;
-  /** Where its servers answer; 2881 unless told. */
+  /** Where its servers answer; 2881 if absent. */
   readonly sqlPort?: number;
   /** Runs a server on a host of another cluster: its own first host is that one. */
   readonly sharesHostOf?: string;

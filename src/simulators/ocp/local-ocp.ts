@@ -1,9 +1,9 @@
 /** An OCP inside this process. Moveout talks to it as to a real one, but for the network. */
 
-import type { OcpConnection } from '../../ocp/connection.ts';
+import type { OcpCall, OcpConnection } from '../../ocp/connection.ts';
 import { openHttpOcp } from '../../ocp/http-ocp.ts';
 import { signedQuery } from '../../ocp/signature.ts';
-import type { OcpCall, Transport } from '../../ocp/transport.ts';
+import type { Transport } from '../../ocp/transport.ts';
 import { type Ocp, OcpFault } from '../../run/ocp-port.ts';
 import { type BackEnd, type BackEndOptions, openBackEnd } from './back-end.ts';
 import { EXPORT, howToOpenCredentials } from './credential-file.ts';

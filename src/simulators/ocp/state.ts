@@ -48,7 +48,7 @@ export const storedTask = z.object({
 /** A task with what is needed to run it. */
 export type StoredTask = z.infer<typeof storedTask>;
 
-/** What real OCPs were seen to do, and this one does only when it is told to. */
+/** What real OCPs were seen to do, and this one does only if that is switched on. */
 const habits = z.object({
   /** `ocp.host.check.clock-diff.enable`: a take-over fails at hosts that are new here, as where a firewall drops ICMP. */
   checksClocks: z.boolean().default(false),

@@ -112,7 +112,7 @@ function runningAt({ state, others }: Surroundings, { address, port }: TakeOverO
   return [...managed, ...free][0];
 }
 
-/** What people can put right: its primary comes first, and a known host must be where the cluster says that it is. */
+/** What people can correct: its primary comes first, and a known host must be where the cluster says that it is. */
 function whyNotYet(state: OcpState, { cluster, primary }: RunningCluster): OcpFault | undefined {
   const isRunning = (key: string) =>
     state.clusters.some((own) => clusterKey(own) === key && own.status === 'RUNNING');

@@ -13,7 +13,7 @@ import { CallLog } from './web-api/call-log.ts';
 import { Faults } from './web-api/faults.ts';
 import type { WorkspaceSeed } from './workspace-seed.ts';
 
-/** A button that whoever starts the local Slack puts on its page. */
+/** A button that the program around the local Slack adds to its page. */
 export interface PageAction {
   readonly label: string;
   /** It stands at the side, under such others, and not above the messages. */

@@ -17,7 +17,7 @@ interface SocketsOptions {
   readonly now: () => number;
   /** Called when the first socket opens and when the last one is gone. */
   readonly changed: () => void;
-  /** Told what came with each acknowledgement. */
+  /** Called with the payload of each acknowledgement. */
   readonly acked: (payload: JsonObject) => void;
 }
 

@@ -60,7 +60,7 @@ export class EventStreams {
     response.on('error', () => this.#open.delete(response));
   }
 
-  /** What has changed, a page reads anew: there is little of it, and so none is missed. */
+  /** After a change a page reads everything again. That is little, and it misses nothing. */
   tell(): void {
     for (const response of this.#open) response.write('data: changed\n\n');
   }

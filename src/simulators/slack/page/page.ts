@@ -37,7 +37,7 @@ function createHome(): (state: PageState) => void {
   };
 }
 
-/** Buttons of whoever started the local Slack. */
+/** Buttons that the program around the local Slack has added. */
 function showActions({ workspace }: PageState): void {
   showParts(actions, workspace.actions.filter(({ isAside }) => isAside !== true).map(actionPart));
 }

@@ -61,7 +61,7 @@ export interface Workspace {
   readonly views: readonly ShownView[];
   /** What the app has published on this person's home tab; absent before it did. */
   readonly home?: ShownView | undefined;
-  /** Buttons of whoever started the local Slack. */
+  /** Buttons that the program around the local Slack has added. */
   readonly actions: readonly { readonly label: string; readonly isAside?: true }[];
 }
 

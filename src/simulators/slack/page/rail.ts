@@ -91,7 +91,7 @@ function inList(action: PageState['workspace']['actions'][number]): Part {
   return { ...part, build: () => element('li', {}, part.build()) };
 }
 
-/** A button of whoever started the local Slack. */
+/** A button that the program around the local Slack has added. */
 export function actionPart({ label }: PageState['workspace']['actions'][number]): Part {
   const build = (): HTMLElement => {
     const button = element('button', { class: 'button' }, label);

@@ -33,7 +33,7 @@ export function peopleOf(seed: WorkspaceSeed): ReadonlyMap<string, Person> {
   return new Map(persons.map((person) => [person.id, person]));
 }
 
-/** The same person as the page is told. */
+/** The person as the page gets it. */
 export function shownPerson({ id, name, realName, title, kind }: Person): LocalPerson {
   return { id, name, real_name: realName, title, kind };
 }

@@ -1,7 +1,7 @@
 /** What doctor warns of, though it works. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { readConfig } from '../../src/settings/config.ts';
-import { checkupsOf } from '../../src/start/checkups.ts';
+import { checkupsOf } from '../../src/start/doctor.ts';
 
 afterEach(() => vi.useRealTimers());
 

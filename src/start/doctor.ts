@@ -1,23 +1,15 @@
-/** The checks of `/moveout doctor` and of `/healthz`. */
+/** The checks of `/moveout doctor`. */
 import pTimeout from 'p-timeout';
-import type { Log } from '../monitoring/log.ts';
-import type { createMetrics } from '../monitoring/metrics.ts';
-import type { HealthCheck } from '../monitoring/monitor-server.ts';
 import { isMovedOut } from '../request/cluster.ts';
 import { reasonOf } from '../request/sentence.ts';
 import type { Ocp } from '../run/ocp-port.ts';
 import { whyNoTakeOvers } from '../run/precheck.ts';
-import type { World } from '../run/world.ts';
 import type { Config } from '../settings/config.ts';
 import { isLoopback, urlOf } from '../settings/environment.ts';
-import type { Bot, Checkup } from '../slack/bot.ts';
+import type { Checkup } from '../slack/bot.ts';
 import type { Connections } from '../slack/connection/app.ts';
-import { isTokenFault, refusedToken, type SlackClients } from '../slack/connection/clients.ts';
-import { stoppedSince } from '../slack/thread/alarms.ts';
-import { describe, lastingWarnings } from '../slack/words/card-text.ts';
-import { aboutNow } from '../slack/words/time.ts';
+import type { SlackClients } from '../slack/connection/clients.ts';
 import { type Files, probeFiles } from '../store/files.ts';
-import type { Data } from '../store/open-data.ts';
 import { verifyRequests } from '../store/requests.ts';
 import type { OpenedOcps } from './open-ocps.ts';
 
@@ -66,7 +58,7 @@ export function checkupsOf(parts: {
     ...(opened.exportHints ?? []).map(({ ocp, look }) => forMembers(`Credentials of OCP ${ocp}`, look)),
     ...opened.ocps.map((ocp) =>
       forMembers(`OCP ${ocp.name}`, async () => {
-        const faults = [...(await readAll(ocp))];
+        const faults = [...(await faultsOfReading(ocp))];
         // Not in practice: a copy lets Moveout take clusters over, even if the real OCP would refuse.
         const isTried = opened.ocps.length > 1 && !config.isPractice;
         // OCP then looks for a cluster where none is, which may take long. Without an answer in time, nothing is reported.
@@ -103,7 +95,7 @@ function isInClear({ protocol, hostname, search }: URL): boolean {
 }
 
 /** Reads all that a move reads, for one cluster of each OceanBase version; gives what went wrong, each once. */
-export async function readAll(ocp: Ocp): Promise<readonly string[]> {
+export async function faultsOfReading(ocp: Ocp): Promise<readonly string[]> {
   const faults = new Set<string>();
   const tried = <T>(read: Promise<T>): Promise<T | undefined> =>
     read.catch((error: unknown) => void faults.add(reasonOf(error)));
@@ -126,57 +118,3 @@ export async function readAll(ocp: Ocp): Promise<readonly string[]> {
 
 const READ = ['users:read', 'usergroups:read', 'channels:read', 'groups:read'];
 export const SCOPES = ['chat:write', 'commands', ...READ, 'im:write', 'files:write'];
-
-type Metrics = Pick<ReturnType<typeof createMetrics>, 'timed' | 'countRequests'>;
-const NO_METRICS: Metrics = { timed: (_to, _call, make) => make(), countRequests: () => undefined };
-
-/** Serves health from the first moment, also while another Moveout works. Others add their checks. */
-export async function openMonitor(
-  { metricsPort: port, metricsHost: host }: Config,
-  { files, lease }: Pick<Data, 'files' | 'lease'>,
-  log: Log,
-  keepMs: number,
-) {
-  const look = () => (lease.isOurs() ? probeFiles(files) : files.names('active'));
-  const checks: HealthCheck[] = [{ name: 'store', isVital: true, look }];
-  if (port === undefined) return { metrics: NO_METRICS, checks, close: () => undefined };
-  // Loaded only for those who read them.
-  const { createMetrics } = await import('../monitoring/metrics.ts');
-  const { serveMonitor } = await import('../monitoring/monitor-server.ts');
-  const metrics = createMetrics();
-  const served = { host, port, registry: metrics.registry, isAtWork: lease.isOurs, checks, keepMs };
-  const { url, close } = await serveMonitor(served);
-  log.info('health and metrics are served', { url });
-  return { metrics, checks, close };
-}
-
-export function healthChecks(
-  { world, clients }: Bot,
-  damaged: ReadonlySet<string>,
-  connections: Connections,
-) {
-  return [
-    { name: 'slack', isVital: true, look: () => requireSlack(clients, connections) },
-    { name: 'runs', isVital: true, look: () => requireNoneStuck(world, damaged) },
-    ...world.ocps.map((ocp) => ({ name: `ocp ${ocp.name}`, isVital: false, look: () => ocp.listClusters() })),
-  ];
-}
-
-/** The connection outlives a bot token that was revoked. */
-async function requireSlack({ interactive }: SlackClients, connections: Connections): Promise<void> {
-  await connections.requireOwn();
-  await interactive.auth.test().catch((error: unknown) => {
-    throw isTokenFault(error) ? refusedToken('SLACK_BOT_TOKEN', error) : error;
-  });
-}
-
-/** Throws when a request cannot be read, stands still until people decide, or has a lasting warning. */
-async function requireNoneStuck(world: World, damaged: ReadonlySet<string>): Promise<void> {
-  const about = aboutNow(world);
-  const stuck = (await world.store.active()).flatMap(({ request }) => {
-    if (stoppedSince(request) === undefined && lastingWarnings(request, about).length === 0) return [];
-    const { headline, lines, more } = describe(request, about);
-    return [[`${request.id}:`, headline, ...lines, ...more].join(' ')];
-  });
-  if (damaged.size + stuck.length > 0) throw new Error([...damaged, ...stuck].join('\n'));
-}

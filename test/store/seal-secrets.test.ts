@@ -2,7 +2,7 @@ import { copyFile, readFile, stat, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { folderFiles } from '../../src/store/folder.ts';
-import { openVault, resealUnder } from '../../src/store/vault.ts';
+import { openVault, resealUnder } from '../../src/store/seal-secrets.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const [A, B, KEY, TOKEN] = ['MO-AAAAAA', 'MO-BBBBBB', 'Correct-Horse-42', 'xoxb-1-example'] as const;
