@@ -10,9 +10,9 @@ import {
   refusalIn,
   unlessRefused,
 } from '../run/ocp-port.ts';
+import { anyText, secretsOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
 import { joinBackups, toBackups, unreadBackup } from './backup-strategy.ts';
-import { anyText, secretsOf } from './envelope.ts';
 import { refusalSentence } from './fault-kind.ts';
 import { readList, type TenantRecord, tenantRecord } from './records.ts';
 

@@ -1,9 +1,9 @@
 /** OCP documents no call that exports credentials, so the settings may name it. That it takes the key as `secret` is a guess. */
 import { type ClusterIdentity, clusterKey } from '../request/cluster.ts';
 import { OcpFault } from '../run/ocp-port.ts';
+import { isOfOcp, isWebPage, jsonOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
 import { settingOf } from './connection.ts';
-import { isOfOcp, isWebPage, jsonOf } from './envelope.ts';
 
 const inConsole = (ocp: string) =>
   `Export the credentials once, for all clusters. In OCP ${ocp}: *System Management* > *Credential Management* > *OceanBase*, select all rows of these clusters on every page, *Batch Export*. Before V4.3.0 it is the *Password Box*.`;

@@ -1,8 +1,8 @@
 /** Finds the call by which the console exports credentials. Not tried with a real OCP: what is guessed of its audit log is all here. */
 import { z } from 'zod';
+import { jsonOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
 import { settingOf } from './connection.ts';
-import { jsonOf } from './envelope.ts';
 import { bareList } from './records.ts';
 
 const EVENTS = '/api/v2/audit/events';

@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { cached } from '../run/cache.ts';
 import type { Ocp } from '../run/ocp-port.ts';
+import { INFO } from './answer-or-refusal.ts';
 import { type ApiOptions, type OcpApi, openOcpApi } from './api.ts';
 import { backupCalls } from './backups.ts';
 import { clusterCalls, hostCalls, listsOf } from './clusters.ts';
 import type { OcpConnection } from './connection.ts';
 import { credentialExport } from './credential-export.ts';
-import { INFO } from './envelope.ts';
 import { findExportCall } from './find-export-call.ts';
 import { takeOvers } from './take-over.ts';
 import { taskCalls } from './tasks.ts';

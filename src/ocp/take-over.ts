@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import { maskerOf } from '../monitoring/log.ts';
 import type { Named, TakeOverCheck, TakeOverOrder } from '../run/ocp-port.ts';
+import { secretsOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
 import type { OcpLists } from './clusters.ts';
-import { secretsOf } from './envelope.ts';
 import { faultKindOf } from './fault-kind.ts';
 import { anyTask, bareList, credentialRecord, namedRecord, readList, readRecord } from './records.ts';
 import { toTask } from './tasks.ts';

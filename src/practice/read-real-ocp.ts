@@ -1,7 +1,8 @@
 /** Reads in the real OCP what a copy does not know yet. */
+
+import { INFO } from '../ocp/answer-or-refusal.ts';
 import type { OcpApi } from '../ocp/api.ts';
 import type { OcpCall } from '../ocp/connection.ts';
-import { INFO } from '../ocp/envelope.ts';
 import { bareList, readList } from '../ocp/records.ts';
 import { isMovedOut } from '../request/cluster.ts';
 import type { BackEnd } from '../simulators/ocp/back-end.ts';

@@ -1,6 +1,7 @@
 /** Keeps passwords and keys out of the log and the copies of practice. */
+
+import { jsonOf } from '../ocp/answer-or-refusal.ts';
 import { withoutKeys } from '../ocp/backup-strategy.ts';
-import { jsonOf } from '../ocp/envelope.ts';
 
 /** Replaces each password and key in a call or an answer of OCP with `instead`. What OCP has masked stays masked. */
 export function withoutSecrets(value: unknown, instead: string): unknown {

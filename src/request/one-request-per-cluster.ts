@@ -1,6 +1,7 @@
-/** What an open request reserves: its clusters in the old OCP, and their names and ids in the new one. */
+/** No cluster is in two open requests. A request claims its clusters in the old OCP, and their names and ids in the new one. */
 import { clusterKey } from './cluster.ts';
 import type { Terms } from './events.ts';
+import { hasEnded, type MoveRequest } from './request.ts';
 
 export function claimOn(
   cluster: { readonly name: string; readonly obClusterId: number },
@@ -12,4 +13,11 @@ export function claimOn(
 /** Each cluster in its OCP, and its place in the new one. */
 export function claimsOf({ parts, ocp, to = ocp }: Terms): string[] {
   return parts.flat().flatMap((move) => [claimOn(move, ocp), claimOn(move, to)]);
+}
+
+/** The open request that has one of these claims already. */
+export function requestWith(claims: readonly string[], requests: readonly MoveRequest[]) {
+  return requests.find(
+    (one) => !hasEnded(one) && claimsOf(one.terms).some((claim) => claims.includes(claim)),
+  );
 }

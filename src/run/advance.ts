@@ -7,7 +7,6 @@ import { isDriven, nextPart } from '../request/next-part-and-pause.ts';
 import { nextStep } from '../request/next-step.ts';
 import { foldPart, mayHaveLeft } from '../request/part.ts';
 import type { RequestPart } from '../request/part-history.ts';
-import { hasTriedTooLong } from '../request/reminder-and-deadlines.ts';
 import { isPausedAfterGap, type MoveRequest, partOnItsWay } from '../request/request.ts';
 import { REASONS } from '../request/stop-reasons.ts';
 import { learned, ocpRecordId, shownBy } from '../request/trouble-for-next-cluster.ts';
@@ -22,13 +21,13 @@ import { type Looked, look } from './look-at-all-ocps.ts';
 import { afterError, nextSubtask, noteStoreFault, retryThenStop } from './nothing-waits-forever.ts';
 import { checkTakeOver } from './precheck.ts';
 import { followPart } from './record-clusters.ts';
-import { checkPart, prepare } from './steps/check-again-before-start.ts';
+import { prepare } from './steps/check-again-before-start.ts';
 import { deleteHosts } from './steps/delete-hosts.ts';
-import { arrive, leave } from './steps/move-out-and-take-over.ts';
 import { steerTask, whyTaskFailed } from './steps/retry-skip-or-roll-back.ts';
+import { arrive, leave } from './steps/send-move-out-or-take-over.ts';
 import { setBackups } from './steps/set-backups.ts';
+import { canBeginNow, endIfTooLate } from './try-again-for-two-hours.ts';
 import {
-  isOver,
   type Job,
   lastSeen,
   later,
@@ -157,19 +156,6 @@ async function step(job: Job): Promise<StepResult> {
   }
 }
 
-/** Checks every ten minutes whether a part that was blocked or refused can begin now. */
-async function canBeginNow(job: Job): Promise<boolean> {
-  const { world, part, last } = job;
-  if (mayHaveLeft(part) || (part.halt !== 'blocked' && part.halt !== 'refused')) return false;
-  last.triedAt ??= world.steady.now();
-  if (!isOver(world, last.triedAt, world.pace.tryAgain)) return false;
-  last.triedAt = undefined;
-  return checkPart(job).then(
-    () => true,
-    () => false,
-  );
-}
-
 /** Waits for the start time, or ends a part that has missed it. Undefined when the part may begin, or has begun. */
 function waitForStart({ world, request, part, last }: Job): StepResult | undefined {
   if (mayHaveLeft(part) || part.halt !== undefined) return undefined;
@@ -183,11 +169,6 @@ function waitForStart({ world, request, part, last }: Job): StepResult | undefin
   if (begin <= now) return undefined;
   const until = begin.toISOString();
   return until === part.notes.waitsUntil ? { again: begin } : { events: [{ type: 'waits', until }] };
-}
-
-function endIfTooLate({ world, part, last }: Job, again: StepResult): StepResult {
-  if (!canStay(part, last) || !hasTriedTooLong(part, world.clock.now())) return again;
-  return { events: [{ type: 'ended', how: 'stays', reason: part.notes.stop?.failure?.message }] };
 }
 
 async function withDetails(

@@ -6,15 +6,13 @@ import { z } from 'zod';
 import { canMean } from '../request/cluster.ts';
 import { clusterRecordSchema } from '../request/cluster-record.ts';
 import { eventSchema, REQUEST_ID, type RequestEvent } from '../request/events.ts';
-import { claimsOf } from '../request/one-request-per-cluster.ts';
+import { claimsOf, requestWith } from '../request/one-request-per-cluster.ts';
 import { fold, hasEnded, type MoveRequest } from '../request/request.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
 import { cursorSchema, type Store, type StoredRequest, StoreFault } from '../run/ports.ts';
+import { hasData, VERSION } from './data-version.ts';
 import type { Files } from './files.ts';
 import { type OnDamage, readAllStored, readStored, writeStored } from './records.ts';
-
-/** Of the stored data. Raise it when earlier versions of Moveout cannot read them any more. What those have written stays readable. */
-const VERSION = '1';
 
 type OnEvents = (request: MoveRequest, events: readonly RequestEvent[]) => void;
 
@@ -62,9 +60,8 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
       changes.add(async () => {
         if ((await read(id)) !== undefined) throw new Error(`The request id ${id} is taken.`);
         const claims = claimsOf(fold(id, [event]).terms);
-        const busy = (await active(refuseUnread)).find(
-          ({ request }) => !hasEnded(request) && claimsOf(request.terms).some((one) => claims.includes(one)),
-        );
+        const others = await active(refuseUnread);
+        const busy = others.find(({ request }) => requestWith(claims, [request]));
         if (busy !== undefined) return { busy };
         const content = { id, events: [event], cursor: { postedSeq: 0 } };
         return { opened: await write(activePath(id), content, [event]) };
@@ -123,16 +120,6 @@ export async function verifyRequests(files: Files) {
   for await (const _ of readAllStored(files, 'clusters', clusterRecordSchema, leftOut));
   for await (const _ of readAllStored(files, 'ocps', ocpRecordSchema, leftOut));
   return { requests: whole.size, faults };
-}
-
-/** Throws for those of a newer Moveout. */
-async function hasData(files: Files): Promise<boolean> {
-  const found = (await files.read('version'))?.toString();
-  if (found === undefined || found === VERSION) return found !== undefined;
-  throw new Error(
-    `A newer Moveout has written the data in ${files.place}. ` +
-      'Start that one again, or put the copy back that was made before the upgrade.',
-  );
 }
 
 async function readArchived(files: Files, id: string): Promise<RequestFile | undefined> {

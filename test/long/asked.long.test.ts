@@ -60,7 +60,7 @@ const BREAKS: readonly Break[] = [
   {
     sentence:
       "The credential file is in the requester's direct messages before the cluster leaves, and opens with that key only",
-    file: 'run/steps/check-again-before-start.ts',
+    file: 'run/steps/send-credentials.ts',
     search: 'if (move === undefined || request.terms.exportedInConsole)',
     replacement: 'if (true)',
   },
@@ -84,8 +84,8 @@ const BREAKS: readonly Break[] = [
   },
   {
     sentence: 'With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected; another start brings a warning',
-    file: 'slack/form/open.ts',
-    search: "times.calendar.offPeak === undefined ? 'when approved' : 'off-peak'",
+    file: 'slack/form/start-field.ts',
+    search: "calendar.offPeak === undefined ? 'when approved' : 'off-peak'",
     replacement: "'when approved'",
   },
   {

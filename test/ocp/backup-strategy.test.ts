@@ -1,7 +1,7 @@
 /** What of OCP's record of a backup strategy goes to another OCP, and how it reads. */
 import { describe, expect, it } from 'vitest';
+import { secretsOf } from '../../src/ocp/answer-or-refusal.ts';
 import { toBackups } from '../../src/ocp/backup-strategy.ts';
-import { secretsOf } from '../../src/ocp/envelope.ts';
 
 const PLAN = {
   backupScheduleMode: 'WEEK',

@@ -11,17 +11,13 @@ import { Blocked } from '../ports.ts';
 import { checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
 import { type Job, ocpAt } from '../world.ts';
-import { sendCredentials } from './send-credentials.ts';
+import { sendNextCredentials } from './send-credentials.ts';
 
 /** The next event before the first call; undefined when everything is ready. Throws if something must be tried again. */
 export async function prepare(job: Job): Promise<PartEvent | undefined> {
-  const { request, part } = job;
   try {
     const began = await checkPart(job);
-    if (part.notes.begunAt === undefined) return began;
-    const move = part.moves.find((one) => !part.notes.delivered.includes(clusterKey(one)));
-    if (move === undefined || request.terms.exportedInConsole) return undefined;
-    return { type: 'delivered', cluster: clusterKey(move), file: await sendCredentials(job, move) };
+    return job.part.notes.begunAt === undefined ? began : await sendNextCredentials(job);
   } catch (error) {
     if (!(error instanceof Blocked)) throw error;
     return { type: 'stopped', why: 'blocked', failure: error.failure };

@@ -1,13 +1,22 @@
-/** Exports the credentials of a cluster, and sends the file to the requester. */
-import type { Move } from '../../request/events.ts';
+/** The requester gets the credentials of all clusters of a part, before the first of them leaves. */
+import { clusterKey } from '../../request/cluster.ts';
+import type { Move, PartEvent } from '../../request/events.ts';
 import { knownSecrets } from '../keep-and-delete-secrets.ts';
 import { findCluster } from '../ocp-has-cluster.ts';
 import { isRefusal } from '../ocp-port.ts';
 import { Blocked } from '../ports.ts';
 import { type Job, ocpAt } from '../world.ts';
 
+/** Sends the next file that is missing. Undefined when the requester has all, or has exported them in the console. */
+export async function sendNextCredentials(job: Job): Promise<PartEvent | undefined> {
+  const { request, part } = job;
+  const move = part.moves.find((one) => !part.notes.delivered.includes(clusterKey(one)));
+  if (move === undefined || request.terms.exportedInConsole) return undefined;
+  return { type: 'delivered', cluster: clusterKey(move), file: await sendCredentials(job, move) };
+}
+
 /** Sends the credentials and gives the name of the file. After a crash the file may come twice. */
-export async function sendCredentials({ world, request }: Job, move: Move): Promise<string> {
+async function sendCredentials({ world, request }: Job, move: Move): Promise<string> {
   const { key } = await knownSecrets(world.vault, request.id);
   if (key === undefined) throw new Blocked('The encryption key is lost. Ask again, with a new one.');
   const ocp = ocpAt(world, request, 'old');

@@ -1,7 +1,7 @@
 /** The inventory with which a local OCP begins: the file that MOVEOUT_INVENTORY names. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { jsonOf } from '../../ocp/envelope.ts';
+import { jsonOf } from '../../ocp/answer-or-refusal.ts';
 import { clusterRecord, credentialRecord, hostRecord, proxyClusterRecord } from './records.ts';
 import { runningCluster, storedBackup } from './state.ts';
 

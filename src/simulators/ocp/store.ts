@@ -2,7 +2,7 @@
 import type { Adapter } from 'lowdb';
 import PQueue from 'p-queue';
 import { z } from 'zod';
-import { jsonOf } from '../../ocp/envelope.ts';
+import { jsonOf } from '../../ocp/answer-or-refusal.ts';
 import type { Inventory } from './inventory.ts';
 import { type OcpState, ocpState, STATE_VERSION } from './state.ts';
 

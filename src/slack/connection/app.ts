@@ -5,6 +5,7 @@ import type { Log } from '../../monitoring/log.ts';
 import { reasonOf } from '../../request/sentence.ts';
 import type { Bot } from '../bot.ts';
 import { faultText } from '../words/why-refused.ts';
+import { watchConnections } from './another-program.ts';
 import {
   type ClientAccess,
   clientOptions,
@@ -78,35 +79,6 @@ function neverGiveUp(client: SocketModeReceiver['client'], log: Log): void {
         await pause(10_000, undefined, { ref: false });
       }
     }
-  };
-}
-
-const SHARED =
-  'Another Moveout is connected to this Slack app, and takes half of the clicks and commands. Stop the one that is a try-out, or give it an app of its own.';
-
-function watchConnections(client: SocketModeReceiver['client']) {
-  const own = new Set<object>();
-  /** All connections of the app, as Slack counted them when it greeted our newest. */
-  let all = 0;
-  client.on('close', (socket: object) => own.delete(socket));
-  client.on('ws_message', (message: unknown, _: boolean, socket: object) => {
-    if (own.has(socket)) return;
-    own.add(socket);
-    all = Number(/"num_connections":\s*(\d+)/.exec(String(message))?.[1] ?? 0);
-  });
-  return {
-    async requireOwn(): Promise<void> {
-      if (own.size === 0) throw new Error('No connection to Slack stands.');
-    },
-    /** Slack counts only when it greets a new connection, so ours is renewed. */
-    async requireNoOther(): Promise<undefined> {
-      const old = client.websocket;
-      if (old?.isActive() !== true) return;
-      await client.start();
-      const isShared = all > own.size;
-      old.disconnect();
-      if (isShared) throw new Error(SHARED);
-    },
   };
 }
 

@@ -2,16 +2,16 @@
 
 import { keyFault, phraseFault } from '../../request/key-and-phrase.ts';
 import { mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
-import { option, section, select, textField, tick } from '../words/elements.ts';
+import { section, textField, tick } from '../words/elements.ts';
 import { ASK_FIELD } from './ask-field.ts';
-import { type Form, type FormField, isPausedAfterFirst, MYSELF, questionsOf } from './form.ts';
+import { type Form, type FormField, isPausedAfterFirst, questionsOf } from './form.ts';
 import { HOSTS, hostBlocks, hostsFault, keptHosts } from './hosts-field.ts';
 import { OBPROXY_FIELD } from './obproxy-field.ts';
 import { START, START_FIELD } from './start-field.ts';
 import { answersIn, CREDENTIAL, credentialFault, REACHED, takeOverBlocks } from './take-over-fields.ts';
+import { TO, TO_FIELD } from './to-field.ts';
 import { chosenValue, tickedValues, typedText, type ViewState } from './view-state.ts';
 
-export const TO = 'to';
 const EXPORTED = 'exported';
 const KEY = 'key';
 const REASON = 'reason';
@@ -19,19 +19,7 @@ const FIRST = 'first';
 export const PHRASE = 'phrase';
 
 const FIELDS: readonly FormField[] = [
-  {
-    id: TO,
-    isShown: ({ newOcps }) => newOcps.length > 0,
-    blocks: ({ newOcps, typed }) => {
-      const options = [
-        ...newOcps.map((name) => option(`OCP ${name}`, name)),
-        option('I take it over myself', MYSELF),
-      ];
-      // The form is shown again at once, with the fields that the choice needs.
-      return [{ ...select({ id: TO, label: 'To' }, options, typed.to), dispatch_action: true }];
-    },
-    read: (state) => ({ to: chosenValue(state, TO) }),
-  },
+  TO_FIELD,
   // Shown by takeOverBlocks, between the passwords.
   { id: REACHED, blocks: () => [], read: (state) => ({ reached: chosenValue(state, REACHED) }) },
   {

@@ -10,10 +10,11 @@ import { escapeText } from '../words/mrkdwn.ts';
 import { notAllowedText } from '../words/why-refused.ts';
 import { ASK, askFault } from './ask-field.ts';
 import { type Checked, checkAnswers, errorsAt } from './check-passwords.ts';
-import { CHOICES, faultsIn, filledIn, PHRASE, TO, typedSecrets } from './fields.ts';
+import { CHOICES, faultsIn, filledIn, PHRASE, typedSecrets } from './fields.ts';
 import { type Filling, type Form, MYSELF, parseTarget, questionsOf, termsOf, withoutParts } from './form.ts';
 import { fillForm, loadingView, openForm } from './open.ts';
 import { answerView, FORGOTTEN, refusing, showIn } from './open-views.ts';
+import { TO } from './to-field.ts';
 import { AGAIN, chosenClusters, FORM, formView, OPEN, PICK, sentenceView } from './view.ts';
 import type { ViewState } from './view-state.ts';
 

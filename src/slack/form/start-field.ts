@@ -1,6 +1,7 @@
 /** The field Start: when approved, in off-peak hours, or at a date and time. */
 import type { Start } from '../../request/events.ts';
 import { beginOf } from '../../request/when-it-begins.ts';
+import type { Times } from '../../run/world.ts';
 import { context, field, option, select } from '../words/elements.ts';
 import { dayText, NOT_OFF_PEAK } from '../words/time.ts';
 import type { FormField } from './form.ts';
@@ -12,6 +13,11 @@ const START_AT = 'start-at';
 
 const NOT_THEN =
   'Nothing may start then. Choose a time within the next 30 days, on no date of MOVEOUT_FREEZE, and not in the last half hour of off-peak hours.';
+
+/** Off-peak hours, if they are set, at any time of day. */
+export function preselectedStart({ calendar }: Times): Start {
+  return { kind: calendar.offPeak === undefined ? 'when approved' : 'off-peak' };
+}
 
 export const START_FIELD: FormField = {
   id: START,

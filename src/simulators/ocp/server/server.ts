@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { isForUs } from '../../../loopback-guard.ts';
-import { jsonOf } from '../../../ocp/envelope.ts';
+import { jsonOf } from '../../../ocp/answer-or-refusal.ts';
 import type { BackEnd } from '../back-end.ts';
 import { refusal } from '../refusal.ts';
 import { isLoggedIn, type Logins } from './login.ts';

@@ -1,0 +1,24 @@
+/** A part that cannot begin is tried again for two hours. Then it stays in its OCP. */
+import { mayHaveLeft } from '../request/part.ts';
+import { hasTriedTooLong } from '../request/reminder-and-deadlines.ts';
+import { canStay } from '../request/where-it-is.ts';
+import { checkPart } from './steps/check-again-before-start.ts';
+import { isOver, type Job, type StepResult } from './world.ts';
+
+/** Checks every ten minutes whether a part that was blocked or refused can begin now. */
+export async function canBeginNow(job: Job): Promise<boolean> {
+  const { world, part, last } = job;
+  if (mayHaveLeft(part) || (part.halt !== 'blocked' && part.halt !== 'refused')) return false;
+  last.triedAt ??= world.steady.now();
+  if (!isOver(world, last.triedAt, world.pace.tryAgain)) return false;
+  last.triedAt = undefined;
+  return checkPart(job).then(
+    () => true,
+    () => false,
+  );
+}
+
+export function endIfTooLate({ world, part, last }: Job, again: StepResult): StepResult {
+  if (!canStay(part, last) || !hasTriedTooLong(part, world.clock.now())) return again;
+  return { events: [{ type: 'ended', how: 'stays', reason: part.notes.stop?.failure?.message }] };
+}
