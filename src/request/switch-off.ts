@@ -1,5 +1,7 @@
 /** What is left in an OCP that is to be switched off, in the order in which it must go. */
 import { type ClusterSummary, clusterKey, isMovedOut, type Service } from './cluster.ts';
+import type { KeptCluster } from './cluster-record.ts';
+import type { Need } from './needs.ts';
 
 /** What an OCP manages beside its clusters. */
 export interface Leftovers {
@@ -43,9 +45,20 @@ export function stillThere(
 }
 export type StillThere = ReturnType<typeof stillThere>;
 
-/** `only this`: a cluster that may hold the data of the OCP itself, and then goes with it. */
-export function canBeSwitchedOff(left: StillThere): 'yes' | 'only this' | 'no' {
-  const { proxies, arbitration, clusters, hidden } = left;
+/** Whether a cluster that has left this OCP may have to come back. One that lacks only backups is in another OCP. */
+export function mayComeBack(ocp: string, { from }: KeptCluster, needs: readonly Need[]): boolean {
+  return from === ocp && needs.some((need) => !('strategy' in need));
+}
+
+/**
+ * `openRequests`: how many name it, as old or new OCP. `away`: how many clusters {@link mayComeBack}.
+ * `only this`: one cluster is left, which may hold the data of the OCP itself.
+ */
+export function canBeSwitchedOff(
+  { proxies, arbitration, clusters, hidden }: StillThere,
+  { openRequests, away }: Readonly<Record<'openRequests' | 'away', number>>,
+): 'yes' | 'only this' | 'no' {
+  if (openRequests + away > 0) return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
   return clusters.length === 0 ? 'yes' : 'only this';
 }

@@ -1,7 +1,5 @@
-/** Which buttons a request has now. Who may press them is in who-may.ts. */
-import { clusterKey } from './cluster.ts';
 import type { Place, Places, Way } from './events.ts';
-import { type FailedSubtask, isWrongAnswer } from './failure.ts';
+import type { FailedSubtask } from './failure.ts';
 import { goesAlone } from './first-cluster-alone.ts';
 import { isWaiting, mayHaveLeft, type Part } from './part.ts';
 import type { RequestPart } from './part-history.ts';
@@ -84,25 +82,4 @@ export function heldUp({ parts }: Pick<MoveRequest, 'parts'>): readonly number[]
 export function skippable({ halt, notes }: RequestPart): readonly FailedSubtask[] {
   const subtasks = halt === 'failed' ? (notes.stop?.task?.subtasks ?? []) : [];
   return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
-}
-
-/** The OCP that may need new answers before it takes clusters over, and these clusters. Undefined if there is none. */
-export function askedFirst(kind: ActionKind, request: MoveRequest) {
-  if (kind === 'retry others') {
-    const held = heldUp(request).flatMap((at) => request.parts[at] ?? []);
-    const wrong = held.filter(({ notes }) => isWrongAnswer(notes.stop?.failure));
-    if (wrong.length === 0) return undefined;
-    return { side: 'new' as const, moves: wrong.flatMap(({ moves }) => moves) };
-  }
-  const part = movingPart(request);
-  if (part === undefined || !Object.values(part.knownPlaces).includes('neither')) return undefined;
-  const goals: Partial<Record<ActionKind, RequestPart['goal']>> = {
-    // Retry continues a failed task, which needs no passwords.
-    ...(part.call.is === 'task' ? {} : { retry: part.goal }),
-    back: 'old',
-    on: part.approved,
-  };
-  const side = goals[kind] ?? 'neither';
-  if (side === 'neither') return undefined;
-  return { side, moves: part.moves.filter((move) => part.knownPlaces[clusterKey(move)] !== side) };
 }

@@ -12,8 +12,8 @@ import { card } from '../../src/slack/card/card.ts';
 import { detailLines, summaryLines } from '../../src/slack/card/details-and-summary.ts';
 import { needBlocks } from '../../src/slack/card/need-buttons.ts';
 import { taskLines } from '../../src/slack/card/view-task.ts';
-import { toDoText } from '../../src/slack/thread/lines-and-mentions.ts';
 import { lines } from '../../src/slack/words/elements.ts';
+import { toDoText } from '../../src/slack/words/left-to-do.ts';
 import { ARRIVE, at, KEPT, LEAVE, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
 
 const NAMES = Array.from({ length: 50 }, (_, index) => `${index}-`.padEnd(60, 'x'));

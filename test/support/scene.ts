@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createLog } from '../../src/monitoring/log.ts';
 import { DAY_MS, lastMorning } from '../../src/request/calendar.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
-import { PACE } from '../../src/run/world.ts';
+import { PACE } from '../../src/run/waiting-times.ts';
 import { readConfig } from '../../src/settings/config.ts';
 import { type ConsoleAction, consoleActions } from '../../src/simulators/ocp/console-actions.ts';
 import type { LocalOcp } from '../../src/simulators/ocp/local-ocp.ts';

@@ -4,7 +4,7 @@ import { sortOut } from '../../request/all-that-can-go.ts';
 import { type ClusterSummary, clusterKey, listedClusters } from '../../request/cluster.ts';
 import { isOcpsOwn } from '../../request/cluster-record.ts';
 import { enumerateNames } from '../../request/sentence.ts';
-import { canBeSwitchedOff, type StillThere, stillThere } from '../../request/switch-off.ts';
+import { canBeSwitchedOff, mayComeBack, type StillThere, stillThere } from '../../request/switch-off.ts';
 import type { Ocp } from '../../run/ocp-port.ts';
 import { COMMAND_MS, readListings } from '../../run/read-facts.ts';
 import { type Bot, openRequestsOf } from '../bot.ts';
@@ -26,12 +26,9 @@ export async function answerSwitchOff(bot: Bot, ocp: Ocp): Promise<Message> {
   const records = bot.world.clusters.all();
   const left = stillThere(clusters, leftovers, [...elsewhere, ...records]);
   const about = aboutNow(bot.world);
-  // Clusters that left this OCP and may have to come back. One that lacks only backups is in another OCP, so it does not count.
-  const away = about.checked.filter(
-    ({ kept, needs }) => kept.from === ocp.name && needs.some((need) => !('strategy' in need)),
-  );
+  const away = about.checked.filter(({ kept, needs }) => mayComeBack(ocp.name, kept, needs));
   const open = (await openRequestsOf(bot)).filter(({ terms }) => [terms.ocp, terms.to].includes(ocp.name));
-  const can = open.length + away.length > 0 ? 'no' : canBeSwitchedOff(left);
+  const can = canBeSwitchedOff(left, { openRequests: open.length, away: away.length });
   const isUnsure = leftovers.arbitration === undefined;
   const isOwn = (one: ClusterSummary) => isOcpsOwn(records, one);
   const all = names(left.clusters.map(clusterKey));

@@ -1,10 +1,12 @@
 /** What the form Move Out Cluster is made of. It stays in memory until it is submitted. */
+
 import type { KnownBlock } from '@slack/types';
 import { z } from 'zod';
 import { clusterKey, type Host, isOffline, sortedHosts } from '../../request/cluster.ts';
 import type { LeftOut, Start, Terms } from '../../request/events.ts';
 import { MAX_WITHOUT_PAUSE } from '../../request/first-cluster-alone.ts';
 import { moveWith, staying } from '../../request/move.ts';
+import { claimOn, requestWith } from '../../request/one-request-per-cluster.ts';
 import { fold, type MoveRequest } from '../../request/request.ts';
 import {
   checkRules,
@@ -192,4 +194,10 @@ export function requestOf(form: Form): MoveRequest {
   const terms = termsOf(form);
   const at = form.now.toISOString();
   return fold('', [{ type: 'requested', at, actor: terms.requester, terms }]);
+}
+
+/** The request that has one of the clusters, or brings another one of its name and number. */
+export function openRequestFor(requests: readonly MoveRequest[], part: readonly OcpFacts[], ocp: string) {
+  const claims = part.map(({ cluster }) => claimOn(cluster, ocp));
+  return requestWith(claims, requests);
 }

@@ -1,6 +1,10 @@
 /** The field To: the OCP that takes the clusters over. */
+import { proxyroKnownTo } from '../../run/passwords-from-program.ts';
+import { readTakeOver } from '../../run/which-passwords-to-ask.ts';
+import { failureOf, ocpNamed } from '../../run/world.ts';
+import { type Bot, openRequestsOf } from '../bot.ts';
 import { option, select } from '../words/elements.ts';
-import { type FormField, MYSELF } from './form.ts';
+import { blocksOf, type Form, type FormField, MYSELF, openRequestFor, withoutParts } from './form.ts';
 import { chosenValue } from './view-state.ts';
 
 export const TO = 'to';
@@ -23,3 +27,24 @@ export const TO_FIELD: FormField = {
   },
   read: (state) => ({ to: chosenValue(state, TO) }),
 };
+
+/** Asks the chosen OCP what it needs. If it does not answer, or can take none of the clusters, the form says so and waits. */
+export async function withNewOcp(bot: Bot, form: Form, to: string): Promise<Form> {
+  const { world } = bot;
+  const requests = await openRequestsOf(bot);
+  const left = withoutParts(form, (part) => {
+    const open = openRequestFor(requests, part, to);
+    const rule = `OCP ${to} takes only one cluster of a name and number`;
+    return open === undefined ? blocksOf(part, to)[0]?.text : `${rule}, and ${open.id} brings the other one.`;
+  });
+  const clusters = left.parts.flat().map(({ cluster }) => cluster);
+  if (clusters.length === 0) return { ...form, refusal: left.leftOut.at(-1)?.why };
+  try {
+    const proxied = await proxyroKnownTo(world, clusters);
+    const areRead = world.readPassword !== undefined;
+    const questions = await readTakeOver(ocpNamed(world, to), clusters, { proxied, areRead });
+    return { ...left, questions };
+  } catch (error) {
+    return { ...form, refusal: failureOf(error).message };
+  }
+}

@@ -10,7 +10,7 @@ import { begunAt, DECISIONS } from '../words/how-it-ended.ts';
 import { leftToDo } from '../words/left-to-do.ts';
 import { escapeText, person } from '../words/mrkdwn.ts';
 import { ocpName, partName } from '../words/names.ts';
-import { checkedOf, needsToMeet, sharedNeeds } from '../words/needs.ts';
+import { checkedOf, sharedNeeds } from '../words/needs.ts';
 import { type About, dayText, elapsed } from '../words/time.ts';
 
 /** The line about an event, in mrkdwn; `request` is as it stood right after it. */
@@ -82,13 +82,6 @@ const isStop = ({ type }: RequestEvent) => ['refused', 'stopped', 'undone'].incl
 function nightIsOver(request: MoveRequest, about: About): string {
   const { mark, headline, more } = describe(request, about);
   return [`${mark} ${whoDecides(request)} ${headline}`, ...more].join('\n');
-}
-
-/** What people must press in the OCPs. This message is edited: the list gets shorter by itself. */
-export function toDoText(request: MoveRequest, about: About): string | undefined {
-  // For one cluster the last message says it.
-  const toDo = request.parts.length === 1 ? [] : needsToMeet(request, about);
-  return toDo.length === 0 ? undefined : ['⚠ Left to do:', ...toDo.map((text) => `• ${text}`)].join('\n');
 }
 
 export function stoppedText(request: MoveRequest, about: About, others: readonly string[] = []): string {

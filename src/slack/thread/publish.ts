@@ -9,13 +9,14 @@ import { isSlackRefusal, platformError } from '../connection/clients.ts';
 import type { SlackQueue } from '../connection/queue.ts';
 import { lines, type Message } from '../words/elements.ts';
 import { begunAt } from '../words/how-it-ended.ts';
+import { toDoText } from '../words/left-to-do.ts';
 import { cut } from '../words/mrkdwn.ts';
 import { partName, routeText } from '../words/names.ts';
 import { aboutNow } from '../words/time.ts';
 import { alarmsOf, stoppedSince } from './alarms.ts';
 import { tellDirectly } from './direct-messages.ts';
-import { threadLine, toDoText } from './lines-and-mentions.ts';
-import { morningAfter } from './morning.ts';
+import { threadLine } from './lines-and-mentions.ts';
+import { morningAfter } from './needs-each-morning.ts';
 import { shownPart, stepLines } from './progress.ts';
 
 /** Slack allows some 50 edits a minute in a workspace, and cards and other requests need some, too. */

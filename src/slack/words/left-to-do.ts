@@ -1,4 +1,4 @@
-/** What people must still do after a move: for the last message of the thread, and for the summary. */
+/** What people must still do after a move. The thread says it as soon as it is known, and again at the end. */
 import { hostNameIn } from '../../request/move.ts';
 import { proxiesOf } from '../../request/obproxies.ts';
 import { hasMoved } from '../../request/part.ts';
@@ -52,4 +52,11 @@ function rememberedText(request: MoveRequest, about: About): string[] {
   return those.length === 0
     ? []
     : ['These backups run as before an earlier move. Is their storage still the right one?', ...those];
+}
+
+/** What people must press in the OCPs. This message is edited: the list gets shorter by itself. */
+export function toDoText(request: MoveRequest, about: About): string | undefined {
+  // For one cluster the last message says it.
+  const toDo = request.parts.length === 1 ? [] : needsToMeet(request, about);
+  return toDo.length === 0 ? undefined : ['⚠ Left to do:', ...toDo.map((text) => `• ${text}`)].join('\n');
 }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import { type Need, needsOf } from '../../src/request/needs.ts';
 import type { CheckedCluster } from '../../src/run/check-needs.ts';
-import { morningAfter } from '../../src/slack/thread/morning.ts';
+import { morningAfter } from '../../src/slack/thread/needs-each-morning.ts';
 import { ADA, first, GRACE, KEPT, LEAVES, requestAfter, TIMES } from '../support/example-request.ts';
 
 const REQUEST = requestAfter([{ type: 'approved' }, ...first(...LEAVES, { type: 'ended', how: 'out' })]);
