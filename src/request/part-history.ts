@@ -30,6 +30,8 @@ interface Notes {
   readonly keptHosts: readonly string[];
   /** Hosts that the old OCP has deleted; by name. */
   readonly deletedHosts: readonly string[];
+  /** The old OCP fell silent during a move-out, and people went on without it. */
+  readonly isLeaveUnseen?: boolean | undefined;
   readonly task?: { readonly step: Step; readonly id: number };
   /** The newest task of the cluster before the last call. */
   readonly lastTaskId: number;
@@ -117,6 +119,8 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
       return {
         keptHosts: [...notes.keptHosts, ...keptHosts],
         decisions: [...notes.decisions, decision],
+        isLeaveUnseen:
+          notes.isLeaveUnseen || (event.isGivenUp && call.is !== 'none' && call.step.name === 'leave'),
         // What has not left begins again.
         begunAt: mayHaveLeft(was) ? notes.begunAt : undefined,
       };
@@ -139,5 +143,5 @@ function hostsAfter(part: RequestPart, stayed: readonly string[]): Partial<Notes
   const move = moves.find((one) => call.is !== 'none' && clusterKey(one) === call.step.cluster);
   const chosen = (move?.deleteHosts ?? []).map((host) => hostNameIn(part, host));
   const deleted = chosen.filter((name) => !keptHosts.includes(name));
-  return { keptHosts, deletedHosts: [...notes.deletedHosts, ...deleted] };
+  return { keptHosts, deletedHosts: [...new Set([...notes.deletedHosts, ...deleted])] };
 }

@@ -1,8 +1,6 @@
 /** The first line of a card says who watches the database, and never more than is known. */
 import { expect, it } from 'vitest';
-import type { Task } from '../../src/request/cluster.ts';
 import type { PartEvent, Places } from '../../src/request/events.ts';
-import { stepLines } from '../../src/slack/thread/progress.ts';
 import { describe } from '../../src/slack/words/card-text.ts';
 import {
   ARRIVE,
@@ -52,13 +50,4 @@ it('Finish by Hand is no end: people read which task has failed', () => {
     { type: 'ended', how: 'by hand' },
   ];
   expect(headline(failed)).toMatch(/task 1003/i);
-});
-
-it.each([
-  ['its own', 9, true],
-  ['that of the move-out', 8, false],
-])('while the new OCP takes it over, the steps of a task are shown: %s', (_, id, isShown) => {
-  const request = requestAfter([{ type: 'approved' }, ...first(...taken)]);
-  const task = { id, subtasks: [{ name: 'Check hosts', status: 'RUNNING' }] } as unknown as Task;
-  expect(stepLines(request, 0, { task }).join().includes('Check hosts')).toBe(isShown);
 });

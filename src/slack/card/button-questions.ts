@@ -80,7 +80,7 @@ const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>
       return `Press this only if the task list of ${asked} has no task for ${name}. Moveout then starts the move again.`;
     if (part === undefined || !areAsked) return '';
     if (part.halt === 'host not deleted')
-      return `${other} takes ${name} over, though ${old} still has a host of it.`;
+      return `The move of ${name} continues, though ${old} still has ${enumerateNames(part.notes.stop?.hosts ?? [])}.`;
     if (part.call.is === 'task') return `${asked} tries its task for ${name} again.`;
     return `${part.goal === 'old' ? old : other} tries again to take ${name} over.`;
   },

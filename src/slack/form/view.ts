@@ -95,7 +95,10 @@ function verdict({ parts, refusal, ocp, leftOut, typed }: Form): string[] {
       counted(hosts.length, 'host'),
     ]).join(' · ');
   // The reason is right above the button, which may be out of sight.
-  const stay = leftOut.length === 0 ? [] : [`Not ${namesOf(terms, leftOut)}: see the end of this form.`];
+  const stay =
+    leftOut.length === 0 || refusal !== undefined
+      ? []
+      : [`Not ${namesOf(terms, leftOut)}: see the end of this form.`];
   const below = [...(isRow ? [names.join(' · ')] : all.map(factsOf)), ...stay];
   const what = isRow ? `${all.length} clusters` : names.join();
   if (refusal !== undefined) {

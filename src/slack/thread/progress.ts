@@ -23,15 +23,16 @@ export function stepLines({ terms, parts }: MoveRequest, at: number, seen: PartS
   const isSent = mayHaveLeft(part) || notes.delivered.length === clusters.length;
   const hasArrived = end === 'arrived' || Object.values(knownPlaces).every((place) => place === 'new');
   const steps = present([
-    step(notes.begunAt !== undefined, 'Rules checked'),
+    stepOf(notes.begunAt !== undefined, 'Rules checked'),
     !terms.exportedInConsole &&
-      step(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
+      stepOf(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
     ...(goal === 'old'
-      ? [step(end === 'back', `Back in ${old}`, `Back to ${old}`)]
+      ? [stepOf(end === 'back', `Back in ${old}`, `Back to ${old}`)]
       : stepsOut(part, old, seen)),
-    goal === 'new' && step(hasArrived, `In ${to}`, `Into ${to}`),
+    goal === 'new' && stepOf(hasArrived, `In ${to}`, `Into ${to}`),
   ]);
-  const now = end === undefined ? steps.find(({ isDone }) => !isDone) : undefined;
+  const open = end === undefined ? steps.filter(({ isDone }) => !isDone) : [];
+  const now = open.find(({ isHosts }) => isHosts && halt === 'host not deleted') ?? open[0];
   const mark = halt === undefined || notes.begunAt === undefined ? '▶' : '❌';
   const progress = call.is === 'task' && seen.task?.id === call.id ? taskText(seen.task) : undefined;
   return steps.map((one) =>
@@ -39,19 +40,32 @@ export function stepLines({ terms, parts }: MoveRequest, at: number, seen: PartS
   );
 }
 
-const step = (isDone: boolean, done: string, doing = done) => ({ isDone, done, doing });
+function stepOf(isDone: boolean, done: string, doing = done) {
+  return { isDone, done, doing, isHosts: false };
+}
 
 /** The clusters leave the list of the old OCP, and then their hosts. */
 function stepsOut(part: RequestPart, old: string, { places = {} }: PartSeen) {
-  const { clusters, knownPlaces, call, moves, notes } = part;
+  const { clusters, knownPlaces, call, halt, moves, notes } = part;
+  if (notes.isLeaveUnseen) return [];
   const hasLeft = (key: string) => hasMoved(part) || knownPlaces[key] !== 'old';
-  const isGone = (key: string) => hasLeft(key) || (call.is === 'succeeded' && places[key] === 'neither');
+  const isAtHosts = (key: string) =>
+    call.is === 'succeeded' &&
+    call.step.cluster === key &&
+    (halt === 'host not deleted' || places[key] === 'neither');
   const isOut = clusters.every(hasLeft);
   const hasHosts = isOut ? notes.deletedHosts.length > 0 : moves.some((move) => move.deleteHosts.length > 0);
   const names = isOut ? `: ${escapeText(enumerateNames(notes.deletedHosts), 400)}` : '';
   return [
-    step(clusters.every(isGone), `Gone from the cluster list of ${old}`, `Moving out of ${old}`),
-    hasHosts && step(isOut, `Hosts deleted in ${old}${names}`, `Deleting hosts in ${old}`),
+    stepOf(
+      clusters.every((key) => hasLeft(key) || isAtHosts(key)),
+      `Gone from the cluster list of ${old}`,
+      `Moving out of ${old}`,
+    ),
+    hasHosts && {
+      ...stepOf(isOut, `Hosts deleted in ${old}${names}`, `Deleting hosts in ${old}`),
+      isHosts: true,
+    },
   ];
 }
 

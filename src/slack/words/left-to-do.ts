@@ -23,7 +23,7 @@ export function leftToDo(request: MoveRequest, about: About, needs = needsToMeet
     ...part.notes.keptHosts,
     ...(terms.to === undefined ? [] : neverChosen(part)),
   ]);
-  const hosts = kept.length === 1 ? 'that host' : 'these hosts';
+  const hosts = new Set(kept).size === 1 ? 'that host' : 'these hosts';
   const files = gone.flatMap(({ notes }) => notes.files);
   return present([
     ...needs,

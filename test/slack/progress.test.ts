@@ -1,0 +1,46 @@
+/** The steps in the thread: each is ticked only when it was seen, and a stop is marked at its step. */
+import { expect, it } from 'vitest';
+import type { Task } from '../../src/request/cluster.ts';
+import type { PartEvent } from '../../src/request/events.ts';
+import { stepLines } from '../../src/slack/thread/progress.ts';
+import { ARRIVES, first, LEAVES, moveOf, PAYMENTS, requestAfter } from '../support/example-request.ts';
+
+const began: PartEvent = { type: 'began', clusters: [PAYMENTS], keptHosts: [] };
+const sent = LEAVES.slice(0, 2);
+const succeeded = LEAVES.slice(0, 3);
+const hostStays: PartEvent = { type: 'stopped', why: 'host not deleted', hosts: ['payments-a1'] };
+const givenUp: PartEvent = { type: 'decided', way: 'on', places: {}, clusters: [PAYMENTS], isGivenUp: true };
+
+/** The marks of the steps Gone from the list, and Hosts. */
+function marks(events: readonly PartEvent[], parts = [[moveOf()]]): string {
+  const request = requestAfter([{ type: 'approved' }, ...first(...events)], { parts });
+  const own = stepLines(request, 0, {}).filter((line) => line.includes('OCP hz'));
+  return own.map((line) => line.split(' ')[0]).join(' ');
+}
+
+it.each<[string, readonly PartEvent[], string]>([
+  ['the task has succeeded, and the list was not read', succeeded, '▶ ·'],
+  ['a host was not deleted', [...succeeded, hostStays], '✓ ❌'],
+  [
+    'its hosts are deleted',
+    [...succeeded, { type: 'hosts deleted', keptHosts: [] }, { type: 'confirmed' }],
+    '✓ ✓',
+  ],
+  ['people have gone on without the old OCP', [...sent, { type: 'stopped', why: 'silent' }, givenUp], ''],
+])('%s', (_, events, expected) => {
+  expect(marks([began, ...events])).toBe(expected);
+});
+
+it('a host of the standby was not deleted, and its primary has not left', () => {
+  const events = [{ ...began, clusters: [PAYMENTS, 'primary:1001'] }, ...succeeded, hostStays];
+  expect(marks(events, [[moveOf(), moveOf({ name: 'primary' })]])).toBe('· ❌');
+});
+
+it.each([
+  ['its own', 9, true],
+  ['that of the move-out', 8, false],
+])('while the new OCP takes it over, the steps of a task are shown: %s', (_, id, isShown) => {
+  const request = requestAfter([{ type: 'approved' }, ...first(...LEAVES, ...ARRIVES.slice(0, 2))]);
+  const task = { id, subtasks: [{ name: 'Check hosts', status: 'RUNNING' }] } as unknown as Task;
+  expect(stepLines(request, 0, { task }).join().includes('Check hosts')).toBe(isShown);
+});
