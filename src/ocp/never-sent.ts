@@ -11,7 +11,7 @@ export class NeverSent extends Error {
 /** An OCP that restarts refuses connections for some seconds. */
 const CONNECT_AGAIN_MS = 2_000;
 
-/** A call that was never sent is made again. Of any other one nobody knows whether OCP has accepted it. */
+/** If the call was sent, nobody knows whether OCP has accepted it. */
 export function faultWithoutAnswer(connection: OcpConnection, error: unknown): OcpFault {
   const isSent = !(error instanceof NeverSent);
   const cause = isSent ? error : error.cause;

@@ -37,7 +37,7 @@ export const clusterRecordSchema = z.object({
   places: z.record(z.string(), z.boolean()).readonly(),
   /** `from` has refused to let it go, since it holds the data of that OCP. Never ends. */
   isOcpsOwn: z.literal(true).optional(),
-  /** It had all that it needs, so people are told only if a second OCP has it. */
+  /** It had all that it needs, so Moveout reports only a second OCP that has it. */
   hasAll: z.literal(true).optional(),
   /** An OCP that Moveout does not know has it, as a person says. */
   elsewhere: z.object({ ocp: z.string(), by: z.string() }).optional(),

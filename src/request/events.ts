@@ -56,7 +56,7 @@ const termsSchema = z.object({
   ask: z.array(z.string().regex(/^[UWS][A-Z0-9]+$/)),
   neededApprovals: z.number().int().min(1),
   start: startSchema,
-  /** The off-peak hours that people were told, whatever the settings say later. */
+  /** The off-peak hours that people have approved, even if the settings change. */
   hours: z.object({ timezone: z.string(), offPeak: z.array(dayWindow).readonly() }).optional(),
   ocp: z.string(),
   /** The OCP that takes them over; absent when the requester does that. */
@@ -118,7 +118,7 @@ const event = <Type extends string, Shape extends z.ZodRawShape>(type: Type, sha
   z.object({ type: z.literal(type), ...shape });
 
 const partEvents = [
-  /** It begins at another time than people were told last. */
+  /** The part has a new start time, which the thread names. */
   event('waits', { until: time }),
   /** The rules hold, and its time has come. `clusters`: in today's order. */
   event('began', { clusters: z.array(clusterKey), keptHosts: z.array(z.string()) }),
@@ -179,7 +179,7 @@ const voteEvents = [
   event('requested', { terms: termsSchema }),
   event('approved', {}),
   event('reminded', {}),
-  /** Nothing more begins. What an OCP has taken goes on. */
+  /** No other part begins. A part that is on its way continues. */
   event('closed', { how: z.enum(['rejected', 'cancelled', 'expired']), reason: z.string().optional() }),
   /** `awaySince`: the last sign of life before a gap, if that is why Moveout pauses it, and if it is known. */
   event('paused', { awaySince: time.optional() }),

@@ -4,7 +4,7 @@ import type { Terms } from './events.ts';
 import type { Part } from './part.ts';
 import { hasMoved } from './part.ts';
 
-/** The first part that moves goes alone. Then the others wait until somebody has looked. */
+/** True until the first part has moved. */
 export function goesAlone({
   terms,
   parts,

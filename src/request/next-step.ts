@@ -118,7 +118,10 @@ function steer(): Then {
   return { says: 'has the OCP do that with the task', step: () => ({ do: 'steer' }) };
 }
 function removeHosts(): Then {
-  return { says: 'has the old OCP delete them from its list of hosts', step: () => ({ do: 'delete hosts' }) };
+  return {
+    says: 'has the old OCP delete them from its list; after ten minutes it stops, and asks a person',
+    step: () => ({ do: 'delete hosts' }),
+  };
 }
 function restoreBackups(): Then {
   return { says: 'sets the backup strategies that they had', step: () => ({ do: 'set backups' }) };

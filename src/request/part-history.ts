@@ -106,7 +106,7 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'stopped':
       return { stop: { ...event, seq, at, ocp } };
     case 'undone':
-      // What had stopped it before says more.
+      // Keep the earlier reason: it is more specific.
       return now.halt === undefined && notes.stop ? {} : { stop: { seq, at, ocp, why: 'undone' } };
     case 'confirmed':
       return { outAt: notes.outAt ?? at };
@@ -121,7 +121,7 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
         decisions: [...notes.decisions, decision],
         isLeaveUnseen:
           notes.isLeaveUnseen || (event.isGivenUp && call.is !== 'none' && call.step.name === 'leave'),
-        // What has not left begins again.
+        // A part that has not left is checked again.
         begunAt: mayHaveLeft(was) ? notes.begunAt : undefined,
       };
     }

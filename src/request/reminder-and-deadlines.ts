@@ -34,7 +34,7 @@ export function hasTriedTooLong({ halt, notes }: RequestPart, now: Date): boolea
   return now.getTime() - Date.parse(notes.stop.at) >= MAX_DELAY_MS;
 }
 
-/** If a time was chosen, two hours after it, since nothing begins later than that. */
+/** Voting closes two hours after a chosen start, since nothing begins later than that. */
 export function votingClosesAt(requestedAt: Date, start: Start, approvalTtlMs: number): Date {
   return start.kind === 'at'
     ? new Date(Date.parse(start.at) + MAX_DELAY_MS)

@@ -19,7 +19,7 @@ interface Reason {
   readonly helps: (about: ReasonContext) => string;
   /** The green button, if it is not Retry. A reason with `lasts` has none, since Moveout continues by itself. */
   readonly green?: ActionKind;
-  /** People are told only when it lasts: lists are late, and OCPs fall silent for a moment. */
+  /** Moveout reports it only if it lasts: lists are late, and OCPs fall silent for a moment. */
   readonly lasts?: true;
 }
 
@@ -29,7 +29,7 @@ const because = ({ why }: ReasonContext) => why;
 const mend = () => 'Mend that and press Retry';
 export const setClocks = (ocp: string) =>
   `Set the system parameter ocp.host.check.clock-diff.enable of ${ocp} to false`;
-const goesOn = ({ ocp }: ReasonContext) => `Moveout continues when ${ocp} answers`;
+const continuesByItself = ({ ocp }: ReasonContext) => `Moveout continues when ${ocp} answers`;
 
 export const REASONS: Readonly<Record<ReasonName, Reason>> = {
   blocked: { says: because, helps: () => 'Press Retry when that has changed' },
@@ -55,7 +55,7 @@ export const REASONS: Readonly<Record<ReasonName, Reason>> = {
       `Moveout keeps looking. If the task list of ${ocp} does not show it, choose Send Again`,
     lasts: true,
   },
-  silent: { says: ({ why, ocp }) => why || `${ocp} cannot be read.`, helps: goesOn, lasts: true },
+  silent: { says: ({ why, ocp }) => why || `${ocp} cannot be read.`, helps: continuesByItself, lasts: true },
   'not listed': {
     says: ({ ocp }) => `${ocp} has ended its task, and its list of clusters does not agree.`,
     helps: () => 'Moveout continues when the list agrees',

@@ -6,7 +6,7 @@ import type { RequestPart } from './part-history.ts';
 
 export const ocpRecordSchema = z.object({
   id: z.string().regex(/^OCP-.+$/),
-  /** The last cluster, `name:obClusterId`, whose hosts it could not add for want of that. Ends when it has added hosts. */
+  /** The last cluster, `name:obClusterId`, whose take-over has failed at the clock check. Ends when the OCP has added hosts. */
   clocksFailedFor: z.string().optional(),
   /** What it said of SSH credentials that it refused, by their ids. Each ends when hosts were added with it. */
   refusedCredentials: z.record(z.string(), z.string()),

@@ -45,7 +45,7 @@ export function beginOfNext(
   // After the clock was set back, stored times may lie in the future. They must not delay the part.
   const happened = (at: string) => new Date(Math.min(Date.parse(at), now.getTime()));
   const approvedAt = happened(approvals.at(-1)?.at ?? since);
-  // A vote that was counted too late begins nothing.
+  // An approval after the deadline starts no move.
   const isLate = terms.start.kind === 'at' && approvedAt >= votingClosesAt(approvedAt, terms.start, 0);
   const choice = { start: terms.start, calendar: { ...calendar, ...terms.hours }, approvedAt };
   return isLate ? 'stays' : beginOf(choice, happened(since), now);

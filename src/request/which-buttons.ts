@@ -1,3 +1,4 @@
+/** Which buttons a request has now. Who may press them is in who-may.ts. */
 import type { Place, Places, Way } from './events.ts';
 import type { FailedSubtask } from './failure.ts';
 import { goesAlone } from './first-cluster-alone.ts';

@@ -21,7 +21,7 @@ export interface Person {
 }
 
 /** What Slack says of one person. Each question is a call, so the rule asks only what it needs. */
-export interface Membership {
+interface Membership {
   isInChannel(): Promise<boolean>;
   isFullMember(): Promise<boolean>;
   isInGroup(id: string): Promise<boolean>;

@@ -42,12 +42,12 @@ import {
 export async function advanceNext(world: World, id: string): Promise<Date | undefined> {
   const request = (await world.store.read(id))?.request;
   if (request === undefined) return undefined;
-  const at = partOnItsWay(request) ?? nextPart(withLooks(request));
+  const at = partOnItsWay(request) ?? nextPart(ignoringGapPause(request));
   return typeof at === 'number' ? advance(world, id, at) : undefined;
 }
 
 /** After a gap Moveout also looks at the next part while it is paused: no OCP may have its cluster by now. */
-function withLooks(request: MoveRequest): MoveRequest {
+function ignoringGapPause(request: MoveRequest): MoveRequest {
   return isPausedAfterGap(request) ? { ...request, isPaused: false } : request;
 }
 
@@ -66,7 +66,7 @@ async function advance(world: World, id: string, at: number, isHeld = false): Pr
     if (stored === undefined || part === undefined || part.end !== undefined) return undefined;
     const { request } = stored;
     // A part that can continue is the work of advanceNext.
-    if (!isDriven(withLooks(request), at) || (isHeld && part.halt === undefined)) return undefined;
+    if (!isDriven(ignoringGapPause(request), at) || (isHeld && part.halt === undefined)) return undefined;
     const job: Job = { ...lookingAt(world, request, at, part), record: recorder(world, request, at) };
     const done = await step(job).catch((error: unknown) => afterError(job, error));
     const result = 'again' in done ? endIfTooLate(job, done) : done;
@@ -81,7 +81,7 @@ function recorder(world: World, before: MoveRequest, at: number): Job['record'] 
   let part = before.parts[at];
   return async (...events) => {
     const now = world.clock.now().toISOString();
-    // Before the event: if the process dies in between, the same follows again.
+    // Saved before the event: after a crash in between, Moveout repeats both.
     for (const event of events) await learnFrom(world, before, part, event);
     const bodies = events.map((event): RequestEvent => ({ ...event, part: at, at: now, actor: 'moveout' }));
     for (let request = before; ; ) {

@@ -1,3 +1,4 @@
+/** Carries out a click on a card: reads the OCPs if the button needs that, and stores the decision. */
 import { type Action, decide, type Now, type Refusal } from '../request/accept-or-refuse-click.ts';
 import type { RequestEvent, Way } from '../request/events.ts';
 import { isOnItsWay, mayAlsoHaveIt } from '../request/part.ts';

@@ -38,14 +38,14 @@ function change(vault: Vault, id: string, to: (known: Secrets) => Secrets): Prom
   turns.set(vault, queue);
   return queue.add(async () => {
     const known = await knownSecrets(vault, id);
-    const next = withoutEmpty(to(known));
+    const next = filledOnly(to(known));
     // Another token may have sealed them, and need them again.
-    if (isDeepStrictEqual(next, withoutEmpty(known))) return;
+    if (isDeepStrictEqual(next, filledOnly(known))) return;
     await (Object.keys(next).length === 0 ? vault.forget(id) : vault.seal(id, JSON.stringify(next)));
   });
 }
 
-const withoutEmpty = (secrets: Secrets) =>
+const filledOnly = (secrets: Secrets) =>
   Object.fromEntries(Object.entries(secrets).filter(([, one = {}]) => Object.keys(one).length > 0));
 
 export async function addSecrets(vault: Vault, id: string, secrets: Secrets): Promise<void> {

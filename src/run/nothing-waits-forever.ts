@@ -29,7 +29,7 @@ export function retryThenStop(job: Job, why: Why, fault: Failure = { message: ''
   const { ocp = ocpAt(world, request, side).name } = fault;
   const message = REASONS[why].says({ ocp: `OCP ${ocp}`, host: '', why: fault.message });
   const since = noteTrouble(job, message);
-  // Nobody watches a cluster that is in no OCP, so people are told sooner.
+  // Nobody watches a cluster that is in no OCP, so Moveout reports it sooner.
   const limit = isBetween(part) ? pace.between : pace.patience;
   if (isOver(world, since, limit) && part.halt !== why)
     return { events: [{ type: 'stopped', why, failure: { message, ocp } }] };

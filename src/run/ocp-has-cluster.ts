@@ -41,7 +41,7 @@ export async function findIn(
   return undefined;
 }
 
-/** OCP's documented statuses of a cluster that it has. What is in no list of ours is not known. */
+/** OCP's documented statuses of a cluster that it has. Any other status counts as not known. */
 export const THERE = [
   ...AT_REST,
   'CREATING',

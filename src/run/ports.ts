@@ -54,7 +54,7 @@ export interface Store {
 /** What Moveout knows of clusters, or of OCPs. In memory, too, since cards print it at once. */
 export interface Records<T> {
   all(): readonly T[];
-  /** One change after the other, and on disk when it resolves. What `to` gives is kept; undefined is forgotten. */
+  /** One change after the other, and on disk when it resolves. Saves the result of `to`; undefined deletes the record. */
   change(id: string, to: (before: T | undefined) => T | undefined): Promise<void>;
 }
 

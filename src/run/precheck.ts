@@ -127,7 +127,7 @@ function whyNotTaken(
     return { message: `another cluster answers there, ${clusterKey(cluster)}.` };
   if (valid)
     return cluster === undefined ? { message: 'it does not say which cluster answers there.' } : undefined;
-  // The migration itself puts that right.
+  // Ignore what the move itself resolves: the old OCP still manages it, or its primary has not arrived yet.
   const isEarly = move.type === 'STANDBY' && leaving > 1;
   const isCured = ({ kind }: Failure) =>
     (kind === 'still managed' && leaving > 0) || (kind === 'primary first' && isEarly);

@@ -11,7 +11,7 @@ export const PACE = {
   answer: 10_000,
   /** How long a list must show something unexpected before Moveout believes it. */
   surprise: 60_000,
-  /** How long something may be unknown before people are told. */
+  /** How long something may be unknown before Moveout reports it. */
   patience: 5 * 60_000,
   /** The same while a cluster is in no OCP. */
   between: 2 * 60_000,

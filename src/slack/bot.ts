@@ -1,4 +1,4 @@
-/** The types that all Slack code shares. */
+/** What all Slack code shares: the type Bot, and its open requests. */
 import type { ModalView } from '@slack/types';
 import type { Log } from '../monitoring/log.ts';
 import { hasEnded, type MoveRequest } from '../request/request.ts';

@@ -1,10 +1,10 @@
 /** An upgrade keeps the data: each version reads what earlier ones have written, and refuses the data of a newer one. */
 import type { Files } from './files.ts';
 
-/** Of the stored data. Raise it when earlier versions of Moveout cannot read them any more. What those have written stays readable. */
+/** The version of the data format. Raise it when earlier versions of Moveout cannot read new data. */
 export const VERSION = '1';
 
-/** Throws for those of a newer Moveout. */
+/** Throws if a newer Moveout has written the data. */
 export async function hasData(files: Files): Promise<boolean> {
   const found = (await files.read('version'))?.toString();
   if (found === undefined || found === VERSION) return found !== undefined;

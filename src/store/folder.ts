@@ -190,7 +190,7 @@ async function machineOf(folder: string): Promise<string> {
 /** Locks a file until it is closed, also by the death of this process. False when another one has it, or without the program `flock`. */
 async function locksNow(file: disk.FileHandle): Promise<boolean> {
   const flock = spawn('flock', ['-n', '3'], {
-    // Ours holds secrets.
+    // Do not pass on our environment: it holds secrets.
     env: {},
     stdio: ['ignore', 'ignore', 'ignore', file.fd],
   });

@@ -22,7 +22,7 @@ and asks a person. If no cluster has left yet, it also tries again by itself for
 - **Looks again**: for five minutes, or two minutes while a cluster is in no OCP.
 - **Stops**: it tells people in Slack, and goes on reading the tables.
 
-This page is printed from \`src/request/next-step.ts\`. The log names each row under \`next step\`.
+This page is printed from \`src/request/next-step.ts\`. When Moveout does something, the log names the row under \`next step\`.
 `;
 
 it('docs/how-it-moves.md has every row of the table', async () => {

@@ -24,7 +24,7 @@ export async function prepare(job: Job): Promise<PartEvent | undefined> {
   }
 }
 
-/** Gives the event that begins it. Throws {@link Blocked} when the part may not go. What was approved is the most that happens. */
+/** Gives the event that begins it. Throws {@link Blocked} when the part may not go. It never allows more than was approved. */
 export async function checkPart(job: Job): Promise<PartEvent> {
   const { world, request, part } = job;
   const ocp = ocpAt(world, request, 'old');

@@ -13,7 +13,7 @@ import { areRunning } from '../words/why-it-stopped.ts';
 import { type CardAction, type Scene, sceneOf } from './button-labels.ts';
 
 /**
- * The question behind a button: what happens to this cluster, and to those that wait. Empty if no question is needed.
+ * Empty if no question is needed.
  * `silent`: the OCPs that do not say whether they have the cluster; undefined if none was asked.
  */
 export function questionOf(

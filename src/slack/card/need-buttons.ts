@@ -78,7 +78,7 @@ export function registerNeeds(app: App, bot: Bot): void {
       await ack();
       const [id = '', tenant] = (action.value ?? '').split('|');
       const person = body.user.id;
-      if (action.action_id === HERE) return say(bot, person, id, NOT_ELSEWHERE);
+      if (action.action_id === HERE) return recordStatement(bot, person, id, NOT_ELSEWHERE);
       const head = headOf(tenant);
       return openModal(bot, body.trigger_id, head, async () => askAbout(bot, person, [id], tenant));
     },
@@ -109,7 +109,7 @@ export function askAbout(bot: Bot, person: string, ids: readonly string[], tenan
             what: `no backups needed: ${tenant}`,
             change: (kept: KeptCluster) => withoutBackups(kept, tenant),
           };
-    for (const id of ids) await say(bot, person, id, statement);
+    for (const id of ids) await recordStatement(bot, person, id, statement);
     return undefined;
   };
   return questionView(headOf(tenant), blocks, { person, answer });
@@ -126,8 +126,8 @@ const NOT_ELSEWHERE: Statement = {
   change: ({ elsewhere: _, ...kept }) => kept,
 };
 
-/** Records what a person says about a cluster. Everybody may who may press Retry on the card of its request. */
-async function say(bot: Bot, person: string, id: string, { what, change }: Statement) {
+/** Records what a person says about a cluster. That needs the same permission as Retry. */
+async function recordStatement(bot: Bot, person: string, id: string, { what, change }: Statement) {
   const { store, clusters, jobs } = bot.world;
   const tell = (text: string) => tellPrivately(bot.clients, { person, channel: bot.channel }, text);
   const kept = clusters.all().find((one) => one.id === id);

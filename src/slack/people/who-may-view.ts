@@ -4,7 +4,7 @@ import type { Bot } from '../bot.ts';
 import { channel } from '../words/mrkdwn.ts';
 import { notAllowedText } from '../words/why-refused.ts';
 
-/** Why somebody may not look; a sentence. Administrators always may, and so may who has an open request. */
+/** Why somebody may not look; a sentence. Administrators and people with an open request always may. */
 export async function whyNotView(bot: Bot, person: string, role: 'viewer' | 'member' = 'viewer') {
   const { world } = bot;
   if (world.admins.includes(person)) return undefined;

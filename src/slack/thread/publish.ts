@@ -54,7 +54,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
       await follow(stored);
       postedAt.delete(noChannel(request));
     } catch (error) {
-      if (isSlackRefusal(error)) await unheard(stored, error);
+      if (isSlackRefusal(error)) await sendDirectly(stored, error);
       throw error;
     }
     if (hasEnded(request)) return undefined;
@@ -75,7 +75,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
       await say(request, text, place);
       postedAt.set(key, world.clock.now());
     }
-    for (const { key, isDue, text } of livingReplies(request)) {
+    for (const { key, isDue, text } of editedReplies(request)) {
       const ts = cursor[key];
       if (ts !== undefined) await edited(request, { ...place, ts }, () => replyOf(text()));
       else if (isDue)
@@ -147,7 +147,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   }
 
   /** Replies that are edited as things change: the steps of the part that moves, and what is left to do. */
-  function livingReplies(request: MoveRequest) {
+  function editedReplies(request: MoveRequest) {
     const { terms, parts } = request;
     const at = shownPart(request);
     const title = `${partName(terms, parts[at]?.moves ?? [])} moves ${routeText(terms)}`;
@@ -182,7 +182,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   }
 
   /** The channel takes no messages: those whom it concerns get them directly. */
-  async function unheard(stored: StoredRequest, refusal: unknown): Promise<void> {
+  async function sendDirectly(stored: StoredRequest, refusal: unknown): Promise<void> {
     const { request } = stored;
     const cursor = await cursorOf(request.id);
     const news = linesOf(stored, cursor.postedSeq).flatMap(({ text }) => text ?? []);

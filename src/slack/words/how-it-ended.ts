@@ -1,3 +1,4 @@
+/** The text about a move that has ended: where its clusters are now, and why some stay. */
 import { isOcpsOwn } from '../../request/cluster-record.ts';
 import type { Move, Terms } from '../../request/events.ts';
 import { hasMoved } from '../../request/part.ts';

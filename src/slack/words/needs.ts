@@ -51,11 +51,11 @@ function needText(kind: Broken, all: readonly Lack[], among: Among, about: About
     if (need.is === 'its neighbour')
       return `${escapeText(need.neighbour)} (shares it with ${shortName(among, kept)})`;
     const since = kind === 'an OCP' && kept.leftAt ? ` (since ${hourText(kept.leftAt, about)})` : '';
-    return withTenant(shortName(among, kept), tenantOf(need)) + since;
+    return withTenant(shortName(among, kept), tenantWith(need)) + since;
   });
   const shown = ocpsOf(own);
   const shownNames = [...names.slice(0, most), ...(hidden > 0 ? [`${hidden} more`] : [])].join(', ');
-  const [tenant, ...others] = own.map(({ need }) => tenantOf(need));
+  const [tenant, ...others] = own.map(({ need }) => tenantWith(need));
   const below = tenant && !isGroup(tenant) && others.length === 0 ? ` > ${escapeText(tenant, 80)}` : '';
   return [SAYS[kind](shownNames, shown, `${shown}, Backup & Recovery${below}`)];
 }
@@ -76,7 +76,7 @@ export function firstBackupText(all: readonly Lack[], among: Among): string[] {
   if (own.length === 0) return [];
   const which = own.length === 1 ? 'this tenant' : `each of these ${own.length} tenants`;
   const press = `Backups run only after a first one. In ${ocpsOf(own)}, Backup & Recovery, press Back Up Now for ${which}:`;
-  const names = own.map(({ kept, need }) => `◦ ${withTenant(shortName(among, kept), tenantOf(need))}`);
+  const names = own.map(({ kept, need }) => `◦ ${withTenant(shortName(among, kept), tenantWith(need))}`);
   return [[press, ...names].join('\n')];
 }
 
@@ -121,7 +121,7 @@ export function needRows(lacks: readonly Lack[], among: Among, about: About) {
   });
 }
 
-function tenantOf(need: Need): string | undefined {
+function tenantWith(need: Need): string | undefined {
   return 'strategy' in need ? need.strategy.tenant : undefined;
 }
 

@@ -89,7 +89,7 @@ export class Sockets {
     });
   }
 
-  /** With a reason clients are told to reconnect; `cut` closes the sockets without a word. Gives how many were open. */
+  /** With a reason it asks clients to reconnect; `cut` closes the sockets without a word. Gives how many were open. */
   refresh(reason: 'refresh_requested' | 'warning' | 'cut'): number {
     const sockets = this.#ready;
     for (const socket of sockets) {

@@ -7,7 +7,7 @@ import type { World } from '../world.ts';
 
 const HOME_OPENED = 'app_home_opened';
 
-/** A person opens a tab of the app. The bot is told if it subscribes to that; the person waits for nothing. */
+/** A person opens a tab of the app. The bot gets an event if it subscribes to that; the person waits for nothing. */
 export function openApp(world: World, person: Person, tab: 'home' | 'messages'): ActOutcome {
   if (tab === 'home' && !world.manifest.homeTab) return { ok: false, error: 'This app has no home tab.' };
   if (!world.manifest.events.includes(HOME_OPENED)) return { ok: true };
