@@ -1,7 +1,8 @@
 /** The sentences about a move, from the approval to the end. */
 import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import type { ClusterSummary, Task } from '../../src/request/cluster.ts';
+import type { Cluster, ClusterSummary, Task } from '../../src/request/cluster.ts';
+import { PACE } from '../../src/run/waiting-times.ts';
 import type { ShownFile, ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
 import { cardWith, press, questionOf } from '../support/cards.ts';
 import { lies, refusal } from '../support/faults.ts';
@@ -9,6 +10,7 @@ import { messageText } from '../support/flatten-blocks.ts';
 import {
   askIntoSh,
   askToMove,
+  choose,
   fillIn,
   KEY,
   openMoveOut,
@@ -19,6 +21,8 @@ import {
 /** Up to V4.3.4 an OCP deletes hosts only when it is told, after the cluster has left. */
 let isOld = false;
 const scene = await openScene({
+  // Otherwise the repair of deleted cards would keep the thread up to date.
+  pace: { card: PACE.card },
   wrapOcp(ocp) {
     const { hasMoveOutOptions, moveOut } = ocp;
     return {
@@ -54,6 +58,20 @@ it('A ticked host is deleted from the old OCP. An unticked one stays there (when
   await cardWith(ada, 'elsewhere', await approved('orders'));
   isOld = false;
   expect(scene.hostsOf('orders-dr')).toEqual(['orders-dr-b1']);
+
+  // As many hosts as there can be boxes.
+  faults.next(
+    'hz.readCluster',
+    lies((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
+  );
+  const ten = await openMoveOut(ada, 'analytics');
+  await ten.uncheck(/^analytics-a1 /);
+  const ticked = ten.checked().map((text) => text.split(' ')[0]);
+  const staying = scene.hostsOf('analytics').filter((host) => !ticked.includes(host));
+  await fillIn(ten);
+  await ten.submit();
+  await cardWith(ada, 'elsewhere', await approved('analytics'));
+  expect(scene.hostsOf('analytics')).toEqual(staying);
 });
 
 it('A host with another service has no box and stays', async () => {
@@ -103,9 +121,14 @@ it("The credential file is in the requester's direct messages before the cluster
 });
 
 it("View Task shows OCP's task and its steps", async () => {
-  await ada.command('/moveout logistics');
+  // That of the cluster which moves now, here the second one.
+  const scene = await openScene();
+  onTestFinished(scene.stop);
+  const { ada, grace, faults } = scene;
+  await choose(ada, 'billing', 'logistics');
   await askIntoSh(ada);
-  const card = await approved('logistics');
+  const card = await cardWith(ada, 'approve', '');
+  await press(grace, card, 'approve');
   const stopped = await cardWith(ada, 'retry', card);
   const task = scene.ocpState().tasks.at(-1)?.record;
   await press(ada, stopped, 'task');
@@ -135,8 +158,21 @@ it("The thread shows each step until the cluster is gone from OCP's list", async
   const host = scene.ocpState().hosts.find(({ name }) => name === 'loyalty-b1');
   const setHost = (status: string) => scene.setHostStatus(host?.id ?? 0, status);
   faults.next('hz.moveOut', { kind: 'preceded', by: () => setHost('OFFLINE') });
+  // Its task goes on to the second step, and nothing else happens.
+  let looks = 0;
+  const held = (task: Task): Task => {
+    const running = ++looks < 25 ? 0 : 1;
+    const subtasks = task.subtasks.map((one, at) => ({
+      ...one,
+      status: at === running ? 'RUNNING' : 'PENDING',
+    }));
+    return { ...task, state: 'running', subtasks };
+  };
+  faults.next('hz.readTask', lies(held), 9_999);
   const card = await askToMove(ada, 'loyalty');
   await press(grace, card, 'approve');
+  await ada.waitForReply(card, /^▶ 2 /m);
+  faults.clear();
   const progress = await ada.waitForReply(card, /^❌ .* on loyalty-b1$/m);
 
   // Its task ends, and its list stays as it was.

@@ -1,7 +1,9 @@
 /** The sentences that need settings: off-peak hours and several approvals. */
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished } from 'vitest';
+import { NOT_OFF_PEAK } from '../../src/slack/words/time.ts';
 import { cardWith, press, refusedWith } from '../support/cards.ts';
+import { messageText } from '../support/flatten-blocks.ts';
 import { askToMove, CHANNEL, fillIn, openMoveOut, openScene } from '../support/scene.ts';
 
 async function sceneWith(env: Readonly<Record<string, string>>) {
@@ -23,7 +25,11 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected; another start b
   await form.select('At a date and time');
   await form.waitFor(/Date and time/);
   expect(warnings()).toBe(before + 1);
-  await form.close();
+  // Those who approve read it, too.
+  await form.chooseTime(/Date and time/, DateTime.utc().plus({ hours: 3 }).toJSDate());
+  await fillIn(form);
+  await form.submit();
+  expect(messageText(await cardWith(ada, 'approve', 'payments'))).toContain(NOT_OFF_PEAK);
 });
 
 it('Only members of the channel approve, nobody their own request, nobody twice', async () => {

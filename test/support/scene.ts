@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createLog } from '../../src/monitoring/log.ts';
 import { DAY_MS, lastMorning } from '../../src/request/calendar.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
-import { PACE } from '../../src/run/waiting-times.ts';
+import { PACE, type Pace } from '../../src/run/waiting-times.ts';
 import { readConfig } from '../../src/settings/config.ts';
 import { type ConsoleAction, consoleActions } from '../../src/simulators/ocp/console-actions.ts';
 import type { LocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
@@ -48,6 +48,8 @@ export interface SceneOptions {
   readonly otherOcps?: readonly Ocp[];
   /** node-cron says when it is nine in the morning, and not the test. */
   readonly cron?: true;
+  /** Times that are not to be shortened as usual. */
+  readonly pace?: Partial<Pace>;
   /** The bot reaches Slack only through this HTTP proxy. */
   readonly proxy?: URL;
 }
@@ -60,6 +62,7 @@ export async function openScene({
   wrapOcp = (ocp) => ocp,
   otherOcps = [],
   cron,
+  pace,
   proxy,
 }: SceneOptions = {}) {
   const slack = await startLocalSlack({ manifest: await readFile('manifest.yml', 'utf8') });
@@ -94,7 +97,7 @@ export async function openScene({
       channel,
       data: dataDir,
       log,
-      pace: QUICK,
+      pace: { ...QUICK, ...pace },
       slackMinuteMs: 300,
       clock,
       ...(!cron && { hours }),
