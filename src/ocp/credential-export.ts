@@ -11,8 +11,8 @@ const inConsole = (ocp: string) =>
 export function credentialExport(api: OcpApi) {
   const { credentialExport: way, name: ocp } = api.connection;
   return {
-    howToOpenCredentials: (file: string) =>
-      `Import \`${file}\` in the new OCP, with your key: *System Management* > *Credential Management* > *Import Credential*.`,
+    howToOpenCredentials:
+      'Import `FILE` in the new OCP, with your key: *System Management* > *Credential Management* > *Import Credential*.',
     exportInConsole: way === 'console' ? inConsole(ocp) : undefined,
     async exportCredentials(cluster: ClusterIdentity, key: string) {
       if (way === 'console') {

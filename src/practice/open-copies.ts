@@ -12,7 +12,7 @@ import { reasonOf } from '../request/sentence.ts';
 import type { Clock } from '../run/ports.ts';
 import { type BackEnd, openBackEnd } from '../simulators/ocp/back-end.ts';
 import { breakages, consoleActions } from '../simulators/ocp/console-actions.ts';
-import { EXPORT, howToOpenCredentials } from '../simulators/ocp/credential-file.ts';
+import { EXPORT, HOW_TO_OPEN } from '../simulators/ocp/credential-file.ts';
 import type { Inventory } from '../simulators/ocp/inventory.ts';
 import { transportTo } from '../simulators/ocp/local-ocp.ts';
 import {
@@ -77,7 +77,7 @@ async function openCopy(
     ocp: {
       ...openHttpOcp({ ...connection, name }, { steady, transport }).ocp,
       notice: 'Practice: no real cluster is touched, and any password will do.',
-      howToOpenCredentials,
+      howToOpenCredentials: HOW_TO_OPEN,
     },
     copy,
     real,

@@ -134,8 +134,8 @@ export interface Ocp {
   /** Where a person exports the credentials in the console, in Slack's mrkdwn. There when Moveout cannot export them itself. */
   readonly exportInConsole?: string | undefined;
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
-  /** How a person opens or imports the file that this OCP makes: a short sentence in Slack's mrkdwn. */
-  readonly howToOpenCredentials: (file: string) => string;
+  /** How a person opens or imports the file that this OCP makes: a short sentence in Slack's mrkdwn. `FILE` stands for its name. */
+  readonly howToOpenCredentials: string;
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
   hasMoveOutOptions(): Promise<boolean>;
   moveOut(clusterId: number, order: MoveOutOrder): Promise<Task>;

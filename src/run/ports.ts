@@ -84,12 +84,7 @@ export interface People {
 
 export interface Delivery {
   /** Throws {@link Blocked} when Slack refuses for good. The file may come twice. */
-  deliver(
-    request: MoveRequest,
-    move: Move,
-    file: CredentialFile,
-    howToOpen: (file: string) => string,
-  ): Promise<void>;
+  deliver(request: MoveRequest, move: Move, file: CredentialFile, howToOpen: string): Promise<void>;
 }
 
 /** The store refuses: nothing is recorded, and it may be tried again as it is. `message` is a sentence that says why. */

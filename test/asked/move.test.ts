@@ -111,6 +111,8 @@ it("The credential file is in the requester's direct messages before the cluster
   await press(ada, stopped, 'retry others');
   await cardWith(ada, 'elsewhere', card);
   const file = files.find(({ name }) => name.startsWith('coupons'));
+  const sent = (await ada.directMessages()).find((one) => one.files?.some(({ id }) => id === file?.id));
+  expect(sent?.text, 'how to open it').toContain(file?.name);
   const opened = async (key: string) => {
     const decrypter = new Decrypter();
     decrypter.addPassphrase(key);

@@ -58,6 +58,7 @@ it('Kill the process at any of these steps, start it again: the move goes on and
 
 it('A wrong setting stops the start, with its name; an odd answer of OCP is an error, not a guess', async () => {
   const bot = startBot({ MOVEOUT_APPROVALS: 'two' });
+  onTestFinished(() => bot.kill('SIGKILL'));
   expect(await bot.exited).toEqual({ code: 1, signal: null });
   expect(bot.stderr()).toMatch(/^- MOVEOUT_APPROVALS /m);
 

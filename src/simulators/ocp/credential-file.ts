@@ -7,9 +7,8 @@ import type { OcpState } from './state.ts';
 export const EXPORT = '/api/v2/profiles/me/credentials/export';
 
 /** How a person opens the file, in Slack's mrkdwn. */
-export function howToOpenCredentials(file: string): string {
-  return `Open the file with your key: \`age -d -o credentials.json ${file}\` (see age-encryption.org).`;
-}
+export const HOW_TO_OPEN =
+  'Open the file with your key: `age -d -o credentials.json FILE` (see age-encryption.org).';
 
 /** The base-2 logarithm of scrypt's work: little, since it holds up this process, and the clusters are not real. */
 const WORK_FACTOR = 12;

@@ -6,7 +6,7 @@ import { signedQuery } from '../../ocp/signature.ts';
 import type { Transport } from '../../ocp/transport.ts';
 import { type Ocp, OcpFault } from '../../run/ocp-port.ts';
 import { type BackEnd, type BackEndOptions, openBackEnd } from './back-end.ts';
-import { EXPORT, howToOpenCredentials } from './credential-file.ts';
+import { EXPORT, HOW_TO_OPEN } from './credential-file.ts';
 import type { Written } from './server/reply.ts';
 import { answer } from './server/routes.ts';
 
@@ -30,7 +30,7 @@ export async function openLocalOcp(options: LocalOcpOptions): Promise<LocalOcp> 
   const { ocp } = openHttpOcp(connection, { steady: options.clock, transport: transportTo(backEnd) });
   // It is asked so quickly that nothing needs to be kept.
   const { recent: _recent, ...fresh } = ocp;
-  return { ...backEnd, ocp: { ...fresh, notice, howToOpenCredentials } };
+  return { ...backEnd, ocp: { ...fresh, notice, howToOpenCredentials: HOW_TO_OPEN } };
 }
 
 /** `elsewhere` may answer in its place. */

@@ -48,7 +48,7 @@ export function createDelivery(client: WebClient): Delivery {
           filename: file.name,
           title: file.name,
           file: Buffer.from(file.bytes),
-          initial_comment: `${count > 1 ? `${clusterCode(move)}:` : leadOf(clusterCode(move))} ${howToOpen(file.name)}`,
+          initial_comment: `${count > 1 ? `${clusterCode(move)}:` : leadOf(clusterCode(move))} ${howToOpen.replace('FILE', () => file.name)}`,
         });
       } catch (error) {
         const seconds = retryAfter(error);
