@@ -15,9 +15,7 @@ export function claimsOf({ parts, ocp, to = ocp }: Terms): string[] {
   return parts.flat().flatMap((move) => [claimOn(move, ocp), claimOn(move, to)]);
 }
 
-/** The open request that has one of these claims already. */
-export function requestWith(claims: readonly string[], requests: readonly MoveRequest[]) {
-  return requests.find(
-    (one) => !hasEnded(one) && claimsOf(one.terms).some((claim) => claims.includes(claim)),
-  );
+/** Whether this request is open, and has one of these claims already. */
+export function holdsAnyOf(request: MoveRequest, claims: readonly string[]): boolean {
+  return !hasEnded(request) && claimsOf(request.terms).some((claim) => claims.includes(claim));
 }

@@ -1,7 +1,5 @@
 /** What has happened to a part: when, by whom, why it stopped, and what people have decided. */
-import { clusterKey } from './cluster.ts';
 import type { Move, PartEvent, Side, StampedPart, Step, Way } from './events.ts';
-import { hostNameIn } from './move.ts';
 import { mayHaveLeft, type Part } from './part.ts';
 
 type Stop = Omit<Extract<PartEvent, { type: 'stopped' }>, 'type'> & {
@@ -28,8 +26,8 @@ interface Notes {
   readonly files: readonly string[];
   /** Hosts that should have been deleted, and stay; by name. */
   readonly keptHosts: readonly string[];
-  /** Hosts that the old OCP has deleted; by name. */
-  readonly deletedHosts: readonly string[];
+  /** The clusters whose hosts the old OCP has deleted, except `keptHosts`. */
+  readonly hostsDeletedOf: readonly string[];
   /** The old OCP fell silent during a move-out, and people went on without it. */
   readonly isLeaveUnseen?: boolean | undefined;
   readonly task?: { readonly step: Step; readonly id: number };
@@ -54,7 +52,7 @@ export const NO_NOTES: Notes = {
   delivered: [],
   files: [],
   keptHosts: [],
-  deletedHosts: [],
+  hostsDeletedOf: [],
   ids: {},
   statuses: {},
   lastTaskId: 0,
@@ -111,7 +109,10 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'confirmed':
       return { outAt: notes.outAt ?? at };
     case 'hosts deleted':
-      return hostsAfter(was, event.keptHosts);
+      return {
+        keptHosts: [...notes.keptHosts, ...event.keptHosts],
+        hostsDeletedOf: [...notes.hostsDeletedOf, ...(call.is === 'none' ? [] : [call.step.cluster])],
+      };
     case 'decided': {
       const decision = { by, at, what: event.skip === undefined ? event.way : ('skip' as const) };
       // The person goes on although these hosts were not deleted.
@@ -134,14 +135,4 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'went on':
       return {};
   }
-}
-
-/** The old OCP has deleted the hosts of the cluster of the last call, except `stayed`. */
-function hostsAfter(part: RequestPart, stayed: readonly string[]): Partial<Notes> {
-  const { call, moves, notes } = part;
-  const keptHosts = [...notes.keptHosts, ...stayed];
-  const move = moves.find((one) => call.is !== 'none' && clusterKey(one) === call.step.cluster);
-  const chosen = (move?.deleteHosts ?? []).map((host) => hostNameIn(part, host));
-  const deleted = chosen.filter((name) => !keptHosts.includes(name));
-  return { keptHosts, deletedHosts: [...new Set([...notes.deletedHosts, ...deleted])] };
 }

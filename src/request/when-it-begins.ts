@@ -12,6 +12,11 @@ function isOffPeak(calendar: Calendar, at: Date): boolean {
   return hours !== undefined;
 }
 
+/** Off-peak hours are set, and the requester has chosen another start. Form and card warn of that. */
+export function mayMissOffPeak({ kind }: Start, offPeak: Calendar['offPeak'] = []): boolean {
+  return offPeak.length > 0 && kind !== 'off-peak';
+}
+
 interface Choice {
   readonly start: Start;
   readonly calendar: Calendar;

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { canMean } from '../request/cluster.ts';
 import { clusterRecordSchema } from '../request/cluster-record.ts';
 import { eventSchema, REQUEST_ID, type RequestEvent } from '../request/events.ts';
-import { claimsOf, requestWith } from '../request/one-request-per-cluster.ts';
+import { claimsOf, holdsAnyOf } from '../request/one-request-per-cluster.ts';
 import { fold, hasEnded, type MoveRequest } from '../request/request.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
 import { cursorSchema, type Store, type StoredRequest, StoreFault } from '../run/ports.ts';
@@ -61,7 +61,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
         if ((await read(id)) !== undefined) throw new Error(`The request id ${id} is taken.`);
         const claims = claimsOf(fold(id, [event]).terms);
         const others = await active(refuseUnread);
-        const busy = others.find(({ request }) => requestWith(claims, [request]));
+        const busy = others.find(({ request }) => holdsAnyOf(request, claims));
         if (busy !== undefined) return { busy };
         const content = { id, events: [event], cursor: { postedSeq: 0 } };
         return { opened: await write(activePath(id), content, [event]) };

@@ -6,7 +6,7 @@ import { cardWith, press } from '../support/cards.ts';
 import { messageText } from '../support/flatten-blocks.ts';
 import { askToMove, openScene } from '../support/scene.ts';
 
-/** Nine there is no full hour in UTC. */
+/** 09:00 there is 03:30 UTC, so a job that runs in UTC misses it. */
 const zone = 'Asia/Kolkata';
 const MORNING = /^@U0ADA @U0GRACE\n⚠ .*payments/;
 

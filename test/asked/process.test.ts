@@ -21,7 +21,7 @@ async function takenCalls(folder: string): Promise<number> {
   return texts.join().split('"accepted"').length - 1;
 }
 
-/** The OCP makes a task for its next call, and never answers. The task stands still until it is requested again. */
+/** The OCP makes a task for its next call, and never answers. The task does not run until the test starts it. */
 function takenInSilence(ocp: BackEnd): Promise<TaskRecord> {
   return new Promise((resolve) => {
     vi.spyOn(ocp, 'request').mockImplementationOnce(async (next) => {

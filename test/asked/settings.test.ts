@@ -13,7 +13,7 @@ async function sceneWith(env: Readonly<Record<string, string>>) {
 }
 
 it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected; another start brings a warning', async () => {
-  // They are not now.
+  // The off-peak hours are two days from now.
   const day = DateTime.utc().plus({ days: 2 }).toFormat('ccc', { locale: 'en' });
   const { ada } = await sceneWith({ MOVEOUT_OFF_PEAK: `${day} 01:00-05:00` });
   const form = await openMoveOut(ada, 'payments');

@@ -8,6 +8,7 @@ import { hasEnded, type MoveRequest, partOnItsWay } from '../../request/request.
 import { enumerateNames } from '../../request/sentence.ts';
 import { stopReason } from '../../request/stop-reasons.ts';
 import { missingApprovals } from '../../request/vote.ts';
+import { mayMissOffPeak } from '../../request/when-it-begins.ts';
 import { type ActionKind, offers } from '../../request/which-buttons.ts';
 import type { World } from '../../run/world.ts';
 import { describe } from '../words/card-text.ts';
@@ -75,7 +76,7 @@ export function termsLines(terms: Terms, most = Number.POSITIVE_INFINITY): strin
     isRow && parts.length <= most && parts.map(nameOf).join(' · '),
     ...leftOutLines(terms),
     proxyWarning(terms),
-    Boolean(hours?.offPeak.length) && start.kind !== 'off-peak' && NOT_OFF_PEAK,
+    mayMissOffPeak(start, hours?.offPeak) && NOT_OFF_PEAK,
     ...warningLines(terms),
   ]);
 }

@@ -6,7 +6,7 @@ import { clusterKey, type Host, isOffline, sortedHosts } from '../../request/clu
 import type { LeftOut, Start, Terms } from '../../request/events.ts';
 import { MAX_WITHOUT_PAUSE } from '../../request/first-cluster-alone.ts';
 import { moveWith, staying } from '../../request/move.ts';
-import { claimOn, requestWith } from '../../request/one-request-per-cluster.ts';
+import { claimOn, holdsAnyOf } from '../../request/one-request-per-cluster.ts';
 import { fold, type MoveRequest } from '../../request/request.ts';
 import {
   checkRules,
@@ -199,5 +199,5 @@ export function requestOf(form: Form): MoveRequest {
 /** The request that has one of the clusters, or brings another one of its name and number. */
 export function openRequestFor(requests: readonly MoveRequest[], part: readonly OcpFacts[], ocp: string) {
   const claims = part.map(({ cluster }) => claimOn(cluster, ocp));
-  return requestWith(claims, requests);
+  return requests.find((request) => holdsAnyOf(request, claims));
 }

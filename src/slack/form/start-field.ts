@@ -1,6 +1,6 @@
 /** The field Start: when approved, in off-peak hours, or at a date and time. */
 import type { Start } from '../../request/events.ts';
-import { beginOf } from '../../request/when-it-begins.ts';
+import { beginOf, mayMissOffPeak } from '../../request/when-it-begins.ts';
 import type { Times } from '../../run/world.ts';
 import { context, field, option, select } from '../words/elements.ts';
 import { dayText, NOT_OFF_PEAK } from '../words/time.ts';
@@ -40,8 +40,7 @@ export const START_FIELD: FormField = {
     return [
       { ...select({ id: START, label: 'Start' }, options, start.kind), dispatch_action: true },
       ...(start.kind === 'at' ? [field({ id: START_AT, label: 'Date and time' }, picker)] : []),
-      // Off-peak hours are set, and the requester has chosen something else.
-      ...(offPeak === undefined || start.kind === 'off-peak' ? [] : [context(NOT_OFF_PEAK)]),
+      ...(mayMissOffPeak(start, offPeak) ? [context(NOT_OFF_PEAK)] : []),
     ];
   },
   read: startIn,

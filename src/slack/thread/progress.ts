@@ -1,8 +1,9 @@
 /** The message in the thread that shows the steps of a move. Moveout edits it as the move continues. */
 import type { Task } from '../../request/cluster.ts';
+import { hostNameIn } from '../../request/move.ts';
 import { hasMoved, mayHaveLeft } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
-import { type MoveRequest, partOnItsWay } from '../../request/request.ts';
+import { type MoveRequest, moveIn, partOnItsWay } from '../../request/request.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import type { PartSeen } from '../../run/world.ts';
 import { escapeText, person, present } from '../words/mrkdwn.ts';
@@ -54,8 +55,9 @@ function stepsOut(part: RequestPart, old: string, { places = {} }: PartSeen) {
     call.step.cluster === key &&
     (halt === 'host not deleted' || places[key] === 'neither');
   const isOut = clusters.every(hasLeft);
-  const hasHosts = isOut ? notes.deletedHosts.length > 0 : moves.some((move) => move.deleteHosts.length > 0);
-  const names = isOut ? `: ${escapeText(enumerateNames(notes.deletedHosts), 400)}` : '';
+  const deleted = isOut ? deletedHosts(part) : [];
+  const hasHosts = isOut ? deleted.length > 0 : moves.some((move) => move.deleteHosts.length > 0);
+  const names = isOut ? `: ${escapeText(enumerateNames(deleted), 400)}` : '';
   return [
     stepOf(
       clusters.every((key) => hasLeft(key) || isAtHosts(key)),
@@ -67,6 +69,13 @@ function stepsOut(part: RequestPart, old: string, { places = {} }: PartSeen) {
       isHosts: true,
     },
   ];
+}
+
+function deletedHosts(part: RequestPart): string[] {
+  const { hostsDeletedOf, keptHosts } = part.notes;
+  const chosen = hostsDeletedOf.flatMap((key) => moveIn(part, key).deleteHosts);
+  const names = new Set(chosen.map((host) => hostNameIn(part, host)));
+  return [...names].filter((name) => !keptHosts.includes(name));
 }
 
 function taskText({ subtasks }: Task): string | undefined {

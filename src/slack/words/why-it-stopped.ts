@@ -63,7 +63,7 @@ export function areRunning(request: MoveRequest, part: RequestPart, about: About
   });
 }
 
-/** The take-over whose task has succeeded: its OCP has the cluster, whatever the list says. */
+/** The take-over whose task has succeeded. Its OCP has the cluster, even if the list does not show it. */
 function takenOver({ call }: RequestPart): Step | undefined {
   return call.is === 'succeeded' && call.step.name === 'arrive' ? call.step : undefined;
 }
