@@ -4,13 +4,12 @@ import { writeSync } from 'node:fs';
 import pino from 'pino';
 import type { RequestEvent } from '../request/events.ts';
 import type { MoveRequest } from '../request/request.ts';
+import type { Log } from '../run/ports.ts';
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-export type Log = Readonly<Record<LogLevel, (message: string, fields?: LogFields) => void>>;
-
-type LogFields = Readonly<Record<string, string | number | boolean | undefined>>;
+export type { Log };
 
 const SECRET_FIELDS = ['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'];
 const MASK = '***';

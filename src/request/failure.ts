@@ -39,6 +39,8 @@ export const failure = z.object({
   /** Name of the OCP that it is about. */
   ocp: z.string().optional(),
   code: z.string().optional(),
+  /** Set when the failure did not come from an OCP. */
+  origin: z.enum(['slack', 'moveout']).optional(),
 });
 export type Failure = Readonly<z.infer<typeof failure>>;
 

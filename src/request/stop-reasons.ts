@@ -23,7 +23,14 @@ interface Reason {
   readonly lasts?: true;
 }
 
-type ReasonName = Why | 'elsewhere' | 'host is down' | 'clocks differ' | 'record exists' | 'wrong answer';
+type ReasonName =
+  | Why
+  | 'outside OCP'
+  | 'elsewhere'
+  | 'host is down'
+  | 'clocks differ'
+  | 'record exists'
+  | 'wrong answer';
 
 const because = ({ why }: ReasonContext) => why;
 const mend = () => 'Mend that and press Retry';
@@ -56,6 +63,7 @@ export const REASONS: Readonly<Record<ReasonName, Reason>> = {
     lasts: true,
   },
   silent: { says: ({ why, ocp }) => why || `${ocp} cannot be read.`, helps: continuesByItself, lasts: true },
+  'outside OCP': { says: because, helps: () => 'Moveout retries automatically', lasts: true },
   'not listed': {
     says: ({ ocp }) => `${ocp} has ended its task, and its list of clusters does not agree.`,
     helps: () => 'Moveout continues when the list agrees',
@@ -88,6 +96,9 @@ export const WARNINGS = {
     says: ({ ocp, why }: ReasonContext) => `${ocp} has worked on ${why} for longer than it may.`,
   },
   'not saved': { says: ({ why }: ReasonContext) => `${why} Moveout tries again.` },
+  'internal error': {
+    says: () => 'Moveout hit an internal error and keeps retrying. Ask its administrator to check the log.',
+  },
 } as const;
 
 /** Why a part has stopped, or why it did last. */
@@ -98,6 +109,7 @@ export function stopReason({
   if (stop === undefined) return undefined;
   if (stop.why === 'moved by somebody' && Object.values(knownPlaces).includes('elsewhere'))
     return REASONS.elsewhere;
+  if (stop.why === 'silent' && stop.failure?.origin !== undefined) return REASONS['outside OCP'];
   const kind = stop.failure?.kind;
   if (stop.task?.subtasks[0]?.isOffline) return REASONS['host is down'];
   if (kind === 'clocks differ' || kind === 'record exists') return REASONS[kind];

@@ -42,7 +42,11 @@ export async function act(
     if ('conflict' in result) return act(world, id, personId, action, answers);
     // So the thread says at once what the clusters need.
     if (action.kind === 'finish')
-      for (const part of result.appended.request.parts) await checkNeeds(world, request, part);
+      // The decision is already stored, so an error here must not make the click look failed.
+      for (const part of result.appended.request.parts)
+        await checkNeeds(world, request, part).catch((error: unknown) =>
+          world.internalErrors.report('follow-up check', error, { request: id }),
+        );
     return { done: result.appended };
   } finally {
     // Where the store did not answer it may have been stored all the same.

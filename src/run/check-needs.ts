@@ -61,7 +61,9 @@ async function checkClusters(world: World, wanted = world.clusters.all()): Promi
   if (wanted.length === 0) return;
   const listings = await Promise.all(world.ocps.map((ocp) => listingOf(world, ocp, wanted)));
   const check = async (kept: KeptCluster) => {
-    const found = await findEverywhere(world, kept, listings).catch(() => undefined);
+    const found = await findEverywhere(world, kept, listings).catch((error: unknown) =>
+      world.internalErrors.report('follow-up check', error),
+    );
     if (found === undefined) return;
     const { places, ...seen } = found;
     const last = world.checked.get(kept.id);

@@ -11,6 +11,7 @@ import {
   type Seen,
   taskThatMatters,
 } from '../request/where-it-is.ts';
+import { ignoreOperationalError } from './errors.ts';
 import { type Found, lookAt, lookElsewhere } from './look-at-one-ocp.ts';
 import { OcpFault, unlessRefused } from './ocp-port.ts';
 import { readCallTask } from './read-task.ts';
@@ -56,7 +57,9 @@ export async function lookForPerson(job: Looking): Promise<Looked> {
   const { call } = part;
   const milliseconds = world.pace.answer;
   const reading = call.is === 'task' ? readCallTask(job, call.step, call.id) : undefined;
-  const task = reading && (await pTimeout(reading, { milliseconds }).catch(() => undefined));
+  // If the task cannot be read in time, the cluster lists stand in for it.
+  const task =
+    reading && (await pTimeout(reading.catch(ignoreOperationalError), { milliseconds, message: false }));
   const seen = await lookAtAll(job, { limitMs: milliseconds, areAllAsked: true });
   return believed(job, call.is === 'task' ? withTask(call, seen, task) : seen);
 }

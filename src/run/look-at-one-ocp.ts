@@ -1,10 +1,9 @@
 /** What one OCP shows of the clusters of a part. */
-import pTimeout from 'p-timeout';
 import { type ClusterSummary, clusterKey } from '../request/cluster.ts';
 import type { Move, Side } from '../request/events.ts';
 import { isDue, isNeeded, type SeenTask } from '../request/where-it-is.ts';
 import { findIn, reachesHost, seenIn, THERE, taskOn } from './ocp-has-cluster.ts';
-import type { Ocp } from './ocp-port.ts';
+import { type Ocp, withOcpTimeout } from './ocp-port.ts';
 import { readListing } from './read-facts.ts';
 import { failureOf, type Looking, ocpNamed } from './world.ts';
 
@@ -34,7 +33,7 @@ export async function lookAt(job: Looking, side: Side, limitMs: number): Promise
   try {
     const ocp = ocpNamed(world, name);
     const milliseconds = isNeeded(part, side) ? limitMs : patienceWith(job, ocp.name);
-    const clusters = await pTimeout(ocp.listClusters(), { milliseconds });
+    const clusters = await withOcpTimeout(name, ocp.listClusters(), milliseconds);
     return await Promise.all(
       part.moves.map(async (move) => {
         const key = clusterKey(move);

@@ -1,5 +1,6 @@
 /** One loop drives everything: it looks every second what is due. The lanes of a request do not wait for each other. */
 import { schedule } from 'node-cron';
+import { getErrorCode } from './errors.ts';
 import type { Clock, Jobs } from './ports.ts';
 
 /** `next`: the part that moves, or is about to. `held up`: parts that could not begin. `publish`: Slack, so its outage stalls no run. */
@@ -7,11 +8,10 @@ const LANES = ['vote', 'next', 'held up', 'publish'] as const;
 export type Lane = (typeof LANES)[number];
 
 export interface LoopOptions {
+  /** Reports its own errors. The loop only retries it, with exponential backoff. */
   pass(lane: Lane, id: string): Promise<Date | undefined>;
   readonly clock: Clock;
   readonly steady: Clock;
-  /** `times`: how often in a row a lane of the request threw the same. Must not throw. */
-  onFault(lane: Lane, id: string, error: unknown, times: number): void;
   /** Calls `look` regularly, and returns a function that ends this. Default: every second. */
   beats?: ((look: () => void) => () => unknown) | undefined;
 }
@@ -34,7 +34,7 @@ interface Place {
 const FIRST_RETRY_MS = 1_000;
 const LONGEST_RETRY_MS = 60_000;
 
-export function createLoop({ pass, clock, steady, onFault, beats = everySecond }: LoopOptions): Loop {
+export function createLoop({ pass, clock, steady, beats = everySecond }: LoopOptions): Loop {
   const places = new Map<string, Place>();
   let isStopped = false;
 
@@ -65,10 +65,10 @@ export function createLoop({ pass, clock, steady, onFault, beats = everySecond }
       place.last = { fault: '', times: 0 };
       return due && dueIn(due.getTime() - clock.now().getTime());
     } catch (error) {
-      const fault = String(error);
+      // `pass` has already logged the error.
+      const fault = getErrorCode(error);
       const times = place.last.fault === fault ? place.last.times + 1 : 1;
       place.last = { fault, times };
-      onFault(lane, id, error, times);
       return dueIn(Math.min(FIRST_RETRY_MS * 2 ** (times - 1), LONGEST_RETRY_MS));
     }
   }

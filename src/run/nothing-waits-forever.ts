@@ -3,20 +3,20 @@ import type { Subtask, Task } from '../request/cluster.ts';
 import type { Why } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
 import { isBetween } from '../request/part.ts';
-import { hasEnded, type MoveRequest } from '../request/request.ts';
+import { hasEnded, type MoveRequest, partOnItsWay } from '../request/request.ts';
 import { subtaskName } from '../request/sentence.ts';
 import { REASONS, type WARNINGS } from '../request/stop-reasons.ts';
-import { StoreFault } from './ports.ts';
-import { failureOf, isOver, type Job, lastSeen, later, ocpAt, type StepResult, type World } from './world.ts';
+import { NotKnown, StoreFault } from './ports.ts';
+import { failureOf, isOver, type Job, lastSeen, later, type StepResult, type World } from './world.ts';
 
-function noteTrouble(job: Job, what: string, isOurs?: boolean): Date {
+function noteTrouble(job: Job, key: string, what: string, isOurs?: boolean): Date {
   const { world, request, last } = job;
   const { trouble: before } = last;
   // If another part already has the same trouble, count from its beginning.
-  const same = world.seen.get(request.id)?.find(({ trouble }) => trouble?.what === what)?.trouble;
+  const same = world.seen.get(request.id)?.find(({ trouble }) => trouble?.key === key)?.trouble;
   const { since } = before ?? same ?? { since: world.steady.now() };
-  last.trouble = { what, since, isOurs };
-  if (isOurs || before?.what !== what) world.jobs.publish(request.id);
+  last.trouble = { key, what, since, isOurs };
+  if (isOurs || before?.key !== key) world.jobs.publish(request.id);
   return since;
 }
 
@@ -26,26 +26,33 @@ export function retryThenStop(job: Job, why: Why, fault: Failure = { message: ''
   const { pace } = world;
   // Without a call only the new OCP can be the one whose list does not agree.
   const side = part.call.is !== 'none' ? part.call.step.ocp : why === 'not listed' ? 'new' : 'old';
-  const { ocp = ocpAt(world, request, side).name } = fault;
+  const { terms } = request;
+  const { ocp = side === 'old' ? terms.ocp : (terms.to ?? terms.ocp), origin } = fault;
   const message = REASONS[why].says({ ocp: `OCP ${ocp}`, host: '', why: fault.message });
-  const since = noteTrouble(job, message);
+  const since = noteTrouble(job, `${why} ${origin ?? ocp}`, message);
   // Nobody watches a cluster that is in no OCP, so Moveout reports it sooner.
   const limit = isBetween(part) ? pace.between : pace.patience;
   if (isOver(world, since, limit) && part.halt !== why)
-    return { events: [{ type: 'stopped', why, failure: { message, ocp } }] };
+    return { events: [{ type: 'stopped', why, failure: { message, ocp, ...(origin && { origin }) } }] };
   return { again: later(world, part.halt === undefined ? pace.secondLook : pace.watch) };
 }
 
 /** If the store fails, no event can say so. Moveout notes it in memory, and the card shows it. */
 export function noteStoreFault(job: Job, error: unknown): never {
-  if (error instanceof StoreFault) noteTrouble(job, error.message, true);
+  if (isStorageError(error)) noteTrouble(job, error.code, error.message, true);
   throw error;
 }
 
-/** What follows from an error: another try, or a stop if it has lasted too long. */
+function isStorageError(error: unknown): error is StoreFault | NotKnown {
+  return error instanceof StoreFault || error instanceof NotKnown;
+}
+
+/** What follows from an error: another try, or a stop if it has lasted too long. Storage errors and internal errors are rethrown. */
 export function afterError(job: Job, error: unknown): StepResult {
-  if (error instanceof StoreFault) return noteStoreFault(job, error);
-  return retryThenStop(job, 'silent', failureOf(error));
+  if (isStorageError(error)) return noteStoreFault(job, error);
+  const failure = failureOf(error);
+  job.world.internalErrors.report('step', error, { request: job.request.id });
+  return retryThenStop(job, 'silent', failure);
 }
 
 export interface Warning {
@@ -57,7 +64,13 @@ export interface Warning {
 /** Where OCP names no time limit. */
 const STEP_LIMIT_S = 1_800;
 
-export function warningsOf(world: Pick<World, 'seen' | 'steady' | 'pace'>, request: MoveRequest): Warning[] {
+export function warningsOf(
+  world: Pick<World, 'seen' | 'steady' | 'pace' | 'internalErrors'>,
+  request: MoveRequest,
+): Warning[] {
+  // The other warnings are omitted, because the observations behind them are no longer updated.
+  if (world.internalErrors.isBlocking(request.id))
+    return [{ is: 'internal error', part: partOnItsWay(request) ?? 0, why: '' }];
   if (hasEnded(request)) return [];
   return request.parts.flatMap(({ end, halt, ...part }, at): Warning[] => {
     if (end !== undefined || halt !== undefined) return [];

@@ -10,7 +10,8 @@ import {
 import type { KeptCluster } from '../request/cluster-record.ts';
 import type { Move } from '../request/events.ts';
 import { isSameCluster } from '../request/same-cluster.ts';
-import { type Ocp, unlessRefused } from './ocp-port.ts';
+import { ignoreOperationalError } from './errors.ts';
+import { type Ocp, OcpFault, unlessRefused } from './ocp-port.ts';
 import { Blocked } from './ports.ts';
 
 /** Throws {@link Blocked} when the OCP does not list it, and something else when nobody can know. */
@@ -35,8 +36,10 @@ export async function findIn(
     const addresses = [...one.addresses, ...hosts.map(({ address }) => address)];
     const isOurs = isSameCluster(move, { ...one, addresses });
     if (isOurs === true) return one;
-    if (isOurs === undefined)
-      throw new Error(`OCP ${ocp.name} lists ${clusterKey(one)}, and does not tell its hosts.`);
+    if (isOurs === undefined) {
+      const message = `OCP ${ocp.name} lists ${clusterKey(one)}, and does not tell its hosts.`;
+      throw new OcpFault({ message, ocp: ocp.name }, { unanswered: true });
+    }
   }
   return undefined;
 }
@@ -71,8 +74,9 @@ export async function seenIn(ocp: Ocp, clusters: readonly ClusterSummary[], move
   try {
     const record = await findIn(ocp, clusters, move);
     return { record, isThere: await hasCluster(ocp, record) };
-  } catch {
-    return undefined;
+  } catch (error) {
+    // The caller treats an OCP that cannot be read as unknown.
+    return ignoreOperationalError(error);
   }
 }
 

@@ -1,12 +1,16 @@
 /** What Moveout needs from an OCP: the calls, what they send, and what they answer. */
+
+import pTimeout from 'p-timeout';
 import { z } from 'zod';
 import type { Cluster, ClusterIdentity, ClusterSummary, NamedHost, Task } from '../request/cluster.ts';
 import type { Failure } from '../request/failure.ts';
 import type { SeenBackup } from '../request/needs.ts';
 import type { Leftovers } from '../request/switch-off.ts';
+import { OperationalError } from './errors.ts';
 
-export class OcpFault extends Error {
+export class OcpFault extends OperationalError {
   override readonly name = 'OcpFault';
+  readonly code: 'ocp-rejected' | 'ocp-not-sent' | 'ocp-outcome-unknown';
   readonly failure: Failure;
   /** Nobody knows whether OCP did it: no answer came, or none that gives a reason. Else it refused. */
   readonly unanswered: boolean;
@@ -20,7 +24,17 @@ export class OcpFault extends Error {
     this.failure = failure;
     this.unanswered = options.unanswered;
     this.nextTryMs = options.nextTryMs;
+    if (options.unanswered) this.code = 'ocp-outcome-unknown';
+    else this.code = options.nextTryMs === undefined ? 'ocp-rejected' : 'ocp-not-sent';
   }
+}
+
+/** Limits the time of a read from the named OCP. A timeout is thrown as an {@link OcpFault}. */
+export function withOcpTimeout<T>(ocp: string, read: Promise<T>, milliseconds: number): Promise<T> {
+  const fallback = () => {
+    throw new OcpFault({ message: `OCP ${ocp} did not answer in time.`, ocp }, { unanswered: true });
+  };
+  return pTimeout(read, { milliseconds, fallback });
 }
 
 /** OCP said no, and did nothing. */

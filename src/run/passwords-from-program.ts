@@ -2,6 +2,7 @@
 import { type ClusterSummary, clusterKey } from '../request/cluster.ts';
 import type { Move, Terms } from '../request/events.ts';
 import type { Cannot } from '../request/failure.ts';
+import { ignoreOperationalError } from './errors.ts';
 import type { Secrets } from './keep-and-delete-secrets.ts';
 import { Blocked, type ReadPassword } from './ports.ts';
 import type { World } from './world.ts';
@@ -33,8 +34,9 @@ export async function withReadPasswords(
 /** The clusters whose proxyro password the program knows, so that nobody has to type it. */
 export async function proxyroKnownTo({ readPassword }: World, clusters: readonly ClusterSummary[]) {
   if (readPassword === undefined) return [];
-  const answers = await Promise.allSettled(
-    clusters.map((one) => readPassword(one.ocp, one, 'proxyro@sys', true)),
+  // The form asks for any password that the program does not return.
+  const answers = await Promise.all(
+    clusters.map((one) => readPassword(one.ocp, one, 'proxyro@sys', true).catch(ignoreOperationalError)),
   );
-  return clusters.filter((_, at) => answers[at]?.status === 'fulfilled').map(clusterKey);
+  return clusters.filter((_, at) => answers[at] !== undefined).map(clusterKey);
 }

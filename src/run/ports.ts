@@ -4,11 +4,20 @@ import type { Move, RequestEvent } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
 import type { MoveRequest } from '../request/request.ts';
 import type { NotAllowed, Role } from '../request/who-may.ts';
+import { OperationalError } from './errors.ts';
 import type { CredentialFile } from './ocp-port.ts';
 
 export interface Clock {
   now(): Date;
 }
+
+/** The fields of a log line. Never include a payload or a view. */
+export type LogFields = Readonly<Record<string, string | number | boolean | undefined>>;
+
+/** Writes structured log lines, with secrets masked. */
+export type Log = Readonly<
+  Record<'debug' | 'info' | 'warn' | 'error', (message: string, fields?: LogFields) => void>
+>;
 
 export interface StoredRequest {
   readonly request: MoveRequest;
@@ -88,21 +97,24 @@ export interface Delivery {
 }
 
 /** The store refuses: nothing is recorded, and it may be tried again as it is. `message` is a sentence that says why. */
-export class StoreFault extends Error {
+export class StoreFault extends OperationalError {
   override readonly name = 'StoreFault';
+  readonly code = 'storage-failed';
 }
 
 /** The store did not say whether it has recorded something, and cannot be read now. Later reads tell. */
-export class NotKnown extends Error {
+export class NotKnown extends OperationalError {
   override readonly name = 'NotKnown';
+  readonly code = 'write-outcome-unknown';
   constructor(cause: unknown) {
     super('Moveout cannot reach its data, so nobody knows yet whether that was saved.', { cause });
   }
 }
 
 /** Something stands in the way, and nothing was done. `message` is a sentence that says what. */
-export class Blocked extends Error {
+export class Blocked extends OperationalError {
   override readonly name = 'Blocked';
+  readonly code = 'precondition-failed';
   readonly failure: Failure;
   constructor(why: string | Failure) {
     const failure = typeof why === 'string' ? { message: why } : why;

@@ -1,9 +1,8 @@
 /** Reads from the OCPs what the rules before a move need to know. */
-import pTimeout from 'p-timeout';
 import { isAtRest, type Listing } from '../request/cluster.ts';
 import { isOcpsOwn } from '../request/cluster-record.ts';
 import { taskOn } from './ocp-has-cluster.ts';
-import type { Ocp } from './ocp-port.ts';
+import { type Ocp, withOcpTimeout } from './ocp-port.ts';
 import { Blocked } from './ports.ts';
 import { failureOf, type World } from './world.ts';
 
@@ -31,15 +30,14 @@ export async function readFacts(world: World, ocp: Ocp, clusterId: number) {
   };
 }
 
-/** Never throws: an OCP that cannot be read, or takes longer, does not hide the others. */
+/** Throws only internal errors: an OCP that cannot be read, or takes longer, does not hide the others. */
 export function readListings({ ocps }: World, milliseconds = Number.POSITIVE_INFINITY): Promise<Listing[]> {
   return Promise.all(ocps.map((ocp) => readListing(ocp, milliseconds)));
 }
 
 export async function readListing(ocp: Ocp, milliseconds: number): Promise<Listing> {
-  const message = `OCP ${ocp.name} did not answer in time.`;
   try {
-    return { ocp: ocp.name, clusters: await pTimeout(ocp.listClusters(), { milliseconds, message }) };
+    return { ocp: ocp.name, clusters: await withOcpTimeout(ocp.name, ocp.listClusters(), milliseconds) };
   } catch (error) {
     return { ocp: ocp.name, unreadable: failureOf(error).message };
   }

@@ -72,6 +72,7 @@ export async function recordApproved(world: World, request: MoveRequest): Promis
       await recordCluster(world, request, ocpNamed(world, request.terms.ocp), move);
     } catch (error) {
       if (error instanceof StoreFault) throw error;
+      world.internalErrors.report('cluster tracking', error, { request: request.id });
       // An unread cluster is recorded at its move-out. If the OCP is silent, it would not answer for the others.
       if (!(error instanceof Blocked)) return;
     }

@@ -2,6 +2,7 @@
 import { mayHaveLeft } from '../request/part.ts';
 import { hasTriedTooLong } from '../request/reminder-and-deadlines.ts';
 import { canStay } from '../request/where-it-is.ts';
+import { ignoreOperationalError } from './errors.ts';
 import { checkPart } from './steps/check-again-before-start.ts';
 import { isOver, type Job, type StepResult } from './world.ts';
 
@@ -12,10 +13,8 @@ export async function canBeginNow(job: Job): Promise<boolean> {
   last.triedAt ??= world.steady.now();
   if (!isOver(world, last.triedAt, world.pace.tryAgain)) return false;
   last.triedAt = undefined;
-  return checkPart(job).then(
-    () => true,
-    () => false,
-  );
+  // After an operational error the migration stays blocked, for the reason that is already on its card.
+  return (await checkPart(job).catch(ignoreOperationalError)) !== undefined;
 }
 
 export function endIfTooLate({ world, part, last }: Job, again: StepResult): StepResult {

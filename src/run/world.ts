@@ -8,19 +8,22 @@ import { type PastMove, pastMovesOf } from '../request/how-long.ts';
 import type { SeenCluster } from '../request/needs.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
-import { reasonOf } from '../request/sentence.ts';
 import type { OcpRecord } from '../request/trouble-for-next-cluster.ts';
+import { OcpNotConfiguredError, OperationalError, toNonOcpFailure } from './errors.ts';
+import type { InternalErrors } from './internal-errors.ts';
 import { type BackupOutcome, type Ocp, OcpFault } from './ocp-port.ts';
-import type {
-  Clock,
-  Delivery,
-  Jobs,
-  People,
-  ReadPassword,
-  Records,
-  SignsOfLife,
-  Store,
-  Vault,
+import {
+  Blocked,
+  type Clock,
+  type Delivery,
+  type Jobs,
+  type Log,
+  type People,
+  type ReadPassword,
+  type Records,
+  type SignsOfLife,
+  type Store,
+  type Vault,
 } from './ports.ts';
 import type { Pace } from './waiting-times.ts';
 
@@ -43,8 +46,8 @@ export interface PartSeen {
   /** Names of OCPs that did not say whether they have its clusters. */
   unclear?: readonly string[] | undefined;
   surprise?: Lasting | undefined;
-  /** What is not known, or cannot be done now. `isOurs`: Moveout cannot record it. */
-  trouble?: (Lasting & { readonly isOurs?: boolean | undefined }) | undefined;
+  /** What is not known, or cannot be done now. `key` identifies its cause. `isOurs`: Moveout cannot record it. */
+  trouble?: (Lasting & { readonly key: string; readonly isOurs?: boolean | undefined }) | undefined;
   running?: Lasting | undefined;
   /** The cluster has left, and its hosts should follow. `isAsked`: Moveout has asked the OCP to delete them. */
   leaving?: { readonly since: Date; isAsked?: true; refusal?: Failure | undefined } | undefined;
@@ -60,6 +63,8 @@ export interface Times {
 }
 
 export interface World {
+  readonly log: Log;
+  readonly internalErrors: InternalErrors;
   readonly store: Store;
   readonly vault: Vault;
   readonly signs: SignsOfLife;
@@ -129,7 +134,7 @@ export function lookingAt(world: World, request: MoveRequest, at: number, part: 
 
 export function ocpNamed({ ocps }: Pick<World, 'ocps'>, name: string): Ocp {
   const ocp = ocps.find((candidate) => candidate.name === name);
-  if (ocp === undefined) throw new Error(`OCP ${name} is no longer configured. Configure it again.`);
+  if (ocp === undefined) throw new OcpNotConfiguredError(name);
   return ocp;
 }
 
@@ -149,6 +154,13 @@ export function isOver({ steady }: Pick<World, 'steady'>, since: Date, ms: numbe
   return steady.now().getTime() - since.getTime() >= ms;
 }
 
+/**
+ * Converts an operational error into a failure that can be stored and shown.
+ *
+ * @throws The error itself if it is an internal error, so that a bug is never mistaken for an outage.
+ */
 export function failureOf(error: unknown): Failure {
-  return error instanceof OcpFault ? error.failure : { message: reasonOf(error) };
+  if (error instanceof OcpFault || error instanceof Blocked) return error.failure;
+  if (error instanceof OperationalError) return toNonOcpFailure(error);
+  throw error;
 }

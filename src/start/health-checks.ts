@@ -45,8 +45,13 @@ export function healthChecks(
   return [
     { name: 'slack', isVital: true, look: () => requireSlack(clients, connections) },
     { name: 'runs', isVital: true, look: () => requireNoneStuck(world, damaged) },
+    { name: 'internal errors', isVital: true, look: () => requireNoInternalError(world) },
     ...world.ocps.map((ocp) => ({ name: `ocp ${ocp.name}`, isVital: false, look: () => ocp.listClusters() })),
   ];
+}
+
+async function requireNoInternalError({ internalErrors }: World): Promise<void> {
+  if (internalErrors.isRecent()) throw new Error('An internal error occurred recently. Check the log.');
 }
 
 /** The connection outlives a bot token that was revoked. */

@@ -2,12 +2,13 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import { aboutRequest, type Log, logDecisions } from '../monitoring/log.ts';
-import { reasonOf } from '../request/sentence.ts';
 import { advanceHeldUp, advanceNext } from '../run/advance.ts';
 import { advanceRequest } from '../run/advance-request.ts';
 import { pauseAfterGap, SIGN_EVERY_MS } from '../run/after-a-gap.ts';
 import { cachedBy } from '../run/cache.ts';
 import { checkAllClusters } from '../run/check-needs.ts';
+import { describeError } from '../run/errors.ts';
+import { createInternalErrors } from '../run/internal-errors.ts';
 import { forgetStaleSecrets } from '../run/keep-and-delete-secrets.ts';
 import { createLoop, everyHour, type LoopOptions } from '../run/loop.ts';
 import type { Clock } from '../run/ports.ts';
@@ -20,6 +21,7 @@ import { registerCommands } from '../slack/commands/commands.ts';
 import { createApp, reportFaults } from '../slack/connection/app.ts';
 import { createBoltLogger, type SlackAccess, SlackClient, signIn } from '../slack/connection/clients.ts';
 import { createQueue } from '../slack/connection/queue.ts';
+import { reportError } from '../slack/errors.ts';
 import { registerForm } from '../slack/form/listeners.ts';
 import { registerHome } from '../slack/home/app-home.ts';
 import { createPeople } from '../slack/people/read-people.ts';
@@ -90,19 +92,19 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
   // Faults are handled where `identity` is awaited. Without this line, Node.js would end the process before that.
   identity.catch(() => undefined);
 
+  const reconcile: LoopOptions['pass'] = (lane, id) =>
+    internalErrors.track(lane, id, () => (lane === 'publish' ? publish(id) : ADVANCE[lane](world, id)));
   const loop = createLoop({
-    pass: (lane, id) => aboutRequest(id, () => (lane === 'publish' ? publish(id) : ADVANCE[lane](world, id))),
+    pass: (lane, id) => aboutRequest(id, () => reconcile(lane, id)),
     clock,
     steady: steadyClock,
     beats: given.beats,
-    onFault: (lane, id, error, times) => {
-      // A fault may last for days, with a try every minute. So only the 1st, 2nd, 4th, 8th ... is logged.
-      if (Number.isInteger(Math.log2(times)))
-        log.warn(`${lane} failed, will be tried again`, { request: id, error: reasonOf(error), times });
-    },
   });
+  const internalErrors = createInternalErrors({ log, steady: steadyClock, jobs: loop });
   const world: World = {
     ...stores,
+    log,
+    internalErrors,
     ocps: opened.ocps.map((ocp) => ocpThrough(guarded, ocp)),
     people: createPeople(clients.interactive, { ...config, channel, identity }),
     delivery: createDelivery(clients.background),
@@ -145,7 +147,8 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
     wrongPasswords: new Map(),
     async cardLink(id) {
       const { card } = await stores.store.cursor(id);
-      return card && links(`${card.channel} ${card.ts}`).catch(() => undefined);
+      const skipLink = (error: unknown) => void reportError(bot, 'card link', error, { request: id });
+      return card && links(`${card.channel} ${card.ts}`).catch(skipLink);
     },
   };
   const publish = createPublish(bot, queue);
@@ -157,7 +160,8 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
 
   await forgetStaleSecrets(world);
   // Before a request is woken. If it fails now, each part repeats it before it begins.
-  const giveSign = () => pauseAfterGap(world).catch(() => undefined);
+  const giveSign = () =>
+    pauseAfterGap(world).catch((error: unknown) => internalErrors.report('heartbeat', error));
   await giveSign();
   const signing = setInterval(() => void giveSign(), SIGN_EVERY_MS).unref();
   stops.push(() => clearInterval(signing));
@@ -172,11 +176,11 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
   });
   await pTimeout(connection, { milliseconds: SILENT_MS, message: false });
   isStarted = true;
-  const unread = (error: unknown) =>
-    log.warn('clusters and earlier moves could not be read', { error: reasonOf(error) });
-  const look = () => checkAllClusters(world).catch(unread);
+  const look = () =>
+    checkAllClusters(world).catch((error: unknown) => internalErrors.report('follow-up check', error));
   // The first cards know then what clusters need, and how long a move takes.
-  const first = Promise.all([look(), readPastMoves(world).catch(unread)]);
+  const history = readPastMoves(world).catch((error: unknown) => internalErrors.report('history', error));
+  const first = Promise.all([look(), history]);
   await pTimeout(first, { milliseconds: SILENT_MS, message: false });
   stops.push((given.hours ?? everyHour)(look, config.calendar.timezone));
   const active = await world.store.active();
@@ -193,7 +197,7 @@ export async function stopAll(stops: Stop[], log: Log): Promise<void> {
     try {
       await stop();
     } catch (error) {
-      log.error('could not stop cleanly', { error: String(error) });
+      log.error('could not stop cleanly', describeError(error));
     }
 }
 

@@ -48,7 +48,7 @@ export function onlyWithLease(isOurs: () => boolean, make: Caller): Caller {
     if (isOurs()) return make(...call);
     const message = 'Moveout cannot reach its data, so it asks nothing of others.';
     // The lease is renewed every 5 s, so it may be ours again by then.
-    throw new OcpFault({ message }, { unanswered: false, nextTryMs: 5_000 });
+    throw new OcpFault({ message, origin: 'moveout' }, { unanswered: false, nextTryMs: 5_000 });
   };
 }
 

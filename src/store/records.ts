@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { clusterRecordSchema } from '../request/cluster-record.ts';
 import { reasonOf } from '../request/sentence.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
+import { DamagedRecordError } from '../run/errors.ts';
 import { NotKnown, type Records, StoreFault } from '../run/ports.ts';
 import { type Files, SilentStore } from './files.ts';
 import { recordsIn, UNSIGNED } from './signed-files.ts';
@@ -34,7 +35,10 @@ export async function readStored<T>(files: Files, path: string, schema: Schema<T
     if (error instanceof StoreFault || error instanceof NotKnown) throw error;
     const wrong = faultsOf(error);
     const remedy = wrong === UNSIGNED ? SIGN : 'restore it from a backup or move it away';
-    throw new Error(`${files.place}/${path} cannot be used (${wrong}); ${remedy}, and start Moveout again.`);
+    // The cause is omitted, because a parser's error may quote the file.
+    throw new DamagedRecordError(
+      `${files.place}/${path} cannot be used (${wrong}); ${remedy}, and start Moveout again.`,
+    );
   }
 }
 

@@ -3,8 +3,6 @@ import { createLoop, type Lane, type Loop } from '../../src/run/loop.ts';
 
 /** The passes that began, such as `next A`. */
 let begun: string[];
-/** How many times in a row a pass had failed like that. */
-let faults: number[];
 /** What passes do; the others end at once, with nothing due. */
 let passes: Record<string, () => Promise<Date | undefined>>;
 let now: { clock: number; steady: number };
@@ -12,7 +10,7 @@ let look: () => void;
 let loop: Loop;
 
 beforeEach(() => {
-  [begun, faults, passes] = [[], [], {}];
+  [begun, passes] = [[], {}];
   now = { clock: Date.parse('2026-11-22T20:00:30Z'), steady: 0 };
   loop = createLoop({
     pass: async (lane: Lane, id) => {
@@ -21,7 +19,6 @@ beforeEach(() => {
     },
     clock: { now: () => new Date(now.clock) },
     steady: { now: () => new Date(now.steady) },
-    onFault: (_lane, _id, _error, times) => faults.push(times),
     beats: (beat) => {
       look = beat;
       return () => undefined;
@@ -76,7 +73,8 @@ it('lets no request wait for another, and OCP not for Slack', async () => {
 
 it('tries again after 1, 2, 4, ... 60 seconds, and at once when woken', async () => {
   passes['publish A'] = async () => {
-    throw new Error('no Slack');
+    // The backoff must grow although every message is different.
+    throw new Error(`Attempt ${begun.length} failed.`);
   };
   loop.publish('A');
   await settle();
@@ -89,7 +87,7 @@ it('tries again after 1, 2, 4, ... 60 seconds, and at once when woken', async ()
   }
   loop.publish('A');
   await settle();
-  expect(faults).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+  expect(count('publish A')).toBe(10);
 });
 
 const DAY = 24 * 3_600_000;
@@ -117,7 +115,6 @@ it('looks every second, though the time of day is set', async () => {
     },
     clock: { now: () => new Date() },
     steady: { now: () => new Date(performance.now()) },
-    onFault: () => undefined,
   });
   try {
     real.publish('A');

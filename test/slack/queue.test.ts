@@ -21,13 +21,13 @@ function queueOf(minuteMs: number, first: () => Response) {
 }
 
 it.each([
-  ['waits a minute after a lost answer', 'socket hang up', 600, true],
-  ['does not wait when Slack got nothing', 'connect ECONNREFUSED', 30_000, false],
-])('the next message %s', async (_, fault, minuteMs, isLate) => {
+  ['waits a minute after a lost answer', 'ECONNRESET', 600, true],
+  ['does not wait when Slack got nothing', 'ECONNREFUSED', 30_000, false],
+])('the next message %s', async (_, code, minuteMs, isLate) => {
   const { post, sent } = queueOf(minuteMs, () => {
-    throw new Error(fault);
+    throw new TypeError('fetch failed', { cause: Object.assign(new Error('No details.'), { code }) });
   });
-  await expect(post('C0ONCALL', message)).rejects.toThrow(fault);
+  await expect(post('C0ONCALL', message)).rejects.toThrow('fetch failed');
   await post('C0ONCALL', message);
   const [first = 0, second = 0] = sent;
   expect(second - first > minuteMs / 2).toBe(isLate);

@@ -34,6 +34,7 @@ async function answerTo({ clusters = [], terms, kept, moved = [], ...leftovers }
     clock: { now: () => new Date() },
     checked: new Map(),
     seen: new Map(),
+    internalErrors: { isBlocking: () => false },
     pastMoves: new Map(),
     times: TIMES,
     clusters: { all: () => (kept === undefined ? [] : [{ ...away, ...kept }]) },

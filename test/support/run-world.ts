@@ -1,5 +1,6 @@
 /** Everything that a run works with but Slack: the real store, two local OCPs, and a clock that the test moves. */
 import { Memory } from 'lowdb';
+import { createLog } from '../../src/monitoring/log.ts';
 import { seenOf } from '../../src/request/accept-or-refuse-click.ts';
 import { clusterKey } from '../../src/request/cluster.ts';
 import type { Terms } from '../../src/request/events.ts';
@@ -11,6 +12,7 @@ import type { NotAllowed, Role } from '../../src/request/who-may.ts';
 import { advanceHeldUp, advanceNext } from '../../src/run/advance.ts';
 import { advanceRequest } from '../../src/run/advance-request.ts';
 import { type Acted, act, silentBehind } from '../../src/run/carry-out-click.ts';
+import { createInternalErrors } from '../../src/run/internal-errors.ts';
 import { addSecrets, type Secrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import { openRequest } from '../../src/run/open-request.ts';
@@ -38,6 +40,12 @@ const BEGIN = '2026-11-02T10:00:00.000Z';
 const RARE_LOOKS = { follow: 15_000, secondLook: 15_000, watch: 60_000 };
 /** A run that needs more passes than this goes round in circles. */
 const MAX_PASSES = 900;
+
+const LANES = [
+  ['vote', advanceRequest],
+  ['next', advanceNext],
+  ['held up', advanceHeldUp],
+] as const;
 
 /** Where a request stands, in a word: how its parts ended, why one stands still, or what it waits for. */
 export function stand(request: MoveRequest): string {
@@ -101,6 +109,9 @@ export async function createRunWorld({
   /** By `<person> as <role>`. */
   const notAllowed = new Map<string, NotAllowed>();
   const delivered: string[] = [];
+  /** The parsed log lines, in order. */
+  const logged: Record<string, unknown>[] = [];
+  const log = createLog('info', (line) => logged.push(JSON.parse(line)));
   let faultsInARow = 0;
   /** Something was recorded, so there may be more to do at once. */
   let isWoken = false;
@@ -114,6 +125,8 @@ export async function createRunWorld({
   async function open(): Promise<World> {
     const { clusters, ocpRecords } = await openRecords(files);
     return {
+      log,
+      internalErrors: createInternalErrors({ log, steady: clock, jobs: { publish: () => undefined } }),
       store: faults.around('store', await openRequests(files), ['open', 'append', 'archive']),
       vault: faults.around('vault', openVault(files, 'xoxb-test')),
       signs: { last: async () => awaySince ?? now.toISOString(), give: async () => (awaySince = undefined) },
@@ -162,7 +175,8 @@ export async function createRunWorld({
     try {
       const due = await faults.alive(async () => {
         const looks = [];
-        for (const lane of [advanceRequest, advanceNext, advanceHeldUp]) looks.push(await lane(world, id));
+        for (const [lane, advance] of LANES)
+          looks.push(await world.internalErrors.track(lane, id, () => advance(world, id)));
         return looks.filter((look) => look !== undefined).toSorted((a, b) => a.getTime() - b.getTime())[0];
       });
       faultsInARow = 0;
@@ -243,6 +257,7 @@ export async function createRunWorld({
     other,
     notAllowed,
     delivered,
+    logged,
     read,
     pass,
     world: () => world,

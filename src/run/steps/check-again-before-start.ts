@@ -7,6 +7,7 @@ import { proxiesOf } from '../../request/obproxies.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { checkRules, namedIn, type Plan } from '../../request/what-blocks-or-warns.ts';
 import { findCluster } from '../ocp-has-cluster.ts';
+import { OcpFault } from '../ocp-port.ts';
 import { Blocked } from '../ports.ts';
 import { checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
@@ -34,7 +35,7 @@ export async function checkPart(job: Job): Promise<PartEvent> {
   for (const move of part.moves) {
     const facts = await readFacts(world, ocp, (await findCluster(ocp, move)).id);
     const rule = checkRules(facts, plan).find(({ level }) => level === 'blocks');
-    if (rule?.isUnread) throw new Error(rule.text);
+    if (rule?.isUnread) throw new OcpFault({ message: rule.text }, { unanswered: true });
     if (rule !== undefined) throw new Blocked(namedIn(plan.together, facts.cluster, rule.text));
     if (plan.to !== undefined) await requireNewOcp(job, move, facts.cluster);
     clusters.push(facts.cluster);

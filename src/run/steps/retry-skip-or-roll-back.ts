@@ -5,6 +5,7 @@ import type { Failure } from '../../request/failure.ts';
 import type { Call } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
 import { subtaskName } from '../../request/sentence.ts';
+import { ignoreOperationalError } from '../errors.ts';
 import { type Ocp, OcpFault, refusalIn } from '../ocp-port.ts';
 import { checkWithSealed } from '../precheck.ts';
 import { readTask } from '../read-task.ts';
@@ -16,7 +17,10 @@ type TaskCall = Extract<Call, { is: 'task' }>;
 export async function whyTaskFailed({ world, request, part }: Job, task: Task, step: Step) {
   const ocp = ocpAt(world, request, step.ocp);
   const id = task.clusterId ?? part.notes.ids[step.cluster]?.[step.ocp] ?? moveIn(part, step.cluster).id;
-  const cluster = await ocp.readCluster(id).catch(() => 'unread' as const);
+  // The failure is reported even if its details cannot be read.
+  const cluster = await ocp
+    .readCluster(id)
+    .catch((error: unknown) => ignoreOperationalError(error) ?? ('unread' as const));
   const hosts = cluster === undefined || cluster === 'unread' ? [] : cluster.hosts;
   const offline = hosts.filter(isOffline).map((host) => hostName(host, hosts));
   const failed = task.subtasks.filter(({ status }) => status === 'FAILED');
@@ -30,7 +34,9 @@ export async function whyTaskFailed({ world, request, part }: Job, task: Task, s
   const [first] = subtasks;
   // The log of a take-over may hold the passwords that it was given.
   const isQuoted = first !== undefined && step.name === 'leave';
-  const cause = isQuoted ? await ocp.whySubtaskFailed(task.id, first.id).catch(() => undefined) : undefined;
+  const cause = isQuoted
+    ? await ocp.whySubtaskFailed(task.id, first.id).catch(ignoreOperationalError)
+    : undefined;
   const what =
     first === undefined ? `Task ${task.id} of OCP ${ocp.name}` : `OCP's step ${subtaskName(first)}`;
   const message = cause === undefined ? `${what} failed.` : `${what} failed: ${cause.replace(/\.?$/, '.')}`;

@@ -75,7 +75,9 @@ async function sendOnce(
     const { id, clusterId } = await send();
     return { events: [{ type: 'accepted', taskId: id, clusterId }] };
   } catch (error) {
-    if (error instanceof OcpFault && error.nextTryMs !== undefined) {
+    // The intent is stored, so the next reconciliation finds out whether OCP received the call.
+    if (!(error instanceof OcpFault)) throw error;
+    if (error.nextTryMs !== undefined) {
       await job.record({ type: 'put off' });
       // Moveout tries again, and tells people if that lasts.
       throw error;

@@ -2,6 +2,7 @@
 
 import type { KeptCluster, KeptStrategy } from '../../request/cluster-record.ts';
 import type { Side } from '../../request/events.ts';
+import { ignoreOperationalError } from '../errors.ts';
 import { findCluster } from '../ocp-has-cluster.ts';
 import type { BackupOutcome, BackupStrategy, Ocp } from '../ocp-port.ts';
 import { recordOf, settingsOf } from '../record-clusters.ts';
@@ -16,7 +17,12 @@ export async function setBackups(job: Job, side: Side): Promise<StepResult> {
   const isLate = isOver(world, since, world.pace.patience);
   const all = part.moves.flatMap((move) => recordOf(world, move) ?? []);
   const isSet = await Promise.all(
-    all.map((kept) => setFor(world, ocp, kept, { answers, isLate }).catch(() => false)),
+    // After an operational error the step is retried. A strategy that is still missing becomes a follow-up.
+    all.map((kept) =>
+      setFor(world, ocp, kept, { answers, isLate }).catch(
+        (error: unknown) => ignoreOperationalError(error) ?? false,
+      ),
+    ),
   );
   if (isSet.includes(false) && !isLate) return { again: later(world, world.pace.secondLook) };
   last.backups = undefined;

@@ -2,22 +2,24 @@
 import type { Subtask, Task } from '../../request/cluster.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import { readTask } from '../../run/read-task.ts';
-import { failureOf, lastSeen } from '../../run/world.ts';
+import { lastSeen } from '../../run/world.ts';
 import type { Bot } from '../bot.ts';
+import { reportError } from '../errors.ts';
 import { shownPart } from '../thread/progress.ts';
 import { code, escapeText, present } from '../words/mrkdwn.ts';
 import { namesOf, ocpName, partName } from '../words/names.ts';
 import { type About, elapsed } from '../words/time.ts';
 
 /** As OCP shows the task now; as it was seen last where OCP does not answer. */
-export async function taskLines({ world }: Bot, request: MoveRequest, about: About): Promise<string[]> {
+export async function taskLines(bot: Bot, request: MoveRequest, about: About): Promise<string[]> {
+  const { world } = bot;
   const { terms, parts } = request;
   const at = shownPart(request);
   const part = parts[at];
   const call = part?.notes.task;
   let fault = '';
   const last = (error: unknown) => {
-    fault = `⚠ ${escapeText(failureOf(error).message, 1_000)}`;
+    fault = `⚠ ${escapeText(reportError(bot, 'task view', error), 1_000)}`;
     return lastSeen(world, request, at).task;
   };
   const task = part && call && (await readTask({ world, request, part }, call).catch(last));

@@ -5,11 +5,11 @@ import { REQUEST_ID } from '../../request/events.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import { checkOpenNeeds } from '../../run/check-needs.ts';
 import { COMMAND_MS, readListings } from '../../run/read-facts.ts';
-import { failureOf } from '../../run/world.ts';
 import { type Bot, openRequestsOf } from '../bot.ts';
 import { card } from '../card/card.ts';
 import { summaryLines } from '../card/details-and-summary.ts';
 import { needBlocks } from '../card/need-buttons.ts';
+import { reportError } from '../errors.ts';
 import { aboutName } from '../form/open.ts';
 import { stoppedSince } from '../thread/alarms.ts';
 import { counted, link, type Message, message, section } from '../words/elements.ts';
@@ -44,7 +44,9 @@ function linesOf(listing: Listing, wanted: string): string[] {
 /** What clusters need, and the open requests. With the name of a cluster or request: its card, which only this person sees. */
 export async function answerStatus(bot: Bot, about: string): Promise<Message> {
   // If an OCP is slow, the answer says when it was seen last.
-  const look = checkOpenNeeds(bot.world).catch(() => undefined);
+  const look = checkOpenNeeds(bot.world).catch((error: unknown) =>
+    reportError(bot, 'follow-up check', error),
+  );
   await pTimeout(look, { milliseconds: COMMAND_MS, message: false });
   const open = await openRequestsOf(bot);
   const now = aboutNow(bot.world);
@@ -59,7 +61,7 @@ export async function answerStatus(bot: Bot, about: string): Promise<Message> {
   const ocp = bot.world.ocps.find(({ name }) => [typed, `practice-${typed}`].includes(name));
   if (ocp !== undefined)
     return answerSwitchOff(bot, ocp).catch((error: unknown) =>
-      message(`⚠ ${escapeText(failureOf(error).message, 800)}`),
+      message(`⚠ ${escapeText(reportError(bot, 'status command', error), 800)}`),
     );
   const named = await readNamed(bot, about);
   const found = named

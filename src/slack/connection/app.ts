@@ -4,6 +4,7 @@ import { App, type Context, SocketModeReceiver } from '@slack/bolt';
 import type { Log } from '../../monitoring/log.ts';
 import { reasonOf } from '../../request/sentence.ts';
 import type { Bot } from '../bot.ts';
+import { reportError } from '../errors.ts';
 import { faultText } from '../words/why-refused.ts';
 import { watchConnections } from './another-program.ts';
 import {
@@ -14,6 +15,7 @@ import {
   refusedToken,
   type signIn,
   tellPrivately,
+  wrapSlackError,
 } from './clients.ts';
 
 export type Connections = ReturnType<typeof watchConnections>;
@@ -85,8 +87,11 @@ function neverGiveUp(client: SocketModeReceiver['client'], log: Log): void {
 export function reportFaults(app: App, bot: Bot): void {
   app.error(async ({ error, context }: { error: Error; context: Context }) => {
     const thrown = 'original' in error ? error.original : error;
-    bot.log.error('a listener failed', { person: context.userId, error: error.message });
-    if (context.userId !== undefined && !isTokenFault(error))
-      await tellPrivately(bot.clients, { person: context.userId }, faultText(thrown));
+    const person = context.userId;
+    reportError(bot, 'listener', thrown, { person });
+    if (person === undefined || isTokenFault(error)) return;
+    await tellPrivately(bot.clients, { person }, faultText(wrapSlackError(thrown))).catch((failed: unknown) =>
+      reportError(bot, 'error notification', failed, { person }),
+    );
   });
 }

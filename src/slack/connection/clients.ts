@@ -12,7 +12,8 @@ import {
 } from '@slack/web-api';
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
 import type { Log } from '../../monitoring/log.ts';
-import { reasonOf } from '../../request/sentence.ts';
+import { deepest, reasonOf } from '../../request/sentence.ts';
+import { getErrorCode, SlackError } from '../../run/errors.ts';
 
 export interface SlackClients {
   /** For what a person waits for: short time limit, never queued behind progress, a rate limit is an error at once. */
@@ -93,6 +94,7 @@ export async function tellPrivately(
 ): Promise<void> {
   if (channel !== undefined) {
     const shown = await interactive.chat.postEphemeral({ channel, user, text }).catch((error: unknown) => {
+      // If Slack rejects the ephemeral message, the direct message below replaces it.
       if (platformError(error) === undefined) throw error;
     });
     if (shown !== undefined) return;
@@ -131,11 +133,20 @@ export function retryAfter(error: unknown): number | undefined {
   return error instanceof WebAPIRateLimitedError ? error.retryAfter : undefined;
 }
 
-const NEVER_SENT = /ECONNREFUSED|ENOTFOUND|EAI_AGAIN|Connect Timeout/;
+const SDK_ERRORS = [WebAPIPlatformError, WebAPIRateLimitedError, WebAPIRequestError, WebAPIHTTPError];
+
+/** Wraps an error of Slack's Web API in a {@link SlackError}, and returns any other error unchanged. */
+export function wrapSlackError(error: unknown): unknown {
+  if (!SDK_ERRORS.some((type) => error instanceof type)) return error;
+  return new SlackError('A call to Slack failed.', { cause: error });
+}
+
+/** The codes of errors that occur before a connection exists. */
+const NEVER_SENT = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
 
 export function isAnswerLost(error: unknown): boolean {
   const isSilent = error instanceof WebAPIRequestError || error instanceof WebAPIHTTPError;
-  return isSilent && !NEVER_SENT.test(reasonOf(error));
+  return isSilent && !NEVER_SENT.includes(getErrorCode(deepest(error)));
 }
 
 const PASSING = ['internal_error', 'fatal_error', 'service_unavailable', 'request_timeout', 'ratelimited'];

@@ -1,6 +1,7 @@
 /** Sends messages and edits no faster than Slack allows: about one message a second in a channel, 50 edits a minute in a workspace. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { WebClient } from '@slack/web-api';
+import { SlackError } from '../../run/errors.ts';
 import type { Message } from '../words/elements.ts';
 import { isAnswerLost, retryAfter } from './clients.ts';
 
@@ -32,7 +33,7 @@ export function createQueue(client: WebClient, minuteMs = 60_000) {
         const quiet = { unfurl_links: false, unfurl_media: false };
         const place = thread === undefined ? { channel } : { channel, thread_ts: thread };
         const { ts } = await client.chat.postMessage({ ...place, ...message(), ...quiet });
-        if (ts === undefined) throw new Error('Slack did not say where it put the message.');
+        if (ts === undefined) throw new SlackError('Slack did not say where it put the message.');
         return ts;
       }, isUrgent),
     edit: ({ isUrgent, ...at }: Edited, message: () => Message) =>
@@ -46,7 +47,12 @@ function paced(ms: number, signal: AbortSignal, lostMs = ms) {
   const waiting: { readonly isUrgent: IsUrgent; send(): Promise<void> }[] = [];
   let turn: Promise<unknown> = Promise.resolve();
   let freeAt = 0;
-  const untilFree = () => pause(Math.max(0, freeAt - performance.now()), undefined, { signal, ref: false });
+  const untilFree = () =>
+    pause(Math.max(0, freeAt - performance.now()), undefined, { signal, ref: false }).catch(
+      (cause: unknown) => {
+        throw new SlackError('Moveout is shutting down.', { cause });
+      },
+    );
 
   async function sent<T>(call: () => Promise<T>): Promise<T> {
     await untilFree();

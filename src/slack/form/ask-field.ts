@@ -2,6 +2,7 @@
 import { whyNot } from '../../request/who-may.ts';
 import { personOf } from '../../run/carry-out-click.ts';
 import type { Bot } from '../bot.ts';
+import { reportError } from '../errors.ts';
 import { nameOf } from '../people/read-people.ts';
 import { field } from '../words/elements.ts';
 import type { Form, FormField } from './form.ts';
@@ -26,7 +27,8 @@ export const ASK_FIELD: FormField = {
 };
 
 /** A sentence; undefined if everybody who was chosen can approve, and enough people of a group. */
-export async function askFault({ world, clients }: Bot, form: Form): Promise<string | undefined> {
+export async function askFault(bot: Bot, form: Form): Promise<string | undefined> {
+  const { world, clients } = bot;
   const { person, typed, approvals } = form;
   const { ask = [] } = typed;
   const asked = await world.people.peopleIn(ask);
@@ -36,7 +38,10 @@ export async function askFault({ world, clients }: Bot, form: Form): Promise<str
   const able = asked.filter((_, at) => refusals[at] === undefined);
   const unable = ask.find((id) => asked.includes(id) && !able.includes(id));
   if (unable !== undefined) {
-    const name = await nameOf(clients.interactive, unable).catch(() => 'One of them');
+    const name = await nameOf(clients.interactive, unable).catch((error: unknown) => {
+      reportError(bot, 'user lookup', error);
+      return 'One of them';
+    });
     return `${name} cannot approve this. Ask another member of the channel.`;
   }
   return able.length < approvals

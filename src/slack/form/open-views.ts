@@ -2,10 +2,9 @@
 import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmitAction } from '@slack/bolt';
 import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
-import { reasonOf } from '../../request/sentence.ts';
-import { failureOf } from '../../run/world.ts';
 import type { Bot, OpenView, Outcome, Question, Shown } from '../bot.ts';
-import { QUICK_MS, tellPrivately, updateView } from '../connection/clients.ts';
+import { QUICK_MS, tellPrivately, updateView, wrapSlackError } from '../connection/clients.ts';
+import { reportError } from '../errors.ts';
 import { lines, modal } from '../words/elements.ts';
 import { channel, escapeText } from '../words/mrkdwn.ts';
 import { faultText } from '../words/why-refused.ts';
@@ -41,10 +40,7 @@ export async function openModal(
   const opening = { trigger_id: triggerId, view: saying(head, head.opening ?? 'One moment …') };
   const { view } = await bot.clients.interactive.views.open(opening);
   if (view?.id === undefined) return;
-  const made = await make().catch((error: unknown) => {
-    bot.log.warn('a modal cannot be filled', { error: reasonOf(error) });
-    return [escapeText(failureOf(error).message)];
-  });
+  const made = await make().catch((error: unknown) => [escapeText(reportError(bot, 'modal', error))]);
   await showIn(bot, view.id, 'view' in made ? made : { view: saying(head, ...made) });
 }
 
@@ -104,8 +100,8 @@ export async function answerView(
       if (outcome?.open !== undefined) keepOpen(bot, view.id, outcome.open);
       return outcome;
     } catch (error) {
-      bot.log.error('an answer may be lost', { person, error: reasonOf(error) });
-      return faultIn(view, faultText(error));
+      reportError(bot, 'submission', error, { person });
+      return faultIn(view, faultText(wrapSlackError(error)));
     }
   };
   const worked = work();

@@ -1,8 +1,9 @@
 /** The field To: the OCP that takes the clusters over. */
 import { proxyroKnownTo } from '../../run/passwords-from-program.ts';
 import { readTakeOver } from '../../run/which-passwords-to-ask.ts';
-import { failureOf, ocpNamed } from '../../run/world.ts';
+import { ocpNamed } from '../../run/world.ts';
 import { type Bot, openRequestsOf } from '../bot.ts';
+import { reportError } from '../errors.ts';
 import { option, select } from '../words/elements.ts';
 import { blocksOf, type Form, type FormField, MYSELF, openRequestFor, withoutParts } from './form.ts';
 import { chosenValue } from './view-state.ts';
@@ -45,6 +46,6 @@ export async function withNewOcp(bot: Bot, form: Form, to: string): Promise<Form
     const questions = await readTakeOver(ocpNamed(world, to), clusters, { proxied, areRead });
     return { ...left, questions };
   } catch (error) {
-    return { ...form, refusal: failureOf(error).message };
+    return { ...form, refusal: reportError(bot, 'form', error) };
   }
 }

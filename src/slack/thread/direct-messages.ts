@@ -1,10 +1,17 @@
 /** Direct messages: the credential files, and the news of a request while Slack refuses messages in the channel. */
 import type { WebClient } from '@slack/web-api';
 import type { MoveRequest } from '../../request/request.ts';
-import { OcpFault } from '../../run/ocp-port.ts';
+import { SlackError } from '../../run/errors.ts';
 import { Blocked, type Delivery } from '../../run/ports.ts';
 import type { Bot } from '../bot.ts';
-import { isSlackRefusal, platformError, retryAfter, tellPrivately } from '../connection/clients.ts';
+import {
+  isSlackRefusal,
+  platformError,
+  retryAfter,
+  tellPrivately,
+  wrapSlackError,
+} from '../connection/clients.ts';
+import { reportError } from '../errors.ts';
 import { channel } from '../words/mrkdwn.ts';
 import { clusterCode, namesOf, ocpName } from '../words/names.ts';
 
@@ -23,6 +30,8 @@ export async function tellDirectly(
   const ids = [terms.requester, ...bot.world.admins, ...terms.ask, ...approvals.map(({ person }) => person)];
   const people = await bot.world.people.peopleIn(ids);
   const sent = await Promise.allSettled(people.map((person) => tellPrivately(bot.clients, { person }, text)));
+  for (const result of sent)
+    if (result.status === 'rejected') reportError(bot, 'direct message', result.reason, { request: id });
   if (sent.every(({ status }) => status === 'rejected')) throw refusal;
 }
 
@@ -37,7 +46,7 @@ export function createDelivery(client: WebClient): Delivery {
         `🔑 Passwords of ${what}. ${ocpName(terms.ocp)} forgets them with the move.`;
       try {
         const { channel: { id: channel } = {} } = await client.conversations.open({ users: terms.requester });
-        if (channel === undefined) throw new Error('Slack opened no direct message with the requester.');
+        if (channel === undefined) throw new SlackError('Slack opened no direct message with the requester.');
         if (count > 1 && !threads.has(id)) {
           const { ts = '' } = await client.chat.postMessage({ channel, text: leadOf(`${count} clusters`) });
           threads.set(id, ts);
@@ -52,10 +61,8 @@ export function createDelivery(client: WebClient): Delivery {
         });
       } catch (error) {
         const seconds = retryAfter(error);
-        const throttled = { unanswered: false, nextTryMs: (seconds ?? 0) * 1_000 };
-        if (seconds !== undefined)
-          throw new OcpFault({ message: `Slack takes the credential file in ${seconds} s.` }, throttled);
-        if (!isSlackRefusal(error)) throw error;
+        if (seconds !== undefined) throw new SlackError(`Slack takes the credential file in ${seconds} s.`);
+        if (!isSlackRefusal(error)) throw wrapSlackError(error);
         throw new Blocked(
           `Slack does not take the credential file (${platformError(error)}). Allow file uploads and messages from this app.`,
         );

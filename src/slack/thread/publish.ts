@@ -1,12 +1,16 @@
 /** Makes Slack follow the events of a request: its card, the progress, and a line for each event that matters. */
+
+import { HOUR_MS } from '../../request/calendar.ts';
 import { fold, hasEnded, type MoveRequest, mayNeedSomething, partOnItsWay } from '../../request/request.ts';
+import { OperationalError } from '../../run/errors.ts';
 import { warningsOf } from '../../run/nothing-waits-forever.ts';
 import { type Cursor, type StoredRequest, StoreFault } from '../../run/ports.ts';
 import { lastSeen, later } from '../../run/world.ts';
 import type { Bot } from '../bot.ts';
 import { card } from '../card/card.ts';
-import { isSlackRefusal, platformError } from '../connection/clients.ts';
+import { isSlackRefusal, platformError, wrapSlackError } from '../connection/clients.ts';
 import type { SlackQueue } from '../connection/queue.ts';
+import { reportError } from '../errors.ts';
 import { lines, type Message } from '../words/elements.ts';
 import { begunAt } from '../words/how-it-ended.ts';
 import { toDoText } from '../words/left-to-do.ts';
@@ -15,7 +19,7 @@ import { partName, routeText } from '../words/names.ts';
 import { aboutNow } from '../words/time.ts';
 import { alarmsOf, stoppedSince } from './alarms.ts';
 import { tellDirectly } from './direct-messages.ts';
-import { threadLine } from './lines-and-mentions.ts';
+import { threadLine, whoDecides } from './lines-and-mentions.ts';
 import { morningAfter } from './needs-each-morning.ts';
 import { shownPart, stepLines } from './progress.ts';
 
@@ -46,7 +50,12 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     request.parts.some(({ end }, at) => end === undefined && lastSeen(world, request, at).halt !== undefined);
   const alarms = (request: MoveRequest) => alarmsOf(request, aboutNow(world), postedAt, world.admins);
 
-  return async function publish(id) {
+  return (id) =>
+    publish(id).catch((error: unknown) => {
+      throw wrapSlackError(error);
+    });
+
+  async function publish(id: string): Promise<Date | undefined> {
     const stored = await world.store.read(id);
     if (stored === undefined) return undefined;
     const { request } = stored;
@@ -55,12 +64,33 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
       postedAt.delete(noChannel(request));
     } catch (error) {
       if (isSlackRefusal(error)) await sendDirectly(stored, error);
+      if (!(wrapSlackError(error) instanceof OperationalError)) await alertInternalError(request);
       throw error;
     }
     if (hasEnded(request)) return undefined;
     const isMoving = partOnItsWay(request) !== undefined;
     return later(world, isMoving ? PROGRESS_EVERY_MS * Math.max(1, world.seen.size) : world.pace.card);
-  };
+  }
+
+  /** Posts a fixed text once an hour, because a card that cannot be rendered would hide an unmanaged cluster. */
+  async function alertInternalError(request: MoveRequest): Promise<void> {
+    const key = `${request.id} publisher error`;
+    const now = world.clock.now();
+    if (Math.abs(now.getTime() - (postedAt.get(key)?.getTime() ?? 0)) < HOUR_MS) return;
+    const text = `⚠ ${whoDecides(request, world.admins)} Moveout cannot update ${request.id} because of an internal error, so its card may be out of date. Check its clusters in OCP, and ask Moveout's administrator to check the log.`;
+    try {
+      const { card: place } = await cursorOf(request.id);
+      await queue.post(
+        place?.channel ?? bot.channel,
+        () => replyOf(text),
+        place?.ts,
+        () => true,
+      );
+      postedAt.set(key, now);
+    } catch (error) {
+      reportError(bot, 'alert', error, { request: request.id });
+    }
+  }
 
   async function follow(stored: StoredRequest): Promise<void> {
     const { request } = stored;
@@ -202,6 +232,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
       await world.store.saveCursor(id, cursor);
       unsaved.delete(id);
     } catch (error) {
+      // The cursor stays in `unsaved`, and the health check reports the storage.
       if (!(error instanceof StoreFault)) throw error;
     }
     return cursor;

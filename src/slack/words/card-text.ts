@@ -3,7 +3,7 @@ import type { Move } from '../../request/events.ts';
 import { isWrongAnswer } from '../../request/failure.ts';
 import { goesAlone } from '../../request/first-cluster-alone.ts';
 import { nextPart } from '../../request/next-part-and-pause.ts';
-import { hasMoved, isReady, isWaiting } from '../../request/part.ts';
+import { hasMoved, isBetween, isReady, isWaiting } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import { MAX_DELAY_MS } from '../../request/reminder-and-deadlines.ts';
 import { hasEnded, type MoveRequest, movingPart } from '../../request/request.ts';
@@ -18,7 +18,7 @@ import { escapeText, person, present } from './mrkdwn.ts';
 import { hostsAlong, namesOf, ocpName, ocpNameAt, partName, routeText } from './names.ts';
 import { sharedNeeds } from './needs.ts';
 import { type About, dayText, endTimeText, hourText, nightText, planNow } from './time.ts';
-import { describeStop, helpsText, reasonText, unwatchedText } from './why-it-stopped.ts';
+import { describeStop, helpsText, reasonText, unwatchedNow, unwatchedText } from './why-it-stopped.ts';
 
 /** Texts of one line. The headline tells everything that matters by itself; `lines`: why, and what to do; `more`: where the clusters are, and what is at risk. */
 export function describe(request: MoveRequest, about: About) {
@@ -34,7 +34,8 @@ export function describe(request: MoveRequest, about: About) {
     ...sharedNeeds(request, about),
   ];
   const more = [...(isRow ? rowLines(request, about) : []), ...risks.map((text) => `⚠ ${text}`)];
-  return { mark, headline, lines, more };
+  const hasInternalError = about.warnings?.(request).some(({ is }) => is === 'internal error');
+  return { mark: hasInternalError && mark === '▶' ? '⚠' : mark, headline, lines, more };
 }
 
 /** Where the clusters of a request are, and why some are not where it should take them. */
@@ -88,7 +89,10 @@ export function warningText(request: MoveRequest, { is, part: at, why }: Warning
   const part = parts[at];
   const ocp = ocpNameAt(terms, part === undefined || part.call.is === 'none' ? 'new' : part.call.step.ocp);
   const text = WARNINGS[is].says({ ocp, host: '', why: escapeText(why, 800) });
-  if (is !== 'no OCP' || part === undefined) return text;
+  if (part === undefined) return text;
+  const isUnmanaged =
+    is === 'internal error' && isBetween(part) && unwatchedNow(request, part, about).length > 0;
+  if (is !== 'no OCP' && !isUnmanaged) return text;
   const since = hourText(part.notes.outAt ?? about.now, about);
   return `${unwatchedText(request, part, about, 'has watched')} since ${since}: ${text}`;
 }

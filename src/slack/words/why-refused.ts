@@ -2,6 +2,7 @@
 import type { Refusal } from '../../request/accept-or-refuse-click.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import type { NotAllowed } from '../../request/who-may.ts';
+import { OperationalError } from '../../run/errors.ts';
 import { NotKnown, StoreFault } from '../../run/ports.ts';
 import { person } from './mrkdwn.ts';
 
@@ -36,9 +37,13 @@ function tooLateText({ approvals, isApproved, parts }: MoveRequest): string {
     : 'That is not possible any more. The card shows where it stands.';
 }
 
+/** Shown instead of the message of an unexpected error. */
+export const INTERNAL_ERROR = 'Moveout hit an internal error. Ask its administrator to check the log.';
+
 /** For a click or a form that has failed. After `NotKnown` it may have been saved, so the text does not deny that. */
 export function faultText(error: unknown): string {
   if (error instanceof StoreFault) return `Nothing was saved: ${error.message} Try again.`;
-  const lead = error instanceof NotKnown ? error.message : 'That did not work.';
+  const failed = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR;
+  const lead = error instanceof NotKnown ? error.message : failed;
   return `${lead} \`/moveout status\` shows what was saved.`;
 }
