@@ -19,6 +19,9 @@ const bot = await build({
   bundle: true,
   // Node keeps the text of all that it runs in memory.
   minify: true,
+  // src/monitoring/source-maps.ts reads these maps when it logs a stack.
+  sourcemap: 'external',
+  sourcesContent: false,
   splitting: true,
   platform: 'node',
   format: 'esm',

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLog, type Log, maskerOf, toStderr } from './monitoring/log.ts';
+import { describeError, isSystemError, OperationalError } from './run/errors.ts';
 import { type Config, readConfig } from './settings/config.ts';
 import { ConfigError } from './settings/environment.ts';
 import { type Stop, startMoveout, stopAll } from './start/moveout.ts';
@@ -10,12 +11,15 @@ import type { OpenedOcps } from './start/open-ocps.ts';
 
 /** Masks the secrets of the configuration, once it is read. */
 let masked = maskerOf([]);
+/** Also masks them from then on. */
+let fatalLog = createLog('error', toStderr);
 let isStopping = false;
 
 async function main(): Promise<void> {
   const config = readConfig();
   masked = maskerOf(config.secrets);
   const log = createLog(config.logLevel, toStderr, config.secrets);
+  fatalLog = log;
   const stops: Stop[] = [];
   stopOnSignals(stops, log);
   try {
@@ -29,7 +33,7 @@ async function main(): Promise<void> {
 }
 
 async function start(config: Config, log: Log, stops: Stop[]): Promise<void> {
-  const ends = (why: string) => end('Moveout ends. ', why);
+  const ends = (error: unknown) => end('Moveout ends. ', error);
   // The local Slack and practice work in a new, temporary folder: a request there must never move a real cluster.
   const isReal = config.slack !== undefined && !config.isPractice;
   const data = isReal ? config.data : await mkdtemp(join(tmpdir(), 'moveout-'));
@@ -60,11 +64,21 @@ function stopOnSignals(stops: Stop[], log: Log): void {
   process.on('SIGINT', onSignal);
 }
 
+/** Exits with a plain sentence. An internal error is first logged with its stack. */
 function end(lead: string, error: unknown): void {
-  process.stderr.write(masked(`${lead}${error instanceof Error ? error.message : String(error)}\n`));
+  const isExpected =
+    error instanceof OperationalError || error instanceof ConfigError || isSystemError(error);
+  if (!isExpected) fatalLog.error('internal error', { operation: 'process', ...describeError(error) });
+  const reason = isExpected ? error.message : 'An internal error occurred. Its stack trace is logged above.';
+  process.stderr.write(masked(`${lead}${reason}\n`));
   process.exit(1);
 }
 
-process.on('uncaughtException', (error) => end('Moveout ends: a fault that nobody handled: ', error));
+// With the default of 10 frames, an error thrown deep in a library may not reach our own code.
+Error.stackTraceLimit = 30;
+process.on('uncaughtException', (error) => {
+  // Even an operational error is a bug if nothing handles it.
+  end('Moveout ends. ', new Error('Uncaught exception', { cause: error }));
+});
 
 main().catch((error: unknown) => end(error instanceof ConfigError ? '' : 'Moveout did not start. ', error));

@@ -1,10 +1,11 @@
-/** The log: one JSON object a line. Secrets are masked in the finished line. Never log a payload or a view. */
+/** The log: one JSON object a line. Secrets are masked in each value. Never log a payload or a view. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { writeSync } from 'node:fs';
 import pino from 'pino';
 import type { RequestEvent } from '../request/events.ts';
 import type { MoveRequest } from '../request/request.ts';
-import type { Log } from '../run/ports.ts';
+import type { Log, LogFields } from '../run/ports.ts';
+import { mapStack } from './source-maps.ts';
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
@@ -12,6 +13,18 @@ export type LogLevel = (typeof LOG_LEVELS)[number];
 export type { Log };
 
 const SECRET_FIELDS = ['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'];
+/** Moveout fills these with IDs and fixed words. Masking them would hide the actor of an audit line, and reveal the secret. */
+const STRUCTURAL_FIELDS = [
+  'request',
+  'person',
+  'what',
+  'clusters',
+  'ocp',
+  'from',
+  'to',
+  'operation',
+  'version',
+];
 const MASK = '***';
 /** Slack tokens, age secrets and HTTP logins. "Basic Information" is the page where Slack shows the token, not a login. */
 const SECRET_LOOKS =
@@ -43,25 +56,50 @@ export function createLog(level: LogLevel, write: (line: string) => void, secret
       timestamp: () => `,"at":"${new Date().toISOString()}"`,
       formatters: { level: (label) => ({ level: label }) },
       redact: { paths: SECRET_FIELDS, censor: MASK },
-      hooks: { streamWrite: masked },
     },
     { write },
   );
   const at =
     (rank: LogLevel): Log[LogLevel] =>
-    (message, fields = {}) =>
-      lines[rank]({ message, ...fields, request: fields.request ?? current.getStore() });
+    (message, fields = {}) => {
+      if (!lines.isLevelEnabled(rank)) return;
+      const stack = typeof fields.stack === 'string' ? mapStack(fields.stack) : undefined;
+      const request = fields.request ?? current.getStore();
+      lines[rank]({ message: masked(message), ...maskFields({ ...fields, stack, request }, masked) });
+    };
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
 
-/** Masks the secrets as JSON, URLs, HTML and SQL write them, and all that looks like a token. */
+function maskFields(fields: LogFields, mask: (text: string) => string): LogFields {
+  const entries = Object.entries(fields).map(([name, value]) => {
+    if (STRUCTURAL_FIELDS.includes(name) || SECRET_FIELDS.includes(name)) return [name, value];
+    return [mask(name), typeof value === 'string' ? mask(value) : value];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Masks the secrets as JSON, URLs, HTML, shells and SQL write them, and all that looks like a token. */
 export function maskerOf(secrets: readonly string[]): (line: string) => string {
-  const longestFirst = [...new Set([...secrets, ...secrets.flatMap(quotedInSql)])]
+  const longestFirst = [...new Set(secrets)]
     .filter((secret) => secret.length >= SHORTEST_SECRET)
     .sort((a, b) => b.length - a.length);
-  const spellings = longestFirst.map((secret) => [...secret].map(patternOfChar).join(''));
+  const spellings = longestFirst.flatMap((secret) => [
+    ...[...new Set([...quotedInSql(secret), secret])].map(buildPattern),
+    ...buildShellPatterns(secret),
+  ]);
   const anyOf = new RegExp(spellings.join('|') || '(?!)', 'giu');
   return (line) => line.replace(anyOf, MASK).replace(SECRET_LOOKS, `$1${MASK}`);
+}
+
+function buildPattern(text: string): string {
+  return [...text].map(patternOfChar).join('');
+}
+
+/** A shell writes `'` as `'\''` or `'"'"'`, and every further level of quoting adds more quotes and backslashes. */
+function buildShellPatterns(secret: string): string[] {
+  const pieces = secret.split(/['"\\]+/);
+  if (!secret.includes("'") || pieces.join('') === '') return [];
+  return [pieces.map(buildPattern).join(String.raw`['"\\]{1,64}`)];
 }
 
 /** SQL doubles the quotes that it uses. */

@@ -22,6 +22,7 @@ export function createMetrics() {
     timed<T>(to: string, call: string, make: () => Promise<T>): Promise<T> {
       const end = calls.startTimer({ to, call });
       const answer = make();
+      // The caller receives the error. This handler only counts it.
       answer.then(
         () => end({ result: 'ok' }),
         () => end({ result: 'failed' }),

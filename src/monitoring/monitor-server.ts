@@ -5,6 +5,7 @@ import pTimeout from 'p-timeout';
 import type { Registry } from 'prom-client';
 import { reasonOf } from '../request/sentence.ts';
 import { cached } from '../run/cache.ts';
+import { CheckFailedError, OperationalError, SetupError } from '../run/errors.ts';
 
 export interface HealthCheck {
   readonly name: string;
@@ -20,12 +21,13 @@ interface Served {
   /** How long an answer of `/healthz` is kept. */
   readonly keepMs: number;
   isAtWork(): boolean;
+  onInternalError(error: unknown): void;
   readonly registry: Registry;
 }
 
 export async function serveMonitor(served: Served) {
-  const { host, port, registry, checks, isAtWork, keepMs } = served;
-  const healthNow = cached(keepMs, () => readHealth(checks, isAtWork()));
+  const { host, port, registry, keepMs } = served;
+  const healthNow = cached(keepMs, () => readHealth(served));
   async function answer(path: string | undefined, response: ServerResponse): Promise<void> {
     // For all probes. Trouble with an OCP or a move must not restart the process: it is needed just then.
     if (path === '/livez') return reply(response, 200, 'alive\n');
@@ -36,11 +38,14 @@ export async function serveMonitor(served: Served) {
     reply(response, status, `${JSON.stringify(health, undefined, 2)}\n`, 'application/json');
   }
   const server = createServer((request, response) => {
-    void answer(request.url?.split('?')[0], response).catch(() => reply(response, 500, 'failed\n'));
+    void answer(request.url?.split('?')[0], response).catch((error: unknown) => {
+      served.onInternalError(error);
+      reply(response, 500, 'failed\n');
+    });
   });
   server.listen(port, host);
   await once(server, 'listening').catch((error: unknown) => {
-    throw new Error(`MOVEOUT_METRICS_PORT: ${host}:${port} cannot be used (${String(error)}).`);
+    throw new SetupError(`MOVEOUT_METRICS_PORT: ${host}:${port} cannot be used (${String(error)}).`);
   });
   const address = server.address();
   const bound = typeof address === 'object' && address !== null ? address.port : port;
@@ -58,18 +63,21 @@ function reply(response: ServerResponse, status: number, body: string, type = 't
 }
 
 /** `faults` has the reason of each failed check, by its name. A check that hangs has failed. */
-async function readHealth(checks: readonly HealthCheck[], isAtWork: boolean) {
+async function readHealth(served: Served) {
+  const isAtWork = served.isAtWork();
   const faults: Record<string, string> = {};
   let isFailing = false;
   const examine = async ({ name, isVital, look }: HealthCheck) => {
     try {
-      await pTimeout(look(), { milliseconds: 2_000, message: 'No answer within 2 s.' });
+      await pTimeout(look(), { milliseconds: 2_000, message: new CheckFailedError('No answer within 2 s.') });
     } catch (error) {
-      faults[name] = reasonOf(error);
-      isFailing ||= isVital;
+      const isInternal = !(error instanceof OperationalError);
+      if (isInternal) served.onInternalError(error);
+      faults[name] = isInternal ? 'An internal error occurred. Check the log.' : reasonOf(error);
+      isFailing ||= isVital || isInternal;
     }
   };
-  await Promise.all(checks.map(examine));
+  await Promise.all(served.checks.map(examine));
   const well = isAtWork ? 'ok' : 'waiting';
   return { status: isFailing ? 'failing' : Object.keys(faults).length > 0 ? 'degraded' : well, faults };
 }

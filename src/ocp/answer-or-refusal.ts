@@ -103,6 +103,7 @@ export function jsonOf(body: Buffer): unknown {
   try {
     return withoutNulls(JSON.parse(body.toString())) ?? null;
   } catch {
+    // The caller reports a body that is not JSON. The parser's error may quote a secret.
     return undefined;
   }
 }

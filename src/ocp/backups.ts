@@ -125,6 +125,7 @@ async function set(api: OcpApi, path: string, { tenant, settings, summary }: Bac
     const said = { status: 200, reasons: reasons.map(maskerOf(secretsOf(settings))) };
     throw new OcpFault({ message: refusalSentence(api.connection, call, said) }, { unanswered: false });
   } catch (error) {
+    if (!(error instanceof OcpFault)) throw error;
     const { strategies } = await readStrategy(api, path, tenant);
     if (!strategies.some((one) => one.summary === summary)) throw error;
     return { set: {} };

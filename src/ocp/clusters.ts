@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Cluster, ClusterSummary, NamedHost } from '../request/cluster.ts';
 import { clusterKey, isMovedOut, isOffline } from '../request/cluster.ts';
 import type { Leftovers } from '../request/switch-off.ts';
+import { ignoreOperationalError } from '../run/errors.ts';
 import { type Ocp, unlessRefused } from '../run/ocp-port.ts';
 import type { OcpApi } from './api.ts';
 import type { ClusterRecord, HostRecord } from './records.ts';
@@ -81,7 +82,7 @@ async function proxiesServing(
   cluster: ClusterRecord,
 ): Promise<readonly string[] | undefined> {
   if (cluster.obproxyClusters !== undefined) return cluster.obproxyClusters.map(({ name }) => name);
-  const all = await lists.proxies().catch(() => undefined);
+  const all = await lists.proxies().catch(ignoreOperationalError);
   return all?.filter(({ serves }) => serves.includes(clusterKey(cluster))).map(({ name }) => name);
 }
 

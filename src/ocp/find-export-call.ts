@@ -1,5 +1,6 @@
 /** Finds the call by which the console exports credentials. Not tried with a real OCP: what is guessed of its audit log is all here. */
 import { z } from 'zod';
+import { ignoreOperationalError } from '../run/errors.ts';
 import { jsonOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
 import { settingOf } from './connection.ts';
@@ -19,7 +20,7 @@ export async function findExportCall(api: OcpApi): Promise<string | undefined> {
   const { name: ocp, credentialExport } = api.connection;
   if (credentialExport !== 'console') return undefined;
   // Our user may not read it. If OCP does not answer, doctor says so anyway.
-  const answer = await api.get(EVENTS, NEWEST_EXPORTS).catch(() => ({ contents: [] }));
+  const answer = (await api.get(EVENTS, NEWEST_EXPORTS).catch(ignoreOperationalError)) ?? { contents: [] };
   const calls = bareList(api, EVENTS, exportEvent, answer).map(callIn);
   const call = calls.find((one) => one.includes('{')) ?? calls[0];
   if (call === undefined) return undefined;

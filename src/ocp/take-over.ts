@@ -1,6 +1,7 @@
 /** Takes clusters over. Both calls and their answers hold passwords: nothing of them is logged, and no fault repeats one. */
 import { z } from 'zod';
 import { maskerOf } from '../monitoring/log.ts';
+import { ignoreOperationalError } from '../run/errors.ts';
 import type { Named, TakeOverCheck, TakeOverOrder } from '../run/ocp-port.ts';
 import { secretsOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
@@ -66,7 +67,7 @@ const CREDENTIALS = '/api/v2/profiles/me/credentials';
 async function sshCredentials(api: OcpApi): Promise<readonly Named[] | undefined> {
   const query = { targetType: 'HOST', page: 1, size: api.limits.pageSize };
   const read = async () => bareList(api, CREDENTIALS, credentialRecord, await api.get(CREDENTIALS, query));
-  const all = await read().catch(() => undefined);
+  const all = await read().catch(ignoreOperationalError);
   // OCP may ignore the filter in the query.
   return all?.flatMap(({ targetType, ...named }) => (targetType === 'HOST' ? [named] : []));
 }

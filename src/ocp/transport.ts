@@ -3,6 +3,8 @@
 import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
 import { Agent, DecoratorHandler, type Dispatcher, interceptors, ProxyAgent, request } from 'undici';
+import { reasonOf } from '../request/sentence.ts';
+import { RequestNotBuiltError } from '../run/ocp-port.ts';
 import type { OcpCall, OcpConnection } from './connection.ts';
 import { NeverSent } from './never-sent.ts';
 import { refuseChanges } from './read-only.ts';
@@ -20,24 +22,19 @@ const CONNECT_MS = 5_000;
 type Limits = Readonly<Record<'answerBytes' | 'readAgainAfterMs', number>>;
 
 export function createTransport(connection: OcpConnection, { answerBytes, readAgainAfterMs }: Limits) {
-  const { url: base } = connection;
   // OCP may close a kept connection while a request is sent, and nobody knows whether it arrived. So each write gets a new connection.
   const reads = openDispatcher(connection, 1, answerBytes);
   const writes = openDispatcher(connection, 0, answerBytes);
   const tries = { maxRetries: 2, minTimeout: readAgainAfterMs, throwOnError: false };
   const patientReads = reads.compose(interceptors.retry({ ...tries, statusCodes: [502, 503, 504] }));
-  const prefix = base.pathname.replace(/\/+$/, '');
 
   return {
     /** Rejects when no whole answer comes within `limitMs`. A redirect is an answer like any other, and not followed. */
-    async send({ method, path, query = {}, body: data }: OcpCall, limitMs: number): Promise<RawAnswer> {
+    async send(call: OcpCall, limitMs: number): Promise<RawAnswer> {
+      const { method } = call;
       // All calls to OCPs pass here.
       refuseChanges(connection, method);
-      const search = signedQuery(query);
-      // Put together, not resolved: a path that begins with two slashes would lead to another host.
-      const url = new URL(`${base.origin}${prefix}${path}${search === '' ? '' : `?${search}`}`);
-      const body = data === undefined ? null : Buffer.from(JSON.stringify(data));
-      const headers = headersFor(connection, { method, pathAndQuery: `${url.pathname}${url.search}`, body });
+      const { url, body, headers } = buildRequest(connection, call);
       const signal = AbortSignal.timeout(limitMs);
       let isConnected = false;
       const noted = whenConnected(method === 'GET' ? patientReads : writes, () => {
@@ -54,6 +51,22 @@ export function createTransport(connection: OcpConnection, { answerBytes, readAg
     },
     close: async () => void (await Promise.all([reads.destroy(), writes.destroy()])),
   };
+}
+
+/** @throws {@link RequestNotBuiltError}, for example in FIPS mode, which lacks the MD5 that OCP's signature needs. */
+function buildRequest(connection: OcpConnection, { method, path, query = {}, body: data }: OcpCall) {
+  const { url: base } = connection;
+  const prefix = base.pathname.replace(/\/+$/, '');
+  try {
+    const search = signedQuery(query);
+    // Put together, not resolved: a path that begins with two slashes would lead to another host.
+    const url = new URL(`${base.origin}${prefix}${path}${search === '' ? '' : `?${search}`}`);
+    const body = data === undefined ? null : Buffer.from(JSON.stringify(data));
+    const headers = headersFor(connection, { method, pathAndQuery: `${url.pathname}${url.search}`, body });
+    return { url, body, headers };
+  } catch (cause) {
+    throw new RequestNotBuiltError(connection.name, reasonOf(cause), cause);
+  }
 }
 
 /** `pipelining` 0 closes every connection after its request. */

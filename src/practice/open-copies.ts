@@ -9,6 +9,7 @@ import { findExportCall } from '../ocp/find-export-call.ts';
 import { openHttpOcp } from '../ocp/http-ocp.ts';
 import { clusterAs, hostAs, readList } from '../ocp/records.ts';
 import { reasonOf } from '../request/sentence.ts';
+import { describeError, OperationalError } from '../run/errors.ts';
 import type { Clock } from '../run/ports.ts';
 import { type BackEnd, openBackEnd } from '../simulators/ocp/back-end.ts';
 import { breakages, consoleActions } from '../simulators/ocp/console-actions.ts';
@@ -56,7 +57,7 @@ async function openCopy(
   const real = openOcpApi(connection, { steady, seen });
   const name = `practice-${connection.name}`;
   const onFault = (error: unknown) =>
-    log.warn(`the copy of OCP ${connection.name} failed`, { error: String(error) });
+    log.error(`the copy of OCP ${connection.name} failed`, describeError(error));
   const copy: BackEnd = await openBackEnd({
     name,
     file: name,
@@ -113,6 +114,7 @@ async function inventoryOf(real: OcpApi, log: Log): Promise<Inventory> {
     readList(real, '/api/v2/ob/clusters', clusterAs(clusterRecord)),
     readList(real, '/api/v2/compute/hosts', hostAs(hostRecord)),
     readList(real, '/api/v2/obproxy/clusters', proxyClusterRecord).catch((error: unknown) => {
+      if (!(error instanceof OperationalError)) throw error;
       log.warn(`OBProxies are not copied: ${reasonOf(error)}`);
       return [];
     }),

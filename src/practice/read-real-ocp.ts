@@ -44,6 +44,7 @@ export function readerOf(real: OcpApi, copy: BackEnd): (call: OcpCall) => Promis
     if (cluster === undefined && !UNCHANGED.includes(path)) return undefined;
     const answer = answers.get(path) ?? read(call, cluster);
     answers.set(path, answer);
+    // The caller receives the error. This handler only keeps it out of the cache.
     answer.catch(() => answers.delete(path));
     return answer;
   };

@@ -52,7 +52,9 @@ export function apply(before: MoveRequest, event: RequestEvent): MoveRequest {
     return ended('part' in event ? moved(request, event) : voted(request, event), event.at);
   } catch (error) {
     const why = reasonOf(error);
-    throw new BrokenHistory(`${before.id}: event ${request.seq} "${event.type}" cannot be (${why})`);
+    throw new BrokenHistory(`${before.id}: event ${request.seq} "${event.type}" cannot be (${why})`, {
+      cause: error,
+    });
   }
 }
 

@@ -10,6 +10,7 @@ export function cachedBy<T>(
     if (known !== undefined && nowMs() - known.at < ms) return known.answer;
     const current = { at: nowMs(), answer: read(about) };
     answers.set(about, current);
+    // The caller receives the error. This handler only keeps it out of the cache.
     current.answer.catch(() => answers.get(about) === current && answers.delete(about));
     return current.answer;
   };

@@ -12,6 +12,18 @@ export abstract class OperationalError extends Error {
   abstract readonly code: string;
 }
 
+/** Moveout cannot start or continue with its current setup. The message says what to change. */
+export class SetupError extends OperationalError {
+  override readonly name = 'SetupError';
+  readonly code = 'setup-invalid';
+}
+
+/** A health check or a diagnostic check found a problem. */
+export class CheckFailedError extends OperationalError {
+  override readonly name = 'CheckFailedError';
+  readonly code = 'check-failed';
+}
+
 /** A request names an OCP that has been removed from the settings. */
 export class OcpNotConfiguredError extends OperationalError {
   override readonly name = 'OcpNotConfiguredError';
@@ -31,6 +43,13 @@ export class SlackError extends OperationalError {
 export class DamagedRecordError extends OperationalError {
   override readonly name = 'DamagedRecordError';
   readonly code = 'record-damaged';
+}
+
+/** Whether the operating system caused the error, for example with `EACCES` or `EADDRINUSE`. */
+export function isSystemError(
+  error: unknown,
+): error is Error & { readonly code: string; readonly errno: number } {
+  return error instanceof Error && 'errno' in error && 'code' in error;
 }
 
 /** A `catch` handler that turns an operational error into `undefined`, and rethrows internal errors. */

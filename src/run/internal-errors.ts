@@ -1,6 +1,7 @@
 /** Logs internal errors, and remembers them for the health check and the cards. */
 import { describeError, OperationalError } from './errors.ts';
 import type { Lane } from './loop.ts';
+import { RequestNotBuiltError } from './ocp-port.ts';
 import type { Clock, Jobs, Log, LogFields } from './ports.ts';
 
 /** Twice the longest backoff of the scheduler, so that an error that persists is always recent. */
@@ -44,14 +45,14 @@ export function createInternalErrors({ log, steady, jobs }: Dependencies): Inter
 
   function report(operation: string, error: unknown, fields: LogFields = {}): void {
     const nowMs = steady.now().getTime();
-    const isInternal = !(error instanceof OperationalError);
+    const isInternal = !(error instanceof OperationalError) || error instanceof RequestNotBuiltError;
     if (isInternal) lastInternalMs = nowMs;
-    const details = describeError(error);
+    const { stack, ...details } = describeError(error);
     // Two bugs can have the same code, so the place that threw tells them apart.
-    const topFrame = isInternal ? /^\s+at .*/m.exec(details.stack)?.[0] : undefined;
+    const topFrame = isInternal ? /^\s+at .*/m.exec(stack)?.[0] : undefined;
     const times = countOccurrence([operation, fields.request, details.code, topFrame].join(), nowMs);
     if (!Number.isInteger(Math.log2(times))) return;
-    if (isInternal) log.error('internal error', { operation, ...fields, ...details, times });
+    if (isInternal) log.error('internal error', { operation, ...fields, ...details, times, stack });
     else log.warn(`${operation} failed`, { ...fields, ...details, times });
   }
 

@@ -7,6 +7,7 @@ import { REQUEST_ID } from '../request/events.ts';
 import { type Failure, WRONG_ANSWERS } from '../request/failure.ts';
 import { needsPasswords } from '../request/part.ts';
 import { hasEnded, type MoveRequest } from '../request/request.ts';
+import { ignoreOperationalError } from './errors.ts';
 import type { Vault } from './ports.ts';
 import type { World } from './world.ts';
 
@@ -100,7 +101,8 @@ export async function forgetStaleSecrets({ vault, store }: Pick<World, 'vault' |
   for (const id of (await vault.sealed()).filter((one) => REQUEST_ID.test(one))) {
     const isNeeded = await store.read(id).then(
       (stored) => stored !== undefined && !hasEnded(stored.request),
-      () => true,
+      // A request that cannot be read keeps its secrets. The store logs a damaged file when it opens.
+      (error: unknown) => ignoreOperationalError(error) ?? true,
     );
     // A Moveout with another bot token may have sealed them, and need them again.
     if (!isNeeded && (await vault.unseal(id)) !== undefined) await vault.forget(id);

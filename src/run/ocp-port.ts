@@ -29,6 +29,14 @@ export class OcpFault extends OperationalError {
   }
 }
 
+/** Moveout could not build or sign a request, so OCP received nothing. It is logged like an internal error. */
+export class RequestNotBuiltError extends OcpFault {
+  constructor(ocp: string, reason: string, cause: unknown) {
+    const message = `Nothing was sent to OCP ${ocp}, because Moveout could not build and sign the request (${reason}).`;
+    super({ message, ocp, origin: 'moveout' }, { unanswered: false, nextTryMs: 2_000, cause });
+  }
+}
+
 /** Limits the time of a read from the named OCP. A timeout is thrown as an {@link OcpFault}. */
 export function withOcpTimeout<T>(ocp: string, read: Promise<T>, milliseconds: number): Promise<T> {
   const fallback = () => {

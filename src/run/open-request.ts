@@ -16,6 +16,7 @@ export async function openRequest(world: World, { viewId, terms, secrets }: Aske
   await addSecrets(world.vault, id, secrets);
   const at = world.clock.now().toISOString();
   const event: RequestEvent = { type: 'requested', at, actor: terms.requester, terms };
+  // The error is rethrown below, unless the request was stored after all.
   const result = await world.store.open(id, event).catch((fault: unknown) => ({ fault }));
   // Also when nobody knows yet whether it was stored.
   world.jobs.wake(id);

@@ -25,7 +25,10 @@ function hostsToAsk(move: Move): readonly HostRef[] {
 export async function whyNoTakeOvers(ocp: Ocp): Promise<string | undefined> {
   // No cluster answers there, and the precheck changes nothing. Without a password OCP may not look at the permission.
   const nowhere = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
-  const fault = await ocp.checkTakeOver(nowhere).catch((error: unknown) => error);
+  const fault = await ocp.checkTakeOver(nowhere).catch((error: unknown) => {
+    if (error instanceof OcpFault) return error;
+    throw error;
+  });
   if (!(fault instanceof OcpFault)) return undefined;
   const { kind, message } = fault.failure;
   return kind === 'no permission' ? message : undefined;

@@ -52,6 +52,7 @@ export function textIn(file: string): string {
   try {
     return readFileSync(file, 'utf8').trim();
   } catch {
+    // The caller reports the setting that names this file.
     return '';
   }
 }
@@ -63,6 +64,7 @@ export function urlOf(text: string): URL | undefined {
     decodeURIComponent(`${url.username}${url.password}`);
     return url;
   } catch {
+    // The error is dropped because it quotes the URL, which may hold a password.
     return undefined;
   }
 }

@@ -2,6 +2,7 @@
 import pTimeout from 'p-timeout';
 import { isMovedOut } from '../request/cluster.ts';
 import { reasonOf } from '../request/sentence.ts';
+import { CheckFailedError, OperationalError } from '../run/errors.ts';
 import type { Ocp } from '../run/ocp-port.ts';
 import { whyNoTakeOvers } from '../run/precheck.ts';
 import type { Config } from '../settings/config.ts';
@@ -31,7 +32,9 @@ export function checkupsOf(parts: {
         const granted = response_metadata?.scopes;
         const missing = SCOPES.filter((scope) => granted?.includes(scope) === false);
         if (missing.length === 0) return undefined;
-        throw new Error(`Missing: ${missing.join(', ')}. Install the app again with manifest.yml.`);
+        throw new CheckFailedError(
+          `Missing: ${missing.join(', ')}. Install the app again with manifest.yml.`,
+        );
       },
     },
     { about: 'Slack app', look: parts.connections.requireNoOther },
@@ -40,16 +43,16 @@ export function checkupsOf(parts: {
       async look() {
         const { channel: found } = await client.conversations.info({ channel });
         if (found?.is_archived === true)
-          throw new Error(`${channel} is archived. Set another MOVEOUT_CHANNEL.`);
+          throw new CheckFailedError(`${channel} is archived. Set another MOVEOUT_CHANNEL.`);
         if (found?.is_member !== true)
-          throw new Error(`Moveout is not in ${channel}. Type /invite @Moveout there.`);
+          throw new CheckFailedError(`Moveout is not in ${channel}. Type /invite @Moveout there.`);
         return config.approvers === undefined && found.is_private !== true ? EVERYBODY_APPROVES : undefined;
       },
     },
     forMembers(`Data in ${files.place}`, async () => {
       await probeFiles(files);
       const { faults } = await verifyRequests(files);
-      if (faults.length > 0) throw new Error(faults.join(' '));
+      if (faults.length > 0) throw new CheckFailedError(faults.join(' '));
       return undefined;
     }),
     ...addressesIn(config)
@@ -64,7 +67,7 @@ export function checkupsOf(parts: {
         // OCP then looks for a cluster where none is, which may take long. Without an answer in time, nothing is reported.
         const why = isTried && (await pTimeout(whyNoTakeOvers(ocp), { milliseconds: 4_000, message: false }));
         if (why) faults.push(`${why} Without it no cluster can move there, nor back.`);
-        if (faults.length > 0) throw new Error(faults.join(' '));
+        if (faults.length > 0) throw new CheckFailedError(faults.join(' '));
         const isEmpty = (await ocp.listClusters()).length === 0;
         return isEmpty ? 'It lists no cluster. If it has some, its user may not see them.' : undefined;
       }),
@@ -98,7 +101,11 @@ function isInClear({ protocol, hostname, search }: URL): boolean {
 export async function faultsOfReading(ocp: Ocp): Promise<readonly string[]> {
   const faults = new Set<string>();
   const tried = <T>(read: Promise<T>): Promise<T | undefined> =>
-    read.catch((error: unknown) => void faults.add(reasonOf(error)));
+    read.catch((error: unknown) => {
+      if (!(error instanceof OperationalError)) throw error;
+      faults.add(reasonOf(error));
+      return undefined;
+    });
   const clusters = ((await tried(ocp.listClusters())) ?? []).filter((one) => !isMovedOut(one));
   const choices = await tried(ocp.hostChoices());
   if (choices !== undefined && choices.credentials === undefined)

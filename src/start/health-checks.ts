@@ -1,12 +1,17 @@
 /** The checks of `/healthz`, and the server that answers it. */
-import type { Log } from '../monitoring/log.ts';
 import type { createMetrics } from '../monitoring/metrics.ts';
 import type { HealthCheck } from '../monitoring/monitor-server.ts';
+import { CheckFailedError } from '../run/errors.ts';
 import type { World } from '../run/world.ts';
 import type { Config } from '../settings/config.ts';
 import type { Bot } from '../slack/bot.ts';
 import type { Connections } from '../slack/connection/app.ts';
-import { isTokenFault, refusedToken, type SlackClients } from '../slack/connection/clients.ts';
+import {
+  isTokenFault,
+  refusedToken,
+  type SlackClients,
+  wrapSlackError,
+} from '../slack/connection/clients.ts';
 import { stoppedSince } from '../slack/thread/alarms.ts';
 import { describe, lastingWarnings } from '../slack/words/card-text.ts';
 import { aboutNow } from '../slack/words/time.ts';
@@ -21,7 +26,7 @@ const NO_METRICS: Metrics = { timed: (_to, _call, make) => make(), countRequests
 export async function openMonitor(
   { metricsPort: port, metricsHost: host }: Config,
   { files, lease }: Pick<Data, 'files' | 'lease'>,
-  log: Log,
+  { log, internalErrors }: Pick<World, 'log' | 'internalErrors'>,
   keepMs: number,
 ) {
   const look = () => (lease.isOurs() ? probeFiles(files) : files.names('active'));
@@ -31,7 +36,16 @@ export async function openMonitor(
   const { createMetrics } = await import('../monitoring/metrics.ts');
   const { serveMonitor } = await import('../monitoring/monitor-server.ts');
   const metrics = createMetrics();
-  const served = { host, port, registry: metrics.registry, isAtWork: lease.isOurs, checks, keepMs };
+  const onInternalError = (error: unknown) => internalErrors.report('monitoring', error);
+  const served = {
+    host,
+    port,
+    registry: metrics.registry,
+    isAtWork: lease.isOurs,
+    checks,
+    keepMs,
+    onInternalError,
+  };
   const { url, close } = await serveMonitor(served);
   log.info('health and metrics are served', { url });
   return { metrics, checks, close };
@@ -51,14 +65,15 @@ export function healthChecks(
 }
 
 async function requireNoInternalError({ internalErrors }: World): Promise<void> {
-  if (internalErrors.isRecent()) throw new Error('An internal error occurred recently. Check the log.');
+  if (internalErrors.isRecent())
+    throw new CheckFailedError('An internal error occurred recently. Check the log.');
 }
 
 /** The connection outlives a bot token that was revoked. */
 async function requireSlack({ interactive }: SlackClients, connections: Connections): Promise<void> {
   await connections.requireOwn();
   await interactive.auth.test().catch((error: unknown) => {
-    throw isTokenFault(error) ? refusedToken('SLACK_BOT_TOKEN', error) : error;
+    throw isTokenFault(error) ? refusedToken('SLACK_BOT_TOKEN', error) : wrapSlackError(error);
   });
 }
 
@@ -70,5 +85,5 @@ async function requireNoneStuck(world: World, damaged: ReadonlySet<string>): Pro
     const { headline, lines, more } = describe(request, about);
     return [[`${request.id}:`, headline, ...lines, ...more].join(' ')];
   });
-  if (damaged.size + stuck.length > 0) throw new Error([...damaged, ...stuck].join('\n'));
+  if (damaged.size + stuck.length > 0) throw new CheckFailedError([...damaged, ...stuck].join('\n'));
 }

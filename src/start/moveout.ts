@@ -7,7 +7,7 @@ import { advanceRequest } from '../run/advance-request.ts';
 import { pauseAfterGap, SIGN_EVERY_MS } from '../run/after-a-gap.ts';
 import { cachedBy } from '../run/cache.ts';
 import { checkAllClusters } from '../run/check-needs.ts';
-import { describeError } from '../run/errors.ts';
+import { describeError, SetupError } from '../run/errors.ts';
 import { createInternalErrors } from '../run/internal-errors.ts';
 import { forgetStaleSecrets } from '../run/keep-and-delete-secrets.ts';
 import { createLoop, everyHour, type LoopOptions } from '../run/loop.ts';
@@ -48,8 +48,8 @@ export interface Start {
   readonly log: Log;
   /** The start adds here how to stop what it has begun, so that {@link stopAll} also works after a failed start. */
   readonly stops: Stop[];
-  /** It cannot go on: another process works on the data now, or Slack refuses the token. `why` is a sentence. */
-  ends?(why: string): void;
+  /** It cannot go on: another process works on the data now, or Slack refuses the token. */
+  ends?(error: unknown): void;
   /** Only tests set the following: other OCPs, and shorter times. */
   readonly openOcps?: typeof openOcps;
   readonly pace?: Pace | undefined;
@@ -73,11 +73,19 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
   stops.push(unsigned.close);
   const files = signedFiles(unsigned.files, config.key);
   const { lease } = unsigned;
-  const { metrics, checks, close } = await openMonitor(config, { files, lease }, log, pace.health);
+  // No request is reconciled before `loop` exists.
+  const jobs = { publish: (id: string): void => loop.publish(id) };
+  const internalErrors = createInternalErrors({ log, steady: steadyClock, jobs });
+  const { metrics, checks, close } = await openMonitor(
+    config,
+    { files, lease },
+    { log, internalErrors },
+    pace.health,
+  );
   stops.push(close);
   await lease.acquire({
     waits: (why) => log.info(`waiting: ${why}`, { data: files.place }),
-    lost: () => given.ends?.('Another one works on its data now.'),
+    lost: () => given.ends?.(new SetupError('Another one works on its data now.')),
   });
   const { damaged, ...stores } = await openStores(files, secret, log);
   const opened = await (given.openOcps ?? openOcps)(config, log, files.place, clock);
@@ -100,13 +108,17 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
     steady: steadyClock,
     beats: given.beats,
   });
-  const internalErrors = createInternalErrors({ log, steady: steadyClock, jobs: loop });
   const world: World = {
     ...stores,
     log,
     internalErrors,
     ocps: opened.ocps.map((ocp) => ocpThrough(guarded, ocp)),
-    people: createPeople(clients.interactive, { ...config, channel, identity }),
+    people: createPeople(clients.interactive, {
+      ...config,
+      channel,
+      identity,
+      onError: (error) => internalErrors.report('user lookup', error),
+    }),
     delivery: createDelivery(clients.background),
     jobs: loop,
     clock,
@@ -171,8 +183,8 @@ export async function startMoveout(given: Start): Promise<OpenedOcps> {
     .then(() => (config.isPractice ? connections.requireNoOther() : undefined));
   // A refused token ends the start, or later the process. If Slack does not answer, Moveout starts and tries again.
   let isStarted = false;
-  connection.catch((error: Error) => {
-    if (isStarted && !stopped.signal.aborted) given.ends?.(error.message);
+  connection.catch((error: unknown) => {
+    if (isStarted && !stopped.signal.aborted) given.ends?.(error);
   });
   await pTimeout(connection, { milliseconds: SILENT_MS, message: false });
   isStarted = true;

@@ -37,6 +37,7 @@ export function passwordCommand(program: string, patienceMs = 10_000): ReadPassw
     forget();
     if (isAhead) {
       readAhead.set(asked, password);
+      // The caller receives the error. This handler only keeps it out of the cache.
       password.catch(forget);
       setTimeout(forget, AHEAD_MS).unref();
     }

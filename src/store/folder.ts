@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
+import { isSystemError } from '../run/errors.ts';
 import { NotKnown, StoreFault } from '../run/ports.ts';
 import { checked, type Files, notOurs } from './files.ts';
 import { createLease, type LeaseRecord, type LeaseTerms } from './one-process-works.ts';
@@ -93,10 +94,6 @@ async function onDisk<T>(path: string, what: 'read' | 'written', work: () => Pro
   }
 }
 
-function isSystemError(error: unknown): error is Error & { readonly code: string; readonly errno: number } {
-  return error instanceof Error && 'errno' in error && 'code' in error;
-}
-
 const FREE = 'free';
 const writtenSchema = z.object({ holder: z.string(), machine: z.string(), mark: z.string() });
 
@@ -177,12 +174,14 @@ function writtenIn(text = ''): z.infer<typeof writtenSchema> | undefined {
   try {
     return writtenSchema.safeParse(JSON.parse(text)).data;
   } catch {
+    // Another process is still writing the file.
     return undefined;
   }
 }
 
 /** The same for all processes that see each other's locks in the folder; containers share it. */
 async function machineOf(folder: string): Promise<string> {
+  // Without a boot ID, a random one makes every other process count as another machine, which is safe.
   const boot = await disk.readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(randomUUID);
   return `${boot.trim()} ${(await disk.stat(folder)).dev}`;
 }
@@ -194,6 +193,7 @@ async function locksNow(file: disk.FileHandle): Promise<boolean> {
     env: {},
     stdio: ['ignore', 'ignore', 'ignore', file.fd],
   });
+  // If `flock` cannot be started, the lease expires by time instead.
   const [code] = await once(flock, 'exit').catch(() => []);
   return code === 0;
 }

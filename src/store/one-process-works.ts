@@ -1,6 +1,7 @@
 /** Who may work on the data: one process has the lease, the others wait until it lets go, dies or hangs. */
 import { uptime } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
+import { ignoreOperationalError, isSystemError, SetupError } from '../run/errors.ts';
 import { SilentStore } from './files.ts';
 
 /** The share of a lease by which the clocks of two machines may drift apart. */
@@ -50,7 +51,7 @@ export function createLease(record: LeaseRecord, { mark, seconds }: LeaseTerms) 
     if (holder?.renewal !== seen?.renewal) {
       const isAtWork = seen !== undefined && holder?.mark !== undefined;
       if (isAtWork && holder.mark !== mark)
-        throw new Error(
+        throw new SetupError(
           'Another Moveout works on these data with another bot token or key. All need the same.',
         );
       seenAt = uptime();
@@ -78,11 +79,14 @@ export function createLease(record: LeaseRecord, { mark, seconds }: LeaseTerms) 
 
   async function keep({ lost }: LeaseNews): Promise<void> {
     for (;;) {
+      // The pause rejects only when it is aborted, which the next line handles.
       await pause(seconds * 250, undefined, { ref: false, signal }).catch(() => undefined);
       if (signal.aborted) return;
       const begun = uptime();
       // If the store does not answer, this process tries again: perhaps nobody else can take the lease either.
-      const isRenewed = await record.renew().catch(() => undefined);
+      const isRenewed = await record
+        .renew()
+        .catch((error: unknown) => (isSystemError(error) ? undefined : ignoreOperationalError(error)));
       if (isRenewed) renewedAt = begun;
       // A lease that this process has released meanwhile does not count as lost.
       if (isRenewed !== false || signal.aborted) continue;

@@ -9,6 +9,7 @@ import { eventSchema, REQUEST_ID, type RequestEvent } from '../request/events.ts
 import { claimsOf, holdsAnyOf } from '../request/one-request-per-cluster.ts';
 import { fold, hasEnded, type MoveRequest } from '../request/request.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
+import { ignoreOperationalError } from '../run/errors.ts';
 import { cursorSchema, type Store, type StoredRequest, StoreFault } from '../run/ports.ts';
 import { hasData, VERSION } from './data-version.ts';
 import type { Files } from './files.ts';
@@ -21,7 +22,8 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
   if (!(await hasData(files))) await files.write('version', VERSION);
   for (const name of await files.names('active')) {
     // A crash, or a copy that was put back, may have left the active file of an archived request.
-    const archived = await readArchived(files, basename(name, '.json')).catch(() => undefined);
+    // If the archived file cannot be read, the active one is kept.
+    const archived = await readArchived(files, basename(name, '.json')).catch(ignoreOperationalError);
     if (archived !== undefined) await files.remove(`active/${name}`);
   }
   /** One after the other, so that no cluster is taken twice. */

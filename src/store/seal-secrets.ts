@@ -25,6 +25,7 @@ export function openVault(files: Files, secret: string): Vault {
       const { Decrypter } = await age();
       const decrypter = new Decrypter();
       decrypter.addPassphrase(passphrase(id));
+      // The library throws untyped errors for a wrong key and for damaged data. Callers ask for the secret again.
       return decrypter.decrypt(box, 'text').catch(() => undefined);
     },
     forget: (id) => files.remove(pathOf(id)),

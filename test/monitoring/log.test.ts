@@ -100,6 +100,31 @@ describe('what is secret', () => {
   );
 
   it.each([
+    String.raw`'it'\''s mine'`,
+    `'it'"'"'s mine'`,
+    String.raw`'it'\\''s mine'`,
+    String.raw`'it'\''\'\'''\''s mine'`,
+  ])('is masked in shell quoting: %s', (quoted) => {
+    expect(maskerOf([`it's mine`])(`obclient -p${quoted} failed`)).toBe("obclient -p'***' failed");
+  });
+
+  it('leaves the line valid JSON when it equals a number in it', () => {
+    const [line = ''] = logged((log) => log.info('OCP call', { ms: 1234, error: 'got 1234' }), ['1234']);
+    expect(JSON.parse(line)).toMatchObject({ ms: 1234, error: 'got ***' });
+  });
+
+  it('does not hide the actor, the request or the time of an audit line', () => {
+    const fields = { person: 'moveout', request: 'MO-1234AB', what: 'paused' };
+    const year = String(new Date().getUTCFullYear());
+    const [line = ''] = logged((log) => log.info('decision', fields), ['moveout', '1234', 'info', year]);
+    expect(JSON.parse(line)).toMatchObject({
+      ...fields,
+      level: 'info',
+      at: expect.stringMatching(/^\d{4}-/),
+    });
+  });
+
+  it.each([
     'xoxb-1-hidden',
     'xapp-1-A-hidden',
     'AGE-SECRET-KEY-1HIDDEN',

@@ -1,7 +1,9 @@
 /** A call that was never sent is not a lost answer: Moveout makes it again, and asks nobody. */
+import crypto from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { createServer } from 'node:net';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import { freePort } from '../support/free-port.ts';
 import { faultOf, list, type OddServer, oddServer } from './odd-server.ts';
@@ -34,6 +36,24 @@ it.each<[string, (server: OddServer) => Promise<Ocp> | Ocp]>([
   const ocp = await open(server);
   for (const call of [() => ocp.takeOver(order), () => ocp.retryTask(7)])
     expect(await faultOf(call())).toMatchObject({ unanswered: false, nextTryMs: 2_000 });
+  expect(server.asked).toEqual([]);
+});
+
+it('reports a request that cannot be signed as not sent, with the cause', async () => {
+  const server = await oddServer(list([]));
+  const { ocp } = server.client({ login: { kind: 'access key', id: 'key-id', secret: 'key-secret' } });
+  const cause = new Error('MD5 is disabled for FIPS');
+  const createHash = vi.spyOn(crypto, 'createHash').mockImplementation(() => {
+    throw cause;
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    createHash.mockRestore();
+    syncBuiltinESMExports();
+  });
+  const fault = await faultOf(ocp.takeOver(order));
+  expect(fault).toMatchObject({ code: 'ocp-not-sent', cause, failure: { origin: 'moveout' } });
+  expect(fault.message).toContain(cause.message);
   expect(server.asked).toEqual([]);
 });
 

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { isBetween } from '../../src/request/part.ts';
 import type { MoveRequest } from '../../src/request/request.ts';
+import { REASONS, stopReason } from '../../src/request/stop-reasons.ts';
+import { SlackError } from '../../src/run/errors.ts';
 import { warningsOf } from '../../src/run/nothing-waits-forever.ts';
 import { alarmsOf } from '../../src/slack/thread/alarms.ts';
 import { describe as describeRequest } from '../../src/slack/words/card-text.ts';
@@ -89,6 +91,14 @@ it('lets an operator hand off a migration whose observation throws', async () =>
   await runForTwentyMinutes(id);
   await world.act(id, GRACE, 'finish');
   expect(stand(await world.read(id))).toBe('by hand');
+});
+
+it('does not wait for an OCP when Slack does not take the credential file', async () => {
+  const id = await world.askInto(['payments']);
+  world.faults.next('delivery.deliver', { kind: 'throws', error: new SlackError('Slack is down.') }, ALWAYS);
+  const { parts } = await world.run(id);
+  expect(parts.map(stopReason)).toEqual([REASONS['outside OCP']]);
+  expect(listErrorLines()).toEqual([]);
 });
 
 it('does not report an OCP outage as an internal error', async () => {

@@ -63,3 +63,15 @@ it('once the cluster that stood still is finished by hand, its request waits lik
   expect(posted.length).toBeGreaterThan(0);
   expect(urgent).toEqual([]);
 });
+
+it('alerts the operators once when the card cannot be rendered', async () => {
+  run = await createRunWorld();
+  const id = await run.askInto(['payments']);
+  const all = () => {
+    throw new TypeError('injected bug');
+  };
+  const { publish, posted } = publisher({ ocpRecords: { ...run.world().ocpRecords, all } });
+  await expect(publish(id)).rejects.toThrow(TypeError);
+  await expect(publish(id)).rejects.toThrow(TypeError);
+  expect(posted).toEqual([expect.stringMatching(new RegExp(`<@${GRACE}>.*internal error`))]);
+});

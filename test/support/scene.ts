@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLog } from '../../src/monitoring/log.ts';
 import { DAY_MS, lastMorning } from '../../src/request/calendar.ts';
+import { reasonOf } from '../../src/request/sentence.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import { PACE, type Pace } from '../../src/run/waiting-times.ts';
 import { readConfig } from '../../src/settings/config.ts';
@@ -105,7 +106,7 @@ export async function openScene({
         const timer = setInterval(look, 10);
         return () => clearInterval(timer);
       },
-      ends: (why) => ends.push(why),
+      ends: (error) => ends.push(reasonOf(error)),
       async openOcps(_config, _log, folder) {
         if (config.ocps.length > 0) {
           const opened = await openOcps(config, log, folder, clock);

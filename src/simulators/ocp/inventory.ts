@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { jsonOf } from '../../ocp/answer-or-refusal.ts';
+import { SetupError } from '../../run/errors.ts';
 import { clusterRecord, credentialRecord, hostRecord, proxyClusterRecord } from './records.ts';
 import { runningCluster, storedBackup } from './state.ts';
 
@@ -21,5 +22,5 @@ export type Inventory = z.infer<typeof inventory>;
 export async function readInventory(file: string): Promise<Inventory> {
   const { data, error } = inventory.safeParse(jsonOf(await readFile(file)));
   if (data !== undefined) return data;
-  throw new Error(`MOVEOUT_INVENTORY: ${file} is no inventory.\n${z.prettifyError(error)}`);
+  throw new SetupError(`MOVEOUT_INVENTORY: ${file} is no inventory.\n${z.prettifyError(error)}`);
 }

@@ -3,6 +3,7 @@ import type { Adapter } from 'lowdb';
 import PQueue from 'p-queue';
 import { z } from 'zod';
 import { jsonOf } from '../../ocp/answer-or-refusal.ts';
+import { SetupError } from '../../run/errors.ts';
 import type { Inventory } from './inventory.ts';
 import { type OcpState, ocpState, STATE_VERSION } from './state.ts';
 
@@ -40,7 +41,7 @@ function parsed(file: string, stored: unknown): OcpState {
   // Without nulls, as an OCP's own answers are read.
   const { data, error } = ocpState.safeParse(jsonOf(Buffer.from(JSON.stringify(stored))));
   if (data !== undefined) return data;
-  throw new Error(
+  throw new SetupError(
     `${file} is not a state of the local OCP. Move it away to begin with the inventory again.\n${z.prettifyError(error)}`,
   );
 }

@@ -15,6 +15,7 @@ import { questionsFor, readTakeOver, type TakeOverQuestions } from '../../run/wh
 import { ocpAt } from '../../run/world.ts';
 import type { Bot, Outcome, Shown } from '../bot.ts';
 import { tellPrivately } from '../connection/clients.ts';
+import { reportError } from '../errors.ts';
 import { checkAnswers, errorsAt } from '../form/check-passwords.ts';
 import { typedOf } from '../form/form.ts';
 import { openForm } from '../form/open.ts';
@@ -124,7 +125,10 @@ async function isOldCard(bot: Bot, click: Click, id: string): Promise<boolean> {
   await bot.clients.interactive.chat
     .update({ channel: channel?.id ?? '', ts, text, blocks: [section(text)] })
     // A workspace may forbid edits.
-    .catch(() => tell(bot, click, text));
+    .catch((error: unknown) => {
+      reportError(bot, 'card update', error, { request: id });
+      return tell(bot, click, text);
+    });
   return true;
 }
 
@@ -197,6 +201,7 @@ async function whatIsWrong(bot: Bot, state: ViewState, asked: Asked): Promise<Ou
   const secrets = mergeSecrets(await knownSecrets(bot.world.vault, decision.id), answers);
   const given = { person: decision.person, ocp: questions.ocp, parts, secrets };
   const checked = await checkAnswers(bot, given).catch((error: unknown) => {
+    // The answers are checked again before the takeover, so an unreachable OCP does not block the decision.
     if (!(error instanceof OcpFault)) throw error;
   });
   const [first] = checked?.wrong ?? [];

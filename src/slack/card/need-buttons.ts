@@ -7,6 +7,7 @@ import { whyNot } from '../../request/who-may.ts';
 import { personOf } from '../../run/carry-out-click.ts';
 import type { Bot } from '../bot.ts';
 import { tellPrivately } from '../connection/clients.ts';
+import { reportError } from '../errors.ts';
 import { type Head, openModal, questionView } from '../form/open-views.ts';
 import { typedText, type ViewState } from '../form/view-state.ts';
 import { button, counted, lines, section, textField } from '../words/elements.ts';
@@ -133,7 +134,9 @@ async function recordStatement(bot: Bot, person: string, id: string, { what, cha
   const kept = clusters.all().find((one) => one.id === id);
   if (kept === undefined) return tell('It needs nothing any more.');
   const { request } = kept;
-  const stored = await store.read(request).catch(() => undefined);
+  const stored = await store
+    .read(request)
+    .catch((error: unknown) => void reportError(bot, 'request lookup', error, { request }));
   const { requester = '' } = stored?.request.terms ?? {};
   const refusal = whyNot(requester, 'retry', await personOf(bot.world, person));
   if (refusal !== undefined && refusal !== 'own request') {

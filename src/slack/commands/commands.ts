@@ -2,9 +2,10 @@
 import type { App } from '@slack/bolt';
 import pTimeout from 'p-timeout';
 import { REQUEST_ID } from '../../request/events.ts';
-import { reasonOf } from '../../request/sentence.ts';
 import { ACTION_KINDS } from '../../request/which-buttons.ts';
+import { CheckFailedError, SlackError } from '../../run/errors.ts';
 import type { Bot, Checkup } from '../bot.ts';
+import { reportError } from '../errors.ts';
 import { openForm } from '../form/open.ts';
 import { whyNotView } from '../people/who-may-view.ts';
 import { type Message, message } from '../words/elements.ts';
@@ -51,7 +52,9 @@ export function registerCommands(app: App, bot: Bot): void {
     if (asked === undefined) return openForm(bot, command.trigger_id, { person, target: about });
     const because = await whyNotView(bot, person, asked.isForAll ? 'member' : 'viewer');
     const answer = because === undefined ? await asked.answer(bot, about, person) : message(because);
-    await respond({ ...answer, response_type: 'ephemeral' });
+    await respond({ ...answer, response_type: 'ephemeral' }).catch((cause: unknown) => {
+      throw new SlackError('The response to a command could not be sent.', { cause });
+    });
   });
 }
 
@@ -74,10 +77,13 @@ async function answerDoctor(bot: Bot, _: string, person: string): Promise<Messag
   const hints: string[] = [];
   const examine = async ({ about, look }: Checkup) => {
     try {
-      const hint = await pTimeout(look(), { milliseconds: 8_000, message: 'No answer within 8 s.' });
+      const hint = await pTimeout(look(), {
+        milliseconds: 8_000,
+        message: new CheckFailedError('No answer within 8 s.'),
+      });
       if (hint !== undefined) hints.push(`💡 *${about}*: ${escapeText(hint, 700)}`);
     } catch (error) {
-      wrong.push(`❌ *${about}*: ${escapeText(reasonOf(error), 2_000)}`);
+      wrong.push(`❌ *${about}*: ${escapeText(reportError(bot, 'doctor', error), 2_000)}`);
     }
   };
   await Promise.all(checkups.map(examine));

@@ -1,5 +1,6 @@
 /** Finds out whether another program is connected to our Slack app. Practice does not start then, and doctor says so. */
 import type { SocketModeReceiver } from '@slack/bolt';
+import { CheckFailedError } from '../../run/errors.ts';
 
 const SHARED =
   'Another Moveout is connected to this Slack app, and takes half of the clicks and commands. Stop the one that is a try-out, or give it an app of its own.';
@@ -16,7 +17,7 @@ export function watchConnections(client: SocketModeReceiver['client']) {
   });
   return {
     async requireOwn(): Promise<void> {
-      if (own.size === 0) throw new Error('No connection to Slack stands.');
+      if (own.size === 0) throw new CheckFailedError('No connection to Slack stands.');
     },
     /** Slack counts only when it greets a new connection, so ours is renewed. */
     async requireNoOther(): Promise<undefined> {
@@ -25,7 +26,7 @@ export function watchConnections(client: SocketModeReceiver['client']) {
       await client.start();
       const isShared = all > own.size;
       old.disconnect();
-      if (isShared) throw new Error(SHARED);
+      if (isShared) throw new CheckFailedError(SHARED);
     },
   };
 }

@@ -13,7 +13,7 @@ import {
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
 import type { Log } from '../../monitoring/log.ts';
 import { deepest, reasonOf } from '../../request/sentence.ts';
-import { getErrorCode, SlackError } from '../../run/errors.ts';
+import { getErrorCode, SetupError, SlackError } from '../../run/errors.ts';
 
 export interface SlackClients {
   /** For what a person waits for: short time limit, never queued behind progress, a rate limit is an error at once. */
@@ -49,8 +49,15 @@ export class SlackClient extends WebClient {
   }
 
   override apiCall(...call: Parameters<WebClient['apiCall']>) {
-    return this.#make('slack', call[0], () => super.apiCall(...call));
+    return this.#make('slack', call[0], () => super.apiCall(...call).catch(rethrowAsRequestError));
   }
+}
+
+/** The SDK does not wrap a timeout or a broken connection that occurs while it reads the response body. */
+function rethrowAsRequestError(error: unknown): never {
+  const isTransportError =
+    error instanceof DOMException || (error instanceof TypeError && error.cause !== undefined);
+  throw isTransportError ? new WebAPIRequestError(error) : error;
 }
 
 export function dispatcherOf(proxy: SlackAccess['proxy']): Dispatcher | undefined {
@@ -135,9 +142,10 @@ export function retryAfter(error: unknown): number | undefined {
 
 const SDK_ERRORS = [WebAPIPlatformError, WebAPIRateLimitedError, WebAPIRequestError, WebAPIHTTPError];
 
-/** Wraps an error of Slack's Web API in a {@link SlackError}, and returns any other error unchanged. */
+/** Wraps an error of Slack's Web API or Socket Mode in a {@link SlackError}, and returns any other error unchanged. */
 export function wrapSlackError(error: unknown): unknown {
-  if (!SDK_ERRORS.some((type) => error instanceof type)) return error;
+  const isSocketError = getErrorCode(error).startsWith('slack_socket_mode_');
+  if (!isSocketError && !SDK_ERRORS.some((type) => error instanceof type)) return error;
   return new SlackError('A call to Slack failed.', { cause: error });
 }
 
@@ -181,5 +189,7 @@ export async function signIn(client: WebClient, log: Log, signal: AbortSignal) {
 
 export function refusedToken(setting: 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN', error: unknown): Error {
   const why = `Slack does not take this token (${platformError(error) ?? reasonOf(error)})`;
-  return new Error(`${setting}: ${why}. Copy it again from the app at api.slack.com/apps, and start again.`);
+  return new SetupError(
+    `${setting}: ${why}. Copy it again from the app at api.slack.com/apps, and start again.`,
+  );
 }

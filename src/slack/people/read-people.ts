@@ -3,8 +3,9 @@ import type { WebClient } from '@slack/web-api';
 import { z } from 'zod';
 import { type Role, type Roster, whyNotInRole } from '../../request/who-may.ts';
 import { cachedBy } from '../../run/cache.ts';
+import { SlackError } from '../../run/errors.ts';
 import type { People } from '../../run/ports.ts';
-import { platformError } from '../connection/clients.ts';
+import { platformError, wrapSlackError } from '../connection/clients.ts';
 
 export interface PeopleSettings {
   readonly channel: string;
@@ -12,6 +13,8 @@ export interface PeopleSettings {
   /** Everybody in the channel where there is no list. */
   readonly requesters?: Roster | undefined;
   readonly approvers?: Roster | undefined;
+  /** Receives the error of a lookup whose result is therefore unknown. */
+  onError?(error: unknown): void;
 }
 
 /** One click asks several times. Older answers do not count: somebody who has just left must not approve. */
@@ -27,11 +30,22 @@ export function createPeople(client: WebClient, settings: PeopleSettings): Peopl
       isFullMember: () => isFullMember(person),
       isInGroup: async (id) => (await group(id)).includes(person),
     });
+  const reportAndReturn =
+    <T>(fallback: T) =>
+    (error: unknown) => {
+      const isMalformed = error instanceof z.ZodError;
+      settings.onError?.(
+        isMalformed
+          ? new SlackError('Slack sent an incomplete response.', { cause: error })
+          : wrapSlackError(error),
+      );
+      return fallback;
+    };
   return {
-    whyNot: (person, role) => whyNot(person, role).catch(() => 'unknown'),
+    whyNot: (person, role) => whyNot(person, role).catch(reportAndReturn('unknown' as const)),
     async peopleIn(ids) {
       const people = await Promise.all(
-        ids.map((id) => (id.startsWith('S') ? group(id).catch(() => []) : [id])),
+        ids.map((id) => (id.startsWith('S') ? group(id).catch(reportAndReturn([])) : [id])),
       );
       return [...new Set(people.flat())];
     },

@@ -1,0 +1,25 @@
+/** A bug behind a command or a modal is logged with its stack, and users see only that there was an internal error. */
+import { expect, it, onTestFinished } from 'vitest';
+import { openScene } from '../support/scene.ts';
+
+it.each([
+  ['a command', '/moveout list'],
+  ['the status of an OCP', '/moveout status hz'],
+  ['doctor', '/moveout doctor'],
+  ['the form', '/moveout payments'],
+])('reports a TypeError behind %s as an internal error', async (_, command) => {
+  const listClusters = () => Promise.reject(new TypeError('injected bug'));
+  const scene = await openScene({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
+  onTestFinished(scene.stop);
+  const { ada } = scene;
+  const readShown = async () =>
+    JSON.stringify([await ada.messages(), await ada.directMessages(), (await ada.workspace()).views]);
+
+  await ada.command(command);
+  await expect.poll(readShown, { timeout: 30_000 }).toContain('internal error');
+  expect(await readShown()).not.toContain('injected');
+  const lines = scene.log().trim().split('\n');
+  expect(lines.map((line) => JSON.parse(line))).toContainEqual(
+    expect.objectContaining({ level: 'error', stack: expect.stringContaining('injected bug') }),
+  );
+});

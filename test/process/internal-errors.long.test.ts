@@ -1,0 +1,94 @@
+/** Internal errors in the minified build, injected by preloading a script that breaks a built-in function. */
+import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { type BotProcess, startBot } from '../support/bot-process.ts';
+import { cardWith, press } from '../support/cards.ts';
+import { freePort } from '../support/free-port.ts';
+import { Person } from '../support/person.ts';
+import { askToMove } from '../support/scene.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const PAGE = /http:\/\/127\.0\.0\.1:\d+\//;
+const PASSWORD = 'hunter-two';
+const THROW = `throw new TypeError('injected bug', { cause: new Error('injected cause xoxb-${PASSWORD}') })`;
+
+/** Starts a copy of `dist`, so that the sources are out of its reach. */
+async function startWithPreload(script: string, env: Record<string, string> = {}): Promise<BotProcess> {
+  const cwd = await temporaryFolder();
+  await cp('dist', join(cwd, 'dist'), { recursive: true });
+  await writeFile(join(cwd, 'preload.mjs'), script);
+  const NODE_OPTIONS = '--import ./preload.mjs';
+  const settings = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: cwd };
+  const bot = startBot({ ...settings, NODE_OPTIONS, ...env }, { cwd });
+  onTestFinished(async () => {
+    bot.kill('SIGKILL');
+    await bot.exited;
+  });
+  return bot;
+}
+
+async function readLoggedStack(bot: BotProcess): Promise<string> {
+  const { stack } = JSON.parse(await bot.says(/^\{"level":"error".*\}$/m, { timeoutMs: 60_000 }));
+  expect(stack).toMatch(/TypeError: injected bug\n.*\nCaused by: Error: injected cause/s);
+  expect(bot.stderr()).not.toContain(PASSWORD);
+  return stack;
+}
+
+/** Returns the source line that the first frame in `src` points to. */
+async function readThrowingLine(stack: string): Promise<string | undefined> {
+  const [, file = '', line] = /[ (](src\/[\w/-]+\.ts):(\d+):\d+/.exec(stack) ?? [];
+  expect(file).not.toBe('');
+  return (await readFile(file, 'utf8')).split('\n')[Number(line) - 1];
+}
+
+it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async () => {
+  // Only observations have `isThere`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
+  const script = `const { toSorted } = Array.prototype;
+    Array.prototype.toSorted = function (by) {
+      if ('isThere' in Object(this[0])) ${THROW};
+      return toSorted.call(this, by);
+    };
+    process.on('SIGUSR2', () => (Array.prototype.toSorted = toSorted));`;
+  const port = await freePort();
+  const bot = await startWithPreload(script, { MOVEOUT_METRICS_PORT: String(port) });
+  const url = await bot.says(PAGE);
+  const ada = new Person(url, 'U0ADA');
+  const card = await askToMove(ada, 'payments');
+  await press(new Person(url, 'U0GRACE'), card, 'approve');
+
+  expect(await readThrowingLine(await readLoggedStack(bot))).toContain('toSorted');
+  await ada.waitForChange(card, /internal error/, { timeoutMs: 60_000 });
+  const alert = await ada.waitForReply(card, /internal error/, { timeoutMs: 60_000 });
+  expect(alert.text).toContain('<@U0ADA>');
+  expect(JSON.stringify(await ada.messages())).not.toContain('injected');
+  const health = await fetch(`http://127.0.0.1:${port}/healthz`);
+  expect(health.status).toBe(503);
+  expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
+
+  bot.kill('SIGUSR2');
+  await cardWith(ada, 'elsewhere', card, { timeoutMs: 90_000 });
+});
+
+it('logs a bug during startup with its source line, and exits', async () => {
+  const bot = await startWithPreload(`import fs from 'node:fs/promises';
+    import { syncBuiltinESMExports } from 'node:module';
+    fs.mkdtemp = () => { ${THROW}; };
+    syncBuiltinESMExports();`);
+  expect(await readThrowingLine(await readLoggedStack(bot))).toContain('mkdtemp');
+  expect((await bot.exited).code).toBe(1);
+});
+
+it('logs an uncaught exception with its stack, and exits', async () => {
+  const bot = await startWithPreload(`process.on('SIGUSR2', () => { ${THROW}; });`);
+  await bot.says(PAGE);
+  bot.kill('SIGUSR2');
+  await readLoggedStack(bot);
+  expect((await bot.exited).code).toBe(1);
+});
+
+it('ships source maps without the path of the build directory', async () => {
+  const maps = (await readdir('dist')).filter((name) => name.endsWith('.map'));
+  expect(maps).not.toEqual([]);
+  for (const name of maps) expect(await readFile(join('dist', name), 'utf8')).not.toContain(process.cwd());
+});
