@@ -84,6 +84,7 @@ export const OCEANBASE: Engine = {
 const ODD_DEFAULTS = [
   "autocommit = 0, global sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES'",
   'transaction isolation level serializable',
+  'sql_safe_updates = 1',
 ];
 
 export type DatabaseServer = Awaited<ReturnType<typeof startDatabase>>;
