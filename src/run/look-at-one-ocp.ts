@@ -40,11 +40,11 @@ export async function lookAt(job: Looking, side: Side, limitMs: number): Promise
         // Only the new OCP needs the id: the old one still lists the servers that the request names.
         const id = side === 'new' ? part.notes.ids[key]?.new : undefined;
         const record = await findIn(ocp, clusters, move, id);
+        const isEmpty = clusters.length === 0 && part.knownPlaces[key] === side;
         const seen =
           record === undefined
-            ? await withoutRecord(job, side, ocp, move)
+            ? await withoutRecord(job, side, ocp, { key, isEmpty })
             : await withRecord(job, side, ocp, record);
-        const isEmpty = clusters.length === 0 && part.knownPlaces[key] === side;
         return { ocp: name, side, key, record, isEmpty, ...seen };
       }),
     );
@@ -57,10 +57,19 @@ export async function lookAt(job: Looking, side: Side, limitMs: number): Promise
 type Seen = Pick<Found, 'isThere' | 'task' | 'fault' | 'isSilent'>;
 
 /** If its hosts there still carry the cluster, our user may just not see it in the list. */
-async function withoutRecord({ part }: Looking, side: Side, ocp: Ocp, move: Move): Promise<Seen> {
-  const key = clusterKey(move);
-  if (!isDue(part, key, side)) return { isThere: false };
-  const services = (await ocp.leftovers()).hosts.flatMap((host) => host.services);
+async function withoutRecord(
+  { part }: Looking,
+  side: Side,
+  ocp: Ocp,
+  { key, isEmpty }: { readonly key: string; readonly isEmpty: boolean },
+): Promise<Seen> {
+  // Only a successful move-out explains an empty list. Otherwise the OCP may be starting, or hiding everything.
+  const isUnexplained = isEmpty && !(part.call.is === 'succeeded' && part.call.step.cluster === key);
+  if (!isUnexplained && !isDue(part, key, side)) return { isThere: false };
+  const { hosts } = await ocp.leftovers();
+  if (isUnexplained && hosts.length === 0)
+    return { isThere: undefined, isSilent: true, fault: `OCP ${ocp.name} lists no clusters and no hosts.` };
+  const services = hosts.flatMap((host) => host.services);
   if (!services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key)) return { isThere: false };
   const fault = `OCP ${ocp.name} does not show ${key} to Moveout's user, and has it on its hosts.`;
   return { isThere: undefined, fault };

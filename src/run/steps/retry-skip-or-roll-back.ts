@@ -14,7 +14,7 @@ import { failureOf, type Job, later, ocpAt, type StepResult } from '../world.ts'
 type TaskCall = Extract<Call, { is: 'task' }>;
 
 /** Why the task failed: the end of the failed subtask's log, since nobody should have to look for it. */
-export async function whyTaskFailed({ world, request, part }: Job, task: Task, step: Step) {
+export async function whyTaskFailed({ world, request, part, last }: Job, task: Task, step: Step) {
   const ocp = ocpAt(world, request, step.ocp);
   const id = task.clusterId ?? part.notes.ids[step.cluster]?.[step.ocp] ?? moveIn(part, step.cluster).id;
   // The failure is reported even if its details cannot be read.
@@ -40,7 +40,8 @@ export async function whyTaskFailed({ world, request, part }: Job, task: Task, s
   const what =
     first === undefined ? `Task ${task.id} of OCP ${ocp.name}` : `OCP's step ${subtaskName(first)}`;
   const message = cause === undefined ? `${what} failed.` : `${what} failed: ${cause.replace(/\.?$/, '.')}`;
-  const isGone = (step.name === 'leave' && cluster === undefined) || undefined;
+  const isUnmanaged = cluster === undefined && last.places?.[step.cluster] === 'neither';
+  const isGone = (step.name === 'leave' && isUnmanaged) || undefined;
   return {
     failure: { message, kind: failed[0]?.fault },
     task: { prohibitRollback: task.prohibitRollback, subtasks, isGone },
