@@ -1,6 +1,8 @@
 /** Reads OCP's record of a backup strategy: the settings that another OCP accepts, and a summary for people. */
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { Backups } from '../run/ocp-port.ts';
+import { encodeUnreadScope, isClusterScope, parseBackupScope } from '../request/backup-scope.ts';
+import type { BackupStrategy, Backups } from '../run/ocp-port.ts';
 
 const schedule = z.looseObject({
   backupScheduleMode: z.string(),
@@ -45,18 +47,45 @@ export function toBackups(data: unknown, tenant = ''): Backups {
   const read = strategyRecord.safeParse(data);
   if (!read.success) return unreadBackup(tenant, z.core.toDotPath(read.error.issues[0]?.path ?? []));
   const { backupDimension, secondaryBackupEnabled, ...settings } = read.data;
-  if (tenant !== '' && backupDimension === 'CLUSTER') return joinBackups([]);
+  if (!isClusterScope(tenant) && backupDimension === 'CLUSTER') return joinBackups([]);
   const isKeyMissing = !hasKey(settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo);
   // OCP does not tell how its second copy is made.
-  const unread = secondaryBackupEnabled === true ? [`the second copy of ${ownerOf(tenant)}`] : [];
+  const unread =
+    secondaryBackupEnabled === true
+      ? [encodeUnreadScope({ kind: 'second-copy', of: parseBackupScope(tenant) })]
+      : [];
   return { strategies: [{ tenant, settings, isKeyMissing, summary: inWords(settings) }], unread };
 }
 
 export function unreadBackup(tenant: string, fault?: string): Backups {
-  return { strategies: [], unread: [ownerOf(tenant)], fault };
+  return { strategies: [], unread: [encodeUnreadScope(parseBackupScope(tenant))], fault };
 }
 
-const ownerOf = (tenant: string) => tenant || 'the cluster';
+/** Whether two strategies have the same schedule and storage. OCP may mask keys and rename the storage, so those do not count. */
+export function isSameStrategy(first: BackupStrategy, second: BackupStrategy): boolean {
+  const identity = identifyStrategy(first);
+  return identity !== undefined && isDeepStrictEqual(identity, identifyStrategy(second));
+}
+
+function identifyStrategy({ settings }: BackupStrategy) {
+  const parsed = backupSettings.safeParse(settings);
+  if (!parsed.success) return undefined;
+  const { obBackupScheduleConfig: plan, obBackupServiceStorageConfig } = parsed.data;
+  const { backupStorageType, storageUrl } = obBackupServiceStorageConfig.obBackupStorageBaseInfo;
+  return {
+    scheduleMode: plan.backupScheduleMode,
+    days: plan.dayAndDataBackupModelMap,
+    time: withoutSeconds(plan.backupScheduleTime),
+    hasLogBackup: plan.startLogBackup === true,
+    retentionDays: plan.cleanEnabled ? plan.backupDataRetentionDays : undefined,
+    isPaused: plan.backupScheduleEnabled === false,
+    storage: [backupStorageType, withoutKeys(storageUrl)],
+  };
+}
+
+function withoutSeconds(time: string): string {
+  return time.replace(/^(\d\d:\d\d)[\d:.]*/, '$1 ').trim();
+}
 
 export function joinBackups(all: readonly Backups[]): Backups {
   return {
@@ -98,7 +127,7 @@ function inWords(settings: z.infer<typeof backupSettings>): string {
   const modes = [...new Set(days.map(([, mode]) => mode))];
   return [
     ...modes.map((mode) => `${mode.replace('_BACKUP', '').toLowerCase()} on ${LIST.format(daysOf(mode))}`),
-    plan.backupScheduleTime.replace(/^(\d\d:\d\d)[\d:.]*/, '$1 ').trim(),
+    withoutSeconds(plan.backupScheduleTime),
     plan.startLogBackup && 'logs',
     plan.cleanEnabled && plan.backupDataRetentionDays && `kept ${plan.backupDataRetentionDays} days`,
     `${kindOf(backupStorageType)} ${withoutKeys(storageUrl)}`,

@@ -2,6 +2,7 @@
 import PQueue from 'p-queue';
 import { z } from 'zod';
 import { maskerOf } from '../monitoring/log.ts';
+import { encodeBackupScope, isClusterScope } from '../request/backup-scope.ts';
 import {
   type BackupOutcome,
   type BackupStrategy,
@@ -12,7 +13,7 @@ import {
 } from '../run/ocp-port.ts';
 import { anyText, secretsOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
-import { joinBackups, toBackups, unreadBackup } from './backup-strategy.ts';
+import { isSameStrategy, joinBackups, toBackups, unreadBackup } from './backup-strategy.ts';
 import { refusalSentence } from './fault-kind.ts';
 import { readList, type TenantRecord, tenantRecord } from './records.ts';
 
@@ -45,7 +46,7 @@ export function backupCalls(api: OcpApi, readVersion: () => Promise<number>) {
   async function create(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
     const { tenant, isKeyMissing } = strategy;
     if (isKeyMissing) return { refused: 'The storage key must be typed there.' };
-    if (tenant === '') return set(api, pathOf(clusterId), strategy);
+    if (isClusterScope(tenant)) return set(api, pathOf(clusterId), strategy);
     if ((await readVersion()) < FOR_TENANTS)
       return { refused: `Before V4.3.2, OCP ${ocp} takes strategies of tenants in its console only.` };
     const found = (await tenantsOf(api, clusterId)).find(({ name }) => name === tenant);
@@ -57,7 +58,7 @@ export function backupCalls(api: OcpApi, readVersion: () => Promise<number>) {
   return {
     async readBackups(clusterId: number, withNewest = false) {
       const ofTenants = readTenants(clusterId, withNewest).catch((error: unknown) =>
-        unreadBackup('every tenant', refusalIn(error).message),
+        unreadBackup(encodeBackupScope({ kind: 'all-tenants' }), refusalIn(error).message),
       );
       const all = await Promise.all([readStrategy(api, pathOf(clusterId)), ofTenants]);
       return { ...all[1], ...joinBackups(all) };
@@ -115,7 +116,8 @@ const result = z.object({
 const answer = z.object({ backupObjectOpsResultList: z.array(result).min(1) });
 
 /** Sends the strategy once. After a refusal or a lost answer, it still counts as set if OCP lists it. */
-async function set(api: OcpApi, path: string, { tenant, settings, summary }: BackupStrategy) {
+async function set(api: OcpApi, path: string, strategy: BackupStrategy) {
+  const { tenant, settings } = strategy;
   const call = { method: 'POST', path: `${path}/${STRATEGY}` } as const;
   try {
     const done = answer.safeParse(await api.post(call.path, settings)).data?.backupObjectOpsResultList[0];
@@ -127,7 +129,7 @@ async function set(api: OcpApi, path: string, { tenant, settings, summary }: Bac
   } catch (error) {
     if (!(error instanceof OcpFault)) throw error;
     const { strategies } = await readStrategy(api, path, tenant);
-    if (!strategies.some((one) => one.summary === summary)) throw error;
+    if (!strategies.some((listed) => isSameStrategy(listed, strategy))) throw error;
     return { set: {} };
   }
 }

@@ -1,11 +1,12 @@
 /** The record that Moveout keeps of each cluster: what it had before it moved, and where it is. It outlives the request. */
 import { z } from 'zod';
+import { encodeBackupScope } from './backup-scope.ts';
 import { type ClusterIdentity, clusterKey } from './cluster.ts';
 import type { Place, Side, Terms } from './events.ts';
 import type { RequestPart } from './part-history.ts';
 
 const keptStrategy = z.object({
-  /** '' is the cluster's own. */
+  /** The key of its scope; see `backup-scope.ts`. */
   tenant: z.string(),
   /** In words, as it last ran; absent if no OCP has reported it. */
   summary: z.string().optional(),
@@ -46,16 +47,13 @@ export const clusterRecordSchema = z.object({
 /** One for each cluster that Moveout moves. The settings of its strategies are sealed beside it. */
 export type KeptCluster = Readonly<z.infer<typeof clusterRecordSchema>>;
 
-/** Whether this names a group, such as `every tenant`. Names of tenants have no spaces. */
-export function isGroup(owner: string): boolean {
-  return /\s/.test(owner);
-}
-
 /** Updates the record before the cluster leaves. It keeps strategies from earlier moves that this OCP does not show. */
 export function recordBeforeLeaving(before: KeptCluster | undefined, now: KeptCluster): KeptCluster {
   const current = new Map(now.strategies.map((one) => [one.tenant, one]));
   const isUnread = (tenant: string) =>
-    [tenant, 'every tenant'].some((owner) => current.has(owner) && current.get(owner)?.summary === undefined);
+    [tenant, encodeBackupScope({ kind: 'all-tenants' })].some(
+      (owner) => current.has(owner) && current.get(owner)?.summary === undefined,
+    );
   const known = (before?.strategies ?? []).map((one): KeptStrategy => {
     const newer = current.get(one.tenant);
     if (newer?.summary !== undefined) return newer;
@@ -68,6 +66,31 @@ export function recordBeforeLeaving(before: KeptCluster | undefined, now: KeptCl
 export function recordAfterLeaving(before: KeptCluster, leftAt: string): KeptCluster {
   const { byHand: _, elsewhere: _said, ...kept } = before;
   return { ...kept, leftAt, places: { [kept.from]: false } };
+}
+
+/**
+ * Applies a confirmed observation to a tracked cluster, and notes when someone moved it out in a console.
+ *
+ * @param managedBy The OCPs that were seen to manage it.
+ */
+export function applyObservation(
+  cluster: KeptCluster,
+  { places, managedBy }: { readonly places: KeptCluster['places']; readonly managedBy: readonly string[] },
+  now: Date,
+): KeptCluster {
+  const { from, isMoving, byHand, leftAt } = cluster;
+  const wasInSource = cluster.places[from] === true && !isMoving && byHand === undefined;
+  // An unreachable source still counts as having it, which must not renew the time on every check.
+  const hasLeft = !managedBy.includes(from) && (places[from] === false || leftAt === undefined);
+  return wasInSource && hasLeft ? { ...cluster, places, leftAt: now.toISOString() } : { ...cluster, places };
+}
+
+/** Whether the cluster left its source while this was its latest request, through Moveout or in a console. */
+export function hasLeftDuring(
+  { id, requestedAt }: { readonly id: string; readonly requestedAt: string },
+  { request, leftAt }: KeptCluster,
+): boolean {
+  return request === id && leftAt !== undefined && leftAt >= requestedAt;
 }
 
 /** Updates the record of a cluster to what its part has done. */

@@ -2,10 +2,10 @@
 import { HOUR_MS } from '../request/calendar.ts';
 import { pastMovesOf } from '../request/how-long.ts';
 import { dueOf } from '../request/reminder-and-deadlines.ts';
-import { hasEnded, type MoveRequest, mayNeedSomething } from '../request/request.ts';
-import { checkNeeds } from './check-needs.ts';
+import { hasEnded, type MoveRequest } from '../request/request.ts';
+import { canHaveFollowUps, checkNeeds } from './check-needs.ts';
 import { forgetSecrets } from './keep-and-delete-secrets.ts';
-import { recordApproved } from './record-clusters.ts';
+import { recordApproved, trackMissingClusters } from './record-clusters.ts';
 import { later, type World } from './world.ts';
 
 /** Gives the time of the next pass. */
@@ -17,6 +17,7 @@ export async function advanceRequest(world: World, id: string): Promise<Date | u
     // Runs each time, so that no caller has to report a change.
     await forgetSecrets(world.vault, request);
     await recordApproved(world, request);
+    await trackMissingClusters(world, request);
     let isUnsure = false;
     for (const part of request.parts) isUnsure = (await checkNeeds(world, request, part)) || isUnsure;
     const secondLook = isUnsure ? later(world, world.pace.surprise) : undefined;
@@ -36,7 +37,7 @@ async function archiveWhenDone(world: World, request: MoveRequest): Promise<Date
   world.pastMoves.set(id, pastMovesOf(request));
   const { postedSeq, isMorningOver } = await world.store.cursor(id);
   if (postedSeq < seq) return later(world, world.pace.watch);
-  if (request.parts.some(mayNeedSomething) && !isMorningOver) return later(world, HOUR_MS);
+  if (canHaveFollowUps(world, request) && !isMorningOver) return later(world, HOUR_MS);
   await world.store.archive(id);
   return undefined;
 }

@@ -2,20 +2,26 @@
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import {
+  encodeBackupScope,
+  isClusterScope,
+  normalizeBackupScope,
+  parseBackupScope,
+} from '../request/backup-scope.ts';
+import {
   type ClusterSummary,
   clusterKey,
   isAtRest,
   type Listing,
   listedClusters,
 } from '../request/cluster.ts';
-import type { KeptCluster } from '../request/cluster-record.ts';
+import { applyObservation, hasLeftDuring, type KeptCluster } from '../request/cluster-record.ts';
 import { type Need, needsOf, recordAfterLook, type SeenBackup, type SeenCluster } from '../request/needs.ts';
 import type { RequestPart } from '../request/part-history.ts';
-import type { MoveRequest } from '../request/request.ts';
+import { type MoveRequest, mayNeedSomething } from '../request/request.ts';
 import { seenIn } from './ocp-has-cluster.ts';
 import type { Backups, Ocp } from './ocp-port.ts';
 import { readListing } from './read-facts.ts';
-import { followPart, recordOf, tenantOf } from './record-clusters.ts';
+import { followPart, recordOf, trackMissingClusters } from './record-clusters.ts';
 import { needsSecondLook } from './second-look.ts';
 import { ocpNamed, sinceWhen, type World } from './world.ts';
 
@@ -76,8 +82,10 @@ async function checkClusters(world: World, wanted = world.clusters.all()): Promi
       world.checked.set(kept.id, { ...last, surprise });
       return;
     }
-    if (!isDeepStrictEqual(places, kept.places))
-      await world.clusters.change(kept.id, (known) => known && { ...known, places });
+    const apply = (known: KeptCluster) =>
+      applyObservation(known, { places, managedBy: seen.ocps }, world.clock.now());
+    if (!isDeepStrictEqual(apply(kept), kept))
+      await world.clusters.change(kept.id, (known) => known && apply(known));
     world.checked.set(kept.id, { seen, at: world.clock.now() });
   };
   await new PQueue({ concurrency: CHECKS_AT_ONCE }).addAll(wanted.map((kept) => () => check(kept)));
@@ -88,6 +96,30 @@ export async function checkOpenNeeds(world: World): Promise<void> {
   const open = needsNow(world).flatMap(({ kept, needs }) => (needs.length > 0 ? kept : []));
   await checkClusters(world, open);
   for (const request of new Set(open.map((kept) => kept.request))) world.jobs.publish(request);
+  scheduleSecondObservations(world);
+}
+
+/** Wakes each request, even an archived one, that has an unconfirmed observation. It observes again after a minute. */
+function scheduleSecondObservations(world: World): void {
+  for (const { kept, isUnsure } of needsNow(world)) if (isUnsure) world.jobs.wake(kept.request);
+}
+
+/** Whether a request can have follow-ups: one of its clusters has left its source, or was handed off. */
+export function canHaveFollowUps({ clusters }: Pick<World, 'clusters'>, request: MoveRequest): boolean {
+  return request.parts.some(mayNeedSomething) || clusters.all().some((kept) => hasLeftDuring(request, kept));
+}
+
+/**
+ * Checks where the clusters of an ended request are now.
+ *
+ * @returns `unconfirmed` while an unexpected location awaits its second observation.
+ */
+export async function checkLocations(world: World, request: MoveRequest): Promise<'checked' | 'unconfirmed'> {
+  await trackMissingClusters(world, request);
+  for (const part of request.parts) await followPart(world, request, part);
+  const tracked = world.clusters.all().filter((kept) => kept.request === request.id);
+  await checkClusters(world, tracked);
+  return tracked.some(({ id }) => world.checked.get(id)?.surprise !== undefined) ? 'unconfirmed' : 'checked';
 }
 
 /** Checks what the clusters of an ended part need. Safe to repeat; gives whether a second look is needed. */
@@ -155,14 +187,16 @@ async function findThere(world: World, kept: KeptCluster, listing: Listing) {
 
 function seenBackups({ strategies: had }: KeptCluster, backups: Backups): ReadonlyMap<string, SeenBackup> {
   const { strategies, unread, isForEvery, waiting = [] } = backups;
-  const unreadTenants = unread.includes('every tenant')
-    ? had.map(({ tenant }) => tenant).filter(Boolean)
+  const areTenantsUnread = unread.some((key) => parseBackupScope(key).kind === 'all-tenants');
+  const unreadTenants = areTenantsUnread
+    ? had.map(({ tenant }) => tenant).filter((key) => !isClusterScope(key))
     : [];
+  const covered = isForEvery ? ([{ kind: 'cluster' }, { kind: 'all-tenants' }] as const) : [];
   return new Map<string, SeenBackup>([
-    ...(isForEvery ? (['', 'every tenant'] as const) : []).map((owner) => [owner, 'on'] as const),
+    ...covered.map((scope) => [encodeBackupScope(scope), 'on'] as const),
     ...strategies.map(({ tenant }) => [tenant, 'on'] as const),
     ...waiting.map(({ tenant, newest }) => [tenant, newest] as const),
-    ...[...unread.map(tenantOf), ...unreadTenants].map((owner) => [owner, 'unread'] as const),
+    ...[...unread.map(normalizeBackupScope), ...unreadTenants].map((owner) => [owner, 'unread'] as const),
   ]);
 }
 
@@ -185,7 +219,5 @@ export async function checkAllClusters(world: World): Promise<void> {
     if (next === undefined) world.checked.delete(kept.id);
   }
   for (const id of active) world.jobs.publish(id);
-  // An open request does the second look at its clusters itself.
-  for (const { id, request } of world.clusters.all())
-    if (active.has(request) && world.checked.get(id)?.surprise) world.jobs.wake(request);
+  scheduleSecondObservations(world);
 }

@@ -121,7 +121,7 @@ export const backupStrategy = z.object({
 });
 export type BackupStrategy = Readonly<z.infer<typeof backupStrategy>>;
 
-/** `unread` names those whose strategy OCP does not tell: tenants, `the cluster` or `every tenant`. */
+/** `unread` holds the scopes whose strategy OCP did not report; see `request/backup-scope.ts`. */
 export interface Backups {
   readonly strategies: readonly BackupStrategy[];
   readonly unread: readonly string[];

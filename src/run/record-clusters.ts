@@ -1,6 +1,7 @@
 /** Records what a cluster has before it leaves an OCP, which then forgets it, and where its move has taken it. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { encodeBackupScope, normalizeBackupScope } from '../request/backup-scope.ts';
 import { clusterKey } from '../request/cluster.ts';
 import {
   type KeptCluster,
@@ -13,9 +14,10 @@ import { isWaiting } from '../request/part.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
 import { addressesOf, isSameCluster } from '../request/same-cluster.ts';
-import { findCluster } from './ocp-has-cluster.ts';
+import { findCluster, seenIn } from './ocp-has-cluster.ts';
 import { type BackupStrategy, backupStrategy, type Ocp } from './ocp-port.ts';
 import { Blocked, StoreFault, type Vault } from './ports.ts';
+import { readListing } from './read-facts.ts';
 import { ocpNamed, type World } from './world.ts';
 
 /** The strategies of a cluster with their settings, which may hold storage keys; none when they cannot be opened. */
@@ -31,11 +33,9 @@ async function readStrategies(vault: Vault, ocp: Ocp, clusterId: number, id: str
   if (strategies.length > 0) await vault.seal(id, JSON.stringify([...others, ...strategies]));
   return [
     ...strategies.map(({ tenant, summary }): KeptStrategy => ({ tenant, summary })),
-    ...unread.map((owner): KeptStrategy => ({ tenant: tenantOf(owner) })),
+    ...unread.map((owner): KeptStrategy => ({ tenant: normalizeBackupScope(owner) })),
   ];
 }
-
-export const tenantOf = (owner: string) => (owner === 'the cluster' ? '' : owner);
 
 export function recordOf({ clusters }: Pick<World, 'clusters'>, move: Move): KeptCluster | undefined {
   return clusters.all().find((one) => isSameCluster(move, one));
@@ -67,7 +67,9 @@ export async function recordApproved(world: World, request: MoveRequest): Promis
   const waiting = request.isApproved ? request.parts.filter(isWaiting) : [];
   for (const move of waiting.flatMap(({ moves }) => moves)) {
     const known = recordOf(world, move);
-    if (known !== undefined && !known.hasAll) continue;
+    // An earlier request keeps the record only while its follow-ups may be open.
+    const isReleased = known?.hasAll || (known?.request !== request.id && known?.leftAt === undefined);
+    if (!isReleased) continue;
     try {
       await recordCluster(world, request, ocpNamed(world, request.terms.ocp), move);
     } catch (error) {
@@ -76,6 +78,31 @@ export async function recordApproved(world: World, request: MoveRequest): Promis
       // An unread cluster is recorded at its move-out. If the OCP is silent, it would not answer for the others.
       if (!(error instanceof Blocked)) return;
     }
+  }
+}
+
+/**
+ * Starts tracking the untracked clusters of a closed request that their source no longer lists.
+ * Their backup strategies were never read, so they are recorded as unknown.
+ */
+export async function trackMissingClusters(world: World, request: MoveRequest): Promise<void> {
+  const untracked = request.parts
+    .filter(({ end }) => end === 'stays')
+    .flatMap(({ moves }) => moves)
+    .filter((move) => recordOf(world, move) === undefined);
+  const source = world.ocps.find(({ name }) => name === request.terms.ocp);
+  if (!request.isClosed || untracked.length === 0 || source === undefined) return;
+  const listing = await readListing(source, world.pace.answer);
+  if (!('clusters' in listing)) return;
+  for (const move of untracked) {
+    if ((await seenIn(source, listing.clusters, move))?.isThere !== false) continue;
+    const { name, obClusterId } = move;
+    const addresses = addressesOf(move);
+    const id = recordIdOf([clusterKey(move), ...addresses]);
+    const identity = { id, name, obClusterId, addresses, request: request.id, from: source.name };
+    const strategies = [{ tenant: encodeBackupScope({ kind: 'cluster' }) }];
+    const places = { [source.name]: true };
+    await world.clusters.change(id, (known) => known ?? { ...identity, strategies, places, isMoving: true });
   }
 }
 

@@ -145,6 +145,12 @@ describe('setting', () => {
     expect(await ocp.createBackup(5, own)).toEqual({ set: {} });
   });
 
+  it('recognizes its strategy even if an earlier version summarized it in other words', async () => {
+    const answer = refusal(400, 'BAK21001', 'there is one');
+    const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: answer, [`GET ${OF_CLUSTER}`]: data(RECORD) });
+    expect(await ocp.createBackup(5, { ...own, summary: 'weekly' })).toEqual({ set: {} });
+  });
+
   it('is refused when another strategy is there already', async () => {
     const other = {
       ...RECORD,

@@ -3,7 +3,8 @@ import { afterEach, expect, it } from 'vitest';
 import { StoreFault } from '../../src/run/ports.ts';
 import type { Bot } from '../../src/slack/bot.ts';
 import { createPublish } from '../../src/slack/thread/publish.ts';
-import { createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
+import { moveOutByHand } from '../support/between-ocps.ts';
+import { ADA, createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
 
 let run: RunWorld;
 afterEach(() => run.close());
@@ -74,4 +75,21 @@ it('alerts the operators once when the card cannot be rendered', async () => {
   await expect(publish(id)).rejects.toThrow(TypeError);
   await expect(publish(id)).rejects.toThrow(TypeError);
   expect(posted).toEqual([expect.stringMatching(new RegExp(`<@${GRACE}>.*internal error`))]);
+});
+
+it('confirms where a canceled cluster is before it posts the closing message', async () => {
+  run = await createRunWorld();
+  const id = await run.askInto(['payments'], {}, { start: { kind: 'at', at: '2026-11-09T10:00:00.000Z' } });
+  await run.pass(id);
+  const { publish, posted } = publisher();
+  await publish(id);
+  await moveOutByHand(run.local, 'payments:1001');
+  await run.act(id, ADA, 'cancel');
+  posted.length = 0;
+  expect(await publish(id)).toBeInstanceOf(Date);
+  expect(posted).toEqual([]);
+  run.wait(60_000);
+  await publish(id);
+  expect(posted).toEqual([expect.stringContaining('No OCP watches payments')]);
+  expect(posted.join()).not.toMatch(/stays in|Backups are on/);
 });

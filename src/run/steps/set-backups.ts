@@ -1,5 +1,6 @@
 /** Wherever a cluster arrives, it gets the backup strategies that it had: an OCP makes no backups without one. */
 
+import { isClusterScope } from '../../request/backup-scope.ts';
 import type { KeptCluster, KeptStrategy } from '../../request/cluster-record.ts';
 import type { Side } from '../../request/events.ts';
 import { ignoreOperationalError } from '../errors.ts';
@@ -38,6 +39,7 @@ async function setFor(
   const { id } = await findCluster(ocp, kept);
   const { strategies: there, unread } = await ocp.readBackups(id);
   // Set only what matches the signed record: the sealed settings may be an old copy with another storage.
+  // Both summaries were stored together and are never regenerated, so they serve as an opaque version token.
   const isWanted = ({ tenant, summary }: BackupStrategy) =>
     kept.strategies.some((one) => one.tenant === tenant && one.summary === summary) &&
     !there.some((one) => one.tenant === tenant);
@@ -45,8 +47,10 @@ async function setFor(
   const refusals = new Map<string, string | undefined>();
   let isWaiting = false;
   // Tenants first: else they get the cluster's.
-  for (const one of missing.toSorted((a, b) => Number(!a.tenant) - Number(!b.tenant))) {
-    if (one.tenant === '' && isWaiting && !isLate) continue;
+  for (const one of missing.toSorted(
+    (a, b) => Number(isClusterScope(a.tenant)) - Number(isClusterScope(b.tenant)),
+  )) {
+    if (isClusterScope(one.tenant) && isWaiting && !isLate) continue;
     const key = `${kept.id} ${one.tenant}`;
     const before = answers.get(key);
     const isAsked = before !== undefined && !('notReady' in before);

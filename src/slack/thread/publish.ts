@@ -1,7 +1,8 @@
 /** Makes Slack follow the events of a request: its card, the progress, and a line for each event that matters. */
 
 import { HOUR_MS } from '../../request/calendar.ts';
-import { fold, hasEnded, type MoveRequest, mayNeedSomething, partOnItsWay } from '../../request/request.ts';
+import { fold, hasEnded, type MoveRequest, partOnItsWay } from '../../request/request.ts';
+import { canHaveFollowUps, checkLocations } from '../../run/check-needs.ts';
 import { OperationalError } from '../../run/errors.ts';
 import { warningsOf } from '../../run/nothing-waits-forever.ts';
 import { type Cursor, type StoredRequest, StoreFault } from '../../run/ports.ts';
@@ -25,6 +26,9 @@ import { shownPart, stepLines } from './progress.ts';
 
 /** Slack allows some 50 edits a minute in a workspace, and cards and other requests need some, too. */
 const PROGRESS_EVERY_MS = 3_000;
+
+/** After this long, the closing message is posted even if a location is still unconfirmed. */
+const MAX_CONFIRMATION_MS = 10 * 60_000;
 
 type Place = NonNullable<Cursor['card']>;
 
@@ -60,6 +64,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     if (stored === undefined) return undefined;
     const { request } = stored;
     try {
+      if (await isLocationUnconfirmed(stored)) return later(world, world.pace.surprise);
       await follow(stored);
       postedAt.delete(noChannel(request));
     } catch (error) {
@@ -92,6 +97,20 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     }
   }
 
+  /** The closing message of a canceled or expired request names locations, so it waits until they are confirmed. */
+  async function isLocationUnconfirmed(stored: StoredRequest): Promise<boolean> {
+    const { request } = stored;
+    if (!request.isClosed || request.endedAt === undefined) return false;
+    const cursor = await cursorOf(request.id);
+    const isOverdue = world.clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
+    if (cursor.postedSeq >= request.seq || isOverdue) return false;
+    // The card must lose its buttons without waiting for an OCP.
+    const current = await showCard(stored, cursor);
+    if ((await checkLocations(world, request)) === 'checked') return false;
+    await showCard(stored, current);
+    return true;
+  }
+
   async function follow(stored: StoredRequest): Promise<void> {
     const { request } = stored;
     let cursor = await showCard(stored, await cursorOf(request.id));
@@ -118,7 +137,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
 
   async function sayMorning(request: MoveRequest, cursor: Cursor, place: Place): Promise<void> {
     const { morningAt = request.endedAt, isMorningOver } = cursor;
-    if (isMorningOver || morningAt === undefined || !request.parts.some(mayNeedSomething)) return;
+    if (isMorningOver || morningAt === undefined || !canHaveFollowUps(world, request)) return;
     const about = aboutNow(world);
     const morning = morningAfter(request, morningAt, about, world.admins);
     if (morning === undefined) return;

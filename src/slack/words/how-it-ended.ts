@@ -1,5 +1,5 @@
 /** The text about a move that has ended: where its clusters are now, and why some stay. */
-import { isOcpsOwn } from '../../request/cluster-record.ts';
+import { hasLeftDuring, isOcpsOwn } from '../../request/cluster-record.ts';
 import type { Move, Terms } from '../../request/events.ts';
 import { hasMoved } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
@@ -8,7 +8,7 @@ import { isSameCluster } from '../../request/same-cluster.ts';
 import { afterColon } from '../../request/sentence.ts';
 import { escapeText, person } from './mrkdwn.ts';
 import { type ClusterName, namesOf, ocpName, ocpNameAt, partName, routeText } from './names.ts';
-import { openNeeds } from './needs.ts';
+import { checkedOf, openNeeds } from './needs.ts';
 import type { About } from './time.ts';
 import { reasonText } from './why-it-stopped.ts';
 
@@ -57,9 +57,36 @@ function hasMovedByNow(request: MoveRequest, part: RequestPart, { checked = [] }
 
 /** The end of a sentence about a part that has ended: where its clusters are now. */
 export function placeText(request: MoveRequest, part: RequestPart, about: About): string {
-  if (!hasMovedByNow(request, part, about)) return endText(request, part);
+  if (!hasMovedByNow(request, part, about))
+    return describeConsoleMove(request, part, about) ?? endText(request, part);
   const again = movedAgain(request, part, about);
   return again ?? (part.end === 'by hand' ? `is in ${ocpName(request.terms.to)}.` : endText(request, part));
+}
+
+/** The clusters that Moveout left in the source, and that someone has since moved out in a console. */
+function listMovedInConsole(request: MoveRequest, part: RequestPart, about: About) {
+  if (part.end !== 'stays') return [];
+  return listTracked(request, part, about).filter(
+    ({ kept, ocp }) => hasLeftDuring(request, kept) && ocp !== request.terms.ocp,
+  );
+}
+
+function listTracked(request: MoveRequest, { moves }: RequestPart, about: About) {
+  return checkedOf(request, about).filter(({ kept }) => moves.some((move) => isSameCluster(move, kept)));
+}
+
+/** Where the clusters of an unstarted migration really are; undefined if nothing contradicts the source. */
+function describeConsoleMove(request: MoveRequest, part: RequestPart, about: About): string | undefined {
+  if (part.end !== 'stays') return undefined;
+  const { terms } = request;
+  const lead = `was not migrated by Moveout: ${whyItStays(request, part)}`;
+  const locations = listMovedInConsole(request, part, about).map(({ kept, ocp }) => {
+    const location = ocp === undefined ? `no longer in ${ocpName(terms.ocp)}` : `in ${ocpName(ocp)}`;
+    return `Someone moved ${namesOf(terms, [kept])} in a console, and it is ${location}.`;
+  });
+  if (locations.length > 0) return [lead, ...locations].join(' ');
+  const isUnconfirmed = listTracked(request, part, about).some(({ isUnsure }) => isUnsure);
+  return isUnconfirmed ? `${lead} It may have been moved in a console; Moveout is checking.` : undefined;
 }
 
 /** It is where this request should take it. */
@@ -96,6 +123,7 @@ export function together<P extends { readonly moves: readonly ClusterName[] }>(
 export function markOf(request: MoveRequest, part: RequestPart, about: About): string {
   if (hasMovedByNow(request, part, about)) return openNeeds(request, about, part).length > 0 ? '⚠' : '✅';
   if (part.end === 'by hand') return '⚠';
+  if (part.end === 'stays' && openNeeds(request, about, part).length > 0) return '⚠';
   if (part.end === 'back') return '↩️';
   return request.closed?.how === 'expired' ? '⌛' : '🚫';
 }
@@ -144,8 +172,14 @@ function whyItStays(request: MoveRequest, part: RequestPart): string {
 }
 
 /** The clusters that are in the old OCP at the end and may leave it, also those that were left out at first. */
-export function stayingOf({ terms, parts }: MoveRequest, { checked = [] }: About) {
-  const stay = parts.filter(({ end }) => end === 'stays' || end === 'back').flatMap(({ moves }) => moves);
+export function stayingOf(request: MoveRequest, about: About) {
+  const { terms, parts } = request;
+  const { checked = [] } = about;
+  const moved = parts.flatMap((part) => listMovedInConsole(request, part, about));
+  const stay = parts
+    .filter(({ end }) => end === 'stays' || end === 'back')
+    .flatMap(({ moves }) => moves)
+    .filter((move) => !moved.some(({ kept }) => isSameCluster(move, kept)));
   const records = checked.map(({ kept }) => kept);
   return [...stay, ...terms.leftOut].filter((one) => !isOcpsOwn(records, { ...one, ocp: terms.ocp }));
 }

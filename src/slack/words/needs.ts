@@ -1,6 +1,7 @@
 /** What clusters need after a move, in words: for the card, the thread, lists and App Home. */
+import { parseBackupScope } from '../../request/backup-scope.ts';
 import { clusterKey } from '../../request/cluster.ts';
-import { isGroup, type KeptCluster, type KeptStrategy } from '../../request/cluster-record.ts';
+import type { KeptCluster, KeptStrategy } from '../../request/cluster-record.ts';
 import type { Need } from '../../request/needs.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import type { MoveRequest } from '../../request/request.ts';
@@ -56,7 +57,10 @@ function needText(kind: Broken, all: readonly Lack[], among: Among, about: About
   const shown = ocpsOf(own);
   const shownNames = [...names.slice(0, most), ...(hidden > 0 ? [`${hidden} more`] : [])].join(', ');
   const [tenant, ...others] = own.map(({ need }) => tenantWith(need));
-  const below = tenant && !isGroup(tenant) && others.length === 0 ? ` > ${escapeText(tenant, 80)}` : '';
+  const below =
+    tenant && parseBackupScope(tenant).kind === 'tenant' && others.length === 0
+      ? ` > ${escapeText(tenant, 80)}`
+      : '';
   return [SAYS[kind](shownNames, shown, `${shown}, Backup & Recovery${below}`)];
 }
 
@@ -127,7 +131,10 @@ function tenantWith(need: Need): string | undefined {
 
 /** `loyalty (tenant points)`, or `shop (every tenant)` if OCP does not tell the tenants one by one. */
 export function withTenant(name: string, tenant = ''): string {
-  return tenant === '' ? name : `${name} (${isGroup(tenant) ? '' : 'tenant '}${escapeText(tenant, 80)})`;
+  const { kind } = parseBackupScope(tenant);
+  return kind === 'cluster'
+    ? name
+    : `${name} (${kind === 'tenant' ? 'tenant ' : ''}${escapeText(tenant, 80)})`;
 }
 
 /** `It had these backups: full on Tuesday, 02:15.`, and why an OCP did not take that. */
