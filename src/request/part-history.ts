@@ -5,7 +5,10 @@ import { mayHaveLeft, type Part } from './part.ts';
 type Stop = Omit<Extract<PartEvent, { type: 'stopped' }>, 'type'> & {
   /** The number of the event: a click carries it, and is refused when another failure has come since. */
   readonly seq: number;
+  /** When it failed. For a repeated failure to start, when the first one happened. */
   readonly at: string;
+  /** The migration had already failed to start since the last operator decision. */
+  readonly isRepeat?: true;
   readonly ocp?: Side | undefined;
 };
 
@@ -19,6 +22,8 @@ interface Notes {
   readonly by?: string;
   readonly reason?: string | undefined;
   readonly stop?: Stop;
+  /** When it first failed to start since the last operator decision. */
+  readonly firstFailureAt?: string | undefined;
   readonly decisions: readonly { readonly by: string; readonly at: string; readonly what: Way | 'skip' }[];
   /** The clusters whose credentials are with the requester. */
   readonly delivered: readonly string[];
@@ -75,13 +80,24 @@ function timeStopped({ halt, notes }: RequestPart, now: Part, { type, at }: Stam
   return { stoppedMs: notes.stoppedMs + Date.parse(at) - Date.parse(notes.haltedAt ?? at) };
 }
 
+/** Failures to start form one series, whatever their reasons, so they share one alert and one deadline. */
+function noteFailure({ firstFailureAt }: Notes, part: Part, stop: Stop): Partial<Notes> {
+  if (mayHaveLeft(part)) return { stop };
+  if (firstFailureAt === undefined) return { stop, firstFailureAt: stop.at };
+  return { stop: { ...stop, at: firstFailureAt, isRepeat: true } };
+}
+
 function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: number): Partial<Notes> {
   const { notes, call, halt } = was;
   const { at, actor: by } = event;
   const ocp = call.is === 'none' ? undefined : call.step.ocp;
   switch (event.type) {
     case 'waits':
-      return { waitsUntil: event.until };
+      // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.
+      return {
+        waitsUntil: event.until,
+        firstFailureAt: notes.stop?.why === 'refused' ? notes.firstFailureAt : undefined,
+      };
     case 'began':
       return { begunAt: at, keptHosts: event.keptHosts };
     case 'delivered':
@@ -94,15 +110,10 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'accepted':
       if (call.is === 'none') return {};
       return { ids: withId(notes, call.step, event.clusterId), task: { step: call.step, id: event.taskId } };
-    case 'refused': {
-      const { stop } = notes;
-      // Moveout has tried again by itself, and OCP gives the same reason: keep the time of the first refusal.
-      const isSame =
-        stop?.failure?.message === event.failure.message && (notes.decisions.at(-1)?.at ?? '') < stop.at;
-      return { stop: { seq, at: isSame ? stop.at : at, ocp, why: 'refused', failure: event.failure } };
-    }
+    case 'refused':
+      return noteFailure(notes, now, { seq, at, ocp, why: 'refused', failure: event.failure });
     case 'stopped':
-      return { stop: { ...event, seq, at, ocp } };
+      return noteFailure(notes, now, { ...event, seq, at, ocp });
     case 'undone':
       // Keep the earlier reason: it is more specific.
       return now.halt === undefined && notes.stop ? {} : { stop: { seq, at, ocp, why: 'undone' } };
@@ -120,6 +131,7 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
       return {
         keptHosts: [...notes.keptHosts, ...keptHosts],
         decisions: [...notes.decisions, decision],
+        firstFailureAt: undefined,
         isLeaveUnseen:
           notes.isLeaveUnseen || (event.isGivenUp && call.is !== 'none' && call.step.name === 'leave'),
         // A part that has not left is checked again.

@@ -81,8 +81,20 @@ function voted(request: MoveRequest, event: StampedVote): MoveRequest {
     case 'paused':
       return { ...request, isPaused: true, paused: { by: actor, at, awaySince: event.awaySince } };
     case 'resumed':
-      return { ...request, isPaused: false, paused: undefined, since: at };
+      return {
+        ...request,
+        isPaused: false,
+        paused: undefined,
+        since: at,
+        parts: request.parts.map(resetFailures),
+      };
   }
+}
+
+/** A migration that recovered during a pause gets two new hours if it fails again after Resume. */
+function resetFailures(part: RequestPart): RequestPart {
+  if (part.halt !== undefined || part.notes.firstFailureAt === undefined) return part;
+  return { ...part, notes: { ...part.notes, firstFailureAt: undefined } };
 }
 
 function moved(request: MoveRequest, event: StampedPart): MoveRequest {

@@ -69,7 +69,7 @@ async function advance(world: World, id: string, at: number, isHeld = false): Pr
     if (!isDriven(ignoringGapPause(request), at) || (isHeld && part.halt === undefined)) return undefined;
     const job: Job = { ...lookingAt(world, request, at, part), record: recorder(world, request, at) };
     const done = await step(job).catch((error: unknown) => afterError(job, error));
-    const result = 'again' in done ? endIfTooLate(job, done) : done;
+    const result = endIfTooLate(job, done);
     if ('again' in result) return result.again;
     await job.record(...result.events).catch((error: unknown) => noteStoreFault(job, error));
     job.last.trouble = undefined;

@@ -17,7 +17,9 @@ export async function canBeginNow(job: Job): Promise<boolean> {
   return (await checkPart(job).catch(ignoreOperationalError)) !== undefined;
 }
 
-export function endIfTooLate({ world, part, last }: Job, again: StepResult): StepResult {
-  if (!canStay(part, last) || !hasTriedTooLong(part, world.clock.now())) return again;
+/** Ends a migration that is past its two hours, instead of letting it wait or try again. */
+export function endIfTooLate({ world, part, last }: Job, result: StepResult): StepResult {
+  const isRetrying = 'again' in result || result.events[0]?.type === 'went on';
+  if (!isRetrying || !canStay(part, last) || !hasTriedTooLong(part, world.clock.now())) return result;
   return { events: [{ type: 'ended', how: 'stays', reason: part.notes.stop?.failure?.message }] };
 }

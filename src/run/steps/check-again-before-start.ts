@@ -57,7 +57,13 @@ async function requireNewOcp(job: Job, move: Move, now: Cluster): Promise<void> 
   if (added.length > 0)
     throw new Blocked(`${enumerateNames(added)} came to it since it was approved. Ask again.`);
   const isKnown = move.proxyClusters?.length || request.terms.proxied?.includes(clusterKey(move));
-  if (proxiesOf([now])?.length && !isKnown)
+  const proxies = proxiesOf([now]);
+  // If they were unreadable in the form too, the approvers were warned.
+  if (proxies === undefined && move.proxyClusters !== undefined && !isKnown) {
+    const message = `OCP ${now.ocp} did not report which OBProxies link to ${clusterKey(now)}.`;
+    throw new OcpFault({ message, ocp: now.ocp }, { unanswered: true });
+  }
+  if (proxies?.length && !isKnown)
     throw new Blocked('An OBProxy links to it since it was approved. Ask again.');
   // Primary and standby may have changed roles since the approval.
   const today = { ...move, type: now.type };

@@ -1,10 +1,12 @@
 /** The lines in the thread of a request: one for each event that people should read, and whom it mentions. */
+import { hasLeftDuring } from '../../request/cluster-record.ts';
 import type { RequestEvent, StampedPart, StampedVote } from '../../request/events.ts';
-import { hasMoved, mayHaveLeft } from '../../request/part.ts';
+import { hasMoved, isWaiting, mayHaveLeft } from '../../request/part.ts';
+import type { RequestPart } from '../../request/part-history.ts';
 import { hasEnded, type MoveRequest } from '../../request/request.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { hasApproved, missingApprovals } from '../../request/vote.ts';
-import { describe, firstHeld, heldText, pausedText } from '../words/card-text.ts';
+import { describe, heldText, pausedText } from '../words/card-text.ts';
 import { counted } from '../words/elements.ts';
 import { begunAt, DECISIONS } from '../words/how-it-ended.ts';
 import { leftToDo } from '../words/left-to-do.ts';
@@ -12,6 +14,7 @@ import { escapeText, person } from '../words/mrkdwn.ts';
 import { ocpName, partName } from '../words/names.ts';
 import { checkedOf, sharedNeeds } from '../words/needs.ts';
 import { type About, dayText, elapsed } from '../words/time.ts';
+import { reasonText } from '../words/why-it-stopped.ts';
 
 /** The line about an event, in mrkdwn; `request` is as it stood right after it. */
 export function threadLine(event: RequestEvent, request: MoveRequest, about: About): string | undefined {
@@ -67,13 +70,32 @@ function partLine(event: StampedPart, request: MoveRequest, about: About): strin
   if (part.halt === undefined || !isStop(event)) return undefined;
   // OCP's own cluster: its part ends right after this event.
   if (part.notes.stop?.failure?.kind === 'metadata cluster') return undefined;
-  // Moveout has tried again by itself and got the same refusal: people know it already.
-  if (type === 'refused' && part.notes.stop?.at !== event.at) return undefined;
+  // An automatic retry has failed too. The card and the reminders show the latest reason.
+  if (part.notes.stop?.isRepeat) return undefined;
   // `stoppedText` repeats the card, whose headline may be about another part. So a part that has not left gets its own text.
   if (mayHaveLeft(part)) return stoppedText(request, about);
-  // If one reason holds up many, people read it once.
-  if (firstHeld(request, part) !== part) return undefined;
-  return `❌ ${whoDecides(request)} ${name} ${heldText(request, part, about)}`;
+  const text = heldText(request, part, about);
+  const alerted = listRecentlyBlocked(request, part);
+  if (alerted.length === 0) return `❌ ${whoDecides(request)} ${name} ${text}`;
+  // Users have just been mentioned. A line that would only repeat an earlier one is left out.
+  const isDuplicate = alerted.some((other) => reasonText(request, other) === reasonText(request, part));
+  return isDuplicate ? undefined : `❌ ${name} ${text}`;
+}
+
+/** Failures of the same type that are this close together share one mention. */
+const SHARED_ALERT_MS = 5 * 60_000;
+
+/** The other migrations that failed to start just before this one, with the same type of failure. */
+function listRecentlyBlocked({ parts }: MoveRequest, part: RequestPart): readonly RequestPart[] {
+  const { stop } = part.notes;
+  if (stop === undefined) return [];
+  return parts.filter((other) => {
+    const earlier = other.notes.stop;
+    if (other === part || earlier === undefined || !isWaiting(other) || other.halt !== part.halt)
+      return false;
+    const isRecent = Date.parse(stop.at) - Date.parse(earlier.at) <= SHARED_ALERT_MS;
+    return isRecent && earlier.failure?.kind === stop.failure?.kind;
+  });
 }
 
 const isStop = ({ type }: RequestEvent) => ['refused', 'stopped', 'undone'].includes(type);
@@ -101,7 +123,10 @@ function endMessage(request: MoveRequest, about: About): string {
   const begun = parts.some(hasMoved) ? begunAt(request) : undefined;
   const took = begun === undefined ? [] : [`It took ${elapsed(begun, endedAt)}.`];
   const own = checkedOf(request, about).filter(({ kept }) => kept.strategies.length > 0);
-  const isBackedUp = own.length > 0 && own.every(({ needs, ocp }) => needs.length === 0 && ocp !== undefined);
+  // Backups are checked only for clusters that have left their source.
+  const isBackedUp =
+    own.some(({ kept }) => hasLeftDuring(request, kept)) &&
+    own.every(({ needs, ocp, isUnsure }) => needs.length === 0 && ocp !== undefined && !isUnsure);
   return [
     [mark, whoDecides(request), headline, ...took, ...(isBackedUp ? ['Backups are on.'] : [])].join(' '),
     ...leftToDo(request, about, parts.length === 1 ? undefined : sharedNeeds(request, about)).map(

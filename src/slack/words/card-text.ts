@@ -161,22 +161,12 @@ function whyPaused({ paused }: MoveRequest, about: About): string {
   return `Paused: Moveout was away${when ?? ''}, or its data are an old copy.`;
 }
 
-/** The first of the parts that could not begin for the same reason. */
-export function firstHeld(request: MoveRequest, part: RequestPart): RequestPart | undefined {
-  const why = reasonText(request, part);
-  const since = ({ notes }: RequestPart) => notes.stop?.at ?? '';
-  return heldUp(request)
-    .flatMap((at) => request.parts[at] ?? [])
-    .filter((one) => reasonText(request, one) === why)
-    .sort((a, b) => since(a).localeCompare(since(b)))[0];
-}
-
 /** `stays in OCP hz for now: another task works on it there.` The other parts go on. */
 export function heldText(request: MoveRequest, part: RequestPart, about: About): string {
   const { terms } = request;
   const { stop } = part.notes;
   const why = afterColon(reasonText(request, part));
-  const until = new Date(Date.parse(firstHeld(request, part)?.notes.stop?.at ?? '') + MAX_DELAY_MS);
+  const until = new Date(Date.parse(stop?.at ?? '') + MAX_DELAY_MS);
   // After a wrong password or SSH credential Moveout does not try by itself: Retry asks for another one.
   const isLeftToPeople = part.halt === 'silent' || isWrongAnswer(stop?.failure);
   const next = isLeftToPeople

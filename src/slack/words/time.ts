@@ -50,8 +50,11 @@ export function dayText(when: Date | string, { now, times }: About, format?: str
 
 /** `02:41 UTC+8`, for what is less than twelve hours away; else with its day. */
 export function hourText(when: Date | string, about: About): string {
-  const isRecent = Math.abs(about.now.getTime() - new Date(when).getTime()) < 12 * HOUR_MS;
-  return dayText(when, about, isRecent ? 'HH:mm' : undefined);
+  return dayText(when, about, isWithinHalfDay(when, about) ? 'HH:mm' : undefined);
+}
+
+function isWithinHalfDay(when: Date | string, { now }: About): boolean {
+  return Math.abs(now.getTime() - new Date(when).getTime()) < 12 * HOUR_MS;
 }
 
 /** The time between two moments in at most two units, such as `3m 20s`. At least a second. */
@@ -73,13 +76,14 @@ export function planNow(request: MoveRequest, { past = [], now, times }: About) 
 
 /** `about 03:10`, or `on Thursday about 01:20`. */
 export function endTimeText(end: Date, about: About): string {
-  const time = hourText(new Date(rounded(end.getTime())), about);
-  return /^\d/.test(time) ? `about ${time}` : `on ${time.replace(/(?=\d\d:)/, 'about ')}`;
+  const roundedEnd = new Date(rounded(end.getTime()));
+  const time = hourText(roundedEnd, about);
+  return isWithinHalfDay(roundedEnd, about) ? `about ${time}` : `on ${time.replace(/(?=\d\d:)/, 'about ')}`;
 }
 
 /** It never says "tonight" of another day. */
 export function nightText(begin: Date, about: About): string {
-  return /^\d/.test(hourText(begin, about)) ? 'Tonight' : 'Next night';
+  return isWithinHalfDay(begin, about) ? 'Tonight' : 'Next night';
 }
 
 /** `about 3 hours, 2 nights: done on Thursday about 01:20`, if it is approved now. Undefined for one cluster, and while nobody knows. */

@@ -1,0 +1,109 @@
+/** A migration that cannot start is retried for two hours, with one alert, however its failures are worded. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { HOUR_MS } from '../../src/request/calendar.ts';
+import { fold, hasEnded, type MoveRequest } from '../../src/request/request.ts';
+import { OcpFault } from '../../src/run/ocp-port.ts';
+import { stoppedSince } from '../../src/slack/thread/alarms.ts';
+import { threadLine } from '../../src/slack/thread/lines-and-mentions.ts';
+import { refusal } from '../support/faults.ts';
+import { ADA, createRunWorld, GRACE, type RunWorld, stand } from '../support/run-world.ts';
+
+const MINUTE_MS = 60_000;
+
+let world: RunWorld;
+beforeEach(async () => {
+  world = await createRunWorld({ pace: { watch: 10 * MINUTE_MS, secondLook: 5 * MINUTE_MS } });
+});
+afterEach(() => world.close());
+
+function rejectWithNewNumbers(call: string, times: number): void {
+  for (let index = 0; index < times; index += 1)
+    world.faults.next(call, refusal(`Backup task ${7001 + index} is running.`));
+}
+
+/** Each attempt at the move-out takes five minutes and is never sent. */
+function failToConnect(times: number): void {
+  for (let index = 0; index < times; index += 1)
+    world.before('ocp.moveOut', () => {
+      world.wait(5 * MINUTE_MS);
+      throw new OcpFault({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 });
+    });
+}
+
+/** The request after each of its failures, with the thread message about that failure. */
+async function listFailures(id: string) {
+  const { store, times } = world.world();
+  const events = (await store.read(id))?.events ?? [];
+  return events.flatMap((event, index) => {
+    if (event.type !== 'refused' && event.type !== 'stopped') return [];
+    const request = fold(id, events.slice(0, index + 1));
+    const line = threadLine(event, request, { times, now: new Date(event.at) });
+    return { request, at: event.at, line, isAlert: line?.includes(ADA) === true };
+  });
+}
+
+function expectEndAfterTwoHours(request: MoveRequest, firstFailureAt = ''): void {
+  expect(stand(request)).toBe('stays');
+  const elapsedMs = Date.parse(request.endedAt ?? '') - Date.parse(firstFailureAt);
+  expect(elapsedMs).toBeGreaterThanOrEqual(2 * HOUR_MS);
+  expect(elapsedMs).toBeLessThan(2 * HOUR_MS + 15 * MINUTE_MS);
+}
+
+it('alerts once and ends after two hours when each rejection has a new task number', async () => {
+  const id = await world.askInto(['payments']);
+  rejectWithNewNumbers('ocp.moveOut', 20);
+  const request = await world.run(id, hasEnded);
+  const failures = await listFailures(id);
+  expectEndAfterTwoHours(request, failures[0]?.at);
+  expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
+  expect(new Set(failures.map((failure) => stoppedSince(failure.request))).size).toBe(1);
+});
+
+it('keeps the deadline when a migration is blocked, rejected and unreachable in turn', async () => {
+  const id = await world.askInto(['payments']);
+  world.faults.next('sh.checkTakeOver', refusal('It is full.'), 99);
+  await world.run(id);
+  world.faults.clear();
+  rejectWithNewNumbers('ocp.moveOut', 2);
+  failToConnect(2);
+  rejectWithNewNumbers('ocp.moveOut', 3);
+  failToConnect(20);
+  const request = await world.run(id, hasEnded);
+  const failures = await listFailures(id);
+  const reasons = new Set(failures.map((failure) => failure.request.parts[0]?.halt));
+  expect(reasons).toEqual(new Set(['blocked', 'refused', 'silent']));
+  expectEndAfterTwoHours(request, failures[0]?.at);
+  expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
+});
+
+it('alerts again and restarts the two hours after an operator retries', async () => {
+  const id = await world.askInto(['payments']);
+  rejectWithNewNumbers('ocp.moveOut', 20);
+  await world.run(id);
+  world.wait(HOUR_MS);
+  expect(await world.act(id, GRACE, 'retry others')).toHaveProperty('done');
+  const request = await world.run(id, hasEnded);
+  const alerts = (await listFailures(id)).filter(({ isAlert }) => isAlert);
+  expect(alerts).toHaveLength(2);
+  expectEndAfterTwoHours(request, alerts[1]?.at);
+});
+
+it('waits instead of starting when the OBProxies of a cluster cannot be read', async () => {
+  const id = await world.askInto(['loyalty']);
+  world.says<object>('ocp.readCluster', (cluster) => ({ ...cluster, proxyClusters: undefined }), 99);
+  expect(stand(await world.run(id))).toBe('silent');
+  expect(world.taken()).toEqual([]);
+});
+
+it('mentions users once when several clusters are rejected together, and posts each reason', async () => {
+  const id = await world.askInto([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
+  rejectWithNewNumbers('ocp.moveOut', 3);
+  await world.run(id);
+  const failures = await listFailures(id);
+  expect(failures.map(({ isAlert }) => isAlert)).toEqual([true, false, false]);
+  expect(failures.map(({ line }) => /\d{4}(?= is running)/.exec(line ?? '')?.[0])).toEqual([
+    '7001',
+    '7002',
+    '7003',
+  ]);
+});
