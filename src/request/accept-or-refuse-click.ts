@@ -34,6 +34,8 @@ export type Refusal =
   | 'card is old'
   | 'reason missing'
   | 'not sure'
+  | 'requester deactivated'
+  | 'requester unknown'
   | 'not now';
 
 export type Decision = { readonly events: readonly EventBody[] } | { readonly refusal: Refusal };

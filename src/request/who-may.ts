@@ -13,6 +13,9 @@ export interface Roster {
 /** Why somebody may not; `unknown` when Slack does not say who that is. */
 export type NotAllowed = 'no full member' | 'not in the channel' | 'not on the list' | 'unknown';
 
+/** The state of a user's Slack account; `unknown` when Slack did not report it. */
+export type AccountStatus = 'active' | 'deactivated' | 'unknown';
+
 export interface Person {
   readonly id: string;
   readonly isAdmin: boolean;

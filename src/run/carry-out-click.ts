@@ -31,6 +31,8 @@ export async function act(
   if (action.kind === 'approve' && world.clock.now() >= closes) return { refusal: 'not now', request };
   const decision = decide(request, action, person, await readNow(world, request, action.kind));
   if ('refusal' in decision) return { refusal: decision.refusal, request };
+  const denial = decision.events.length > 0 ? await checkRequester(world, request, action.kind) : undefined;
+  if (denial !== undefined) return { refusal: denial, request };
   // Saved only now, so that a refused click does not replace earlier answers.
   if (answers !== undefined) await addSecrets(world.vault, id, answers);
   if (decision.events.length === 0) return { done: stored };
@@ -52,6 +54,17 @@ export async function act(
     // Where the store did not answer it may have been stored all the same.
     world.jobs.wake(id);
   }
+}
+
+/** Denies an approval unless the requester is still active in Slack, because only they hold the credentials. */
+export async function checkRequester(
+  { people }: Pick<World, 'people'>,
+  request: MoveRequest,
+  kind: ActionKind,
+): Promise<Refusal | undefined> {
+  if (kind !== 'approve') return undefined;
+  const status = await people.readAccountStatus(request.terms.requester);
+  return status === 'active' ? undefined : `requester ${status}`;
 }
 
 /** Throws if the request is missing, so that nobody takes a click for done. */

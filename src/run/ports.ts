@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Move, RequestEvent } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
 import type { MoveRequest } from '../request/request.ts';
-import type { NotAllowed, Role } from '../request/who-may.ts';
+import type { AccountStatus, NotAllowed, Role } from '../request/who-may.ts';
 import { OperationalError } from './errors.ts';
 import type { CredentialFile } from './ocp-port.ts';
 
@@ -87,6 +87,8 @@ export interface Vault {
 export interface People {
   /** Why somebody may not; undefined for who may. Never throws: `unknown` when Slack does not say. */
   whyNot(person: string, role: Role): Promise<NotAllowed | undefined>;
+  /** Whether a user's account still exists. Never throws. */
+  readAccountStatus(user: string): Promise<AccountStatus>;
   /** The people behind ids of people and user groups. A group that cannot be read is left out. */
   peopleIn(ids: readonly string[]): Promise<readonly string[]>;
 }

@@ -28,6 +28,12 @@ it('the requester and a guest cannot approve', async () => {
   ]);
 });
 
+it('logs a command of a user outside the channel as denied', async () => {
+  await scene.olga.command('/moveout list', 'C0GENERAL');
+  const denial = { message: 'refused', person: scene.olga.id, what: 'list', why: 'not in the channel' };
+  await expect.poll(() => decisions().at(-1), { timeout: 10_000 }).toMatchObject(denial);
+});
+
 it('with the bot token: a harmless looking button with the value of Approve asks what it does', async () => {
   const approve = JSON.stringify(card.blocks).match(/"value":"(approve[^"]*)"/)?.[1] ?? '';
   expect(approve).toContain(id);

@@ -62,10 +62,15 @@ it('an answer that takes its time is saved, and not yet done', async () => {
 });
 
 it('what somebody else answers in a modal does not count', async () => {
-  const bot = { openViews: new Map([['V1', { person: 'UBOB', target: '' }]]) } as unknown as Bot;
+  const warn = vi.fn();
+  const bot = {
+    openViews: new Map([['V1', { person: 'UBOB', target: '' }]]),
+    log: { warn },
+  } as unknown as Bot;
   const view = { id: 'V1', title: { text: 'Approve' }, callback_id: 'card.approve', blocks: [], state: {} };
   const answered: string[] = [];
   const submission = { ack: async () => undefined, body: { user: { id: 'UEVE' } }, view };
   await answerView(bot, submission as unknown as Submission, async () => void answered.push('approved'));
   expect(answered).toEqual([]);
+  expect(warn).toHaveBeenCalledWith('refused', expect.objectContaining({ person: 'UEVE' }));
 });

@@ -59,3 +59,12 @@ it('who has just left the channel may not approve any more', async () => {
     .poll(() => people.whyNot('U0GRACE', 'approver'), { timeout: 3_000 })
     .toBe('not in the channel');
 });
+
+it.each<[string, object]>([
+  ['active', { user: MEMBER }],
+  ['deactivated', { user: { deleted: true } }],
+  ['unknown', without('deleted')],
+  ['unknown', { ok: false, error: 'internal_error' }],
+])('reports an account as %s when Slack responds with %j', async (status, response) => {
+  expect(await peopleBy({ 'users.info': response }).readAccountStatus('U0GRACE')).toBe(status);
+});

@@ -8,7 +8,7 @@ import { moveWith } from '../../src/request/move.ts';
 import { nextPart } from '../../src/request/next-part-and-pause.ts';
 import { BrokenHistory, hasEnded, type MoveRequest, partOnItsWay } from '../../src/request/request.ts';
 import type { ActionKind } from '../../src/request/which-buttons.ts';
-import type { NotAllowed, Role } from '../../src/request/who-may.ts';
+import type { AccountStatus, NotAllowed, Role } from '../../src/request/who-may.ts';
 import { advanceHeldUp, advanceNext } from '../../src/run/advance.ts';
 import { advanceRequest } from '../../src/run/advance-request.ts';
 import { type Acted, act, silentBehind } from '../../src/run/carry-out-click.ts';
@@ -108,6 +108,8 @@ export async function createRunWorld({
   const other = third === undefined ? undefined : await openThird(third);
   /** By `<person> as <role>`. */
   const notAllowed = new Map<string, NotAllowed>();
+  /** By user ID. Everyone else is active. */
+  const accounts = new Map<string, AccountStatus>();
   const delivered: string[] = [];
   /** The parsed log lines, in order. */
   const logged: Record<string, unknown>[] = [];
@@ -142,6 +144,7 @@ export async function createRunWorld({
       people: {
         whyNot: async (person: string, role: Role) => notAllowed.get(`${person} as ${role}`),
         peopleIn: async (ids) => ids,
+        readAccountStatus: async (user) => accounts.get(user) ?? 'active',
       },
       delivery: faults.around('delivery', {
         deliver: async (...[, , { name }]: Parameters<Delivery['deliver']>) => void delivered.push(name),
@@ -256,6 +259,7 @@ export async function createRunWorld({
     sh,
     other,
     notAllowed,
+    accounts,
     delivered,
     logged,
     read,

@@ -4,11 +4,19 @@ import { aboutRequest } from '../../monitoring/log.ts';
 import type { Action, Refusal } from '../../request/accept-or-refuse-click.ts';
 import { clusterKey } from '../../request/cluster.ts';
 import type { Move } from '../../request/events.ts';
-import type { MoveRequest } from '../../request/request.ts';
+import { isReady } from '../../request/part.ts';
+import { isPausedAfterGap, type MoveRequest, movingPart } from '../../request/request.ts';
 import { askedFirst } from '../../request/what-retry-asks-again.ts';
 import type { ActionKind } from '../../request/which-buttons.ts';
 import { whyNot } from '../../request/who-may.ts';
-import { act, asksOcps, personOf, readClicked, silentBehind } from '../../run/carry-out-click.ts';
+import {
+  act,
+  asksOcps,
+  checkRequester,
+  personOf,
+  readClicked,
+  silentBehind,
+} from '../../run/carry-out-click.ts';
 import { knownSecrets, mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
 import { OcpFault } from '../../run/ocp-port.ts';
 import { questionsFor, readTakeOver, type TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
@@ -22,7 +30,7 @@ import { openForm } from '../form/open.ts';
 import { answerView, type Head, openModal, questionView, refusing } from '../form/open-views.ts';
 import { answersIn, CREDENTIAL, credentialFault, takeOverBlocks } from '../form/take-over-fields.ts';
 import { typedText, type ViewState } from '../form/view-state.ts';
-import { whyNotView } from '../people/who-may-view.ts';
+import { authorizeViewer } from '../people/who-may-view.ts';
 import { lines, link, section, textField } from '../words/elements.ts';
 import { stayingOf } from '../words/how-it-ended.ts';
 import { channel, escapeText } from '../words/mrkdwn.ts';
@@ -90,7 +98,8 @@ async function clicked(bot: Bot, click: Click, request: MoveRequest, value: Card
   };
   if (!isDecision(action))
     return openModal(bot, triggerId, head, async () => {
-      const because = request.terms.requester === person ? undefined : await whyNotView(bot, person);
+      const because =
+        request.terms.requester === person ? undefined : await authorizeViewer(bot, person, action);
       if (because !== undefined) return [because];
       if (action === 'task') return taskLines(bot, request, about);
       if (action === 'summary') return summaryLines(request, about);
@@ -100,18 +109,20 @@ async function clicked(bot: Bot, click: Click, request: MoveRequest, value: Card
       return askAbout(bot, person, ids);
     });
   const decision = { person, id, kind: action, seen };
-  const isAsking = asksOcps(request, action);
-  if (!isAsking && isPlain(request, action, questionOf(action, request, about))) {
+  if (!needsConfirmation(request, action)) {
     const refusal = await recordDecision(bot, decision);
     return refusal && tell(bot, click, refusal.text);
   }
-  const opening = isAsking ? 'Asking the OCPs …' : undefined;
+  const opening = asksOcps(request, action) ? 'Asking the OCPs …' : undefined;
   return openModal(bot, triggerId, { ...head, opening }, () => ask(bot, request, { head, decision }));
 }
 
-/** Nothing has to be read, typed or chosen before it. */
-function isPlain(request: MoveRequest, kind: ActionKind, text: string): boolean {
-  return text === '' && kind !== 'reject' && askedFirst(kind, request) === undefined;
+/** Whether a modal opens before the action is taken. An action with no risk and no input needs none. */
+function needsConfirmation(request: MoveRequest, kind: ActionKind): boolean {
+  if (kind === 'continue') return isPausedAfterGap(request) || request.parts.some(isReady);
+  if (kind !== 'retry' && kind !== 'retry others') return true;
+  const mayRepeatOperation = kind === 'retry' && movingPart(request)?.halt === 'no answer';
+  return mayRepeatOperation || asksOcps(request, kind) || askedFirst(kind, request) !== undefined;
 }
 
 /** After a crash, or in another channel, a card may be there twice: the wrong one becomes a link to the right one. */
@@ -153,7 +164,9 @@ interface Asked {
 async function ask(bot: Bot, request: MoveRequest, { decision: click, ...about }: Asked) {
   const { world } = bot;
   const { kind, person } = click;
-  const refusal = whyNot(request.terms.requester, kind, await personOf(world, person));
+  const refusal =
+    whyNot(request.terms.requester, kind, await personOf(world, person)) ??
+    (await checkRequester(world, request, kind));
   if (refusal !== undefined) return [refused(bot, click, refusal, request)];
   const silent = asksOcps(request, kind) ? await silentBehind(world, request, kind) : undefined;
   const text = questionOf(kind, request, aboutNow(world), silent);

@@ -7,7 +7,7 @@ import { CheckFailedError, SlackError } from '../../run/errors.ts';
 import type { Bot, Checkup } from '../bot.ts';
 import { reportError } from '../errors.ts';
 import { openForm } from '../form/open.ts';
-import { whyNotView } from '../people/who-may-view.ts';
+import { authorizeViewer, whyNotView } from '../people/who-may-view.ts';
 import { type Message, message } from '../words/elements.ts';
 import { escapeText } from '../words/mrkdwn.ts';
 import { answerHistory, answerList, answerStatus } from './list-status-history.ts';
@@ -50,7 +50,7 @@ export function registerCommands(app: App, bot: Bot): void {
     // No name is longer, and an answer may repeat it.
     const { asked, about } = meant(command.text.trim().slice(0, 300).split(/\s+/));
     if (asked === undefined) return openForm(bot, command.trigger_id, { person, target: about });
-    const because = await whyNotView(bot, person, asked.isForAll ? 'member' : 'viewer');
+    const because = await authorizeViewer(bot, person, asked.word, asked.isForAll ? 'member' : 'viewer');
     const answer = because === undefined ? await asked.answer(bot, about, person) : message(because);
     await respond({ ...answer, response_type: 'ephemeral' }).catch((cause: unknown) => {
       throw new SlackError('The response to a command could not be sent.', { cause });

@@ -17,10 +17,13 @@ import { passwordField } from './take-over-fields.ts';
 type Answers = Pick<Terms, 'parts'> &
   Readonly<{ person: string; ocp: string; secrets: Secrets; terms?: Terms }>;
 
-interface Verdict {
-  /** The move, with the warnings that this check has added. */
+/** An accepted move carries the warnings that this check has added. */
+type Verdict = { readonly kind: 'accepted'; readonly move: Move } | Rejection;
+
+interface Rejection {
+  readonly kind: 'rejected';
   readonly move: Move;
-  /** Why it cannot take it; a sentence, or empty. */
+  /** Why the OCP cannot take it; a sentence. */
   readonly why: string;
   /** The password that is wrong. */
   readonly account?: Account | undefined;
@@ -36,14 +39,15 @@ export async function checkAnswers(bot: Bot, answers: Answers) {
     terms && readPassword && (await withReadPasswords(readPassword, terms, parts.flat(), answers.secrets));
   const secrets = read?.secrets ?? answers.secrets;
   const isStopped = read === undefined && (bot.wrongPasswords.get(person) ?? 0) >= MAX_WRONG;
+  if (isStopped) bot.log.warn('refused', { person, what: 'submit form', why: 'too many wrong passwords' });
   const verdictOn = async (move: Move, together: number): Promise<Verdict> => {
-    if (isStopped) return { move, why: TOO_MANY_WRONG, account: 'passwords' };
+    if (isStopped) return { kind: 'rejected', move, why: TOO_MANY_WRONG, account: 'passwords' };
     const missing = read?.missing[clusterKey(move)];
     const check = missing ?? (await checkTakeOver(to, move, secrets, together));
     if ('cannot' in check) {
       const { kind, message: why } = check.cannot;
       const answer = read || kind === undefined ? undefined : WRONG_ANSWERS[kind];
-      return { move, why, account: answer === 'hosts' ? undefined : answer };
+      return { kind: 'rejected', move, why, account: answer === 'hosts' ? undefined : answer };
     }
     const { conflicts = [], newHosts } = check;
     const lost = `Applications that log in by ${enumerate(conflicts)} lose the database: OCP ${to.name} has that service name already.`;
@@ -52,17 +56,19 @@ export async function checkAnswers(bot: Bot, answers: Answers) {
       ...(conflicts.length > 0 ? [lost] : []),
       ...(refusal ? [`${refusal} Mend that SSH credential first, or this move stops half-way, too.`] : []),
     ];
-    return { move: { ...move, warnings: [...move.warnings, ...warnings] }, why: '' };
+    return { kind: 'accepted', move: { ...move, warnings: [...move.warnings, ...warnings] } };
   };
   const queue = new PQueue({ concurrency: 4 });
   const checked = await Promise.all(
     parts.map((part) => queue.addAll(part.map((move) => () => verdictOn(move, part.length)))),
   );
-  const bad = checked.flat().filter(({ why }) => why !== '');
+  const bad = checked.flat().filter((verdict) => verdict.kind === 'rejected');
   const wrong = bad.filter(({ account }) => account !== undefined);
-  const accepted = checked.flat().flatMap(({ move, why }) => (why === '' ? [clusterKey(move)] : []));
+  const accepted = checked
+    .flat()
+    .flatMap(({ kind, move }) => (kind === 'accepted' ? [clusterKey(move)] : []));
   // A password that is right for another cluster is no guess.
-  const isGuess = ({ move, account = 'passwords' }: Verdict) => {
+  const isGuess = ({ move, account = 'passwords' }: Rejection) => {
     const passwords = secrets[account] ?? {};
     return !accepted.some((key) => passwords[key] === passwords[clusterKey(move)]);
   };
@@ -78,7 +84,7 @@ export async function checkAnswers(bot: Bot, answers: Answers) {
 
 export type Checked = Awaited<ReturnType<typeof checkAnswers>>;
 
-function rightOnes({ key: _, ...secrets }: Secrets, wrong: readonly Verdict[]): Secrets {
+function rightOnes({ key: _, ...secrets }: Secrets, wrong: readonly Rejection[]): Secrets {
   let right: Secrets = secrets;
   for (const { move, account = 'passwords' } of wrong) {
     const { [clusterKey(move)]: _, ...others } = right[account] ?? {};
@@ -91,7 +97,7 @@ function rightOnes({ key: _, ...secrets }: Secrets, wrong: readonly Verdict[]): 
 export function errorsAt(
   shown: TakeOverQuestions | undefined,
   next: TakeOverQuestions | undefined,
-  wrong: readonly Verdict[],
+  wrong: readonly Rejection[],
 ): Record<string, string> | undefined {
   const fields = shown?.passwords.map(passwordField) ?? [];
   const errors = (next?.passwords ?? []).flatMap((asked) => {

@@ -93,7 +93,10 @@ export async function answerView(
   answer: Question['answer'],
 ): Promise<void> {
   const person = body.user.id;
-  if (bot.openViews.get(view.id)?.person !== person) return ack(refusing(view, NOT_YOURS));
+  if (bot.openViews.get(view.id)?.person !== person) {
+    bot.log.warn('refused', { person, what: 'submit form', why: 'not their form' });
+    return ack(refusing(view, NOT_YOURS));
+  }
   const work = async (): Promise<Outcome | undefined> => {
     try {
       const outcome = await answer(view.state.values);

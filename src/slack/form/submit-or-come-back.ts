@@ -16,11 +16,14 @@ import { formView, sentenceView } from './view.ts';
 import type { ViewState } from './view-state.ts';
 
 export async function submitForm(bot: Bot, viewId: string, form: Form, state: ViewState) {
+  const because = await bot.world.people.whyNot(form.person, 'requester');
+  if (because !== undefined) {
+    bot.log.warn('refused', { person: form.person, what: 'submit form', why: because });
+    const text = notAllowedText(because, 'the channel');
+    return { text, errors: { [PHRASE]: text } };
+  }
   const errors = faultsIn(state, form);
   if (Object.keys(errors).length > 0) return { text: '', errors };
-  const because = await bot.world.people.whyNot(form.person, 'requester');
-  const refusal = because && notAllowedText(because, 'the channel');
-  if (refusal) return { text: refusal, errors: { [PHRASE]: refusal } };
   const unable = await askFault(bot, form);
   if (unable !== undefined) return formAgain(form, unable, { [ASK]: unable });
 
@@ -39,6 +42,8 @@ export async function submitForm(bot: Bot, viewId: string, form: Form, state: Vi
 async function openOrRefuse(bot: Bot, asked: Asked): Promise<Outcome | undefined> {
   const result = await openRequest(bot.world, asked);
   if ('opened' in result) return undefined;
+  const denial = { person: asked.terms.requester, what: 'submit form', why: 'cluster in open request' };
+  bot.log.warn('refused', { request: result.busy.request.id, ...denial });
   const text = await lineAbout(bot, result.busy.request);
   return { text, ...sentenceView(text, []) };
 }

@@ -1,5 +1,5 @@
 /** What Slack says of people. Who may do what is decided in request/who-may.ts. */
-import type { WebClient } from '@slack/web-api';
+import type { UsersInfoResponse, WebClient } from '@slack/web-api';
 import { z } from 'zod';
 import { type Role, type Roster, whyNotInRole } from '../../request/who-may.ts';
 import { cachedBy } from '../../run/cache.ts';
@@ -22,12 +22,12 @@ const KEPT_MS = 1_000;
 
 export function createPeople(client: WebClient, settings: PeopleSettings): People {
   const members = cachedBy(KEPT_MS, (channel) => readMembers(client, channel));
-  const isFullMember = cachedBy(KEPT_MS, async (id) => readMember(client, id, await settings.identity));
+  const users = cachedBy(KEPT_MS, async (id) => (await client.users.info({ user: id })).user);
   const group = cachedBy(KEPT_MS, (id) => readGroup(client, id));
   const whyNot = (person: string, role: Role) =>
     whyNotInRole(person, role, role === 'requester' ? settings.requesters : settings.approvers, {
       isInChannel: async () => (await members(settings.channel)).includes(person),
-      isFullMember: () => isFullMember(person),
+      isFullMember: async () => isFullMember(await users(person), await settings.identity),
       isInGroup: async (id) => (await group(id)).includes(person),
     });
   const reportAndReturn =
@@ -43,6 +43,11 @@ export function createPeople(client: WebClient, settings: PeopleSettings): Peopl
     };
   return {
     whyNot: (person, role) => whyNot(person, role).catch(reportAndReturn('unknown' as const)),
+    async readAccountStatus(user) {
+      const account = await users(user).catch(reportAndReturn(undefined));
+      if (account?.deleted === undefined) return 'unknown';
+      return account.deleted ? 'deactivated' : 'active';
+    },
     async peopleIn(ids) {
       const people = await Promise.all(
         ids.map((id) => (id.startsWith('S') ? group(id).catch(reportAndReturn([])) : [id])),
@@ -65,10 +70,9 @@ const userSchema = z.object({
   enterprise_user: z.object({ teams: idsSchema.optional() }).optional(),
 });
 
-async function readMember(client: WebClient, person: string, { teamId }: { readonly teamId: string }) {
-  const info = await client.users.info({ user: person });
-  if (info.user?.deleted) return false;
-  const user = userSchema.parse(info.user);
+function isFullMember(account: UsersInfoResponse['user'], { teamId }: { readonly teamId: string }): boolean {
+  if (account?.deleted) return false;
+  const user = userSchema.parse(account);
   // In an Enterprise Grid people belong to several workspaces.
   const teams = [user.team_id, ...(user.enterprise_user?.teams ?? [])];
   const isOther = user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger;

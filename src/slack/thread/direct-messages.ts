@@ -63,6 +63,10 @@ export function createDelivery(client: WebClient): Delivery {
         const seconds = retryAfter(error);
         if (seconds !== undefined) throw new SlackError(`Slack takes the credential file in ${seconds} s.`);
         if (!isSlackRefusal(error)) throw wrapSlackError(error);
+        if (platformError(error) === 'user_disabled')
+          throw new Blocked(
+            'The requester has left Slack and cannot receive the credential file. Cancel this request and submit a new one.',
+          );
         throw new Blocked(
           `Slack does not take the credential file (${platformError(error)}). Allow file uploads and messages from this app.`,
         );

@@ -23,6 +23,9 @@ export function refusalText(refusal: Refusal, request: MoveRequest, channel: str
     ...notAllowedTexts(channel),
     'own request': 'This is your own request. Somebody else must approve it.',
     'not sure': 'An OCP has just changed what it says of it. Moveout looks once more: try again in a minute.',
+    'requester deactivated':
+      'The requester has left Slack, and only they hold the credentials. Reject this request and submit a new one.',
+    'requester unknown': 'Slack did not confirm that the requester is still active. Try again in a minute.',
     'card is old': `Something else has happened since. Look at the card again, or type \`/moveout status ${request.id}\`.`,
     'reason missing': 'Say why, so that the requester knows what to change.',
     'not now': tooLateText(request),
