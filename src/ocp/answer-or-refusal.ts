@@ -1,16 +1,17 @@
 /** Opens the envelope of OCP's answers: gives the data, or throws the reason of a refusal. */
 import { z } from 'zod';
 import { maskerOf } from '../monitoring/log.ts';
-import type { FaultKind } from '../request/failure.ts';
 import { OcpFault } from '../run/ocp-port.ts';
 import type { OcpCall } from './connection.ts';
 import { type OcpConnection, settingOf } from './connection.ts';
-import { faultKindOf, refusalSentence } from './fault-kind.ts';
+import { classifyError } from './error-classifier.ts';
+import { refusalSentence } from './fault-kind.ts';
 import { basicLogin } from './signature.ts';
 import type { RawAnswer } from './transport.ts';
 
 export const anyText = z.union([z.string(), z.number()]).transform(String).catch('');
 
+/** The defaults only affect how a failure is described. `successful` alone decides whether there is one. */
 const errorRecord = z.object({
   /** A number up to V4.2.1, a text after. */
   code: anyText,
@@ -69,8 +70,6 @@ export function secretsOf(sent: unknown): readonly string[] {
   return found;
 }
 
-const BY_STATUS: Readonly<Record<number, FaultKind>> = { 403: 'no permission', 404: 'not found' };
-
 function dataIn(
   { successful, data, error, status }: z.infer<typeof envelope>,
   connection: OcpConnection,
@@ -79,12 +78,15 @@ function dataIn(
 ): unknown {
   if (status < 300 && successful) return data;
   const said = [...error.subErrors, error].map(({ message }) => message);
-  const kind: FaultKind | undefined =
-    status === 401 ? 'login refused' : (faultKindOf(error.code, said.join(' ')) ?? BY_STATUS[status]);
+  const classification = classifyError({ status, code: error.code, messages: said });
   const code = masked(error.code);
   const failure = {
-    message: refusalSentence(connection, call, { status, kind, reasons: said.map(masked) }),
-    kind,
+    message: refusalSentence(connection, call, {
+      status,
+      kind: classification?.kind,
+      reasons: said.map(masked),
+    }),
+    ...classification,
     ocp: connection.name,
     ...(/^[\w.-]{1,64}$/.test(code) && { code }),
   };

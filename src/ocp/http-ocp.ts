@@ -9,6 +9,7 @@ import { clusterCalls, hostCalls, listsOf } from './clusters.ts';
 import type { OcpConnection } from './connection.ts';
 import { credentialExport } from './credential-export.ts';
 import { findExportCall } from './find-export-call.ts';
+import { readRecord } from './records.ts';
 import { takeOvers } from './take-over.ts';
 import { taskCalls } from './tasks.ts';
 
@@ -52,12 +53,16 @@ export function openHttpOcp(connection: OcpConnection, options: ApiOptions) {
   return { ocp, findExportCall: () => findExportCall(api), close: api.close };
 }
 
-const info = z.object({ buildVersion: z.string() }).catch({ buildVersion: '' });
+const info = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });
 
-/** `4.3.5-2025…` is 4003005. An unreadable version counts as the oldest. Throws OcpFault. */
+/**
+ * Reads OCP's version as a number: `4.3.5-2025…` is 4003005.
+ *
+ * @throws OcpFault if it is unreadable, because the version decides what a move-out sends.
+ */
 async function readVersion(api: OcpApi): Promise<number> {
-  const { buildVersion } = info.parse(await api.get(INFO));
-  const numbers = /^[\d.]+/.exec(buildVersion)?.[0] ?? '';
+  const { buildVersion } = readRecord(api, INFO, info, await api.get(INFO));
+  const numbers = buildVersion.replace(/^v|[^\d.].*$/gi, '');
   const [major = 0, minor = 0, patch = 0] = numbers.split('.').map(Number);
   return major * 1_000_000 + minor * 1_000 + patch;
 }

@@ -6,7 +6,7 @@ import type { Named, TakeOverCheck, TakeOverOrder } from '../run/ocp-port.ts';
 import { secretsOf } from './answer-or-refusal.ts';
 import type { OcpApi } from './api.ts';
 import type { OcpLists } from './clusters.ts';
-import { faultKindOf } from './fault-kind.ts';
+import { guessFromText } from './error-classifier.ts';
 import { anyTask, bareList, credentialRecord, namedRecord, readList, readRecord } from './records.ts';
 import { toTask } from './tasks.ts';
 
@@ -14,14 +14,25 @@ const CLUSTERS = '/api/v2/ob/clusters';
 
 const verdict = z.object({ valid: z.boolean(), messages: z.array(z.string()).default([]) });
 const server = z.object({ ip: z.string(), host: z.unknown().optional(), result: verdict.optional() });
-const preCheckRecord = z.object({
+const preCheckFields = z.object({
   clusterName: z.string().optional(),
   obClusterId: z.int().optional(),
-  /** Service names of tenants that this OCP has already. */
+  /** Service names of tenants that this OCP has already. Older versions have no service names. */
   conflictServiceNames: z.array(z.string()).default([]),
   result: verdict,
   servers: z.array(server).default([]),
 });
+
+/** Without servers, a passed precheck would claim that the OCP knows every host. */
+const preCheckRecord = preCheckFields.refine(({ result, servers }) => !result.valid || servers.length > 0, {
+  path: ['servers'],
+});
+
+/** A server that fails without a message still needs an objection, or waiving the others would hide it. */
+function listServerMessages({ ip, result }: z.infer<typeof server>): readonly string[] {
+  if (result === undefined) return [];
+  return result.valid || result.messages.length > 0 ? result.messages : [`Server ${ip} failed the precheck.`];
+}
 
 export function takeOvers(api: OcpApi, lists: OcpLists) {
   return {
@@ -29,14 +40,14 @@ export function takeOvers(api: OcpApi, lists: OcpLists) {
       const path = `${CLUSTERS}/takeOverPreCheck`;
       const record = readRecord(api, path, preCheckRecord, await api.post(path, bodyOf(order)));
       const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = record;
-      const messages = [result, ...servers.map((one) => one.result)].flatMap((one) => one?.messages ?? []);
+      const messages = [...result.messages, ...servers.flatMap(listServerMessages)];
       const unknown = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
       const masked = maskerOf(secretsOf(order));
       return {
         valid: result.valid,
         objections: [...new Set(messages)].map((text) => ({
           message: masked(text),
-          kind: faultKindOf(undefined, text),
+          ...guessFromText(text),
         })),
         unknownHosts: [...new Set(unknown)],
         conflicts,

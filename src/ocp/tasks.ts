@@ -1,9 +1,10 @@
 /** Starts move-outs, and reads and controls OCP's tasks. */
 import { z } from 'zod';
+import { maskerOf } from '../monitoring/log.ts';
 import { isTaskOf, type Subtask, type Task } from '../request/cluster.ts';
 import type { MoveOutOrder } from '../run/ocp-port.ts';
 import type { OcpApi } from './api.ts';
-import { faultKindOf } from './fault-kind.ts';
+import { guessFromText } from './error-classifier.ts';
 import { anyTask, bareList, readRecord, type SubtaskRecord, type TaskRecord } from './records.ts';
 
 const TASKS = '/api/v2/tasks/instances';
@@ -38,8 +39,10 @@ export function taskCalls(api: OcpApi, hasOptions: () => Promise<boolean>) {
       const data = await api.find(`${TASKS}/${taskId}`);
       return data === undefined ? undefined : taskIn(data);
     },
-    async whySubtaskFailed(taskId: number, subtaskId: number) {
-      return reasonIn(logAnswer.parse(await api.get(`${TASKS}/${taskId}/subtasks/${subtaskId}/log`)).log);
+    async whySubtaskFailed(taskId: number, subtaskId: number, secrets: readonly string[] = []) {
+      const { log } = logAnswer.parse(await api.get(`${TASKS}/${taskId}/subtasks/${subtaskId}/log`));
+      const message = reasonIn(log, maskerOf(secrets));
+      return message === undefined ? undefined : { message, ...guessFromText(message) };
     },
     retryTask: (taskId: number) => steer(`${taskId}/retry`),
     skipSubtask: (taskId: number, subtaskId: number) => steer(`${taskId}/subtasks/${subtaskId}/skip`),
@@ -53,12 +56,12 @@ const CONTEXT = /^.*\bcontext=Context\([\s\S]*?(?=^\d{4}-|^####|(?![\s\S]))/gm;
 const SECRETS =
   /((?:password|passwd|pwd|secret|access_?key)\w*["']?\s*[=:]\s*|\s-p(?=\S))("[^"]*"|'[^']*'|[^\s,;)}\]]+)/gi;
 /** What may follow the reason: places in OCP's program, and its note that the subtask has failed. */
-const NOISE = /^\s*(at |\.\.\. \d+ more|$)|: Set state for subtask: |^####/;
+const NOISE = /^\s*(at |\.\.\. \d+ more|$)|\bSet state for subtask: |^####/;
 /** Time, level, thread and class. */
 const LINE_HEAD = /^\d{4}-\d\d-\d\d[T ]\S+\s+(?:[A-Z]+\s+)?(?:\d+ --- \[.*?\] \S+ *: )?/;
 
-function reasonIn(log: string): string | undefined {
-  const lines = log.replace(CONTEXT, '').replace(SECRETS, '$1***').split('\n');
+function reasonIn(log: string, mask: (text: string) => string): string | undefined {
+  const lines = mask(log.replace(CONTEXT, '')).replace(SECRETS, '$1***').split('\n');
   const last = lines.findLast((line) => !NOISE.test(line));
   return last?.trim().replace(LINE_HEAD, '').slice(0, 300);
 }
@@ -100,7 +103,7 @@ function toSubtask({ tags = [], timeout: limitS, ...record }: SubtaskRecord): Su
     ...(record.status === 'DISREGARDED' && { status: 'SUCCESSFUL', operation: 'SKIP' }),
     limitS,
     host: others.length === 0 ? host : undefined,
-    fault: record.status === 'FAILED' ? faultKindOf(undefined, record.name) : undefined,
+    fault: record.status === 'FAILED' ? guessFromText(record.name)?.kind : undefined,
   };
 }
 

@@ -50,6 +50,7 @@ export interface Subtask {
   readonly runTime?: number | undefined;
   readonly prohibitSkip?: boolean | undefined;
   readonly limitS?: number | undefined;
+  /** What its name suggests about its failure. This is always a guess. */
   readonly fault?: FaultKind | undefined;
   readonly startTime?: string | undefined;
   readonly finishTime?: string | undefined;

@@ -21,9 +21,20 @@ const faultKind = z.enum([
   /** OCP cannot decrypt the password, perhaps because Moveout logs in with an access key. */
   'cannot decrypt',
   'clocks differ',
+  /** The check of a host that is new to the OCP has failed, for a reason that Moveout does not recognize. */
+  'host check failed',
   'no backup strategy',
 ]);
 export type FaultKind = z.infer<typeof faultKind>;
+
+/** `definite`: an error code or HTTP status has this one meaning. `probable`: a guess from text or an ambiguous code. */
+const certainty = z.enum(['definite', 'probable']);
+
+/** What an error of OCP means, and how reliable that is. A guess never deletes a secret. */
+export interface Classification {
+  readonly kind: FaultKind;
+  readonly certainty: z.infer<typeof certainty>;
+}
 
 /** Faults that another answer of a person can mend, and which answer to ask for again. */
 export const WRONG_ANSWERS: Partial<Record<FaultKind, 'passwords' | 'proxyro' | 'hosts'>> = {
@@ -36,6 +47,8 @@ export const failure = z.object({
   /** A sentence for people, with OCP's own words. */
   message: z.string(),
   kind: faultKind.optional(),
+  /** Absent in data of 1.0.0, and if Moveout chose the kind itself, as for a missing secret. */
+  certainty: certainty.optional(),
   /** Name of the OCP that it is about. */
   ocp: z.string().optional(),
   code: z.string().optional(),

@@ -29,6 +29,7 @@ type ReasonName =
   | 'elsewhere'
   | 'host is down'
   | 'clocks differ'
+  | 'host check failed'
   | 'record exists'
   | 'wrong answer';
 
@@ -48,8 +49,14 @@ export const REASONS: Readonly<Record<ReasonName, Reason>> = {
     helps: () => 'Start that host and press Retry',
   },
   'clocks differ': {
-    says: ({ ocp }) => `${ocp} could not compare the clocks of its new hosts: many networks block that.`,
-    helps: ({ ocp }) => `${setClocks(ocp)}, and press Retry`,
+    says: because,
+    helps: ({ ocp }) =>
+      `The clock check uses ping. Does your network block that? ${setClocks(ocp)}, and press Retry`,
+  },
+  'host check failed': {
+    says: because,
+    helps: () =>
+      "If the task's log shows no other cause, the clock check may be blocked. Fix the cause and press Retry",
   },
   failed: { says: because, helps: mend },
   undone: {
@@ -112,7 +119,8 @@ export function stopReason({
   if (stop.why === 'silent' && stop.failure?.origin !== undefined) return REASONS['outside OCP'];
   const kind = stop.failure?.kind;
   if (stop.task?.subtasks[0]?.isOffline) return REASONS['host is down'];
-  if (kind === 'clocks differ' || kind === 'record exists') return REASONS[kind];
+  if (kind === 'clocks differ' || kind === 'host check failed' || kind === 'record exists')
+    return REASONS[kind];
   // Retry of a failed task asks nothing.
   return REASONS[isWrongAnswer(stop.failure) && stop.task === undefined ? 'wrong answer' : stop.why];
 }

@@ -116,6 +116,7 @@ async function readNow(world: World, request: MoveRequest, kind: ActionKind) {
     looking.last.unclear = unclear;
     const [last = ''] = part.clusters.slice(-1);
     // If no OCP lists them, only the refusal `primary first` shows that the roles have changed.
+    // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.
     const isStandby = (key: string) =>
       records[key]?.type === 'STANDBY' ||
       (key === last && part.notes.stop?.failure?.kind === 'primary first');

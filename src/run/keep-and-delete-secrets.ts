@@ -85,13 +85,29 @@ function only(clusters: readonly string[], all: Readonly<Record<string, string>>
   return Object.fromEntries(Object.entries(all).filter(([key]) => clusters.includes(key)));
 }
 
-/** Forgets the answer that was refused, if one was: then it is asked for again, and nothing else. */
-export async function forgetWrong(vault: Vault, id: string, cluster: string, { kind }: Failure) {
-  const what = kind && WRONG_ANSWERS[kind];
-  if (what === undefined) return;
+/** The secrets that were sent to an OCP for the takeover of a cluster (`name:obClusterId`). */
+export interface SentSecrets {
+  readonly cluster: string;
+  readonly ocp: string;
+  readonly secrets: Secrets;
+}
+
+/**
+ * Deletes the secret that an OCP has definitely rejected, so that a recovery action asks for it again.
+ * A stored value that differs from the one that was sent is kept: the rejection says nothing about it.
+ */
+export async function forgetWrong(vault: Vault, id: string, sent: SentSecrets, { kind, certainty }: Failure) {
+  const field = kind && WRONG_ANSWERS[kind];
+  if (field === undefined || certainty !== 'definite') return;
   await change(vault, id, (known) => {
-    const { [cluster]: _, ...others } = known[what] ?? {};
-    return { ...known, [what]: what === 'hosts' ? {} : others };
+    if (field === 'hosts') {
+      const { credentialId, ...hostType } = known.hosts?.[sent.ocp] ?? {};
+      const wasSent =
+        credentialId !== undefined && credentialId === sent.secrets.hosts?.[sent.ocp]?.credentialId;
+      return wasSent ? { ...known, hosts: { ...known.hosts, [sent.ocp]: hostType } } : known;
+    }
+    const { [sent.cluster]: password, ...others } = known[field] ?? {};
+    return password === sent.secrets[field]?.[sent.cluster] ? { ...known, [field]: others } : known;
   });
 }
 

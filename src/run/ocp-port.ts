@@ -176,8 +176,12 @@ export interface Ocp {
   /** The tasks of a cluster that OCP remembers, newest first. */
   tasksOf(clusterId: number): Promise<readonly Task[]>;
   readTask(taskId: number): Promise<Task | undefined>;
-  /** The last line of its log that gives a reason, without the time and without secrets. */
-  whySubtaskFailed(taskId: number, subtaskId: number): Promise<string | undefined>;
+  /** The last line of its log that gives a reason, without the time. Masks `secrets` and whatever is labeled as a secret. */
+  whySubtaskFailed(
+    taskId: number,
+    subtaskId: number,
+    secrets?: readonly string[],
+  ): Promise<Failure | undefined>;
   retryTask(taskId: number): Promise<void>;
   skipSubtask(taskId: number, subtaskId: number): Promise<void>;
   rollBackTask(taskId: number): Promise<void>;

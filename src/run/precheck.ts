@@ -6,7 +6,13 @@ import { type Cannot, isWrongAnswer } from '../request/failure.ts';
 import { hostsOf } from '../request/move.ts';
 import { proxiesOf } from '../request/obproxies.ts';
 import { enumerateNames } from '../request/sentence.ts';
-import { addSecrets, forgetWrong, knownSecrets, type Secrets } from './keep-and-delete-secrets.ts';
+import {
+  addSecrets,
+  forgetWrong,
+  knownSecrets,
+  mergeSecrets,
+  type Secrets,
+} from './keep-and-delete-secrets.ts';
 import { type Ocp, OcpFault, type TakeOverCheck, type TakeOverOrder } from './ocp-port.ts';
 import { withReadPasswords } from './passwords-from-program.ts';
 import type { Job } from './world.ts';
@@ -34,16 +40,25 @@ export async function whyNoTakeOvers(ocp: Ocp): Promise<string | undefined> {
   return kind === 'no permission' ? message : undefined;
 }
 
-/** Runs the OCP's precheck through a host that answers. `leaving`: how many clusters must still leave the old OCP, with this one. */
+/** When a precheck runs, which decides the objections that may be waived. */
+export type PrecheckStage =
+  /** `clusterCount` is the number of clusters in the migration. */
+  | { readonly kind: 'before-move-out'; readonly clusterCount: number }
+  /** A rollback is about to abort the target's failed takeover. */
+  | { readonly kind: 'before-abort' }
+  | { readonly kind: 'before-takeover' };
+
+/** Runs the OCP's precheck, trying one host after another until the result is conclusive. */
 export async function checkTakeOver(
   ocp: Ocp,
   move: Move,
   secrets: Secrets,
-  leaving = 0,
+  stage: PrecheckStage = { kind: 'before-takeover' },
 ): Promise<(TakeOverOrder & Pick<TakeOverCheck, 'conflicts'>) | Cannot> {
   const key = clusterKey(move);
   const login = { rootSysPassword: secrets.passwords?.[key] ?? '', proxyroPassword: secrets.proxyro?.[key] };
   let refused: Failure | OcpFault = { message: 'it has no host.' };
+  let firstGuess: Failure | undefined;
   for (const { address, sqlPort: port } of hostsToAsk(move)) {
     const order = { address, port, ...login };
     const check = await verdictOf(ocp, order);
@@ -53,18 +68,29 @@ export async function checkTakeOver(
     }
     const newHosts = newHostsFor(ocp.name, move, check, secrets);
     // `newHosts` may be a failure that says what the new hosts lack.
-    const why = whyNotTaken(move, check, leaving) ?? newHosts;
+    const why = whyNotTaken(move, check, stage) ?? newHosts;
     if (why === undefined || !('message' in why))
       return { ...order, newHosts: why, conflicts: check.conflicts ?? [] };
+    if (isConclusive(why, check)) return explainRejection(ocp, move, why);
     refused = why;
-    // The cluster has answered by this host, so the others would say the same.
-    if (check.cluster !== undefined || why.kind !== undefined) break;
+    if (why.kind !== undefined) firstGuess ??= why;
   }
-  if (refused instanceof OcpFault) throw refused;
-  if (refused.kind === 'record exists') return { cannot: await aboutRecord(ocp, move, refused) };
+  // A host that is down must not hide a probably wrong password, which counts toward the guess limit.
+  const failure = firstGuess ?? refused;
+  if (failure instanceof OcpFault) throw failure;
+  return explainRejection(ocp, move, failure);
+}
+
+/** Whether the other hosts would get the same result. After a guess they might not: this host may be unreachable. */
+function isConclusive({ certainty }: Failure, { cluster }: TakeOverCheck): boolean {
+  return certainty === undefined ? cluster !== undefined : certainty === 'definite';
+}
+
+async function explainRejection(ocp: Ocp, move: Move, failure: Failure): Promise<Cannot> {
+  if (failure.kind === 'record exists') return { cannot: await aboutRecord(ocp, move, failure) };
   const advice = move.status === 'STOPPED' ? ' It is stopped: start it first.' : '';
-  const message = `OCP ${ocp.name} cannot take it over: ${refused.message}${advice}`;
-  return { cannot: { ...refused, message, ocp: ocp.name } };
+  const message = `OCP ${ocp.name} cannot take it over: ${failure.message}${advice}`;
+  return { cannot: { ...failure, message, ocp: ocp.name } };
 }
 
 /** If an old record stands in the way, adds to the failure which one it is and what to do. */
@@ -124,22 +150,26 @@ function newHostsFor(
 function whyNotTaken(
   move: Move,
   { valid, objections, cluster }: TakeOverCheck,
-  leaving: number,
+  stage: PrecheckStage,
 ): Failure | undefined {
   if (cluster !== undefined && clusterKey(cluster) !== clusterKey(move))
     return { message: `another cluster answers there, ${clusterKey(cluster)}.` };
   if (valid)
     return cluster === undefined ? { message: 'it does not say which cluster answers there.' } : undefined;
-  // Ignore what the move itself resolves: the old OCP still manages it, or its primary has not arrived yet.
-  const isEarly = move.type === 'STANDBY' && leaving > 1;
-  const isCured = ({ kind }: Failure) =>
-    (kind === 'still managed' && leaving > 0) || (kind === 'primary first' && isEarly);
-  const reasons = objections.filter((one) => !isCured(one));
+  const reasons = objections.filter((objection) => !isWaived(objection, move, stage));
   const [first = { message: 'it does not say why.' }] = reasons;
   if (reasons.length === 0 && objections.length > 0) return undefined;
   const words = reasons.map(({ message }) => message);
   const advice = reasons.some(({ kind }) => kind === 'other place') ? [OTHER_PLACE] : [];
   return { ...first, message: [...words, ...advice].join(' ') || first.message };
+}
+
+/** Whether the next steps resolve this objection. Once the cluster has moved out, a guess is not enough. */
+function isWaived({ kind, certainty }: Failure, move: Move, stage: PrecheckStage): boolean {
+  if (stage.kind === 'before-takeover') return false;
+  if (stage.kind === 'before-abort') return kind === 'still managed' && certainty === 'definite';
+  const followsPrimary = move.type === 'STANDBY' && stage.clusterCount > 1;
+  return kind === 'still managed' || (kind === 'primary first' && followsPrimary);
 }
 
 const OTHER_PLACE =
@@ -154,29 +184,37 @@ function whatIsMissing({ passwords, proxyro }: Secrets, key: string, isProxied: 
   return undefined;
 }
 
-/** Runs the precheck with the secrets that are sealed for the request. Deletes only what the OCP has refused. */
+/** Runs the precheck with the secrets that are sealed for the request. Deletes only a secret that is definitely wrong. */
 export async function checkWithSealed(
   { world, request }: Pick<Job, 'world' | 'request'>,
   ocp: Ocp,
   move: Move,
-  leaving?: number,
+  stage?: PrecheckStage,
 ): Promise<TakeOverOrder | Cannot> {
   const key = clusterKey(move);
   const { terms } = request;
   const known = await knownSecrets(world.vault, request.id);
   const missing = whatIsMissing(known, key, terms.proxied?.includes(key) === true);
-  let order = missing ?? (await checkTakeOver(ocp, move, known, leaving));
+  const check = async (secrets: Secrets) => {
+    const result = await checkTakeOver(ocp, move, secrets, stage);
+    const sent = { cluster: key, ocp: ocp.name, secrets };
+    if ('cannot' in result) await forgetWrong(world.vault, request.id, sent, result.cannot);
+    return result;
+  };
+  const order = missing ?? (await check(known));
   // Run the password program only if the sealed password is missing or refused. It cannot mend an SSH credential.
   const isWrong =
     'cannot' in order && isWrongAnswer(order.cannot) && order.cannot.kind !== 'wrong credential';
-  const read =
-    isWrong && world.readPassword && (await withReadPasswords(world.readPassword, terms, [move], known));
-  if (read && read.missing[key] === undefined) {
-    order = await checkTakeOver(ocp, move, read.secrets, leaving);
-    // What another bot token has sealed is not written over.
-    const isLocked = Object.keys(known).length === 0 && (await world.vault.sealed()).includes(request.id);
-    if (!('cannot' in order || isLocked)) await addSecrets(world.vault, request.id, read.secrets);
-  } else if (read && missing) order = { cannot: { ...missing.cannot, ...read.missing[key]?.cannot } };
-  if ('cannot' in order) await forgetWrong(world.vault, request.id, key, order.cannot);
-  return order;
+  if (!isWrong || world.readPassword === undefined) return order;
+
+  const read = await withReadPasswords(world.readPassword, terms, [move], {});
+  const unread = read.missing[key];
+  if (unread !== undefined) return missing ? { cannot: { ...missing.cannot, ...unread.cannot } } : order;
+
+  const second = await check(mergeSecrets(known, read.secrets));
+  // What another bot token has sealed is not written over.
+  const isLocked = Object.keys(known).length === 0 && (await world.vault.sealed()).includes(request.id);
+  // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
+  if (!('cannot' in second || isLocked)) await addSecrets(world.vault, request.id, read.secrets);
+  return second;
 }

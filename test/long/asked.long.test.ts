@@ -92,8 +92,8 @@ const BREAKS: readonly Break[] = [
     sentence:
       "If OCP does not allow Moveout's user to move or take over clusters, people read it before anybody approves",
     file: 'run/precheck.ts',
-    search: "(kind === 'still managed' && leaving > 0)",
-    replacement: "kind === 'no permission'",
+    search: "return kind === 'still managed' ||",
+    replacement: "return kind === 'no permission' ||",
   },
   {
     sentence: 'Only members of the channel approve, nobody their own request, nobody twice',

@@ -107,6 +107,18 @@ describe('a cluster', () => {
     expect((await ocp.readCluster(5))?.hosts).toMatchObject([{ id: 2, zone: 'z1' }]);
   });
 
+  it.each([
+    ['RUNNING', true],
+    ['MOVINGOUT', false],
+  ])("that is %s and whose server's host is not listed is unreadable: %s", async (status, isUnreadable) => {
+    const ocp = await ocpWith({
+      [CLUSTERS]: list([{ ...SHOP, status }]),
+      [`${CLUSTERS}/5/servers`]: servers({ hostId: 1 }),
+    });
+    if (isUnreadable) expect((await faultOf(ocp.readCluster(5))).unanswered).toBe(true);
+    else expect(await ocp.readCluster(5)).toMatchObject({ hosts: [] });
+  });
+
   it('has no host to delete of which OCP does not say what it carries', async () => {
     const ocp = await ocpWith({
       [`${CLUSTERS}/5/servers`]: servers({ hostId: 1 }, { hostId: 2 }),
@@ -146,6 +158,7 @@ describe('a cluster', () => {
     ['a link', list([{ name: 'edge', obLinks: [{ clusterName: 'shop', obClusterId: 1001 }] }]), ['edge']],
     ['other links', list([{ name: 'edge', obLinks: [{ clusterName: 'shop', obClusterId: 7 }] }]), []],
     ['a web page', (response) => response.end('<html>'), undefined],
+    ['a list that omits the links', list([{ name: 'edge' }]), undefined],
   ])('of an older OCP has OBProxy clusters by %s', async (_what, answer, expected) => {
     const ocp = await ocpWith({ '/api/v2/obproxy/clusters': answer });
     expect((await ocp.readCluster(5))?.proxyClusters).toEqual(expected);

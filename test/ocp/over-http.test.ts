@@ -65,7 +65,7 @@ it('moves a cluster from one OCP into the other', async () => {
   const out = await ended(hz, task.id);
   expect(out).toMatchObject({ status: 'SUCCESSFUL', isUndo: false });
   expect(out.subtasks[0]?.name).toBe('Prepare move out cluster');
-  expect(await hz.whySubtaskFailed(task.id, out.subtasks[0]?.id ?? 0)).toMatch(/MOVINGOUT/);
+  expect((await hz.whySubtaskFailed(task.id, out.subtasks[0]?.id ?? 0))?.message).toMatch(/MOVINGOUT/);
   expect(await hz.readCluster(id)).toBeUndefined();
   expect((await hz.tasksOf(id)).map((one) => one.id)).toEqual([task.id]);
 
@@ -123,7 +123,7 @@ it('A move-out fails, also when it is retried too soon, and goes on when the hos
   const step = subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0;
   await hz.retryTask(id);
   expect((await ended(hz, id)).state).toBe('failed');
-  expect(await hz.whySubtaskFailed(id, step)).toMatch(/logistics-c1 does not answer/);
+  expect((await hz.whySubtaskFailed(id, step))?.message).toMatch(/logistics-c1 does not answer/);
   expect((await hz.readCluster(clusterId))?.status).toBe('MOVINGOUT');
   await both.hz.bringBack();
   await hz.retryTask(id);
@@ -194,7 +194,7 @@ it('A take-over fails at the clocks of new hosts, and goes on with Retry once OC
   const { task } = await takeOverThatFails();
   const [check] = task.subtasks;
   expect(check).toMatchObject({ name: 'Pre check for create host', status: 'FAILED' });
-  expect(await sh.whySubtaskFailed(task.id, check?.id ?? 0)).toMatch(/Execute clock diff failed$/);
+  expect((await sh.whySubtaskFailed(task.id, check?.id ?? 0))?.message).toMatch(/Execute clock diff failed$/);
   expect((await refused(sh.rollBackTask(task.id))).failure.code).toBe('TSK10009');
   await both.sh.behave({ checksClocks: false });
   await sh.retryTask(task.id);

@@ -46,6 +46,17 @@ describe('a refusal', () => {
     });
   });
 
+  it.each<[string, number, string | number, OcpConnection['login']]>([
+    ['Account locked.', 401, 'IAM10003', { kind: 'user', username: 'ops', password: 'p4ssw0rd' }],
+    ['Password expired.', 400, 'IAM10005', { kind: 'user', username: 'ops', password: 'p4ssw0rd' }],
+    ['Signature mismatch.', 401, 0, { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
+    ['Cannot decrypt.', 500, 'COM30000', { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
+  ])("gives OCP's reason before the settings to check: %s", async (reason, status, code, login) => {
+    const ocp = await ocpThat(refusal(status, code, reason), { login });
+    const { failure } = await faultOf(ocp.listClusters());
+    expect(failure.message).toMatch(new RegExp(`${reason}.*OCP_HZ_`));
+  });
+
   it('is cut when it is long', async () => {
     const long = 'no '.repeat(50_000);
     const ocp = await ocpThat(json(400, { successful: false, error: { code: long, message: long } }));

@@ -38,13 +38,21 @@ it('The precheck is read with its reasons and the hosts that are unknown, and wi
   const { checkTakeOver } = await ocpThat(data(PRE_CHECK));
   expect(await checkTakeOver(ORDER)).toEqual({
     valid: false,
-    objections: [{ message: 'wrong: ***' }, { message: 'idc does not match', kind: 'other place' }],
+    objections: [
+      { message: 'wrong: ***' },
+      { message: 'idc does not match', kind: 'other place', certainty: 'probable' },
+    ],
     unknownHosts: ['10.0.0.2'],
     conflicts: ['pay-service'],
     cluster: { name: 'shop', obClusterId: 1001 },
   });
   expect(server.sent).toEqual([{ connectionMode: 'direct', ...ORDER }]);
   expect(JSON.stringify(server.seen)).not.toMatch(SECRETS);
+});
+
+it.each([[undefined], [[]]])('rejects a passed precheck whose servers are %j', async (servers) => {
+  const { checkTakeOver } = await ocpThat(data({ ...PRE_CHECK, result: { valid: true }, servers }));
+  expect((await faultOf(checkTakeOver(ORDER))).unanswered).toBe(true);
 });
 
 it.each<[string, number, string | number, string]>([

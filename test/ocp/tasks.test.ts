@@ -116,10 +116,15 @@ describe('a task', () => {
       { log: `obclient -uroot -pS3cret {"rootSysPassword":"a b"} password=c, host=h` },
       'obclient -uroot -p*** {"rootSysPassword":***} password=***, host=h',
     ],
+    [
+      'the error above a bare state line',
+      { log: 'Disk full\nSet state for subtask: 4711, operation:EXECUTE, state: FAILED\n' },
+      'Disk full',
+    ],
     ['nothing yet', null, undefined],
   ])('tells from the log why a subtask failed: %s', async (_what, answer, expected) => {
     const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: data(answer) });
-    expect(await ocp.whySubtaskFailed(1, 2)).toBe(expected);
+    expect((await ocp.whySubtaskFailed(1, 2))?.message).toBe(expected);
   });
 
   it('finds the reason before what OCP adds, and never in the context, which may hold passwords', async () => {
@@ -141,7 +146,7 @@ describe('a task', () => {
     ].join('\n');
     const reasonIn = async (text = '') => {
       const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: data({ log: text }) });
-      return ocp.whySubtaskFailed(1, 2);
+      return (await ocp.whySubtaskFailed(1, 2))?.message;
     };
     expect(await reasonIn(log)).toBe('Caused by: java.net.ConnectException: 10.0.0.1 refused');
     expect(await reasonIn(log.split('java')[0])).toBe('Task failed');
@@ -167,6 +172,15 @@ describe('a move-out', () => {
     expect(await ocp.moveOut(5, order)).toMatchObject({ id: 77, subtasks: [{ id: 1 }] });
     expect(server.sent).toEqual([expected]);
   });
+
+  it.each([{}, { buildVersion: '' }, { buildVersion: 'unknown' }, { buildVersion: '4' }])(
+    'is not sent when the version is unreadable: %j',
+    async (info) => {
+      const ocp = await ocpWith({ '/api/v2/info': json(200, info) });
+      await faultOf(ocp.moveOut(5, ALL));
+      expect(server.asked.join()).not.toContain('POST');
+    },
+  );
 
   it('waits until OCP tells its version', async () => {
     let answer = refusal(500, 0, '');

@@ -1,7 +1,6 @@
 /** Into another OCP: whatever happens, a cluster leaves once, arrives once, and no cluster is left between the two. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
-import { knownSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { TakeOverCheck, TakeOverOrder } from '../../src/run/ocp-port.ts';
 import { refusedBySh, takeOverByHand } from '../support/between-ocps.ts';
 import {
@@ -25,8 +24,6 @@ beforeEach(async () => {
   world = await createRunWorld();
 });
 afterEach(() => world.close());
-
-const secretsOf = (id: string) => knownSecrets(world.world().vault, id);
 
 const whileLeaving = (by: () => unknown) => world.before('ocp.readTask', by);
 
@@ -94,24 +91,6 @@ it('the new OCP restarts just when it is to take the cluster over: Moveout calls
   world.faults.next('sh.takeOver', neverSent, 3);
   expect(stand(await world.run(id))).toBe('arrived');
   expect(await world.eventsOf(id)).not.toContain('stopped');
-});
-
-describe('a refusal', () => {
-  it('forgets a wrong password, and nothing else', async () => {
-    const id = await refusedBySh(world, {
-      fault: refusal('The password of root@sys is wrong.', 'wrong password'),
-    });
-    const { hosts, passwords } = await secretsOf(id);
-    expect([hosts?.sh, passwords]).toEqual([{ credentialId: 7, hostTypeId: 1 }, undefined]);
-  });
-
-  it('of the SSH credential forgets that, whatever password it speaks of', async () => {
-    const id = await refusedBySh(world, {
-      fault: refusal('SSH login failed: user name or password.', 'wrong credential'),
-    });
-    const { hosts, passwords } = await secretsOf(id);
-    expect([hosts ?? {}, passwords]).toEqual([{}, { 'payments:1001': 'example-sys' }]);
-  });
 });
 
 describe('hosts', () => {

@@ -46,7 +46,7 @@ it('the log of a take-over, which may hold passwords, is not quoted', async () =
   const id = await world.askInto(['payments']);
   const host = world.sh.state().hosts.findLast(({ name }) => name.startsWith('payments'));
   world.before('sh.takeOver', () => world.sh.setHostStatus(host?.id ?? 0, 'OFFLINE'));
-  const log = lies(() => 'login as root@sys with example-sys');
+  const log = lies(() => ({ message: 'login as root@sys with example-sys' }));
   for (const call of ['ocp', 'sh']) world.faults.next(`${call}.whySubtaskFailed`, log, 99);
   const line = await lineOf(id, isStill);
   expect(stand(await world.read(id))).toBe('failed');

@@ -67,6 +67,7 @@ async function requireNewOcp(job: Job, move: Move, now: Cluster): Promise<void> 
     throw new Blocked('An OBProxy links to it since it was approved. Ask again.');
   // Primary and standby may have changed roles since the approval.
   const today = { ...move, type: now.type };
-  const order = await checkWithSealed(job, ocpAt(world, request, 'new'), today, part.moves.length);
+  const stage = { kind: 'before-move-out', clusterCount: part.moves.length } as const;
+  const order = await checkWithSealed(job, ocpAt(world, request, 'new'), today, stage);
   if ('cannot' in order) throw new Blocked(order.cannot);
 }

@@ -1,11 +1,12 @@
 /** When OCP's task has failed: why, and what people want done with it. */
-import { hostName, isOffline, type Task } from '../../request/cluster.ts';
+import { hostName, isOffline, type Subtask, type Task } from '../../request/cluster.ts';
 import type { Step } from '../../request/events.ts';
-import type { Failure } from '../../request/failure.ts';
+import type { Classification, Failure } from '../../request/failure.ts';
 import type { Call } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
 import { subtaskName } from '../../request/sentence.ts';
 import { ignoreOperationalError } from '../errors.ts';
+import { knownSecrets } from '../keep-and-delete-secrets.ts';
 import { type Ocp, OcpFault, refusalIn } from '../ocp-port.ts';
 import { checkWithSealed } from '../precheck.ts';
 import { readTask } from '../read-task.ts';
@@ -14,7 +15,8 @@ import { failureOf, type Job, later, ocpAt, type StepResult } from '../world.ts'
 type TaskCall = Extract<Call, { is: 'task' }>;
 
 /** Why the task failed: the end of the failed subtask's log, since nobody should have to look for it. */
-export async function whyTaskFailed({ world, request, part, last }: Job, task: Task, step: Step) {
+export async function whyTaskFailed(job: Job, task: Task, step: Step) {
+  const { world, request, part, last } = job;
   const ocp = ocpAt(world, request, step.ocp);
   const id = task.clusterId ?? part.notes.ids[step.cluster]?.[step.ocp] ?? moveIn(part, step.cluster).id;
   // The failure is reported even if its details cannot be read.
@@ -32,20 +34,35 @@ export async function whyTaskFailed({ world, request, part, last }: Job, task: T
     prohibitSkip: prohibitSkip || undefined,
   }));
   const [first] = subtasks;
-  // The log of a take-over may hold the passwords that it was given.
-  const isQuoted = first !== undefined && step.name === 'leave';
-  const cause = isQuoted
-    ? await ocp.whySubtaskFailed(task.id, first.id).catch(ignoreOperationalError)
-    : undefined;
+  const cause = failed[0] && (await fetchCause(job, step, task, failed[0]));
   const what =
     first === undefined ? `Task ${task.id} of OCP ${ocp.name}` : `OCP's step ${subtaskName(first)}`;
-  const message = cause === undefined ? `${what} failed.` : `${what} failed: ${cause.replace(/\.?$/, '.')}`;
+  const message =
+    cause === undefined ? `${what} failed.` : `${what} failed: ${cause.message.replace(/\.?$/, '.')}`;
   const isUnmanaged = cluster === undefined && last.places?.[step.cluster] === 'neither';
   const isGone = (step.name === 'leave' && isUnmanaged) || undefined;
   return {
-    failure: { message, kind: failed[0]?.fault },
+    failure: { message, ...guessTaskFailure(failed[0], cause) },
     task: { prohibitRollback: task.prohibitRollback, subtasks, isGone },
   };
+}
+
+/** Reads the reason from a failed subtask's log. Returns undefined if there is none that can be shown safely. */
+async function fetchCause({ world, request }: Job, step: Step, task: Task, subtask: Subtask) {
+  // A takeover's log may contain its passwords in any form. The host check runs before they are used.
+  if (step.name === 'arrive' && subtask.fault !== 'host check failed') return undefined;
+  const { passwords, proxyro } = await knownSecrets(world.vault, request.id);
+  const secrets = [passwords?.[step.cluster], proxyro?.[step.cluster]].filter(
+    (secret) => secret !== undefined,
+  );
+  const ocp = ocpAt(world, request, step.ocp);
+  return ocp.whySubtaskFailed(task.id, subtask.id, secrets).catch(ignoreOperationalError);
+}
+
+/** The host check fails for many reasons, so the clocks are blamed only if its log names them. */
+function guessTaskFailure(subtask?: Subtask, cause?: Failure): Classification | undefined {
+  if (subtask?.fault !== 'host check failed') return undefined;
+  return { kind: cause?.kind === 'clocks differ' ? cause.kind : subtask.fault, certainty: 'probable' };
 }
 
 /** Has OCP do what the person decided. The event is stored before the call, so that it is sent only once. */
@@ -83,9 +100,7 @@ async function whyNotGivenUp(job: Job, call: TaskCall, task: Task): Promise<Fail
   const { world, request, part } = job;
   if (call.wish !== 'undo' || part.goal !== 'old' || !isFinal(task, call)) return undefined;
   const move = moveIn(part, call.step.cluster);
-  // The check must ignore that the new OCP still has the cluster, and perhaps its primary.
-  const leaving = 2;
-  const order = await checkWithSealed(job, ocpAt(world, request, 'old'), move, leaving);
+  const order = await checkWithSealed(job, ocpAt(world, request, 'old'), move, { kind: 'before-abort' });
   return 'cannot' in order ? order.cannot : undefined;
 }
 

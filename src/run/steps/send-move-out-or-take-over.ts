@@ -8,10 +8,10 @@ import { foldPart, mayHaveLeft } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
 import { ownText } from '../../request/what-blocks-or-warns.ts';
 import { isDone } from '../../request/where-it-is.ts';
-import { forgetWrong } from '../keep-and-delete-secrets.ts';
+import { forgetWrong, type SentSecrets } from '../keep-and-delete-secrets.ts';
 import { look } from '../look-at-all-ocps.ts';
 import { findCluster, tasksOn } from '../ocp-has-cluster.ts';
-import { isRefusal, OcpFault } from '../ocp-port.ts';
+import { isRefusal, OcpFault, type TakeOverOrder } from '../ocp-port.ts';
 import { aboutRecord, checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
 import { recordCluster, recordOf } from '../record-clusters.ts';
@@ -45,7 +45,18 @@ export async function arrive(job: Job, step: Step): Promise<StepResult> {
   // An earlier take-over may have left one behind.
   const record = (await ocp.listClusters()).find((one) => clusterKey(one) === step.cluster);
   const credentialId = order.newHosts?.credentialId;
-  return sendOnce(job, step, { record, credentialId }, () => ocp.takeOver(order));
+  const sent = toSentSecrets(step.cluster, ocp.name, order);
+  return sendOnce(job, step, { record, credentialId, sent }, () => ocp.takeOver(order));
+}
+
+function toSentSecrets(cluster: string, ocp: string, order: TakeOverOrder): SentSecrets {
+  const { rootSysPassword, proxyroPassword, newHosts } = order;
+  const secrets = {
+    passwords: { [cluster]: rootSysPassword },
+    proxyro: proxyroPassword === undefined ? {} : { [cluster]: proxyroPassword },
+    hosts: { [ocp]: { credentialId: newHosts?.credentialId } },
+  };
+  return { cluster, ocp, secrets };
 }
 
 type Intent = Extract<PartEvent, { type: 'intended' }>;
@@ -57,7 +68,12 @@ async function sendOnce(
   {
     record,
     credentialId,
-  }: { readonly record: ClusterSummary | undefined; readonly credentialId?: number | undefined },
+    sent,
+  }: {
+    readonly record: ClusterSummary | undefined;
+    readonly credentialId?: number | undefined;
+    readonly sent?: SentSecrets;
+  },
   send: () => Promise<Pick<Task, 'id' | 'clusterId'>>,
 ): Promise<StepResult> {
   const { world, request } = job;
@@ -84,6 +100,7 @@ async function sendOnce(
     }
     // A gateway may have sent it twice: then OCP says no to the second.
     if (!isRefusal(error) || (await isTaken(job, intent))) return again;
+    if (sent !== undefined) await forgetWrong(world.vault, request.id, sent, error.failure);
     return { events: await afterRefusal(job, step, error.failure) };
   }
 }
@@ -91,7 +108,6 @@ async function sendOnce(
 async function afterRefusal({ world, request, part }: Job, step: Step, why: Failure): Promise<PartEvent[]> {
   const move = moveIn(part, step.cluster);
   const ocp = ocpAt(world, request, step.ocp);
-  if (step.name === 'arrive') await forgetWrong(world.vault, request.id, step.cluster, why);
   const refused = { type: 'refused', failure: await aboutRecord(ocp, move, why) } as const;
   if (why.kind !== 'metadata cluster') return [refused];
   // From now on form and lists know that it must stay.

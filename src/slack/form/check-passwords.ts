@@ -43,7 +43,9 @@ export async function checkAnswers(bot: Bot, answers: Answers) {
   const verdictOn = async (move: Move, together: number): Promise<Verdict> => {
     if (isStopped) return { kind: 'rejected', move, why: TOO_MANY_WRONG, account: 'passwords' };
     const missing = read?.missing[clusterKey(move)];
-    const check = missing ?? (await checkTakeOver(to, move, secrets, together));
+    // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
+    const stage = { kind: 'before-move-out', clusterCount: together } as const;
+    const check = missing ?? (await checkTakeOver(to, move, secrets, stage));
     if ('cannot' in check) {
       const { kind, message: why } = check.cannot;
       const answer = read || kind === undefined ? undefined : WRONG_ANSWERS[kind];

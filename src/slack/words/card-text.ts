@@ -167,7 +167,7 @@ export function heldText(request: MoveRequest, part: RequestPart, about: About):
   const { stop } = part.notes;
   const why = afterColon(reasonText(request, part));
   const until = new Date(Date.parse(stop?.at ?? '') + MAX_DELAY_MS);
-  // After a wrong password or SSH credential Moveout does not try by itself: Retry asks for another one.
+  // Waiting rarely fixes a wrong password or SSH credential, so the card points to Retry, which asks for another one.
   const isLeftToPeople = part.halt === 'silent' || isWrongAnswer(stop?.failure);
   const next = isLeftToPeople
     ? `${helpsText(request, part)}.`

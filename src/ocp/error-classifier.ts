@@ -1,0 +1,143 @@
+/** Classifies OCP's errors: by code first, then by HTTP status, and only then by a guess from the text. */
+import type { Classification, FaultKind } from '../request/failure.ts';
+
+/**
+ * Codes from OCP's error table, separated by spaces. They are numbers up to V4.2.1 and have a prefix
+ * from V4.2.2 on, when some were also renumbered.
+ */
+type CodeTable = readonly (readonly [FaultKind, string])[];
+
+/** Codes that have exactly one meaning. */
+const DEFINITE_CODES: CodeTable = [
+  ['login refused', '3000 3001 3002 3003 3004 3005 3006 3007 3014 3019 3020'],
+  ['login refused', 'IAM10000 IAM10001 IAM10002 IAM10003 IAM10004 IAM10005 IAM10006 IAM10007'],
+  ['login refused', 'IAM10014 IAM10019 IAM10020'],
+  ['no permission', '3017 3100 6002 6004 COM10009 IAM10017 IAM11000 OBE11065'],
+  ['not found', '1002 4001 11001 11002 11006 COM10002 TSK10001 OBE11001 OBE11002 OBE11006'],
+  ['metadata cluster', '11252 OBE12101'],
+  // OBE13034 is not in the table, but OceanBase's own client expects it.
+  ['record exists', '11033 11034 OBE11033 OBE11034 OBE13034'],
+  ['primary first', '11032 11048 OBE11032 OBE11048'],
+  ['still managed', '11051 11052 OBE11051'],
+  ['other place', '7007 7008 7009 11035 11036 11037 CMP07007 CMP07008 CMP07009 OBE11035 OBE11036 OBE11037'],
+  ['wrong proxyro password', 'OBE11406'],
+  ['wrong credential', '3013 8100 8101 8104 CRD08001 CRD08003 CRD08004'],
+  ['cannot decrypt', 'COM30000'],
+  // 20300 and BAK30002 mean that the database is too old for backup strategies of tenants.
+  ['no backup strategy', '20106 20300 BAK21006 BAK30002'],
+];
+
+/** Codes for which a secret is only one of several possible causes. */
+const AMBIGUOUS_CODES: CodeTable = [
+  // "Cannot connect": the password, the allowlist or the network. A wrong root@sys password has no code of its own.
+  ['wrong password', '11100 11101 OBE11101 OBE12000'],
+  // The credential, the host's sudo configuration or the network.
+  ['wrong credential', '7002 7015 7016 7026 8102 8103 11047'],
+  ['wrong credential', 'CMP07002 CMP07015 CMP07016 CMP07026 CRD08005 CRD08006 OBE11047'],
+  // An OBProxy cannot log in, or OCP has a different password on record.
+  ['wrong proxyro password', '21006 ODP21006 ODP21011'],
+];
+
+/** Codes whose text resembles a pattern below, although they are about something else. */
+const UNRELATED_CODES = [
+  // Passwords of OCP's users, of its credential store and of agents.
+  '3009 3010 3011 3012 3015 3021 7030 7031 8001 8107 8108 37001',
+  'IAM10009 IAM10011 IAM10012 IAM10015 IAM10021 CRD08000',
+  // Setting or changing a password, and logging in to a tenant or an OBProxy.
+  '11011 11012 11029 15028 15034 15100 21004 21005 21007 21008 34042',
+  'OBE11011 OBE11012 OBE11029 OBE21008 OBE21014 OBE22000 OBE62013',
+  'ODP10001 ODP21004 ODP21005 ODP21007 ODP21106 MCE34042',
+  // SSH after a successful login, and other uses of IDCs and regions.
+  '7020 7024 7035 CMP07024 CMP07035 OBE23103',
+].flatMap((codes) => codes.split(' '));
+
+const STATUS_KINDS: Readonly<Record<number, FaultKind>> = { 403: 'no permission', 404: 'not found' };
+
+const CLUSTER = String.raw`(?:(?:the|this) )?(?:primary |standby )?(?:oceanbase )?cluster(?: \S+)?`;
+const PRIMARY = String.raw`(?:the|its) primary(?: cluster)?(?: \S+)?`;
+
+/**
+ * The two objections that a migration resolves by itself, and that may therefore be waived.
+ * Each pattern covers a whole sentence, so that a second problem cannot hide behind the first.
+ */
+const WAIVABLE_SENTENCES: Partial<Record<FaultKind, readonly string[]>> = {
+  'still managed': [
+    String.raw`${CLUSTER}(?: to be taken over)? already exists in ocp(?: cluster)? \S+`,
+    `(?:${CLUSTER}|it) is (?:still |already )?managed by (?:another|other) ocp`,
+  ],
+  'primary first': [
+    `take over ${PRIMARY} (?:first|and then the standby clusters?)`,
+    `take ${PRIMARY} over first`,
+    `${PRIMARY} must be taken over (?:first|before (?:the|its) standby(?: clusters?)?)`,
+    `takeover of ${PRIMARY} is not completed`,
+  ],
+};
+
+/** What OCP puts before the cause of a failed precheck. */
+const PRECHECK_PREAMBLE = /^(?:cluster takeover precheck|precheck of the cluster[a-z ]*) failed\. cause: ?/i;
+
+/** Patterns that only choose advice. The first match wins. */
+const ADVICE_PATTERNS: readonly (readonly [FaultKind, RegExp])[] = [
+  ['record exists', /to be taken over already exists(?! in ocp)/i],
+  ['clocks differ', /\bclock ?diff/i],
+  ['wrong credential', /\b(ssh|sudo)\b/i],
+  ['wrong proxyro password', /\bproxyro\b.*\b(password|incorrect)\b|\bpassword\b.*\bproxyro\b/i],
+  ['wrong password', /\bpassword\b|\baccess denied for user\b/i],
+  ['other place', /\b(idc|region)\b/i],
+  ['host check failed', /\bpre check for create host\b/i],
+];
+
+/** Names are removed before the search, because a cluster may be called `password-vault`. */
+const NAMES = /[\w.-]+:\d+|\w+(?:-\w+)+/g;
+
+/** An error response of OCP. */
+export interface ErrorResponse {
+  readonly status: number;
+  /** Empty or `0` if OCP sent none. */
+  readonly code: string;
+  /** The main message and those of its sub-errors. */
+  readonly messages: readonly string[];
+}
+
+/** Classifies an error response. Returns undefined if Moveout has no special handling for it. */
+export function classifyError({ status, code, messages }: ErrorResponse): Classification | undefined {
+  if (status === 401) return { kind: 'login refused', certainty: 'definite' };
+
+  const reasons = [...new Set(messages)].filter((message) => message !== '');
+  const definite = findKind(DEFINITE_CODES, code);
+  if (definite !== undefined) {
+    // The code names only the first problem, and waiving it would waive the others too.
+    const hasOtherProblem =
+      definite in WAIVABLE_SENTENCES && reasons.length > 1 && !statesOnly(definite, reasons);
+    return hasOtherProblem ? undefined : { kind: definite, certainty: 'definite' };
+  }
+
+  const ambiguous = findKind(AMBIGUOUS_CODES, code);
+  if (ambiguous !== undefined) return { kind: ambiguous, certainty: 'probable' };
+
+  const byStatus = STATUS_KINDS[status];
+  if (byStatus !== undefined) return { kind: byStatus, certainty: 'definite' };
+
+  return UNRELATED_CODES.includes(code) ? undefined : guessFromText(...reasons);
+}
+
+/** Guesses the meaning of text that has no code: a precheck message, or the name or log of a subtask. */
+export function guessFromText(...messages: readonly string[]): Classification | undefined {
+  const waivable = (['still managed', 'primary first'] as const).find((kind) => statesOnly(kind, messages));
+  const text = messages.join(' ').replaceAll(NAMES, '');
+  const kind = waivable ?? ADVICE_PATTERNS.find(([, pattern]) => pattern.test(text))?.[0];
+  return kind && { kind, certainty: 'probable' };
+}
+
+function findKind(table: CodeTable, code: string): FaultKind | undefined {
+  return table.find(([, codes]) => codes.split(' ').includes(code))?.[0];
+}
+
+/** Whether the messages state this waivable objection and nothing else. */
+function statesOnly(kind: FaultKind, messages: readonly string[]): boolean {
+  const pattern = new RegExp(`^(?:${WAIVABLE_SENTENCES[kind]?.join('|')})$`, 'i');
+  const sentences = messages
+    .flatMap((message) => message.replace(PRECHECK_PREAMBLE, '').split(/\.+(?:\s+|$)/))
+    .filter((sentence) => sentence !== '');
+  return sentences.length > 0 && sentences.every((sentence) => pattern.test(sentence.trim()));
+}

@@ -1,0 +1,229 @@
+/** What an OCP's rejection may decide, from its HTTP response to the secrets and operations of a migration. */
+import { afterEach, describe, expect, it } from 'vitest';
+import { addSecrets, knownSecrets } from '../../src/run/keep-and-delete-secrets.ts';
+import type { Ocp } from '../../src/run/ocp-port.ts';
+import { questionsFor, readTakeOver } from '../../src/run/which-passwords-to-ask.ts';
+import { type Answer, data, faultOf, json, oddServer, refusal } from '../ocp/odd-server.ts';
+import { failedInSh, refusedBySh } from '../support/between-ocps.ts';
+import { type Fault, lies } from '../support/faults.ts';
+import { createRunWorld, GRACE, type RunWorld, stand } from '../support/run-world.ts';
+
+const PAYMENTS = 'payments:1001';
+const ORDER = { address: '10.0.0.1', port: 2881, rootSysPassword: 'example-sys' };
+const CREDENTIAL = { credentialId: 7, hostTypeId: 1 };
+const CANNOT_CONNECT = refusal(500, 'OBE11101', 'Cannot connect; check the password, allowlist and network.');
+const WRONG_PROXYRO = refusal(400, 'OBE11406', 'Bad proxyro account.');
+
+let world: RunWorld;
+afterEach(() => world.close());
+
+async function loadSecrets(id: string) {
+  const { passwords, proxyro, hosts } = await knownSecrets(world.world().vault, id);
+  return { passwords, proxyro, hosts };
+}
+
+/** Throws what the real client makes of this response. */
+async function rejectWith(answer: Answer): Promise<Fault> {
+  const { ocp } = (await oddServer(answer)).client();
+  return { kind: 'throws', error: await faultOf(ocp.checkTakeOver(ORDER)) };
+}
+
+/** Adds what the real client makes of a failed precheck to the simulator's result. */
+async function objectWith(messages: readonly string[], servers: readonly object[] = []): Promise<Fault> {
+  const { ocp } = (await oddServer(data({ result: { valid: false, messages }, servers }))).client();
+  const { objections } = await ocp.checkTakeOver(ORDER);
+  return lies((check: object) => ({ ...check, valid: false, objections }));
+}
+
+function injectAfterMoveOut(fault: Fault, times: number): void {
+  world.before('ocp.moveOut', () => world.faults.next('sh.checkTakeOver', fault, times));
+}
+
+describe('"cannot connect", which may or may not be a wrong password', () => {
+  it('tries the next host', async () => {
+    world = await createRunWorld();
+    const id = await world.askInto(['payments']);
+    injectAfterMoveOut(await rejectWith(CANNOT_CONNECT), 1);
+    expect(stand(await world.run(id))).toBe('arrived');
+  });
+
+  it('keeps the password if no host works, and Retry accepts a new one or none', async () => {
+    world = await createRunWorld();
+    const id = await world.askInto(['payments']);
+    injectAfterMoveOut(await rejectWith(CANNOT_CONNECT), 99);
+    const request = await world.run(id);
+    expect(stand(request)).toBe('refused');
+    const secrets = await loadSecrets(id);
+    expect(secrets.passwords).toEqual({ [PAYMENTS]: 'example-sys' });
+
+    const moves = request.parts[0]?.moves ?? [];
+    const takeover = await readTakeOver(world.sh.ocp, moves, { proxied: [], areRead: false });
+    expect(questionsFor(takeover, secrets, true)).toMatchObject({
+      isKnown: true,
+      passwords: expect.arrayContaining([{ account: 'passwords', clusters: [PAYMENTS] }]),
+    });
+    world.faults.clear();
+    await world.act(id, GRACE, 'retry');
+    expect(stand(await world.run(id))).toBe('arrived');
+  });
+
+  it('is still reported as a probably wrong password if the last host is down', async () => {
+    world = await createRunWorld();
+    const id = await world.askInto(['payments']);
+    world.faults.next('sh.checkTakeOver', await rejectWith(CANNOT_CONNECT), 2);
+    world.faults.next('sh.checkTakeOver', await rejectWith(refusal(500, 'OBE11102', 'No server is up.')));
+    const { parts } = await world.run(id);
+    expect(parts[0]?.notes.stop?.failure).toMatchObject({ kind: 'wrong password', certainty: 'probable' });
+  });
+});
+
+describe('secrets after a rejection', () => {
+  it.each([
+    ['sudo needs a password', refusal(400, 'CRD08006', 'sudo: a password is required'), 'wrong credential'],
+    ['the connection fails', CANNOT_CONNECT, 'wrong password'],
+    ['only the text blames root', refusal(400, 0, 'The password of root@sys is wrong.'), 'wrong password'],
+    ['only the text blames SSH', refusal(400, 0, 'SSH login failed: wrong password.'), 'wrong credential'],
+  ])('are all kept when %s', async (_, answer, kind) => {
+    world = await createRunWorld();
+    const id = await refusedBySh(world, { fault: await rejectWith(answer) });
+    expect((await world.read(id)).parts[0]?.notes.stop?.failure?.kind).toBe(kind);
+    expect(await loadSecrets(id)).toEqual({
+      passwords: { [PAYMENTS]: 'example-sys' },
+      hosts: { hz: CREDENTIAL, sh: CREDENTIAL },
+    });
+  });
+
+  it("lose only the target's SSH credential when the target rejects it by code", async () => {
+    world = await createRunWorld();
+    const fault = await rejectWith(refusal(400, 'CRD08003', 'No.'));
+    const id = await refusedBySh(world, { name: 'billing', fault });
+    expect(await loadSecrets(id)).toEqual({
+      passwords: { 'billing:1010': 'example-sys' },
+      hosts: { hz: CREDENTIAL, sh: { hostTypeId: 1 } },
+    });
+  });
+
+  it("keep the source's SSH credential when the target's is missing", async () => {
+    world = await createRunWorld();
+    const id = await world.askInto(['logistics'], { hosts: { hz: CREDENTIAL } });
+    const { parts } = await world.run(id);
+    expect(parts[0]?.notes.stop?.failure?.kind).toBe('wrong credential');
+    expect((await loadSecrets(id)).hosts).toEqual({ hz: CREDENTIAL });
+  });
+
+  it('lose a proxyro password that was rejected by code', async () => {
+    world = await createRunWorld();
+    const id = await world.askInto(['payments'], { proxyro: { [PAYMENTS]: 'outdated' } });
+    await world.run(id);
+    const { passwords, proxyro } = await loadSecrets(id);
+    expect([passwords, proxyro]).toEqual([{ [PAYMENTS]: 'example-sys' }, undefined]);
+  });
+
+  it('keep a password that was typed while the rejected one was being checked', async () => {
+    world = await createRunWorld();
+    const id = await world.askInto(['payments'], { proxyro: { [PAYMENTS]: 'outdated' } });
+    const typed = { proxyro: { [PAYMENTS]: 'example-sys' } };
+    world.before('sh.checkTakeOver', () => addSecrets(world.world().vault, id, typed));
+    await world.run(id);
+    expect(await loadSecrets(id)).toMatchObject(typed);
+  });
+
+  it("keep the stored password when the password command's is rejected", async () => {
+    world = await createRunWorld({ readPassword: async () => 'from the command' });
+    const stored = { proxyro: { [PAYMENTS]: 'example-sys' } };
+    const id = await world.askInto(['payments'], stored, { proxied: [PAYMENTS] });
+    world.faults.next('sh.checkTakeOver', await rejectWith(CANNOT_CONNECT), 3);
+    world.faults.next('sh.checkTakeOver', await rejectWith(WRONG_PROXYRO));
+    const { parts } = await world.run(id);
+    expect(parts[0]?.notes.stop?.failure?.kind).toBe('wrong proxyro password');
+    expect(await loadSecrets(id)).toMatchObject(stored);
+  });
+
+  it('are not reverted by a slow password command', async () => {
+    const typed = { hosts: { hz: { credentialId: 17, hostTypeId: 1 } } };
+    let id = '';
+    const readPassword = async () => {
+      await addSecrets(world.world().vault, id, typed);
+      return 'example-sys';
+    };
+    world = await createRunWorld({ readPassword });
+    id = await world.askInto(['payments'], { passwords: { [PAYMENTS]: 'outdated' } });
+    world.faults.next('sh.takeOver', await rejectWith(refusal(400, 0, 'A disk is full.')));
+    expect(stand(await world.run(id))).toBe('refused');
+    expect(await loadSecrets(id)).toMatchObject({ ...typed, passwords: { [PAYMENTS]: 'example-sys' } });
+  });
+});
+
+describe('precheck objections', () => {
+  const STILL_MANAGED = 'The cluster is managed by another OCP.';
+  const subErrors = [{ message: 'A disk is full.' }];
+
+  it.each([STILL_MANAGED, 'Cluster payments:1001 already exists in OCP cluster hz.'])(
+    'are waived before the move-out, and not after it: %s',
+    async (message) => {
+      world = await createRunWorld();
+      const id = await world.askInto(['payments']);
+      world.faults.next('sh.checkTakeOver', await objectWith([message]), 99);
+      expect(stand(await world.run(id))).toBe('refused');
+      expect(world.taken()).toEqual(['ocp.moveOut']);
+    },
+  );
+
+  it.each<[string, () => Promise<Fault>]>([
+    ['in a second sentence', () => objectWith([`${STILL_MANAGED} A disk is full.`])],
+    ['in the same sentence', () => objectWith(['The cluster is managed by another OCP and a disk is full.'])],
+    ['about a host', () => objectWith(['Host 10.0.0.1 is managed by another OCP.'])],
+    ['without a message', () => objectWith([STILL_MANAGED], [{ ip: '10.0.0.1', result: { valid: false } }])],
+    [
+      'beneath the code',
+      () =>
+        rejectWith(
+          json(400, { successful: false, error: { code: 'OBE11051', message: STILL_MANAGED, subErrors } }),
+        ),
+    ],
+  ])('are not waived if OCP reports another problem %s', async (_, createFault) => {
+    world = await createRunWorld();
+    const id = await world.askInto(['payments']);
+    world.faults.next('sh.checkTakeOver', await createFault(), 99);
+    expect(stand(await world.run(id))).toBe('blocked');
+    expect(world.taken()).toEqual([]);
+  });
+
+  it.each<[string, number, () => Promise<Fault>]>([
+    ['text', 0, () => objectWith([STILL_MANAGED])],
+    ['code', 1, () => rejectWith(refusal(400, 'OBE11051', STILL_MANAGED))],
+  ])(
+    'by %s that the target still has the cluster let a rollback abort %i tasks',
+    async (_, aborts, create) => {
+      world = await createRunWorld();
+      const id = await failedInSh(world);
+      world.faults.next('ocp.checkTakeOver', await create(), 99);
+      await world.act(id, GRACE, 'back');
+      await world.run(id);
+      expect(world.times('sh.abortTask')).toBe(aborts);
+    },
+  );
+});
+
+describe('a failed check of new hosts', () => {
+  /** Fails that subtask with this log, which the real client reads. */
+  async function failHostCheck(log: string) {
+    const { whySubtaskFailed } = (await oddServer(data({ log }))).client().ocp;
+    world = await createRunWorld({ wrapOcp: (ocp): Ocp => ({ ...ocp, whySubtaskFailed }) });
+    const { parts } = await world.read(await failedInSh(world));
+    const [record] = world.world().ocpRecords.all();
+    return { failure: parts[0]?.notes.stop?.failure, clocksFailedFor: record?.clocksFailedFor };
+  }
+
+  it("shows OCP's reason without passwords, and does not blame the clocks", async () => {
+    const { failure, clocksFailedFor } = await failHostCheck('No space left on /home (example-sys)');
+    expect(failure?.message).toContain('No space left on /home (***)');
+    expect([failure?.kind, clocksFailedFor]).toEqual(['host check failed', undefined]);
+  });
+
+  it('warns the next cluster if the log names the clock check', async () => {
+    const { failure, clocksFailedFor } = await failHostCheck('Execute clock diff failed');
+    expect(failure).toMatchObject({ kind: 'clocks differ', message: expect.stringContaining('clock diff') });
+    expect(clocksFailedFor).toMatch(/^logistics:/);
+  });
+});
