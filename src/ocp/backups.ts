@@ -109,6 +109,7 @@ async function readStrategy(api: OcpApi, path: string, tenant = ''): Promise<Bac
 
 const result = z.object({
   beSuccessful: z.boolean(),
+  /** Without a task there is only nothing to wait for. */
   taskIdList: z.array(z.int()).catch([]),
   errorCode: anyText,
   hint: anyText,

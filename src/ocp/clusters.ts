@@ -1,13 +1,21 @@
 /** Reads what an OCP manages: clusters, hosts, OBProxies and arbitration services. Deletes hosts. */
 import { z } from 'zod';
 import type { Cluster, ClusterSummary, NamedHost } from '../request/cluster.ts';
-import { clusterKey, isMovedOut, isOffline } from '../request/cluster.ts';
+import { clusterKey, isAtRest, isMovedOut, isOffline } from '../request/cluster.ts';
 import type { Leftovers } from '../request/switch-off.ts';
 import { ignoreOperationalError } from '../run/errors.ts';
 import { type Ocp, unlessRefused } from '../run/ocp-port.ts';
 import type { OcpApi } from './api.ts';
 import type { ClusterRecord, HostRecord } from './records.ts';
-import { anyCluster, anyHost, bareList, proxyClusterRecord, readList, zonedServerRecord } from './records.ts';
+import {
+  anyCluster,
+  anyHost,
+  bareList,
+  noList,
+  proxyClusterRecord,
+  readList,
+  zonedServerRecord,
+} from './records.ts';
 
 const CLUSTERS = '/api/v2/ob/clusters';
 const HOSTS = '/api/v2/compute/hosts';
@@ -42,6 +50,11 @@ export function clusterCalls(api: OcpApi, lists: OcpLists): Pick<Ocp, 'listClust
       ]);
       if (data === undefined) return undefined;
       const servers = bareList(api, `${CLUSTERS}/{id}/servers`, zonedServerRecord, data);
+      // Otherwise an empty host list would mean that there is no host to delete. Only a task removes hosts.
+      const isHostMissing = servers.some(
+        ({ hostId }) => hostId !== undefined && !hosts.some((host) => host.id === hostId),
+      );
+      if (isAtRest(record) && isHostMissing) throw noList(api, HOSTS);
       const names = [...new Set(servers.map(({ zoneName }) => zoneName))];
       const zones = names.map((name) => ({ name, servers: servers.filter((one) => one.zoneName === name) }));
       return { ...toCluster(ocp, { ...record, zones }, { clusters, hosts }), proxyClusters };
@@ -68,11 +81,12 @@ export function hostCalls(api: OcpApi, { hosts, proxies }: OcpLists) {
   };
 }
 
-async function readProxies(api: OcpApi): Promise<Leftovers['proxies']> {
+async function readProxies(api: OcpApi) {
   const records = await readList(api, '/api/v2/obproxy/clusters', proxyClusterRecord);
   return records.map(({ name, obLinks }) => ({
     name,
-    serves: obLinks.map((link) => clusterKey({ ...link, name: link.clusterName })),
+    serves: (obLinks ?? []).map((link) => clusterKey({ ...link, name: link.clusterName })),
+    ...(obLinks === undefined && { areLinksUnknown: true }),
   }));
 }
 
@@ -83,6 +97,7 @@ async function proxiesServing(
 ): Promise<readonly string[] | undefined> {
   if (cluster.obproxyClusters !== undefined) return cluster.obproxyClusters.map(({ name }) => name);
   const all = await lists.proxies().catch(ignoreOperationalError);
+  if (all?.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
   return all?.filter(({ serves }) => serves.includes(clusterKey(cluster))).map(({ name }) => name);
 }
 
@@ -121,6 +136,7 @@ function standbysOf(record: ClusterRecord, known: readonly ClusterRecord[]): Clu
     const listed = known.find(({ id }) => id === standby.id);
     const { name, obClusterId } = { ...listed, ...standby };
     if (listed !== undefined && isMovedOut(listed)) return [];
+    // A standby that cannot be identified is left out. OCP itself rejects the move-out of its primary (OBE11015).
     return name === undefined || obClusterId === undefined ? [] : [{ name, obClusterId }];
   });
 }
@@ -134,6 +150,7 @@ export function toCluster(
   const { zones, arbitrationServiceInfo } = record;
   const key = clusterKey(record);
   const servers = zones.flatMap((zone) => zone.servers.map((server) => ({ ...server, zone: zone.name })));
+  // The default ports are OCP's own. The precheck catches a wrong SQL port, and OCP rejects a wrong SSH port.
   const hosts = listed.hosts.flatMap(({ innerIpAddress: address, sshPort = 22, ...host }) => {
     const server = servers.find(({ hostId, ip }) =>
       hostId === undefined ? ip === address : hostId === host.id,

@@ -33,6 +33,7 @@ export const clusterRecord = z.object({
   obClusterId: id,
   type: word,
   status: word,
+  /** Without servers the cluster has no addresses, which makes its identity unknown. */
   zones: z.array(z.object({ name: text, servers: z.array(serverRecord).default([]) })).default([]),
   rootServers: someOf(z.object({ address: text })),
   obVersion: z.string().optional(),
@@ -55,6 +56,7 @@ export type TenantRecord = z.infer<typeof tenantRecord>;
 
 export const serviceRecord = z.object({
   type: text,
+  /** A service without a name is never the cluster itself, so its host is retained. */
   name: z.string().default(''),
 });
 
@@ -63,6 +65,7 @@ export const hostRecord = z.object({
   name: text,
   innerIpAddress: text,
   sshPort: id.optional(),
+  /** Only OFFLINE exempts a host from deletion, so an unknown status makes the takeover wait. */
   status: word,
   services: z.array(serviceRecord),
 });
@@ -70,14 +73,15 @@ export type HostRecord = z.infer<typeof hostRecord>;
 
 export const namedRecord = z.object({ id, name: z.string() });
 
+/** A record without a type is trusted to match the query's filter. It only becomes an option in the form. */
 export const credentialRecord = namedRecord.extend({ targetType: z.string().default('HOST') });
 
 export const proxyClusterRecord = z.object({
   name: text,
-  obLinks: z.array(z.object({ clusterName: text, obClusterId: z.coerce.number() })).default([]),
+  obLinks: z.array(z.object({ clusterName: text, obClusterId: z.coerce.number() })).optional(),
 });
 
-/** Lists have it in lower case, or not at all. */
+/** Lists have it in lower case, or not at all. A rollback taken for a success is caught by the cluster list. */
 const operation = z.string().toUpperCase().default('EXECUTE');
 
 export const subtaskRecord = z.object({
@@ -91,6 +95,7 @@ export const subtaskRecord = z.object({
   /** -1 when it is not one of several that run in parallel. */
   parallelIdx: z.int().default(-1),
   upstreams: z.array(id).default([]),
+  /** Older versions omit it. OCP rejects a skip that it prohibits (TSK10010). */
   prohibitSkip: z.boolean().default(false),
   tags: someOf(z.object({ svrIp: z.string().optional() })),
   startTime: z.string().optional(),
@@ -107,6 +112,7 @@ export const taskRecord = z.object({
   tags: someOf(z.object({ clusterId: id.optional() })),
   status: word.catch('UNKNOWN'),
   operation,
+  /** Lists omit it. The default never aborts a task, and OCP rejects a rollback that it prohibits (TSK10009). */
   prohibitRollback: z.boolean().default(false),
   subtasks: z.array(subtaskRecord).default([]),
   startTime: z.string().optional(),
@@ -182,7 +188,8 @@ export function readRecord<T>({ connection }: OcpApi, path: string, record: z.Zo
   throw new OcpFault({ message }, { unanswered: true });
 }
 
-function noList({ connection }: OcpApi, path: string): OcpFault {
+/** Creates the error for a list that is incomplete or changed while it was read. */
+export function noList({ connection }: OcpApi, path: string): OcpFault {
   const message = `OCP ${connection.name} gave no whole list (${path}). Try again.`;
   return new OcpFault({ message }, { unanswered: true });
 }

@@ -107,16 +107,17 @@ describe('a cluster', () => {
     expect((await ocp.readCluster(5))?.hosts).toMatchObject([{ id: 2, zone: 'z1' }]);
   });
 
-  it.each([
-    ['RUNNING', true],
-    ['MOVINGOUT', false],
-  ])("that is %s and whose server's host is not listed is unreadable: %s", async (status, isUnreadable) => {
-    const ocp = await ocpWith({
-      [CLUSTERS]: list([{ ...SHOP, status }]),
-      [`${CLUSTERS}/5/servers`]: servers({ hostId: 1 }),
-    });
-    if (isUnreadable) expect((await faultOf(ocp.readCluster(5))).unanswered).toBe(true);
-    else expect(await ocp.readCluster(5)).toMatchObject({ hosts: [] });
+  const omitHostOf = (status: string) =>
+    ocpWith({ [CLUSTERS]: list([{ ...SHOP, status }]), [`${CLUSTERS}/5/servers`]: servers({ hostId: 1 }) });
+
+  it("is unreadable if the host list omits a server's host", async () => {
+    const ocp = await omitHostOf('RUNNING');
+    expect((await faultOf(ocp.readCluster(5))).unanswered).toBe(true);
+  });
+
+  it('may lose its hosts while it moves out', async () => {
+    const ocp = await omitHostOf('MOVINGOUT');
+    expect(await ocp.readCluster(5)).toMatchObject({ hosts: [] });
   });
 
   it('has no host to delete of which OCP does not say what it carries', async () => {

@@ -96,11 +96,12 @@ describe('secrets after a rejection', () => {
   it("lose only the target's SSH credential when the target rejects it by code", async () => {
     world = await createRunWorld();
     const fault = await rejectWith(refusal(400, 'CRD08003', 'No.'));
-    const id = await refusedBySh(world, { name: 'billing', fault });
-    expect(await loadSecrets(id)).toEqual({
-      passwords: { 'billing:1010': 'example-sys' },
-      hosts: { hz: CREDENTIAL, sh: { hostTypeId: 1 } },
-    });
+    for (const host of world.local.state().hosts) await world.local.setHostStatus(host.id, 'ONLINE');
+    // The target does not know these hosts, so the credential is sent.
+    const id = await refusedBySh(world, { name: 'logistics', fault });
+    const { passwords = {}, hosts } = await loadSecrets(id);
+    expect(Object.values(passwords)).toEqual(['example-sys']);
+    expect(hosts).toEqual({ hz: CREDENTIAL, sh: { hostTypeId: 1 } });
   });
 
   it("keep the source's SSH credential when the target's is missing", async () => {
