@@ -54,7 +54,7 @@ export function taskCalls(api: OcpApi, hasOptions: () => Promise<boolean>) {
 /** The context in a subtask's log, which may hold passwords. It may have several lines, so it ends at the next line with a time. */
 const CONTEXT = /^.*\bcontext=Context\([\s\S]*?(?=^\d{4}-|^####|(?![\s\S]))/gm;
 const SECRETS =
-  /((?:password|passwd|pwd|secret|access_?key)\w*["']?\s*[=:]\s*|\s-p(?=\S))("[^"]*"|'[^']*'|[^\s,;)}\]]+)/gi;
+  /((?:password|passwd|pwd|secret|access_?key)\w*["']?\s*[=:]\s*|\s-p(?=\S))(?:"[^"]*"|'[^']*'|\\.|[^\s,;)}\]])+/gi;
 /** What may follow the reason: places in OCP's program, and its note that the subtask has failed. */
 const NOISE = /^\s*(at |\.\.\. \d+ more|$)|\bSet state for subtask: |^####/;
 /** Time, level, thread and class. */

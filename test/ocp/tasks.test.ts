@@ -121,6 +121,11 @@ describe('a task', () => {
       { log: 'Disk full\nSet state for subtask: 4711, operation:EXECUTE, state: FAILED\n' },
       'Disk full',
     ],
+    [
+      'no shell-quoted passwords',
+      { log: String.raw`obclient -p'it'\''s mine' pwd='it'"'"'s mine' failed` },
+      'obclient -p*** pwd=*** failed',
+    ],
     ['nothing yet', null, undefined],
   ])('tells from the log why a subtask failed: %s', async (_what, answer, expected) => {
     const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: data(answer) });
