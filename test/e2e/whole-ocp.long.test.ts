@@ -26,6 +26,8 @@ await writeFile(
 /** How many of the clusters have a password of their own, such as `own-7`. */
 let own = 0;
 let wrongLogins = 0;
+/** OCP reports a wrong password as "cannot connect", so each of the three hosts is tried once. */
+const HOSTS_TRIED = 3;
 function wrapOcp(ocp: Ocp): Ocp {
   return {
     ...ocp,
@@ -97,7 +99,7 @@ it('up to five clusters with other passwords have a field each', async () => {
   await form.type(/root@sys in 04/, 'own-4');
   await form.submit();
   const card = await cardWith(ada, 'approve', '6 clusters');
-  expect(wrongLogins).toBe(6);
+  expect(wrongLogins).toBe(6 * HOSTS_TRIED);
   await press(ada, card, 'cancel');
   await press(ada, await cardWith(ada, 'again', card), 'again');
   const again = await ada.waitForView(PASSWORD);
@@ -115,7 +117,7 @@ it('more of them stay, and each has refused one password only', async () => {
   await form.waitFor(/12-x+: each stays in OCP hz: its password .*01-x+:1\?$/m);
   await form.submit();
   await cardWith(ada, 'approve', '01-');
-  expect(wrongLogins).toBe(11);
+  expect(wrongLogins).toBe(11 * HOSTS_TRIED);
   // None of that was a guess.
   expect(scene.log()).not.toContain('a wrong password');
   expect(await scene.controls.refusals()).toEqual([]);
