@@ -1,7 +1,7 @@
 /** Reads what an OCP manages: clusters, hosts, OBProxies and arbitration services. Deletes hosts. */
 import { z } from 'zod';
-import type { Cluster, ClusterSummary, NamedHost } from '../request/cluster.ts';
-import { clusterKey, isAtRest, isMovedOut, isOffline } from '../request/cluster.ts';
+import type { Cluster, ClusterSummary } from '../request/cluster.ts';
+import { clusterKey, isAtRest, isMovedOut } from '../request/cluster.ts';
 import type { Leftovers } from '../request/switch-off.ts';
 import { ignoreOperationalError } from '../run/errors.ts';
 import { type Ocp, unlessRefused } from '../run/ocp-port.ts';
@@ -30,12 +30,18 @@ export function listsOf(api: OcpApi) {
   };
 }
 
-export function clusterCalls(api: OcpApi, lists: OcpLists): Pick<Ocp, 'listClusters' | 'readCluster'> {
+export function clusterCalls(
+  api: OcpApi,
+  lists: OcpLists,
+): Pick<Ocp, 'listClusters' | 'readCluster' | 'listHosts'> {
   const { name: ocp } = api.connection;
   return {
     async listClusters() {
       const records = await lists.clusters();
       return records.map((record) => toClusterSummary(ocp, record, records));
+    },
+    async listHosts() {
+      return (await lists.hosts()).map((host) => ({ ...host, address: host.innerIpAddress }));
     },
     async readCluster(id) {
       // Searches the list: OCP documents that one, but not the call for a single cluster.
@@ -63,20 +69,14 @@ export function clusterCalls(api: OcpApi, lists: OcpLists): Pick<Ocp, 'listClust
 }
 
 export function hostCalls(api: OcpApi, { hosts, proxies }: OcpLists) {
-  const hostsLeft = async (chosen: readonly NamedHost[]) =>
-    (await hosts())
-      .map((host) => ({ ...host, address: host.innerIpAddress, isOffline: isOffline(host) }))
-      .filter((one) => chosen.some(({ name, address }) => name === one.name && address === one.address));
   return {
     async leftovers(): Promise<Leftovers> {
       const all = await Promise.all([proxies(), hosts(), arbitrationServices(api)]);
       const withAddress = all[1].map((host) => ({ ...host, address: host.innerIpAddress }));
       return { proxies: all[0], hosts: withAddress, arbitration: all[2] };
     },
-    hostsLeft,
-    async deleteHosts(chosen: readonly NamedHost[]) {
-      const hostIdList = (await hostsLeft(chosen)).map(({ id }) => id);
-      if (hostIdList.length > 0) await api.post(`${HOSTS}/batchDelete`, { hostIdList });
+    async deleteHosts(hostIdList: readonly number[]) {
+      await api.post(`${HOSTS}/batchDelete`, { hostIdList });
     },
   };
 }

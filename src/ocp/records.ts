@@ -1,5 +1,6 @@
 /** Schemas for OCP's records and lists, in all its versions. Only fields that Moveout cannot do without are required. */
 import { z } from 'zod';
+import { UNREPORTED_SERVICES } from '../request/cluster.ts';
 import { OcpFault } from '../run/ocp-port.ts';
 import type { OcpApi } from './api.ts';
 
@@ -141,11 +142,11 @@ export function clusterAs<T>(record: z.ZodType<T>): z.ZodType<T> {
 }
 export const anyCluster = clusterAs(clusterRecord);
 
-/** A host that comes without its services may carry any, so it is not deleted. */
+/** A host that comes without its services may run any, unless its status says that it is idle. */
 export function hostAs<T>(record: z.ZodType<T>): z.ZodType<T> {
   return spelled(record, (fields) => ({
     name: fields.innerIpAddress,
-    services: [{ type: 'UNKNOWN', name: 'services not given by OCP' }],
+    services: fields.status === 'AVAILABLE' ? [] : [UNREPORTED_SERVICES],
     ...fields,
   }));
 }

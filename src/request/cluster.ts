@@ -27,10 +27,16 @@ export interface Service {
   readonly name: string;
 }
 
-export interface Host extends HostRef {
+/** Stands for the services of a host for which OCP reports none, although it is not idle. */
+export const UNREPORTED_SERVICES: Service = { type: 'UNKNOWN', name: 'services not given by OCP' };
+
+/** A host as an OCP's inventory lists it. */
+export interface InventoryHost extends Pick<HostRef, 'id' | 'name' | 'address'> {
   readonly status: string;
   readonly services: readonly Service[];
 }
+
+export interface Host extends HostRef, InventoryHost {}
 
 export interface Cluster extends ClusterSummary {
   readonly zones: readonly string[];
@@ -118,7 +124,12 @@ export function hostName(host: NamedHost, all: readonly NamedHost[]): string {
 }
 
 export type Listing =
-  | { readonly ocp: string; readonly clusters: readonly ClusterSummary[] }
+  /** `hosts` is read only to classify hosts. */
+  | {
+      readonly ocp: string;
+      readonly clusters: readonly ClusterSummary[];
+      readonly hosts?: readonly InventoryHost[];
+    }
   /** `unreadable` says why, as sentences. */
   | { readonly ocp: string; readonly unreadable: string };
 

@@ -16,6 +16,8 @@ const hostRef = z.object({
   sqlPort: z.number(),
   sshPort: z.number(),
   isOffline: z.literal(true).optional(),
+  /** Set on an unchecked offline host: the approval covers its deletion if it is back online before the takeover. */
+  deleteIfOnline: z.literal(true).optional(),
 });
 export type HostRef = Readonly<z.infer<typeof hostRef>>;
 
@@ -88,6 +90,20 @@ export type Places = Readonly<Record<string, Place>>;
 const step = z.object({ name: z.enum(['leave', 'arrive']), cluster: clusterKey, ocp: side });
 export type Step = Readonly<z.infer<typeof step>>;
 
+const deletionRequest = z.object({
+  cluster: clusterKey,
+  name: z.string(),
+  isOffline: z.literal(true).optional(),
+});
+/** A host whose deletion the source was asked for, and whether it was offline at that time. */
+export type DeletionRequest = Readonly<z.infer<typeof deletionRequest>>;
+
+const retentionReason = z.discriminatedUnion('code', [
+  z.object({ code: z.literal('in-use') }),
+  /** Only without a target. */
+  z.object({ code: z.literal('unknown'), unreadableOcps: z.array(z.string()) }),
+]);
+
 const why = z.enum([
   /** A rule forbids the move, or something that it needs is missing. Nothing has left. */
   'blocked',
@@ -99,7 +115,7 @@ const why = z.enum([
   /** An OCP cannot be read. It goes on by itself when that ends. */
   'silent',
   'not listed',
-  /** The cluster has left, but the old OCP still has one of its hosts. */
+  /** The cluster has moved out, but the source still has, or may have, an online host that should be deleted. */
   'host not deleted',
   'in both',
   'moved by somebody',
@@ -120,8 +136,10 @@ const event = <Type extends string, Shape extends z.ZodRawShape>(type: Type, sha
 const partEvents = [
   /** The part has a new start time, which the thread names. */
   event('waits', { until: time }),
-  /** The rules hold, and its time has come. `clusters`: in today's order. */
-  event('began', { clusters: z.array(clusterKey), keptHosts: z.array(z.string()) }),
+  /** The rules hold, and its time has come. `clusters`: in today's order. Only version 1.0.0 wrote `keptHosts`. */
+  event('began', { clusters: z.array(clusterKey), keptHosts: z.array(z.string()).optional() }),
+  /** These hosts were approved for deletion, but stay in the source. */
+  event('hosts retained', { hosts: z.array(z.string()), reason: retentionReason }),
   /** `file`: its name in the direct messages of the requester. */
   event('delivered', { cluster: clusterKey, file: z.string() }),
   /** Stored before a call that moves a cluster. If the outcome is missing, Moveout looks for it and does not repeat the call. */
@@ -134,6 +152,10 @@ const partEvents = [
     status: z.string().optional(),
     /** The SSH credential for hosts that are new to the OCP that takes the cluster over. */
     credentialId: z.number().optional(),
+    /** The hosts that the move-out itself deletes. */
+    deleteHosts: z.array(deletionRequest).optional(),
+    /** The source has no hosts other than those that are to be deleted with this cluster. */
+    hasOnlyTheseHosts: z.literal(true).optional(),
   }),
   /** OCP has accepted the call. `clusterId`: of the cluster in that OCP. */
   event('accepted', { taskId: z.number(), clusterId: z.number().optional() }),
@@ -141,8 +163,19 @@ const partEvents = [
   event('put off', { wish: z.enum(['retry', 'undo']).optional(), skip: z.array(z.number()).optional() }),
   event('refused', { failure }),
   event('succeeded', {}),
-  /** The old OCP has deleted the hosts of the cluster that left. `keptHosts`: those that stay all the same; names. */
-  event('hosts deleted', { keptHosts: z.array(z.string()) }),
+  /** The source was asked to delete these hosts with a separate call. */
+  event('host deletion requested', { hosts: z.array(deletionRequest), rejection: failure.optional() }),
+  /** The hosts of these clusters no longer delay the migration. */
+  event('hosts deleted', {
+    /** Absent in version 1.0.0, where the event is about the cluster of the open move-out. */
+    clusters: z.array(clusterKey).optional(),
+    /** The hosts that the source still lists, such as offline ones. */
+    keptHosts: z.array(z.string()),
+    /** They are deleted if they come back online before the takeover. */
+    isProvisional: z.literal(true).optional(),
+  }),
+  /** The source lists a host of these clusters again, for example after a rollback that failed. */
+  event('hosts reappeared', { clusters: z.array(clusterKey) }),
   /** The list of clusters shows what the task has done. */
   event('confirmed', {}),
   /** The backup strategies of its clusters were set where they arrived, as far as that OCP accepts them. */
@@ -157,6 +190,8 @@ const partEvents = [
     places: places.optional(),
     /** Names of hosts that should have been deleted. */
     hosts: z.array(z.string()).optional(),
+    /** The source's inventory could not be read, so these hosts may already be gone. */
+    isInventoryUnreadable: z.literal(true).optional(),
   }),
   /** The part continues without a decision: the reason is gone, or somebody has mended it in a console. */
   event('went on', {}),

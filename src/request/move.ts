@@ -1,15 +1,18 @@
 /** Builds the move of a cluster as people approve it: its hosts, its state and the warnings. */
 import { type Cluster, hostName, isOffline, type NamedHost, sortedHosts } from './cluster.ts';
 import type { HostRef, LeftOut, Move } from './events.ts';
-import { whyHostStays } from './hosts-to-delete.ts';
+import { classifyHost } from './host-classification.ts';
 import { checkRules, type OcpFacts, type Plan } from './what-blocks-or-warns.ts';
 
-/** The move with these hosts deleted; one that carries something else stays, whatever was chosen. */
+/** Builds the spec for one cluster. Of the checked hosts, only those classified as `delete` are deleted. */
 export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan: Plan): Move {
   const { cluster } = facts;
   const { id, name, obClusterId, type, status, obVersion, proxyClusters } = cluster;
   const hosts = sortedHosts(cluster).map((host) => ({ ...host, isOffline: isOffline(host) || undefined }));
-  const chosen = hosts.filter((host) => deleteHostIds.includes(host.id) && whyHostStays(host, facts) === '');
+  const deletable = hosts.filter((host) => classifyHost(host, facts).kind === 'delete');
+  const chosen = deletable.filter((host) => deleteHostIds.includes(host.id));
+  const isDeletedIfOnline = (host: (typeof hosts)[number]) =>
+    plan.to !== undefined && isOffline(host) && deletable.includes(host);
   return {
     id,
     name,
@@ -19,7 +22,9 @@ export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan
     obVersion,
     proxyClusters,
     deleteHosts: chosen,
-    keepHosts: hosts.filter((host) => !chosen.includes(host)),
+    keepHosts: hosts
+      .filter((host) => !chosen.includes(host))
+      .map((host) => (isDeletedIfOnline(host) ? { ...host, deleteIfOnline: true } : host)),
     warnings: checkRules(facts, plan).flatMap(({ level, text }) => (level === 'warns' ? [text] : [])),
   };
 }

@@ -2,12 +2,15 @@
  * What Moveout does next for a part: the first row that holds decides, and where none holds it waits.
  * docs/how-it-moves.md is printed from this table. test/walk breaks each row once, and must notice.
  */
+import { retainHostsInUse } from './approved-hosts.ts';
 import type { End, PartEvent, Place, Step, Why } from './events.ts';
-import type { Call, Part } from './part.ts';
+import { isBlockingHost, needsDeletionRequest, type RemainingHost } from './host-deletion.ts';
+import { type Call, listClustersForHostCheck, type Part } from './part.ts';
 import { isDone, isTakenBefore, type Seen, type SeenTask } from './where-it-is.ts';
 
 export type NextStep =
-  | { readonly do: 'wait' | 'steer' | 'delete hosts' | 'set backups' }
+  | { readonly do: 'wait' | 'steer' | 'set backups' }
+  | { readonly do: 'delete hosts'; readonly hosts: readonly RemainingHost[] }
   | { readonly do: 'record'; readonly events: readonly PartEvent[] }
   | { readonly do: 'send'; readonly step: Step };
 
@@ -54,16 +57,11 @@ export const ROWS: readonly Row[] = [
   ['task', 'somebody has retried the task in the console', isRetried, goOn()],
 
   ['succeeded', 'the list of clusters does not show the move yet', not(isListed), stop('not listed')],
-  [
-    'succeeded',
-    'the cluster has left the old OCP, and its ticked hosts are not deleted there yet',
-    hasHosts,
-    removeHosts(),
-  ],
   ['succeeded', 'the list of clusters shows the move', always, confirm()],
 
   ['none', 'a task that somebody began in a console is running', hasTask('running', 'undoing'), wait()],
   ['none', 'a task that somebody began in a console has failed', isToFollow, adoptTask()],
+  ['none', 'the source lists a host again that it had deleted', hasReappearedHost, awaitHostsAgain()],
   ['none', 'an OCP does not tell whether it has a cluster', isAny('unknown'), stop('silent')],
   ['none', 'two OCPs have a cluster', isAny('both'), stop('in both')],
   [
@@ -81,6 +79,32 @@ export const ROWS: readonly Row[] = [
   ['none', 'all are in the new OCP', areAll('new'), endAs('arrived')],
   ['none', 'all have come back to the old OCP', haveArrived, endAs('back')],
   ['none', 'a cluster is not where Moveout saw it last', isMovedByOthers, stop('moved by somebody')],
+  [
+    'none',
+    'a cluster has moved out, and one of its hosts now runs another service',
+    hasHostInUse,
+    retainHosts(),
+  ],
+  [
+    'none',
+    'the source lists a host that should be deleted, and has not been asked to',
+    hasHostToRequest,
+    requestDeletion(),
+  ],
+  ['none', 'the source lists no online host that should be deleted', canClearHosts, clearHosts()],
+  [
+    'none',
+    'there is no target, and the deletion was rejected or is unconfirmed after ten minutes',
+    both(not(goesOn), hasDeletionFailed),
+    clearHosts(),
+  ],
+  [
+    'none',
+    'the deletion was rejected, or is unconfirmed after ten minutes',
+    hasDeletionFailed,
+    stallOnHosts(),
+  ],
+  ['none', 'the source lists such a host, or its hosts cannot be read', mayHaveBlockingHost, wait()],
   ['none', 'one must still move, but Moveout has stopped and nobody has pressed a button', isHeld, wait()],
   ['none', 'one has not left the old OCP yet', mustLeave, sendCall('leave')],
   ['none', 'all have left, and the request names no new OCP', not(goesOn), endAs('out')],
@@ -117,11 +141,52 @@ function confirm(): Then {
 function steer(): Then {
   return { says: 'has the OCP do that with the task', step: () => ({ do: 'steer' }) };
 }
-function removeHosts(): Then {
-  return {
-    says: 'has the old OCP delete them from its list; after ten minutes it stops, and asks a person',
-    step: () => ({ do: 'delete hosts' }),
+function retainHosts(): Then {
+  const step = (sight: Sight): NextStep => {
+    const event = retainHostsInUse(getRemainingHosts(sight));
+    return event === undefined ? { do: 'wait' } : record(event);
   };
+  return { says: 'retains that host', step };
+}
+function awaitHostsAgain(): Then {
+  return {
+    says: 'waits for its deletion again',
+    step: (sight) => record({ type: 'hosts reappeared', clusters: listReappearedClusters(sight) }),
+  };
+}
+function requestDeletion(): Then {
+  return {
+    says: 'asks the source to delete it from its inventory',
+    step: (sight) => ({ do: 'delete hosts', hosts: listHostsToRequest(sight) }),
+  };
+}
+function clearHosts(): Then {
+  const step = (sight: Sight): NextStep => {
+    const keptHosts = getRemainingHosts(sight).map(({ name }) => name);
+    const isProvisional = (goesOn(sight) && keptHosts.length > 0) || undefined;
+    return record({
+      type: 'hosts deleted',
+      clusters: listClustersForHostCheck(sight.part),
+      keptHosts,
+      isProvisional,
+    });
+  };
+  return { says: 'records which hosts stay in the source, and continues', step };
+}
+function stallOnHosts(): Then {
+  const step = (sight: Sight): NextStep => {
+    const { halt, hostDeletion } = sight.part;
+    if (halt !== undefined) return { do: 'wait' };
+    const blocking = getRemainingHosts(sight).filter(isBlockingHost);
+    return record({
+      type: 'stopped',
+      why: 'host not deleted',
+      hosts: blocking.map(({ name }) => name),
+      isInventoryUnreadable: blocking.some(({ status }) => status === 'unknown') || undefined,
+      failure: hostDeletion.rejection,
+    });
+  };
+  return { says: 'stalls until they are gone, or an operator clicks Take Over Anyway', step };
 }
 function restoreBackups(): Then {
   return { says: 'sets the backup strategies that they had', step: () => ({ do: 'set backups' }) };
@@ -243,8 +308,51 @@ function isListed(sight: Sight): boolean {
   const { call } = sight.part;
   return call.is !== 'none' && isDone(call.step, sight);
 }
-function hasHosts({ part: { call } }: Sight): boolean {
-  return call.is === 'succeeded' && call.step.name === 'leave' && !call.areHostsDeleted;
+/** Once a cluster's hosts were seen gone, only a successful read can change that. */
+function getRemainingHosts({ part, hosts }: Sight): readonly RemainingHost[] {
+  const { cleared } = part.hostDeletion;
+  return (hosts?.remaining ?? []).filter(
+    ({ cluster, status }) => status !== 'unknown' || cleared[cluster] !== 'confirmed',
+  );
+}
+function listReappearedClusters(sight: Sight): string[] {
+  const { cleared } = sight.part.hostDeletion;
+  const clusters = getRemainingHosts(sight).map(({ cluster }) => cluster);
+  return [...new Set(clusters)].filter((key) => cleared[key] === 'confirmed');
+}
+function hasReappearedHost(sight: Sight): boolean {
+  return listReappearedClusters(sight).length > 0;
+}
+function hasHostInUse(sight: Sight): boolean {
+  return retainHostsInUse(getRemainingHosts(sight)) !== undefined;
+}
+function listHostsToRequest(sight: Sight): RemainingHost[] {
+  return getRemainingHosts(sight).filter((host) => needsDeletionRequest(host, sight.part.hostDeletion));
+}
+function hasHostToRequest(sight: Sight): boolean {
+  return listHostsToRequest(sight).length > 0;
+}
+/** A missing observation counts as blocking, like an unreadable inventory. */
+function mayHaveBlockingHost(sight: Sight): boolean {
+  const { part, hosts } = sight;
+  return (
+    listClustersForHostCheck(part).length > 0 &&
+    (hosts === undefined || getRemainingHosts(sight).some(isBlockingHost))
+  );
+}
+function hasDeletionFailed(sight: Sight): boolean {
+  const { part, hosts } = sight;
+  return (
+    mayHaveBlockingHost(sight) && (hosts?.isOverdue === true || part.hostDeletion.rejection !== undefined)
+  );
+}
+/** Whether no host blocks, and the events do not say so yet. */
+function canClearHosts(sight: Sight): boolean {
+  const { part } = sight;
+  const clusters = listClustersForHostCheck(part);
+  if (clusters.length === 0 || mayHaveBlockingHost(sight)) return false;
+  const expected = getRemainingHosts(sight).length > 0 ? 'provisional' : 'confirmed';
+  return part.halt !== undefined || clusters.some((key) => part.hostDeletion.cleared[key] !== expected);
 }
 function isUnclear(sight: Sight): boolean {
   const { part, task, isListed } = sight;

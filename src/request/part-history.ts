@@ -1,6 +1,8 @@
 /** What has happened to a part: when, by whom, why it stopped, and what people have decided. */
+import { clusterKey } from './cluster.ts';
 import type { Move, PartEvent, Side, StampedPart, Step, Way } from './events.ts';
-import { mayHaveLeft, type Part } from './part.ts';
+import { hostNameIn, hostsOf } from './move.ts';
+import { getClearedClusters, isStalledOnHosts, mayHaveLeft, type Part } from './part.ts';
 
 type Stop = Omit<Extract<PartEvent, { type: 'stopped' }>, 'type'> & {
   /** The number of the event: a click carries it, and is refused when another failure has come since. */
@@ -87,8 +89,20 @@ function noteFailure({ firstFailureAt }: Notes, part: Part, stop: Stop): Partial
   return { stop: { ...stop, at: firstFailureAt, isRepeat: true } };
 }
 
+/** Replaces what an earlier, provisional result said about the hosts of these clusters. */
+function noteDeletedHosts(part: RequestPart, clusters: readonly string[], stillListed: readonly string[]) {
+  const { notes, moves, hostDeletion } = part;
+  const hosts = moves.filter((move) => clusters.includes(clusterKey(move))).flatMap(hostsOf);
+  const names = hosts.map((host) => hostNameIn(part, host));
+  const ofOtherClusters = notes.keptHosts.filter((name) => !names.includes(name));
+  return {
+    keptHosts: [...new Set([...ofOtherClusters, ...hostDeletion.retained, ...stillListed])],
+    hostsDeletedOf: [...new Set([...notes.hostsDeletedOf, ...clusters])],
+  };
+}
+
 function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: number): Partial<Notes> {
-  const { notes, call, halt } = was;
+  const { notes, call } = was;
   const { at, actor: by } = event;
   const ocp = call.is === 'none' ? undefined : call.step.ocp;
   switch (event.type) {
@@ -99,7 +113,9 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
         firstFailureAt: notes.stop?.why === 'refused' ? notes.firstFailureAt : undefined,
       };
     case 'began':
-      return { begunAt: at, keptHosts: event.keptHosts };
+      return { begunAt: at, keptHosts: event.keptHosts ?? [] };
+    case 'hosts retained':
+      return { keptHosts: [...new Set([...notes.keptHosts, ...event.hosts])] };
     case 'delivered':
       return { delivered: [...notes.delivered, event.cluster], files: [...notes.files, event.file] };
     case 'intended': {
@@ -120,16 +136,13 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'confirmed':
       return { outAt: notes.outAt ?? at };
     case 'hosts deleted':
-      return {
-        keptHosts: [...notes.keptHosts, ...event.keptHosts],
-        hostsDeletedOf: [...notes.hostsDeletedOf, ...(call.is === 'none' ? [] : [call.step.cluster])],
-      };
+      return noteDeletedHosts(was, getClearedClusters(was, event), event.keptHosts);
     case 'decided': {
       const decision = { by, at, what: event.skip === undefined ? event.way : ('skip' as const) };
-      // The person goes on although these hosts were not deleted.
-      const keptHosts = halt === 'host not deleted' ? (notes.stop?.hosts ?? []) : [];
+      // Take Over Anyway leaves these hosts in the source.
+      const keptHosts = isStalledOnHosts(was) && event.way === 'retry' ? (notes.stop?.hosts ?? []) : [];
       return {
-        keptHosts: [...notes.keptHosts, ...keptHosts],
+        keptHosts: [...new Set([...notes.keptHosts, ...keptHosts])],
         decisions: [...notes.decisions, decision],
         firstFailureAt: undefined,
         isLeaveUnseen:
@@ -141,6 +154,8 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'ended':
       return { reason: event.reason, endedAt: at, by };
     case 'backups set':
+    case 'hosts reappeared':
+    case 'host deletion requested':
     case 'put off':
     case 'steered':
     case 'succeeded':

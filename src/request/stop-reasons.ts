@@ -9,6 +9,8 @@ export interface ReasonContext {
   readonly ocp: string;
   /** One that does not answer, or that should be gone. */
   readonly host: string;
+  /** How many hosts `host` names. */
+  readonly hostCount?: number;
   /** OCP's own words, or the rule that stands against it; a sentence. */
   readonly why: string;
 }
@@ -25,6 +27,7 @@ interface Reason {
 
 type ReasonName =
   | Why
+  | 'hosts unreadable'
   | 'outside OCP'
   | 'elsewhere'
   | 'host is down'
@@ -77,8 +80,15 @@ export const REASONS: Readonly<Record<ReasonName, Reason>> = {
     lasts: true,
   },
   'host not deleted': {
-    says: ({ ocp, host }) => `${ocp} still has ${host}, which should be gone before another OCP takes it.`,
-    helps: () => 'Delete it there, or press Retry all the same',
+    says: ({ ocp, host, hostCount, why }) =>
+      `${ocp} still lists ${hostCount === 1 ? 'host' : 'hosts'} ${host}, so the takeover has not started. ${why}`.trim(),
+    helps: ({ ocp, hostCount }) =>
+      `In ${ocp}, open Hosts and delete ${hostCount === 1 ? 'this host' : `these ${hostCount} hosts`} from the inventory. The servers keep running, and Moveout then resumes. Do not delete the cluster`,
+  },
+  'hosts unreadable': {
+    says: ({ ocp, host, why }) =>
+      `Moveout cannot check whether ${ocp}'s inventory still lists ${host}, so the takeover has not started. ${why}`.trim(),
+    helps: ({ ocp }) => `Check ${ocp}. Moveout resumes as soon as it can read the host list`,
   },
   'in both': {
     says: () => 'Two OCPs manage it, each without the other.',
@@ -117,6 +127,8 @@ export function stopReason({
   if (stop.why === 'moved by somebody' && Object.values(knownPlaces).includes('elsewhere'))
     return REASONS.elsewhere;
   if (stop.why === 'silent' && stop.failure?.origin !== undefined) return REASONS['outside OCP'];
+  if (stop.why === 'host not deleted')
+    return REASONS[stop.isInventoryUnreadable ? 'hosts unreadable' : stop.why];
   const kind = stop.failure?.kind;
   if (stop.task?.subtasks[0]?.isOffline) return REASONS['host is down'];
   if (kind === 'clocks differ' || kind === 'host check failed' || kind === 'record exists')

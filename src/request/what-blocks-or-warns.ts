@@ -11,6 +11,7 @@ import {
   otherServices,
   type Task,
 } from './cluster.ts';
+import { classifyHost } from './host-classification.ts';
 import { enumerate, enumerateNames } from './sentence.ts';
 
 export interface OcpFacts {
@@ -52,7 +53,8 @@ export function checkRules(facts: OcpFacts, plan: Plan): Finding[] {
     ...standbyFirst(facts, plan),
     ...(plan.to === undefined ? [] : [...proxiesFirst(facts.cluster), ...sameNameThere(facts, plan.to)]),
     ...sharedHosts(facts.cluster, plan),
-    ...offlineHosts(facts),
+    ...checkHostsAreKnown(facts, plan),
+    ...offlineHosts(facts, plan),
     ...lostWithMove(facts),
   ];
 }
@@ -137,14 +139,46 @@ function sharedHosts(cluster: Cluster, { together, others = [] }: Plan): Finding
     .map((name) => warns(`${name} is on one of its hosts, too. Move it in the same night.`));
 }
 
-function offlineHosts({ cluster: { ocp, hosts, status }, hasMoveOutOptions }: OcpFacts): Finding[] {
+/** With a target, every host must be either deleted or retained, so the migration waits for an unknown one. */
+function checkHostsAreKnown(facts: OcpFacts, { to }: Plan): Finding[] {
+  const { cluster, listings } = facts;
+  const wait = (text: string) => blocks(text, { isUnread: true });
+  if (cluster.hosts.length === 0) return [wait(`OCP ${cluster.ocp} reports no hosts for this cluster.`)];
+  if (to === undefined) return [];
+  const unreadableOcps = cluster.hosts.flatMap((host) => {
+    const disposition = classifyHost(host, facts);
+    return disposition.kind === 'unknown' ? disposition.unreadableOcps : [];
+  });
+  return [...new Set(unreadableOcps)].map((ocp) => {
+    const listing = listings.find((candidate) => candidate.ocp === ocp);
+    if (ocp === cluster.ocp || listing === undefined || 'clusters' in listing)
+      return wait(`OCP ${ocp} does not report which services run on the cluster's hosts.`);
+    if (ocp === to) return wait(listing.unreadable);
+    return wait(
+      `Moveout cannot check whether OCP ${ocp} uses the cluster's hosts. ${listing.unreadable} If OCP ${ocp} was decommissioned, remove it from OCP_NAMES.`,
+    );
+  });
+}
+
+function offlineHosts(facts: OcpFacts, { to }: Plan): Finding[] {
+  const {
+    cluster: { ocp, hosts, status },
+    hasMoveOutOptions,
+  } = facts;
   const offline = hosts.filter(isOffline).map((host) => hostName(host, hosts));
   if (offline.length === 0) return [];
   const text = `OCP ${ocp} reaches none of its hosts, and says that it runs. Is that OCP being upgraded?`;
   if (offline.length === hosts.length && status === 'RUNNING') return [blocks(text, { isUnread: true })];
   const [are, them] = offline.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const cannotSkip = hasMoveOutOptions ? '' : `, or the task of OCP ${ocp} fails`;
-  return [warns(`${enumerateNames(offline)} ${are} down: start ${them} first${cannotSkip}.`)];
+  const deletable = hosts
+    .filter((host) => to !== undefined && isOffline(host) && classifyHost(host, facts).kind === 'delete')
+    .map((host) => hostName(host, hosts));
+  const deletion = `A host that is back online before the takeover is deleted from OCP ${ocp}'s inventory, and its server keeps running: ${enumerateNames(deletable)}.`;
+  return [
+    warns(`${enumerateNames(offline)} ${are} down: start ${them} first${cannotSkip}.`),
+    ...(deletable.length > 0 ? [warns(deletion)] : []),
+  ];
 }
 
 function lostWithMove({ cluster, unreadBackups, followers = [] }: OcpFacts): Finding[] {

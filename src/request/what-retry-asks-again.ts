@@ -1,6 +1,7 @@
 /** Retry, Back and On ask for passwords again if an OCP is to take a cluster over. Retry of a failed task does not. */
 import { clusterKey } from './cluster.ts';
 import { isWrongAnswer } from './failure.ts';
+import { isStalledOnHosts } from './part.ts';
 import type { RequestPart } from './part-history.ts';
 import { type MoveRequest, movingPart } from './request.ts';
 import { type ActionKind, heldUp } from './which-buttons.ts';
@@ -16,8 +17,8 @@ export function askedFirst(kind: ActionKind, request: MoveRequest) {
   const part = movingPart(request);
   if (part === undefined || !Object.values(part.knownPlaces).includes('neither')) return undefined;
   const goals: Partial<Record<ActionKind, RequestPart['goal']>> = {
-    // Retry continues a failed task, which needs no passwords.
-    ...(part.call.is === 'task' ? {} : { retry: part.goal }),
+    // Retry continues a failed task, which needs no passwords, and Take Over Anyway follows no rejection.
+    ...(part.call.is === 'task' || isStalledOnHosts(part) ? {} : { retry: part.goal }),
     back: 'old',
     on: part.approved,
   };

@@ -1,5 +1,6 @@
 /** Concludes where the clusters of a part are from what the OCPs show, and whether that needs a second look. */
 import type { Place, Places, Side, Step } from './events.ts';
+import type { HostObservation } from './host-deletion.ts';
 import { isWaiting, leadsTo, type Part } from './part.ts';
 
 export interface SeenTask {
@@ -21,6 +22,8 @@ export interface Seen {
   readonly isBusy?: boolean | undefined;
   /** The old OCP has all of them. */
   readonly areInOld?: boolean | undefined;
+  /** Read while clusters that have moved out are waiting for their hosts to be deleted. */
+  readonly hosts?: HostObservation | undefined;
 }
 
 export function isDone({ name }: Step, { isListed }: Pick<Seen, 'isListed'>): boolean {

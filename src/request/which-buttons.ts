@@ -60,7 +60,7 @@ export function waysOf(part: Part, places: Places = {}): readonly Way[] {
   const isTaken = call.is !== 'none' && isTakenBefore(call.step, placesNow);
   const can: Readonly<Record<Way, boolean>> = {
     // Not for one that left and is still listed: the list may be late.
-    retry: !isTaken && (!(call.is === 'succeeded' && isLeaving) || halt === 'host not deleted'),
+    retry: !isTaken && !(call.is === 'succeeded' && isLeaving),
     // Not if a cluster may have arrived in the new OCP: then both would have it.
     back: goal !== 'old' && mayHaveLeft(part) && !isAny('new') && call.is !== 'succeeded',
     // Also if the old OCP has stopped answering during the move-out: the person goes on without it.

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isAtRest } from '../request/cluster.ts';
 import type { PartEvent, RequestEvent } from '../request/events.ts';
+import type { Failure } from '../request/failure.ts';
 import { isDriven, nextPart } from '../request/next-part-and-pause.ts';
 import { nextStep } from '../request/next-step.ts';
 import { foldPart, mayHaveLeft } from '../request/part.ts';
@@ -18,11 +19,17 @@ import { pauseAfterGap } from './after-a-gap.ts';
 import { checkNeeds } from './check-needs.ts';
 import { knownSecrets } from './keep-and-delete-secrets.ts';
 import { type Looked, look } from './look-at-all-ocps.ts';
-import { afterError, nextSubtask, noteStoreFault, retryThenStop } from './nothing-waits-forever.ts';
+import {
+  afterError,
+  nextSubtask,
+  noteStoreFault,
+  retryThenStop,
+  waitForHosts,
+} from './nothing-waits-forever.ts';
 import { checkTakeOver } from './precheck.ts';
 import { followPart } from './record-clusters.ts';
 import { prepare } from './steps/check-again-before-start.ts';
-import { deleteHosts } from './steps/delete-hosts.ts';
+import { observeHosts, requestHostDeletion } from './steps/delete-hosts.ts';
 import { steerTask, whyTaskFailed } from './steps/retry-skip-or-roll-back.ts';
 import { arrive, leave } from './steps/send-move-out-or-take-over.ts';
 import { setBackups } from './steps/set-backups.ts';
@@ -133,23 +140,25 @@ async function step(job: Job): Promise<StepResult> {
   if (!mayHaveLeft(part) && (await pauseAfterGap(world))) return { again: world.clock.now() };
   const notYet = hasNoneMoved ? waitForStart(job) : undefined;
   if (notYet !== undefined) return notYet;
-  const next = nextStep(part, seen);
+  const hosts = await observeHosts(job, seen);
+  const next = nextStep(part, { ...seen, hosts });
   // While an OCP is silent the same row decides every few seconds.
   if (next.do !== 'wait' && next.row !== last.row)
     world.explain?.({ request: request.id, clusters: part.clusters.join(', '), why: next.row });
   last.row = next.row;
   switch (next.do) {
     case 'record':
-      return withDetails(job, next.events, seen);
+      return withDetails(job, next.events, seen, hosts?.failure);
     case 'send':
       return next.step.name === 'leave' ? leave(job, next.step) : arrive(job, next.step);
     case 'steer':
       return steerTask(job);
     case 'delete hosts':
-      return deleteHosts(job);
+      return requestHostDeletion(job, next.hosts);
     case 'set backups':
       return setBackups(job, Object.values(seen.places).includes('new') ? 'new' : 'old');
     case 'wait':
+      if (hosts !== undefined && part.halt === undefined) return waitForHosts(job, hosts.failure);
       last.trouble = undefined;
       if (await canBeginNow(job)) return { events: [{ type: 'went on' }] };
       return { again: later(world, part.halt === undefined ? world.pace.follow : world.pace.watch) };
@@ -175,11 +184,13 @@ async function withDetails(
   job: Job,
   events: readonly PartEvent[],
   { fault, records, unclear = [] }: Looked,
+  inventoryFailure: Failure | undefined,
 ): Promise<StepResult> {
   const { world, part, request, last } = job;
   const { call } = part;
   const [event] = events;
   if (event?.type === 'stopped') {
+    if (event.isInventoryUnreadable) return { events: [{ ...event, failure: inventoryFailure }] };
     if (event.why === 'silent')
       return retryThenStop(job, 'silent', { message: fault ?? '', ocp: unclear[0] });
     // These are about the OCP of the call. Another one may be silent, too.

@@ -123,6 +123,6 @@ export async function lookElsewhere(
 }
 
 /** Ten seconds, but only two for an OCP that did not answer before: it may be switched off. */
-function patienceWith({ world: { pace }, last }: Looking, name: string): number {
+export function patienceWith({ world: { pace }, last }: Looking, name: string): number {
   return last.unclear?.includes(name) ? pace.secondLook : pace.answer;
 }

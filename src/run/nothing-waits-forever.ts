@@ -37,6 +37,13 @@ export function retryThenStop(job: Job, why: Why, fault: Failure = { message: ''
   return { again: later(world, part.halt === undefined ? pace.secondLook : pace.watch) };
 }
 
+/** Schedules the next read of the source's hosts. If the last one failed, the card says so until the migration stalls. */
+export function waitForHosts(job: Job, failure: Failure | undefined): StepResult {
+  if (failure === undefined) job.last.trouble = undefined;
+  else noteTrouble(job, `hosts ${job.request.terms.ocp}`, failure.message);
+  return { again: later(job.world, job.world.pace.secondLook) };
+}
+
 /** If the store fails, no event can say so. Moveout notes it in memory, and the card shows it. */
 export function noteStoreFault(job: Job, error: unknown): never {
   if (isStorageError(error)) noteTrouble(job, error.code, error.message, true);

@@ -2,7 +2,7 @@
 
 import pTimeout from 'p-timeout';
 import { z } from 'zod';
-import type { Cluster, ClusterIdentity, ClusterSummary, NamedHost, Task } from '../request/cluster.ts';
+import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost, Task } from '../request/cluster.ts';
 import type { Failure } from '../request/failure.ts';
 import type { SeenBackup } from '../request/needs.ts';
 import type { Leftovers } from '../request/switch-off.ts';
@@ -149,10 +149,12 @@ export interface Ocp {
   readonly notice?: string | undefined;
   listClusters(): Promise<readonly ClusterSummary[]>;
   readCluster(id: number): Promise<Cluster | undefined>;
+  /** The OCP's whole host inventory. */
+  listHosts(): Promise<readonly InventoryHost[]>;
   /** The same, up to two seconds old: for forms, lists and homes, never for a run. */
-  readonly recent?: Pick<Ocp, 'listClusters' | 'readCluster' | 'withListsReadOnce'>;
+  readonly recent?: Pick<Ocp, 'listClusters' | 'readCluster' | 'listHosts' | 'withListsReadOnce'>;
   /** The same for one form of many clusters, which takes longer to read. */
-  withListsReadOnce?(): Pick<Ocp, 'listClusters' | 'readCluster'>;
+  withListsReadOnce?(): Pick<Ocp, 'listClusters' | 'readCluster' | 'listHosts'>;
   /** Where a person exports the credentials in the console, in Slack's mrkdwn. There when Moveout cannot export them itself. */
   readonly exportInConsole?: string | undefined;
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
@@ -161,9 +163,8 @@ export interface Ocp {
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
   hasMoveOutOptions(): Promise<boolean>;
   moveOut(clusterId: number, order: MoveOutOrder): Promise<Task>;
-  hostsLeft(hosts: readonly NamedHost[]): Promise<readonly (NamedHost & { readonly isOffline: boolean })[]>;
-  /** Only starts the deletion: `hostsLeft` shows when the hosts are gone. */
-  deleteHosts(hosts: readonly NamedHost[]): Promise<void>;
+  /** Only starts the deletion: `listHosts` shows when the hosts are gone. */
+  deleteHosts(hostIds: readonly number[]): Promise<void>;
   checkTakeOver(order: TakeOverOrder): Promise<TakeOverCheck>;
   /** Sent once. The cluster gets a new id here, which the task names. */
   takeOver(order: TakeOverOrder): Promise<Task>;

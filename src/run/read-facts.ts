@@ -14,7 +14,7 @@ export async function readFacts(world: World, ocp: Ocp, clusterId: number) {
   const [cluster, hasMoveOutOptions, listings] = await Promise.all([
     ocp.readCluster(clusterId),
     ocp.hasMoveOutOptions(),
-    readListings(world),
+    Promise.all(world.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
   if (cluster === undefined) throw new Blocked(`OCP ${ocp.name} no longer lists it.`);
   const { unread: unreadBackups, followers = [] } = await ocp.readBackups(clusterId);
@@ -38,6 +38,17 @@ export function readListings({ ocps }: World, milliseconds = Number.POSITIVE_INF
 export async function readListing(ocp: Ocp, milliseconds: number): Promise<Listing> {
   try {
     return { ocp: ocp.name, clusters: await withOcpTimeout(ocp.name, ocp.listClusters(), milliseconds) };
+  } catch (error) {
+    return { ocp: ocp.name, unreadable: failureOf(error).message };
+  }
+}
+
+/** Reads an OCP's clusters and hosts, as the host classification needs them. If either read fails, the OCP is unreadable. */
+export async function fetchListingWithHosts(ocp: Ocp, timeoutMs: number): Promise<Listing> {
+  try {
+    const lists = Promise.all([ocp.listClusters(), ocp.listHosts()]);
+    const [clusters, hosts] = await withOcpTimeout(ocp.name, lists, timeoutMs);
+    return { ocp: ocp.name, clusters, hosts };
   } catch (error) {
     return { ocp: ocp.name, unreadable: failureOf(error).message };
   }

@@ -49,8 +49,8 @@ export interface PartSeen {
   /** What is not known, or cannot be done now. `key` identifies its cause. `isOurs`: Moveout cannot record it. */
   trouble?: (Lasting & { readonly key: string; readonly isOurs?: boolean | undefined }) | undefined;
   running?: Lasting | undefined;
-  /** The cluster has left, and its hosts should follow. `isAsked`: Moveout has asked the OCP to delete them. */
-  leaving?: { readonly since: Date; isAsked?: true; refusal?: Failure | undefined } | undefined;
+  /** Since when hosts in the source have delayed the migration. */
+  hostWait?: Lasting | undefined;
   steeredAt?: Date | undefined;
   triedAt?: Date | undefined;
   /** `answers`: by cluster and tenant. */

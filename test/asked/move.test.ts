@@ -83,7 +83,7 @@ it('A host with another service has no box and stays', async () => {
   expect(scene.hostsOf('archive-2024')).toEqual(['archive-2024-a1', 'archive-2024-c1']);
 });
 
-it('Another OCP gets the cluster only after its online hosts were deleted from the old one, or after a person has pressed Retry', async () => {
+it('Another OCP gets the cluster only after its online hosts were deleted from the old one, or after an operator has clicked Take Over Anyway', async () => {
   isOld = true;
   const takeOvers = () => faults.calls.filter(({ name }) => name === 'sh.takeOver').length;
   faults.next('hz.deleteHosts', refusal('A host is in use.'));

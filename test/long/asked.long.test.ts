@@ -34,9 +34,9 @@ const BREAKS: readonly Break[] = [
   {
     sentence:
       'A ticked host is deleted from the old OCP. An unticked one stays there (when the cluster moves out alone)',
-    file: 'request/hosts-to-delete.ts',
-    search: 'return facts.cluster.hosts.filter(',
-    replacement: 'return [].filter(',
+    file: 'request/approved-hosts.ts',
+    search: 'return [...deleteHosts, ',
+    replacement: 'return [',
   },
   {
     sentence: 'A host with another service has no box and stays',
@@ -46,10 +46,10 @@ const BREAKS: readonly Break[] = [
   },
   {
     sentence:
-      'Another OCP gets the cluster only after its online hosts were deleted from the old one, or after a person has pressed Retry',
-    file: 'run/steps/delete-hosts.ts',
-    search: 'if (chosen.length === 0)',
-    replacement: 'if (true)',
+      'Another OCP gets the cluster only after its online hosts were deleted from the old one, or after an operator has clicked Take Over Anyway',
+    file: 'request/next-step.ts',
+    search: '(hosts === undefined || getRemainingHosts(sight).some(isBlockingHost))',
+    replacement: 'false',
   },
   {
     sentence: 'The key has 12 to 32 characters of three kinds; any other key is refused at its field',

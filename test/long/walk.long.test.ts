@@ -26,6 +26,31 @@ it.each<[string, string[], 'new' | 'neither', Meanwhile, string[]]>([
   ['a cluster that is busy where it has arrived', a, 'new', { ...CONSOLES, busy: 1 }, arrives],
   ['a third OCP', a, 'new', { consoles: 2, hasThird: true }, arrives],
   ['a pair that changes roles', pair, 'new', { swaps: 2 }, arrives],
+  ['a pair whose hosts are not deleted', pair, 'new', { hasSlowDeletion: true }, arrives],
+  ['a pair whose hosts go offline and come back', pair, 'new', { hostChanges: 2 }, arrives],
+  [
+    'a host that changes state while the host list is unreadable',
+    a,
+    'new',
+    { hostChanges: 2, hostOutages: 1, hasSlowDeletion: true },
+    arrives,
+  ],
+  ['a host that changes state while an OCP is unreachable', a, 'new', { hostChanges: 2, ...SILENT }, arrives],
+  [
+    'hosts that are not deleted while an OCP is unreachable',
+    a,
+    'new',
+    { hasSlowDeletion: true, ...SILENT },
+    arrives,
+  ],
+  ['hosts that are not deleted, and consoles', a, 'new', { hasSlowDeletion: true, ...CONSOLES }, arrives],
+  [
+    'a shared host that changes state, and a third OCP that fails',
+    a,
+    'new',
+    { hostSharings: 1, thirdOutages: 1, hostChanges: 2 },
+    arrives,
+  ],
 ])('%s: every way keeps the promises', { timeout: 120_000 }, (_, clusters, goal, meanwhile, ends) => {
   const { states, ...seen } = walk(clusters, goal, meanwhile);
   expect(seen).toEqual({ ends, faults: [] });

@@ -82,12 +82,13 @@ it('deletes the hosts of a cluster that has left, and no others', async () => {
   const { hz } = ocps;
   const id = await idOf(hz, 'analytics:1009');
   const hosts = (await hz.readCluster(id))?.hosts ?? [];
-  expect((await refused(hz.deleteHosts(hosts))).failure.code).toBe('COM10001');
+  const hostIds = hosts.map((host) => host.id);
+  expect((await refused(hz.deleteHosts(hostIds))).failure.code).toBe('COM10001');
   await movedOut('analytics:1009');
-  const others = [{ name: 'none', address: '10.99.0.1' }];
-  expect(await hz.hostsLeft([...hosts, ...others])).toHaveLength(hosts.length);
-  await hz.deleteHosts([...hosts, ...others]);
-  expect(await hz.hostsLeft(hosts)).toEqual([]);
+  const before = await hz.listHosts();
+  expect(before.map((host) => host.id)).toEqual(expect.arrayContaining(hostIds));
+  await hz.deleteHosts(hostIds);
+  expect(await hz.listHosts()).toEqual(before.filter((host) => !hostIds.includes(host.id)));
 });
 
 it('moves standbys out first, and primaries in first', async () => {

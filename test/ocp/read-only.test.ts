@@ -14,7 +14,7 @@ const CHANGES: readonly [string, (ocp: Ocp) => Promise<unknown>][] = [
   ['skipSubtask', (ocp) => ocp.skipSubtask(7, 8)],
   ['rollBackTask', (ocp) => ocp.rollBackTask(7)],
   ['abortTask', (ocp) => ocp.abortTask(7)],
-  ['deleteHosts', (ocp) => ocp.deleteHosts([{ name: 'payments', address: '10.0.0.1' }])],
+  ['deleteHosts', (ocp) => ocp.deleteHosts([1])],
   ['exportCredentials', (ocp) => ocp.exportCredentials(cluster, 'Correct-Horse-7')],
 ];
 

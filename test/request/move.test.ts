@@ -1,36 +1,10 @@
 /** What people see of a cluster that moves, and which hosts leave with it. */
-import { describe, expect, it } from 'vitest';
-import { whyHostStays } from '../../src/request/hosts-to-delete.ts';
+import { expect, it } from 'vitest';
 import { hostsOf, moveWith, newHosts } from '../../src/request/move.ts';
 import { isSameCluster } from '../../src/request/same-cluster.ts';
-import type { OcpFacts } from '../../src/request/what-blocks-or-warns.ts';
 import { factsOf, hostWith, ORDERS } from '../support/example-cluster.ts';
 
 const plan = { together: ['orders:1002'] };
-const onHost = (address: string, obClusterId: number): Partial<OcpFacts> => ({
-  listings: [{ ocp: 'sh', clusters: [{ ...ORDERS, ocp: 'sh', obClusterId, addresses: [address] }] }],
-});
-
-describe('a host stays', () => {
-  it.each([
-    { type: 'OB_CLUSTER', name: 'orders:1002', why: '' },
-    { type: 'OCP_AGENT', name: 'ocp-agent', why: '' },
-    { type: 'OB_CLUSTER', name: 'orders:1003', why: 'orders:1003' },
-    { type: 'OB_PROXY', name: 'odp-pay', why: 'OBProxy odp-pay' },
-    { type: 'NEVER_HEARD_OF', name: 'it', why: 'NEVER_HEARD_OF it' },
-  ])('with $type $name: "$why"', ({ why, ...service }) => {
-    expect(whyHostStays(hostWith(1, [service]), factsOf())).toContain(why);
-    expect(whyHostStays(hostWith(1, [service]), factsOf()) === '').toBe(why === '');
-  });
-
-  it.each([
-    ['another cluster of the new OCP is on it', onHost('10.0.0.1', 7), true],
-    ['that one is on another host', onHost('10.0.0.9', 7), false],
-    ['the new OCP lists this cluster', onHost('10.0.0.1', 1002), false],
-  ])('%s: %s', (_, more, stays) => {
-    expect(whyHostStays(hostWith(1), factsOf({}, more)) !== '').toBe(stays);
-  });
-});
 
 it.each([
   ['as chosen', factsOf(), [1, 3], { deleted: [1, 3], kept: [2], offline: [] }],

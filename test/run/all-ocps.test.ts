@@ -40,7 +40,8 @@ it('the new OCP has refused it, has it by a console, and is silent: the question
 it('a host was not deleted, and the old OCP is silent: the question behind Retry names it, since a take-over follows', async () => {
   world = await createRunWorld();
   const id = await world.askInto(['payments']);
-  world.says('ocp.hostsLeft', () => [{ name: 'payments-c1', address: '10.20.1.13', isOffline: false }], 9999);
+  const inventory = await world.local.ocp.listHosts();
+  world.says('ocp.listHosts', () => inventory, 9999);
   expect(stand(await world.run(id))).toBe('host not deleted');
   world.faults.clear();
   await takeOverByHand(world.local);

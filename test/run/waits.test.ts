@@ -1,13 +1,11 @@
 /** Everything that waits has an end, and somebody hears of it in time. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Cluster, Task } from '../../src/request/cluster.ts';
-import { REASONS, stopReason } from '../../src/request/stop-reasons.ts';
+import type { Task } from '../../src/request/cluster.ts';
 import { offers } from '../../src/request/which-buttons.ts';
 import { warningsOf } from '../../src/run/nothing-waits-forever.ts';
-import { type Ocp, OcpFault } from '../../src/run/ocp-port.ts';
-import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
+import { OcpFault } from '../../src/run/ocp-port.ts';
 import { failedInSh, silence } from '../support/between-ocps.ts';
-import { answerLost, lies, refusal, unanswered } from '../support/faults.ts';
+import { answerLost, lies, unanswered } from '../support/faults.ts';
 import { createRunWorld, type RunWorld, stand } from '../support/run-world.ts';
 
 let world: RunWorld;
@@ -17,12 +15,6 @@ beforeEach(async () => {
 afterEach(() => world.close());
 
 const warnings = async (id: string) => warningsOf(world.world(), await world.read(id)).map(({ is }) => is);
-/** As before V4.3.5. */
-const withoutDeletion = (ocp: Ocp): Ocp => ({
-  ...ocp,
-  hasMoveOutOptions: async () => false,
-  moveOut: (id, order) => ocp.moveOut(id, { ...order, deleteHostIds: [] }),
-});
 /** The steps of a task stay as they are, though none may take longer than ten minutes. */
 const hangs = (status: string, more: Partial<Task> = {}) =>
   lies<Task>(({ subtasks, ...task }) => ({
@@ -99,113 +91,6 @@ it('a step of a task that takes longer than it may is a warning, and the part go
   expect(await warnings(id)).toEqual(['slow step']);
   world.faults.clear();
   expect(stand(await world.run(id))).toBe('arrived');
-});
-
-it.each([
-  ['answers', () => undefined],
-  ['has fallen silent', () => silence(world, 'ocp')],
-])(
-  'a host that its OCP does not delete holds the take-over for ten minutes; Retry goes on without that, and the OCP %s',
-  async (_, before) => {
-    const id = await world.askInto(['payments']);
-    const still = lies(() => [{ name: 'payments-c1', address: '10.20.1.13', isOffline: false }]);
-    world.faults.next('ocp.hostsLeft', still, 9999);
-    const request = await world.run(id);
-    const [part] = request.parts;
-    expect([stand(request), part?.notes.stop?.hosts]).toEqual(['host not deleted', ['payments-c1']]);
-    expect(part && stopReason(part)).toBe(REASONS['host not deleted']);
-    expect(world.taken()).toEqual(['ocp.moveOut']);
-    before();
-    await world.pass(id);
-    await world.answer(id);
-    await world.act(id, 'U0GRACE', 'retry');
-    const ended = await world.run(id);
-    expect([stand(ended), ended.parts[0]?.notes.keptHosts]).toEqual(['arrived', ['payments-c1']]);
-  },
-);
-
-it('a host of the standby that is not deleted says nothing of those of its primary', async () => {
-  await world.close();
-  world = await createRunWorld({ wrapOcp: withoutDeletion });
-  const id = await world.askInto(['orders:1003', 'orders:1002']);
-  const [standby] = (await world.read(id)).parts[0]?.moves[0]?.deleteHosts ?? [];
-  const still = lies(() => [{ ...standby, isOffline: false }]);
-  world.faults.next('ocp.hostsLeft', still, 9999);
-  expect(stand(await world.run(id))).toBe('host not deleted');
-  world.faults.clear();
-  await world.answer(id);
-  await world.act(id, 'U0GRACE', 'retry');
-  expect(stand(await world.run(id))).toBe('arrived');
-  expect(world.times('ocp.deleteHosts')).toBe(2);
-});
-
-it('of three hosts with one name only the one stays that carries something else by now', async () => {
-  await world.close();
-  const example = exampleInventory();
-  const hosts = example.hosts.map((host) => ({
-    ...host,
-    name: host.name.replace(/^payments.*/, 'localhost'),
-  }));
-  world = await createRunWorld({ wrapOcp: withoutDeletion, inventory: { ...example, hosts } });
-  const id = await world.askInto(['payments']);
-  const withService = (cluster: Cluster) => ({
-    ...cluster,
-    hosts: cluster.hosts.map((host) =>
-      host.address === '10.20.1.13' ? { ...host, services: [{ type: 'OMS', name: 'oms' }] } : host,
-    ),
-  });
-  world.says('ocp.readCluster', withService, 99);
-  const ended = await world.run(id);
-  const left = world.local.state().hosts.filter(({ name }) => name === 'localhost');
-  expect(left.map((host) => host.innerIpAddress)).toEqual(['10.20.1.13']);
-  expect([stand(ended), ended.parts[0]?.notes.keptHosts]).toEqual(['arrived', ['localhost 10.20.1.13']]);
-});
-
-it('one that is offline is not waited for', async () => {
-  const id = await world.askInto(['payments']);
-  const begin = world.now();
-  const dead = lies(() => [{ name: 'payments-c1', address: '10.20.1.13', isOffline: true }]);
-  world.faults.next('ocp.hostsLeft', dead, 9999);
-  const ended = await world.run(id);
-  expect([stand(ended), ended.parts[0]?.notes.keptHosts]).toEqual(['arrived', ['payments-c1']]);
-  expect(minutes(begin)).toBeLessThan(2);
-});
-
-it.each([
-  ['arrived', () => world.askInto(['payments'])],
-  ['out', () => world.ask('payments', { exportedInConsole: true })],
-])('an older OCP is told once to delete them: %s', async (end, ask) => {
-  await world.close();
-  world = await createRunWorld({ wrapOcp: withoutDeletion });
-  const id = await ask();
-  await world.approve(id);
-  const [host] = (await world.read(id)).parts[0]?.moves[0]?.deleteHosts ?? [];
-  world.says('ocp.hostsLeft', () => [{ ...host, isOffline: false }], 20);
-  expect(stand(await world.run(id))).toBe(end);
-  expect(world.times('ocp.deleteHosts')).toBe(1);
-  // Where people have exported them, Moveout sends nothing.
-  expect(world.delivered).toEqual(end === 'out' ? [] : ['payments:1001']);
-});
-
-it('hosts that cannot be read hold the take-over for ten minutes, and no longer', async () => {
-  const id = await world.askInto(['payments']);
-  world.faults.next('ocp.hostsLeft', refusal('You may not read hosts.'), 99_999);
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
-});
-
-it('an OCP that refuses to delete a host is told at once, with its reason', async () => {
-  await world.close();
-  world = await createRunWorld({ wrapOcp: withoutDeletion });
-  const id = await world.askInto(['payments']);
-  const begin = world.now();
-  const [host] = (await world.read(id)).parts[0]?.moves[0]?.deleteHosts ?? [];
-  const still = lies(() => [{ ...host, isOffline: false }]);
-  world.faults.next('ocp.hostsLeft', still, 9999);
-  world.faults.next('ocp.deleteHosts', refusal('It is in use.'), 9);
-  const request = await world.run(id);
-  expect(stand(request)).toBe('host not deleted');
-  expect(request.parts[0]?.notes.stop?.failure?.message).toBe('It is in use.');
-  expect(minutes(begin)).toBeLessThan(2);
 });
 
 it('a task whose steps do not even begin is a warning, too, also where an answer is missing now and then', async () => {

@@ -20,9 +20,15 @@ function marks(events: readonly PartEvent[], parts = [[moveOf()]]): string {
 
 it.each<[string, readonly PartEvent[], string]>([
   ['the task has succeeded, and the list was not read', succeeded, '▶ ·'],
-  ['a host was not deleted', [...succeeded, hostStays], '✓ ❌'],
+  ['a host was not deleted', [...LEAVES, hostStays], '✓ ❌'],
+  ['the hosts are being deleted', LEAVES, '✓ ▶'],
   [
-    'its hosts are deleted',
+    'the hosts were deleted',
+    [...LEAVES, { type: 'hosts deleted', clusters: [PAYMENTS], keptHosts: [] }],
+    '✓ ✓',
+  ],
+  [
+    'version 1.0.0 recorded that the hosts were deleted',
     [...succeeded, { type: 'hosts deleted', keptHosts: [] }, { type: 'confirmed' }],
     '✓ ✓',
   ],
@@ -32,7 +38,7 @@ it.each<[string, readonly PartEvent[], string]>([
 });
 
 it('a host of the standby was not deleted, and its primary has not left', () => {
-  const events = [{ ...began, clusters: [PAYMENTS, 'primary:1001'] }, ...succeeded, hostStays];
+  const events = [{ ...began, clusters: [PAYMENTS, 'primary:1001'] }, ...LEAVES, hostStays];
   expect(marks(events, [[moveOf(), moveOf({ name: 'primary' })]])).toBe('· ❌');
 });
 

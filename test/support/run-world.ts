@@ -2,7 +2,7 @@
 import { Memory } from 'lowdb';
 import { createLog } from '../../src/monitoring/log.ts';
 import { seenOf } from '../../src/request/accept-or-refuse-click.ts';
-import { clusterKey } from '../../src/request/cluster.ts';
+import { clusterKey, isOffline } from '../../src/request/cluster.ts';
 import type { Terms } from '../../src/request/events.ts';
 import { moveWith } from '../../src/request/move.ts';
 import { nextPart } from '../../src/request/next-part-and-pause.ts';
@@ -227,7 +227,8 @@ export async function createRunWorld({
       const cluster = listed.find((one) => clusterKey(one).startsWith(name));
       const facts = cluster && (await readFacts(world, ocpNamed(world, cluster.ocp), cluster.id));
       if (facts === undefined) throw new Error(`There is no cluster ${name}.`);
-      const hosts = facts.cluster.hosts.map(({ id }) => id);
+      // As in the form, an offline host starts unchecked.
+      const hosts = facts.cluster.hosts.filter((host) => !isOffline(host)).map(({ id }) => id);
       const move = moveWith(facts, hosts, { together: names, to });
       const known = (to === 'hz' ? local : sh).state().hosts.map((host) => host.innerIpAddress);
       const isNew = facts.cluster.hosts.some(({ address }) => !known.includes(address));

@@ -9,6 +9,9 @@ const ARRIVES = 'arrived,back,stays';
 const STORIES: readonly (readonly [string[], 'new' | 'neither', Meanwhile, ends: string])[] = [
   [['a'], 'new', {}, ARRIVES],
   [['a'], 'neither', {}, 'back,out,stays'],
+  [['a'], 'new', { hostOutages: 1, hasSlowDeletion: true }, ARRIVES],
+  [['a'], 'neither', { hasSlowDeletion: true }, 'back,out,stays'],
+  [['a'], 'new', { hostSharings: 1, thirdOutages: 1 }, ARRIVES],
   [['a'], 'new', { silences: 1 }, ARRIVES],
   [['a'], 'new', { oldLists: 1 }, ARRIVES],
   [['a'], 'new', { busy: 1, consoles: 1 }, ARRIVES],

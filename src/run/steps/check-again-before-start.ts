@@ -1,8 +1,10 @@
 /** Right before a part begins: checks the rules against OCP again, but not the people. Then sends the credentials to the requester. */
+
+import { listRemainingHosts, retainHostsInUse, retainUnknownHosts } from '../../request/approved-hosts.ts';
 import { type Cluster, clusterKey } from '../../request/cluster.ts';
 import type { Move, PartEvent } from '../../request/events.ts';
-import { hostsToDelete } from '../../request/hosts-to-delete.ts';
-import { hostNameIn, newHosts } from '../../request/move.ts';
+import type { RemainingHost } from '../../request/host-deletion.ts';
+import { newHosts } from '../../request/move.ts';
 import { proxiesOf } from '../../request/obproxies.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { checkRules, namedIn, type Plan } from '../../request/what-blocks-or-warns.ts';
@@ -17,21 +19,27 @@ import { sendNextCredentials } from './send-credentials.ts';
 /** The next event before the first call; undefined when everything is ready. Throws if something must be tried again. */
 export async function prepare(job: Job): Promise<PartEvent | undefined> {
   try {
-    const began = await checkPart(job);
-    return job.part.notes.begunAt === undefined ? began : await sendNextCredentials(job);
+    const { clusters, hosts } = await checkPart(job);
+    if (job.part.notes.begunAt === undefined) return { type: 'began', clusters };
+    // With a target, an unknown host has already failed the preflight checks.
+    return retainHostsInUse(hosts) ?? retainUnknownHosts(hosts) ?? (await sendNextCredentials(job));
   } catch (error) {
     if (!(error instanceof Blocked)) throw error;
     return { type: 'stopped', why: 'blocked', failure: error.failure };
   }
 }
 
-/** Gives the event that begins it. Throws {@link Blocked} when the part may not go. It never allows more than was approved. */
-export async function checkPart(job: Job): Promise<PartEvent> {
+/**
+ * Runs the preflight checks on fresh data, and returns the clusters in today's order and their classified hosts.
+ *
+ * @throws Blocked if the migration may not start.
+ */
+export async function checkPart(job: Job): Promise<{ clusters: string[]; hosts: RemainingHost[] }> {
   const { world, request, part } = job;
   const ocp = ocpAt(world, request, 'old');
   const plan: Plan = { together: part.clusters, to: request.terms.to };
   const clusters: Cluster[] = [];
-  const keptHosts: string[] = [];
+  const hosts: RemainingHost[] = [];
   for (const move of part.moves) {
     const facts = await readFacts(world, ocp, (await findCluster(ocp, move)).id);
     const rule = checkRules(facts, plan).find(({ level }) => level === 'blocks');
@@ -39,15 +47,12 @@ export async function checkPart(job: Job): Promise<PartEvent> {
     if (rule !== undefined) throw new Blocked(namedIn(plan.together, facts.cluster, rule.text));
     if (plan.to !== undefined) await requireNewOcp(job, move, facts.cluster);
     clusters.push(facts.cluster);
-    // They carry something else by now.
-    const leaving = hostsToDelete(move, facts).map(({ address }) => address);
-    const kept = move.deleteHosts.filter(({ address }) => !leaving.includes(address));
-    keptHosts.push(...kept.map((host) => hostNameIn(part, host)));
+    hosts.push(...listRemainingHosts(part, move, facts.cluster.hosts, facts));
   }
   // Standbys first, as their OCP has them today.
   const isPrimary = ({ type }: Cluster) => Number(type !== 'STANDBY');
   const sorted = clusters.toSorted((a, b) => isPrimary(a) - isPrimary(b));
-  return { type: 'began', clusters: sorted.map(clusterKey), keptHosts };
+  return { clusters: sorted.map(clusterKey), hosts };
 }
 
 /** Nothing leaves before the new OCP has said that it can take all of them. */

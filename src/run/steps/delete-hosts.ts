@@ -1,38 +1,98 @@
-/** Has the old OCP delete the hosts of a cluster that has left it, and waits for that: ten minutes at most. */
-import type { NamedHost } from '../../request/cluster.ts';
-import { hostNameIn } from '../../request/move.ts';
+/** Reads the hosts of clusters that have moved out, and asks the source to delete them. The state machine decides when. */
+import { listApprovedHosts, listRemainingHosts } from '../../request/approved-hosts.ts';
+import type { InventoryHost, Listing } from '../../request/cluster.ts';
+import type { Failure } from '../../request/failure.ts';
+import { omitUnreadableOutsiders } from '../../request/host-classification.ts';
+import {
+  type HostObservation,
+  isBlockingHost,
+  type RemainingHost,
+  toDeletionRequests,
+} from '../../request/host-deletion.ts';
+import { listClustersForHostCheck, type Part } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
-import { refusalIn } from '../ocp-port.ts';
-import { isOver, type Job, later, ocpAt, type StepResult } from '../world.ts';
+import type { Looked } from '../look-at-all-ocps.ts';
+import { patienceWith } from '../look-at-one-ocp.ts';
+import { OcpFault } from '../ocp-port.ts';
+import { fetchListingWithHosts } from '../read-facts.ts';
+import { failureOf, isOver, type Job, ocpAt, type StepResult, sinceWhen } from '../world.ts';
 
-/** The new OCP must not meet the agents of the old one on these hosts. */
-export async function deleteHosts(job: Job): Promise<StepResult> {
+/** `failure` says why the source's inventory could not be read. */
+export type ObservedHosts = HostObservation & { readonly failure?: Failure | undefined };
+
+/** Reads the hosts that may still delay the migration; `undefined` if no cluster is waiting for its hosts. */
+export async function observeHosts(job: Job, seen: Looked): Promise<ObservedHosts | undefined> {
   const { world, request, part, last } = job;
-  const cluster = part.call.is === 'none' ? '' : part.call.step.cluster;
-  const ocp = ocpAt(world, request, 'old');
-  const { deleteHosts } = moveIn(part, cluster);
-  const nameOf = (host: NamedHost) => hostNameIn(part, host);
-  const chosen = deleteHosts.filter((host) => !part.notes.keptHosts.includes(nameOf(host)));
-  if (chosen.length === 0) return { events: [{ type: 'hosts deleted', keptHosts: [] }] };
-  last.leaving ??= { since: world.steady.now() };
-  const { leaving } = last;
-  const isLate = leaving.refusal !== undefined || isOver(world, leaving.since, world.pace.hosts);
-  const there = await ocp.hostsLeft(chosen).catch((error: unknown) => {
-    if (!isLate) throw error;
-    return chosen.map((host) => ({ ...host, isOffline: true }));
-  });
-  if (there.length > 0 && !leaving.isAsked && !(await ocp.hasMoveOutOptions())) {
-    leaving.refusal = await ocp.deleteHosts(chosen).then(() => undefined, refusalIn);
-    leaving.isAsked = true;
-    return { again: later(world, world.pace.follow) };
+  const clusters = listClustersForHostCheck(part);
+  if (clusters.length === 0) return undefined;
+  const moves = clusters.map((key) => moveIn(part, key));
+  if (moves.flatMap(listApprovedHosts).length === 0) return { remaining: [], isOverdue: false };
+
+  const { hosts, failure } = await fetchInventory(job, seen);
+  const classify = (listings: readonly Listing[]) =>
+    moves.flatMap((move) =>
+      listRemainingHosts(part, move, hosts, { cluster: { ...move, ocp: request.terms.ocp }, listings }),
+    );
+  const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
+  const remaining = classify(needsOtherOcps ? await fetchOtherListings(job) : []);
+
+  // Each deletion request gets the full ten minutes.
+  const waitKey = JSON.stringify([clusters, part.hostDeletion.requests.length]);
+  last.hostWait = remaining.some(isBlockingHost) ? sinceWhen(world, waitKey, last.hostWait) : undefined;
+  const isOverdue = last.hostWait !== undefined && isOver(world, last.hostWait.since, world.pace.hosts);
+  return { remaining, isOverdue, failure };
+}
+
+async function fetchInventory(
+  { world, request, part }: Job,
+  seen: Looked,
+): Promise<{ readonly hosts?: readonly InventoryHost[]; readonly failure?: Failure }> {
+  const source = ocpAt(world, request, 'old');
+  const unreadable = (message: string) => ({ failure: { message, ocp: source.name } });
+  // Hosts are deleted only while the source confirms that it has released their cluster.
+  if (seen.unclear?.includes(source.name))
+    return unreadable(seen.fault ?? `OCP ${source.name} is unreachable.`);
+  try {
+    const hosts = await source.listHosts();
+    // An OCP that is restarting, or has revoked our role, also returns an empty list.
+    if (hosts.length > 0 || isEmptyInventoryExpected(part)) return { hosts };
+    return unreadable(`OCP ${source.name} returned an empty host list.`);
+  } catch (error) {
+    return { failure: failureOf(error) };
   }
-  // OCP does not delete an offline host, so do not wait for it.
-  const hosts = there.filter(({ isOffline }) => !isOffline).map(nameOf);
-  if (hosts.length === 0 || (isLate && request.terms.to === undefined)) {
-    last.leaving = undefined;
-    return { events: [{ type: 'hosts deleted', keptHosts: there.map(nameOf) }] };
+}
+
+function isEmptyInventoryExpected(part: Part): boolean {
+  const { isInventoryEmptied = false, requests } = part.hostDeletion;
+  const isRequested = (key: string) => requests.some(({ cluster }) => cluster === key);
+  return isInventoryEmptied && listClustersForHostCheck(part).every(isRequested);
+}
+
+async function fetchOtherListings(job: Job): Promise<Listing[]> {
+  const { ocp: source, to: target } = job.request.terms;
+  const others = job.world.ocps.filter(({ name }) => name !== source);
+  const listings = await Promise.all(
+    others.map((ocp) => fetchListingWithHosts(ocp, patienceWith(job, ocp.name))),
+  );
+  return omitUnreadableOutsiders(listings, target);
+}
+
+/**
+ * Asks the source to delete hosts from its inventory.
+ *
+ * Unlike a move-out, the request is recorded after the call. Repeating it after a crash is harmless,
+ * because it follows a fresh read, whereas losing it would leave the cluster unmanaged.
+ *
+ * @throws OcpFault if the request was not sent.
+ */
+export async function requestHostDeletion(job: Job, hosts: readonly RemainingHost[]): Promise<StepResult> {
+  const requested = { type: 'host deletion requested', hosts: toDeletionRequests(hosts) } as const;
+  try {
+    await ocpAt(job.world, job.request, 'old').deleteHosts(hosts.map(({ id }) => id));
+    return { events: [requested] };
+  } catch (error) {
+    if (!(error instanceof OcpFault) || error.nextTryMs !== undefined) throw error;
+    // If the response was lost, the next read of the inventory shows the outcome.
+    return { events: [error.unanswered ? requested : { ...requested, rejection: error.failure }] };
   }
-  if (part.halt !== undefined) return { again: later(world, world.pace.watch) };
-  if (!isLate) return { again: later(world, world.pace.secondLook) };
-  return { events: [{ type: 'stopped', why: 'host not deleted', hosts, failure: leaving.refusal }] };
 }

@@ -1,11 +1,15 @@
 /** The calls that move a cluster: out of its OCP, and into one. Each is sent once; only a person can have it sent again. */
+
+import { listRemainingHosts, retainHostsInUse } from '../../request/approved-hosts.ts';
 import { type ClusterSummary, clusterKey, isOffline, type Task } from '../../request/cluster.ts';
 import type { PartEvent, Step } from '../../request/events.ts';
 import type { Failure } from '../../request/failure.ts';
-import { hostsToDelete } from '../../request/hosts-to-delete.ts';
+import { omitUnreadableOutsiders } from '../../request/host-classification.ts';
+import { toDeletionRequests } from '../../request/host-deletion.ts';
 import { keepsClusterInfo } from '../../request/obproxies.ts';
 import { foldPart, mayHaveLeft } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
+import type { OcpFacts } from '../../request/what-blocks-or-warns.ts';
 import { ownText } from '../../request/what-blocks-or-warns.ts';
 import { isDone } from '../../request/where-it-is.ts';
 import { forgetWrong, type SentSecrets } from '../keep-and-delete-secrets.ts';
@@ -15,7 +19,7 @@ import { isRefusal, OcpFault, type TakeOverOrder } from '../ocp-port.ts';
 import { aboutRecord, checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
 import { recordCluster, recordOf } from '../record-clusters.ts';
-import { type Job, ocpAt, type StepResult } from '../world.ts';
+import { type Job, later, ocpAt, type StepResult } from '../world.ts';
 import { prepare } from './check-again-before-start.ts';
 
 /** Moves a cluster out. Before the first one of a part, the rules are checked again and can still stop the part. */
@@ -27,15 +31,35 @@ export async function leave(job: Job, step: Step): Promise<StepResult> {
   const move = moveIn(part, step.cluster);
   // Its id may be that of another cluster by now.
   const facts = await readFacts(world, ocp, (await findCluster(ocp, move)).id);
+  const listings = mayHaveLeft(part)
+    ? omitUnreadableOutsiders(facts.listings, request.terms.to)
+    : facts.listings;
+  const hosts = listRemainingHosts(part, move, facts.cluster.hosts, { ...facts, listings });
+  const retention = retainHostsInUse(hosts);
+  if (retention !== undefined) return { events: [retention] };
+  // An OCP has become unreadable since the preflight checks, which decide what that means.
+  if (!mayHaveLeft(part) && hosts.some(({ disposition }) => disposition.kind === 'unknown'))
+    return { again: later(world, world.pace.secondLook) };
+  const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
   const order = {
-    deleteHostIds: hostsToDelete(move, facts).map(({ id }) => id),
+    deleteHostIds: deletable.map(({ id }) => id),
     skipHostIds: facts.cluster.hosts.filter(isOffline).map(({ id }) => id),
     keepClusterInfo: keepsClusterInfo(request.terms, move, facts.cluster),
   };
   // Record all clusters of the part now: people may finish it by hand before the others have left.
   for (const one of part.moves)
     if (part.knownPlaces[clusterKey(one)] === 'old') await recordCluster(world, request, ocp, one);
-  return sendOnce(job, step, { record: facts.cluster }, () => ocp.moveOut(facts.cluster.id, order));
+  const details = {
+    deleteHosts: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
+    hasOnlyTheseHosts: isWholeInventory(order.deleteHostIds, facts) || undefined,
+  };
+  return sendOnce(job, step, { record: facts.cluster, details }, () => ocp.moveOut(facts.cluster.id, order));
+}
+
+function isWholeInventory(hostIds: readonly number[], { cluster, listings }: OcpFacts): boolean {
+  const listing = listings.find(({ ocp }) => ocp === cluster.ocp);
+  const inventory = listing !== undefined && 'hosts' in listing ? listing.hosts : [];
+  return inventory.length > 0 && inventory.every(({ id }) => hostIds.includes(id));
 }
 
 export async function arrive(job: Job, step: Step): Promise<StepResult> {
@@ -46,7 +70,7 @@ export async function arrive(job: Job, step: Step): Promise<StepResult> {
   const record = (await ocp.listClusters()).find((one) => clusterKey(one) === step.cluster);
   const credentialId = order.newHosts?.credentialId;
   const sent = toSentSecrets(step.cluster, ocp.name, order);
-  return sendOnce(job, step, { record, credentialId, sent }, () => ocp.takeOver(order));
+  return sendOnce(job, step, { record, details: { credentialId }, sent }, () => ocp.takeOver(order));
 }
 
 function toSentSecrets(cluster: string, ocp: string, order: TakeOverOrder): SentSecrets {
@@ -67,11 +91,11 @@ async function sendOnce(
   step: Step,
   {
     record,
-    credentialId,
+    details,
     sent,
   }: {
     readonly record: ClusterSummary | undefined;
-    readonly credentialId?: number | undefined;
+    readonly details: Pick<Intent, 'credentialId' | 'deleteHosts' | 'hasOnlyTheseHosts'>;
     readonly sent?: SentSecrets;
   },
   send: () => Promise<Pick<Task, 'id' | 'clusterId'>>,
@@ -82,11 +106,10 @@ async function sendOnce(
   // Last, so that every task that comes after it is new.
   const [newest] = record === undefined ? [] : await tasksOn(ocp, record.id);
   const leaving = step.name === 'leave' ? { clusterId: record?.id, status: record?.status } : {};
-  const intent: Intent = { type: 'intended', step, lastTaskId: newest?.id ?? 0, credentialId, ...leaving };
+  const intent: Intent = { type: 'intended', step, lastTaskId: newest?.id ?? 0, ...details, ...leaving };
   if (!(await job.record(intent))) return again;
-  // They belong to the call before it.
+  // It belongs to the previous operation.
   job.last.task = undefined;
-  job.last.leaving = undefined;
   try {
     const { id, clusterId } = await send();
     return { events: [{ type: 'accepted', taskId: id, clusterId }] };

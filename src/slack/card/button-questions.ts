@@ -80,7 +80,7 @@ const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>
       return `Press this only if the task list of ${asked} has no task for ${name}. Moveout then starts the move again.`;
     if (part === undefined || !areAsked) return '';
     if (part.halt === 'host not deleted')
-      return `The move of ${name} continues, though ${old} still has ${enumerateNames(part.notes.stop?.hosts ?? [])}.`;
+      return `${other} will take over ${name} although ${old}'s inventory may still list ${enumerateNames(part.notes.stop?.hosts ?? [])}. Two OCPs will then have agents on these hosts.`;
     if (part.call.is === 'task') return `${asked} tries its task for ${name} again.`;
     return `${part.goal === 'old' ? old : other} tries again to take ${name} over.`;
   },
@@ -96,10 +96,12 @@ const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>
     isUnwatched
       ? `${old} takes ${name} over again and watches it, with its alarms. Moveout sets its backups there, too, and says what is missing.${wait}`
       : `${name} stays in ${old}, with its alarms and backups.${wait}`,
-  on: ({ request, name, old, other }) =>
-    request.terms.to === undefined
-      ? `${name} moves out of ${old}, as it was approved.`
-      : `${other} tries again to take ${name} over, as it was approved.`,
+  on: ({ request, part, name, old, other }) => {
+    if (request.terms.to === undefined) return `${name} moves out of ${old}, as it was approved.`;
+    const takeover = `${other} tries again to take ${name} over, as it was approved.`;
+    if (part === undefined || part.call.is === 'none' || part.call.step.ocp !== 'old') return takeover;
+    return `${takeover} If ${old} is unreachable, Moveout does not wait for it to delete the hosts from its inventory, and two OCPs may then have agents on them.`;
+  },
   finish: ({ part, name, other, asked, isUnwatched, wait }) => {
     const task = part?.call.is === 'task' ? `task ${part.call.id} in the console of ${asked}, then ` : '';
     const first = isUnwatched

@@ -2,6 +2,7 @@
 import type { ActionsBlock } from '@slack/types';
 import type { Move, Terms } from '../../request/events.ts';
 import { proxiesOf } from '../../request/obproxies.ts';
+import { isStalledOnHosts } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import { votingClosesAt } from '../../request/reminder-and-deadlines.ts';
 import { hasEnded, type MoveRequest, partOnItsWay } from '../../request/request.ts';
@@ -120,6 +121,8 @@ function voteText(request: MoveRequest, shown: CardContext): string[] {
 /** The candidates for the green button, which is what most people need now. The first one that is offered gets it. */
 function greens(moving: RequestPart | undefined): readonly ActionKind[] {
   if (moving === undefined) return ['approve', 'continue', 'retry others'];
+  // A button that overrides a check is never green.
+  if (isStalledOnHosts(moving)) return [];
   const reason = moving.halt === undefined ? undefined : stopReason(moving);
   return reason === undefined || reason.lasts ? [] : [reason.green ?? 'retry', 'retry'];
 }
@@ -150,7 +153,8 @@ function cardButtons(request: MoveRequest, about: CardContext): ActionsBlock {
   const others = all.filter((kind) => kind !== green);
   const isCalm = green === undefined && moving?.halt === undefined && !isOver;
   const calm: CardAction = moving === undefined && !hasTask ? 'cancel' : 'task';
-  const shown = isCalm ? [calm] : others.filter((kind) => BESIDE.includes(kind));
+  const beside = isStalledOnHosts(moving) ? ['retry'] : BESIDE;
+  const shown = isCalm ? [calm] : others.filter((kind) => beside.includes(kind));
   const rest = others.filter((kind) => !shown.includes(kind));
   const least = LEAST.filter((kind) => rest.includes(kind)).slice(0, Math.max(0, rest.length - MENU_SIZE));
   const menu = rest.filter((kind) => !least.includes(kind)).slice(0, MENU_SIZE);

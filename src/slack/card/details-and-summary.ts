@@ -36,7 +36,14 @@ function moveLines(move: Move, ocp: string): string[] {
   return present([
     `*${clusterCode(move)}* · ${escapeText(`${type} · ${status} · OceanBase ${obVersion}`, 100)}`,
     hosts(`Hosts that leave ${ocp} with it`, deleteHosts),
-    hosts(`Hosts that stay in ${ocp}`, keepHosts),
+    hosts(
+      `Hosts that stay in ${ocp}`,
+      keepHosts.filter(({ deleteIfOnline }) => !deleteIfOnline),
+    ),
+    hosts(
+      `Hosts that stay in ${ocp} unless they are back online before the takeover`,
+      keepHosts.filter(({ deleteIfOnline }) => deleteIfOnline),
+    ),
     hosts(
       'Offline',
       all.filter(({ isOffline }) => isOffline),

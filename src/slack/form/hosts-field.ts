@@ -1,7 +1,7 @@
 /** The hosts that leave, too. Up to ten have a box each. With more, people choose those that stay, or only read the names. */
 import type { KnownBlock, PlainTextOption } from '@slack/types';
 import { type Host, hostName, isOffline, sortedHosts } from '../../request/cluster.ts';
-import { whyHostStays } from '../../request/hosts-to-delete.ts';
+import { classifyHost, type HostDisposition } from '../../request/host-classification.ts';
 import { enumerate } from '../../request/sentence.ts';
 import { checkboxes, counted, field, option, paged, section } from '../words/elements.ts';
 import { escapeText, LIMITS } from '../words/mrkdwn.ts';
@@ -11,24 +11,42 @@ import { tickedValues, type ViewState } from './view-state.ts';
 
 export const HOSTS = 'hosts';
 
-/** All hosts of the form. `why`: what else runs on the host, so that it stays. If that is empty, the host can leave. */
-function hostsIn({ parts }: Form) {
-  return parts.flat().flatMap((facts) => {
-    const hosts = sortedHosts(facts.cluster);
-    return hosts.map((host) => ({ host, why: whyHostStays(host, facts) }));
-  });
+function classifyHosts({ parts }: Form) {
+  return parts
+    .flat()
+    .flatMap((facts) =>
+      sortedHosts(facts.cluster).map((host) => ({ host, disposition: classifyHost(host, facts) })),
+    );
 }
 
-const freeHosts = (form: Form) => hostsIn(form).flatMap(({ host, why }) => (why === '' ? [host] : []));
+const freeHosts = (form: Form) =>
+  classifyHosts(form).flatMap(({ host, disposition }) => (disposition.kind === 'delete' ? [host] : []));
 
 export function hostBlocks(form: Form): KnownBlock[] {
-  const carrying = hostsIn(form).filter(({ why }) => why !== '');
+  const retained = classifyHosts(form).flatMap(({ host, disposition }) =>
+    disposition.kind === 'delete' ? [] : [{ host, reason: formatRetention(disposition, form.ocp.name) }],
+  );
   // A host that two of the clusters share is named once.
-  const isFirst = ({ host }: (typeof carrying)[number]) =>
-    carrying.find((one) => one.host.address === host.address)?.host === host;
-  const names = carrying.filter(isFirst).map(({ host, why }) => `${hostName(host, allHosts(form))} (${why})`);
+  const isFirst = ({ host }: (typeof retained)[number]) =>
+    retained.find((other) => other.host.address === host.address)?.host === host;
+  const names = retained
+    .filter(isFirst)
+    .map(({ host, reason }) => `${hostName(host, allHosts(form))} (${reason})`);
   const stay = `Stay in ${ocpName(form.ocp.name)}: ${escapeText(enumerate(names), 1_000)}`;
   return [...leaving(form), ...(names.length === 0 ? [] : [section(stay)])];
+}
+
+const SERVICE_LABELS: Readonly<Record<string, string>> = { OB_PROXY: 'OBProxy', OB_CLUSTER: 'cluster' };
+
+function formatRetention(disposition: Exclude<HostDisposition, { kind: 'delete' }>, source: string): string {
+  if (disposition.kind === 'unknown')
+    return `its services in ${enumerate(disposition.unreadableOcps.map(ocpName))} cannot be read`;
+  if (disposition.reason === 'offline') return 'offline';
+  return enumerate(
+    disposition.usedBy.map(({ type, name, ocp }) =>
+      ocp === source ? `${SERVICE_LABELS[type] ?? type} ${name}` : `${name} in ${ocpName(ocp)}`,
+    ),
+  );
 }
 
 /** Slack allows 250 kB in a view. */

@@ -10,8 +10,8 @@ import { describe, heldText, pausedText } from '../words/card-text.ts';
 import { counted } from '../words/elements.ts';
 import { begunAt, DECISIONS } from '../words/how-it-ended.ts';
 import { leftToDo } from '../words/left-to-do.ts';
-import { escapeText, person } from '../words/mrkdwn.ts';
-import { ocpName, partName } from '../words/names.ts';
+import { person } from '../words/mrkdwn.ts';
+import { formatHostNames, ocpName, partName } from '../words/names.ts';
 import { checkedOf, sharedNeeds } from '../words/needs.ts';
 import { type About, dayText, elapsed } from '../words/time.ts';
 import { reasonText } from '../words/why-it-stopped.ts';
@@ -53,11 +53,9 @@ function partLine(event: StampedPart, request: MoveRequest, about: About): strin
   const name = partName(terms, part.moves);
   if (type === 'waits' && parts.some(hasMoved)) return nightIsOver(request, about);
   if (type === 'waits') return `🕙 ${name} moves on ${dayText(event.until, about)}.`;
-  if (type === 'began' && event.keptHosts.length > 0) {
-    const [carry, stay] = event.keptHosts.length === 1 ? ['carries', 'stays'] : ['carry', 'stay'];
-    const hosts = escapeText(enumerateNames(event.keptHosts), 400);
-    return `${hosts} ${carry} something else now, and ${stay} in ${ocpName(terms.ocp)}.`;
-  }
+  if (type === 'began' && event.keptHosts?.length)
+    return formatRetainedHosts({ hosts: event.keptHosts, reason: { code: 'in-use' } }, terms.ocp);
+  if (type === 'hosts retained') return formatRetainedHosts(event, terms.ocp);
   if (type === 'decided') {
     const what = DECISIONS[event.skip === undefined ? event.way : 'skip'];
     return `${person(event.actor)} ${what} the move of ${name}.`;
@@ -96,6 +94,15 @@ function listRecentlyBlocked({ parts }: MoveRequest, part: RequestPart): readonl
     const isRecent = Date.parse(stop.at) - Date.parse(earlier.at) <= SHARED_ALERT_MS;
     return isRecent && earlier.failure?.kind === stop.failure?.kind;
   });
+}
+
+type Retention = Pick<Extract<StampedPart, { type: 'hosts retained' }>, 'hosts' | 'reason'>;
+
+function formatRetainedHosts({ hosts, reason }: Retention, source: string): string {
+  const staying = `Staying in ${ocpName(source)}'s inventory: ${formatHostNames(hosts)}.`;
+  if (reason.code === 'in-use') return `${staying} Hosts that now run another service are not deleted.`;
+  const ocps = enumerateNames(reason.unreadableOcps.map(ocpName));
+  return `${staying} Moveout could not check in ${ocps} whether other services use these hosts.`;
 }
 
 const isStop = ({ type }: RequestEvent) => ['refused', 'stopped', 'undone'].includes(type);

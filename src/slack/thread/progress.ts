@@ -1,7 +1,8 @@
 /** The message in the thread that shows the steps of a move. Moveout edits it as the move continues. */
+import { listApprovedHosts } from '../../request/approved-hosts.ts';
 import type { Task } from '../../request/cluster.ts';
 import { hostNameIn } from '../../request/move.ts';
-import { hasMoved, mayHaveLeft } from '../../request/part.ts';
+import { hasMoved, isStalledOnHosts, mayHaveLeft } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import { type MoveRequest, moveIn, partOnItsWay } from '../../request/request.ts';
 import { enumerateNames } from '../../request/sentence.ts';
@@ -27,9 +28,7 @@ export function stepLines({ terms, parts }: MoveRequest, at: number, seen: PartS
     stepOf(notes.begunAt !== undefined, 'Rules checked'),
     !terms.exportedInConsole &&
       stepOf(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
-    ...(goal === 'old'
-      ? [stepOf(end === 'back', `Back in ${old}`, `Back to ${old}`)]
-      : stepsOut(part, old, seen)),
+    ...(goal === 'old' ? [stepOf(end === 'back', `Back in ${old}`, `Back to ${old}`)] : stepsOut(part, old)),
     goal === 'new' && stepOf(hasArrived, `In ${to}`, `Into ${to}`),
   ]);
   const open = end === undefined ? steps.filter(({ isDone }) => !isDone) : [];
@@ -46,26 +45,22 @@ function stepOf(isDone: boolean, done: string, doing = done) {
 }
 
 /** The clusters leave the list of the old OCP, and then their hosts. */
-function stepsOut(part: RequestPart, old: string, { places = {} }: PartSeen) {
-  const { clusters, knownPlaces, call, halt, moves, notes } = part;
+function stepsOut(part: RequestPart, old: string) {
+  const { clusters, knownPlaces, call, moves, notes, hostDeletion } = part;
   if (notes.isLeaveUnseen) return [];
   const hasLeft = (key: string) => hasMoved(part) || knownPlaces[key] !== 'old';
-  const isAtHosts = (key: string) =>
-    call.is === 'succeeded' &&
-    call.step.cluster === key &&
-    (halt === 'host not deleted' || places[key] === 'neither');
   const isOut = clusters.every(hasLeft);
-  const deleted = isOut ? deletedHosts(part) : [];
-  const hasHosts = isOut ? deleted.length > 0 : moves.some((move) => move.deleteHosts.length > 0);
-  const names = isOut ? `: ${escapeText(enumerateNames(deleted), 400)}` : '';
+  const isCleared = (key: string) => key in hostDeletion.cleared || knownPlaces[key] === 'new';
+  const isTakingOver = call.is !== 'none' && call.step.name === 'arrive';
+  const areHostsDone =
+    isOut && !isStalledOnHosts(part) && (hasMoved(part) || isTakingOver || clusters.every(isCleared));
+  const deleted = areHostsDone ? deletedHosts(part) : [];
+  const hasHosts = areHostsDone ? deleted.length > 0 : moves.flatMap(listApprovedHosts).length > 0;
+  const names = areHostsDone ? `: ${escapeText(enumerateNames(deleted), 400)}` : '';
   return [
-    stepOf(
-      clusters.every((key) => hasLeft(key) || isAtHosts(key)),
-      `Gone from the cluster list of ${old}`,
-      `Moving out of ${old}`,
-    ),
+    stepOf(isOut, `Gone from the cluster list of ${old}`, `Moving out of ${old}`),
     hasHosts && {
-      ...stepOf(isOut, `Hosts deleted in ${old}${names}`, `Deleting hosts in ${old}`),
+      ...stepOf(areHostsDone, `Hosts deleted in ${old}${names}`, `Deleting hosts in ${old}`),
       isHosts: true,
     },
   ];
@@ -73,7 +68,7 @@ function stepsOut(part: RequestPart, old: string, { places = {} }: PartSeen) {
 
 function deletedHosts(part: RequestPart): string[] {
   const { hostsDeletedOf, keptHosts } = part.notes;
-  const chosen = hostsDeletedOf.flatMap((key) => moveIn(part, key).deleteHosts);
+  const chosen = hostsDeletedOf.flatMap((key) => listApprovedHosts(moveIn(part, key)));
   const names = new Set(chosen.map((host) => hostNameIn(part, host)));
   return [...names].filter((name) => !keptHosts.includes(name));
 }

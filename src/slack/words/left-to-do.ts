@@ -1,4 +1,5 @@
 /** What people must still do after a move. The thread says it as soon as it is known, and again at the end. */
+import { clusterKey } from '../../request/cluster.ts';
 import { hostNameIn } from '../../request/move.ts';
 import { proxiesOf } from '../../request/obproxies.ts';
 import { hasMoved } from '../../request/part.ts';
@@ -17,8 +18,13 @@ export function leftToDo(request: MoveRequest, about: About, needs = needsToMeet
   const gone = parts.filter(hasMoved);
   const proxies = proxiesOf(gone.flatMap(({ moves }) => moves)) ?? [];
   const names = (all: readonly string[]) => escapeText(enumerateNames([...new Set(all)]), 400);
+  // Once a cluster's hosts were checked, `keptHosts` tells whether an offline one is still there.
   const neverChosen = (part: RequestPart) =>
-    part.moves.flatMap(({ keepHosts }) => keepHosts).map((host) => hostNameIn(part, host));
+    part.moves.flatMap((move) => {
+      const isChecked = part.notes.hostsDeletedOf.includes(clusterKey(move));
+      const hosts = move.keepHosts.filter(({ deleteIfOnline }) => !(deleteIfOnline && isChecked));
+      return hosts.map((host) => hostNameIn(part, host));
+    });
   const kept = gone.flatMap((part) => [
     ...part.notes.keptHosts,
     ...(terms.to === undefined ? [] : neverChosen(part)),

@@ -1,8 +1,9 @@
 /** How clusters, hosts and OCPs are called. In mrkdwn; names that an OCP takes read the same in plain text. */
 import { clusterKey } from '../../request/cluster.ts';
 import type { Move, Side, Terms } from '../../request/events.ts';
+import { byName, enumerate } from '../../request/sentence.ts';
 import { counted } from './elements.ts';
-import { escapeText } from './mrkdwn.ts';
+import { code, escapeText } from './mrkdwn.ts';
 
 export type ClusterName = Pick<Move, 'name' | 'obClusterId'>;
 export type Among = {
@@ -47,6 +48,11 @@ export function ocpNameAt({ ocp, to }: Pick<Terms, 'ocp' | 'to'>, side: Side = '
 
 export function routeText({ ocp, to }: Pick<Terms, 'ocp' | 'to'>): string {
   return to === undefined ? `out of ${ocpName(ocp)}` : `from ${ocpName(ocp)} to ${ocpName(to)}`;
+}
+
+/** Formats host names as code, sorted. Beyond five, the rest are counted. */
+export function formatHostNames(names: readonly string[]): string {
+  return enumerate([...new Set(names)].sort(byName.compare).map((name) => code(name)));
 }
 
 export function hostsAlong(moves: readonly Pick<Move, 'deleteHosts' | 'keepHosts'>[]): string {

@@ -1,14 +1,14 @@
 /** The text about a move that has stopped: whether its database runs, which OCP watches it, why it stopped, and what helps. */
 import { clusterKey } from '../../request/cluster.ts';
 import type { Move, Step } from '../../request/events.ts';
+import { isStalledOnHosts } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import type { MoveRequest } from '../../request/request.ts';
-import { enumerateNames } from '../../request/sentence.ts';
 import { type ReasonContext, stopReason } from '../../request/stop-reasons.ts';
 import { offers } from '../../request/which-buttons.ts';
 import type { PartSeen } from '../../run/world.ts';
 import { escapeText } from './mrkdwn.ts';
-import { ocpName, ocpNameAt, partName } from './names.ts';
+import { formatHostNames, ocpName, ocpNameAt, partName } from './names.ts';
 import { type About, hourText } from './time.ts';
 
 export function describeStop(request: MoveRequest, part: RequestPart, about: About) {
@@ -86,7 +86,8 @@ function contextOf({ terms }: Pick<MoveRequest, 'terms'>, { notes: { stop } }: R
   const hosts = stop?.hosts ?? stop?.task?.subtasks.flatMap(({ host }) => host ?? []) ?? [];
   return {
     ocp: stop?.failure?.ocp ? ocpName(stop.failure.ocp) : ocpNameAt(terms, stop?.ocp),
-    host: escapeText(enumerateNames([...new Set(hosts)]), 200),
+    host: formatHostNames(hosts),
+    hostCount: hosts.length,
     why: escapeText(stop?.failure?.message ?? '', 500),
   };
 }
@@ -101,6 +102,8 @@ export function helpsText(request: Pick<MoveRequest, 'terms'>, part: RequestPart
 
 function helpText(request: MoveRequest, part: RequestPart, about: About): string {
   const { notes } = part;
+  // The instruction about hosts must end the text: anything appended would read as part of "Do not delete the cluster".
+  if (isStalledOnHosts(part)) return `${reasonText(request, part)} ${helpsText(request, part)}.`;
   const can = offers(request, seenOfPart(request, part, about).places);
   const on = can.includes('on') ? `On to ${ocpName(request.terms.to)}` : '';
   const way = can.includes('back') ? backLabel(request, part, about) : on;
