@@ -1,5 +1,7 @@
 /** Somebody forgot a try-out: it has the same tokens and other data, and takes half of the clicks. */
-import { afterAll, expect, it } from 'vitest';
+import { Registry } from 'prom-client';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { serveMonitor } from '../../src/monitoring/monitor-server.ts';
 import { RawBot } from '../simulators/slack/trial.ts';
 import { CHANNEL, openScene } from '../support/scene.ts';
 import { waitUntil } from '../support/wait-until.ts';
@@ -18,18 +20,27 @@ it('doctor finds it', async () => {
   await other.close();
 });
 
-it('health fails when the bot token was revoked, and many probes ask Slack a few times', async () => {
+it('health fails when the bot token was revoked', async () => {
   const { controls } = scene;
   await controls.setApp({ bot_token: 'token_revoked' });
   const health = await waitForHealth('failing');
   expect(health).toHaveProperty('faults.slack', expect.stringContaining('SLACK_BOT_TOKEN'));
   await controls.setApp({ bot_token: 'valid' });
   await waitForHealth('ok');
-  const asked = async () => (await controls.calls()).filter(({ method }) => method === 'auth.test').length;
-  const before = await asked();
-  await Promise.all(Array.from({ length: 30 }, readHealth));
-  // An answer is kept for 50 ms here, which is short on a busy machine.
-  expect((await asked()) - before).toBeLessThan(15);
+});
+
+it('answers many health probes from one check', async () => {
+  const look = vi.fn(async () => undefined);
+  const checks = [{ name: 'slack', isVital: true, look }];
+  const served = { host: '127.0.0.1', port: 0, checks, keepMs: 3_600_000, isAtWork: () => true };
+  const monitor = await serveMonitor({
+    ...served,
+    registry: new Registry(),
+    onInternalError: () => undefined,
+  });
+  onTestFinished(monitor.close);
+  await Promise.all(Array.from({ length: 30 }, () => fetch(`${monitor.url}/healthz`)));
+  expect(look).toHaveBeenCalledOnce();
 });
 
 it('practice does not start beside it, and takes none of its clicks', async () => {

@@ -22,7 +22,12 @@ const record = { ...cluster, type: 'PRIMARY', status: 'RUNNING', innerIpAddress:
 const path = { path: '/export/{clusterId}' };
 
 it.each(CHANGES)('%s is refused before it is sent, and sent without the guard', async (_name, call) => {
-  const server = await oddServer(list([record, { ...record, id: 3 }]));
+  const records = list([record, { ...record, id: 3 }]);
+  const server = await oddServer((response, request) =>
+    request.url === '/api/v2/info'
+      ? response.end('{"buildVersion":"4.3.5-20250101"}')
+      : records(response, request),
+  );
   const sent = () => server.asked.filter((asked) => !asked.startsWith('GET '));
   const fault = await faultOf(call(server.client({ credentialExport: path, isReadOnly: true }).ocp));
   expect([fault.unanswered, fault.message]).toEqual([false, expect.stringMatching(/only read/)]);
