@@ -56,7 +56,7 @@ export function classifyHost(host: ClassifiableHost, facts: HostFacts): HostDisp
 
 /**
  * Leaves out the unreadable OCPs that are not the target. After the move-out nothing waits for them:
- * their last response stands, and the hosts that they were using are already recorded as retained.
+ * the hosts that they used in their last response are already recorded as retained, and the others count as unused.
  */
 export function omitUnreadableOutsiders(listings: readonly Listing[], target: string | undefined): Listing[] {
   return listings.filter((listing) => 'clusters' in listing || listing.ocp === target);

@@ -6,7 +6,7 @@ import type { HostDisposition } from './host-classification.ts';
 /**
  * Why a cluster's hosts no longer delay its takeover. Unless it is `overridden`, the source is read again before each attempt.
  * - `provisional`: an offline host is left. It may come back, so that read must succeed.
- * - `confirmed`: a read showed them gone. The source need not respond again: it may have been decommissioned.
+ * - `confirmed`: a read showed them gone. If the next read fails, that result stands: the source may be decommissioned.
  * - `overridden`: an operator has accepted that hosts may remain.
  */
 export type Clearance = 'provisional' | 'confirmed' | 'overridden';
@@ -22,7 +22,7 @@ export interface HostDeletion {
   /** The clusters whose hosts no longer delay the takeover. */
   readonly cleared: Readonly<Record<string, Clearance>>;
   /** Whether the cluster that moved out last had the source's only hosts, so that an empty inventory is plausible. */
-  readonly isInventoryEmptied?: true | undefined;
+  readonly mayInventoryBeEmpty?: true | undefined;
 }
 
 /** The state before the first move-out. */

@@ -33,6 +33,7 @@ export async function observeHosts(job: Job, seen: Looked): Promise<ObservedHost
     moves.flatMap((move) =>
       listRemainingHosts(part, move, hosts, { cluster: { ...move, ocp: request.terms.ocp }, listings }),
     );
+  // The other OCPs are read only if, going by the source alone, a host would be deleted.
   const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
   const remaining = classify(needsOtherOcps ? await fetchOtherListings(job) : []);
 
@@ -63,9 +64,9 @@ async function fetchInventory(
 }
 
 function isEmptyInventoryExpected(part: Part): boolean {
-  const { isInventoryEmptied = false, requests } = part.hostDeletion;
+  const { mayInventoryBeEmpty = false, requests } = part.hostDeletion;
   const isRequested = (key: string) => requests.some(({ cluster }) => cluster === key);
-  return isInventoryEmptied && listClustersForHostCheck(part).every(isRequested);
+  return mayInventoryBeEmpty && listClustersForHostCheck(part).every(isRequested);
 }
 
 async function fetchOtherListings(job: Job): Promise<Listing[]> {
@@ -81,7 +82,8 @@ async function fetchOtherListings(job: Job): Promise<Listing[]> {
  * Asks the source to delete hosts from its inventory.
  *
  * Unlike a move-out, the request is recorded after the call. Repeating it after a crash is harmless,
- * because it follows a fresh read, whereas losing it would leave the cluster unmanaged.
+ * because it follows a fresh read. A request that was recorded but never sent would instead stall
+ * the migration while the cluster is unmanaged.
  *
  * @throws OcpFault if the request was not sent.
  */
