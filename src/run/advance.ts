@@ -25,6 +25,7 @@ import {
   noteStoreFault,
   retryThenStop,
   waitForHosts,
+  waitToResend,
 } from './nothing-waits-forever.ts';
 import { checkTakeOver } from './precheck.ts';
 import { followPart } from './record-clusters.ts';
@@ -150,9 +151,11 @@ async function step(job: Job): Promise<StepResult> {
     case 'record':
       return withDetails(job, next.events, seen, hosts?.failure);
     case 'send':
-      return next.step.name === 'leave' ? leave(job, next.step) : arrive(job, next.step);
+      return (
+        waitToResend(job) ?? (next.step.name === 'leave' ? leave(job, next.step) : arrive(job, next.step))
+      );
     case 'steer':
-      return steerTask(job);
+      return waitToResend(job) ?? steerTask(job);
     case 'delete hosts':
       return requestHostDeletion(job, next.hosts);
     case 'set backups':

@@ -6,6 +6,7 @@ import { isBetween } from '../request/part.ts';
 import { hasEnded, type MoveRequest, partOnItsWay } from '../request/request.ts';
 import { subtaskName } from '../request/sentence.ts';
 import { REASONS, type WARNINGS } from '../request/stop-reasons.ts';
+import type { OcpFault } from './ocp-port.ts';
 import { NotKnown, StoreFault } from './ports.ts';
 import { failureOf, isOver, type Job, lastSeen, later, type StepResult, type World } from './world.ts';
 
@@ -35,6 +36,21 @@ export function retryThenStop(job: Job, why: Why, fault: Failure = { message: ''
   if (isOver(world, since, limit) && part.halt !== why)
     return { events: [{ type: 'stopped', why, failure: { message, ocp, ...(origin && { origin }) } }] };
   return { again: later(world, part.halt === undefined ? pace.secondLook : pace.watch) };
+}
+
+const MAX_RESEND_DELAY_MS = 60_000;
+
+/** Notes that a write was not sent. Each further attempt doubles the delay, because every attempt stores events. */
+export function noteUnsent({ world, last }: Job, { failure, nextTryMs = 0 }: OcpFault): void {
+  const backoffMs = Math.min(2 * (last.unsent?.delayMs ?? 0), MAX_RESEND_DELAY_MS);
+  last.unsent = { at: world.steady.now(), delayMs: Math.max(nextTryMs, backoffMs), failure };
+}
+
+/** Waits out the backoff after a write that was not sent; `undefined` once it may be repeated. */
+export function waitToResend(job: Job): StepResult | undefined {
+  const { unsent } = job.last;
+  if (unsent === undefined || isOver(job.world, unsent.at, unsent.delayMs)) return undefined;
+  return retryThenStop(job, 'silent', unsent.failure);
 }
 
 /** Schedules the next read of the source's hosts. If the last one failed, the card says so until the migration stalls. */

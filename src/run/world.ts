@@ -51,6 +51,8 @@ export interface PartSeen {
   running?: Lasting | undefined;
   /** Since when hosts in the source have delayed the migration. */
   hostWait?: Lasting | undefined;
+  /** The last write was not sent, and is not repeated before `delayMs` has passed. */
+  unsent?: { readonly at: Date; readonly delayMs: number; readonly failure: Failure } | undefined;
   steeredAt?: Date | undefined;
   triedAt?: Date | undefined;
   /** `answers`: by cluster and tenant. */

@@ -5,7 +5,7 @@ import { offers } from '../../src/request/which-buttons.ts';
 import { warningsOf } from '../../src/run/nothing-waits-forever.ts';
 import { OcpFault } from '../../src/run/ocp-port.ts';
 import { failedInSh, silence } from '../support/between-ocps.ts';
-import { answerLost, lies, unanswered } from '../support/faults.ts';
+import { answerLost, lies, neverSent, unanswered } from '../support/faults.ts';
 import { createRunWorld, type RunWorld, stand } from '../support/run-world.ts';
 
 let world: RunWorld;
@@ -149,4 +149,16 @@ it('the old OCP falls silent right after Back: it stands still once, with a way 
   const request = await world.run(id, () => minutes(begin) > 30);
   const stops = (await world.eventsOf(id)).filter((type) => type === 'stopped');
   expect([stops.length, offers(request).includes('retry')]).toEqual([2, true]);
+});
+
+it('backs off, and then stalls, when a move-out can never be sent although reads succeed', async () => {
+  const id = await world.askInto(['payments']);
+  world.faults.next('ocp.moveOut', neverSent, 900);
+  const begin = world.now();
+  const countAttempts = () => world.faults.calls.filter(({ name }) => name === 'ocp.moveOut').length;
+  await world.run(id, () => minutes(begin) > 6 || countAttempts() > 20);
+  expect(countAttempts()).toBeLessThan(15);
+  expect(await world.eventsOf(id)).toContain('stopped');
+  world.faults.clear();
+  expect(stand(await world.run(id, () => false))).toBe('arrived');
 });

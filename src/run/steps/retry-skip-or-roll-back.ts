@@ -7,6 +7,7 @@ import { moveIn } from '../../request/request.ts';
 import { subtaskName } from '../../request/sentence.ts';
 import { ignoreOperationalError } from '../errors.ts';
 import { knownSecrets } from '../keep-and-delete-secrets.ts';
+import { noteUnsent } from '../nothing-waits-forever.ts';
 import { type Ocp, OcpFault, refusalIn } from '../ocp-port.ts';
 import { checkWithSealed } from '../precheck.ts';
 import { readTask } from '../read-task.ts';
@@ -90,6 +91,7 @@ const nothing = () => undefined;
 async function whyRefused(job: Job, { wish, skip }: TaskCall, error: unknown): Promise<Failure> {
   if (error instanceof OcpFault && error.nextTryMs !== undefined) {
     job.last.steeredAt = undefined;
+    noteUnsent(job, error);
     await job.record({ type: 'put off', wish, skip: skip && [...skip] });
   }
   return refusalIn(error);

@@ -14,6 +14,7 @@ import { ownText } from '../../request/what-blocks-or-warns.ts';
 import { isDone } from '../../request/where-it-is.ts';
 import { forgetWrong, type SentSecrets } from '../keep-and-delete-secrets.ts';
 import { look } from '../look-at-all-ocps.ts';
+import { noteUnsent } from '../nothing-waits-forever.ts';
 import { findCluster, tasksOn } from '../ocp-has-cluster.ts';
 import { isRefusal, OcpFault, type TakeOverOrder } from '../ocp-port.ts';
 import { aboutRecord, checkWithSealed } from '../precheck.ts';
@@ -112,11 +113,13 @@ async function sendOnce(
   job.last.task = undefined;
   try {
     const { id, clusterId } = await send();
+    job.last.unsent = undefined;
     return { events: [{ type: 'accepted', taskId: id, clusterId }] };
   } catch (error) {
     // The intent is stored, so the next reconciliation finds out whether OCP received the call.
     if (!(error instanceof OcpFault)) throw error;
     if (error.nextTryMs !== undefined) {
+      noteUnsent(job, error);
       await job.record({ type: 'put off' });
       // Moveout tries again, and tells people if that lasts.
       throw error;
