@@ -123,12 +123,18 @@ export function logDecisions(log: Log, request: MoveRequest, events: readonly Re
     const about = 'part' in event ? parts.filter((_, at) => at === event.part) : parts;
     const clusters = about.flatMap((part) => part.clusters).join(', ');
     const route = event.type === 'requested' ? { from: terms.ocp, to: terms.to } : {};
-    log.info('decision', { request: id, person: event.actor, what: whatOf(event), clusters, ...route });
+    log.info('decision', {
+      request: id,
+      person: event.actor,
+      what: whatOf(event, request),
+      clusters,
+      ...route,
+    });
   }
 }
 
-function whatOf(event: RequestEvent): string {
+function whatOf(event: RequestEvent, { parts }: MoveRequest): string {
   if (event.type === 'closed' || event.type === 'ended') return event.how;
-  if (event.type === 'decided') return event.skip === undefined ? event.way : 'skip';
+  if (event.type === 'decided') return parts[event.part]?.notes.decisions.at(-1)?.what ?? event.way;
   return event.type;
 }

@@ -18,6 +18,8 @@ const hostRef = z.object({
   isOffline: z.literal(true).optional(),
   /** Set on an unchecked offline host: the approval covers its deletion if it is back online before the takeover. */
   deleteIfOnline: z.literal(true).optional(),
+  /** Set on a host that is retained only because Moveout could not check what else runs on it. */
+  isUseUnknown: z.literal(true).optional(),
 });
 export type HostRef = Readonly<z.infer<typeof hostRef>>;
 

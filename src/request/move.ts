@@ -11,8 +11,11 @@ export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan
   const hosts = sortedHosts(cluster).map((host) => ({ ...host, isOffline: isOffline(host) || undefined }));
   const deletable = hosts.filter((host) => classifyHost(host, facts).kind === 'delete');
   const chosen = deletable.filter((host) => deleteHostIds.includes(host.id));
-  const isDeletedIfOnline = (host: (typeof hosts)[number]) =>
-    plan.to !== undefined && isOffline(host) && deletable.includes(host);
+  const markRetained = (host: (typeof hosts)[number]): HostRef => {
+    if (classifyHost(host, facts).kind === 'unknown') return { ...host, isUseUnknown: true };
+    const isDeletedIfOnline = plan.to !== undefined && isOffline(host) && deletable.includes(host);
+    return isDeletedIfOnline ? { ...host, deleteIfOnline: true } : host;
+  };
   return {
     id,
     name,
@@ -22,9 +25,7 @@ export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan
     obVersion,
     proxyClusters,
     deleteHosts: chosen,
-    keepHosts: hosts
-      .filter((host) => !chosen.includes(host))
-      .map((host) => (isDeletedIfOnline(host) ? { ...host, deleteIfOnline: true } : host)),
+    keepHosts: hosts.filter((host) => !chosen.includes(host)).map(markRetained),
     warnings: checkRules(facts, plan).flatMap(({ level, text }) => (level === 'warns' ? [text] : [])),
   };
 }

@@ -26,7 +26,11 @@ interface Notes {
   readonly stop?: Stop;
   /** When it first failed to start since the last operator decision. */
   readonly firstFailureAt?: string | undefined;
-  readonly decisions: readonly { readonly by: string; readonly at: string; readonly what: Way | 'skip' }[];
+  readonly decisions: readonly {
+    readonly by: string;
+    readonly at: string;
+    readonly what: Way | 'skip' | 'take over anyway';
+  }[];
   /** The clusters whose credentials are with the requester. */
   readonly delivered: readonly string[];
   /** Names of the files with their credentials. */
@@ -138,9 +142,11 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'hosts deleted':
       return noteDeletedHosts(was, getClearedClusters(was, event), event.keptHosts);
     case 'decided': {
-      const decision = { by, at, what: event.skip === undefined ? event.way : ('skip' as const) };
+      const isOverride = isStalledOnHosts(was) && event.way === 'retry';
+      const chosen = event.skip === undefined ? event.way : 'skip';
+      const decision = { by, at, what: isOverride ? 'take over anyway' : chosen } as const;
       // Take Over Anyway leaves these hosts in the source.
-      const keptHosts = isStalledOnHosts(was) && event.way === 'retry' ? (notes.stop?.hosts ?? []) : [];
+      const keptHosts = isOverride ? (notes.stop?.hosts ?? []) : [];
       return {
         keptHosts: [...new Set([...notes.keptHosts, ...keptHosts])],
         decisions: [...notes.decisions, decision],

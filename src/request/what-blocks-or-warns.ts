@@ -36,6 +36,8 @@ export interface Finding {
   readonly standby?: ClusterIdentity | undefined;
   /** Perhaps true only because an OCP cannot be read now. */
   readonly isUnread?: true;
+  /** The OCP that could not be read, if it is not the source. */
+  readonly unreadableOcp?: string;
 }
 
 /** Where it goes, and with which clusters (by their keys). */
@@ -144,7 +146,7 @@ function checkHostsAreKnown(facts: OcpFacts, { to }: Plan): Finding[] {
   const { cluster, listings } = facts;
   const wait = (text: string) => blocks(text, { isUnread: true });
   if (cluster.hosts.length === 0) return [wait(`OCP ${cluster.ocp} reports no hosts for this cluster.`)];
-  if (to === undefined) return [];
+  if (to === undefined) return warnOfUnknownHosts(facts);
   const unreadableOcps = cluster.hosts.flatMap((host) => {
     const disposition = classifyHost(host, facts);
     return disposition.kind === 'unknown' ? disposition.unreadableOcps : [];
@@ -153,11 +155,29 @@ function checkHostsAreKnown(facts: OcpFacts, { to }: Plan): Finding[] {
     const listing = listings.find((candidate) => candidate.ocp === ocp);
     if (ocp === cluster.ocp || listing === undefined || 'clusters' in listing)
       return wait(`OCP ${ocp} does not report which services run on the cluster's hosts.`);
-    if (ocp === to) return wait(listing.unreadable);
-    return wait(
-      `Moveout cannot check whether OCP ${ocp} uses the cluster's hosts. ${listing.unreadable} If OCP ${ocp} was decommissioned, remove it from OCP_NAMES.`,
-    );
+    const text =
+      ocp === to
+        ? listing.unreadable
+        : `Moveout cannot check whether OCP ${ocp} uses the cluster's hosts. ${listing.unreadable} If OCP ${ocp} was decommissioned, remove it from OCP_NAMES.`;
+    return { ...wait(text), unreadableOcp: ocp };
   });
+}
+
+/** Without a target, unknown hosts are retained. The warning gives approvers the reason. */
+function warnOfUnknownHosts(facts: OcpFacts): Finding[] {
+  const { ocp: source, hosts } = facts.cluster;
+  const unknown = hosts.flatMap((host) => {
+    const disposition = classifyHost(host, facts);
+    return disposition.kind === 'unknown' ? [{ host, ocps: disposition.unreadableOcps }] : [];
+  });
+  if (unknown.length === 0) return [];
+  const names = enumerateNames(unknown.map(({ host }) => hostName(host, hosts)));
+  const unreadable = enumerate([...new Set(unknown.flatMap(({ ocps }) => ocps))].map((ocp) => `OCP ${ocp}`));
+  return [
+    warns(
+      `Staying in OCP ${source}'s inventory: ${names}. Moveout could not check in ${unreadable} whether other services use these hosts.`,
+    ),
+  ];
 }
 
 function offlineHosts(facts: OcpFacts, { to }: Plan): Finding[] {

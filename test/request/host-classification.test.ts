@@ -63,7 +63,7 @@ describe('the request form', () => {
 
   it.each([
     ['waits for an unknown host with a target', 'sh', [{ level: 'blocks', isUnread: true }]],
-    ['does not wait for an unknown host without a target', undefined, []],
+    ['only warns of an unknown host without a target', undefined, [{ level: 'warns' }]],
   ])('%s', (_, to, findings) => {
     expect(checkRules(factsOf({}, { listings: [UNREACHABLE] }), { together, to })).toMatchObject(findings);
   });

@@ -43,7 +43,8 @@ export async function checkPart(job: Job): Promise<{ clusters: string[]; hosts: 
   for (const move of part.moves) {
     const facts = await readFacts(world, ocp, (await findCluster(ocp, move)).id);
     const rule = checkRules(facts, plan).find(({ level }) => level === 'blocks');
-    if (rule?.isUnread) throw new OcpFault({ message: rule.text }, { unanswered: true });
+    if (rule?.isUnread)
+      throw new OcpFault({ message: rule.text, ocp: rule.unreadableOcp }, { unanswered: true });
     if (rule !== undefined) throw new Blocked(namedIn(plan.together, facts.cluster, rule.text));
     if (plan.to !== undefined) await requireNewOcp(job, move, facts.cluster);
     clusters.push(facts.cluster);

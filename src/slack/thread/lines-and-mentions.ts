@@ -57,7 +57,7 @@ function partLine(event: StampedPart, request: MoveRequest, about: About): strin
     return formatRetainedHosts({ hosts: event.keptHosts, reason: { code: 'in-use' } }, terms.ocp);
   if (type === 'hosts retained') return formatRetainedHosts(event, terms.ocp);
   if (type === 'decided') {
-    const what = DECISIONS[event.skip === undefined ? event.way : 'skip'];
+    const what = DECISIONS[part.notes.decisions.at(-1)?.what ?? event.way];
     return `${person(event.actor)} ${what} the move of ${name}.`;
   }
   if (type === 'ended') {

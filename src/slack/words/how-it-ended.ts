@@ -151,7 +151,13 @@ function failedTaskText(terms: Terms, { call, notes }: RequestPart): string {
   return ` Task ${call.id} in ${ocpNameAt(terms, call.step.ocp)} has failed.`;
 }
 
-export const DECISIONS = { retry: 'retries', skip: 'skips a step of', back: 'undoes', on: 'continues' };
+export const DECISIONS = {
+  retry: 'retries',
+  skip: 'skips a step of',
+  back: 'undoes',
+  on: 'continues',
+  'take over anyway': 'chooses Take Over Anyway for',
+};
 
 export function begunAt({ parts }: Pick<MoveRequest, 'parts'>): string | undefined {
   return parts.flatMap(({ notes }) => notes.begunAt ?? []).toSorted()[0];

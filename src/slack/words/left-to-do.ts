@@ -25,11 +25,19 @@ export function leftToDo(request: MoveRequest, about: About, needs = needsToMeet
       const hosts = move.keepHosts.filter(({ deleteIfOnline }) => !(deleteIfOnline && isChecked));
       return hosts.map((host) => hostNameIn(part, host));
     });
+  const listUnknownHosts = (part: RequestPart) =>
+    part.moves
+      .flatMap(({ keepHosts }) => keepHosts.filter(({ isUseUnknown }) => isUseUnknown))
+      .map((host) => hostNameIn(part, host));
   const kept = gone.flatMap((part) => [
     ...part.notes.keptHosts,
-    ...(terms.to === undefined ? [] : neverChosen(part)),
+    ...(terms.to === undefined ? listUnknownHosts(part) : neverChosen(part)),
   ]);
   const hosts = new Set(kept).size === 1 ? 'that host' : 'these hosts';
+  // After an override Moveout no longer reads the source's inventory.
+  const isOverridden = gone.some(({ notes }) =>
+    notes.decisions.some(({ what }) => what === 'take over anyway'),
+  );
   const files = gone.flatMap(({ notes }) => notes.files);
   return present([
     ...needs,
@@ -42,7 +50,7 @@ export function leftToDo(request: MoveRequest, about: About, needs = needsToMeet
     kept.length > 0 &&
       (terms.to === undefined
         ? `${old} still has ${names(kept)}. Delete ${hosts} there before another OCP takes the cluster over.`
-        : `${old} still has ${names(kept)}. Do not delete ${hosts} there: ${to} could lose ${hosts}, too.`),
+        : `${old} ${isOverridden ? 'may still have' : 'still has'} ${names(kept)}. Do not delete ${hosts} there: ${to} could lose ${hosts}, too.`),
   ]);
 }
 
