@@ -12,7 +12,7 @@ import {
 } from './cluster.ts';
 
 /** A service on a host, and the OCP that manages it. */
-export interface HostUser extends Service {
+interface HostUser extends Service {
   readonly ocp: string;
 }
 
