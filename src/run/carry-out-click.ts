@@ -7,10 +7,11 @@ import { type MoveRequest, partOnItsWay } from '../request/request.ts';
 import { type ActionKind, heldUp } from '../request/which-buttons.ts';
 import type { Person } from '../request/who-may.ts';
 import { checkNeeds } from './check-needs.ts';
+import { waiveClaims } from './claims.ts';
 import { addSecrets, type Secrets } from './keep-and-delete-secrets.ts';
 import { lookForPerson } from './look-at-all-ocps.ts';
 import { type StoredRequest, StoreFault } from './ports.ts';
-import { lookingAt, ocpAt, type World } from './world.ts';
+import { lastSeen, lookingAt, ocpAt, type World } from './world.ts';
 
 export type Acted =
   | { readonly done: StoredRequest }
@@ -42,6 +43,8 @@ export async function act(
     const result = await world.store.append(request, events);
     // Somebody else was first: decide again on what is true now.
     if ('conflict' in result) return act(world, id, personId, action, answers);
+    for (const event of events)
+      if (event.type === 'decided') waiveClaims(lastSeen(world, request, event.part), action.silent ?? []);
     // So the thread says at once what the clusters need.
     if (action.kind === 'finish')
       // The decision is already stored, so an error here must not make the click look failed.

@@ -11,6 +11,7 @@ import {
   type Seen,
   taskThatMatters,
 } from '../request/where-it-is.ts';
+import { applyClaims } from './claims.ts';
 import { ignoreOperationalError } from './errors.ts';
 import { type Found, lookAt, lookElsewhere } from './look-at-one-ocp.ts';
 import { OcpFault, unlessRefused } from './ocp-port.ts';
@@ -25,6 +26,8 @@ export interface Looked extends Seen {
   /** Names of the OCPs that do not say whether they have its clusters; undefined if none was asked. */
   readonly unclear?: readonly string[];
   readonly isEmpty?: boolean;
+  /** The source lists no cluster at all, whether or not that is expected. */
+  readonly isSourceEmpty?: boolean;
   /** A list has shown something unexpected for less than a minute, or somebody works on the cluster in a console. */
   readonly isUnsure?: boolean;
   readonly fault?: string | undefined;
@@ -86,23 +89,30 @@ async function lookAtAll(
 ): Promise<Looked> {
   const { part, request, world } = job;
   const { call } = part;
-  const found = (await Promise.all(SIDES.map((side) => lookAt(job, side, limitMs)))).flat();
+  const found = (await Promise.all(SIDES.map((side) => lookAt(job, side, limitMs))))
+    .flat()
+    .map((one) => applyClaims(job, one));
   const isBetween = (move: Move) => placeIn(job, found, clusterKey(move)) === 'neither';
   const wanted = part.goal === 'neither' ? [] : part.moves.filter((move) => areAllAsked || isBetween(move));
   const { ocp: old, to } = request.terms;
   const others = wanted.length === 0 ? [] : world.ocps.filter(({ name }) => name !== old && name !== to);
-  const elsewhere = (await Promise.all(others.map((ocp) => lookElsewhere(job, ocp, wanted)))).flat();
+  const elsewhere = (await Promise.all(others.map((ocp) => lookElsewhere(job, ocp, wanted))))
+    .flat()
+    .map((one) => applyClaims(job, one));
+  const claimed = [...found, ...elsewhere].filter(({ isClaimed }) => isClaimed);
   const taken = elsewhere.filter(({ isThere }) => isThere);
   const entries = part.clusters.map((key) => {
     const isElsewhere = taken.some((one) => one.key === key);
-    return [key, placeIn(job, found, key, isElsewhere)] as const;
+    const place = placeIn(job, found, key, isElsewhere);
+    const isContested = place === 'neither' && claimed.some((one) => one.key === key);
+    return [key, isContested ? 'unknown' : place] as const;
   });
   const places = Object.fromEntries(entries);
   // Named first: the OCP that must answer. One that has released the cluster may be switched off.
   const rank = ({ side }: Found) => Number(side === undefined || !isNeeded(part, side));
   const byNeed = found.toSorted((a, b) => rank(a) - rank(b));
   const namesOf = (isMeant: (one: Found) => boolean) => [
-    ...new Set([...byNeed, ...elsewhere].filter(isMeant).map(({ ocp }) => ocp)),
+    ...new Set([...claimed, ...byNeed, ...elsewhere].filter(isMeant).map(({ ocp }) => ocp)),
   ];
   const records = found.flatMap(({ key, record }) => (record ? [[key, record] as const] : []));
   return {
@@ -122,7 +132,8 @@ async function lookAtAll(
     silent: namesOf(({ isSilent }) => isSilent === true),
     unclear: namesOf(({ isThere }) => isThere === undefined),
     isEmpty: found.some((one) => one.isEmpty),
-    fault: [...taken, ...byNeed].find(({ fault }) => fault !== undefined)?.fault,
+    isSourceEmpty: found.some(({ side, hasNoClusters }) => side === 'old' && hasNoClusters),
+    fault: [...taken, ...claimed, ...byNeed].find(({ fault }) => fault !== undefined)?.fault,
   };
 }
 

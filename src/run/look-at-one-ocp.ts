@@ -1,6 +1,7 @@
 /** What one OCP shows of the clusters of a part. */
-import { type ClusterSummary, clusterKey } from '../request/cluster.ts';
+import { type ClusterSummary, clusterKey, isMovedOut } from '../request/cluster.ts';
 import type { Move, Side } from '../request/events.ts';
+import { isSameCluster } from '../request/same-cluster.ts';
 import { isDue, isNeeded, type SeenTask } from '../request/where-it-is.ts';
 import { findIn, reachesHost, seenIn, THERE, taskOn } from './ocp-has-cluster.ts';
 import { type Ocp, withOcpTimeout } from './ocp-port.ts';
@@ -22,6 +23,12 @@ export interface Found {
   readonly isSilent?: true;
   /** That OCP lists no cluster at all, and should list this one. */
   readonly isEmpty?: boolean;
+  /** That OCP lists no cluster at all, whether or not that is expected. */
+  readonly hasNoClusters?: boolean;
+  /** That OCP lists the cluster, but its details are unreadable or inconclusive. */
+  readonly isUnverified?: boolean;
+  /** That OCP has listed the cluster, so no other OCP may take it over while `isThere` is unknown. */
+  readonly isClaimed?: true;
 }
 
 /** The old or the new OCP. `limitMs`: how long it may take if it must answer. */
@@ -30,28 +37,39 @@ export async function lookAt(job: Looking, side: Side, limitMs: number): Promise
   const { ocp: old, to } = request.terms;
   const name = side === 'old' ? old : to;
   if (name === undefined) return part.clusters.map((key) => ({ ocp: '', side, key, isThere: false }));
+  let clusters: readonly ClusterSummary[] = [];
   try {
     const ocp = ocpNamed(world, name);
     const milliseconds = isNeeded(part, side) ? limitMs : patienceWith(job, ocp.name);
-    const clusters = await withOcpTimeout(name, ocp.listClusters(), milliseconds);
+    clusters = await withOcpTimeout(name, ocp.listClusters(), milliseconds);
     return await Promise.all(
       part.moves.map(async (move) => {
         const key = clusterKey(move);
         // Only the new OCP needs the id: the old one still lists the servers that the request names.
         const id = side === 'new' ? part.notes.ids[key]?.new : undefined;
         const record = await findIn(ocp, clusters, move, id);
-        const isEmpty = clusters.length === 0 && part.knownPlaces[key] === side;
+        const hasNoClusters = clusters.length === 0;
+        const isEmpty = hasNoClusters && part.knownPlaces[key] === side;
         const seen =
           record === undefined
             ? await withoutRecord(job, side, ocp, { key, isEmpty })
             : await withRecord(job, side, ocp, record);
-        return { ocp: name, side, key, record, isEmpty, ...seen };
+        return { ocp: name, side, key, record, isEmpty, hasNoClusters, ...seen };
       }),
     );
   } catch (error) {
     const { message: fault } = failureOf(error);
-    return part.clusters.map((key) => ({ ocp: name, side, key, isThere: undefined, fault, isSilent: true }));
+    const unknown = { ocp: name, side, isThere: undefined, fault, isSilent: true } as const;
+    return part.moves.map((move) => ({
+      ...unknown,
+      key: clusterKey(move),
+      isUnverified: mayList(clusters, move),
+    }));
   }
+}
+
+function mayList(clusters: readonly ClusterSummary[], move: Move): boolean {
+  return clusters.some((listed) => !isMovedOut(listed) && isSameCluster(move, listed) !== false);
 }
 
 type Seen = Pick<Found, 'isThere' | 'task' | 'fault' | 'isSilent'>;
@@ -111,11 +129,17 @@ export async function lookElsewhere(
   moves: readonly Move[],
 ): Promise<readonly Found[]> {
   const listing = await readListing(ocp, patienceWith(job, ocp.name));
+  const clusters = 'clusters' in listing ? listing.clusters : undefined;
   return Promise.all(
     moves.map(async (move): Promise<Found> => {
-      const seen = 'clusters' in listing ? await seenIn(ocp, listing.clusters, move) : undefined;
-      const about = { ocp: ocp.name, key: clusterKey(move) };
-      if (seen?.isThere === undefined) return { ...about, isThere: undefined, isSilent: true };
+      const seen = clusters && (await seenIn(ocp, clusters, move));
+      const about = { ocp: ocp.name, key: clusterKey(move), hasNoClusters: clusters?.length === 0 };
+      if (seen?.isThere === undefined) {
+        // A record whose hosts are all offline is probably left over from a restored backup.
+        const isStale = seen?.record !== undefined && THERE.includes(seen.record.status);
+        const isUnverified = !isStale && clusters !== undefined && mayList(clusters, move);
+        return { ...about, isThere: undefined, isSilent: true, isUnverified };
+      }
       const fault = `Somebody has taken it over in OCP ${ocp.name}.`;
       return { ...about, isThere: seen.isThere, fault: seen.isThere ? fault : undefined };
     }),

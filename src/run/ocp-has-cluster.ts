@@ -36,10 +36,7 @@ export async function findIn(
     const addresses = [...one.addresses, ...hosts.map(({ address }) => address)];
     const isOurs = isSameCluster(move, { ...one, addresses });
     if (isOurs === true) return one;
-    if (isOurs === undefined) {
-      const message = `OCP ${ocp.name} lists ${clusterKey(one)}, and does not tell its hosts.`;
-      throw new OcpFault({ message, ocp: ocp.name }, { unanswered: true });
-    }
+    if (isOurs === undefined) throw createNoHostsError(ocp, one);
   }
   return undefined;
 }
@@ -80,9 +77,20 @@ export async function seenIn(ocp: Ocp, clusters: readonly ClusterSummary[], move
   }
 }
 
-/** An OCP that was restored from its backup may list clusters that it no longer watches: then it reaches none of their hosts. */
-export async function reachesHost(ocp: Ocp, { id }: ClusterSummary): Promise<boolean> {
-  return (await ocp.readCluster(id))?.hosts.some((host) => !isOffline(host)) ?? false;
+/**
+ * An OCP that was restored from its backup may list clusters that it no longer watches: then it reaches none of their hosts.
+ *
+ * @throws OcpFault if the OCP reports no hosts for the cluster.
+ */
+export async function reachesHost(ocp: Ocp, record: ClusterSummary): Promise<boolean> {
+  const hosts = (await ocp.readCluster(record.id))?.hosts ?? [];
+  if (hosts.length === 0) throw createNoHostsError(ocp, record);
+  return hosts.some((host) => !isOffline(host));
+}
+
+function createNoHostsError({ name }: Ocp, record: ClusterSummary): OcpFault {
+  const message = `OCP ${name} lists ${clusterKey(record)}, and does not tell its hosts.`;
+  return new OcpFault({ message, ocp: name }, { unanswered: true });
 }
 
 /** What works on it: the newest task that runs, else the newest that has failed. The names of tasks prove nothing. */

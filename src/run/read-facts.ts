@@ -48,6 +48,9 @@ export async function fetchListingWithHosts(ocp: Ocp, timeoutMs: number): Promis
   try {
     const lists = Promise.all([ocp.listClusters(), ocp.listHosts()]);
     const [clusters, hosts] = await withOcpTimeout(ocp.name, lists, timeoutMs);
+    // A managed cluster has hosts, so this list is incomplete.
+    if (hosts.length === 0 && clusters.some(isAtRest))
+      return { ocp: ocp.name, unreadable: `OCP ${ocp.name} lists clusters, but no hosts.` };
     return { ocp: ocp.name, clusters, hosts };
   } catch (error) {
     return { ocp: ocp.name, unreadable: failureOf(error).message };

@@ -46,6 +46,10 @@ export interface PartSeen {
   /** Names of OCPs that did not say whether they have its clusters. */
   unclear?: readonly string[] | undefined;
   surprise?: Lasting | undefined;
+  /** Each OCP and cluster for which the OCP must respond before a takeover; see claims.ts. */
+  claims?: Set<string> | undefined;
+  /** The OCPs without which an operator has decided to continue. */
+  waivedOcps?: readonly string[] | undefined;
   /** What is not known, or cannot be done now. `key` identifies its cause. `isOurs`: Moveout cannot record it. */
   trouble?: (Lasting & { readonly key: string; readonly isOurs?: boolean | undefined }) | undefined;
   running?: Lasting | undefined;

@@ -125,6 +125,9 @@ it('an OCP that lists nothing at all for two minutes has not answered: the clust
 it('a third OCP that reaches no host of the cluster does not have it', async () => {
   world = await createRunWorld({ third: 'bj' });
   const own = (await world.local.ocp.listClusters()).find(({ name }) => name === 'payments');
+  const details = await world.local.ocp.readCluster(own?.id ?? 0);
+  const hosts = details?.hosts.map((host) => ({ ...host, status: 'OFFLINE' }));
+  world.says('bj.readCluster', () => ({ ...details, hosts }), 999);
   world.says('bj.listClusters', () => [{ ...own, ocp: 'bj', id: 77 }], 999);
   const id = await world.askInto(['payments']);
   expect(stand(await world.run(id))).toBe('arrived');

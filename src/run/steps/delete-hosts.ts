@@ -1,6 +1,6 @@
 /** Reads the hosts of clusters that have moved out, and asks the source to delete them. The state machine decides when. */
 import { listApprovedHosts, listRemainingHosts } from '../../request/approved-hosts.ts';
-import type { InventoryHost, Listing } from '../../request/cluster.ts';
+import { type InventoryHost, isOffline, type Listing } from '../../request/cluster.ts';
 import type { Failure } from '../../request/failure.ts';
 import { omitUnreadableOutsiders } from '../../request/host-classification.ts';
 import {
@@ -55,12 +55,21 @@ async function fetchInventory(
     return unreadable(seen.fault ?? `OCP ${source.name} is unreachable.`);
   try {
     const hosts = await source.listHosts();
+    if (seen.isSourceEmpty && hosts.some((host) => !isOffline(host) && runsMovedOutCluster(host, part)))
+      return unreadable(
+        `OCP ${source.name} returned an empty cluster list, but its hosts still run the cluster.`,
+      );
     // An OCP that is restarting, or has revoked our role, also returns an empty list.
     if (hosts.length > 0 || isEmptyInventoryExpected(part)) return { hosts };
     return unreadable(`OCP ${source.name} returned an empty host list.`);
   } catch (error) {
     return { failure: failureOf(error) };
   }
+}
+
+function runsMovedOutCluster({ services }: InventoryHost, part: Part): boolean {
+  const clusters = listClustersForHostCheck(part);
+  return services.some(({ type, name }) => type === 'OB_CLUSTER' && clusters.includes(name));
 }
 
 function isEmptyInventoryExpected(part: Part): boolean {
