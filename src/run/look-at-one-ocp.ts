@@ -1,8 +1,9 @@
 /** What one OCP shows of the clusters of a part. */
-import { type ClusterSummary, clusterKey, isMovedOut } from '../request/cluster.ts';
+import { type ClusterSummary, clusterKey, isMovedOut, isOffline } from '../request/cluster.ts';
 import type { Move, Side } from '../request/events.ts';
 import { isSameCluster } from '../request/same-cluster.ts';
 import { isDue, isNeeded, type SeenTask } from '../request/where-it-is.ts';
+import { ignoreOperationalError } from './errors.ts';
 import { findIn, reachesHost, seenIn, THERE, taskOn } from './ocp-has-cluster.ts';
 import { type Ocp, withOcpTimeout } from './ocp-port.ts';
 import { readListing } from './read-facts.ts';
@@ -130,10 +131,20 @@ export async function lookElsewhere(
 ): Promise<readonly Found[]> {
   const listing = await readListing(ocp, patienceWith(job, ocp.name));
   const clusters = 'clusters' in listing ? listing.clusters : undefined;
+  // An OCP that is restarting may list no clusters, although its hosts still run them.
+  const hosts =
+    clusters?.length === 0
+      ? await withOcpTimeout(ocp.name, ocp.listHosts(), patienceWith(job, ocp.name)).catch(
+          ignoreOperationalError,
+        )
+      : undefined;
+  const services = hosts?.filter((host) => !isOffline(host)).flatMap((host) => host.services);
   return Promise.all(
     moves.map(async (move): Promise<Found> => {
       const seen = clusters && (await seenIn(ocp, clusters, move));
       const about = { ocp: ocp.name, key: clusterKey(move), hasNoClusters: clusters?.length === 0 };
+      if (services?.some(({ type, name }) => type === 'OB_CLUSTER' && name === about.key))
+        return { ...about, isThere: undefined, isSilent: true, isUnverified: true };
       if (seen?.isThere === undefined) {
         // A record whose hosts are all offline is probably left over from a restored backup.
         const isStale = seen?.record !== undefined && THERE.includes(seen.record.status);

@@ -67,8 +67,10 @@ async function fetchInventory(
   }
 }
 
+/** Ignores clusters whose hosts were seen gone: their hosts must first be recorded as reappeared. */
 function runsMovedOutCluster({ services }: InventoryHost, part: Part): boolean {
-  const clusters = listClustersForHostCheck(part);
+  const { cleared } = part.hostDeletion;
+  const clusters = listClustersForHostCheck(part).filter((key) => cleared[key] !== 'confirmed');
   return services.some(({ type, name }) => type === 'OB_CLUSTER' && clusters.includes(name));
 }
 

@@ -50,6 +50,13 @@ describe.each(['bj', 'ocp'] as const)('when %s has taken the cluster over', (nam
     world.faults.next(`${name}.listClusters`, fault, 9_999);
     expect([stand(await world.run(id)), countCalls('sh.checkTakeOver')]).toEqual(['silent', 0]);
   });
+
+  it('no takeover is prepared if only its hosts show that', async () => {
+    const id = await takeOverInConsole(name);
+    world.faults.next(`${name}.listClusters`, empty, 9_999);
+    await world.run(id);
+    expect(countCalls('sh.checkTakeOver')).toBe(0);
+  });
 });
 
 it('waits while a third OCP is still taking the cluster over', async () => {
