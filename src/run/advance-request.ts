@@ -1,12 +1,12 @@
 /** Works on a request as a whole: reminds people, ends it when nobody decides, deletes its secrets, and archives it. */
 import { HOUR_MS } from '../request/calendar.ts';
-import { pastMovesOf } from '../request/how-long.ts';
 import { dueOf } from '../request/reminder-and-deadlines.ts';
 import { hasEnded, type MoveRequest } from '../request/request.ts';
 import { canHaveFollowUps, checkNeeds } from './check-needs.ts';
 import { forgetSecrets } from './keep-and-delete-secrets.ts';
 import { recordApproved, trackMissingClusters } from './record-clusters.ts';
-import { later, type World } from './world.ts';
+import { later } from './time.ts';
+import type { World } from './world.ts';
 
 /** Gives the time of the next pass. */
 export async function advanceRequest(world: World, id: string): Promise<Date | undefined> {
@@ -34,7 +34,7 @@ export async function advanceRequest(world: World, id: string): Promise<Date | u
 async function archiveWhenDone(world: World, request: MoveRequest): Promise<Date | undefined> {
   const { id, seq } = request;
   world.seen.delete(id);
-  world.pastMoves.set(id, pastMovesOf(request));
+  world.pastMoves.record(request);
   const { postedSeq, isMorningOver } = await world.store.cursor(id);
   if (postedSeq < seq) return later(world, world.pace.watch);
   if (canHaveFollowUps(world, request) && !isMorningOver) return later(world, HOUR_MS);

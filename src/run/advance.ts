@@ -27,6 +27,7 @@ import {
   waitForHosts,
   waitToResend,
 } from './nothing-waits-forever.ts';
+import { ocpAt } from './ocp-lookup.ts';
 import { checkTakeOver } from './precheck.ts';
 import { followPart } from './record-clusters.ts';
 import { prepare } from './steps/check-again-before-start.ts';
@@ -34,17 +35,9 @@ import { observeHosts, requestHostDeletion } from './steps/delete-hosts.ts';
 import { steerTask, whyTaskFailed } from './steps/retry-skip-or-roll-back.ts';
 import { arrive, leave } from './steps/send-move-out-or-take-over.ts';
 import { setBackups } from './steps/set-backups.ts';
+import { later, sinceWhen } from './time.ts';
 import { canBeginNow, endIfTooLate } from './try-again-for-two-hours.ts';
-import {
-  type Job,
-  lastSeen,
-  later,
-  lookingAt,
-  ocpAt,
-  type StepResult,
-  sinceWhen,
-  type World,
-} from './world.ts';
+import { type Job, lookingAt, type StepResult, type World } from './world.ts';
 
 /** The part that moves, or is about to. Gives the time of the next look. */
 export async function advanceNext(world: World, id: string): Promise<Date | undefined> {
@@ -96,7 +89,7 @@ function recorder(world: World, before: MoveRequest, at: number): Job['record'] 
       const result = await world.store.append(request, bodies);
       if ('appended' in result) {
         part = result.appended.request.parts[at];
-        lastSeen(world, before, at).halt = part?.halt;
+        world.seen.get(before.id, at).halt = part?.halt;
         world.jobs.wake(request.id);
         return true;
       }

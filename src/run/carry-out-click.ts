@@ -10,8 +10,9 @@ import { checkNeeds } from './check-needs.ts';
 import { waiveClaims } from './claims.ts';
 import { addSecrets, type Secrets } from './keep-and-delete-secrets.ts';
 import { lookForPerson } from './look-at-all-ocps.ts';
+import { ocpAt } from './ocp-lookup.ts';
 import { type StoredRequest, StoreFault } from './ports.ts';
-import { lastSeen, lookingAt, ocpAt, type World } from './world.ts';
+import { lookingAt, type World } from './world.ts';
 
 export type Acted =
   | { readonly done: StoredRequest }
@@ -44,7 +45,7 @@ export async function act(
     // Somebody else was first: decide again on what is true now.
     if ('conflict' in result) return act(world, id, personId, action, answers);
     for (const event of events)
-      if (event.type === 'decided') waiveClaims(lastSeen(world, request, event.part), action.silent ?? []);
+      if (event.type === 'decided') waiveClaims(world.seen.get(request.id, event.part), action.silent ?? []);
     // So the thread says at once what the clusters need.
     if (action.kind === 'finish')
       // The decision is already stored, so an error here must not make the click look failed.
@@ -77,7 +78,10 @@ export async function readClicked({ store }: Pick<World, 'store'>, id: string): 
   return stored;
 }
 
-export async function personOf({ people, admins }: World, id: string): Promise<Person> {
+export async function personOf(
+  { people, admins }: Pick<World, 'people' | 'admins'>,
+  id: string,
+): Promise<Person> {
   const [notRequester, notApprover] = await Promise.all([
     people.whyNot(id, 'requester'),
     people.whyNot(id, 'approver'),

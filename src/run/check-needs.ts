@@ -19,11 +19,13 @@ import { type Need, needsOf, recordAfterLook, type SeenBackup, type SeenCluster 
 import type { RequestPart } from '../request/part-history.ts';
 import { type MoveRequest, mayNeedSomething } from '../request/request.ts';
 import { seenIn } from './ocp-has-cluster.ts';
+import { ocpNamed } from './ocp-lookup.ts';
 import type { Backups, Ocp } from './ocp-port.ts';
 import { readListing } from './read-facts.ts';
 import { followPart, recordOf, trackMissingClusters } from './record-clusters.ts';
 import { needsSecondLook } from './second-look.ts';
-import { ocpNamed, sinceWhen, type World } from './world.ts';
+import { sinceWhen } from './time.ts';
+import type { World } from './world.ts';
 
 const CHECKS_AT_ONCE = 4;
 
@@ -43,7 +45,7 @@ export function needsNow({
 }: Pick<World, 'clusters' | 'checked'>): readonly CheckedCluster[] {
   const all = clusters.all();
   return all.map((kept) => {
-    const { seen = seenBefore(kept), at, surprise } = checked.get(kept.id) ?? {};
+    const { seen = seenBefore(kept), at, surprise } = checked.get(kept.id);
     const neighbours = seen.neighbours?.filter((key) => !all.some((one) => isFollowing(one, key, kept.from)));
     const needs = needsOf(kept, { ...seen, neighbours });
     return { kept, needs, ocp: seen.ocps?.[0], at, isUnsure: surprise !== undefined };
@@ -74,19 +76,19 @@ async function checkClusters(world: World, wanted = world.clusters.all()): Promi
     const { places, ...seen } = found;
     const last = world.checked.get(kept.id);
     const isSurprise = Object.entries(places).some(([name, has]) => has !== (kept.places[name] ?? has));
-    const surprise = isSurprise ? sinceWhen(world, JSON.stringify(places), last?.surprise) : undefined;
+    const surprise = isSurprise ? sinceWhen(world, JSON.stringify(places), last.surprise) : undefined;
     const isEmpty = listings.some(
       (one) => kept.places[one.ocp] && 'clusters' in one && one.clusters.length === 0,
     );
     if (needsSecondLook(world, surprise, isEmpty)) {
-      world.checked.set(kept.id, { ...last, surprise });
+      world.checked.setUnconfirmed(kept.id, surprise);
       return;
     }
     const apply = (known: KeptCluster) =>
       applyObservation(known, { places, managedBy: seen.ocps }, world.clock.now());
     if (!isDeepStrictEqual(apply(kept), kept))
       await world.clusters.change(kept.id, (known) => known && apply(known));
-    world.checked.set(kept.id, { seen, at: world.clock.now() });
+    world.checked.setConfirmed(kept.id, seen, world.clock.now());
   };
   await new PQueue({ concurrency: CHECKS_AT_ONCE }).addAll(wanted.map((kept) => () => check(kept)));
 }
@@ -119,7 +121,7 @@ export async function checkLocations(world: World, request: MoveRequest): Promis
   for (const part of request.parts) await followPart(world, request, part);
   const tracked = world.clusters.all().filter((kept) => kept.request === request.id);
   await checkClusters(world, tracked);
-  return tracked.some(({ id }) => world.checked.get(id)?.surprise !== undefined) ? 'unconfirmed' : 'checked';
+  return tracked.some(({ id }) => world.checked.isUnconfirmed(id)) ? 'unconfirmed' : 'checked';
 }
 
 /** Checks what the clusters of an ended part need. Safe to repeat; gives whether a second look is needed. */
@@ -127,7 +129,7 @@ export async function checkNeeds(world: World, request: MoveRequest, part: Reque
   if (part.end === undefined) return false;
   const isNew = await followPart(world, request, part);
   const wanted = part.moves.flatMap((move) => recordOf(world, move) ?? []);
-  const isUnsure = () => wanted.some(({ id }) => world.checked.get(id)?.surprise !== undefined);
+  const isUnsure = () => wanted.some(({ id }) => world.checked.isUnconfirmed(id));
   if (!isNew && !isUnsure()) return false;
   await checkClusters(world, wanted);
   // The card of another request may say that these must follow, since they share a host.
@@ -137,7 +139,11 @@ export async function checkNeeds(world: World, request: MoveRequest, part: Reque
   return isUnsure();
 }
 
-function listingOf({ pace }: World, ocp: Ocp, wanted: readonly KeptCluster[]): Promise<Listing> {
+function listingOf(
+  { pace }: Pick<World, 'pace'>,
+  ocp: Ocp,
+  wanted: readonly KeptCluster[],
+): Promise<Listing> {
   const isNeeded = wanted.some(({ places }) => places[ocp.name] !== false);
   return readListing(ocp, isNeeded ? pace.watch : pace.secondLook);
 }
@@ -206,7 +212,7 @@ export async function checkAllClusters(world: World): Promise<void> {
   await checkClusters(world);
   const active = new Set((await world.store.active()).map(({ request }) => request.id));
   for (const kept of world.clusters.all()) {
-    const { seen, at, surprise } = world.checked.get(kept.id) ?? {};
+    const { seen, at, surprise } = world.checked.get(kept.id);
     // It never left, so nothing of it has to be set again.
     if (!active.has(kept.request) && kept.leftAt === undefined) await world.vault.forget(kept.id);
     if (active.has(kept.request) || seen === undefined || surprise || at === undefined || at < begun)

@@ -5,7 +5,8 @@
  * Once it has listed the cluster it must, or a single failed read would let a second OCP take the cluster over.
  */
 import type { Found } from './look-at-one-ocp.ts';
-import type { Looking, PartSeen } from './world.ts';
+import type { PartSeen } from './runtime-state.ts';
+import type { Looking } from './world.ts';
 
 /** Updates the claims from one read, and marks the result as unknown while its OCP may still manage the cluster. */
 export function applyClaims({ part, last }: Looking, found: Found): Found {

@@ -14,10 +14,12 @@ import {
 import { applyClaims } from './claims.ts';
 import { ignoreOperationalError } from './errors.ts';
 import { type Found, lookAt, lookElsewhere } from './look-at-one-ocp.ts';
+import { ocpAt } from './ocp-lookup.ts';
 import { OcpFault, unlessRefused } from './ocp-port.ts';
 import { readCallTask } from './read-task.ts';
 import { needsSecondLook } from './second-look.ts';
-import { type Looking, ocpAt, sinceWhen } from './world.ts';
+import { sinceWhen } from './time.ts';
+import type { Looking } from './world.ts';
 
 export interface Looked extends Seen {
   readonly records: Readonly<Record<string, ClusterSummary>>;

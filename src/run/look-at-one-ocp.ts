@@ -4,10 +4,12 @@ import type { Move, Side } from '../request/events.ts';
 import { isSameCluster } from '../request/same-cluster.ts';
 import { isDue, isNeeded, type SeenTask } from '../request/where-it-is.ts';
 import { ignoreOperationalError } from './errors.ts';
+import { failureOf } from './failure-mapping.ts';
 import { findIn, reachesHost, seenIn, THERE, taskOn } from './ocp-has-cluster.ts';
+import { ocpNamed } from './ocp-lookup.ts';
 import { type Ocp, withOcpTimeout } from './ocp-port.ts';
 import { readListing } from './read-facts.ts';
-import { failureOf, type Looking, ocpNamed } from './world.ts';
+import type { Looking } from './world.ts';
 
 /** What an OCP shows of one cluster. */
 export interface Found {

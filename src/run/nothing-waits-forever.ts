@@ -6,15 +6,17 @@ import { isBetween } from '../request/part.ts';
 import { hasEnded, type MoveRequest, partOnItsWay } from '../request/request.ts';
 import { subtaskName } from '../request/sentence.ts';
 import { REASONS, type WARNINGS } from '../request/stop-reasons.ts';
+import { failureOf } from './failure-mapping.ts';
 import type { OcpFault } from './ocp-port.ts';
 import { NotKnown, StoreFault } from './ports.ts';
-import { failureOf, isOver, type Job, lastSeen, later, type StepResult, type World } from './world.ts';
+import { isOver, later } from './time.ts';
+import type { Job, StepResult, World } from './world.ts';
 
 function noteTrouble(job: Job, key: string, what: string, isOurs?: boolean): Date {
   const { world, request, last } = job;
   const { trouble: before } = last;
   // If another part already has the same trouble, count from its beginning.
-  const same = world.seen.get(request.id)?.find(({ trouble }) => trouble?.key === key)?.trouble;
+  const same = world.seen.list(request.id).find(({ trouble }) => trouble?.key === key)?.trouble;
   const { since } = before ?? same ?? { since: world.steady.now() };
   last.trouble = { key, what, since, isOurs };
   if (isOurs || before?.key !== key) world.jobs.publish(request.id);
@@ -97,7 +99,7 @@ export function warningsOf(
   if (hasEnded(request)) return [];
   return request.parts.flatMap(({ end, halt, ...part }, at): Warning[] => {
     if (end !== undefined || halt !== undefined) return [];
-    const { trouble, running, task, surprise, places = {} } = lastSeen(world, request, at);
+    const { trouble, running, task, surprise, places = {} } = world.seen.get(request.id, at);
     const step = nextSubtask(task);
     const isSlow = running && step && isOver(world, running.since, (step.limitS ?? STEP_LIMIT_S) * 1_000);
     // Not if an OCP unexpectedly lists the cluster: the second look decides.

@@ -32,7 +32,10 @@ export async function withReadPasswords(
 }
 
 /** The clusters whose proxyro password the program knows, so that nobody has to type it. */
-export async function proxyroKnownTo({ readPassword }: World, clusters: readonly ClusterSummary[]) {
+export async function proxyroKnownTo(
+  { readPassword }: Pick<World, 'readPassword'>,
+  clusters: readonly ClusterSummary[],
+) {
   if (readPassword === undefined) return [];
   // The form asks for any password that the program does not return.
   const answers = await Promise.all(

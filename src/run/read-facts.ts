@@ -1,10 +1,11 @@
 /** Reads from the OCPs what the rules before a move need to know. */
 import { isAtRest, type Listing } from '../request/cluster.ts';
 import { isOcpsOwn } from '../request/cluster-record.ts';
+import { failureOf } from './failure-mapping.ts';
 import { taskOn } from './ocp-has-cluster.ts';
 import { type Ocp, withOcpTimeout } from './ocp-port.ts';
 import { Blocked } from './ports.ts';
-import { failureOf, type World } from './world.ts';
+import type { World } from './world.ts';
 
 /** How long a command waits for one OCP. */
 export const COMMAND_MS = 5_000;
@@ -31,7 +32,10 @@ export async function readFacts(world: World, ocp: Ocp, clusterId: number) {
 }
 
 /** Throws only internal errors: an OCP that cannot be read, or takes longer, does not hide the others. */
-export function readListings({ ocps }: World, milliseconds = Number.POSITIVE_INFINITY): Promise<Listing[]> {
+export function readListings(
+  { ocps }: Pick<World, 'ocps'>,
+  milliseconds = Number.POSITIVE_INFINITY,
+): Promise<Listing[]> {
   return Promise.all(ocps.map((ocp) => readListing(ocp, milliseconds)));
 }
 

@@ -4,7 +4,9 @@ import type { Move, Step } from '../request/events.ts';
 import { hostsOf } from '../request/move.ts';
 import { moveIn } from '../request/request.ts';
 import type { SeenTask } from '../request/where-it-is.ts';
-import { isOver, type Looking, ocpAt } from './world.ts';
+import { ocpAt } from './ocp-lookup.ts';
+import { isOver } from './time.ts';
+import type { Looking } from './world.ts';
 
 /** The task of our call; undefined while nobody can say how it stands. Throws when the OCP does not answer. */
 export async function readCallTask(job: Looking, step: Step, id: number): Promise<SeenTask | undefined> {

@@ -15,10 +15,11 @@ import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
 import { addressesOf, isSameCluster } from '../request/same-cluster.ts';
 import { findCluster, seenIn } from './ocp-has-cluster.ts';
+import { ocpNamed } from './ocp-lookup.ts';
 import { type BackupStrategy, backupStrategy, type Ocp } from './ocp-port.ts';
 import { Blocked, StoreFault, type Vault } from './ports.ts';
 import { readListing } from './read-facts.ts';
-import { ocpNamed, type World } from './world.ts';
+import type { World } from './world.ts';
 
 /** The strategies of a cluster with their settings, which may hold storage keys; none when they cannot be opened. */
 export async function settingsOf(vault: Vault, id: string): Promise<readonly BackupStrategy[]> {

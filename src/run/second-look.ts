@@ -1,5 +1,6 @@
 /** An old list of an OCP is not believed: what Moveout does not expect must be seen twice, a minute apart. */
-import { isOver, type Lasting, type World } from './world.ts';
+import { isOver, type Lasting } from './time.ts';
+import type { World } from './world.ts';
 
 /** `surprise`: what is not expected, and since when it is seen. `isEmpty`: an OCP lists no cluster at all. */
 export function needsSecondLook(

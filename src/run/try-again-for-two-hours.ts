@@ -4,7 +4,8 @@ import { hasTriedTooLong } from '../request/reminder-and-deadlines.ts';
 import { canStay } from '../request/where-it-is.ts';
 import { ignoreOperationalError } from './errors.ts';
 import { checkPart } from './steps/check-again-before-start.ts';
-import { isOver, type Job, type StepResult } from './world.ts';
+import { isOver } from './time.ts';
+import type { Job, StepResult } from './world.ts';
 
 /** Checks every ten minutes whether a part that was blocked or refused can begin now. */
 export async function canBeginNow(job: Job): Promise<boolean> {

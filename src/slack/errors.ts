@@ -8,7 +8,12 @@ import { wrapSlackError } from './connection/clients.ts';
 import { INTERNAL_ERROR } from './words/why-refused.ts';
 
 /** Logs an error, and returns a sentence for the user. The message of an internal error is never part of it. */
-export function reportError({ world }: Bot, operation: string, thrown: unknown, fields?: LogFields): string {
+export function reportError(
+  { world }: Pick<Bot, 'world'>,
+  operation: string,
+  thrown: unknown,
+  fields?: LogFields,
+): string {
   const error = wrapSlackError(thrown);
   world.internalErrors.report(operation, error, fields);
   if (error instanceof OcpFault) return error.message;

@@ -52,7 +52,7 @@ export async function openMonitor(
 }
 
 export function healthChecks(
-  { world, clients }: Bot,
+  { world, clients }: Pick<Bot, 'world' | 'clients'>,
   damaged: ReadonlySet<string>,
   connections: Connections,
 ) {
@@ -64,7 +64,7 @@ export function healthChecks(
   ];
 }
 
-async function requireNoInternalError({ internalErrors }: World): Promise<void> {
+async function requireNoInternalError({ internalErrors }: Pick<World, 'internalErrors'>): Promise<void> {
   if (internalErrors.isRecent())
     throw new CheckFailedError('An internal error occurred recently. Check the log.');
 }

@@ -1,43 +1,20 @@
 /** Starts Moveout: opens the data, waits for the lease, and connects OCPs and Slack. */
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
-import { aboutRequest, type Log, logDecisions } from '../monitoring/log.ts';
-import { advanceHeldUp, advanceNext } from '../run/advance.ts';
-import { advanceRequest } from '../run/advance-request.ts';
-import { pauseAfterGap, SIGN_EVERY_MS } from '../run/after-a-gap.ts';
-import { cachedBy } from '../run/cache.ts';
-import { checkAllClusters } from '../run/check-needs.ts';
-import { describeError, SetupError } from '../run/errors.ts';
+import type { Log } from '../monitoring/log.ts';
+import { describeError } from '../run/errors.ts';
 import { createInternalErrors } from '../run/internal-errors.ts';
 import { forgetStaleSecrets } from '../run/keep-and-delete-secrets.ts';
-import { createLoop, everyHour, type LoopOptions } from '../run/loop.ts';
+import { everyHour, type LoopOptions } from '../run/loop.ts';
 import type { Clock } from '../run/ports.ts';
 import { PACE, type Pace } from '../run/waiting-times.ts';
-import { readPastMoves, type World } from '../run/world.ts';
 import type { Config } from '../settings/config.ts';
-import type { Bot } from '../slack/bot.ts';
-import { registerCard } from '../slack/card/listeners.ts';
-import { registerCommands } from '../slack/commands/commands.ts';
-import { createApp, reportFaults } from '../slack/connection/app.ts';
-import { createBoltLogger, type SlackAccess, SlackClient, signIn } from '../slack/connection/clients.ts';
-import { createQueue } from '../slack/connection/queue.ts';
-import { reportError } from '../slack/errors.ts';
-import { registerForm } from '../slack/form/listeners.ts';
-import { registerHome } from '../slack/home/app-home.ts';
-import { createPeople } from '../slack/people/read-people.ts';
-import { createDelivery } from '../slack/thread/direct-messages.ts';
-import { createPublish } from '../slack/thread/publish.ts';
-import type { Files } from '../store/files.ts';
-import { openData } from '../store/open-data.ts';
-import { openRecords } from '../store/records.ts';
-import { openRequests } from '../store/requests.ts';
-import { openVault } from '../store/seal-secrets.ts';
-import { signedFiles } from '../store/signed-files.ts';
-import { signsOfLife } from '../store/signs-of-life.ts';
-import { checkupsOf } from './doctor.ts';
+import type { SlackAccess } from '../slack/connection/clients.ts';
+import { createEngine, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
 import { healthChecks, openMonitor } from './health-checks.ts';
-import { type OpenedOcps, ocpThrough, onlyWithLease, openOcps, steadyClock } from './open-ocps.ts';
-import { passwordCommand } from './run-password-command.ts';
+import { type OpenedOcps, onlyWithLease, openOcps, steadyClock } from './open-ocps.ts';
+import { createSlackApi, createSlackApp } from './slack-app.ts';
+import { connectStorage, createStorage } from './storage.ts';
 
 export interface Start {
   readonly config: Config;
@@ -59,149 +36,78 @@ export interface Start {
   readonly hours?: typeof everyHour;
 }
 
-const ADVANCE = { vote: advanceRequest, next: advanceNext, 'held up': advanceHeldUp };
+/** How long startup waits for Slack, and then for the OCPs, before it continues without them. */
 const SILENT_MS = 3_000;
 
 export type Stop = () => unknown;
 
 /** Throws when something cannot be used; the message says what and what to do. */
 export async function startMoveout(given: Start): Promise<OpenedOcps> {
-  const { config, slack, log, channel, stops, pace = PACE } = given;
+  const { config, log, channel, stops, pace: timeouts = PACE } = given;
   const clock = given.clock ?? { now: () => new Date() };
-  const secret = config.key ?? slack.botToken;
-  const unsigned = await openData(given.data, { secret });
-  stops.push(unsigned.close);
-  const files = signedFiles(unsigned.files, config.key);
-  const { lease } = unsigned;
-  // No request is reconciled before `loop` exists.
-  const jobs = { publish: (id: string): void => loop.publish(id) };
-  const internalErrors = createInternalErrors({ log, steady: steadyClock, jobs });
-  const { metrics, checks, close } = await openMonitor(
-    config,
-    { files, lease },
-    { log, internalErrors },
-    pace.health,
-  );
-  stops.push(close);
-  await lease.acquire({
-    waits: (why) => log.info(`waiting: ${why}`, { data: files.place }),
-    lost: () => given.ends?.(new SetupError('Another one works on its data now.')),
-  });
-  const { damaged, ...stores } = await openStores(files, secret, log);
-  const opened = await (given.openOcps ?? openOcps)(config, log, files.place, clock);
-  stops.push(opened.stop);
-  const logger = createBoltLogger(log);
-  const guarded = onlyWithLease(lease.isOurs, metrics.timed);
-  // Also works without the lease: a person who waits must read why nothing was saved.
-  const interactive = new SlackClient({ ...slack, logger }, metrics.timed);
-  const clients = { interactive, background: new SlackClient({ ...slack, logger }, guarded, 20_000) };
-  const stopped = new AbortController();
-  const identity = signIn(clients.interactive, log, stopped.signal);
-  // Faults are handled where `identity` is awaited. Without this line, Node.js would end the process before that.
-  identity.catch(() => undefined);
+  const onFatalError = (error: unknown) => given.ends?.(error);
 
-  const reconcile: LoopOptions['pass'] = (lane, id) =>
-    internalErrors.track(lane, id, () => (lane === 'publish' ? publish(id) : ADVANCE[lane](world, id)));
-  const loop = createLoop({
-    pass: (lane, id) => aboutRequest(id, () => reconcile(lane, id)),
-    clock,
-    steady: steadyClock,
-    beats: given.beats,
-  });
-  const world: World = {
-    ...stores,
+  const backend = await connectStorage(given.data, config.key, given.slack.botToken);
+  stops.push(backend.close);
+  const { files, lease } = backend;
+  // No request is reconciled before `scheduler` exists.
+  const jobs = { publish: (id: string): void => scheduler.publish(id) };
+  const internalErrors = createInternalErrors({ log, steady: steadyClock, jobs });
+  // The monitor starts first, because a standby must answer health checks while it waits for the lease.
+  const monitor = await openMonitor(config, backend, { log, internalErrors }, timeouts.health);
+  stops.push(monitor.close);
+  const { stores, damaged } = await createStorage(backend, log, onFatalError);
+  const ocpConnections = await (given.openOcps ?? openOcps)(config, log, files.place, clock);
+  stops.push(ocpConnections.stop);
+
+  const callTimed = monitor.metrics.timed;
+  const callAsLeader = onlyWithLease(lease.isOurs, callTimed);
+  const api = createSlackApi({
+    config,
+    access: given.slack,
+    channel,
+    callTimed,
+    callAsLeader,
     log,
     internalErrors,
-    ocps: opened.ocps.map((ocp) => ocpThrough(guarded, ocp)),
-    people: createPeople(clients.interactive, {
-      ...config,
-      channel,
-      identity,
-      onError: (error) => internalErrors.report('user lookup', error),
-    }),
-    delivery: createDelivery(clients.background),
-    jobs: loop,
-    clock,
-    steady: steadyClock,
-    pace,
-    times: config,
-    readPassword:
-      config.passwordCommand === undefined ? opened.readPassword : passwordCommand(config.passwordCommand),
-    admins: config.admins,
-    explain: (about) => log.info('next step', about),
-    seen: new Map(),
-    checked: new Map(),
-    pastMoves: new Map(),
-  };
-
-  const queue = createQueue(clients.background, given.slackMinuteMs);
-  const { app, connections } = createApp({ ...slack, logger, log, identity });
-  stops.push(loop.stop, queue.stop, async () => {
-    // From now on, a fault of the connection no longer ends the process.
-    stopped.abort();
-    await app.stop();
   });
-  /** Links to cards, each asked for once. The key has the card's own channel, since MOVEOUT_CHANNEL may have changed. */
-  const links = cachedBy(Number.POSITIVE_INFINITY, async (card) => {
-    const [place = '', message_ts = ''] = card.split(' ');
-    return (await interactive.chat.getPermalink({ channel: place, message_ts })).permalink;
-  });
-  const bot: Bot = {
-    // What people look at may be two seconds old.
-    world: { ...world, ocps: world.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) },
-    clients,
+  const { engine, scheduler } = createEngine({
+    config,
+    stores,
+    ocpConnections,
+    callAsLeader,
+    slackPorts: api.ports,
+    publish: (id) => slackApp.publish(id),
     log,
-    channel,
-    approvals: config.approvals,
-    approvers: config.approvers,
-    checkups: checkupsOf({ clients, channel, files, opened, connections, config }),
-    openViews: new Map(),
-    wrongPasswords: new Map(),
-    async cardLink(id) {
-      const { card } = await stores.store.cursor(id);
-      const skipLink = (error: unknown) => void reportError(bot, 'card link', error, { request: id });
-      return card && links(`${card.channel} ${card.ts}`).catch(skipLink);
-    },
-  };
-  const publish = createPublish(bot, queue);
-  registerCommands(app, bot);
-  registerForm(app, bot);
-  registerCard(app, bot);
-  registerHome(app, bot);
-  reportFaults(app, bot);
-
-  await forgetStaleSecrets(world);
-  // Before a request is woken. If it fails now, each part repeats it before it begins.
-  const giveSign = () =>
-    pauseAfterGap(world).catch((error: unknown) => internalErrors.report('heartbeat', error));
-  await giveSign();
-  const signing = setInterval(() => void giveSign(), SIGN_EVERY_MS).unref();
-  stops.push(() => clearInterval(signing));
-  // Practice must not take the clicks of a Moveout that works.
-  const connection = identity
-    .then(() => app.start())
-    .then(() => (config.isPractice ? connections.requireNoOther() : undefined));
-  // A refused token ends the start, or later the process. If Slack does not answer, Moveout starts and tries again.
-  let isStarted = false;
-  connection.catch((error: unknown) => {
-    if (isStarted && !stopped.signal.aborted) given.ends?.(error);
+    internalErrors,
+    clock,
+    timeouts,
+    ticker: given.beats,
   });
-  await pTimeout(connection, { milliseconds: SILENT_MS, message: false });
-  isStarted = true;
-  const look = () =>
-    checkAllClusters(world).catch((error: unknown) => internalErrors.report('follow-up check', error));
-  // The first cards know then what clusters need, and how long a move takes.
-  const history = readPastMoves(world).catch((error: unknown) => internalErrors.report('history', error));
-  const first = Promise.all([look(), history]);
-  await pTimeout(first, { milliseconds: SILENT_MS, message: false });
-  stops.push((given.hours ?? everyHour)(look, config.calendar.timezone));
-  const active = await world.store.active();
-  for (const { request } of active) loop.wake(request.id);
-  metrics.countRequests(world.store);
-  // The OCPs of `bot.world` share each answer for two seconds, so health checks add few calls.
-  checks.push(...healthChecks(bot, damaged, connections));
+  const slackApp = createSlackApp({
+    config,
+    api,
+    channel,
+    engine,
+    files,
+    ocpConnections,
+    log,
+    rateLimitWindowMs: given.slackMinuteMs,
+  });
+  stops.push(scheduler.stop, slackApp.stopQueue, slackApp.disconnect);
+
+  await forgetStaleSecrets(engine);
+  stops.push(await startHeartbeat(engine));
+  await slackApp.connect(SILENT_MS, onFatalError);
+  await pTimeout(warmCaches(engine), { milliseconds: SILENT_MS, message: false });
+  stops.push((given.hours ?? everyHour)(() => refreshFollowUps(engine), config.calendar.timezone));
+  const active = await engine.store.active();
+  for (const { request } of active) scheduler.wake(request.id);
+  monitor.metrics.countRequests(engine.store);
+  // The Slack app's OCP clients cache each response for two seconds, so health checks add few calls.
+  monitor.checks.push(...healthChecks(slackApp.context, damaged, slackApp.connections));
   log.info('ready', { version: moveout.version, requests: active.length, data: files.place });
-  return opened;
+  return ocpConnections;
 }
 
 export async function stopAll(stops: Stop[], log: Log): Promise<void> {
@@ -211,21 +117,4 @@ export async function stopAll(stops: Stop[], log: Log): Promise<void> {
     } catch (error) {
       log.error('could not stop cleanly', describeError(error));
     }
-}
-
-async function openStores(files: Files, secret: string, log: Log) {
-  /** Each is logged once; health shows them until the next start. */
-  const damaged = new Set<string>();
-  const leftOut = ({ message }: Error) => {
-    if (!damaged.has(message)) log.error('a file is left out', { why: message });
-    damaged.add(message);
-  };
-  const store = await openRequests(files, leftOut, (...stored) => logDecisions(log, ...stored));
-  return {
-    damaged,
-    store,
-    ...(await openRecords(files, leftOut)),
-    vault: openVault(files, secret),
-    signs: signsOfLife(files),
-  };
 }

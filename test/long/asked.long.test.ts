@@ -122,7 +122,7 @@ const BREAKS: readonly Break[] = [
   {
     sentence: 'Kill the process at any of these steps, start it again: the move goes on and happens once',
     file: 'start/moveout.ts',
-    search: 'for (const { request } of active) loop.wake(request.id);',
+    search: 'for (const { request } of active) scheduler.wake(request.id);',
     replacement: '',
     isBuilt: true,
   },
@@ -136,7 +136,8 @@ const BREAKS: readonly Break[] = [
     sentence:
       'At nine in the morning people read what a moved cluster still lacks (with the real node-cron and a set clock)',
     file: 'start/moveout.ts',
-    search: 'stops.push((given.hours ?? everyHour)(look, config.calendar.timezone));',
+    search:
+      'stops.push((given.hours ?? everyHour)(() => refreshFollowUps(engine), config.calendar.timezone));',
     replacement: '',
   },
 ];

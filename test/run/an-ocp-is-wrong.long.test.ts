@@ -2,7 +2,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type ClusterSummary, clusterKey } from '../../src/request/cluster.ts';
 import { offers } from '../../src/request/which-buttons.ts';
-import { lastSeen } from '../../src/run/world.ts';
 import type { OcpState } from '../../src/simulators/ocp/state.ts';
 import { failedInSh, moveOutByHand, refusedBySh } from '../support/between-ocps.ts';
 import { lies, refusal, unanswered } from '../support/faults.ts';
@@ -16,7 +15,7 @@ beforeEach(async () => {
 });
 afterEach(() => world.close());
 
-const places = async (id: string) => lastSeen(world.world(), await world.read(id), 0).places;
+const places = async (id: string) => world.world().seen.get(id, 0).places;
 const ofPayments = (change: object) =>
   lies<ClusterSummary[]>((all) =>
     all.map((one) => (clusterKey(one) === PAYMENTS ? { ...one, ...change } : one)),

@@ -37,7 +37,7 @@ it.each([true, false])(
     emptyTheSource({ withHosts });
     for (const minutes of [3, 10]) {
       await reconcileFor(id, minutes);
-      expect(world.world().seen.get(id)?.[0]?.places).toEqual({ 'logistics:1005': 'unknown' });
+      expect(world.world().seen.get(id, 0).places).toEqual({ 'logistics:1005': 'unknown' });
       expect(await listUnmanaged(id)).toEqual([]);
     }
   },

@@ -51,7 +51,7 @@ it('the new OCP is silent while no OCP has the cluster: the card says so in seco
 it('so they do after a restart, when the first of two has arrived before it', async () => {
   const id = await world.askInto([['payments:1001'], ['loyalty:1007']]);
   const restart = () => {
-    world.world().seen.clear();
+    world.world().seen.delete(id);
     for (const call of ['listClusters', 'checkTakeOver']) world.faults.next(`sh.${call}`, unanswered, 900);
   };
   world.before('sh.takeOver', () => world.before('ocp.readTask', restart));

@@ -5,25 +5,33 @@ import type { App } from '@slack/bolt';
 import { expect, it, vi } from 'vitest';
 import type { Bot } from '../../src/slack/bot.ts';
 import { registerForm } from '../../src/slack/form/listeners.ts';
-import { answerView, keepOpen } from '../../src/slack/form/open-views.ts';
+import { answerView } from '../../src/slack/form/open-views.ts';
+import { createModalSessionStore } from '../../src/slack/modal-sessions.ts';
 
 type Submission = Parameters<typeof answerView>[1];
 type Listener = (event: object) => Promise<void>;
 
+/** Creates a store in which the user has a form open in the view `V1`. */
+function createStoreWithForm(person: string) {
+  const sessions = createModalSessionStore();
+  sessions.set('V1', { person, target: '' });
+  return sessions;
+}
+
 it('what is kept for a form goes when it is closed', async () => {
   const listeners: [unknown, Listener][] = [];
   const view = (...one: [unknown, Listener]) => listeners.push(one);
-  const openViews = new Map([['V1', {}]]);
+  const openViews = createStoreWithForm('U1');
   registerForm({ action: () => undefined, view } as unknown as App, { openViews } as unknown as Bot);
   const [, closed] = listeners.find(([to]) => JSON.stringify(to).includes('view_closed')) ?? [];
   await closed?.({ ack: async () => undefined, view: { id: 'V1' } });
-  expect([...openViews]).toEqual([]);
+  expect(openViews.get('V1')).toBeUndefined();
 });
 
 it('nothing holds the passwords of a form that was closed', async () => {
-  const bot = { openViews: new Map() } as unknown as Bot;
-  const form = new WeakRef(keepOpen(bot, 'V1', { person: 'U1', target: 'pay' }));
-  bot.openViews.delete('V1');
+  const openViews = createStoreWithForm('U1');
+  const form = new WeakRef(openViews.get('V1') ?? expect.unreachable());
+  openViews.delete('V1');
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc');
   const isForgotten = () => {
@@ -37,7 +45,7 @@ it('an answer that takes its time is saved, and not yet done', async () => {
   vi.useFakeTimers();
   const shown: unknown[] = [];
   const views = { update: async ({ view }: { view: unknown }) => shown.push(view) };
-  const openViews = new Map([['V1', { person: 'U1', target: '' }]]);
+  const openViews = createStoreWithForm('U1');
   const bot = { channel: 'C0ONCALL', openViews, clients: { interactive: { views } } };
   const view = {
     id: 'V1',
@@ -64,7 +72,7 @@ it('an answer that takes its time is saved, and not yet done', async () => {
 it('what somebody else answers in a modal does not count', async () => {
   const warn = vi.fn();
   const bot = {
-    openViews: new Map([['V1', { person: 'UBOB', target: '' }]]),
+    openViews: createStoreWithForm('UBOB'),
     log: { warn },
   } as unknown as Bot;
   const view = { id: 'V1', title: { text: 'Approve' }, callback_id: 'card.approve', blocks: [], state: {} };

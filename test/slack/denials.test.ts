@@ -5,6 +5,7 @@ import type { Form } from '../../src/slack/form/form.ts';
 import { fillForm } from '../../src/slack/form/open.ts';
 import { answerView } from '../../src/slack/form/open-views.ts';
 import { submitForm } from '../../src/slack/form/submit-or-come-back.ts';
+import { createModalSessionStore } from '../../src/slack/modal-sessions.ts';
 import { ADA, createRunWorld, GRACE } from '../support/run-world.ts';
 
 /** Opens Ada's form for a cluster in the view `V1`. */
@@ -14,7 +15,7 @@ async function openForm({ isAllowed = true } = {}) {
   if (!isAllowed) run.notAllowed.set(`${ADA} as requester`, 'not on the list');
   const warn = vi.fn();
   const clients = { interactive: { views: { update: async () => ({}) } } };
-  const shared = { channel: 'C0ONCALL', approvals: 1, openViews: new Map() };
+  const shared = { channel: 'C0ONCALL', approvals: 1, openViews: createModalSessionStore() };
   const bot = { ...shared, world: run.world(), log: { warn }, clients } as unknown as Bot;
   await fillForm(bot, 'V1', {
     person: ADA,

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody, PartEvent } from '../../src/request/events.ts';
 import { offers } from '../../src/request/which-buttons.ts';
+import { createRuntimeStateStore } from '../../src/run/runtime-state.ts';
 import { readMessageBlocks } from '../../src/simulators/slack/block-kit/read-blocks.ts';
 import { LIMITS } from '../../src/simulators/slack/limits.ts';
 import type { Json } from '../../src/simulators/slack/page/protocol.ts';
@@ -69,7 +70,7 @@ it.each<[string, readonly EventBody[]]>([
   const texts = {
     details: detailLines(request, about),
     summary: summaryLines(request, about),
-    task: await taskLines({ world: { seen: new Map() } } as unknown as Bot, request, about),
+    task: await taskLines({ world: { seen: createRuntimeStateStore() } } as unknown as Bot, request, about),
     'to do': toDoText(request, about)?.split('\n') ?? [],
   };
   for (const [what, text] of Object.entries(texts)) {

@@ -4,7 +4,10 @@ import type { ClusterSummary } from '../../src/request/cluster.ts';
 import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { Terms } from '../../src/request/events.ts';
 import type { Leftovers } from '../../src/request/switch-off.ts';
+import { createDurationHistory } from '../../src/run/duration-history.ts';
+import { createFollowUpCache } from '../../src/run/follow-up-cache.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
+import { createRuntimeStateStore } from '../../src/run/runtime-state.ts';
 import type { Bot } from '../../src/slack/bot.ts';
 import { answerSwitchOff } from '../../src/slack/commands/status-of-ocp.ts';
 import type { Message } from '../../src/slack/words/elements.ts';
@@ -32,10 +35,10 @@ async function answerTo({ clusters = [], terms, kept, moved = [], ...leftovers }
     ocps: [{ name: 'sh', listClusters: async () => moved }],
     store: { active: async () => open },
     clock: { now: () => new Date() },
-    checked: new Map(),
-    seen: new Map(),
+    checked: createFollowUpCache(),
+    seen: createRuntimeStateStore(),
     internalErrors: { isBlocking: () => false },
-    pastMoves: new Map(),
+    pastMoves: createDurationHistory(),
     times: TIMES,
     clusters: { all: () => (kept === undefined ? [] : [{ ...away, ...kept }]) },
     ocpRecords: { all: () => [] },

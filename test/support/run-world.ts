@@ -12,14 +12,18 @@ import type { AccountStatus, NotAllowed, Role } from '../../src/request/who-may.
 import { advanceHeldUp, advanceNext } from '../../src/run/advance.ts';
 import { advanceRequest } from '../../src/run/advance-request.ts';
 import { type Acted, act, silentBehind } from '../../src/run/carry-out-click.ts';
+import { createDurationHistory } from '../../src/run/duration-history.ts';
+import { createFollowUpCache } from '../../src/run/follow-up-cache.ts';
 import { createInternalErrors } from '../../src/run/internal-errors.ts';
 import { addSecrets, type Secrets } from '../../src/run/keep-and-delete-secrets.ts';
+import { ocpNamed } from '../../src/run/ocp-lookup.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
 import { openRequest } from '../../src/run/open-request.ts';
 import { type Delivery, StoreFault } from '../../src/run/ports.ts';
 import { readFacts } from '../../src/run/read-facts.ts';
+import { createRuntimeStateStore } from '../../src/run/runtime-state.ts';
 import { PACE, type Pace } from '../../src/run/waiting-times.ts';
-import { ocpNamed, type World } from '../../src/run/world.ts';
+import type { World } from '../../src/run/world.ts';
 import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/inventory.ts';
 import { type LocalOcp, openLocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
@@ -134,8 +138,8 @@ export async function createRunWorld({
       signs: { last: async () => awaySince ?? now.toISOString(), give: async () => (awaySince = undefined) },
       clusters: faults.around('clusters', clusters, ['change']),
       ocpRecords: faults.around('ocpRecords', ocpRecords, ['change']),
-      checked: new Map(),
-      pastMoves: new Map(),
+      checked: createFollowUpCache(),
+      pastMoves: createDurationHistory(),
       ocps: [
         faults.around('ocp', wrapOcp({ ...local.ocp, exportCredentials })),
         faults.around('sh', wrapOcp({ ...sh.ocp, exportCredentials })),
@@ -161,7 +165,7 @@ export async function createRunWorld({
       times: { calendar, approvalTtlMs: 24 * 3_600_000 },
       admins: [],
       readPassword,
-      seen: new Map(),
+      seen: createRuntimeStateStore(),
     };
   }
   let world = await open();

@@ -9,11 +9,12 @@ import { proxiesOf } from '../../request/obproxies.ts';
 import { enumerateNames } from '../../request/sentence.ts';
 import { checkRules, namedIn, type Plan } from '../../request/what-blocks-or-warns.ts';
 import { findCluster } from '../ocp-has-cluster.ts';
+import { ocpAt } from '../ocp-lookup.ts';
 import { OcpFault } from '../ocp-port.ts';
 import { Blocked } from '../ports.ts';
 import { checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
-import { type Job, ocpAt } from '../world.ts';
+import type { Job } from '../world.ts';
 import { sendNextCredentials } from './send-credentials.ts';
 
 /** The next event before the first call; undefined when everything is ready. Throws if something must be tried again. */

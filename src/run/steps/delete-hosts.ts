@@ -11,11 +11,14 @@ import {
 } from '../../request/host-deletion.ts';
 import { listClustersForHostCheck, type Part } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
+import { failureOf } from '../failure-mapping.ts';
 import type { Looked } from '../look-at-all-ocps.ts';
 import { patienceWith } from '../look-at-one-ocp.ts';
+import { ocpAt } from '../ocp-lookup.ts';
 import { OcpFault } from '../ocp-port.ts';
 import { fetchListingWithHosts } from '../read-facts.ts';
-import { failureOf, isOver, type Job, ocpAt, type StepResult, sinceWhen } from '../world.ts';
+import { isOver, sinceWhen } from '../time.ts';
+import type { Job, StepResult } from '../world.ts';
 
 /** `failure` says why the source's inventory could not be read. */
 export type ObservedHosts = HostObservation & { readonly failure?: Failure | undefined };

@@ -6,12 +6,15 @@ import type { Call } from '../../request/part.ts';
 import { moveIn } from '../../request/request.ts';
 import { subtaskName } from '../../request/sentence.ts';
 import { ignoreOperationalError } from '../errors.ts';
+import { failureOf } from '../failure-mapping.ts';
 import { knownSecrets } from '../keep-and-delete-secrets.ts';
 import { noteUnsent } from '../nothing-waits-forever.ts';
+import { ocpAt } from '../ocp-lookup.ts';
 import { type Ocp, OcpFault, refusalIn } from '../ocp-port.ts';
 import { checkWithSealed } from '../precheck.ts';
 import { readTask } from '../read-task.ts';
-import { failureOf, type Job, later, ocpAt, type StepResult } from '../world.ts';
+import { later } from '../time.ts';
+import type { Job, StepResult } from '../world.ts';
 
 type TaskCall = Extract<Call, { is: 'task' }>;
 

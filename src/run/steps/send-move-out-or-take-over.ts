@@ -16,11 +16,13 @@ import { forgetWrong, type SentSecrets } from '../keep-and-delete-secrets.ts';
 import { look } from '../look-at-all-ocps.ts';
 import { noteUnsent } from '../nothing-waits-forever.ts';
 import { findCluster, tasksOn } from '../ocp-has-cluster.ts';
+import { ocpAt } from '../ocp-lookup.ts';
 import { isRefusal, OcpFault, type TakeOverOrder } from '../ocp-port.ts';
 import { aboutRecord, checkWithSealed } from '../precheck.ts';
 import { readFacts } from '../read-facts.ts';
 import { recordCluster, recordOf } from '../record-clusters.ts';
-import { type Job, later, ocpAt, type StepResult } from '../world.ts';
+import { later } from '../time.ts';
+import type { Job, StepResult } from '../world.ts';
 import { prepare } from './check-again-before-start.ts';
 
 /** Moves a cluster out. Before the first one of a part, the rules are checked again and can still stop the part. */

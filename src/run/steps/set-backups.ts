@@ -4,10 +4,13 @@ import { isClusterScope } from '../../request/backup-scope.ts';
 import type { KeptCluster, KeptStrategy } from '../../request/cluster-record.ts';
 import type { Side } from '../../request/events.ts';
 import { ignoreOperationalError } from '../errors.ts';
+import { failureOf } from '../failure-mapping.ts';
 import { findCluster } from '../ocp-has-cluster.ts';
+import { ocpAt } from '../ocp-lookup.ts';
 import type { BackupOutcome, BackupStrategy, Ocp } from '../ocp-port.ts';
 import { recordOf, settingsOf } from '../record-clusters.ts';
-import { failureOf, isOver, type Job, later, ocpAt, type StepResult, type World } from '../world.ts';
+import { isOver, later } from '../time.ts';
+import type { Job, StepResult, World } from '../world.ts';
 
 /** Tries for five minutes. Then the part goes on, and people read which strategies could not be set. */
 export async function setBackups(job: Job, side: Side): Promise<StepResult> {

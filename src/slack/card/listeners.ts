@@ -18,10 +18,10 @@ import {
   silentBehind,
 } from '../../run/carry-out-click.ts';
 import { knownSecrets, mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
+import { ocpAt } from '../../run/ocp-lookup.ts';
 import { OcpFault } from '../../run/ocp-port.ts';
 import { questionsFor, readTakeOver, type TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
-import { ocpAt } from '../../run/world.ts';
-import type { Bot, Outcome, Shown } from '../bot.ts';
+import type { Bot } from '../bot.ts';
 import { tellPrivately } from '../connection/clients.ts';
 import { reportError } from '../errors.ts';
 import { checkAnswers, errorsAt } from '../form/check-passwords.ts';
@@ -30,6 +30,7 @@ import { openForm } from '../form/open.ts';
 import { answerView, type Head, openModal, questionView, refusing } from '../form/open-views.ts';
 import { answersIn, CREDENTIAL, credentialFault, takeOverBlocks } from '../form/take-over-fields.ts';
 import { typedText, type ViewState } from '../form/view-state.ts';
+import type { Outcome, Shown } from '../modal-sessions.ts';
 import { authorizeViewer } from '../people/who-may-view.ts';
 import { lines, link, section, textField } from '../words/elements.ts';
 import { stayingOf } from '../words/how-it-ended.ts';
@@ -143,7 +144,7 @@ async function isOldCard(bot: Bot, click: Click, id: string): Promise<boolean> {
   return true;
 }
 
-function tell({ clients }: Bot, { user, channel }: Click, text: string): Promise<void> {
+function tell({ clients }: Pick<Bot, 'clients'>, { user, channel }: Click, text: string): Promise<void> {
   return tellPrivately(clients, { person: user.id, channel: channel?.id }, text);
 }
 

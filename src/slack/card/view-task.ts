@@ -2,7 +2,6 @@
 import type { Subtask, Task } from '../../request/cluster.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import { readTask } from '../../run/read-task.ts';
-import { lastSeen } from '../../run/world.ts';
 import type { Bot } from '../bot.ts';
 import { reportError } from '../errors.ts';
 import { shownPart } from '../thread/progress.ts';
@@ -20,7 +19,7 @@ export async function taskLines(bot: Bot, request: MoveRequest, about: About): P
   let fault = '';
   const last = (error: unknown) => {
     fault = `⚠ ${escapeText(reportError(bot, 'task view', error), 1_000)}`;
-    return lastSeen(world, request, at).task;
+    return world.seen.get(request.id, at).task;
   };
   const task = part && call && (await readTask({ world, request, part }, call).catch(last));
   const there = parts.filter(({ end }) => end === 'arrived').flatMap(({ moves }) => moves);

@@ -79,7 +79,7 @@ export async function answerStatus(bot: Bot, about: string): Promise<Message> {
   return { text, blocks: [...blocks, ...needBlocks(now, own)] };
 }
 
-async function readNamed({ world }: Bot, about: string): Promise<MoveRequest | undefined> {
+async function readNamed({ world }: Pick<Bot, 'world'>, about: string): Promise<MoveRequest | undefined> {
   const id = about.toUpperCase();
   return REQUEST_ID.test(id) ? (await world.store.read(id))?.request : undefined;
 }

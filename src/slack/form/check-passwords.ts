@@ -6,11 +6,12 @@ import { WRONG_ANSWERS } from '../../request/failure.ts';
 import { enumerate } from '../../request/sentence.ts';
 import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
 import type { Secrets } from '../../run/keep-and-delete-secrets.ts';
+import { ocpNamed } from '../../run/ocp-lookup.ts';
 import { withReadPasswords } from '../../run/passwords-from-program.ts';
 import { checkTakeOver } from '../../run/precheck.ts';
 import type { Account, TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
-import { ocpNamed } from '../../run/world.ts';
 import type { Bot } from '../bot.ts';
+import { MAX_WRONG_PASSWORDS } from '../password-attempts.ts';
 import { passwordField } from './take-over-fields.ts';
 
 /** `ocp` takes the clusters over. If `terms` are there, MOVEOUT_PASSWORD_COMMAND gives the passwords, provided that it is set. */
@@ -30,7 +31,7 @@ interface Rejection {
 }
 
 /** Asks the OCP whether the answers are right; throws if it is silent. `secrets`: also those from the program. `right`: not to be typed again. */
-export async function checkAnswers(bot: Bot, answers: Answers) {
+export async function checkAnswers(bot: Pick<Bot, 'world' | 'log' | 'wrongPasswords'>, answers: Answers) {
   const { person, parts, terms } = answers;
   const to = ocpNamed(bot.world, answers.ocp);
   const known = recordOfOcp(bot.world.ocpRecords.all(), to.name);
@@ -38,7 +39,7 @@ export async function checkAnswers(bot: Bot, answers: Answers) {
   const read =
     terms && readPassword && (await withReadPasswords(readPassword, terms, parts.flat(), answers.secrets));
   const secrets = read?.secrets ?? answers.secrets;
-  const isStopped = read === undefined && (bot.wrongPasswords.get(person) ?? 0) >= MAX_WRONG;
+  const isStopped = read === undefined && bot.wrongPasswords.isBlocked(person);
   if (isStopped) bot.log.warn('refused', { person, what: 'submit form', why: 'too many wrong passwords' });
   const verdictOn = async (move: Move, together: number): Promise<Verdict> => {
     if (isStopped) return { kind: 'rejected', move, why: TOO_MANY_WRONG, account: 'passwords' };
@@ -74,7 +75,10 @@ export async function checkAnswers(bot: Bot, answers: Answers) {
     const passwords = secrets[account] ?? {};
     return !accepted.some((key) => passwords[key] === passwords[clusterKey(move)]);
   };
-  if (wrong.some(isGuess) && !isStopped) noteWrongPassword(bot, person);
+  if (wrong.some(isGuess) && !isStopped) {
+    bot.wrongPasswords.recordFailure(person);
+    bot.log.warn('a wrong password of root@sys', { person });
+  }
   return {
     secrets,
     wrong,
@@ -111,16 +115,4 @@ export function errorsAt(
   return errors.every(([field]) => fields.includes(field)) ? Object.fromEntries(errors) : undefined;
 }
 
-/** Passwords of root@sys could be guessed here, so after a few wrong ones it pauses. */
-const MAX_WRONG = 5;
-
-const PAUSE_MS = 15 * 60_000;
-
-const TOO_MANY_WRONG = `Those were ${MAX_WRONG} wrong passwords. Try again in 15 minutes, or ask a colleague.`;
-
-function noteWrongPassword({ wrongPasswords, log }: Bot, person: string): void {
-  const change = (by: number) => wrongPasswords.set(person, (wrongPasswords.get(person) ?? 0) + by);
-  change(1);
-  setTimeout(() => change(-1), PAUSE_MS).unref();
-  log.warn('a wrong password of root@sys', { person });
-}
+const TOO_MANY_WRONG = `Those were ${MAX_WRONG_PASSWORDS} wrong passwords. Try again in 15 minutes, or ask a colleague.`;

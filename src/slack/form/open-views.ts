@@ -1,16 +1,14 @@
-/** Opens modals, remembers by view id what each one asks, and answers when a person submits it. */
+/** Opens and updates modals, and responds to their submissions. */
 import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmitAction } from '@slack/bolt';
 import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
-import type { Bot, OpenView, Outcome, Question, Shown } from '../bot.ts';
+import type { Bot } from '../bot.ts';
 import { QUICK_MS, tellPrivately, updateView, wrapSlackError } from '../connection/clients.ts';
 import { reportError } from '../errors.ts';
+import type { Outcome, Question, Shown } from '../modal-sessions.ts';
 import { lines, modal } from '../words/elements.ts';
 import { channel, escapeText } from '../words/mrkdwn.ts';
 import { faultText } from '../words/why-refused.ts';
-
-/** It may hold passwords, and Slack does not tell when somebody's browser is closed. */
-const KEPT_MS = 3_600_000;
 
 export const FORGOTTEN =
   'Moveout was restarted, or this has been open for an hour. Close it, and open it again.';
@@ -45,18 +43,14 @@ export async function openModal(
 }
 
 /** False if the person has closed the modal. */
-export function showIn(bot: Bot, viewId: string, { view, open }: Shown): Promise<boolean> {
+export function showIn(
+  bot: Pick<Bot, 'clients' | 'openViews'>,
+  viewId: string,
+  { view, open }: Shown,
+): Promise<boolean> {
   // First, since people may be quick.
-  if (open !== undefined) keepOpen(bot, viewId, open);
+  if (open !== undefined) bot.openViews.set(viewId, open);
   return updateView(bot.clients, viewId, view);
-}
-
-export function keepOpen<T extends OpenView>({ openViews }: Bot, viewId: string, open: T): T {
-  openViews.set(viewId, open);
-  // The timer must not hold the passwords of a form that was closed.
-  const kept = new WeakRef(open);
-  setTimeout(() => openViews.get(viewId) === kept.deref() && openViews.delete(viewId), KEPT_MS).unref();
-  return open;
 }
 
 /** Moveout keeps `asked` itself. So a program with our bot token can change what the modal says, but not what it does. */
@@ -100,7 +94,7 @@ export async function answerView(
   const work = async (): Promise<Outcome | undefined> => {
     try {
       const outcome = await answer(view.state.values);
-      if (outcome?.open !== undefined) keepOpen(bot, view.id, outcome.open);
+      if (outcome?.open !== undefined) bot.openViews.set(view.id, outcome.open);
       return outcome;
     } catch (error) {
       reportError(bot, 'submission', error, { person });

@@ -1,10 +1,11 @@
 /** Opens the request when the form is submitted. If something is refused, the form comes back and says what stays, and why. */
 import { clusterKey } from '../../request/cluster.ts';
 import type { OcpFacts } from '../../request/what-blocks-or-warns.ts';
+import { failureOf } from '../../run/failure-mapping.ts';
 import { type Asked, openRequest } from '../../run/open-request.ts';
-import { failureOf } from '../../run/world.ts';
-import type { Bot, Outcome } from '../bot.ts';
+import type { Bot } from '../bot.ts';
 import { lineAbout } from '../commands/request-lines.ts';
+import type { Outcome } from '../modal-sessions.ts';
 import { escapeText } from '../words/mrkdwn.ts';
 import { notAllowedText } from '../words/why-refused.ts';
 import { ASK, askFault } from './ask-field.ts';

@@ -1,7 +1,8 @@
 /** The field To: the OCP that takes the clusters over. */
+
+import { ocpNamed } from '../../run/ocp-lookup.ts';
 import { proxyroKnownTo } from '../../run/passwords-from-program.ts';
 import { readTakeOver } from '../../run/which-passwords-to-ask.ts';
-import { ocpNamed } from '../../run/world.ts';
 import { type Bot, openRequestsOf } from '../bot.ts';
 import { reportError } from '../errors.ts';
 import { option, select } from '../words/elements.ts';

@@ -10,8 +10,8 @@ import {
 import type { Terms } from '../../request/events.ts';
 import { setClocks } from '../../request/stop-reasons.ts';
 import type { TakeOver } from '../../run/which-passwords-to-ask.ts';
-import type { Shown } from '../bot.ts';
 import { warningLines } from '../card/card.ts';
+import type { Shown } from '../modal-sessions.ts';
 import { troublesAhead } from '../words/card-text.ts';
 import {
   button,

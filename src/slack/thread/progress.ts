@@ -6,7 +6,7 @@ import { hasMoved, isStalledOnHosts, mayHaveLeft } from '../../request/part.ts';
 import type { RequestPart } from '../../request/part-history.ts';
 import { type MoveRequest, moveIn, partOnItsWay } from '../../request/request.ts';
 import { enumerateNames } from '../../request/sentence.ts';
-import type { PartSeen } from '../../run/world.ts';
+import type { PartSeen } from '../../run/runtime-state.ts';
 import { escapeText, person, present } from '../words/mrkdwn.ts';
 import { ocpName } from '../words/names.ts';
 

@@ -6,7 +6,7 @@ import { canHaveFollowUps, checkLocations } from '../../run/check-needs.ts';
 import { OperationalError } from '../../run/errors.ts';
 import { warningsOf } from '../../run/nothing-waits-forever.ts';
 import { type Cursor, type StoredRequest, StoreFault } from '../../run/ports.ts';
-import { lastSeen, later } from '../../run/world.ts';
+import { later } from '../../run/time.ts';
 import type { Bot } from '../bot.ts';
 import { card } from '../card/card.ts';
 import { isSlackRefusal, platformError, wrapSlackError } from '../connection/clients.ts';
@@ -51,7 +51,9 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   const isUrgent = (request: MoveRequest) => () =>
     stoppedSince(request) !== undefined ||
     warningsOf(world, request).length > 0 ||
-    request.parts.some(({ end }, at) => end === undefined && lastSeen(world, request, at).halt !== undefined);
+    request.parts.some(
+      ({ end }, at) => end === undefined && world.seen.get(request.id, at).halt !== undefined,
+    );
   const alarms = (request: MoveRequest) => alarmsOf(request, aboutNow(world), postedAt, world.admins);
 
   return (id) =>
@@ -74,7 +76,10 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     }
     if (hasEnded(request)) return undefined;
     const isMoving = partOnItsWay(request) !== undefined;
-    return later(world, isMoving ? PROGRESS_EVERY_MS * Math.max(1, world.seen.size) : world.pace.card);
+    return later(
+      world,
+      isMoving ? PROGRESS_EVERY_MS * Math.max(1, world.seen.countRequests()) : world.pace.card,
+    );
   }
 
   /** Posts a fixed text once an hour, because a card that cannot be rendered would hide an unmanaged cluster. */
@@ -205,7 +210,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
       {
         key: 'progressTs',
         isDue: !hasEnded(request) && begunAt(request) !== undefined,
-        text: () => [title, ...stepLines(request, at, lastSeen(world, request, at))].join('\n'),
+        text: () => [title, ...stepLines(request, at, world.seen.get(request.id, at))].join('\n'),
       },
       {
         key: 'toDoTs',

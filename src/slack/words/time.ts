@@ -7,7 +7,9 @@ import type { MoveRequest } from '../../request/request.ts';
 import type { OcpRecord } from '../../request/trouble-for-next-cluster.ts';
 import { type CheckedCluster, needsNow } from '../../run/check-needs.ts';
 import { type Warning, warningsOf } from '../../run/nothing-waits-forever.ts';
-import { lastSeen, type PartSeen, type Times, type World } from '../../run/world.ts';
+import type { PartSeen } from '../../run/runtime-state.ts';
+import type { Clocks } from '../../run/time.ts';
+import type { EngineCaches, Times, World } from '../../run/world.ts';
 
 export interface About {
   readonly now: Date;
@@ -21,8 +23,10 @@ export interface About {
   readonly past?: readonly PastMove[];
 }
 
-export function aboutNow(world: World) {
-  const seen = (request: MoveRequest, part: number) => lastSeen(world, request, part);
+export function aboutNow(
+  world: EngineCaches & Clocks & Pick<World, 'clusters' | 'ocpRecords' | 'times' | 'pace' | 'internalErrors'>,
+) {
+  const seen = (request: MoveRequest, part: number) => world.seen.get(request.id, part);
   const warnings = (request: MoveRequest) => warningsOf(world, request);
   const { clock, times, ocpRecords, pastMoves } = world;
   return {
@@ -32,7 +36,7 @@ export function aboutNow(world: World) {
     warnings,
     checked: needsNow(world),
     ocpRecords: ocpRecords.all(),
-    past: [...pastMoves.values()].flat(),
+    past: pastMoves.list(),
   };
 }
 

@@ -6,7 +6,7 @@ import type { RequestPart } from '../../request/part-history.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import { type ReasonContext, stopReason } from '../../request/stop-reasons.ts';
 import { offers } from '../../request/which-buttons.ts';
-import type { PartSeen } from '../../run/world.ts';
+import type { PartSeen } from '../../run/runtime-state.ts';
 import { escapeText } from './mrkdwn.ts';
 import { formatHostNames, ocpName, ocpNameAt, partName } from './names.ts';
 import { type About, hourText } from './time.ts';

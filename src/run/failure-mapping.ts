@@ -1,0 +1,15 @@
+import type { Failure } from '../request/failure.ts';
+import { OperationalError, toNonOcpFailure } from './errors.ts';
+import { OcpFault } from './ocp-port.ts';
+import { Blocked } from './ports.ts';
+
+/**
+ * Converts an operational error into a failure that can be stored and shown.
+ *
+ * @throws The error itself if it is an internal error, so that a bug is never mistaken for an outage.
+ */
+export function failureOf(error: unknown): Failure {
+  if (error instanceof OcpFault || error instanceof Blocked) return error.failure;
+  if (error instanceof OperationalError) return toNonOcpFailure(error);
+  throw error;
+}
