@@ -8,7 +8,7 @@ const SRC = resolve('src');
 const GUARD = 'loopback-guard.ts';
 
 /** What the others may know of a run. */
-const PORTS = ['run/ports.ts', 'run/ocp-port.ts', 'run/errors.ts'];
+const PORTS = ['run/ports', 'run/ocp-port.ts', 'run/errors.ts'];
 
 /** What each room may import of ours, and of packages where that is bounded. */
 const ROOMS: readonly { room: string; ours: readonly string[]; packages?: readonly string[] }[] = [

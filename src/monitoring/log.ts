@@ -4,7 +4,7 @@ import { writeSync } from 'node:fs';
 import pino from 'pino';
 import type { RequestEvent } from '../request/events.ts';
 import type { MoveRequest } from '../request/request.ts';
-import type { Log, LogFields } from '../run/ports.ts';
+import type { Log, LogFields } from '../run/ports/runtime.ts';
 import { mapStack } from './source-maps.ts';
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;

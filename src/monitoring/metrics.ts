@@ -1,7 +1,7 @@
 /** The metrics for Prometheus: how long calls take, and how many requests there are by status. */
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import { nextPart } from '../request/next-part-and-pause.ts';
-import type { Store } from '../run/ports.ts';
+import type { Store } from '../run/ports/storage.ts';
 
 const BUCKETS = [0.005, 0.02, 0.1, 0.3, 1, 3, 10, 30];
 

@@ -10,7 +10,7 @@ import { openHttpOcp } from '../ocp/http-ocp.ts';
 import { clusterAs, hostAs, readList } from '../ocp/records.ts';
 import { reasonOf } from '../request/sentence.ts';
 import { describeError, OperationalError } from '../run/errors.ts';
-import type { Clock } from '../run/ports.ts';
+import type { Clock } from '../run/ports/runtime.ts';
 import { type BackEnd, openBackEnd } from '../simulators/ocp/back-end.ts';
 import { breakages, consoleActions } from '../simulators/ocp/console-actions.ts';
 import { EXPORT, HOW_TO_OPEN } from '../simulators/ocp/credential-file.ts';

@@ -21,7 +21,6 @@ import { knownSecrets } from './keep-and-delete-secrets.ts';
 import { type Looked, look } from './look-at-all-ocps.ts';
 import {
   afterError,
-  nextSubtask,
   noteStoreFault,
   retryThenStop,
   waitForHosts,
@@ -32,11 +31,13 @@ import { checkTakeOver } from './precheck.ts';
 import { followPart } from './record-clusters.ts';
 import { prepare } from './steps/check-again-before-start.ts';
 import { observeHosts, requestHostDeletion } from './steps/delete-hosts.ts';
+import { leave } from './steps/move-out.ts';
 import { steerTask, whyTaskFailed } from './steps/retry-skip-or-roll-back.ts';
-import { arrive, leave } from './steps/send-move-out-or-take-over.ts';
 import { setBackups } from './steps/set-backups.ts';
+import { arrive } from './steps/takeover.ts';
 import { later, sinceWhen } from './time.ts';
 import { canBeginNow, endIfTooLate } from './try-again-for-two-hours.ts';
+import { nextSubtask } from './warnings.ts';
 import { type Job, lookingAt, type StepResult, type World } from './world.ts';
 
 /** The part that moves, or is about to. Gives the time of the next look. */

@@ -8,10 +8,11 @@ import { type ActionKind, heldUp } from '../request/which-buttons.ts';
 import type { Person } from '../request/who-may.ts';
 import { checkNeeds } from './check-needs.ts';
 import { waiveClaims } from './claims.ts';
+import { StoreFault } from './errors.ts';
 import { addSecrets, type Secrets } from './keep-and-delete-secrets.ts';
 import { lookForPerson } from './look-at-all-ocps.ts';
 import { ocpAt } from './ocp-lookup.ts';
-import { type StoredRequest, StoreFault } from './ports.ts';
+import type { StoredRequest } from './ports/storage.ts';
 import { lookingAt, type World } from './world.ts';
 
 export type Acted =

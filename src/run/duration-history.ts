@@ -1,7 +1,7 @@
 /** Remembers how long past migrations took, for the estimates on cards. */
 import { type PastMove, pastMovesOf } from '../request/how-long.ts';
 import type { MoveRequest } from '../request/request.ts';
-import type { Store } from './ports.ts';
+import type { Store } from './ports/storage.ts';
 
 const MAX_LOADED_REQUESTS = 20;
 

@@ -45,6 +45,33 @@ export class DamagedRecordError extends OperationalError {
   readonly code = 'record-damaged';
 }
 
+/** The store refuses: nothing is recorded, and it may be tried again as it is. `message` is a sentence that says why. */
+export class StoreFault extends OperationalError {
+  override readonly name = 'StoreFault';
+  readonly code = 'storage-failed';
+}
+
+/** The store did not say whether it has recorded something, and cannot be read now. Later reads tell. */
+export class NotKnown extends OperationalError {
+  override readonly name = 'NotKnown';
+  readonly code = 'write-outcome-unknown';
+  constructor(cause: unknown) {
+    super('Moveout cannot reach its data, so nobody knows yet whether that was saved.', { cause });
+  }
+}
+
+/** Something stands in the way, and nothing was done. `message` is a sentence that says what. */
+export class Blocked extends OperationalError {
+  override readonly name = 'Blocked';
+  readonly code = 'precondition-failed';
+  readonly failure: Failure;
+  constructor(why: string | Failure) {
+    const failure = typeof why === 'string' ? { message: why } : why;
+    super(failure.message);
+    this.failure = failure;
+  }
+}
+
 /** Whether the operating system caused the error, for example with `EACCES` or `EADDRINUSE`. */
 export function isSystemError(
   error: unknown,

@@ -1,7 +1,6 @@
 import type { Failure } from '../request/failure.ts';
-import { OperationalError, toNonOcpFailure } from './errors.ts';
+import { Blocked, OperationalError, toNonOcpFailure } from './errors.ts';
 import { OcpFault } from './ocp-port.ts';
-import { Blocked } from './ports.ts';
 
 /**
  * Converts an operational error into a failure that can be stored and shown.

@@ -2,7 +2,7 @@
 import { describeError, OperationalError } from './errors.ts';
 import type { Lane } from './loop.ts';
 import { RequestNotBuiltError } from './ocp-port.ts';
-import type { Clock, Jobs, Log, LogFields } from './ports.ts';
+import type { Clock, Jobs, Log, LogFields } from './ports/runtime.ts';
 
 /** Twice the longest backoff of the scheduler, so that an error that persists is always recent. */
 const RECENT_MS = 2 * 60_000;

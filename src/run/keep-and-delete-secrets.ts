@@ -8,7 +8,7 @@ import { type Failure, WRONG_ANSWERS } from '../request/failure.ts';
 import { needsPasswords } from '../request/part.ts';
 import { hasEnded, type MoveRequest } from '../request/request.ts';
 import { ignoreOperationalError } from './errors.ts';
-import type { Vault } from './ports.ts';
+import type { Vault } from './ports/storage.ts';
 import type { World } from './world.ts';
 
 const hostAnswer = z.object({ credentialId: z.number().optional(), hostTypeId: z.number().optional() });

@@ -1,7 +1,7 @@
 /** One loop drives everything: it looks every second what is due. The lanes of a request do not wait for each other. */
 import { schedule } from 'node-cron';
 import { getErrorCode } from './errors.ts';
-import type { Clock, Jobs } from './ports.ts';
+import type { Clock, Jobs } from './ports/runtime.ts';
 
 /** `next`: the part that moves, or is about to. `held up`: parts that could not begin. `publish`: Slack, so its outage stalls no run. */
 const LANES = ['vote', 'next', 'held up', 'publish'] as const;

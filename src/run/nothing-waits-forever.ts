@@ -1,16 +1,12 @@
-/** Tries again what has failed or is not known yet, and tells people when that lasts. */
-import type { Subtask, Task } from '../request/cluster.ts';
 import type { Why } from '../request/events.ts';
 import type { Failure } from '../request/failure.ts';
 import { isBetween } from '../request/part.ts';
-import { hasEnded, type MoveRequest, partOnItsWay } from '../request/request.ts';
-import { subtaskName } from '../request/sentence.ts';
-import { REASONS, type WARNINGS } from '../request/stop-reasons.ts';
+import { REASONS } from '../request/stop-reasons.ts';
+import { NotKnown, StoreFault } from './errors.ts';
 import { failureOf } from './failure-mapping.ts';
 import type { OcpFault } from './ocp-port.ts';
-import { NotKnown, StoreFault } from './ports.ts';
 import { isOver, later } from './time.ts';
-import type { Job, StepResult, World } from './world.ts';
+import type { Job, StepResult } from './world.ts';
 
 function noteTrouble(job: Job, key: string, what: string, isOurs?: boolean): Date {
   const { world, request, last } = job;
@@ -78,42 +74,4 @@ export function afterError(job: Job, error: unknown): StepResult {
   const failure = failureOf(error);
   job.world.internalErrors.report('step', error, { request: job.request.id });
   return retryThenStop(job, 'silent', failure);
-}
-
-export interface Warning {
-  readonly is: keyof typeof WARNINGS;
-  readonly part: number;
-  readonly why: string;
-}
-
-/** Where OCP names no time limit. */
-const STEP_LIMIT_S = 1_800;
-
-export function warningsOf(
-  world: Pick<World, 'seen' | 'steady' | 'pace' | 'internalErrors'>,
-  request: MoveRequest,
-): Warning[] {
-  // The other warnings are omitted, because the observations behind them are no longer updated.
-  if (world.internalErrors.isBlocking(request.id))
-    return [{ is: 'internal error', part: partOnItsWay(request) ?? 0, why: '' }];
-  if (hasEnded(request)) return [];
-  return request.parts.flatMap(({ end, halt, ...part }, at): Warning[] => {
-    if (end !== undefined || halt !== undefined) return [];
-    const { trouble, running, task, surprise, places = {} } = world.seen.get(request.id, at);
-    const step = nextSubtask(task);
-    const isSlow = running && step && isOver(world, running.since, (step.limitS ?? STEP_LIMIT_S) * 1_000);
-    // Not if an OCP unexpectedly lists the cluster: the second look decides.
-    const isAlone = isBetween(part) && surprise === undefined && !Object.values(places).includes('new');
-    const isUnsaved = trouble?.isOurs && isOver(world, trouble.since, world.pace.patience);
-    const isShown = trouble && surprise === undefined && isOver(world, trouble.since, world.pace.shown);
-    const is = isUnsaved ? 'not saved' : isAlone ? 'no OCP' : 'OCP is silent';
-    return [
-      ...(isUnsaved || (isShown && !trouble.isOurs) ? [{ is, part: at, why: trouble.what } as const] : []),
-      ...(isSlow ? [{ is: 'slow step', part: at, why: subtaskName(step) } as const] : []),
-    ];
-  });
-}
-
-export function nextSubtask(task: Task | undefined): Subtask | undefined {
-  return task?.subtasks.find(({ status }) => status !== 'SUCCESSFUL');
 }

@@ -10,9 +10,8 @@ import {
 import type { KeptCluster } from '../request/cluster-record.ts';
 import type { Move } from '../request/events.ts';
 import { isSameCluster } from '../request/same-cluster.ts';
-import { ignoreOperationalError } from './errors.ts';
+import { Blocked, ignoreOperationalError } from './errors.ts';
 import { type Ocp, OcpFault, unlessRefused } from './ocp-port.ts';
-import { Blocked } from './ports.ts';
 
 /** Throws {@link Blocked} when the OCP does not list it, and something else when nobody can know. */
 export async function findCluster(ocp: Ocp, move: Move | KeptCluster): Promise<ClusterSummary> {

@@ -2,9 +2,9 @@
 import { type ClusterSummary, clusterKey } from '../request/cluster.ts';
 import type { Move, Terms } from '../request/events.ts';
 import type { Cannot } from '../request/failure.ts';
-import { ignoreOperationalError } from './errors.ts';
+import { Blocked, ignoreOperationalError } from './errors.ts';
 import type { Secrets } from './keep-and-delete-secrets.ts';
-import { Blocked, type ReadPassword } from './ports.ts';
+import type { ReadPassword } from './ports/runtime.ts';
 import type { World } from './world.ts';
 
 /** The secrets with passwords that were just read; those of proxyro only of clusters that are `proxied`. `missing`: why there is none, by cluster. */

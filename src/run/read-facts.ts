@@ -1,10 +1,10 @@
 /** Reads from the OCPs what the rules before a move need to know. */
 import { isAtRest, type Listing } from '../request/cluster.ts';
 import { isOcpsOwn } from '../request/cluster-record.ts';
+import { Blocked } from './errors.ts';
 import { failureOf } from './failure-mapping.ts';
 import { taskOn } from './ocp-has-cluster.ts';
 import { type Ocp, withOcpTimeout } from './ocp-port.ts';
-import { Blocked } from './ports.ts';
 import type { World } from './world.ts';
 
 /** How long a command waits for one OCP. */

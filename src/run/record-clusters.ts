@@ -14,10 +14,11 @@ import { isWaiting } from '../request/part.ts';
 import type { RequestPart } from '../request/part-history.ts';
 import type { MoveRequest } from '../request/request.ts';
 import { addressesOf, isSameCluster } from '../request/same-cluster.ts';
+import { Blocked, StoreFault } from './errors.ts';
 import { findCluster, seenIn } from './ocp-has-cluster.ts';
 import { ocpNamed } from './ocp-lookup.ts';
 import { type BackupStrategy, backupStrategy, type Ocp } from './ocp-port.ts';
-import { Blocked, StoreFault, type Vault } from './ports.ts';
+import type { Vault } from './ports/storage.ts';
 import { readListing } from './read-facts.ts';
 import type { World } from './world.ts';
 

@@ -1,4 +1,4 @@
-import type { Clock } from './ports.ts';
+import type { Clock } from './ports/runtime.ts';
 
 /** The two clocks of the engine. */
 export interface Clocks {

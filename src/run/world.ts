@@ -9,17 +9,9 @@ import type { DurationHistory } from './duration-history.ts';
 import type { FollowUpCache } from './follow-up-cache.ts';
 import type { InternalErrors } from './internal-errors.ts';
 import type { OcpClients } from './ocp-lookup.ts';
-import type {
-  Delivery,
-  Jobs,
-  Log,
-  People,
-  ReadPassword,
-  Records,
-  SignsOfLife,
-  Store,
-  Vault,
-} from './ports.ts';
+import type { Jobs, Log, ReadPassword } from './ports/runtime.ts';
+import type { Delivery, People } from './ports/slack.ts';
+import type { Records, SignsOfLife, Store, Vault } from './ports/storage.ts';
 import type { PartSeen, RuntimeStateStore } from './runtime-state.ts';
 import type { Clocks } from './time.ts';
 import type { Pace } from './waiting-times.ts';

@@ -2,7 +2,7 @@
 import { reasonOf } from '../request/sentence.ts';
 import { OperationalError } from '../run/errors.ts';
 import { OcpFault } from '../run/ocp-port.ts';
-import type { LogFields } from '../run/ports.ts';
+import type { LogFields } from '../run/ports/runtime.ts';
 import type { Bot } from './bot.ts';
 import { wrapSlackError } from './connection/clients.ts';
 import { INTERNAL_ERROR } from './words/why-refused.ts';

@@ -8,7 +8,7 @@ import { createFollowUpCache } from '../run/follow-up-cache.ts';
 import type { InternalErrors } from '../run/internal-errors.ts';
 import type { Loop } from '../run/loop.ts';
 import { createLoop, type LoopOptions } from '../run/loop.ts';
-import type { Clock } from '../run/ports.ts';
+import type { Clock } from '../run/ports/runtime.ts';
 import { createRuntimeStateStore } from '../run/runtime-state.ts';
 import type { Pace } from '../run/waiting-times.ts';
 import type { EngineServices, EngineStorage, World } from '../run/world.ts';

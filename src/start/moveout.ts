@@ -6,7 +6,7 @@ import { describeError } from '../run/errors.ts';
 import { createInternalErrors } from '../run/internal-errors.ts';
 import { forgetStaleSecrets } from '../run/keep-and-delete-secrets.ts';
 import { everyHour, type LoopOptions } from '../run/loop.ts';
-import type { Clock } from '../run/ports.ts';
+import type { Clock } from '../run/ports/runtime.ts';
 import { PACE, type Pace } from '../run/waiting-times.ts';
 import type { Config } from '../settings/config.ts';
 import type { SlackAccess } from '../slack/connection/clients.ts';

@@ -3,7 +3,7 @@ import type { Log } from '../monitoring/log.ts';
 import type { SeenCall } from '../ocp/api.ts';
 import { openHttpOcp } from '../ocp/http-ocp.ts';
 import { type Ocp, OcpFault } from '../run/ocp-port.ts';
-import type { Clock, ReadPassword } from '../run/ports.ts';
+import type { Clock, ReadPassword } from '../run/ports/runtime.ts';
 import type { Config } from '../settings/config.ts';
 import type { ConsoleAction } from '../simulators/ocp/console-actions.ts';
 import type { Caller } from '../slack/connection/clients.ts';

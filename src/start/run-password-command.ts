@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import PQueue from 'p-queue';
 import pTimeout from 'p-timeout';
 import { reasonOf } from '../request/sentence.ts';
-import { Blocked, type ReadPassword } from '../run/ports.ts';
+import { Blocked } from '../run/errors.ts';
+import type { ReadPassword } from '../run/ports/runtime.ts';
 import { environmentOfOthers } from '../settings/environment.ts';
 
 /** A vault may refuse more at once. */

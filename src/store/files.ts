@@ -1,5 +1,5 @@
 /** The port for stored files, which a folder and a database implement. */
-import { NotKnown, StoreFault } from '../run/ports.ts';
+import { NotKnown, StoreFault } from '../run/errors.ts';
 
 /** Files by their path, such as `active/MO-7K3F2A.json`, each replaced as a whole. Faults are {@link StoreFault}s. */
 export interface Files {

@@ -7,8 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
-import { isSystemError } from '../run/errors.ts';
-import { NotKnown, StoreFault } from '../run/ports.ts';
+import { isSystemError, NotKnown, StoreFault } from '../run/errors.ts';
 import { checked, type Files, notOurs } from './files.ts';
 import { createLease, type LeaseRecord, type LeaseTerms } from './one-process-works.ts';
 

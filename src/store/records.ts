@@ -6,8 +6,8 @@ import { z } from 'zod';
 import { clusterRecordSchema } from '../request/cluster-record.ts';
 import { reasonOf } from '../request/sentence.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
-import { DamagedRecordError } from '../run/errors.ts';
-import { NotKnown, type Records, StoreFault } from '../run/ports.ts';
+import { DamagedRecordError, NotKnown, StoreFault } from '../run/errors.ts';
+import type { Records } from '../run/ports/storage.ts';
 import { type Files, SilentStore } from './files.ts';
 import { recordsIn, UNSIGNED } from './signed-files.ts';
 

@@ -9,8 +9,8 @@ import { eventSchema, REQUEST_ID, type RequestEvent } from '../request/events.ts
 import { claimsOf, holdsAnyOf } from '../request/one-request-per-cluster.ts';
 import { fold, hasEnded, type MoveRequest } from '../request/request.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
-import { ignoreOperationalError } from '../run/errors.ts';
-import { cursorSchema, type Store, type StoredRequest, StoreFault } from '../run/ports.ts';
+import { ignoreOperationalError, StoreFault } from '../run/errors.ts';
+import { cursorSchema, type Store, type StoredRequest } from '../run/ports/storage.ts';
 import { hasData, VERSION } from './data-version.ts';
 import type { Files } from './files.ts';
 import { type OnDamage, readAllStored, readStored, writeStored } from './records.ts';

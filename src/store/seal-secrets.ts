@@ -1,6 +1,6 @@
 /** Keeps secrets encrypted with the key or the bot token. A copy of the data alone opens none of them. */
 import { hkdfSync } from 'node:crypto';
-import type { Vault } from '../run/ports.ts';
+import type { Vault } from '../run/ports/storage.ts';
 import type { Files } from './files.ts';
 
 export const age = () => import('age-encryption');

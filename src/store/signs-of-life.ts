@@ -1,6 +1,7 @@
 /** Keeps the time of Moveout's last sign of life with the data: it shows how old they are. */
 import { z } from 'zod';
-import { NotKnown, type SignsOfLife, StoreFault } from '../run/ports.ts';
+import { NotKnown, StoreFault } from '../run/errors.ts';
+import type { SignsOfLife } from '../run/ports/storage.ts';
 import type { Files } from './files.ts';
 import { readStored, writeStored } from './records.ts';
 

@@ -2,8 +2,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { MoveRequest } from '../../src/request/request.ts';
 import { offers } from '../../src/request/which-buttons.ts';
-import { warningsOf } from '../../src/run/nothing-waits-forever.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
+import { warningsOf } from '../../src/run/warnings.ts';
 import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
 import type { LocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
 import type { HostRecord } from '../../src/simulators/ocp/records.ts';

@@ -3,7 +3,7 @@ import { isBetween } from '../../src/request/part.ts';
 import type { MoveRequest } from '../../src/request/request.ts';
 import { REASONS, stopReason } from '../../src/request/stop-reasons.ts';
 import { SlackError } from '../../src/run/errors.ts';
-import { warningsOf } from '../../src/run/nothing-waits-forever.ts';
+import { warningsOf } from '../../src/run/warnings.ts';
 import { alarmsOf } from '../../src/slack/thread/alarms.ts';
 import { describe as describeRequest } from '../../src/slack/words/card-text.ts';
 import { aboutNow } from '../../src/slack/words/time.ts';

@@ -7,7 +7,7 @@ import {
   knownSecrets,
   type Secrets,
 } from '../../src/run/keep-and-delete-secrets.ts';
-import type { Vault } from '../../src/run/ports.ts';
+import type { Vault } from '../../src/run/ports/storage.ts';
 import { openVault } from '../../src/store/seal-secrets.ts';
 import { ARRIVES, first, LEAVES, PAYMENTS, requestAfter, TWO } from '../support/example-request.ts';
 import { memoryFiles } from '../support/memory-files.ts';

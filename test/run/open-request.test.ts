@@ -1,9 +1,9 @@
 /** A form that was submitted is one request, with its key sealed, or nothing at all. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { act } from '../../src/run/carry-out-click.ts';
+import { StoreFault } from '../../src/run/errors.ts';
 import { forgetStaleSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import { openRequest } from '../../src/run/open-request.ts';
-import { StoreFault } from '../../src/run/ports.ts';
 import { moveOf, TERMS } from '../support/example-request.ts';
 import { createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
 

@@ -1,8 +1,9 @@
 /** Between two OCPs a cluster waits for no program: the password that its new OCP has taken counts. */
 import { afterEach, expect, it } from 'vitest';
+import { Blocked } from '../../src/run/errors.ts';
 import { addSecrets, knownSecrets } from '../../src/run/keep-and-delete-secrets.ts';
 import type { Ocp } from '../../src/run/ocp-port.ts';
-import { Blocked, type Vault } from '../../src/run/ports.ts';
+import type { Vault } from '../../src/run/ports/storage.ts';
 import { checkWithSealed } from '../../src/run/precheck.ts';
 import { openVault } from '../../src/store/seal-secrets.ts';
 import { moveOf, requestAfter } from '../support/example-request.ts';

@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Task } from '../../src/request/cluster.ts';
 import { offers } from '../../src/request/which-buttons.ts';
-import { warningsOf } from '../../src/run/nothing-waits-forever.ts';
 import { OcpFault } from '../../src/run/ocp-port.ts';
+import { warningsOf } from '../../src/run/warnings.ts';
 import { failedInSh, silence } from '../support/between-ocps.ts';
 import { answerLost, lies, neverSent, unanswered } from '../support/faults.ts';
 import { createRunWorld, type RunWorld, stand } from '../support/run-world.ts';

@@ -1,7 +1,7 @@
 /** Only the requester holds the credentials, so nothing starts once their Slack account is deactivated. */
 import { WebClient } from '@slack/web-api';
 import { expect, it, onTestFinished } from 'vitest';
-import { Blocked } from '../../src/run/ports.ts';
+import { Blocked } from '../../src/run/errors.ts';
 import { createDelivery } from '../../src/slack/thread/direct-messages.ts';
 import { ADA, createRunWorld, GRACE } from '../support/run-world.ts';
 

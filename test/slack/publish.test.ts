@@ -1,6 +1,6 @@
 /** What is posted in the thread of a request. */
 import { afterEach, expect, it } from 'vitest';
-import { StoreFault } from '../../src/run/ports.ts';
+import { StoreFault } from '../../src/run/errors.ts';
 import type { Bot } from '../../src/slack/bot.ts';
 import { createPublish } from '../../src/slack/thread/publish.ts';
 import { moveOutByHand } from '../support/between-ocps.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { StoreFault } from '../../src/run/ports.ts';
+import { StoreFault } from '../../src/run/errors.ts';
 import { openData } from '../../src/store/open-data.ts';
 import { openRequests } from '../../src/store/requests.ts';
 import { openDatabaseProxy } from '../support/database-proxy.ts';

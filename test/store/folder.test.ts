@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { StoreFault } from '../../src/run/ports.ts';
+import { StoreFault } from '../../src/run/errors.ts';
 import { folderFiles, folderLease } from '../../src/store/folder.ts';
 import { openData } from '../../src/store/open-data.ts';
 import { openRequests } from '../../src/store/requests.ts';

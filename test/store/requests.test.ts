@@ -3,7 +3,7 @@ import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { MoveRequest } from '../../src/request/request.ts';
-import { NotKnown, StoreFault } from '../../src/run/ports.ts';
+import { NotKnown, StoreFault } from '../../src/run/errors.ts';
 import { checked } from '../../src/store/files.ts';
 import { folderFiles } from '../../src/store/folder.ts';
 import { openRequests, verifyRequests } from '../../src/store/requests.ts';

@@ -3,7 +3,7 @@
 import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody, Move, PartEvent, RequestEvent, Step, Terms } from '../../src/request/events.ts';
 import { fold, type MoveRequest } from '../../src/request/request.ts';
-import type { Store } from '../../src/run/ports.ts';
+import type { Store } from '../../src/run/ports/storage.ts';
 
 export const ADA = 'U0ADA';
 export const GRACE = 'U0GRACE';

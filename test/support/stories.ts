@@ -6,7 +6,7 @@ import type { RequestPart } from '../../src/request/part-history.ts';
 import { hasEnded, type MoveRequest } from '../../src/request/request.ts';
 import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
 import type { Acted } from '../../src/run/carry-out-click.ts';
-import { StoreFault } from '../../src/run/ports.ts';
+import { StoreFault } from '../../src/run/errors.ts';
 import { answerLost, delayed, type Fault, refused, throttled, unanswered } from './faults.ts';
 import { ADA, createRunWorld, GRACE, LINUS, type RunWorld } from './run-world.ts';
 

@@ -1,11 +1,11 @@
 /** The requester gets the credentials of all clusters of a part, before the first of them leaves. */
 import { clusterKey } from '../../request/cluster.ts';
 import type { Move, PartEvent } from '../../request/events.ts';
+import { Blocked } from '../errors.ts';
 import { knownSecrets } from '../keep-and-delete-secrets.ts';
 import { findCluster } from '../ocp-has-cluster.ts';
 import { ocpAt } from '../ocp-lookup.ts';
 import { isRefusal } from '../ocp-port.ts';
-import { Blocked } from '../ports.ts';
 import type { Job } from '../world.ts';
 
 /** Sends the next file that is missing. Undefined when the requester has all, or has exported them in the console. */

@@ -1,5 +1,5 @@
 /** What a local OCP does, behind its API. It touches no real cluster. */
-import type { Clock } from '../../run/ports.ts';
+import type { Clock } from '../../run/ports/runtime.ts';
 import { byHand } from './by-hand.ts';
 import { credentialFile, withExport } from './credential-file.ts';
 import type { TaskRecord } from './records.ts';

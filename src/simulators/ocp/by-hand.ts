@@ -1,6 +1,6 @@
 /** What people do to an OCP, its hosts and its console, and Moveout does not. */
 import { isOffline } from '../../request/cluster.ts';
-import type { Clock } from '../../run/ports.ts';
+import type { Clock } from '../../run/ports/runtime.ts';
 import { dueTenants, withBackups } from './backups.ts';
 import { withoutRecord } from './move-out-steps.ts';
 import { type Habits, type OcpState, withHost } from './state.ts';

@@ -1,6 +1,6 @@
 /** Runs the tasks of the local OCP in this process: each subtask takes its pace, then its work and its end are stored as one. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Clock } from '../../run/ports.ts';
+import type { Clock } from '../../run/ports/runtime.ts';
 import { wireTime } from './refusal.ts';
 import type { OcpState } from './state.ts';
 import type { OcpStore } from './store.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { type Role, type Roster, whyNotInRole } from '../../request/who-may.ts';
 import { cachedBy } from '../../run/cache.ts';
 import { SlackError } from '../../run/errors.ts';
-import type { People } from '../../run/ports.ts';
+import type { People } from '../../run/ports/slack.ts';
 import { platformError, wrapSlackError } from '../connection/clients.ts';
 
 export interface PeopleSettings {

@@ -1,8 +1,8 @@
 /** Direct messages: the credential files, and the news of a request while Slack refuses messages in the channel. */
 import type { WebClient } from '@slack/web-api';
 import type { MoveRequest } from '../../request/request.ts';
-import { SlackError } from '../../run/errors.ts';
-import { Blocked, type Delivery } from '../../run/ports.ts';
+import { Blocked, SlackError } from '../../run/errors.ts';
+import type { Delivery } from '../../run/ports/slack.ts';
 import type { Bot } from '../bot.ts';
 import {
   isSlackRefusal,

@@ -3,10 +3,10 @@
 import { HOUR_MS } from '../../request/calendar.ts';
 import { fold, hasEnded, type MoveRequest, partOnItsWay } from '../../request/request.ts';
 import { canHaveFollowUps, checkLocations } from '../../run/check-needs.ts';
-import { OperationalError } from '../../run/errors.ts';
-import { warningsOf } from '../../run/nothing-waits-forever.ts';
-import { type Cursor, type StoredRequest, StoreFault } from '../../run/ports.ts';
+import { OperationalError, StoreFault } from '../../run/errors.ts';
+import type { Cursor, StoredRequest } from '../../run/ports/storage.ts';
 import { later } from '../../run/time.ts';
+import { warningsOf } from '../../run/warnings.ts';
 import type { Bot } from '../bot.ts';
 import { card } from '../card/card.ts';
 import { isSlackRefusal, platformError, wrapSlackError } from '../connection/clients.ts';

@@ -12,7 +12,7 @@ import { clockRisk, WARNINGS } from '../../request/stop-reasons.ts';
 import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
 import { beginOfNext } from '../../request/when-it-begins.ts';
 import { heldUp } from '../../request/which-buttons.ts';
-import type { Warning } from '../../run/nothing-waits-forever.ts';
+import type { Warning } from '../../run/warnings.ts';
 import { countText, describeEnd, isAtGoal, placeText, together } from './how-it-ended.ts';
 import { escapeText, person, present } from './mrkdwn.ts';
 import { hostsAlong, namesOf, ocpName, ocpNameAt, partName, routeText } from './names.ts';

@@ -6,9 +6,9 @@ import { nightsOf, type PastMove, pastMovesOf, usualMs } from '../../request/how
 import type { MoveRequest } from '../../request/request.ts';
 import type { OcpRecord } from '../../request/trouble-for-next-cluster.ts';
 import { type CheckedCluster, needsNow } from '../../run/check-needs.ts';
-import { type Warning, warningsOf } from '../../run/nothing-waits-forever.ts';
 import type { PartSeen } from '../../run/runtime-state.ts';
 import type { Clocks } from '../../run/time.ts';
+import { type Warning, warningsOf } from '../../run/warnings.ts';
 import type { EngineCaches, Times, World } from '../../run/world.ts';
 
 export interface About {

@@ -2,8 +2,7 @@
 import type { Refusal } from '../../request/accept-or-refuse-click.ts';
 import type { MoveRequest } from '../../request/request.ts';
 import type { NotAllowed } from '../../request/who-may.ts';
-import { OperationalError } from '../../run/errors.ts';
-import { NotKnown, StoreFault } from '../../run/ports.ts';
+import { NotKnown, OperationalError, StoreFault } from '../../run/errors.ts';
 import { person } from './mrkdwn.ts';
 
 const notAllowedTexts = (channel: string): Readonly<Record<NotAllowed, string>> => ({
