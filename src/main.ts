@@ -43,9 +43,9 @@ async function start(config: Config, log: Log, stops: Stop[]): Promise<void> {
     return void (await startMoveout({ config, log, stops, ends, channel, data, slack }));
   }
   // Loaded only here: a bot with tokens never has it in memory.
-  const { startBuiltSlack } = await import('./simulators/slack/local-slack.ts');
+  const { startBundledSlackSimulator } = await import('./simulators/slack/local-slack.ts');
   let opened: OpenedOcps | undefined;
-  const slack = await startBuiltSlack(config.localPort, () => opened?.byHand?.() ?? []);
+  const slack = await startBundledSlackSimulator(config.localPort, () => opened?.byHand?.() ?? []);
   stops.push(slack.stop);
   opened = await startMoveout({ config, log, stops, ends, channel: slack.channel, data, slack });
   process.stdout.write(`Moveout with a local Slack: ${slack.url}\n`);

@@ -3,7 +3,7 @@ import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import type { Cluster, ClusterSummary, Task } from '../../src/request/cluster.ts';
 import { PACE } from '../../src/run/waiting-times.ts';
-import type { ShownFile, ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
+import type { FileSnapshot, MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
 import { cardWith, press, questionOf } from '../support/cards.ts';
 import { lies, refusal } from '../support/faults.ts';
 import { messageText } from '../support/flatten-blocks.ts';
@@ -35,7 +35,7 @@ const scene = await openScene({
 afterAll(() => scene.stop());
 const { ada, grace, faults } = scene;
 
-async function approved(cluster: string): Promise<ShownMessage> {
+async function approved(cluster: string): Promise<MessageSnapshot> {
   const card = await cardWith(ada, 'approve', cluster);
   await press(grace, card, 'approve');
   return card;
@@ -100,7 +100,7 @@ it('Another OCP gets the cluster only after its online hosts were deleted from t
 });
 
 it("The credential file is in the requester's direct messages before the cluster leaves, and opens with that key only", async () => {
-  const files: ShownFile[] = [];
+  const files: FileSnapshot[] = [];
   const look = async () => void files.push(...(await ada.directMessages()).flatMap((one) => one.files ?? []));
   faults.next('hz.moveOut', { kind: 'preceded', by: look });
   const card = await askToMove(ada, 'coupons', { key: KEY });

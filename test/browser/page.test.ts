@@ -2,13 +2,13 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { actions, button, many, plain } from '../simulators/slack/block-kit-builders.ts';
-import { startTrial, type Trial } from '../simulators/slack/trial.ts';
+import { type SlackSimulatorHarness, startSlackHarness } from '../simulators/slack/trial.ts';
 import { launchBrowser } from './launch-browser.ts';
 
 const launched = await launchBrowser();
 const test = it.skipIf('notRun' in launched);
 
-let trial: Trial;
+let harness: SlackSimulatorHarness;
 let browser: Browser | undefined;
 let page: Page;
 const troubles: string[] = [];
@@ -23,16 +23,19 @@ beforeAll(async () => {
       down = undefined;
     },
   };
-  trial = await startTrial({ pageDir: 'dist/page', actions: () => (down === undefined ? [] : [bringBack]) });
+  harness = await startSlackHarness({
+    pageDir: 'dist/page',
+    actions: () => (down === undefined ? [] : [bringBack]),
+  });
   page = await browser.newPage({ viewport: { width: 390, height: 800 } });
   page.setDefaultTimeout(20_000);
   page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
   page.on('pageerror', (error) => troubles.push(error.message));
-  await page.goto(trial.slack.url);
+  await page.goto(harness.slack.url);
 });
 afterAll(async () => {
   await browser?.close();
-  await trial?.stop();
+  await harness?.stop();
 });
 
 test('the empty channel says what to type, and nothing is wider than the phone', async () => {
@@ -52,13 +55,13 @@ test('markup is text, and of eight buttons three are folded', async () => {
     type: 'section',
     text: { type: 'mrkdwn', text: '*<b>bold</b>* <javascript:alert(1)|x>' },
   };
-  await trial.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks: [section, row] });
+  await harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks: [section, row] });
   await page.getByText('<b>bold</b>').waitFor();
   expect(await page.getByRole('list', { name: 'Messages' }).locator('b, [href^=javascript]').count()).toBe(0);
   expect(await page.getByRole('button', { name: 'Do 5' }).isVisible()).toBe(false);
   await page.getByText('+ 3 more').click();
   await page.getByRole('button', { name: 'Do 5' }).click();
-  expect(await trial.bot.payload('block_actions')).toMatchObject({ actions: [{ action_id: '5' }] });
+  expect(await harness.bot.waitForPayload('block_actions')).toMatchObject({ actions: [{ action_id: '5' }] });
 });
 
 test('nothing went wrong in the browser', () => {

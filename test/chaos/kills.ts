@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import PQueue from 'p-queue';
 import type { LocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
-import type { ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
+import type { MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
 import { press } from '../support/cards.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { messageText } from '../support/flatten-blocks.ts';
@@ -76,7 +76,7 @@ async function playRound(
 ): Promise<string[]> {
   const { url } = town.slack;
   const [ada, grace] = [new Person(url, 'U0ADA'), new Person(url, 'U0GRACE')];
-  const cards: ShownMessage[] = [];
+  const cards: MessageSnapshot[] = [];
   // Every second cluster goes into the other OCP.
   for (const [at, name] of names.entries()) cards.push(await ask(ada, name, at % 2 === 1));
   for (const card of cards) await approve(grace, card);
@@ -90,12 +90,12 @@ async function playRound(
   return [...ended, ...held, ...told].flat();
 }
 
-async function approve(grace: Person, card: ShownMessage): Promise<void> {
+async function approve(grace: Person, card: MessageSnapshot): Promise<void> {
   // It may be approved since it was read.
   await press(grace, card, 'approve').catch(() => undefined);
 }
 
-async function ask(ada: Person, name: string, into: boolean): Promise<ShownMessage> {
+async function ask(ada: Person, name: string, into: boolean): Promise<MessageSnapshot> {
   await ada.command(`/moveout ${name}`);
   const opened = await ada.waitForView(/Type move out/, PATIENT);
   if (!into) await alone(opened);
@@ -129,7 +129,7 @@ async function finish(ada: Person, grace: Person, name: string): Promise<string[
 /** Out of its OCP alone, or into the other one. */
 const MOVED = /^(✅|⚠) .*(has moved|is in OCP sh)/;
 
-async function helped(grace: Person, card: ShownMessage): Promise<void> {
+async function helped(grace: Person, card: MessageSnapshot): Promise<void> {
   const label = /\bSend Again\b/.test(messageText(card)) ? 'Send Again' : 'Retry';
   // A click replaces the modal of the one before.
   await (await grace.openView())?.close();
@@ -159,7 +159,7 @@ async function check(town: Town, ada: Person, name: string, into: boolean): Prom
 }
 
 /** A message may come twice; none is missing. */
-async function checkThread(ada: Person, card: ShownMessage): Promise<string[]> {
+async function checkThread(ada: Person, card: MessageSnapshot): Promise<string[]> {
   const lines = [/can you approve/, /approved\./, MOVED].map((line) =>
     ada.waitForReply(card, line, PATIENT).then(
       () => [],

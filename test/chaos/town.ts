@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { openLocalOcps } from '../../src/simulators/ocp/local-ocps.ts';
-import { startLocalSlack } from '../../src/simulators/slack/local-slack.ts';
+import { startSlackSimulator } from '../../src/simulators/slack/local-slack.ts';
 import { type BotProcess, startBot } from '../support/bot-process.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { inventoryOf } from '../support/many-clusters.ts';
@@ -25,7 +25,7 @@ export async function openTown(clusters: number, database?: DatabaseServer) {
   await writeFile(inventory, JSON.stringify(inventoryOf(names)));
   const { hz, sh } = await openLocalOcps({ folder, inventory, ocpPaceMs: 150, clock, log });
   const [hzServer, shServer] = [await serveOcp(hz, user), await serveOcp(sh, user)];
-  const slack = await startLocalSlack({ manifest: await readFile('manifest.yml', 'utf8') });
+  const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   const dataDir = join(folder, 'data');
   const data: Record<string, string> =
     database === undefined

@@ -1,6 +1,6 @@
 /** Moved is looked after: what a cluster lacks is read at the end, the next morning and in every list, until it is met. */
 import { afterAll, expect, it } from 'vitest';
-import type { ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
+import type { MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
 import { cardWith, press } from '../support/cards.ts';
 import { messageText } from '../support/flatten-blocks.ts';
 import { askIntoSh, askToMove, CHANNEL, openScene, toldPrivately } from '../support/scene.ts';
@@ -11,7 +11,7 @@ const { ada, grace, guest } = scene;
 
 const say = (text: string) => toldPrivately(ada, () => ada.command(`/moveout ${text}`));
 
-async function moved(name: string): Promise<ShownMessage> {
+async function moved(name: string): Promise<MessageSnapshot> {
   await ada.command(`/moveout ${name}`);
   const form = await askIntoSh(ada);
   expect(form.errors).toEqual({});
@@ -20,7 +20,7 @@ async function moved(name: string): Promise<ShownMessage> {
   return cardWith(ada, 'summary', card);
 }
 
-async function status(): Promise<ShownMessage> {
+async function status(): Promise<MessageSnapshot> {
   await say('status');
   return ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
 }

@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { callApi, RawBot } from '../simulators/slack/trial.ts';
+import { callApi, RawSocketClient } from '../simulators/slack/trial.ts';
 import { offered, press, questionOf, refusedWith } from '../support/cards.ts';
 import { askToMove, CHANNEL, openScene, toldPrivately } from '../support/scene.ts';
 
@@ -74,10 +74,10 @@ it('with a token: an open modal is changed into a vote, or into a request in som
 });
 
 it('with both tokens: a form in a modal that Moveout has not opened', async () => {
-  const thief = await RawBot.connect(slack);
+  const thief = await RawSocketClient.connect(slack);
   // Each connection gets every second command.
   while (thief.envelopes.length === 0) await grace.command('/moveout help');
-  const { trigger_id } = await thief.payload();
+  const { trigger_id } = await thief.waitForPayload();
   await thief.close();
   const value = JSON.stringify({ ocp: 'hz', clusters: ['loyalty:1007'] });
   const text = { type: 'plain_text', text: 'Check Again' };

@@ -1,6 +1,6 @@
 /** A run that stands still, and each way on. */
 import { afterAll, expect, it } from 'vitest';
-import type { ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
+import type { MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
 import { cardWith, press } from '../support/cards.ts';
 import { messageText } from '../support/flatten-blocks.ts';
 import { askToMove, openScene, toldPrivately } from '../support/scene.ts';
@@ -10,7 +10,7 @@ afterAll(() => scene.stop());
 const { ada, linus, olga } = scene;
 
 /** A run whose host goes down after the last check. */
-async function stopped(cluster: string, hostId: number): Promise<ShownMessage> {
+async function stopped(cluster: string, hostId: number): Promise<MessageSnapshot> {
   const by = () => scene.setHostStatus(hostId, 'OFFLINE');
   scene.faults.next('hz.moveOut', { kind: 'preceded', by });
   const card = await askToMove(ada, cluster);
@@ -19,7 +19,7 @@ async function stopped(cluster: string, hostId: number): Promise<ShownMessage> {
 }
 
 /** A step that the host holds up is left out; the next one stops at it, too. */
-async function skipOne(card: ShownMessage): Promise<ShownMessage> {
+async function skipOne(card: MessageSnapshot): Promise<MessageSnapshot> {
   await press(linus, card, 'skip');
   // The button of another failure carries another value.
   return scene.grace.waitForMessage(
@@ -27,7 +27,7 @@ async function skipOne(card: ShownMessage): Promise<ShownMessage> {
     (message) => message.ts === card.ts && ![undefined, skipOf(card)].includes(skipOf(message)),
   );
 }
-const skipOf = ({ blocks }: ShownMessage) => /"skip\|[^"]*"/.exec(JSON.stringify(blocks))?.[0];
+const skipOf = ({ blocks }: MessageSnapshot) => /"skip\|[^"]*"/.exec(JSON.stringify(blocks))?.[0];
 
 it('a step is skipped, the next one retried, and the end names the first alone', async () => {
   const card = await stopped('payments', 4002);

@@ -1,7 +1,7 @@
 /** Into another OCP, and each way on when that one refuses. */
 import { afterAll, expect, it } from 'vitest';
 import type { TakeOverCheck } from '../../src/run/ocp-port.ts';
-import type { ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
+import type { MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
 import { cardWith, offered, press, questionOf } from '../support/cards.ts';
 import { lies, refusal, unanswered } from '../support/faults.ts';
 import { messageText } from '../support/flatten-blocks.ts';
@@ -14,7 +14,7 @@ afterAll(() => scene.stop());
 const { ada, grace, guest, faults } = scene;
 const full = refusal('Its disk is full.');
 
-async function approved(name: string, filled?: Parameters<typeof askIntoSh>[1]): Promise<ShownMessage> {
+async function approved(name: string, filled?: Parameters<typeof askIntoSh>[1]): Promise<MessageSnapshot> {
   const form = await askIntoSh(ada, filled);
   expect(form.errors).toEqual({});
   const card = await cardWith(ada, 'approve', name);

@@ -2,7 +2,7 @@
 import { Registry } from 'prom-client';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { serveMonitor } from '../../src/monitoring/monitor-server.ts';
-import { RawBot } from '../simulators/slack/trial.ts';
+import { RawSocketClient } from '../simulators/slack/trial.ts';
 import { CHANNEL, openScene } from '../support/scene.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
@@ -13,7 +13,7 @@ const ANOTHER = /Another Moveout is connected to this Slack app.+ Stop the one t
 
 it('doctor finds it', async () => {
   const { grace, slack } = scene;
-  const other = await RawBot.connect(slack);
+  const other = await RawSocketClient.connect(slack);
   // Each of the two gets one.
   for (const _ of [1, 2]) await grace.command('/moveout doctor');
   await grace.waitForMessage(CHANNEL, ANOTHER);
@@ -45,7 +45,7 @@ it('answers many health probes from one check', async () => {
 
 it('practice does not start beside it, and takes none of its clicks', async () => {
   const practice = await openScene({ env: { OCP_NAMES: 'example', MOVEOUT_PRACTICE: 'yes' } });
-  const other = await RawBot.connect(practice.slack);
+  const other = await RawSocketClient.connect(practice.slack);
   await expect(practice.restart()).rejects.toThrow(ANOTHER);
   expect(await practice.ada.messages(CHANNEL)).toEqual([]);
   await other.close();

@@ -4,7 +4,7 @@ import type { KeptCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody, PartEvent } from '../../src/request/events.ts';
 import { offers } from '../../src/request/which-buttons.ts';
 import { createRuntimeStateStore } from '../../src/run/runtime-state.ts';
-import { readMessageBlocks } from '../../src/simulators/slack/block-kit/read-blocks.ts';
+import { parseMessageBlocks } from '../../src/simulators/slack/block-kit/read-blocks.ts';
 import { LIMITS } from '../../src/simulators/slack/limits.ts';
 import type { Json } from '../../src/simulators/slack/page/protocol.ts';
 import type { Bot } from '../../src/slack/bot.ts';
@@ -63,7 +63,7 @@ it.each<[string, readonly EventBody[]]>([
   const shown = card(request, about);
   expect(shown.text.length).toBeLessThan(LIMITS.message.updateText);
   for (const blocks of [shown.blocks, needBlocks(about)])
-    expect(readMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
+    expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
   for (const kind of offers(request))
     expect(questionOf(kind, request, about).length, kind).toBeLessThan(LIMITS.section.text);
 
@@ -76,7 +76,7 @@ it.each<[string, readonly EventBody[]]>([
   for (const [what, text] of Object.entries(texts)) {
     // As many as `/moveout history` takes.
     const blocks = lines(text, { blocks: 20 });
-    expect(readMessageBlocks(blocks as unknown as Json), what).toHaveLength(blocks.length);
+    expect(parseMessageBlocks(blocks as unknown as Json), what).toHaveLength(blocks.length);
     expect(JSON.stringify(blocks), what).not.toMatch(/and \d+ more/);
   }
   for (const name of NAMES) expect(texts.summary.join()).toContain(name);

@@ -1,6 +1,6 @@
 /** Text from outside is shown as it is, mentions nobody, and fits. */
 import { expect, it } from 'vitest';
-import { readMessageBlocks } from '../../src/simulators/slack/block-kit/read-blocks.ts';
+import { parseMessageBlocks } from '../../src/simulators/slack/block-kit/read-blocks.ts';
 import type { Json } from '../../src/simulators/slack/page/protocol.ts';
 import { lines } from '../../src/slack/words/elements.ts';
 import { code, cut, escapeText, length, oneLine, person } from '../../src/slack/words/mrkdwn.ts';
@@ -54,7 +54,7 @@ it.each([
   ['one endless word', `⚠ ${'x'.repeat(9_000)}`, 0],
 ])('a line that no section takes is broken, but no name in it: %s', (_, line, names) => {
   const blocks = lines(['first', line, 'last'], { blocks: 10 });
-  expect(readMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
+  expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
   const texts = blocks.map(({ text }) => text?.text ?? '');
   expect(texts.flatMap((text) => text.match(/`\d+ x+`/g) ?? [])).toHaveLength(names);
   expect(texts.at(-1)).toMatch(/last$/);

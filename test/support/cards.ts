@@ -1,23 +1,23 @@
 /** A card by what it offers: that tells how the request stands, whatever the texts say. */
-import { objectsOf } from '../../src/simulators/slack/page/json.ts';
-import type { ActOutcome, ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
-import { elementsOf } from '../../src/simulators/slack/page/state-values.ts';
+import { filterObjects } from '../../src/simulators/slack/page/json.ts';
+import type { MessageSnapshot, UserActionResult } from '../../src/simulators/slack/page/protocol.ts';
+import { listElements } from '../../src/simulators/slack/page/state-values.ts';
 import { actionId, type CardAction, parseCardValue } from '../../src/slack/card/button-labels.ts';
 import { messageText, words } from './flatten-blocks.ts';
 import type { Modal } from './modal.ts';
 import type { Person } from './person.ts';
 import type { Patience } from './wait-until.ts';
 
-function offersOn({ blocks = [] }: ShownMessage) {
-  return blocks.flatMap(elementsOf).flatMap(({ element }) =>
-    (element.type === 'overflow' ? objectsOf(element.options) : [element]).map(({ text, value }) => ({
+function offersOn({ blocks = [] }: MessageSnapshot) {
+  return blocks.flatMap(listElements).flatMap(({ element }) =>
+    (element.type === 'overflow' ? filterObjects(element.options) : [element]).map(({ text, value }) => ({
       action: parseCardValue(String(value))?.action,
       label: words(text),
     })),
   );
 }
 
-export function offered(card: ShownMessage): (string | undefined)[] {
+export function offered(card: MessageSnapshot): (string | undefined)[] {
   return offersOn(card).map(({ action }) => action);
 }
 
@@ -25,10 +25,10 @@ export function offered(card: ShownMessage): (string | undefined)[] {
 export function cardWith(
   person: Person,
   action: CardAction,
-  about: ShownMessage | string,
+  about: MessageSnapshot | string,
   patience?: Patience,
-): Promise<ShownMessage> {
-  const isMeant = ({ ts }: ShownMessage, text: string) =>
+): Promise<MessageSnapshot> {
+  const isMeant = ({ ts }: MessageSnapshot, text: string) =>
     typeof about === 'string' ? (text.split('\n')[0] ?? '').includes(about) : ts === about.ts;
   const channel = typeof about === 'string' ? 'C0ONCALL' : about.channel;
   return person.waitForMessage(
@@ -42,7 +42,11 @@ export function cardWith(
 const ASKS: CardAction[] = ['approve', 'cancel', 'pause', 'continue', 'skip', 'back', 'on', 'finish'];
 
 /** Presses it on a button or in the menu, and says yes to what is asked; what has fields is left open. */
-export async function press(person: Person, card: ShownMessage, action: CardAction): Promise<ActOutcome> {
+export async function press(
+  person: Person,
+  card: MessageSnapshot,
+  action: CardAction,
+): Promise<UserActionResult> {
   const offer = offersOn(card).find((one) => one.action === action);
   if (offer === undefined) throw new Error(`"${action}" is not offered:\n${messageText(card)}`);
   const outcome = await person.clickButton(card, offer.label);
@@ -57,7 +61,11 @@ export function questionOf(person: Person, action: CardAction): Promise<Modal> {
 }
 
 /** What this person reads in place of the question. */
-export async function refusedWith(person: Person, card: ShownMessage, action: CardAction): Promise<string> {
+export async function refusedWith(
+  person: Person,
+  card: MessageSnapshot,
+  action: CardAction,
+): Promise<string> {
   const offer = offersOn(card).find((one) => one.action === action);
   await person.clickButton(card, offer?.label ?? '');
   const modal = await person.waitForView(

@@ -1,6 +1,6 @@
-import { objectsOf } from '../../src/simulators/slack/page/json.ts';
+import { filterObjects } from '../../src/simulators/slack/page/json.ts';
 import type { JsonObject } from '../../src/simulators/slack/page/protocol.ts';
-import { elementsOf } from '../../src/simulators/slack/page/state-values.ts';
+import { listElements } from '../../src/simulators/slack/page/state-values.ts';
 import { words } from './flatten-blocks.ts';
 
 /** By the visible text, or by its accessible name where several read alike. Throws with the buttons that there are. */
@@ -10,7 +10,7 @@ export function findButton(
 ): { readonly blockId: string; readonly actionId: string; readonly state: { readonly state?: JsonObject } } {
   const labels: string[] = [];
   for (const block of blocks) {
-    for (const { element } of elementsOf(block)) {
+    for (const { element } of listElements(block)) {
       const found = { blockId: String(block.block_id), actionId: String(element.action_id) };
       if (element.type === 'button') {
         labels.push(words(element.text));
@@ -18,9 +18,9 @@ export function findButton(
           return { ...found, state: {} };
       }
       if (element.type !== 'overflow' && element.type !== 'static_select') continue;
-      const option = objectsOf(element.options).find(({ text }) => words(text) === label);
+      const option = filterObjects(element.options).find(({ text }) => words(text) === label);
       if (option) return { ...found, state: { state: { selected_option: option } } };
-      labels.push(...objectsOf(element.options).map(({ text }) => words(text)));
+      labels.push(...filterObjects(element.options).map(({ text }) => words(text)));
     }
   }
   throw new Error(`There is no button "${label}". There are: ${labels.join(', ') || 'none'}.`);

@@ -1,5 +1,5 @@
-import { isObject, objectsOf } from '../../src/simulators/slack/page/json.ts';
-import type { Json, JsonObject, ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
+import { filterObjects, isObject } from '../../src/simulators/slack/page/json.ts';
+import type { Json, JsonObject, MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
 
 /** Blocks as a person reads them, one line a block or choice: buttons as `[Label]`, choices as `[x] text` and `[ ] text`. */
 export function flattenBlocks(blocks: readonly JsonObject[]): string {
@@ -10,7 +10,7 @@ export function flattenBlocks(blocks: readonly JsonObject[]): string {
 }
 
 /** What a person reads of a message: its blocks, else its text, and the names of its files. */
-export function messageText({ blocks = [], text, files = [] }: ShownMessage): string {
+export function messageText({ blocks = [], text, files = [] }: MessageSnapshot): string {
   const body = blocks.length > 0 ? flattenBlocks(blocks) : plain(text);
   return [body, ...files.map(({ name }) => `(file: ${name})`)].filter((line) => line !== '').join('\n');
 }
@@ -25,9 +25,9 @@ function flattenBlock(block: JsonObject): string {
     case 'section':
       return lines(words(block.text), element(block.accessory));
     case 'context':
-      return objectsOf(block.elements).map(words).join(' ');
+      return filterObjects(block.elements).map(words).join(' ');
     case 'actions':
-      return objectsOf(block.elements).map(element).join(' ');
+      return filterObjects(block.elements).map(element).join(' ');
     case 'input':
       return lines(words(block.label), element(block.element), words(block.hint));
     default:
@@ -41,30 +41,30 @@ function element(given: Json | undefined): string {
     case 'button':
       return `[${words(given.text)}]`;
     case 'overflow':
-      return objectsOf(given.options)
+      return filterObjects(given.options)
         .map((option) => `[… ${words(option.text)}]`)
         .join(' ');
     case 'checkboxes':
     case 'radio_buttons':
-      return lines(...objectsOf(given.options).map((option) => choice(given, option)));
+      return lines(...filterObjects(given.options).map((option) => choice(given, option)));
     default:
       return lines(words(given.placeholder), String(given.initial_value ?? ''), menuOptions(given));
   }
 }
 
 function menuOptions(given: JsonObject): string {
-  const groups = objectsOf(given.option_groups);
+  const groups = filterObjects(given.option_groups);
   return lines(
-    ...objectsOf(given.options).map((option) => choice(given, option)),
+    ...filterObjects(given.options).map((option) => choice(given, option)),
     ...groups.flatMap((group) => [
       words(group.label),
-      ...objectsOf(group.options).map((option) => choice(given, option)),
+      ...filterObjects(group.options).map((option) => choice(given, option)),
     ]),
   );
 }
 
 function choice(given: JsonObject, option: JsonObject): string {
-  const chosen = [...objectsOf(given.initial_options), ...objectsOf([given.initial_option ?? null])];
+  const chosen = [...filterObjects(given.initial_options), ...filterObjects([given.initial_option ?? null])];
   const mark = chosen.some(({ value }) => value === option.value) ? '[x]' : '[ ]';
   return [`${mark} ${words(option.text)}`, words(option.description)].filter(Boolean).join(' — ');
 }

@@ -1,4 +1,9 @@
-import type { AppStanding, Fault, JsonObject, LoggedCall } from '../../src/simulators/slack/page/protocol.ts';
+import type {
+  AppAccessUpdate,
+  JsonObject,
+  LoggedSlackCall,
+  SlackApiFault,
+} from '../../src/simulators/slack/page/protocol.ts';
 import { LocalHttp } from './local-http.ts';
 
 /** What a test can do to a local Slack that no person in it can. */
@@ -11,8 +16,8 @@ export class LocalControls {
   }
 
   /** Every call of the bot, oldest first. */
-  async calls(): Promise<readonly LoggedCall[]> {
-    return (await this.#http.get<{ calls: readonly LoggedCall[] }>('log')).calls;
+  async calls(): Promise<readonly LoggedSlackCall[]> {
+    return (await this.#http.get<{ calls: readonly LoggedSlackCall[] }>('log')).calls;
   }
 
   /** What the bot acknowledged with, oldest first: field errors, views, options. */
@@ -26,7 +31,7 @@ export class LocalControls {
     return refused.map(({ method, error, messages = [] }) => [`${method}: ${error}`, ...messages].join(' '));
   }
 
-  async fault(fault: Fault): Promise<void> {
+  async fault(fault: SlackApiFault): Promise<void> {
     await this.#http.post('faults', fault);
   }
 
@@ -53,7 +58,7 @@ export class LocalControls {
   }
 
   /** What the workspace lets the app do from now on: whether a token is valid, whether files may be uploaded, whether its plan has usergroups. */
-  async setApp(standing: AppStanding): Promise<void> {
+  async setApp(standing: AppAccessUpdate): Promise<void> {
     await this.#http.post('app', standing);
   }
 

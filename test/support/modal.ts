@@ -1,17 +1,17 @@
-import { objectsOf } from '../../src/simulators/slack/page/json.ts';
+import { filterObjects } from '../../src/simulators/slack/page/json.ts';
 import type {
-  ActOutcome,
   JsonObject,
-  ShownView,
   StateValues,
-  SubmitOutcome,
+  UserActionResult,
+  ViewSnapshot,
+  ViewSubmitResult,
 } from '../../src/simulators/slack/page/protocol.ts';
 import {
-  initialState,
-  optionsOf,
+  getInitialState,
+  listOptions,
+  listStatefulElements,
   type StatefulElement,
-  statefulElements,
-  stateOf,
+  toElementState,
 } from '../../src/simulators/slack/page/state-values.ts';
 import { findButton } from './find-button.ts';
 import { flattenBlocks, words } from './flatten-blocks.ts';
@@ -21,9 +21,9 @@ import { type Patience, waitUntil } from './wait-until.ts';
 interface ModalParts {
   readonly http: LocalHttp;
   readonly user: string;
-  readonly view: ShownView;
+  readonly view: ViewSnapshot;
   /** The same view as it is now; nothing when it is closed. */
-  readonly reread: () => Promise<ShownView | undefined>;
+  readonly reread: () => Promise<ViewSnapshot | undefined>;
 }
 
 type Text = string | RegExp;
@@ -34,7 +34,7 @@ const LISTS = ['checkboxes', 'multi_static_select'];
 /** A modal as the person in front of it has it: what it shows, and what was filled in so far. */
 export class Modal {
   readonly #parts: ModalParts;
-  #view: ShownView;
+  #view: ViewSnapshot;
   #values: StateValues;
   /** Field errors of the last submission, by the label of the field. */
   errors: { readonly [label: string]: string } = {};
@@ -45,7 +45,7 @@ export class Modal {
     this.#values = valuesFor(parts.view, {});
   }
 
-  get view(): ShownView {
+  get view(): ViewSnapshot {
     return this.#view;
   }
 
@@ -55,7 +55,7 @@ export class Modal {
   }
 
   /** Takes over what the view shows now. A value stays where block_id and action_id both stay the same. */
-  show(view: ShownView): this {
+  show(view: ViewSnapshot): this {
     if (view.hash === this.#view.hash) return this;
     this.#view = view;
     this.#values = valuesFor(view, this.#values);
@@ -86,62 +86,62 @@ export class Modal {
   }
 
   /** Types into the field with this label, in place of what was there. */
-  async type(label: Text, text: string): Promise<ActOutcome | undefined> {
+  async type(label: Text, text: string): Promise<UserActionResult | undefined> {
     await this.refresh();
     const field = this.#find(label, ({ element }) => element.type === 'plain_text_input');
     return this.#fill(field, { value: text });
   }
 
   /** Chooses people in a list of them, by their ids. */
-  async choosePeople(label: Text, people: readonly string[]): Promise<ActOutcome | undefined> {
+  async choosePeople(label: Text, people: readonly string[]): Promise<UserActionResult | undefined> {
     await this.refresh();
     const field = this.#find(label, ({ element }) => element.type === 'multi_users_select');
     return this.#fill(field, { selected_users: [...people] });
   }
 
-  async chooseTime(label: Text, time: Date): Promise<ActOutcome | undefined> {
+  async chooseTime(label: Text, time: Date): Promise<UserActionResult | undefined> {
     await this.refresh();
     const field = this.#find(label, ({ element }) => element.type === 'datetimepicker');
     return this.#fill(field, { selected_date_time: Math.floor(time.getTime() / 1_000) });
   }
 
   /** Ticks a checkbox or adds an option of a multi-select, by its visible text. */
-  check(option: Text): Promise<ActOutcome | undefined> {
+  check(option: Text): Promise<UserActionResult | undefined> {
     return this.#toggle(option, true);
   }
 
   /** Clears a checkbox or takes an option out of a multi-select. */
-  uncheck(option: Text): Promise<ActOutcome | undefined> {
+  uncheck(option: Text): Promise<UserActionResult | undefined> {
     return this.#toggle(option, false);
   }
 
   /** The visible texts of all that is ticked or chosen in lists. */
   checked(): string[] {
     return this.#elements().flatMap((field) =>
-      objectsOf(this.#stateOf(field).selected_options).map(({ text }) => words(text)),
+      filterObjects(this.#stateOf(field).selected_options).map(({ text }) => words(text)),
     );
   }
 
   /** Chooses in radio buttons or a menu. */
-  async select(option: Text, { label }: { label?: Text } = {}): Promise<ActOutcome | undefined> {
+  async select(option: Text, { label }: { label?: Text } = {}): Promise<UserActionResult | undefined> {
     await this.refresh();
     const { field, chosen } = this.#offering(option, CHOOSERS, label);
     return this.#fill(field, { selected_option: chosen });
   }
 
   /** Presses a button inside the modal by its label. */
-  async click(label: string): Promise<ActOutcome> {
+  async click(label: string): Promise<UserActionResult> {
     await this.refresh();
     const { state, ...place } = findButton(this.#view.blocks, label);
     return this.#post('click', { ...this.#at(place), ...state, values: this.#values });
   }
 
   /** Presses the submit button. Field errors are kept in `errors` by label, too. */
-  async submit(): Promise<SubmitOutcome> {
+  async submit(): Promise<ViewSubmitResult> {
     await this.refresh();
     if (this.#view.submit === undefined) throw new Error(`There is no submit button:\n${this.text()}`);
     const call = { view_id: this.#view.id, values: this.#values };
-    const outcome = await this.#post<SubmitOutcome>('submit', call);
+    const outcome = await this.#post<ViewSubmitResult>('submit', call);
     const named = Object.entries(outcome.errors ?? {}).map(([id, text]) => [this.#labelOf(id), text]);
     this.errors = Object.fromEntries(named);
     await this.refresh();
@@ -149,14 +149,14 @@ export class Modal {
   }
 
   /** Presses the close button. */
-  close(): Promise<ActOutcome> {
+  close(): Promise<UserActionResult> {
     return this.#post('close', { view_id: this.#view.id });
   }
 
-  async #toggle(option: Text, on: boolean): Promise<ActOutcome | undefined> {
+  async #toggle(option: Text, on: boolean): Promise<UserActionResult | undefined> {
     await this.refresh();
     const { field, chosen } = this.#offering(option, LISTS);
-    const others = objectsOf(this.#stateOf(field).selected_options).filter(
+    const others = filterObjects(this.#stateOf(field).selected_options).filter(
       ({ value }) => value !== chosen.value,
     );
     return this.#fill(field, { selected_options: on ? [...others, chosen] : others });
@@ -166,7 +166,7 @@ export class Modal {
   #offering(option: Text, types: readonly string[], label: Text = /(?:)/) {
     const among = ({ element }: StatefulElement) =>
       types.includes(String(element.type))
-        ? optionsOf(element).find(({ text, description }) =>
+        ? listOptions(element).find(({ text, description }) =>
             [words(text), `${words(text)} — ${words(description)}`].some((shown) => matches(shown, option)),
           )
         : undefined;
@@ -175,20 +175,20 @@ export class Modal {
   }
 
   /** Keeps a new value, and tells the bot where the element asks for it at once. */
-  async #fill(field: StatefulElement, given: JsonObject): Promise<ActOutcome | undefined> {
+  async #fill(field: StatefulElement, given: JsonObject): Promise<UserActionResult | undefined> {
     const { blockId, actionId, element, block } = field;
-    const state = stateOf(element, given);
+    const state = toElementState(element, given);
     this.#values = { ...this.#values, [blockId]: { ...this.#values[blockId], [actionId]: state } };
     if (block.type === 'input' && block.dispatch_action !== true) return undefined;
     return this.#post('click', { ...this.#at(field), state, values: this.#values });
   }
 
   #elements(): StatefulElement[] {
-    return statefulElements(this.#view.blocks);
+    return listStatefulElements(this.#view.blocks);
   }
 
   #stateOf({ blockId, actionId, element }: StatefulElement): JsonObject {
-    return this.#values[blockId]?.[actionId] ?? initialState(element);
+    return this.#values[blockId]?.[actionId] ?? getInitialState(element);
   }
 
   #find(label: Text, fitting: (field: StatefulElement) => boolean, what = 'field'): StatefulElement {
@@ -214,10 +214,10 @@ export class Modal {
   }
 }
 
-function valuesFor({ blocks }: ShownView, known: StateValues): StateValues {
+function valuesFor({ blocks }: ViewSnapshot, known: StateValues): StateValues {
   const values: { [block: string]: { [action: string]: JsonObject } } = {};
-  for (const { blockId, actionId, element } of statefulElements(blocks)) {
-    const state = known[blockId]?.[actionId] ?? initialState(element);
+  for (const { blockId, actionId, element } of listStatefulElements(blocks)) {
+    const state = known[blockId]?.[actionId] ?? getInitialState(element);
     values[blockId] = { ...values[blockId], [actionId]: state };
   }
   return values;

@@ -1,11 +1,11 @@
 import type {
-  ActOutcome,
-  ShownFile,
-  ShownMessage,
-  ShownView,
-  Workspace,
+  FileSnapshot,
+  MessageSnapshot,
+  UserActionResult,
+  ViewSnapshot,
+  WorkspaceSnapshot,
 } from '../../src/simulators/slack/page/protocol.ts';
-import { stateValues } from '../../src/simulators/slack/page/state-values.ts';
+import { buildStateValues } from '../../src/simulators/slack/page/state-values.ts';
 import { findButton } from './find-button.ts';
 import { messageText } from './flatten-blocks.ts';
 import { LocalHttp } from './local-http.ts';
@@ -27,64 +27,72 @@ export class Person {
     this.#http = new LocalHttp(baseUrl);
   }
 
-  workspace(): Promise<Workspace> {
+  workspace(): Promise<WorkspaceSnapshot> {
     return this.#http.get('workspace', { as: this.id });
   }
 
   /** Types a slash command. */
-  command(text: string, channel = 'C0ONCALL'): Promise<ActOutcome> {
+  command(text: string, channel = 'C0ONCALL'): Promise<UserActionResult> {
     return this.#http.post('command', { as: this.id, channel, text });
   }
 
   /** Writes a plain message. */
-  post(channel: string, text: string): Promise<ActOutcome> {
+  post(channel: string, text: string): Promise<UserActionResult> {
     return this.#http.post('post', { as: this.id, channel, text });
   }
 
   /** Everything this person sees in a channel, replies and ephemeral messages included, oldest first. */
-  async messages(channel = 'C0ONCALL'): Promise<readonly ShownMessage[]> {
+  async messages(channel = 'C0ONCALL'): Promise<readonly MessageSnapshot[]> {
     const query = { as: this.id, channel };
-    return (await this.#http.get<{ messages: readonly ShownMessage[] }>('history', query)).messages;
+    return (await this.#http.get<{ messages: readonly MessageSnapshot[] }>('history', query)).messages;
   }
 
   /** The direct messages with the bot; none before it wrote. */
-  async directMessages(): Promise<readonly ShownMessage[]> {
+  async directMessages(): Promise<readonly MessageSnapshot[]> {
     const { channels } = await this.workspace();
     const direct = channels.find(({ kind }) => kind === 'im');
     return direct ? this.messages(direct.id) : [];
   }
 
   /** The replies to a message, oldest first. */
-  async thread(channel: string, ts: string): Promise<readonly ShownMessage[]> {
+  async thread(channel: string, ts: string): Promise<readonly MessageSnapshot[]> {
     return (await this.messages(channel)).filter((message) => message.thread_ts === ts);
   }
 
   /** Waits for the newest message of a channel that fits. */
-  waitForMessage(channel: string, wanted: Wanted<ShownMessage>, patience?: Patience): Promise<ShownMessage> {
+  waitForMessage(
+    channel: string,
+    wanted: Wanted<MessageSnapshot>,
+    patience?: Patience,
+  ): Promise<MessageSnapshot> {
     return this.#waitFor(() => this.messages(channel), wanted, `in ${channel}`, patience);
   }
 
   /** Waits until this message reads so. */
-  waitForChange({ channel, ts }: ShownMessage, wanted: RegExp, patience?: Patience): Promise<ShownMessage> {
+  waitForChange(
+    { channel, ts }: MessageSnapshot,
+    wanted: RegExp,
+    patience?: Patience,
+  ): Promise<MessageSnapshot> {
     return this.waitForMessage(channel, (one, text) => one.ts === ts && wanted.test(text), patience);
   }
 
   /** Waits for the newest direct message of the bot that fits. */
-  waitForDirectMessage(wanted: Wanted<ShownMessage>): Promise<ShownMessage> {
+  waitForDirectMessage(wanted: Wanted<MessageSnapshot>): Promise<MessageSnapshot> {
     return this.#waitFor(() => this.directMessages(), wanted, 'as a direct message');
   }
 
   /** Waits for the newest reply in a thread that fits. */
   waitForReply(
-    { channel, ts }: ShownMessage,
-    wanted: Wanted<ShownMessage>,
+    { channel, ts }: MessageSnapshot,
+    wanted: Wanted<MessageSnapshot>,
     patience?: Patience,
-  ): Promise<ShownMessage> {
+  ): Promise<MessageSnapshot> {
     return this.#waitFor(() => this.thread(channel, ts), wanted, `in the thread of ${ts}`, patience);
   }
 
   /** The message as it is now; an Error when it is gone. */
-  async reread({ channel, ts }: ShownMessage): Promise<ShownMessage> {
+  async reread({ channel, ts }: MessageSnapshot): Promise<MessageSnapshot> {
     const message = (await this.messages(channel)).find((each) => each.ts === ts);
     if (!message) throw new Error(`${this.id} does not see the message ${ts} in ${channel} any more.`);
     return message;
@@ -96,7 +104,7 @@ export class Person {
     return view && this.#modal(view);
   }
 
-  async #top(): Promise<ShownView | undefined> {
+  async #top(): Promise<ViewSnapshot | undefined> {
     return (await this.workspace()).views.at(-1);
   }
 
@@ -106,7 +114,7 @@ export class Person {
   }
 
   /** Opens the home tab of the app; the bot is told if it subscribes to that. */
-  openApp(): Promise<ActOutcome> {
+  openApp(): Promise<UserActionResult> {
     return this.#http.post('open-app', { as: this.id, tab: 'home' });
   }
 
@@ -124,7 +132,7 @@ export class Person {
   }
 
   /** Presses a button of a message, or chooses in its overflow menu, by the visible text. */
-  async clickButton(message: ShownMessage, label: string): Promise<ActOutcome> {
+  async clickButton(message: MessageSnapshot, label: string): Promise<UserActionResult> {
     const { channel, ts, blocks = [] } = message;
     const { blockId, actionId, state } = findButton(blocks, label);
     return this.#http.post('click', {
@@ -132,20 +140,20 @@ export class Person {
       container: { kind: 'message', channel, ts },
       block_id: blockId,
       action_id: actionId,
-      values: stateValues(blocks),
+      values: buildStateValues(blocks),
       ...state,
     });
   }
 
   /** The bytes of a file; an Error when this person may not have it. */
-  async download(file: Pick<ShownFile, 'id'>): Promise<Buffer> {
+  async download(file: Pick<FileSnapshot, 'id'>): Promise<Buffer> {
     const response = await fetch(this.#http.url(`files/${file.id}`, { as: this.id }));
     if (!response.ok) throw new Error(`${this.id} cannot download ${file.id}: ${await response.text()}`);
     return Buffer.from(await response.arrayBuffer());
   }
 
   async #waitForTop(
-    look: () => Promise<ShownView | undefined>,
+    look: () => Promise<ViewSnapshot | undefined>,
     wanted: Wanted<Modal>,
     what: string,
     patience?: Patience,
@@ -163,10 +171,10 @@ export class Person {
     );
   }
 
-  #modal(view: ShownView): Modal {
+  #modal(view: ViewSnapshot): Modal {
     const known = this.#modals.get(view.id);
     if (known) return known.show(view);
-    const reread = async (): Promise<ShownView | undefined> => {
+    const reread = async (): Promise<ViewSnapshot | undefined> => {
       const { views, home } = await this.workspace();
       return [...views, home].find((shown) => shown?.id === view.id);
     };
@@ -176,11 +184,11 @@ export class Person {
   }
 
   async #waitFor(
-    list: () => Promise<readonly ShownMessage[]>,
-    wanted: Wanted<ShownMessage>,
+    list: () => Promise<readonly MessageSnapshot[]>,
+    wanted: Wanted<MessageSnapshot>,
     where: string,
     patience?: Patience,
-  ): Promise<ShownMessage> {
+  ): Promise<MessageSnapshot> {
     return waitUntil(
       async () => (await list()).findLast((message) => fits(message, messageText(message), wanted)),
       async () => {

@@ -11,8 +11,8 @@ import { readConfig } from '../../src/settings/config.ts';
 import { type ConsoleAction, consoleActions } from '../../src/simulators/ocp/console-actions.ts';
 import type { LocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
 import { openLocalOcps } from '../../src/simulators/ocp/local-ocps.ts';
-import { type LocalSlack, startLocalSlack } from '../../src/simulators/slack/local-slack.ts';
-import type { ShownMessage } from '../../src/simulators/slack/page/protocol.ts';
+import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/slack/local-slack.ts';
+import type { MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
 import { type Stop, startMoveout, stopAll } from '../../src/start/moveout.ts';
 import { openOcps } from '../../src/start/open-ocps.ts';
 import { keepSamples } from './block-samples.ts';
@@ -66,7 +66,7 @@ export async function openScene({
   pace,
   proxy,
 }: SceneOptions = {}) {
-  const slack = await startLocalSlack({ manifest: await readFile('manifest.yml', 'utf8') });
+  const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   const { botToken, appToken, apiUrl } = slack;
   const dataDir = await mkdtemp(join(tmpdir(), 'moveout-test-'));
   const lines: string[] = [];
@@ -181,7 +181,7 @@ export async function openScene({
   };
 }
 
-function peopleOf({ url }: LocalSlack) {
+function peopleOf({ url }: SlackSimulator) {
   return {
     ada: new Person(url, 'U0ADA'),
     grace: new Person(url, 'U0GRACE'),
@@ -233,7 +233,7 @@ export async function askToMove(
   person: Person,
   cluster: string,
   filled: Parameters<typeof fillIn>[1] = {},
-): Promise<ShownMessage> {
+): Promise<MessageSnapshot> {
   const form = await openMoveOut(person, cluster);
   await fillIn(form, filled);
   await form.submit();

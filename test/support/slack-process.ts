@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import type { LocalSlack } from '../../src/simulators/slack/local-slack.ts';
+import type { SlackSimulator } from '../../src/simulators/slack/local-slack.ts';
 import { watched } from './bot-process.ts';
 
 /** Starts a local Slack in a process of its own, which can be stopped (SIGSTOP) or measured without the bot's or the test's. */
@@ -7,6 +7,6 @@ export async function startSlackProcess() {
   const started = watched(
     spawn(process.execPath, ['--import', 'tsx', 'test/support/local-slack-fixture.ts']),
   );
-  const access: Omit<LocalSlack, 'stop'> = JSON.parse(await started.says(/^\{.*\}$/m));
+  const access: Omit<SlackSimulator, 'stop'> = JSON.parse(await started.says(/^\{.*\}$/m));
   return { ...access, process: started };
 }

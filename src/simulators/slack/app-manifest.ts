@@ -20,7 +20,7 @@ const manifestSchema = z.looseObject({
     .optional(),
 });
 
-/** What an app's manifest grants. */
+/** The permissions and features that an app manifest enables. */
 export interface AppManifest {
   readonly appName: string;
   readonly scopes: readonly string[];
@@ -28,17 +28,21 @@ export interface AppManifest {
   readonly interactivity: boolean;
   readonly socketMode: boolean;
   readonly homeTab: boolean;
-  /** The types of events that the bot subscribes to. */
+  /** The event types that the bot subscribes to. */
   readonly events: readonly string[];
 }
 
-/** Throws an Error that names the path and the value that is wrong. */
+/**
+ * Parses the YAML text of an app manifest.
+ *
+ * @throws If the manifest is invalid. The message names the offending field.
+ */
 export function parseAppManifest(text: string): AppManifest {
-  const read = manifestSchema.safeParse(parse(text));
-  if (!read.success) {
-    throw new Error(`The app manifest cannot be read. Correct it: ${z.prettifyError(read.error)}`);
+  const parsed = manifestSchema.safeParse(parse(text));
+  if (!parsed.success) {
+    throw new Error(`Invalid app manifest: ${z.prettifyError(parsed.error)}`);
   }
-  const { features, oauth_config, settings, display_information } = read.data;
+  const { features, oauth_config, settings, display_information } = parsed.data;
   return {
     appName: display_information.name,
     scopes: oauth_config.scopes.bot,

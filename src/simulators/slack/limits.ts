@@ -1,11 +1,11 @@
-/** What Slack allows, from docs.slack.dev. Lengths are code points unless the name says bytes; times are milliseconds. */
+/** Slack's limits, from docs.slack.dev. Lengths are in code points unless the name says bytes. */
 export const LIMITS = {
   id: 255,
   message: {
     blocks: 50,
-    /** chat.update refuses a longer text. */
+    /** `chat.update` rejects longer text. */
     updateText: 4_000,
-    /** chat.postMessage cuts here and only warns. */
+    /** `chat.postMessage` truncates longer text and returns a warning. */
     postText: 40_000,
   },
   view: {
@@ -30,14 +30,14 @@ export const LIMITS = {
   confirm: { title: 100, text: 300, button: 30 },
   /** The bot must acknowledge a command, click, submission or option load within this time. */
   ackMs: 3_000,
-  trigger: { uses: 1, ms: 3_000 },
-  responseUrl: { uses: 5, ms: 30 * 60_000 },
-  socket: { connections: 10, ticketMs: 30_000, pingMs: 10_000, retiringMs: 10_000, farewellMs: 500 },
+  trigger: { uses: 1, ttlMs: 3_000 },
+  responseUrl: { uses: 5, ttlMs: 30 * 60_000 },
+  socket: { connections: 10, ticketMs: 30_000, pingMs: 10_000, drainMs: 10_000, closeTimeoutMs: 500 },
   fileBytes: 50_000_000,
 } as const;
 
-/** The length of a text as Slack counts it: code points, not UTF-16 units. */
-export function codePoints(text: string): number {
+/** Returns a string's length as Slack counts it: in code points, not UTF-16 units. */
+export function countCodePoints(text: string): number {
   let count = 0;
   for (const _ of text) count += 1;
   return count;

@@ -5,51 +5,55 @@ import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { isForUs } from '../../loopback-guard.ts';
 import { parseAppManifest } from './app-manifest.ts';
-import { parsedUrl, serve } from './http/routes.ts';
+import { handleRequest, parseUrl } from './http/routes.ts';
 import { exampleWorkspace, type WorkspaceSeed } from './workspace-seed.ts';
-import { createWorld, type PageAction, type World } from './world.ts';
+import { createWorkspace, type PageAction, type Workspace } from './world.ts';
 
-/** In milliseconds. Longer than callers keep theirs, so that no call meets a connection that closes. */
+/** Longer than the clients' keep-alive, so that they never reuse a connection that the server is closing. */
 const KEEP_ALIVE_MS = 60_000;
 
-/** How to start a local Slack. */
-export interface LocalSlackOptions {
-  /** The text of manifest.yml: the bot may use only its commands and scopes. */
+/** The options for {@link startSlackSimulator}. */
+export interface SlackSimulatorOptions {
+  /** The contents of manifest.yml. The bot can use only the commands and scopes that it declares. */
   readonly manifest: string;
-  /** 0 (the default) takes any free port. */
+  /** Defaults to 0, which picks a free port. */
   readonly port?: number;
-  /** The folder of the compiled page; without it there is only the API. */
+  /** The directory of the compiled UI. If omitted, only the APIs are served. */
   readonly pageDir?: string;
-  readonly workspace?: WorkspaceSeed;
-  /** Milliseconds since the epoch; for tests of what expires. */
+  readonly seed?: WorkspaceSeed;
+  /** Returns the time in milliseconds since the epoch. Tests override it to make tokens expire. */
   readonly now?: () => number;
-  /** How long the bot may take to acknowledge; 3,000 ms when absent, as with Slack. */
+  /** How long the bot has to acknowledge an envelope. Defaults to Slack's 3,000 ms. */
   readonly ackMs?: number;
-  /** Buttons on the page beside Slack's own. */
+  /** Returns extra buttons to show in the UI. */
   readonly actions?: () => readonly PageAction[];
 }
 
-/** A running local Slack. */
-export interface LocalSlack {
-  /** The page, `http://127.0.0.1:<port>/`. */
+/** A running Slack simulator. */
+export interface SlackSimulator {
+  /** The URL of the UI, `http://127.0.0.1:<port>/`. */
   readonly url: string;
-  /** The Web API, for `slackApiUrl`. */
+  /** The base URL of the Web API, for Bolt's `slackApiUrl`. */
   readonly apiUrl: string;
   readonly botToken: string;
   readonly appToken: string;
   readonly botUserId: string;
-  /** The first channel that the bot is in. */
+  /** The ID of the first channel that the bot belongs to. */
   readonly channel: string;
   /** Closes all sockets, event streams and the server. */
   stop(): Promise<void>;
 }
 
-/** One workspace and one app on loopback, all in memory. Throws when the manifest is wrong or the port is taken. */
-export async function startLocalSlack(options: LocalSlackOptions): Promise<LocalSlack> {
-  const { manifest, port = 0, workspace = exampleWorkspace } = options;
+/**
+ * Starts an in-memory Slack with one workspace and one app, listening on loopback.
+ *
+ * @throws If the manifest is invalid or the port is in use.
+ */
+export async function startSlackSimulator(options: SlackSimulatorOptions): Promise<SlackSimulator> {
+  const { manifest, port = 0, seed = exampleWorkspace } = options;
   const { now, ackMs, pageDir, actions } = options;
-  const world = createWorld({
-    seed: workspace,
+  const workspace = createWorkspace({
+    seed,
     manifest: parseAppManifest(manifest),
     now,
     ackMs,
@@ -58,58 +62,58 @@ export async function startLocalSlack(options: LocalSlackOptions): Promise<Local
   const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS });
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');
-  const bound = portOf(server);
-  world.url = `http://127.0.0.1:${bound}/`;
+  const boundPort = getPort(server);
+  workspace.url = `http://127.0.0.1:${boundPort}/`;
   server.on('request', (request, response) => {
-    void serve({ world, pageDir, request, response });
+    void handleRequest({ workspace, pageDir, request, response });
   });
-  server.on('upgrade', (request, stream, head) => upgrade(world, { request, stream, head }));
-  return running(world, server);
+  server.on('upgrade', (request, stream, head) => handleUpgrade(workspace, { request, stream, head }));
+  return createHandle(workspace, server);
 }
 
-/** As it was built, with its page. Where its port is taken any other one will do. */
-export async function startBuiltSlack(port: number, actions: () => readonly PageAction[]) {
+/** Starts the simulator with the bundled manifest and UI. Falls back to a free port if `port` is in use. */
+export async function startBundledSlackSimulator(port: number, actions: () => readonly PageAction[]) {
   const manifest = await readFile(new URL('manifest.yml', import.meta.url), 'utf8');
   const options = { manifest, pageDir: fileURLToPath(new URL('page/', import.meta.url)), actions };
-  return startLocalSlack({ ...options, port }).catch(() => startLocalSlack(options));
+  return startSlackSimulator({ ...options, port }).catch(() => startSlackSimulator(options));
 }
 
-function running(world: World, server: Server): LocalSlack {
+function createHandle(workspace: Workspace, server: Server): SlackSimulator {
   return {
-    url: world.url,
-    apiUrl: `${world.url}api/`,
-    botToken: world.botToken,
-    appToken: world.appToken,
-    botUserId: world.seed.bot.id,
-    channel: world.seed.channels.find(({ members }) => members.includes(world.seed.bot.id))?.id ?? '',
-    stop: () => stop(world, server),
+    url: workspace.url,
+    apiUrl: `${workspace.url}api/`,
+    botToken: workspace.botToken,
+    appToken: workspace.appToken,
+    botUserId: workspace.seed.bot.id,
+    channel: workspace.seed.channels.find(({ members }) => members.includes(workspace.seed.bot.id))?.id ?? '',
+    stop: () => stop(workspace, server),
   };
 }
 
-async function stop(world: World, server: Server): Promise<void> {
+async function stop(workspace: Workspace, server: Server): Promise<void> {
   if (!server.listening) return;
   const closed = once(server, 'close');
   server.close();
-  world.events.close();
-  await world.sockets.stop();
+  workspace.events.close();
+  await workspace.sockets.stop();
   server.closeAllConnections();
   await closed;
 }
 
-function upgrade(
-  world: World,
+function handleUpgrade(
+  workspace: Workspace,
   { request, stream, head }: { request: IncomingMessage; stream: Duplex; head: Buffer },
 ): void {
   stream.on('error', () => stream.destroy());
-  const url = parsedUrl(request.url);
+  const url = parseUrl(request.url);
   if (!url?.pathname.startsWith('/link') || !isForUs(request)) {
     stream.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
     return;
   }
-  world.sockets.accept(request, stream, head, url.searchParams.get('ticket'));
+  workspace.sockets.accept(request, stream, head, url.searchParams.get('ticket'));
 }
 
-function portOf(server: Server): number {
+function getPort(server: Server): number {
   const address = server.address();
   return typeof address === 'object' && address ? address.port : 0;
 }

@@ -1,20 +1,23 @@
 import type { JsonObject } from './page/protocol.ts';
 
-/** A refusal in Slack's words: it becomes `{ ok: false, error, ...more }` with HTTP 200. */
-export class Refusal {
-  readonly error: string;
-  readonly more: JsonObject;
+/**
+ * A Web API error. It is returned, not thrown, and sent as `{ ok: false, error, ...details }` with HTTP
+ * 200.
+ */
+export class SlackApiError {
+  readonly code: string;
+  readonly details: JsonObject;
 
-  constructor(error: string, more: JsonObject = {}) {
-    this.error = error;
-    this.more = more;
+  constructor(code: string, details: JsonObject = {}) {
+    this.code = code;
+    this.details = details;
   }
 
-  /** The body of the answer. */
-  body(): JsonObject {
-    return { ok: false, error: this.error, ...this.more };
+  /** Returns the response body. */
+  toBody(): JsonObject {
+    return { ok: false, error: this.code, ...this.details };
   }
 }
 
-/** What a Web API method gives back: the fields beside `ok: true`, or a refusal. */
-export type Answer = JsonObject | Refusal;
+/** The result of a Web API method: the fields that accompany `ok: true`, or an error. */
+export type WebApiResult = JsonObject | SlackApiError;

@@ -1,21 +1,21 @@
-/** Somebody of the workspace before the local Slack starts. */
-interface PersonSeed {
+/** A user who exists when the simulator starts. */
+interface UserSeed {
   readonly id: string;
-  /** The short name (`@ada`). */
+  /** The username, such as `ada`. */
   readonly name: string;
   readonly realName: string;
   readonly title: string;
-  /** `guest` is a restricted member, `stranger` belongs to another workspace and is here through a shared channel. */
+  /** A `guest` is a restricted member. A `stranger` is an external user in a shared channel. */
   readonly kind: 'member' | 'guest' | 'deleted' | 'stranger';
-  /** Of a stranger, and of a colleague whose first workspace is another one of the company's. */
+  /** The user's home workspace, if it is not this one. */
   readonly teamId?: string;
-  /** In an Enterprise Grid: the ids of all workspaces of that person. */
+  /** The IDs of all the user's workspaces in an Enterprise Grid. */
   readonly workspaces?: readonly string[];
-  /** IANA time zone; UTC when absent. */
+  /** An IANA time zone. Defaults to UTC. */
   readonly timeZone?: string;
 }
 
-/** The app's own user. */
+/** The app's bot user. */
 interface BotSeed {
   readonly id: string;
   readonly botId: string;
@@ -24,51 +24,51 @@ interface BotSeed {
   readonly realName: string;
 }
 
-/** A channel; direct messages are opened later by the bot. */
+/** A channel that exists when the simulator starts. The bot opens direct messages later. */
 export interface ChannelSeed {
   readonly id: string;
   readonly name: string;
   readonly kind: 'channel' | 'private';
   readonly topic: string;
-  /** User ids, the bot's included where it is a member. */
+  /** The members' user IDs, including the bot's if it is a member. */
   readonly members: readonly string[];
   readonly archived?: boolean;
-  /** Shared with another workspace (Slack Connect). */
+  /** Whether the channel is shared with another organization through Slack Connect. */
   readonly shared?: boolean;
 }
 
-/** A usergroup; Slack's have at least one member. */
+/** A user group. Slack requires at least one member. */
 interface UsergroupSeed {
-  /** Begins with `S`. */
+  /** Starts with `S`. */
   readonly id: string;
-  /** What people type behind `@`. */
+  /** The name used in mentions, without the `@`. */
   readonly handle: string;
   readonly name: string;
-  /** User ids. */
+  /** The members' user IDs. */
   readonly members: readonly string[];
   readonly disabled?: boolean;
 }
 
-/** Everything that the local Slack knows at its start. */
+/** The initial contents of the simulated workspace. */
 export interface WorkspaceSeed {
   readonly team: { readonly id: string; readonly name: string; readonly domain: string };
   readonly bot: BotSeed;
-  readonly people: readonly PersonSeed[];
+  readonly users: readonly UserSeed[];
   readonly channels: readonly ChannelSeed[];
   readonly usergroups?: readonly UsergroupSeed[];
 }
 
-const TEAM = 'T0LOCAL';
-const ONCALL = ['U0ADA', 'U0GRACE', 'U0LINUS', 'U0GUEST', 'U0GONE', 'U0STRANGER'];
+const TEAM_ID = 'T0LOCAL';
+const ONCALL_MEMBERS = ['U0ADA', 'U0GRACE', 'U0LINUS', 'U0GUEST', 'U0GONE', 'U0STRANGER'];
 
 /**
- * A small company with one of each who may not approve: a guest, a stranger, somebody who left, somebody outside
- * of the channel.
+ * A small company that includes each kind of user who may not approve: a guest, an external user, a
+ * deactivated user, and a user outside the channel.
  */
 export const exampleWorkspace: WorkspaceSeed = {
-  team: { id: TEAM, name: 'Harbour Database Team', domain: 'harbour-local' },
+  team: { id: TEAM_ID, name: 'Harbour Database Team', domain: 'harbour-local' },
   bot: { id: 'U0MOVEOUT', botId: 'B0MOVEOUT', appId: 'A0MOVEOUT', name: 'moveout', realName: 'Moveout' },
-  people: [
+  users: [
     { id: 'U0ADA', name: 'ada', realName: 'Ada Lovelace', title: 'Database engineer', kind: 'member' },
     { id: 'U0GRACE', name: 'grace', realName: 'Grace Hopper', title: 'Database engineer', kind: 'member' },
     {
@@ -78,7 +78,7 @@ export const exampleWorkspace: WorkspaceSeed = {
       title: 'Platform engineer',
       kind: 'member',
       teamId: 'T0PLATFORM',
-      workspaces: ['T0PLATFORM', TEAM],
+      workspaces: ['T0PLATFORM', TEAM_ID],
     },
     { id: 'U0GUEST', name: 'priya', realName: 'Priya Nair', title: 'Contractor (guest)', kind: 'guest' },
     {
@@ -110,7 +110,7 @@ export const exampleWorkspace: WorkspaceSeed = {
       name: 'database-oncall',
       kind: 'channel',
       topic: 'OceanBase on call: moves, incidents, hand-overs',
-      members: [...ONCALL, 'U0MOVEOUT'],
+      members: [...ONCALL_MEMBERS, 'U0MOVEOUT'],
       shared: true,
     },
     {
@@ -118,7 +118,7 @@ export const exampleWorkspace: WorkspaceSeed = {
       name: 'general',
       kind: 'channel',
       topic: 'Everybody; the bot was never invited',
-      members: [...ONCALL, 'U0OUTSIDE'],
+      members: [...ONCALL_MEMBERS, 'U0OUTSIDE'],
     },
     {
       id: 'G0DBA',

@@ -1,46 +1,46 @@
 import type { AppManifest } from './app-manifest.ts';
-import { Sockets } from './delivery/sockets.ts';
+import { SocketModeServer } from './delivery/sockets.ts';
 import { EventStreams } from './http/page.ts';
 import { LIMITS } from './limits.ts';
-import { Channels } from './state/channels.ts';
-import { Files } from './state/files.ts';
-import { randomId, Timestamps } from './state/ids.ts';
-import { Messages } from './state/messages.ts';
-import { Passes, type ResponseTarget } from './state/passes.ts';
-import { peopleOf, usergroupsOf } from './state/people.ts';
-import { Views } from './state/views.ts';
-import { CallLog } from './web-api/call-log.ts';
-import { Faults } from './web-api/faults.ts';
+import { ChannelStore } from './state/channels.ts';
+import { UploadedFileStore } from './state/files.ts';
+import { generateId, TimestampGenerator } from './state/ids.ts';
+import { MessageStore } from './state/messages.ts';
+import { ExpiringTokens, type ResponseUrlTarget } from './state/passes.ts';
+import { createUsergroups, createUsers } from './state/people.ts';
+import { ViewStore } from './state/views.ts';
+import { WebApiCallLog } from './web-api/call-log.ts';
+import { SlackFaultQueue } from './web-api/faults.ts';
 import type { WorkspaceSeed } from './workspace-seed.ts';
 
-/** A button that the program around the local Slack adds to its page. */
+/** An extra button that the host program adds to the simulator's UI. */
 export interface PageAction {
   readonly label: string;
-  /** It stands at the side, under such others, and not above the messages. */
+  /** Shows the button in the sidebar instead of above the messages. */
   readonly isAside?: true;
   run(): Promise<unknown>;
 }
 
-interface WorldOptions {
+interface WorkspaceOptions {
   readonly seed: WorkspaceSeed;
   readonly manifest: AppManifest;
-  /** Milliseconds since the epoch. */
+  /** Returns the time in milliseconds since the epoch. */
   readonly now?: (() => number) | undefined;
-  /** How long the bot may take to acknowledge. */
+  /** How long the bot has to acknowledge an envelope. */
   readonly ackMs?: number | undefined;
   readonly actions?: (() => readonly PageAction[]) | undefined;
 }
 
-/** Everything that the local Slack knows while it runs. In memory only. */
-export type World = ReturnType<typeof createWorld>;
+/** The simulator's entire state, which is held in memory only. */
+export type Workspace = ReturnType<typeof createWorkspace>;
 
-/** A world as it is before anything happens. */
-export function createWorld(options: WorldOptions) {
+/** Creates a workspace from its seed. */
+export function createWorkspace(options: WorkspaceOptions) {
   const { seed, manifest, now = Date.now, ackMs = LIMITS.ackMs, actions = () => [] } = options;
-  const timestamps = new Timestamps(now);
+  const timestamps = new TimestampGenerator(now);
   const events = new EventStreams();
-  const tell = (): void => events.tell();
-  const log = new CallLog(now);
+  const onChange = (): void => events.notify();
+  const log = new WebApiCallLog(now);
   return {
     seed,
     actions,
@@ -48,42 +48,42 @@ export function createWorld(options: WorldOptions) {
     timestamps,
     events,
     log,
-    /** As the app is configured now. */
+    /** The app's current manifest. Tests can replace it at runtime. */
     manifest,
-    /** The page, for example `http://127.0.0.1:4000/`. Known once the server listens. */
+    /** The URL of the UI, such as `http://127.0.0.1:4000/`. Set once the server is listening. */
     url: '',
-    /** What the workspace lets the app do. A token is `valid`, or has the error with which every call is refused. */
-    standing: { bot: 'valid', app: 'valid', uploads: true, usergroups: true },
-    botToken: `xoxb-local-${randomId(16)}`,
-    appToken: `xapp-1-local-${randomId(16)}`,
-    /** The old verification token of payloads. */
-    verification: randomId(16),
-    people: peopleOf(seed),
-    channels: new Channels(seed.channels),
-    usergroups: usergroupsOf(seed),
-    messages: new Messages(timestamps, tell),
-    views: new Views(timestamps, tell),
-    files: new Files(now),
-    /** Each permits to open one modal for one person, by id. */
-    triggers: new Passes<string>(now, {
+    /** What the app may do. Each token is either `valid` or the error that its calls fail with. */
+    access: { bot: 'valid', app: 'valid', uploads: true, usergroups: true },
+    botToken: `xoxb-local-${generateId(16)}`,
+    appToken: `xapp-1-local-${generateId(16)}`,
+    /** The deprecated verification token that Slack includes in payloads. */
+    verificationToken: generateId(16),
+    users: createUsers(seed),
+    channels: new ChannelStore(seed.channels),
+    usergroups: createUsergroups(seed),
+    messages: new MessageStore(timestamps, onChange),
+    views: new ViewStore(timestamps, onChange),
+    files: new UploadedFileStore(now),
+    /** Each trigger ID allows opening one modal, and maps to the ID of the user who will see it. */
+    triggers: new ExpiringTokens<string>(now, {
       ...LIMITS.trigger,
-      refusals: {
+      errorCodes: {
         unknown: 'invalid_trigger_id',
         used: 'exchanged_trigger_id',
         expired: 'expired_trigger_id',
       },
     }),
-    responseUrls: new Passes<ResponseTarget>(now, {
+    responseUrls: new ExpiringTokens<ResponseUrlTarget>(now, {
       ...LIMITS.responseUrl,
-      refusals: { unknown: 'no_such_url', used: 'used_url', expired: 'expired_url' },
+      errorCodes: { unknown: 'no_such_url', used: 'used_url', expired: 'expired_url' },
     }),
-    sockets: new Sockets({
+    sockets: new SocketModeServer({
       appId: seed.bot.appId,
       ackMs,
       now,
-      changed: tell,
-      acked: (payload) => log.addAck(payload),
+      onConnectionChange: onChange,
+      onAck: (payload) => log.addAck(payload),
     }),
-    faults: new Faults(),
+    faults: new SlackFaultQueue(),
   };
 }

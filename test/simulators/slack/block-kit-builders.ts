@@ -10,11 +10,11 @@ export const option = (value: string | number): JsonObject => ({
   text: plain(`${value}`),
   value: `${value}`,
 });
-export const button = (more: JsonObject = {}): JsonObject => ({
+export const button = (overrides: JsonObject = {}): JsonObject => ({
   type: 'button',
   action_id: 'go',
   text: plain('Go'),
-  ...more,
+  ...overrides,
 });
 export const actions = (...elements: JsonObject[]): JsonObject => ({
   type: 'actions',
@@ -26,24 +26,24 @@ export const choices = (type: string, count = 2): JsonObject => ({
   action_id: 'a',
   options: many(count, option),
 });
-export const textInput = (more: JsonObject = {}): JsonObject => ({
+export const textInput = (overrides: JsonObject = {}): JsonObject => ({
   type: 'plain_text_input',
   action_id: 'a',
-  ...more,
+  ...overrides,
 });
-/** An input block whose label is its block_id. */
-export const input = (id: string, element: JsonObject, more: JsonObject = {}): JsonObject => ({
+/** Builds an optional input block that uses its block ID as its label. */
+export const input = (id: string, element: JsonObject, overrides: JsonObject = {}): JsonObject => ({
   type: 'input',
   block_id: id,
   optional: true,
   label: plain(id),
   element,
-  ...more,
+  ...overrides,
 });
-export const modal = (more: JsonObject = {}): JsonObject => ({
+export const modal = (overrides: JsonObject = {}): JsonObject => ({
   type: 'modal',
   title: plain('One'),
   submit: plain('Send'),
   blocks: [actions(button())],
-  ...more,
+  ...overrides,
 });

@@ -1,4 +1,7 @@
-/** What Slack would refuse of a message or a modal is refused here, too: the texts of the bot are tried against it. */
+/**
+ * The simulator must enforce Slack's Block Kit limits, because other tests rely on it to check the bot's
+ * UI.
+ */
 import { afterAll, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
 import {
@@ -13,77 +16,88 @@ import {
   plain,
   textInput,
 } from './block-kit-builders.ts';
-import { startTrial } from './trial.ts';
+import { startSlackHarness } from './trial.ts';
 
-const trial = await startTrial();
-afterAll(() => trial.stop());
+const harness = await startSlackHarness();
+afterAll(() => harness.stop());
 
-/** Two UTF-16 units each: Slack counts code points. */
-const long = (length: number): string => '🚢'.repeat(length);
+/** Each emoji is two UTF-16 units, which verifies that lengths are counted in code points. */
+const createText = (length: number): string => '🚢'.repeat(length);
 const section = (accessory: JsonObject): JsonObject => ({ type: 'section', text: plain('x'), accessory });
-const box = (text: string, value: string): JsonObject =>
+const checkbox = (text: string, value: string): JsonObject =>
   actions({ type: 'checkboxes', options: [{ text: plain(text), value }] });
 
 function post(...blocks: Json[]): Promise<JsonObject> {
-  return trial.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
+  return harness.call('chat.postMessage', { channel: 'C0ONCALL', text: 'x', blocks });
 }
 
-const refusedAt = (place: string) => ({
+const invalidBlocksError = (pointer: string) => ({
   error: 'invalid_blocks',
-  errors: expect.arrayContaining([expect.stringContaining(`[json-pointer:/blocks${place}]`)]),
+  errors: expect.arrayContaining([expect.stringContaining(`[json-pointer:/blocks${pointer}]`)]),
 });
 
-it.each<readonly [what: string, make: (size: number) => Json, most: number, at: string]>([
-  ['section', (n) => ({ type: 'section', text: mrkdwn(long(n)) }), 3000, '/text/text'],
-  ['button', (n) => actions(button({ text: plain(long(n)) })), 75, '/elements/0/text/text'],
-  ['button value', (n) => actions(button({ value: long(n) })), 2000, '/elements/0/value'],
-  ['action_id', (n) => actions(button({ action_id: long(n) })), 255, '/elements/0/action_id'],
-  ['option', (n) => box(long(n), 'v'), 75, '/elements/0/options/0/text/text'],
-  ['option value', (n) => box('x', long(n)), 150, '/elements/0/options/0/value'],
-  ['context', (n) => ({ type: 'context', elements: many(n, () => mrkdwn('x')) }), 10, '/elements'],
-  ['actions', (n) => actions(...many(n, (index) => button({ action_id: `${index}` }))), 25, '/elements'],
-  ['checkboxes', (n) => actions(choices('checkboxes', n)), 10, '/elements/0/options'],
-  ['overflow', (n) => section(choices('overflow', n)), 5, '/accessory/options'],
-  ['select', (n) => actions(choices('static_select', n)), 100, '/elements/0/options'],
-])('%s: what fits, and one more', async (_what, make, most, at) => {
-  expect(await post(make(most))).toMatchObject({ ok: true });
-  expect(await post(make(most + 1))).toMatchObject(refusedAt(`/0${at}`));
+it.each<readonly [name: string, build: (size: number) => Json, limit: number, pointer: string]>([
+  ['section text', (n) => ({ type: 'section', text: mrkdwn(createText(n)) }), 3000, '/text/text'],
+  ['button text', (n) => actions(button({ text: plain(createText(n)) })), 75, '/elements/0/text/text'],
+  ['a button value', (n) => actions(button({ value: createText(n) })), 2000, '/elements/0/value'],
+  ['an action_id', (n) => actions(button({ action_id: createText(n) })), 255, '/elements/0/action_id'],
+  ['option text', (n) => checkbox(createText(n), 'v'), 75, '/elements/0/options/0/text/text'],
+  ['an option value', (n) => checkbox('x', createText(n)), 150, '/elements/0/options/0/value'],
+  ['a context block', (n) => ({ type: 'context', elements: many(n, () => mrkdwn('x')) }), 10, '/elements'],
+  [
+    'an actions block',
+    (n) => actions(...many(n, (index) => button({ action_id: `${index}` }))),
+    25,
+    '/elements',
+  ],
+  ['a checkbox group', (n) => actions(choices('checkboxes', n)), 10, '/elements/0/options'],
+  ['an overflow menu', (n) => section(choices('overflow', n)), 5, '/accessory/options'],
+  ['a select menu', (n) => actions(choices('static_select', n)), 100, '/elements/0/options'],
+])('accepts %s at its size limit and rejects it above the limit', async (_name, build, limit, pointer) => {
+  expect(await post(build(limit))).toMatchObject({ ok: true });
+  expect(await post(build(limit + 1))).toMatchObject(invalidBlocksError(`/0${pointer}`));
 });
 
-it('a message has 50 blocks, a modal 100', async () => {
+it('allows at most 50 blocks in a message and 100 in a modal', async () => {
   const dividers = (count: number): JsonObject[] => many(count, () => ({ type: 'divider' }));
   expect(await post(...dividers(50))).toMatchObject({ ok: true });
-  expect(await post(...dividers(51))).toMatchObject(refusedAt(''));
-  expect(await trial.open(modal({ blocks: dividers(100) }))).toMatchObject({ ok: true });
-  expect(await trial.open(modal({ blocks: dividers(101) }))).toMatchObject({ error: 'invalid_arguments' });
+  expect(await post(...dividers(51))).toMatchObject(invalidBlocksError(''));
+  expect(await harness.openModal(modal({ blocks: dividers(100) }))).toMatchObject({ ok: true });
+  expect(await harness.openModal(modal({ blocks: dividers(101) }))).toMatchObject({
+    error: 'invalid_arguments',
+  });
 });
 
-const notOffered = { ...choices('checkboxes'), initial_options: [option('other')] };
+const unknownInitialOption = { ...choices('checkboxes'), initial_options: [option('other')] };
 it.each<readonly [string, Json, string]>([
-  ['an empty text', { type: 'section', text: plain('') }, '/text/text'],
-  ['an unknown field', { type: 'divider', colour: 'red' }, ''],
-  ['a multi-select among buttons', actions(choices('multi_static_select')), '/elements/0/type'],
-  ['an initial option that is not offered', actions(notOffered), '/elements/0/initial_options'],
-  ['an action_id twice in a block', actions(button(), button()), '/elements/1/action_id'],
-])('refuses %s', async (_what, block, at) => {
-  expect(await post(block)).toMatchObject(refusedAt(`/0${at}`));
+  ['empty text', { type: 'section', text: plain('') }, '/text/text'],
+  ['an unknown field', { type: 'divider', color: 'red' }, ''],
+  ['a multi-select in an actions block', actions(choices('multi_static_select')), '/elements/0/type'],
+  [
+    'an initial option that is not among the options',
+    actions(unknownInitialOption),
+    '/elements/0/initial_options',
+  ],
+  ['a duplicate action_id in a block', actions(button(), button()), '/elements/1/action_id'],
+])('rejects a message with %s', async (_name, block, pointer) => {
+  expect(await post(block)).toMatchObject(invalidBlocksError(`/0${pointer}`));
 });
 
 it.each<readonly [string, JsonObject, string]>([
-  ['a long title', { title: plain(long(25)) }, 'invalid_arguments'],
-  ['a long button', { submit: plain(long(25)) }, 'invalid_arguments'],
-  ['much metadata', { private_metadata: long(3_001) }, 'invalid_arguments'],
-  ['a block_id twice', { blocks: [actions(button()), actions(button())] }, 'invalid_arguments'],
+  ['an overlong title', { title: plain(createText(25)) }, 'invalid_arguments'],
+  ['an overlong submit label', { submit: plain(createText(25)) }, 'invalid_arguments'],
+  ['oversized private_metadata', { private_metadata: createText(3_001) }, 'invalid_arguments'],
+  ['a duplicate block_id', { blocks: [actions(button()), actions(button())] }, 'invalid_arguments'],
   [
-    'more than 250 kB',
+    'more than 250 kB of JSON',
     { blocks: many(95, () => ({ type: 'section', text: mrkdwn('x'.repeat(2_700)) })) },
     'view_too_large',
   ],
-])('a modal is refused with %s', async (_what, more, error) => {
-  expect(await trial.open(modal(more))).toMatchObject({ error });
+])('rejects a modal with %s', async (_name, overrides, error) => {
+  expect(await harness.openModal(modal(overrides))).toMatchObject({ error });
 });
 
-it('a modal with fields has a submit button', async () => {
-  const { submit: _none, ...unsent } = modal({ blocks: [input('i', textInput())] });
-  expect(await trial.open(unsent)).toMatchObject({ error: 'invalid_arguments' });
+it('rejects a modal that has input blocks but no submit button', async () => {
+  const { submit: _submit, ...view } = modal({ blocks: [input('i', textInput())] });
+  expect(await harness.openModal(view)).toMatchObject({ error: 'invalid_arguments' });
 });

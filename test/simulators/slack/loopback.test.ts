@@ -1,32 +1,32 @@
-/** The server is for this machine and its own page only. */
+/** The simulator accepts requests only from this machine and from its own page. */
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { startTrial } from './trial.ts';
+import { startSlackHarness } from './trial.ts';
 
-const folder = await mkdtemp(join(tmpdir(), 'local-slack-page-'));
-const pageDir = join(folder, 'page');
+const tempDir = await mkdtemp(join(tmpdir(), 'slack-simulator-page-'));
+const pageDir = join(tempDir, 'page');
 await mkdir(pageDir);
 await writeFile(join(pageDir, 'index.html'), '<!doctype html>');
-await writeFile(join(folder, 'secret.js'), 'secret');
-const trial = await startTrial({ pageDir });
+await writeFile(join(tempDir, 'secret.js'), 'secret');
+const harness = await startSlackHarness({ pageDir });
 afterAll(async () => {
-  await trial.stop();
-  await rm(folder, { recursive: true });
+  await harness.stop();
+  await rm(tempDir, { recursive: true });
 });
 
-/** Sends exactly this path and these headers; `PORT` stands for the port. */
-async function ask(method: string, path: string, headers: Readonly<Record<string, string>>) {
-  const { port } = new URL(trial.slack.url);
-  const given = Object.entries(headers).map(([name, value]) => [name, value.replace('PORT', port)]);
-  const sent = request({ host: '127.0.0.1', port, path, method, headers: Object.fromEntries(given) });
-  sent.end();
-  const [answer] = await once(sent, 'response');
-  answer.resume();
-  return { status: answer.statusCode, headers: answer.headers };
+/** Sends the path and headers without normalizing them. `PORT` in a header is replaced with the real port. */
+async function sendRequest(method: string, path: string, headers: Readonly<Record<string, string>>) {
+  const { port } = new URL(harness.slack.url);
+  const entries = Object.entries(headers).map(([name, value]) => [name, value.replace('PORT', port)]);
+  const outgoing = request({ host: '127.0.0.1', port, path, method, headers: Object.fromEntries(entries) });
+  outgoing.end();
+  const [response] = await once(outgoing, 'response');
+  response.resume();
+  return { status: response.statusCode, headers: response.headers };
 }
 
 it.each<readonly [string, string, Readonly<Record<string, string>>, number]>([
@@ -38,12 +38,12 @@ it.each<readonly [string, string, Readonly<Record<string, string>>, number]>([
   ['POST', '/api/auth.test', { host: 'evil.test' }, 403],
   ['GET', '/../secret.js', {}, 404],
   ['GET', '/%2fetc%2fpasswd', {}, 404],
-])('%s %s %o: %i', async (method, path, headers, status) => {
-  expect((await ask(method, path, headers)).status).toBe(status);
+])('responds to %s %s with headers %o with status %i', async (method, path, headers, status) => {
+  expect((await sendRequest(method, path, headers)).status).toBe(status);
 });
 
-it('the page loads scripts, styles and fonts from here only', async () => {
-  const { headers } = await ask('GET', '/', {});
+it('serves the page with a policy that allows only same-origin scripts and styles', async () => {
+  const { headers } = await sendRequest('GET', '/', {});
   expect(headers['content-security-policy']).toMatch(
     /^default-src 'none'; script-src 'self'; style-src 'self'/,
   );

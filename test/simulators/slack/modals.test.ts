@@ -1,78 +1,98 @@
 import { afterAll, expect, it } from 'vitest';
 import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
 import { actions, button, input, modal, plain, textInput } from './block-kit-builders.ts';
-import { startTrial } from './trial.ts';
+import { startSlackHarness } from './trial.ts';
 
 let now = Date.now();
-const trial = await startTrial({ now: () => now });
-afterAll(() => trial.stop());
+const harness = await startSlackHarness({ now: () => now });
+afterAll(() => harness.stop());
 
-async function titles(): Promise<string[]> {
-  return (await trial.ada.workspace()).views.map(({ title }) => title);
+async function listModalTitles(): Promise<string[]> {
+  return (await harness.ada.workspace()).views.map(({ title }) => title);
 }
 
-it('a trigger opens one modal, within three seconds', async () => {
-  const args = { trigger_id: await trial.trigger(), view: modal() };
-  expect(await trial.call('views.open', args)).toMatchObject({ ok: true });
-  expect(await trial.call('views.open', args)).toMatchObject({ error: 'exchanged_trigger_id' });
-  const late = { trigger_id: await trial.trigger(), view: modal() };
+it('accepts a trigger ID only once and only within three seconds', async () => {
+  const args = { trigger_id: await harness.createTrigger(), view: modal() };
+  expect(await harness.call('views.open', args)).toMatchObject({ ok: true });
+  expect(await harness.call('views.open', args)).toMatchObject({ error: 'exchanged_trigger_id' });
+  const late = { trigger_id: await harness.createTrigger(), view: modal() };
   now += 3_001;
-  expect(await trial.call('views.open', late)).toMatchObject({ error: 'expired_trigger_id' });
+  expect(await harness.call('views.open', late)).toMatchObject({ error: 'expired_trigger_id' });
 });
 
-it('an update needs the newest hash, and keeps what was typed where both ids stay', async () => {
-  const blocks = [input('stays', textInput()), input('goes', textInput())];
-  const { view } = await trial.open(modal({ blocks }));
+it('requires the latest hash to update a view, and keeps input whose block and action IDs are unchanged', async () => {
+  const blocks = [input('retained', textInput()), input('removed', textInput())];
+  const { view } = await harness.openModal(modal({ blocks }));
   const { id, hash } = view as JsonObject;
-  const shown = await trial.ada.waitForView();
-  await shown.type('stays', 'a');
-  await shown.type('goes', 'b');
+  const modalView = await harness.ada.waitForView();
+  await modalView.type('retained', 'a');
+  await modalView.type('removed', 'b');
   const next = {
     view_id: id,
     hash,
-    view: modal({ blocks: [input('stays', textInput()), input('new', textInput())] }),
+    view: modal({ blocks: [input('retained', textInput()), input('new', textInput())] }),
   };
-  expect(await trial.call('views.update', next)).toMatchObject({ ok: true });
-  expect(await trial.call('views.update', next)).toMatchObject({ error: 'hash_conflict' });
-  await shown.refresh();
-  expect(shown.values).toMatchObject({ stays: { a: { value: 'a' } }, new: { a: { value: null } } });
+  expect(await harness.call('views.update', next)).toMatchObject({ ok: true });
+  expect(await harness.call('views.update', next)).toMatchObject({ error: 'hash_conflict' });
+  await modalView.refresh();
+  expect(modalView.values).toMatchObject({ retained: { a: { value: 'a' } }, new: { a: { value: null } } });
 });
 
 it.each<readonly [string, JsonObject, string, string | undefined]>([
   ['an empty required field', { optional: false }, '', 'Please complete this required field.'],
-  ['a short text', { element: textInput({ min_length: 3 }) }, 'é🚢', 'Please enter at least 3 characters.'],
-  ['a long text', { element: textInput({ max_length: 2 }) }, 'abc', 'Please enter at most 2 characters.'],
-])('%s is judged before the bot hears of it', async (_what, more, typed, error) => {
-  await trial.open(modal({ blocks: [{ ...input('text', textInput()), ...more }] }));
-  const view = await trial.ada.waitForView();
+  [
+    'text below min_length',
+    { element: textInput({ min_length: 3 }) },
+    'é🚢',
+    'Please enter at least 3 characters.',
+  ],
+  [
+    'text above max_length',
+    { element: textInput({ max_length: 2 }) },
+    'abc',
+    'Please enter at most 2 characters.',
+  ],
+])('rejects %s without sending the submission to the bot', async (_name, overrides, typed, error) => {
+  await harness.openModal(modal({ blocks: [{ ...input('text', textInput()), ...overrides }] }));
+  const view = await harness.ada.waitForView();
   await view.type('text', typed);
-  const heard = trial.bot.envelopes.length;
+  const countBefore = harness.bot.envelopes.length;
   expect((await view.submit()).errors).toEqual(error === undefined ? undefined : { text: error });
-  expect(trial.bot.envelopes.length - heard).toBe(error === undefined ? 1 : 0);
+  expect(harness.bot.envelopes.length - countBefore).toBe(error === undefined ? 1 : 0);
 });
 
 it.each<readonly [string, JsonObject, object, string[]]>([
-  ['an update', { response_action: 'update', view: modal({ title: plain('Two') }) }, { ok: true }, ['Two']],
   [
-    'errors',
+    'a view update',
+    { response_action: 'update', view: modal({ title: plain('Two') }) },
+    { ok: true },
+    ['Two'],
+  ],
+  [
+    'field errors',
     { response_action: 'errors', errors: { text: 'No.' } },
     { ok: true, errors: { text: 'No.' } },
     ['One'],
   ],
-  ['errors beside fields', { response_action: 'errors', errors: { row: 'No.' } }, { ok: false }, ['One']],
-])('a submission that is acknowledged with %s', async (_what, ack, outcome, shown) => {
-  await trial.open(modal({ blocks: [input('text', textInput()), actions(button())] }));
-  const view = await trial.ada.waitForView();
-  trial.bot.answer = ack;
-  expect(await view.submit()).toMatchObject(outcome);
-  trial.bot.answer = {};
-  expect(await titles()).toEqual(shown);
+  [
+    'errors for a block that is not an input',
+    { response_action: 'errors', errors: { row: 'No.' } },
+    { ok: false },
+    ['One'],
+  ],
+])('handles a submission that the bot acknowledges with %s', async (_name, ack, result, titles) => {
+  await harness.openModal(modal({ blocks: [input('text', textInput()), actions(button())] }));
+  const view = await harness.ada.waitForView();
+  harness.bot.ackPayload = ack;
+  expect(await view.submit()).toMatchObject(result);
+  harness.bot.ackPayload = {};
+  expect(await listModalTitles()).toEqual(titles);
 });
 
-it('the bot hears of a closed modal where it asked for that', async () => {
-  const { ada, bot } = trial;
+it('sends view_closed only if the modal sets notify_on_close', async () => {
+  const { ada, bot } = harness;
   for (const notify of [false, true]) {
-    await trial.open({ ...modal(), notify_on_close: notify });
+    await harness.openModal({ ...modal(), notify_on_close: notify });
     await (await ada.waitForView()).close();
     expect(bot.envelopes.some(({ payload }) => payload.type === 'view_closed')).toBe(notify);
   }

@@ -1,37 +1,37 @@
-/** What the bot is told, in the shapes that were recorded from the real Slack. */
+/** The payloads that the bot receives must match those recorded from the real Slack. */
 import { afterAll, expect, it } from 'vitest';
 import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
 import { actions, button, choices, input, modal, option, plain, textInput } from './block-kit-builders.ts';
-import { startTrial } from './trial.ts';
+import { startSlackHarness } from './trial.ts';
 
-const trial = await startTrial();
-afterAll(() => trial.stop());
+const harness = await startSlackHarness();
+afterAll(() => harness.stop());
 
 const ADA = { id: 'U0ADA', username: 'ada', name: 'ada', team_id: 'T0LOCAL' };
 const CARD = [actions(button({ value: 'MO-1' }), choices('overflow'))];
 
-it('a click in an ephemeral message has no message', async () => {
+it('omits the message from the payload of a click in an ephemeral message', async () => {
   const card = { channel: 'C0ONCALL', user: 'U0ADA', text: 'card', blocks: CARD };
-  await trial.call('chat.postEphemeral', card);
-  await trial.ada.clickButton(await trial.ada.waitForMessage('C0ONCALL', /Go/), 'Go');
-  const click = await trial.bot.payload('block_actions');
+  await harness.call('chat.postEphemeral', card);
+  await harness.ada.clickButton(await harness.ada.waitForMessage('C0ONCALL', /Go/), 'Go');
+  const click = await harness.bot.waitForPayload('block_actions');
   expect(click).toMatchObject({ container: { is_ephemeral: true }, channel: { id: 'C0ONCALL' } });
   expect(click).not.toHaveProperty('message');
 });
 
-it('a click in the App Home has neither channel nor response_url', async () => {
-  await trial.ada.openApp();
-  const opened = await trial.bot.payload('event_callback');
+it('omits the channel and response_url from the payload of a click in the App Home', async () => {
+  await harness.ada.openApp();
+  const opened = await harness.bot.waitForPayload('event_callback');
   expect(opened).toMatchObject({ event: { type: 'app_home_opened', user: 'U0ADA', tab: 'home' } });
   expect(opened.event).not.toHaveProperty('view');
-  await trial.call('views.publish', { user_id: 'U0ADA', view: { type: 'home', blocks: CARD } });
-  await (await trial.ada.openHome()).click('Go');
-  const click = await trial.bot.payload('block_actions');
+  await harness.call('views.publish', { user_id: 'U0ADA', view: { type: 'home', blocks: CARD } });
+  await (await harness.ada.openHome()).click('Go');
+  const click = await harness.bot.waitForPayload('block_actions');
   expect(click).toMatchObject({ user: ADA, container: { type: 'view' }, view: { type: 'home' } });
   for (const absent of ['channel', 'message', 'response_url']) expect(click).not.toHaveProperty(absent);
 });
 
-it('a submission has every field: an empty text is null, empty checkboxes are []', async () => {
+it('includes every field in a submission, with null or [] for empty ones', async () => {
   const blocks: JsonObject[] = [
     input('text', textInput()),
     input('boxes', choices('checkboxes')),
@@ -39,10 +39,10 @@ it('a submission has every field: an empty text is null, empty checkboxes are []
     input('start', { type: 'datetimepicker', action_id: 'a' }),
     input('menu', { ...choices('static_select'), initial_option: option(1) }),
   ];
-  await trial.open(modal({ blocks, callback_id: 'form', private_metadata: 'MO-1' }));
-  await (await trial.ada.waitForView()).submit();
-  const submission = await trial.bot.payload('view_submission');
-  const chosen = { text: { ...plain('1'), emoji: true }, value: '1' };
+  await harness.openModal(modal({ blocks, callback_id: 'form', private_metadata: 'MO-1' }));
+  await (await harness.ada.waitForView()).submit();
+  const submission = await harness.bot.waitForPayload('view_submission');
+  const selected = { text: { ...plain('1'), emoji: true }, value: '1' };
   expect(submission).toMatchObject({
     user: ADA,
     response_urls: [],
@@ -53,13 +53,13 @@ it('a submission has every field: an empty text is null, empty checkboxes are []
     boxes: { a: { type: 'checkboxes', selected_options: [] } },
     people: { a: { type: 'multi_users_select', selected_users: [] } },
     start: { a: { type: 'datetimepicker', selected_date_time: null } },
-    menu: { a: { type: 'static_select', selected_option: chosen } },
+    menu: { a: { type: 'static_select', selected_option: selected } },
   });
 });
 
-it('a person sees that the bot is late, or not there', async () => {
-  const { ada, bot, stop } = await startTrial({ ackMs: 300 });
-  bot.answer = undefined;
+it('reports an error to the user when the bot times out or is disconnected', async () => {
+  const { ada, bot, stop } = await startSlackHarness({ ackMs: 300 });
+  bot.ackPayload = undefined;
   expect(await ada.command('/moveout')).toEqual({ ok: false, error: 'operation_timeout' });
   await bot.close();
   expect(await ada.command('/moveout')).toEqual({ ok: false, error: 'dispatch_failed' });

@@ -1,11 +1,11 @@
-/** What the Web API refuses, by Slack's names. */
+/** The Web API must reject invalid calls with the same error codes as Slack. */
 import { afterAll, expect, it } from 'vitest';
-import { startLocalSlack } from '../../../src/simulators/slack/local-slack.ts';
+import { startSlackSimulator } from '../../../src/simulators/slack/local-slack.ts';
 import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
 import { exampleWorkspace } from '../../../src/simulators/slack/workspace-seed.ts';
-import { callApi, MANIFEST, startTrial } from './trial.ts';
+import { callApi, MANIFEST, startSlackHarness } from './trial.ts';
 
-const workspace = {
+const seed = {
   ...exampleWorkspace,
   channels: [
     ...exampleWorkspace.channels,
@@ -14,14 +14,14 @@ const workspace = {
   ],
 } as const;
 
-const trial = await startTrial({ workspace });
-afterAll(() => trial.stop());
+const harness = await startSlackHarness({ seed });
+afterAll(() => harness.stop());
 
 const ONCALL = { channel: 'C0ONCALL' };
-/** Timestamps of a message of the bot and of one of Ada. */
-const ours = String((await trial.call('chat.postMessage', { ...ONCALL, text: 'ours' })).ts);
-await trial.ada.post('C0ONCALL', 'theirs');
-const theirs = (await trial.ada.waitForMessage('C0ONCALL', /^theirs$/)).ts;
+/** The timestamps of a message from the bot and of one from Ada. */
+const botMessageTs = String((await harness.call('chat.postMessage', { ...ONCALL, text: 'from the bot' })).ts);
+await harness.ada.post('C0ONCALL', 'from Ada');
+const userMessageTs = (await harness.ada.waitForMessage('C0ONCALL', /^from Ada$/)).ts;
 
 it.each<readonly [method: string, args: JsonObject, error: string]>([
   ['chat.postMessage', { channel: 'G0SECRET', text: 'x' }, 'channel_not_found'],
@@ -29,27 +29,27 @@ it.each<readonly [method: string, args: JsonObject, error: string]>([
   ['chat.postMessage', { channel: 'C0OLD', text: 'x' }, 'is_archived'],
   ['chat.postMessage', { ...ONCALL, text: 'x', thread_ts: '1.000001' }, 'thread_not_found'],
   ['chat.update', { ...ONCALL, ts: '1.000001', text: 'x' }, 'message_not_found'],
-  ['chat.update', { ...ONCALL, ts: 'THEIRS', text: 'x' }, 'cant_update_message'],
-  ['chat.update', { ...ONCALL, ts: 'OURS', text: 'x'.repeat(4_001) }, 'msg_too_long'],
+  ['chat.update', { ...ONCALL, ts: 'USER_MESSAGE_TS', text: 'x' }, 'cant_update_message'],
+  ['chat.update', { ...ONCALL, ts: 'BOT_MESSAGE_TS', text: 'x'.repeat(4_001) }, 'msg_too_long'],
   ['conversations.open', { users: 'U0GONE' }, 'user_disabled'],
   ['users.info', { user: 'U0NOBODY' }, 'user_not_found'],
   ['usergroups.users.list', { usergroup: 'S0OLD' }, 'no_such_subteam'],
-])('%s %o: %s', async (method, args, error) => {
-  const given = JSON.parse(
-    JSON.stringify(args).replace('OURS', ours).replace('THEIRS', theirs),
+])('rejects %s %o with %s', async (method, args, error) => {
+  const resolved = JSON.parse(
+    JSON.stringify(args).replace('BOT_MESSAGE_TS', botMessageTs).replace('USER_MESSAGE_TS', userMessageTs),
   ) as JsonObject;
-  expect(await trial.call(method, given)).toMatchObject({ ok: false, error });
-  expect((await trial.controls.calls()).at(-1)).toMatchObject({ method, ok: false, error, args: given });
+  expect(await harness.call(method, resolved)).toMatchObject({ ok: false, error });
+  expect((await harness.controls.calls()).at(-1)).toMatchObject({ method, ok: false, error, args: resolved });
 });
 
 it.each([
   ['auth.test', 'xoxb-wrong', 'invalid_auth'],
   ['apps.connections.open', 'bot', 'not_allowed_token_type'],
   ['chat.postMessage', 'app', 'not_allowed_token_type'],
-])('%s with the token %s: %s', async (method, token, error) => {
-  const { slack } = trial;
-  const given = { bot: slack.botToken, app: slack.appToken }[token] ?? token;
-  expect(await callApi(slack, method, {}, given)).toEqual({ ok: false, error });
+])('rejects %s using the %s token with %s', async (method, token, error) => {
+  const { slack } = harness;
+  const resolved = { bot: slack.botToken, app: slack.appToken }[token] ?? token;
+  expect(await callApi(slack, method, {}, resolved)).toEqual({ ok: false, error });
 });
 
 it.each<readonly [method: string, args: JsonObject, needed: string]>([
@@ -60,9 +60,9 @@ it.each<readonly [method: string, args: JsonObject, needed: string]>([
   ['conversations.members', { channel: 'G0DBA' }, 'groups:read'],
   ['conversations.open', { users: 'U0ADA' }, 'im:write'],
   ['files.getUploadURLExternal', { filename: 'a', length: 1 }, 'files:write'],
-])('%s %o needs %s', async (method, args, needed) => {
-  const poor = await startLocalSlack({ manifest: MANIFEST.replace(`      - ${needed}\n`, '') });
-  const answer = await callApi(poor, method, args);
-  await poor.stop();
-  expect(answer).toMatchObject({ ok: false, error: 'missing_scope', needed });
+])('rejects %s %o without the %s scope', async (method, args, needed) => {
+  const unscoped = await startSlackSimulator({ manifest: MANIFEST.replace(`      - ${needed}\n`, '') });
+  const response = await callApi(unscoped, method, args);
+  await unscoped.stop();
+  expect(response).toMatchObject({ ok: false, error: 'missing_scope', needed });
 });

@@ -1,11 +1,11 @@
-/** A local Slack with a bot of one socket, without any framework, and the people who try it. */
+/** A test harness: a Slack simulator, a minimal Socket Mode client that stands in for the bot, and a user. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { WebSocket } from 'ws';
 import {
-  type LocalSlack,
-  type LocalSlackOptions,
-  startLocalSlack,
+  type SlackSimulator,
+  type SlackSimulatorOptions,
+  startSlackSimulator,
 } from '../../../src/simulators/slack/local-slack.ts';
 import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
 import { LocalControls } from '../../support/local-controls.ts';
@@ -14,40 +14,40 @@ import { waitUntil } from '../../support/wait-until.ts';
 
 export const MANIFEST = readFileSync('manifest.yml', 'utf8');
 
-interface Envelope {
+interface ReceivedEnvelope {
   readonly envelope_id: string;
   readonly type: string;
   readonly payload: JsonObject;
   readonly accepts_response_payload: boolean;
 }
 
-export class RawBot {
+export class RawSocketClient {
   readonly socket: WebSocket;
-  readonly heard: JsonObject[] = [];
-  readonly envelopes: Envelope[] = [];
-  /** The payload of the next acks; `undefined` for none at all. */
-  answer: JsonObject | undefined = {};
+  readonly messages: JsonObject[] = [];
+  readonly envelopes: ReceivedEnvelope[] = [];
+  /** The payload to acknowledge envelopes with. If `undefined`, envelopes are not acknowledged. */
+  ackPayload: JsonObject | undefined = {};
 
   constructor(url: string) {
     this.socket = new WebSocket(url);
     this.socket.on('error', () => undefined);
-    this.socket.on('message', (data) => this.#hear(JSON.parse(String(data)) as JsonObject));
+    this.socket.on('message', (data) => this.#handleMessage(JSON.parse(String(data)) as JsonObject));
   }
 
-  static async connect(slack: LocalSlack): Promise<RawBot> {
+  static async connect(slack: SlackSimulator): Promise<RawSocketClient> {
     const { url } = await callApi(slack, 'apps.connections.open', {}, slack.appToken);
-    const bot = new RawBot(String(url));
+    const bot = new RawSocketClient(String(url));
     await waitUntil(
-      () => bot.heard[0],
-      () => 'Slack said no hello.',
+      () => bot.messages[0],
+      () => 'The simulator did not send a hello message.',
     );
     return bot;
   }
 
-  /** The newest payload of a type, or of any. */
-  async payload(type?: string): Promise<JsonObject> {
+  /** Waits for a payload, optionally of the given type, and returns the latest one. */
+  async waitForPayload(type?: string): Promise<JsonObject> {
     const find = () => this.envelopes.findLast(({ payload }) => type === undefined || payload.type === type);
-    const envelope = await waitUntil(find, () => `The bot has heard no ${type ?? 'payload'}.`);
+    const envelope = await waitUntil(find, () => `The bot received no ${type ?? 'payload'}.`);
     return envelope.payload;
   }
 
@@ -58,17 +58,17 @@ export class RawBot {
     await closed;
   }
 
-  #hear(message: JsonObject): void {
-    this.heard.push(message);
+  #handleMessage(message: JsonObject): void {
+    this.messages.push(message);
     if (typeof message.envelope_id !== 'string') return;
-    this.envelopes.push(message as unknown as Envelope);
-    if (this.answer === undefined) return;
-    this.socket.send(JSON.stringify({ envelope_id: message.envelope_id, payload: this.answer }));
+    this.envelopes.push(message as unknown as ReceivedEnvelope);
+    if (this.ackPayload === undefined) return;
+    this.socket.send(JSON.stringify({ envelope_id: message.envelope_id, payload: this.ackPayload }));
   }
 }
 
 export async function callApi(
-  slack: LocalSlack,
+  slack: SlackSimulator,
   method: string,
   args: JsonObject = {},
   token = slack.botToken,
@@ -79,27 +79,27 @@ export async function callApi(
   return (await response.json()) as JsonObject;
 }
 
-export type Trial = Awaited<ReturnType<typeof startTrial>>;
+export type SlackSimulatorHarness = Awaited<ReturnType<typeof startSlackHarness>>;
 
-export async function startTrial(options: Partial<LocalSlackOptions> = {}) {
-  const slack = await startLocalSlack({ manifest: MANIFEST, ...options });
-  const bot = await RawBot.connect(slack);
+export async function startSlackHarness(options: Partial<SlackSimulatorOptions> = {}) {
+  const slack = await startSlackSimulator({ manifest: MANIFEST, ...options });
+  const bot = await RawSocketClient.connect(slack);
   const ada = new Person(slack.url, 'U0ADA');
   const call = (method: string, args?: JsonObject): Promise<JsonObject> => callApi(slack, method, args);
-  /** A trigger id is good for one modal. */
-  const trigger = async (): Promise<string> => {
+  /** Obtains a fresh trigger ID, which can open one modal. */
+  const createTrigger = async (): Promise<string> => {
     await ada.command('/moveout');
-    return String((await bot.payload()).trigger_id);
+    return String((await bot.waitForPayload()).trigger_id);
   };
   return {
     slack,
     bot,
     ada,
     call,
-    trigger,
+    createTrigger,
     controls: new LocalControls(slack.url),
-    async open(view: JsonObject): Promise<JsonObject> {
-      return call('views.open', { trigger_id: await trigger(), view });
+    async openModal(view: JsonObject): Promise<JsonObject> {
+      return call('views.open', { trigger_id: await createTrigger(), view });
     },
     async stop(): Promise<void> {
       await bot.close();

@@ -1,79 +1,82 @@
-/** The blocks that Moveout uses, and views. */
+/** Schemas for views and for the block types that Moveout uses. */
 import { z } from 'zod';
 import { LIMITS } from '../limits.ts';
-import { objectsOf } from '../page/json.ts';
+import { filterObjects } from '../page/json.ts';
 import type { JsonObject } from '../page/protocol.ts';
-import { elementsOf } from '../page/state-values.ts';
-import { anyText, elementIn, id, list, plainText, text, typed } from './elements.ts';
+import { listElements } from '../page/state-values.ts';
+import { elementSchema, id, list, plainText, text, textObject, typedObject } from './elements.ts';
 
-function block(type: string, needs: z.ZodRawShape, may: z.ZodRawShape = {}) {
-  return typed(type, needs, { block_id: id, ...may });
+function blockSchema(type: string, required: z.ZodRawShape, optional: z.ZodRawShape = {}) {
+  return typedObject(type, required, { block_id: id, ...optional });
 }
 
-const section = block(
+const section = blockSchema(
   'section',
   {},
   {
-    text: anyText(LIMITS.section.text),
-    fields: list(anyText(LIMITS.section.fieldText), LIMITS.section.fields),
-    accessory: elementIn('accessory'),
+    text: textObject(LIMITS.section.text),
+    fields: list(textObject(LIMITS.section.fieldText), LIMITS.section.fields),
+    accessory: elementSchema('accessory'),
     expand: z.boolean(),
   },
-).refine((given: JsonObject) => given.text ?? given.fields, 'missing required field: text');
+).refine((block: JsonObject) => block.text ?? block.fields, 'missing required field: text');
 
 const anyBlock = z.discriminatedUnion('type', [
   section,
-  block('header', { text: plainText(LIMITS.header) }),
-  block('divider', {}),
-  block('context', { elements: list(anyText(LIMITS.section.text), LIMITS.context) }),
-  block('actions', { elements: list(elementIn('actions'), LIMITS.actions) }),
-  block(
+  blockSchema('header', { text: plainText(LIMITS.header) }),
+  blockSchema('divider', {}),
+  blockSchema('context', { elements: list(textObject(LIMITS.section.text), LIMITS.context) }),
+  blockSchema('actions', { elements: list(elementSchema('actions'), LIMITS.actions) }),
+  blockSchema(
     'input',
-    { label: plainText(LIMITS.input.label), element: elementIn('input') },
+    { label: plainText(LIMITS.input.label), element: elementSchema('input') },
     { hint: plainText(LIMITS.input.hint), optional: z.boolean(), dispatch_action: z.boolean() },
   ),
 ]);
 
-export const messageBlocks = list(anyBlock, LIMITS.message.blocks, 0).superRefine(idsDiffer);
-const viewBlocks = list(anyBlock, LIMITS.view.blocks, 0).superRefine(idsDiffer);
+export const messageBlocksSchema = list(anyBlock, LIMITS.message.blocks, 0).superRefine(checkUniqueIds);
+const viewBlocksSchema = list(anyBlock, LIMITS.view.blocks, 0).superRefine(checkUniqueIds);
 
-/** No block_id twice in one list, and no action_id twice in one block. */
-function idsDiffer(given: unknown[], context: z.RefinementCtx): void {
-  const blocks = objectsOf(given as JsonObject[]);
+/** Requires block IDs to be unique within the list, and action IDs to be unique within their block. */
+function checkUniqueIds(items: unknown[], context: z.RefinementCtx): void {
+  const blocks = filterObjects(items as JsonObject[]);
   const seen = new Set<unknown>();
-  const see = (field: string, value: unknown, within: string, path: (string | number)[]): void => {
-    const key = `${within} ${field} ${value}`;
+  const checkId = (field: string, value: unknown, scope: string, path: (string | number)[]): void => {
+    const key = `${scope} ${field} ${value}`;
     if (value !== undefined && seen.has(key))
       context.addIssue({ code: 'custom', path, message: `\`${field}\` "${value}" already exists` });
     seen.add(key);
   };
-  for (const [index, one] of blocks.entries()) {
-    see('block_id', one.block_id, '', [index, 'block_id']);
-    for (const { element, path } of elementsOf(one))
-      see('action_id', element.action_id, `${index}`, [index, ...path.split('/'), 'action_id']);
+  for (const [index, block] of blocks.entries()) {
+    checkId('block_id', block.block_id, '', [index, 'block_id']);
+    for (const { element, path } of listElements(block))
+      checkId('action_id', element.action_id, `${index}`, [index, ...path.split('/'), 'action_id']);
   }
 }
 
-const shared = { private_metadata: text(LIMITS.view.privateMetadata, 0), callback_id: text(LIMITS.id, 0) };
+const commonViewFields = {
+  private_metadata: text(LIMITS.view.privateMetadata, 0),
+  callback_id: text(LIMITS.id, 0),
+};
 
-/** What a view of each kind may be. */
-export const VIEWS = {
-  home: typed('home', { blocks: viewBlocks }, shared),
-  modal: typed(
+/** The schema for each view type. */
+export const VIEW_SCHEMAS = {
+  home: typedObject('home', { blocks: viewBlocksSchema }, commonViewFields),
+  modal: typedObject(
     'modal',
-    { title: plainText(LIMITS.view.title), blocks: viewBlocks },
+    { title: plainText(LIMITS.view.title), blocks: viewBlocksSchema },
     {
-      ...shared,
+      ...commonViewFields,
       notify_on_close: z.boolean(),
       submit: plainText(LIMITS.view.button),
       close: plainText(LIMITS.view.button),
     },
-  ).superRefine(submitsItsFields),
+  ).superRefine(checkSubmitButton),
 };
 
-function submitsItsFields(view: JsonObject, context: z.RefinementCtx): void {
+function checkSubmitButton(view: JsonObject, context: z.RefinementCtx): void {
   if (view.submit !== undefined) return;
   const message = 'must define `submit` to use an `input` block in modals';
-  for (const [index, { type }] of objectsOf(view.blocks).entries())
+  for (const [index, { type }] of filterObjects(view.blocks).entries())
     if (type === 'input') context.addIssue({ code: 'custom', path: ['blocks', index, 'input'], message });
 }

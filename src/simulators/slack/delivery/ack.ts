@@ -1,17 +1,17 @@
-import type { ActOutcome, JsonObject } from '../page/protocol.ts';
+import type { JsonObject, UserActionResult } from '../page/protocol.ts';
 
-/** `lost`: no ack in time, or the connection was cut. */
-export type Ack =
-  | { readonly kind: 'acked'; readonly payload: JsonObject; readonly ms: number }
+/** The result of sending an envelope. It is `lost` if the ack timed out or the connection dropped. */
+export type EnvelopeAck =
+  | { readonly kind: 'acked'; readonly payload: JsonObject; readonly latencyMs: number }
   | { readonly kind: 'lost' }
-  | { readonly kind: 'no_bot' };
+  | { readonly kind: 'not-connected' };
 
-/** What a person sees at once after an act that the bot had to acknowledge. */
-export function outcomeOf(ack: Ack): ActOutcome {
+/** Converts the bot's ack, or its absence, to the result that the user sees. */
+export function toActionResult(ack: EnvelopeAck): UserActionResult {
   switch (ack.kind) {
     case 'acked':
-      return { ok: true, ack_ms: ack.ms };
-    case 'no_bot':
+      return { ok: true, ack_ms: ack.latencyMs };
+    case 'not-connected':
       return { ok: false, error: 'dispatch_failed' };
     case 'lost':
       return { ok: false, error: 'operation_timeout' };

@@ -6,57 +6,59 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { LIMITS } from '../limits.ts';
 import { isObject, parseJson } from '../page/json.ts';
 import type { Json, JsonObject } from '../page/protocol.ts';
-import { randomId } from '../state/ids.ts';
-import type { Ack } from './ack.ts';
+import { generateId } from '../state/ids.ts';
+import type { EnvelopeAck } from './ack.ts';
 
 type EnvelopeType = 'slash_commands' | 'interactive' | 'events_api';
 
-interface SocketsOptions {
+interface SocketModeOptions {
   readonly appId: string;
   readonly ackMs: number;
   readonly now: () => number;
-  /** Called when the first socket opens and when the last one is gone. */
-  readonly changed: () => void;
-  /** Called with the payload of each acknowledgement. */
-  readonly acked: (payload: JsonObject) => void;
+  /** Called when the first socket opens and when the last one closes. */
+  readonly onConnectionChange: () => void;
+  /** Called with the payload of each ack. */
+  readonly onAck: (payload: JsonObject) => void;
 }
 
-interface Waiting {
+interface PendingEnvelope {
   readonly socket: WebSocket;
-  readonly settle: (ack: Ack) => void;
+  readonly settle: (ack: EnvelopeAck) => void;
   readonly sentAt: number;
 }
 
-/** Socket Mode: tickets, open sockets, and envelopes of which each goes to exactly one socket. */
-export class Sockets {
-  readonly #options: SocketsOptions;
+/**
+ * The Socket Mode endpoint. It issues connection tickets and delivers each envelope to exactly one socket.
+ */
+export class SocketModeServer {
+  readonly #options: SocketModeOptions;
   readonly #server = new WebSocketServer({ noServer: true, maxPayload: 5_000_000 });
   readonly #tickets = new Map<string, number>();
-  readonly #waiting = new Map<string, Waiting>();
-  /** Open sockets that take envelopes, the next one first. */
+  readonly #pending = new Map<string, PendingEnvelope>();
+  /** The sockets that accept envelopes, in round-robin order. */
   #ready: WebSocket[] = [];
-  /** Sockets that serve until the next one opens. */
-  #retiring: WebSocket[] = [];
-  readonly #pings: NodeJS.Timeout;
+  /** Sockets that were asked to reconnect. They keep receiving envelopes until a new socket opens. */
+  #draining: WebSocket[] = [];
+  readonly #pingTimer: NodeJS.Timeout;
 
-  constructor(options: SocketsOptions) {
+  constructor(options: SocketModeOptions) {
     this.#options = options;
-    this.#pings = setInterval(() => this.#ping(), LIMITS.socket.pingMs);
-    this.#pings.unref();
+    this.#pingTimer = setInterval(() => this.#ping(), LIMITS.socket.pingMs);
+    this.#pingTimer.unref();
   }
 
   get connected(): boolean {
     return this.#ready.length > 0;
   }
 
-  /** A ticket that opens one socket within half a minute. */
-  ticket(): string {
+  /** Issues a ticket that is valid for one connection within 30 seconds. */
+  issueTicket(): string {
     const ticket = randomUUID();
     this.#tickets.set(ticket, this.#options.now());
     return ticket;
   }
 
-  /** Takes an upgrade request; one without a valid ticket is answered 403. */
+  /** Accepts a WebSocket upgrade, or responds with 403 if the ticket is invalid. */
   accept(request: IncomingMessage, stream: Duplex, head: Buffer, ticket: string | null): void {
     const issuedAt = this.#tickets.get(ticket ?? '');
     this.#tickets.delete(ticket ?? '');
@@ -64,13 +66,13 @@ export class Sockets {
       stream.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
       return;
     }
-    this.#server.handleUpgrade(request, stream, head, (socket) => this.#welcome(socket));
+    this.#server.handleUpgrade(request, stream, head, (socket) => this.#handleConnection(socket));
   }
 
   /** Sends an envelope to the next socket and waits for its ack. Never rejects. */
-  dispatch(type: EnvelopeType, payload: JsonObject, acceptsResponse: boolean): Promise<Ack> {
-    const socket = this.#next();
-    if (!socket) return Promise.resolve({ kind: 'no_bot' });
+  dispatch(type: EnvelopeType, payload: JsonObject, acceptsResponse: boolean): Promise<EnvelopeAck> {
+    const socket = this.#pickSocket();
+    if (!socket) return Promise.resolve({ kind: 'not-connected' });
     const envelope = {
       envelope_id: randomUUID(),
       type,
@@ -78,56 +80,59 @@ export class Sockets {
       accepts_response_payload: acceptsResponse,
     };
     return new Promise((resolve) => {
-      const settle = (ack: Ack): void => {
+      const settle = (ack: EnvelopeAck): void => {
         clearTimeout(timer);
-        this.#waiting.delete(envelope.envelope_id);
+        this.#pending.delete(envelope.envelope_id);
         resolve(ack);
       };
       const timer = setTimeout(() => settle({ kind: 'lost' }), this.#options.ackMs);
-      this.#waiting.set(envelope.envelope_id, { socket, settle, sentAt: performance.now() });
+      this.#pending.set(envelope.envelope_id, { socket, settle, sentAt: performance.now() });
       socket.send(JSON.stringify(envelope));
     });
   }
 
-  /** With a reason it asks clients to reconnect; `cut` closes the sockets without a word. Gives how many were open. */
+  /**
+   * Asks all clients to reconnect or, with `cut`, drops them without notice. Returns the number of
+   * sockets.
+   */
   refresh(reason: 'refresh_requested' | 'warning' | 'cut'): number {
     const sockets = this.#ready;
     for (const socket of sockets) {
       if (reason === 'cut') socket.terminate();
-      else this.#retire(socket, reason);
+      else this.#drain(socket, reason);
     }
     return sockets.length;
   }
 
-  /** Closes everything in good order, a client that does not answer by force; envelopes without an ack count as lost. */
+  /** Closes all sockets and terminates clients that do not respond. Pending envelopes count as lost. */
   async stop(): Promise<void> {
-    clearInterval(this.#pings);
-    for (const { settle } of [...this.#waiting.values()]) settle({ kind: 'lost' });
-    const force = setTimeout(() => {
+    clearInterval(this.#pingTimer);
+    for (const { settle } of [...this.#pending.values()]) settle({ kind: 'lost' });
+    const terminateTimer = setTimeout(() => {
       for (const socket of this.#server.clients) socket.terminate();
-    }, LIMITS.socket.farewellMs);
+    }, LIMITS.socket.closeTimeoutMs);
     const closed = [...this.#server.clients].map((socket) => once(socket, 'close'));
     for (const socket of this.#server.clients) socket.close(1001);
     await Promise.allSettled(closed);
-    clearTimeout(force);
+    clearTimeout(terminateTimer);
     this.#server.close();
   }
 
-  #welcome(socket: WebSocket): void {
-    socket.on('message', (data) => this.#hear(String(data)));
-    socket.on('close', () => this.#forget(socket));
+  #handleConnection(socket: WebSocket): void {
+    socket.on('message', (data) => this.#handleMessage(String(data)));
+    socket.on('close', () => this.#handleClose(socket));
     socket.on('error', () => socket.terminate());
     if (this.#ready.length >= LIMITS.socket.connections) {
       this.#disconnect(socket, 'too_many_websockets');
       return;
     }
     this.#ready = [...this.#ready, socket];
-    socket.send(JSON.stringify(this.#hello()));
-    if (this.#ready.length === 1) this.#options.changed();
-    for (const old of this.#retiring.splice(0)) this.#leave(old);
+    socket.send(JSON.stringify(this.#buildHello()));
+    if (this.#ready.length === 1) this.#options.onConnectionChange();
+    for (const drained of this.#draining.splice(0)) this.#removeFromRotation(drained);
   }
 
-  #hello(): JsonObject {
+  #buildHello(): JsonObject {
     const debug = { host: 'local', build_number: 1, approximate_connection_time: 18_060 };
     return {
       type: 'hello',
@@ -137,55 +142,55 @@ export class Sockets {
     };
   }
 
-  #hear(text: string): void {
+  #handleMessage(text: string): void {
     const message = parseJson(text);
     if (!isObject(message)) return;
-    const waiting = this.#waiting.get(String(message.envelope_id));
-    const given: Json | undefined = message.payload;
-    const payload = isObject(given) ? given : {};
-    const ms = waiting ? performance.now() - waiting.sentAt : 0;
-    this.#options.acked(payload);
-    waiting?.settle({ kind: 'acked', payload, ms });
+    const pending = this.#pending.get(String(message.envelope_id));
+    const rawPayload: Json | undefined = message.payload;
+    const payload = isObject(rawPayload) ? rawPayload : {};
+    const latencyMs = pending ? performance.now() - pending.sentAt : 0;
+    this.#options.onAck(payload);
+    pending?.settle({ kind: 'acked', payload, latencyMs });
   }
 
-  #next(): WebSocket | undefined {
+  #pickSocket(): WebSocket | undefined {
     const open = this.#ready.filter((socket) => socket.readyState === socket.OPEN);
     const [first, ...others] = open;
     if (first) this.#ready = [...others, first];
     return first;
   }
 
-  #retire(socket: WebSocket, reason: string): void {
-    this.#retiring.push(socket);
-    this.#sayDisconnect(socket, reason);
-    const over = setTimeout(() => this.#disconnect(socket, reason), LIMITS.socket.retiringMs);
-    over.unref();
-    socket.on('close', () => clearTimeout(over));
+  #drain(socket: WebSocket, reason: string): void {
+    this.#draining.push(socket);
+    this.#sendDisconnect(socket, reason);
+    const drainTimer = setTimeout(() => this.#disconnect(socket, reason), LIMITS.socket.drainMs);
+    drainTimer.unref();
+    socket.on('close', () => clearTimeout(drainTimer));
   }
 
-  #sayDisconnect(socket: WebSocket, reason: string): void {
-    socket.send(JSON.stringify({ type: 'disconnect', reason, debug_info: { host: randomId(6) } }));
+  #sendDisconnect(socket: WebSocket, reason: string): void {
+    socket.send(JSON.stringify({ type: 'disconnect', reason, debug_info: { host: generateId(6) } }));
   }
 
   #disconnect(socket: WebSocket, reason: string): void {
-    this.#leave(socket);
-    this.#sayDisconnect(socket, reason);
-    const force = setTimeout(() => socket.terminate(), LIMITS.socket.pingMs);
-    force.unref();
-    socket.on('close', () => clearTimeout(force));
+    this.#removeFromRotation(socket);
+    this.#sendDisconnect(socket, reason);
+    const terminateTimer = setTimeout(() => socket.terminate(), LIMITS.socket.pingMs);
+    terminateTimer.unref();
+    socket.on('close', () => clearTimeout(terminateTimer));
   }
 
-  #forget(socket: WebSocket): void {
-    this.#leave(socket);
-    for (const { socket: used, settle } of [...this.#waiting.values()]) {
-      if (used === socket) settle({ kind: 'lost' });
+  #handleClose(socket: WebSocket): void {
+    this.#removeFromRotation(socket);
+    for (const { socket: recipient, settle } of [...this.#pending.values()]) {
+      if (recipient === socket) settle({ kind: 'lost' });
     }
   }
 
-  #leave(socket: WebSocket): void {
+  #removeFromRotation(socket: WebSocket): void {
     if (!this.#ready.includes(socket)) return;
-    this.#ready = this.#ready.filter((each) => each !== socket);
-    if (this.#ready.length === 0) this.#options.changed();
+    this.#ready = this.#ready.filter((other) => other !== socket);
+    if (this.#ready.length === 0) this.#options.onConnectionChange();
   }
 
   #ping(): void {

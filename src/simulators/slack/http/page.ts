@@ -1,9 +1,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { extname, join } from 'node:path';
-import { reply, replyError } from './reply.ts';
+import { sendError, sendResponse } from './reply.ts';
 
-const TYPES: { readonly [extension: string]: string } = {
+const CONTENT_TYPES: { readonly [extension: string]: string } = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -11,8 +11,8 @@ const TYPES: { readonly [extension: string]: string } = {
   '.woff2': 'font/woff2',
 };
 
-/** Scripts and styles from here only, no inline ones, no frames, no forms. */
-const PAGE_POLICY = [
+/** Allows only same-origin scripts and styles, and forbids inline code, framing and form submission. */
+const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
   "style-src 'self'",
@@ -24,29 +24,29 @@ const PAGE_POLICY = [
   "frame-ancestors 'none'",
 ].join('; ');
 
-/** Serves one file of the compiled page; anything else is answered 404. */
+/** Serves a file of the compiled UI, or responds with 404. */
 export async function servePage(
   response: ServerResponse,
-  folder: string | undefined,
+  pageDir: string | undefined,
   path: string,
 ): Promise<void> {
   const name = path === '/' ? 'index.html' : path.slice(1);
-  const type = TYPES[extname(name)];
-  const files = folder === undefined ? [] : await readdir(folder);
-  if (folder === undefined || type === undefined || !files.includes(name))
-    return replyError(response, 404, 'There is no such page.');
-  reply(response, await readFile(join(folder, name)), {
+  const type = CONTENT_TYPES[extname(name)];
+  const files = pageDir === undefined ? [] : await readdir(pageDir);
+  if (pageDir === undefined || type === undefined || !files.includes(name))
+    return sendError(response, 404, 'Page not found.');
+  sendResponse(response, await readFile(join(pageDir, name)), {
     headers: {
       'content-type': type,
-      'content-security-policy': PAGE_POLICY,
+      'content-security-policy': CONTENT_SECURITY_POLICY,
       'referrer-policy': 'no-referrer',
     },
   });
 }
 
-/** The pages that want to know when something has changed. */
+/** The server-sent event streams that notify open pages of changes. */
 export class EventStreams {
-  readonly #open = new Set<ServerResponse>();
+  readonly #streams = new Set<ServerResponse>();
 
   add(response: ServerResponse): void {
     response.writeHead(200, {
@@ -55,18 +55,18 @@ export class EventStreams {
       'x-content-type-options': 'nosniff',
     });
     response.write('retry: 500\n\n');
-    this.#open.add(response);
-    response.on('close', () => this.#open.delete(response));
-    response.on('error', () => this.#open.delete(response));
+    this.#streams.add(response);
+    response.on('close', () => this.#streams.delete(response));
+    response.on('error', () => this.#streams.delete(response));
   }
 
-  /** After a change a page reads everything again. That is little, and it misses nothing. */
-  tell(): void {
-    for (const response of this.#open) response.write('data: changed\n\n');
+  /** Tells every page to refetch its state. The state is small, and a full refetch cannot miss a change. */
+  notify(): void {
+    for (const response of this.#streams) response.write('data: changed\n\n');
   }
 
   close(): void {
-    for (const response of this.#open) response.end();
-    this.#open.clear();
+    for (const response of this.#streams) response.end();
+    this.#streams.clear();
   }
 }

@@ -1,53 +1,53 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isForUs } from '../../../loopback-guard.ts';
-import { serveLocal } from '../local-api/serve-local.ts';
-import { takeUpload } from '../web-api/files.ts';
+import { serveControlApi } from '../local-api/serve-local.ts';
+import { serveUpload } from '../web-api/files.ts';
 import { serveApi } from '../web-api/serve-api.ts';
 import { serveResponseUrl } from '../web-api/serve-response-url.ts';
-import type { World } from '../world.ts';
+import type { Workspace } from '../world.ts';
 import { servePage } from './page.ts';
-import { replyError } from './reply.ts';
+import { sendError } from './reply.ts';
 
-const API = /^\/(api|response|upload\/v1)\/([\w.]+)$/;
+const API_PATH = /^\/(api|response|upload\/v1)\/([\w.]+)$/;
 
-/** One request, with the world it is for. */
-export interface Served {
-  readonly world: World;
+/** An HTTP request and the simulator state that it operates on. */
+export interface SlackHttpExchange {
+  readonly workspace: Workspace;
   readonly pageDir: string | undefined;
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
 }
 
-/** Answers any request; a fault of ours becomes a bare 500. Never rejects. */
-export async function serve(served: Served): Promise<void> {
+/** Handles an HTTP request. Never rejects: an unexpected error becomes a 500 response without details. */
+export async function handleRequest(exchange: SlackHttpExchange): Promise<void> {
   try {
-    await route(served);
+    await route(exchange);
   } catch {
-    replyError(served.response, 500, 'The local Slack has failed at this request.');
+    sendError(exchange.response, 500, 'Internal error in the Slack simulator.');
   }
 }
 
-function route(served: Served): Promise<void> | void {
-  const { world, pageDir, request, response } = served;
-  const url = parsedUrl(request.url);
-  if (!url) return replyError(response, 400, 'This address cannot be read.');
-  const [, family, name = ''] = API.exec(url.pathname) ?? [];
+function route(exchange: SlackHttpExchange): Promise<void> | void {
+  const { workspace, pageDir, request, response } = exchange;
+  const url = parseUrl(request.url);
+  if (!url) return sendError(response, 400, 'Malformed URL.');
+  const [, prefix, name = ''] = API_PATH.exec(url.pathname) ?? [];
   if (!isForUs(request)) {
-    return replyError(response, 403, 'This server answers on loopback only.');
+    return sendError(response, 403, 'This server accepts only loopback requests.');
   }
-  if (family) {
-    if (request.method !== 'POST') return replyError(response, 405, 'Only POST.');
-    if (family === 'api') return serveApi(world, request, response, name);
-    if (family === 'response') return serveResponseUrl(world, request, response, name);
-    return takeUpload(world, request, response, name);
+  if (prefix) {
+    if (request.method !== 'POST') return sendError(response, 405, 'Method not allowed. Use POST.');
+    if (prefix === 'api') return serveApi(workspace, request, response, name);
+    if (prefix === 'response') return serveResponseUrl(workspace, request, response, name);
+    return serveUpload(workspace, request, response, name);
   }
-  if (url.pathname.startsWith('/local/')) return serveLocal(world, request, response, url);
-  if (request.method !== 'GET') return replyError(response, 405, 'Only GET.');
+  if (url.pathname.startsWith('/local/')) return serveControlApi(workspace, request, response, url);
+  if (request.method !== 'GET') return sendError(response, 405, 'Method not allowed. Use GET.');
   return servePage(response, pageDir, url.pathname);
 }
 
-/** The address of a request, or nothing when it is none. */
-export function parsedUrl(path: string | undefined): URL | undefined {
+/** Parses a request's URL. Returns `undefined` if it is malformed. */
+export function parseUrl(path: string | undefined): URL | undefined {
   try {
     return new URL(path ?? '/', 'http://localhost');
   } catch {

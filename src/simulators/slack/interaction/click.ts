@@ -1,96 +1,115 @@
-import { outcomeOf } from '../delivery/ack.ts';
-import { objectsOf, withoutUndefined } from '../page/json.ts';
-import type { ActOutcome, Channel, ClickCall, JsonObject, StateValues } from '../page/protocol.ts';
-import { elementsOf, stateOf, stateValues } from '../page/state-values.ts';
+import { toActionResult } from '../delivery/ack.ts';
+import { filterObjects, omitUndefined } from '../page/json.ts';
+import type {
+  ClickRequest,
+  JsonObject,
+  SimulatedChannel,
+  StateValues,
+  UserActionResult,
+} from '../page/protocol.ts';
+import { buildStateValues, listElements, toElementState } from '../page/state-values.ts';
 import { canSee } from '../state/channels.ts';
-import type { StoredMessage } from '../state/messages.ts';
-import type { Person } from '../state/people.ts';
-import type { World } from '../world.ts';
-import { inMessage, inView, payloadOf, responseUrl } from './payload.ts';
+import type { SimulatedMessage } from '../state/messages.ts';
+import type { SimulatedUser } from '../state/people.ts';
+import type { Workspace } from '../world.ts';
+import { buildBasePayload, buildMessageFields, buildViewFields, issueResponseUrl } from './payload.ts';
 
-const GONE: ActOutcome = { ok: false, error: 'This is not there any more.' };
+const ELEMENT_GONE: UserActionResult = { ok: false, error: 'This is not there any more.' };
 
-const NOT_INTERACTIVE: ActOutcome = {
+const NOT_INTERACTIVE: UserActionResult = {
   ok: false,
   error: 'This app is not configured to handle interactive responses.',
 };
 
-/** A person uses an interactive element: a button, a menu, a checkbox with an action. */
-export async function click(world: World, person: Person, call: ClickCall): Promise<ActOutcome> {
-  const place = placeOf(world, person, call);
-  const element = place && findElement(place.blocks, call);
-  if (!place || !element) return GONE;
-  if (!world.manifest.interactivity) return NOT_INTERACTIVE;
+/** Simulates a user operating an interactive element, such as a button, a menu or a checkbox. */
+export async function click(
+  workspace: Workspace,
+  user: SimulatedUser,
+  request: ClickRequest,
+): Promise<UserActionResult> {
+  const surface = findSurface(workspace, user, request);
+  const element = surface && findElement(surface.blocks, request);
+  if (!surface || !element) return ELEMENT_GONE;
+  if (!workspace.manifest.interactivity) return NOT_INTERACTIVE;
   const payload = {
-    ...payloadOf(world, 'block_actions', person),
-    ...place.fields,
-    trigger_id: world.triggers.issue(person.id),
-    actions: [actionOf(world, call, element)],
+    ...buildBasePayload(workspace, 'block_actions', user),
+    ...surface.fields,
+    trigger_id: workspace.triggers.issue(user.id),
+    actions: [buildAction(workspace, request, element)],
   };
-  return outcomeOf(await world.sockets.dispatch('interactive', payload, false));
+  return toActionResult(await workspace.sockets.dispatch('interactive', payload, false));
 }
 
-interface Place {
+interface ClickSurface {
   readonly blocks: readonly JsonObject[];
-  /** What the payload says about the place. */
+  /** The payload fields that describe the message or view. */
   readonly fields: JsonObject;
 }
 
-function placeOf(world: World, person: Person, { container, values = {} }: ClickCall): Place | undefined {
-  if (container.kind === 'view') return placeInView(world, person, container.view_id, values);
-  const channel = world.channels.find(container.channel);
-  const message = world.messages.find(container.channel, container.ts);
-  const { onlyFor = person.id } = message ?? {};
-  if (!channel || !message || !canSee(channel, person) || onlyFor !== person.id) return undefined;
-  return placeInMessage(world, person, { channel, message, values });
+function findSurface(
+  workspace: Workspace,
+  user: SimulatedUser,
+  { container, values = {} }: ClickRequest,
+): ClickSurface | undefined {
+  if (container.kind === 'view') return findViewSurface(workspace, user, container.view_id, values);
+  const channel = workspace.channels.find(container.channel);
+  const message = workspace.messages.find(container.channel, container.ts);
+  const { visibleTo = user.id } = message ?? {};
+  if (!channel || !message || !canSee(channel, user) || visibleTo !== user.id) return undefined;
+  return toMessageSurface(workspace, user, { channel, message, values });
 }
 
-function placeInView(world: World, person: Person, id: string, values: StateValues): Place | undefined {
-  const view = world.views.find(id);
-  if (view?.owner !== person.id) return undefined;
-  const blocks = objectsOf(view.body.blocks);
-  const filled = world.views.remember(view, stateValues(blocks, values, view.state));
-  return { blocks, fields: inView(world, filled) };
+function findViewSurface(
+  workspace: Workspace,
+  user: SimulatedUser,
+  id: string,
+  values: StateValues,
+): ClickSurface | undefined {
+  const view = workspace.views.find(id);
+  if (view?.owner !== user.id) return undefined;
+  const blocks = filterObjects(view.body.blocks);
+  const updatedView = workspace.views.saveState(view, buildStateValues(blocks, values, view.state));
+  return { blocks, fields: buildViewFields(workspace, updatedView) };
 }
 
-function placeInMessage(
-  world: World,
-  person: Person,
-  { channel, message, values }: { channel: Channel; message: StoredMessage; values: StateValues },
-): Place {
+function toMessageSurface(
+  workspace: Workspace,
+  user: SimulatedUser,
+  { channel, message, values }: { channel: SimulatedChannel; message: SimulatedMessage; values: StateValues },
+): ClickSurface {
   const { blocks = [], threadTs } = message;
   const thread = threadTs === undefined ? {} : { threadTs };
-  const state: JsonObject = { values: { ...stateValues(blocks, values) } };
-  const target = { user: person.id, channel: channel.id, ...thread };
-  const response_url = responseUrl(world, target);
-  return { blocks, fields: { ...inMessage(world, channel, message), state, response_url } };
+  const state: JsonObject = { values: { ...buildStateValues(blocks, values) } };
+  const target = { user: user.id, channel: channel.id, ...thread };
+  const response_url = issueResponseUrl(workspace, target);
+  return { blocks, fields: { ...buildMessageFields(workspace, channel, message), state, response_url } };
 }
 
-/** The element that a call names by block and action. */
+/** Finds an element by its block ID and action ID. */
 function findElement(
   blocks: readonly JsonObject[],
   { block_id, action_id }: { readonly block_id: string; readonly action_id: string },
 ): JsonObject | undefined {
-  const block = blocks.find((each) => each.block_id === block_id);
-  return block && elementsOf(block).find(({ element }) => element.action_id === action_id)?.element;
+  const block = blocks.find((candidate) => candidate.block_id === block_id);
+  return block && listElements(block).find(({ element }) => element.action_id === action_id)?.element;
 }
 
-function actionOf(world: World, call: ClickCall, element: JsonObject): JsonObject {
+function buildAction(workspace: Workspace, request: ClickRequest, element: JsonObject): JsonObject {
   const { type, text, value, style, placeholder, confirm } = element;
-  const filled = call.state ?? call.values?.[call.block_id]?.[call.action_id] ?? {};
-  const chosen = type === 'overflow' ? { selected_option: overflowOption(element, filled) } : {};
+  const state = request.state ?? request.values?.[request.block_id]?.[request.action_id] ?? {};
+  const selection = type === 'overflow' ? { selected_option: findOverflowOption(element, state) } : {};
   return {
-    ...withoutUndefined({ text, value, style, placeholder, confirm }),
-    ...stateOf(element, filled),
-    ...withoutUndefined(chosen),
+    ...omitUndefined({ text, value, style, placeholder, confirm }),
+    ...toElementState(element, state),
+    ...omitUndefined(selection),
     type,
-    action_id: call.action_id,
-    block_id: call.block_id,
-    action_ts: world.timestamps.next(),
+    action_id: request.action_id,
+    block_id: request.block_id,
+    action_ts: workspace.timestamps.next(),
   };
 }
 
-function overflowOption(element: JsonObject, filled: JsonObject): JsonObject | undefined {
-  const [given] = objectsOf([filled.selected_option ?? null]);
-  return objectsOf(element.options).find(({ value }) => value === given?.value);
+function findOverflowOption(element: JsonObject, state: JsonObject): JsonObject | undefined {
+  const [selected] = filterObjects([state.selected_option ?? null]);
+  return filterObjects(element.options).find(({ value }) => value === selected?.value);
 }

@@ -1,41 +1,48 @@
-import type { ActOutcome, JsonObject } from '../page/protocol.ts';
-import { randomId } from '../state/ids.ts';
-import type { Person } from '../state/people.ts';
-import { openDirect } from '../web-api/access.ts';
-import { apiView } from '../web-api/api-objects.ts';
-import type { World } from '../world.ts';
+import type { JsonObject, UserActionResult } from '../page/protocol.ts';
+import { generateId } from '../state/ids.ts';
+import type { SimulatedUser } from '../state/people.ts';
+import { openDirectMessage } from '../web-api/access.ts';
+import { toApiView } from '../web-api/api-objects.ts';
+import type { Workspace } from '../world.ts';
 
 const HOME_OPENED = 'app_home_opened';
 
-/** A person opens a tab of the app. The bot gets an event if it subscribes to that; the person waits for nothing. */
-export function openApp(world: World, person: Person, tab: 'home' | 'messages'): ActOutcome {
-  if (tab === 'home' && !world.manifest.homeTab) return { ok: false, error: 'This app has no home tab.' };
-  if (!world.manifest.events.includes(HOME_OPENED)) return { ok: true };
-  const home = tab === 'home' ? world.views.of(person.id, 'home') : undefined;
+/**
+ * Simulates a user opening an app tab. Sends `app_home_opened` if the bot subscribes, without awaiting the
+ * ack.
+ */
+export function openApp(
+  workspace: Workspace,
+  user: SimulatedUser,
+  tab: 'home' | 'messages',
+): UserActionResult {
+  if (tab === 'home' && !workspace.manifest.homeTab) return { ok: false, error: 'This app has no home tab.' };
+  if (!workspace.manifest.events.includes(HOME_OPENED)) return { ok: true };
+  const home = tab === 'home' ? workspace.views.findByUser(user.id, 'home') : undefined;
   const event = {
     type: HOME_OPENED,
-    user: person.id,
-    channel: openDirect(world, person.id).id,
+    user: user.id,
+    channel: openDirectMessage(workspace, user.id).id,
     tab,
-    ...(home ? { view: apiView(world, home) } : {}),
-    event_ts: world.timestamps.next(),
+    ...(home ? { view: toApiView(workspace, home) } : {}),
+    event_ts: workspace.timestamps.next(),
   };
-  void world.sockets.dispatch('events_api', envelopeOf(world, event), false);
+  void workspace.sockets.dispatch('events_api', buildEventCallback(workspace, event), false);
   return { ok: true };
 }
 
-function envelopeOf(world: World, event: JsonObject): JsonObject {
-  const { team, bot } = world.seed;
-  const installed = { team_id: team.id, enterprise_id: null, user_id: bot.id };
+function buildEventCallback(workspace: Workspace, event: JsonObject): JsonObject {
+  const { team, bot } = workspace.seed;
+  const installation = { team_id: team.id, enterprise_id: null, user_id: bot.id };
   return {
-    token: world.verification,
+    token: workspace.verificationToken,
     team_id: team.id,
     api_app_id: bot.appId,
     event,
     type: 'event_callback',
-    event_id: `Ev${randomId()}`,
-    event_time: Math.floor(world.now() / 1_000),
-    authorizations: [{ ...installed, is_bot: true, is_enterprise_install: false }],
+    event_id: `Ev${generateId()}`,
+    event_time: Math.floor(workspace.now() / 1_000),
+    authorizations: [{ ...installation, is_bot: true, is_enterprise_install: false }],
     is_ext_shared_channel: false,
   };
 }

@@ -1,52 +1,58 @@
-import type { Channel, JsonObject } from '../page/protocol.ts';
-import type { StoredMessage } from '../state/messages.ts';
-import type { ResponseTarget } from '../state/passes.ts';
-import type { Person } from '../state/people.ts';
-import type { OpenView } from '../state/views.ts';
-import { apiMessage, apiView } from '../web-api/api-objects.ts';
-import type { World } from '../world.ts';
+import type { JsonObject, SimulatedChannel } from '../page/protocol.ts';
+import type { SimulatedMessage } from '../state/messages.ts';
+import type { ResponseUrlTarget } from '../state/passes.ts';
+import type { SimulatedUser } from '../state/people.ts';
+import type { StoredView } from '../state/views.ts';
+import { toApiMessage, toApiView } from '../web-api/api-objects.ts';
+import type { Workspace } from '../world.ts';
 
-/** The fields that every interactive payload has. */
-export function payloadOf(world: World, type: string, person: Person): JsonObject {
-  const { team, bot } = world.seed;
+/** Builds the fields that all interactive payloads share. */
+export function buildBasePayload(workspace: Workspace, type: string, user: SimulatedUser): JsonObject {
+  const { team, bot } = workspace.seed;
   return {
     type,
     team: { id: team.id, domain: team.domain },
-    user: { id: person.id, username: person.name, name: person.name, team_id: person.teamId },
+    user: { id: user.id, username: user.name, name: user.name, team_id: user.teamId },
     api_app_id: bot.appId,
-    token: world.verification,
+    token: workspace.verificationToken,
     enterprise: null,
     is_enterprise_install: false,
   };
 }
 
-/** The name under which Slack tells a bot of a channel: only public ones by name. */
-export function channelName({ kind, name }: Channel): string {
+/** Returns the channel name for a payload. Slack reveals only the names of public channels. */
+export function getPayloadChannelName({ kind, name }: SimulatedChannel): string {
   if (kind === 'im') return 'directmessage';
   return kind === 'private' ? 'privategroup' : name;
 }
 
-/** The fields of a payload about something in a message. An ephemeral message is named, not shown. */
-export function inMessage(world: World, channel: Channel, message: StoredMessage): JsonObject {
-  const { ts, threadTs, onlyFor } = message;
+/**
+ * Builds the payload fields for an interaction with a message. Slack omits an ephemeral message's content.
+ */
+export function buildMessageFields(
+  workspace: Workspace,
+  channel: SimulatedChannel,
+  message: SimulatedMessage,
+): JsonObject {
+  const { ts, threadTs, visibleTo } = message;
   const thread = threadTs === undefined ? {} : { thread_ts: threadTs };
   const container = {
     type: 'message',
     message_ts: ts,
     channel_id: channel.id,
-    is_ephemeral: onlyFor !== undefined,
+    is_ephemeral: visibleTo !== undefined,
     ...thread,
   };
-  const shown = onlyFor === undefined ? { message: apiMessage(world, message) } : {};
-  return { container, channel: { id: channel.id, name: channelName(channel) }, ...shown };
+  const content = visibleTo === undefined ? { message: toApiMessage(workspace, message) } : {};
+  return { container, channel: { id: channel.id, name: getPayloadChannelName(channel) }, ...content };
 }
 
-/** The fields of a payload about something in a view. */
-export function inView(world: World, view: OpenView): JsonObject {
-  return { container: { type: 'view', view_id: view.id }, view: apiView(world, view) };
+/** Builds the payload fields for an interaction with a view. */
+export function buildViewFields(workspace: Workspace, view: StoredView): JsonObject {
+  return { container: { type: 'view', view_id: view.id }, view: toApiView(workspace, view) };
 }
 
-/** The address of a new response_url. */
-export function responseUrl(world: World, target: ResponseTarget): string {
-  return `${world.url}response/${world.responseUrls.issue(target)}`;
+/** Issues a new `response_url`. */
+export function issueResponseUrl(workspace: Workspace, target: ResponseUrlTarget): string {
+  return `${workspace.url}response/${workspace.responseUrls.issue(target)}`;
 }

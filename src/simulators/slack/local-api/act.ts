@@ -1,38 +1,45 @@
 import { z } from 'zod';
 import type { Json, JsonObject } from '../page/protocol.ts';
-import type { World } from '../world.ts';
+import type { Workspace } from '../world.ts';
 
-/** Why a call of the page cannot be read or names what is not there, as a sentence; answered with the HTTP status. */
-export class CannotRead {
-  readonly sentence: string;
+/** An invalid control API request, with the HTTP status and message to respond with. */
+export class ControlApiError {
+  readonly message: string;
   readonly status: number;
 
-  constructor(sentence: string, status = 400) {
-    this.sentence = sentence;
+  constructor(message: string, status = 400) {
+    this.message = message;
     this.status = status;
   }
 }
 
-type Outcome = object | CannotRead;
+type ControlResponse = object | ControlApiError;
 
-/** Does one POST of the page or of a test. */
-export type Act = (world: World, body: Json) => Promise<Outcome> | Outcome;
+/** Handles a POST request from the UI or from a test. */
+export type ControlHandler = (workspace: Workspace, body: Json) => Promise<ControlResponse> | ControlResponse;
 
-/** An act whose body a schema describes; what does not fit becomes a sentence. */
-export function act<Body>(
+/** Creates a handler that validates the request body against a schema before it runs. */
+export function defineHandler<Body>(
   schema: z.ZodType<Body>,
-  run: (world: World, body: Body) => Promise<Outcome> | Outcome,
-): Act {
-  return (world, given) => {
-    const read = schema.safeParse(given);
-    if (read.success) return run(world, read.data);
-    return new CannotRead(`The call cannot be read. ${z.prettifyError(read.error)}`);
+  run: (workspace: Workspace, body: Body) => Promise<ControlResponse> | ControlResponse,
+): ControlHandler {
+  return (workspace, body) => {
+    const parsed = schema.safeParse(body);
+    if (parsed.success) return run(workspace, parsed.data);
+    return new ControlApiError(`Invalid request body. ${z.prettifyError(parsed.error)}`);
   };
 }
 
-const json: z.ZodType<Json> = z.lazy(() =>
-  z.union([z.string(), z.number(), z.boolean(), z.null(), z.array(json), z.record(z.string(), json)]),
+const jsonSchema: z.ZodType<Json> = z.lazy(() =>
+  z.union([
+    z.string(),
+    z.number(),
+    z.boolean(),
+    z.null(),
+    z.array(jsonSchema),
+    z.record(z.string(), jsonSchema),
+  ]),
 );
 
-export const id = z.string().min(1).max(300);
-export const jsonObject: z.ZodType<JsonObject> = z.record(z.string(), json);
+export const idSchema = z.string().min(1).max(300);
+export const jsonObjectSchema: z.ZodType<JsonObject> = z.record(z.string(), jsonSchema);

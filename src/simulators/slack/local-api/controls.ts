@@ -1,80 +1,89 @@
 import { z } from 'zod';
 import { parseAppManifest } from '../app-manifest.ts';
-import type { World } from '../world.ts';
-import { type Act, act, CannotRead, id } from './act.ts';
+import type { Workspace } from '../world.ts';
+import { ControlApiError, type ControlHandler, defineHandler, idSchema } from './act.ts';
 
-const befalls = {
-  method: id,
+const faultFields = {
+  method: idSchema,
   times: z.number().int().positive().default(1),
 };
-const fault = z.discriminatedUnion('kind', [
-  z.object({ ...befalls, kind: z.literal('fail'), error: id, echo: z.boolean().default(false) }),
-  z.object({ ...befalls, kind: z.literal('delay'), ms: z.number().min(0).max(600_000) }),
+const faultSchema = z.discriminatedUnion('kind', [
+  z.object({ ...faultFields, kind: z.literal('fail'), error: idSchema, echo: z.boolean().default(false) }),
+  z.object({ ...faultFields, kind: z.literal('delay'), ms: z.number().min(0).max(600_000) }),
 ]);
-const renewal = z.object({
+const socketRefreshSchema = z.object({
   reason: z.enum(['refresh_requested', 'warning', 'cut']).default('refresh_requested'),
 });
-const standing = z.strictObject({
-  bot_token: id.optional(),
-  app_token: id.optional(),
+const accessSchema = z.strictObject({
+  bot_token: idSchema.optional(),
+  app_token: idSchema.optional(),
   uploads: z.boolean().optional(),
   usergroups: z.boolean().optional(),
 });
 
-const UNKNOWN = new CannotRead('There is nothing with this id in the workspace.');
+const UNKNOWN_ID = new ControlApiError('Unknown channel or action.');
 
-/** What can be done to the workspace and to the line to the bot, by the last part of the path. */
-export const controls: Readonly<Record<string, Act>> = {
-  faults: act(fault, (world, given) => {
-    world.faults.add(given);
+/** The handlers that change the workspace or disrupt the bot's connection, keyed by the last path segment. */
+export const controlHandlers: Readonly<Record<string, ControlHandler>> = {
+  faults: defineHandler(faultSchema, (workspace, fault) => {
+    workspace.faults.add(fault);
     return { ok: true };
   }),
-  'clear-faults': act(z.strictObject({}), (world) => {
-    world.faults.clear();
+  'clear-faults': defineHandler(z.strictObject({}), (workspace) => {
+    workspace.faults.clear();
     return { ok: true };
   }),
-  'socket-refresh': act(renewal, (world, { reason }) => ({
+  'socket-refresh': defineHandler(socketRefreshSchema, (workspace, { reason }) => ({
     ok: true,
-    sockets: world.sockets.refresh(reason),
+    sockets: workspace.sockets.refresh(reason),
   })),
-  'delete-message': act(z.object({ channel: id, ts: id }), (world, { channel, ts }) => ({
-    ok: world.messages.remove(channel, ts),
-  })),
-  app: act(standing, (world, { bot_token, app_token, uploads, usergroups }) => {
-    const before = world.standing;
-    world.standing = {
-      bot: bot_token ?? before.bot,
-      app: app_token ?? before.app,
-      uploads: uploads ?? before.uploads,
-      usergroups: usergroups ?? before.usergroups,
+  'delete-message': defineHandler(
+    z.object({ channel: idSchema, ts: idSchema }),
+    (workspace, { channel, ts }) => ({
+      ok: workspace.messages.remove(channel, ts),
+    }),
+  ),
+  app: defineHandler(accessSchema, (workspace, { bot_token, app_token, uploads, usergroups }) => {
+    const previous = workspace.access;
+    workspace.access = {
+      bot: bot_token ?? previous.bot,
+      app: app_token ?? previous.app,
+      uploads: uploads ?? previous.uploads,
+      usergroups: usergroups ?? previous.usergroups,
     };
     return { ok: true };
   }),
-  manifest: act(z.object({ text: z.string() }), (world, { text }) => {
-    world.manifest = parseAppManifest(text);
-    return changed(world);
+  manifest: defineHandler(z.object({ text: z.string() }), (workspace, { text }) => {
+    workspace.manifest = parseAppManifest(text);
+    return notifyChanged(workspace);
   }),
-  archive: act(z.object({ channel: id, archived: z.boolean() }), (world, { channel: given, archived }) => {
-    const channel = world.channels.find(given);
-    if (!channel) return UNKNOWN;
-    world.channels.setArchived(channel, archived);
-    return changed(world);
-  }),
-  join: act(z.object({ channel: id, person: id }), (world, { channel: given, person }) => {
-    const channel = world.channels.find(given);
-    if (!channel) return UNKNOWN;
-    world.channels.join(channel, person);
-    return changed(world);
-  }),
-  action: act(z.object({ label: z.string() }), async (world, { label }) => {
-    const found = world.actions().find((action) => action.label === label);
-    if (!found) return UNKNOWN;
-    await found.run();
-    return changed(world);
+  archive: defineHandler(
+    z.object({ channel: idSchema, archived: z.boolean() }),
+    (workspace, { channel: channelId, archived }) => {
+      const channel = workspace.channels.find(channelId);
+      if (!channel) return UNKNOWN_ID;
+      workspace.channels.setArchived(channel, archived);
+      return notifyChanged(workspace);
+    },
+  ),
+  join: defineHandler(
+    z.object({ channel: idSchema, person: idSchema }),
+    (workspace, { channel: channelId, person: userId }) => {
+      const channel = workspace.channels.find(channelId);
+      if (!channel) return UNKNOWN_ID;
+      workspace.channels.join(channel, userId);
+      return notifyChanged(workspace);
+    },
+  ),
+  action: defineHandler(z.object({ label: z.string() }), async (workspace, { label }) => {
+    const pageAction = workspace.actions().find((action) => action.label === label);
+    if (!pageAction) return UNKNOWN_ID;
+    await pageAction.run();
+    return notifyChanged(workspace);
   }),
 };
 
-function changed(world: World): object {
-  world.events.tell();
+function notifyChanged(workspace: Workspace): object {
+  workspace.events.notify();
   return { ok: true };
 }

@@ -1,97 +1,105 @@
 import { z } from 'zod';
 import { click } from '../interaction/click.ts';
-import { typeCommand } from '../interaction/command.ts';
+import { sendCommand } from '../interaction/command.ts';
 import { openApp } from '../interaction/open-app.ts';
 import { closeView, submitView } from '../interaction/submit.ts';
-import type { ActOutcome, Channel } from '../page/protocol.ts';
+import type { SimulatedChannel, UserActionResult } from '../page/protocol.ts';
 import { canSee } from '../state/channels.ts';
-import type { Person } from '../state/people.ts';
-import type { OpenView } from '../state/views.ts';
-import type { World } from '../world.ts';
-import { type Act, act, CannotRead, id, jsonObject } from './act.ts';
+import type { SimulatedUser } from '../state/people.ts';
+import type { StoredView } from '../state/views.ts';
+import type { Workspace } from '../world.ts';
+import { ControlApiError, type ControlHandler, defineHandler, idSchema, jsonObjectSchema } from './act.ts';
 
-const values = z.record(z.string(), z.record(z.string(), jsonObject));
-const container = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('message'), channel: id, ts: id }),
-  z.object({ kind: z.literal('view'), view_id: id }),
+const valuesSchema = z.record(z.string(), z.record(z.string(), jsonObjectSchema));
+const containerSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('message'), channel: idSchema, ts: idSchema }),
+  z.object({ kind: z.literal('view'), view_id: idSchema }),
 ]);
 
-/** An act of somebody of the workspace, who is named by `as`. */
-function personAct<Body extends { readonly as: string }>(
+/** Creates a handler that acts as the user whose ID is in the body's `as` field. */
+function defineUserHandler<Body extends { readonly as: string }>(
   schema: z.ZodType<Body>,
-  run: (world: World, person: Person, body: Body) => Promise<object> | object,
-): Act {
-  return act(schema, (world, body) => {
-    const person = world.people.get(body.as);
-    if (person && person.kind !== 'bot') return run(world, person, body);
-    return new CannotRead('`as` has to be the id of a person of the workspace.');
+  run: (workspace: Workspace, user: SimulatedUser, body: Body) => Promise<object> | object,
+): ControlHandler {
+  return defineHandler(schema, (workspace, body) => {
+    const user = workspace.users.get(body.as);
+    if (user && user.kind !== 'bot') return run(workspace, user, body);
+    return new ControlApiError('`as` must be the ID of a human user in the workspace.');
   });
 }
 
-function inChannel(
-  world: World,
-  person: Person,
+function withChannel(
+  workspace: Workspace,
+  user: SimulatedUser,
   channelId: string,
-  run: (channel: Channel) => Promise<ActOutcome> | ActOutcome,
-): Promise<ActOutcome> | ActOutcome | CannotRead {
-  const channel = world.channels.find(channelId);
-  if (!channel || !canSee(channel, person))
-    return new CannotRead('`channel` has to be the id of a channel that this person sees.');
-  if (!channel.members.includes(person.id)) return { ok: false, error: 'not_in_channel' };
+  run: (channel: SimulatedChannel) => Promise<UserActionResult> | UserActionResult,
+): Promise<UserActionResult> | UserActionResult | ControlApiError {
+  const channel = workspace.channels.find(channelId);
+  if (!channel || !canSee(channel, user))
+    return new ControlApiError('`channel` must be the ID of a channel that this user can see.');
+  if (!channel.members.includes(user.id)) return { ok: false, error: 'not_in_channel' };
   return channel.archived ? { ok: false, error: 'is_archived' } : run(channel);
 }
 
-function inView(
-  world: World,
-  person: Person,
+function withView(
+  workspace: Workspace,
+  user: SimulatedUser,
   viewId: string,
-  run: (view: OpenView) => Promise<ActOutcome> | ActOutcome,
-): Promise<ActOutcome> | ActOutcome {
-  const view = world.views.find(viewId);
-  return view?.owner === person.id ? run(view) : { ok: false, error: 'This modal is not open any more.' };
+  run: (view: StoredView) => Promise<UserActionResult> | UserActionResult,
+): Promise<UserActionResult> | UserActionResult {
+  const view = workspace.views.find(viewId);
+  return view?.owner === user.id ? run(view) : { ok: false, error: 'This modal is not open any more.' };
 }
 
-/** What people do, by the last part of the path. */
-export const personActs: Readonly<Record<string, Act>> = {
-  command: personAct(
+/** The handlers for user actions, keyed by the last path segment. */
+export const userActionHandlers: Readonly<Record<string, ControlHandler>> = {
+  command: defineUserHandler(
     z.object({
-      as: id,
-      channel: id,
+      as: idSchema,
+      channel: idSchema,
       text: z
         .string()
         .max(8_000)
-        .regex(/^\s*\//, 'a command begins with /'),
+        .regex(/^\s*\//, 'a command must start with /'),
     }),
-    (world, person, { channel, text }) =>
-      inChannel(world, person, channel, (found) => typeCommand(world, person, found, text)),
+    (workspace, user, { channel, text }) =>
+      withChannel(workspace, user, channel, (target) => sendCommand(workspace, user, target, text)),
   ),
-  post: personAct(
-    z.object({ as: id, channel: id, text: z.string().min(1).max(12_000), thread_ts: id.optional() }),
-    (world, person, { channel, text, thread_ts: threadTs }) =>
-      inChannel(world, person, channel, (found) => {
+  post: defineUserHandler(
+    z.object({
+      as: idSchema,
+      channel: idSchema,
+      text: z.string().min(1).max(12_000),
+      thread_ts: idSchema.optional(),
+    }),
+    (workspace, user, { channel, text, thread_ts: threadTs }) =>
+      withChannel(workspace, user, channel, (target) => {
         const thread = threadTs === undefined ? {} : { threadTs };
-        world.messages.post({ channel: found.id, author: person.id, text, ...thread });
+        workspace.messages.post({ channel: target.id, author: user.id, text, ...thread });
         return { ok: true };
       }),
   ),
-  click: personAct(
+  click: defineUserHandler(
     z.object({
-      as: id,
-      container,
-      block_id: id,
-      action_id: id,
-      state: jsonObject.optional(),
-      values: values.optional(),
+      as: idSchema,
+      container: containerSchema,
+      block_id: idSchema,
+      action_id: idSchema,
+      state: jsonObjectSchema.optional(),
+      values: valuesSchema.optional(),
     }),
     click,
   ),
-  submit: personAct(z.object({ as: id, view_id: id, values }), (world, person, body) =>
-    inView(world, person, body.view_id, (view) => submitView(world, person, view, body.values)),
+  submit: defineUserHandler(
+    z.object({ as: idSchema, view_id: idSchema, values: valuesSchema }),
+    (workspace, user, body) =>
+      withView(workspace, user, body.view_id, (view) => submitView(workspace, user, view, body.values)),
   ),
-  close: personAct(z.object({ as: id, view_id: id }), (world, person, body) =>
-    inView(world, person, body.view_id, (view) => closeView(world, person, view)),
+  close: defineUserHandler(z.object({ as: idSchema, view_id: idSchema }), (workspace, user, body) =>
+    withView(workspace, user, body.view_id, (view) => closeView(workspace, user, view)),
   ),
-  'open-app': personAct(z.object({ as: id, tab: z.enum(['home', 'messages']) }), (world, person, { tab }) =>
-    openApp(world, person, tab),
+  'open-app': defineUserHandler(
+    z.object({ as: idSchema, tab: z.enum(['home', 'messages']) }),
+    (workspace, user, { tab }) => openApp(workspace, user, tab),
   ),
 };

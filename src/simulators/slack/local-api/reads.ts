@@ -1,54 +1,68 @@
 import type { ServerResponse } from 'node:http';
-import { reply, replyJson } from '../http/reply.ts';
-import { isObject, objectsOf, textOf } from '../page/json.ts';
-import type { Channel, Json, ShownMessage, ShownView, Workspace } from '../page/protocol.ts';
+import { sendJson, sendResponse } from '../http/reply.ts';
+import { asString, filterObjects, isObject } from '../page/json.ts';
+import type {
+  Json,
+  MessageSnapshot,
+  SimulatedChannel,
+  ViewSnapshot,
+  WorkspaceSnapshot,
+} from '../page/protocol.ts';
 import { canSee } from '../state/channels.ts';
-import type { StoredMessage } from '../state/messages.ts';
-import { type Person, shownPerson } from '../state/people.ts';
-import type { OpenView } from '../state/views.ts';
-import type { World } from '../world.ts';
-import { CannotRead } from './act.ts';
+import type { SimulatedMessage } from '../state/messages.ts';
+import { type SimulatedUser, toUserSnapshot } from '../state/people.ts';
+import type { StoredView } from '../state/views.ts';
+import type { Workspace } from '../world.ts';
+import { ControlApiError } from './act.ts';
 
-interface Read {
-  readonly world: World;
+interface ControlQuery {
+  readonly workspace: Workspace;
   readonly response: ServerResponse;
   readonly url: URL;
 }
 
-/** Answers a GET below /local, or says why not. */
-export function answerRead(read: Read): CannotRead | undefined {
-  const { world, response, url } = read;
+/** Handles a GET request under `/local`. Returns an error, without responding, if the request is invalid. */
+export function handleQuery(query: ControlQuery): ControlApiError | undefined {
+  const { workspace, response, url } = query;
   const path = url.pathname.slice('/local/'.length);
-  if (path === 'events') return void world.events.add(response);
-  if (path === 'log') return void replyJson(response, world.log);
-  const as = url.searchParams.get('as');
-  const person = as === null ? [...world.people.values()][0] : world.people.get(as);
-  if (!person) return new CannotRead('`as` has to be the id of somebody of the workspace.');
-  if (path === 'workspace') return void replyJson(response, workspaceFor(world, person));
-  if (path === 'history') return history(read, person);
-  const file = /^files\/(\w+)$/.exec(path)?.[1];
-  return file ? download(read, person, file) : new CannotRead('There is no such call.', 404);
+  if (path === 'events') return void workspace.events.add(response);
+  if (path === 'log') return void sendJson(response, workspace.log);
+  const userId = url.searchParams.get('as');
+  const user = userId === null ? [...workspace.users.values()][0] : workspace.users.get(userId);
+  if (!user) return new ControlApiError('`as` must be the ID of a user in the workspace.');
+  if (path === 'workspace') return void sendJson(response, toWorkspaceSnapshot(workspace, user));
+  if (path === 'history') return serveHistory(query, user);
+  const fileId = /^files\/(\w+)$/.exec(path)?.[1];
+  return fileId ? serveDownload(query, user, fileId) : new ControlApiError('Unknown endpoint.', 404);
 }
 
-function history({ world, response, url }: Read, person: Person): CannotRead | undefined {
-  const channel = world.channels.find(url.searchParams.get('channel') ?? '');
-  if (!channel || !canSee(channel, person))
-    return new CannotRead('`channel` has to be the id of a channel that this person sees.');
-  const messages = world.messages
-    .of(channel.id)
-    .filter(({ onlyFor = person.id }) => onlyFor === person.id)
-    .map((message) => shownMessage(world, message));
-  return void replyJson(response, { messages });
+function serveHistory(
+  { workspace, response, url }: ControlQuery,
+  user: SimulatedUser,
+): ControlApiError | undefined {
+  const channel = workspace.channels.find(url.searchParams.get('channel') ?? '');
+  if (!channel || !canSee(channel, user))
+    return new ControlApiError('`channel` must be the ID of a channel that this user can see.');
+  const messages = workspace.messages
+    .list(channel.id)
+    .filter(({ visibleTo = user.id }) => visibleTo === user.id)
+    .map((message) => toMessageSnapshot(workspace, message));
+  return void sendJson(response, { messages });
 }
 
-function download({ world, response }: Read, person: Person, id: string): CannotRead | undefined {
-  const file = world.files.find(id);
-  const sees = file?.channels.some((each) => {
-    const channel = world.channels.find(each);
-    return channel !== undefined && canSee(channel, person);
+function serveDownload(
+  { workspace, response }: ControlQuery,
+  user: SimulatedUser,
+  id: string,
+): ControlApiError | undefined {
+  const file = workspace.files.find(id);
+  const isVisible = file?.channels.some((channelId) => {
+    const channel = workspace.channels.find(channelId);
+    return channel !== undefined && canSee(channel, user);
   });
-  if (!file?.content || !sees) return new CannotRead('There is no such file for this person.', 404);
-  return void reply(response, file.content, {
+  if (!file?.content || !isVisible)
+    return new ControlApiError('File not found, or not visible to this user.', 404);
+  return void sendResponse(response, file.content, {
     headers: {
       'content-type': 'application/octet-stream',
       'content-disposition': `attachment; filename*=UTF-8''${encodeURIComponent(file.name)}`,
@@ -57,34 +71,34 @@ function download({ world, response }: Read, person: Person, id: string): Cannot
   });
 }
 
-/** Everything that the page needs to draw its frame for one person. */
-function workspaceFor(world: World, person: Person): Workspace {
-  const { seed, people, channels, views, usergroups } = world;
-  const home = views.of(person.id, 'home');
-  const modal = views.of(person.id, 'modal');
-  const everybody = [...people.values()];
-  const bot = people.get(seed.bot.id) ?? person;
+/** Builds the snapshot from which the UI renders the workspace for a user. */
+function toWorkspaceSnapshot(workspace: Workspace, user: SimulatedUser): WorkspaceSnapshot {
+  const { seed, users, channels, views, usergroups } = workspace;
+  const home = views.findByUser(user.id, 'home');
+  const modal = views.findByUser(user.id, 'modal');
+  const allUsers = [...users.values()];
+  const bot = users.get(seed.bot.id) ?? user;
   return {
     team: { id: seed.team.id, name: seed.team.name },
-    me: shownPerson(person),
-    bot: shownPerson(bot),
-    people: everybody.filter(({ kind }) => kind !== 'bot' && kind !== 'deleted').map(shownPerson),
+    me: toUserSnapshot(user),
+    bot: toUserSnapshot(bot),
+    people: allUsers.filter(({ kind }) => kind !== 'bot' && kind !== 'deleted').map(toUserSnapshot),
     channels: channels
-      .all()
-      .filter((channel) => canSee(channel, person))
-      .map((channel) => shownChannel(world, channel, person.id)),
+      .list()
+      .filter((channel) => canSee(channel, user))
+      .map((channel) => toViewerChannel(workspace, channel, user.id)),
     usergroups: [...usergroups.values()],
-    bot_connected: world.sockets.connected,
-    views: modal ? [shownView(modal)] : [],
-    home: home && shownView(home),
-    actions: world.actions().map(({ label, isAside }) => ({ label, ...(isAside && { isAside }) })),
+    bot_connected: workspace.sockets.connected,
+    views: modal ? [toViewSnapshot(modal)] : [],
+    home: home && toViewSnapshot(home),
+    actions: workspace.actions().map(({ label, isAside }) => ({ label, ...(isAside && { isAside }) })),
   };
 }
 
-/** A message as the page shows it. */
-function shownMessage({ files }: World, message: StoredMessage): ShownMessage {
-  const { channel, ts, threadTs, author, text, blocks, edited, onlyFor } = message;
-  const shared = message.files?.flatMap((id) => files.find(id) ?? []);
+/** Converts a stored message to its control API representation. */
+function toMessageSnapshot({ files }: Workspace, message: SimulatedMessage): MessageSnapshot {
+  const { channel, ts, threadTs, author, text, blocks, edited, visibleTo } = message;
+  const attachments = message.files?.flatMap((id) => files.find(id) ?? []);
   return {
     channel,
     ts,
@@ -92,30 +106,34 @@ function shownMessage({ files }: World, message: StoredMessage): ShownMessage {
     user: author,
     text,
     blocks,
-    files: shared?.map(({ id, name, size }) => ({ id, name, size })),
+    files: attachments?.map(({ id, name, size }) => ({ id, name, size })),
     edited: edited !== undefined,
-    ephemeral: onlyFor !== undefined,
+    ephemeral: visibleTo !== undefined,
   };
 }
 
-/** A modal or home tab as the page shows it. */
-function shownView({ id, hash, body }: OpenView): ShownView {
-  const label = (text: Json | undefined) => (isObject(text) ? textOf(text.text) : undefined);
+/** Converts a modal or Home tab to its control API representation. */
+function toViewSnapshot({ id, hash, body }: StoredView): ViewSnapshot {
+  const getLabel = (text: Json | undefined) => (isObject(text) ? asString(text.text) : undefined);
   return {
     id,
     hash,
     type: body.type === 'home' ? 'home' : 'modal',
-    title: label(body.title) ?? '',
-    submit: label(body.submit),
-    close: label(body.close),
-    blocks: objectsOf(body.blocks),
-    callback_id: textOf(body.callback_id) ?? '',
+    title: getLabel(body.title) ?? '',
+    submit: getLabel(body.submit),
+    close: getLabel(body.close),
+    blocks: filterObjects(body.blocks),
+    callback_id: asString(body.callback_id) ?? '',
   };
 }
 
-/** A channel as one person sees it: a direct message is named after the other. */
-function shownChannel({ people }: World, channel: Channel, viewer: string): Channel {
+/** Returns the channel as the viewer sees it: a direct message is named after the other participant. */
+function toViewerChannel(
+  { users }: Workspace,
+  channel: SimulatedChannel,
+  viewerId: string,
+): SimulatedChannel {
   if (channel.kind !== 'im') return channel;
-  const other = channel.members.find((member) => member !== viewer) ?? viewer;
-  return { ...channel, name: people.get(other)?.realName ?? other };
+  const otherId = channel.members.find((member) => member !== viewerId) ?? viewerId;
+  return { ...channel, name: users.get(otherId)?.realName ?? otherId };
 }

@@ -1,41 +1,41 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { replyError, replyJson } from '../http/reply.ts';
+import { sendError, sendJson } from '../http/reply.ts';
 import { parseJson } from '../page/json.ts';
-import type { World } from '../world.ts';
-import { CannotRead } from './act.ts';
-import { controls } from './controls.ts';
-import { personActs } from './person-acts.ts';
-import { answerRead } from './reads.ts';
+import type { Workspace } from '../world.ts';
+import { ControlApiError } from './act.ts';
+import { controlHandlers } from './controls.ts';
+import { userActionHandlers } from './person-acts.ts';
+import { handleQuery } from './reads.ts';
 
-const acts = new Map(Object.entries({ ...personActs, ...controls }));
+const handlers = new Map(Object.entries({ ...userActionHandlers, ...controlHandlers }));
 
-/** Serves the calls of the page and of tests below /local. */
-export async function serveLocal(
-  world: World,
+/** Serves the control API under `/local`, which the UI and the tests use. */
+export async function serveControlApi(
+  workspace: Workspace,
   request: IncomingMessage,
   response: ServerResponse,
   url: URL,
 ): Promise<void> {
-  const refusal =
+  const error =
     request.method === 'GET'
-      ? answerRead({ world, response, url })
-      : await answerAct(world, request, response, url);
-  if (refusal) replyError(response, refusal.status, refusal.sentence);
+      ? handleQuery({ workspace, response, url })
+      : await handlePost(workspace, request, response, url);
+  if (error) sendError(response, error.status, error.message);
 }
 
-async function answerAct(
-  world: World,
+async function handlePost(
+  workspace: Workspace,
   request: IncomingMessage,
   response: ServerResponse,
   url: URL,
-): Promise<CannotRead | undefined> {
-  const act = acts.get(url.pathname.slice('/local/'.length));
-  if (!act || request.method !== 'POST') return new CannotRead('There is no such call.', 404);
-  const given = parseJson((await text(request)) || '{}');
-  if (given === undefined) return new CannotRead('The body is not JSON.');
-  const answer = await act(world, given);
-  if (answer instanceof CannotRead) return answer;
-  replyJson(response, answer);
+): Promise<ControlApiError | undefined> {
+  const handler = handlers.get(url.pathname.slice('/local/'.length));
+  if (!handler || request.method !== 'POST') return new ControlApiError('Unknown endpoint.', 404);
+  const body = parseJson((await text(request)) || '{}');
+  if (body === undefined) return new ControlApiError('The request body is not valid JSON.');
+  const result = await handler(workspace, body);
+  if (result instanceof ControlApiError) return result;
+  sendJson(response, result);
   return undefined;
 }

@@ -1,8 +1,8 @@
-import type { ActOutcome } from './protocol.ts';
+import type { UserActionResult } from './protocol.ts';
 
-const GONE = 'The local Slack does not answer. Is it still running?';
+const UNREACHABLE_MESSAGE = 'The local Slack does not answer. Is it still running?';
 
-const SENTENCES: Readonly<Record<string, string>> = {
+const ERROR_MESSAGES: Readonly<Record<string, string>> = {
   operation_timeout: 'The bot did not answer in time.',
   dispatch_failed: 'The bot is not connected.',
   invalid_command: 'No app here knows this command.',
@@ -10,32 +10,36 @@ const SENTENCES: Readonly<Record<string, string>> = {
   is_archived: 'This channel is archived.',
 };
 
-/** Throws an Error with a sentence when there is no answer, or a refusal. */
-export async function fetchLocal<Answer>(
+/**
+ * Sends a GET request to the control API.
+ *
+ * @throws If the simulator is unreachable or rejects the request. The message can be shown to the user.
+ */
+export async function fetchControlApi<ResponseBody>(
   path: string,
   query: Readonly<Record<string, string | undefined>>,
-): Promise<Answer> {
-  const given = Object.entries(query).filter((entry): entry is [string, string] => entry[1] !== undefined);
-  const response = await fetch(`/local/${path}?${new URLSearchParams(given)}`).catch(() => undefined);
-  if (!response) throw new Error(GONE);
-  const answer: Answer & { error?: string } = await response.json();
-  if (!response.ok) throw new Error(answer.error);
-  return answer;
+): Promise<ResponseBody> {
+  const params = Object.entries(query).filter((entry): entry is [string, string] => entry[1] !== undefined);
+  const response = await fetch(`/local/${path}?${new URLSearchParams(params)}`).catch(() => undefined);
+  if (!response) throw new Error(UNREACHABLE_MESSAGE);
+  const body: ResponseBody & { error?: string } = await response.json();
+  if (!response.ok) throw new Error(body.error);
+  return body;
 }
 
-/** Does something as a person. A refusal has its sentence in `error`. */
-export async function act<Outcome extends ActOutcome>(
+/** Sends a user action to the control API. Never throws: a failure has a readable message in `error`. */
+export async function postAction<Result extends UserActionResult>(
   path: string,
   body: object,
-): Promise<Outcome | ActOutcome> {
+): Promise<Result | UserActionResult> {
   try {
     const headers = { 'content-type': 'application/json' };
     const response = await fetch(`/local/${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
-    const outcome: Outcome = await response.json();
-    if (outcome.ok) return outcome;
-    const { error = 'That did not work.' } = outcome;
-    return { ok: false, error: SENTENCES[error] ?? error };
+    const result: Result = await response.json();
+    if (result.ok) return result;
+    const { error = 'That did not work.' } = result;
+    return { ok: false, error: ERROR_MESSAGES[error] ?? error };
   } catch {
-    return { ok: false, error: GONE };
+    return { ok: false, error: UNREACHABLE_MESSAGE };
   }
 }

@@ -1,101 +1,123 @@
-import { element, showParts, uniqueId } from './dom.ts';
-import { type Control, isGroup, type Place, showElement } from './elements.ts';
-import { isObject, objectsOf } from './json.ts';
-import { showText, wordsOf } from './mrkdwn.ts';
+import { createDomId, createElement, syncChildren } from './dom.ts';
+import { type BlockSurface, type ElementContext, isInputGroup, renderElement } from './elements.ts';
+import { filterObjects, isObject } from './json.ts';
+import { renderText, toPlainText } from './mrkdwn.ts';
 import type { Json, JsonObject } from './protocol.ts';
 
-type Show = (block: JsonObject, place: Place) => HTMLElement;
+type BlockRenderer = (block: JsonObject, surface: BlockSurface) => HTMLElement;
 
-/** Slack shows so many elements of one row; of more it shows one less, and "+ N more". */
-const SHOWN_ACTIONS = 6;
+/** Slack shows up to this many elements in a row. If there are more, the last becomes a "+ N more" button. */
+const MAX_VISIBLE_ACTIONS = 6;
 
-const SHOW: Readonly<Record<string, Show>> = {
-  section: showSection,
-  header: ({ text }) => element('h3', {}, wordsOf(text)),
-  divider: () => element('hr'),
-  context: showContext,
-  actions: showActions,
-  input: showInput,
+const BLOCK_RENDERERS: Readonly<Record<string, BlockRenderer>> = {
+  section: renderSection,
+  header: ({ text }) => createElement('h3', {}, toPlainText(text)),
+  divider: () => createElement('hr'),
+  context: renderContext,
+  actions: renderActions,
+  input: renderInput,
 };
 
-/** Makes `parent` show exactly these blocks; one that did not change keeps what was typed into it. */
-export function showBlocks(parent: HTMLElement, blocks: readonly JsonObject[], place: Place): void {
-  const parts = blocks.map((block, index) => {
+/** Renders blocks into `parent`. Unchanged blocks are reused, so they keep the user's input. */
+export function renderBlocks(
+  parent: HTMLElement,
+  blocks: readonly JsonObject[],
+  surface: BlockSurface,
+): void {
+  const children = blocks.map((block, index) => {
     const type = String(block.type);
-    const show = SHOW[type] ?? (() => element('p', { class: 'unsupported' }, `unsupported: ${type}`));
+    const render =
+      BLOCK_RENDERERS[type] ?? (() => createElement('p', { class: 'unsupported' }, `unsupported: ${type}`));
     return {
       key: `${type} ${block.block_id ?? index}`,
       data: block,
-      build: () => element('div', { class: `block ${type}` }, show(block, place)),
+      build: () => createElement('div', { class: `block ${type}` }, render(block, surface)),
     };
   });
-  showParts(parent, parts);
+  syncChildren(parent, children);
 }
 
-function showSection({ text, fields, accessory, ...block }: JsonObject, place: Place): HTMLElement {
-  const parts = [text, ...objectsOf(fields)].filter(isObject);
-  return element(
+function renderSection(
+  { text, fields, accessory, ...block }: JsonObject,
+  surface: BlockSurface,
+): HTMLElement {
+  const texts = [text, ...filterObjects(fields)].filter(isObject);
+  return createElement(
     'div',
     { class: 'with-accessory' },
-    element('div', { class: 'text' }, ...parts.map((part) => showPart(part, place))),
-    ...(isObject(accessory) ? [showElement(controlOf({ ...block, accessory }, accessory, place))] : []),
+    createElement('div', { class: 'text' }, ...texts.map((item) => renderTextLine(item, surface))),
+    ...(isObject(accessory)
+      ? [renderElement(createElementContext({ ...block, accessory }, accessory, surface))]
+      : []),
   );
 }
 
-function showPart(text: Json, { workspace }: Place): HTMLElement {
-  return element('div', {}, ...showText(text, workspace));
+function renderTextLine(text: Json, { workspace }: BlockSurface): HTMLElement {
+  return createElement('div', {}, ...renderText(text, workspace));
 }
 
-function showContext({ elements }: JsonObject, place: Place): HTMLElement {
-  return element('div', { class: 'text' }, ...objectsOf(elements).map((part) => showPart(part, place)));
+function renderContext({ elements }: JsonObject, surface: BlockSurface): HTMLElement {
+  return createElement(
+    'div',
+    { class: 'text' },
+    ...filterObjects(elements).map((item) => renderTextLine(item, surface)),
+  );
 }
 
-function showActions(block: JsonObject, place: Place): HTMLElement {
-  const all = objectsOf(block.elements).map((json) => showElement(controlOf(block, json, place)));
-  if (all.length <= SHOWN_ACTIONS) return element('div', { class: 'row' }, ...all);
-  const shown = all.slice(0, SHOWN_ACTIONS - 1);
-  const more = all.slice(SHOWN_ACTIONS - 1);
-  const summary = element('summary', { class: 'button' }, `+ ${more.length} more`);
-  return element(
+function renderActions(block: JsonObject, surface: BlockSurface): HTMLElement {
+  const elements = filterObjects(block.elements).map((definition) =>
+    renderElement(createElementContext(block, definition, surface)),
+  );
+  if (elements.length <= MAX_VISIBLE_ACTIONS) return createElement('div', { class: 'row' }, ...elements);
+  const visible = elements.slice(0, MAX_VISIBLE_ACTIONS - 1);
+  const collapsed = elements.slice(MAX_VISIBLE_ACTIONS - 1);
+  const summary = createElement('summary', { class: 'button' }, `+ ${collapsed.length} more`);
+  return createElement(
     'div',
     { class: 'row' },
-    ...shown,
-    element('details', {}, summary, element('div', { class: 'row' }, ...more)),
+    ...visible,
+    createElement('details', {}, summary, createElement('div', { class: 'row' }, ...collapsed)),
   );
 }
 
-function controlOf(block: JsonObject, json: JsonObject, place: Place): Control {
-  return { block, json, place, id: uniqueId() };
+function createElementContext(
+  block: JsonObject,
+  definition: JsonObject,
+  surface: BlockSurface,
+): ElementContext {
+  return { block, definition, surface, id: createDomId() };
 }
 
-/** The sentence that says what is wrong with a field is put in later, by {@link showErrors}. */
-function showInput(block: JsonObject, place: Place): HTMLElement {
-  const json = isObject(block.element) ? block.element : {};
-  const control = controlOf(block, json, place);
-  const label = `${wordsOf(block.label)}${block.optional === true ? ' (optional)' : ''}`;
-  const isSet = isGroup(json);
-  const field = element(
-    isSet ? 'fieldset' : 'div',
+/** Renders an input block with an empty error slot, which {@link showFieldErrors} fills later. */
+function renderInput(block: JsonObject, surface: BlockSurface): HTMLElement {
+  const definition = isObject(block.element) ? block.element : {};
+  const context = createElementContext(block, definition, surface);
+  const label = `${toPlainText(block.label)}${block.optional === true ? ' (optional)' : ''}`;
+  const isFieldset = isInputGroup(definition);
+  const field = createElement(
+    isFieldset ? 'fieldset' : 'div',
     { attributes: { 'data-field': String(block.block_id) } },
-    isSet ? element('legend', {}, label) : element('label', { attributes: { for: control.id } }, label),
-    showElement(control),
-    element('p', { class: 'error', attributes: { id: `error-${control.id}` } }),
-    element('p', { class: 'hint', attributes: { id: `hint-${control.id}` } }, wordsOf(block.hint)),
+    isFieldset
+      ? createElement('legend', {}, label)
+      : createElement('label', { attributes: { for: context.id } }, label),
+    renderElement(context),
+    createElement('p', { class: 'error', attributes: { id: `error-${context.id}` } }),
+    createElement('p', { class: 'hint', attributes: { id: `hint-${context.id}` } }, toPlainText(block.hint)),
   );
-  const described = `error-${control.id} hint-${control.id}`;
-  field.querySelector('input, textarea, select')?.setAttribute('aria-describedby', described);
+  const describedBy = `error-${context.id} hint-${context.id}`;
+  field.querySelector('input, textarea, select')?.setAttribute('aria-describedby', describedBy);
   return field;
 }
 
-/** Shows the errors of a form, by block_id, each at its field, and goes to the first. */
-export function showErrors(form: HTMLElement, errors: Readonly<Record<string, string>>): void {
+/** Shows each error, keyed by block ID, next to its field, and focuses the first invalid field. */
+export function showFieldErrors(form: HTMLElement, errors: Readonly<Record<string, string>>): void {
   for (const field of form.querySelectorAll<HTMLElement>('[data-field]')) {
     const error = errors[field.dataset.field ?? ''];
-    const control = field.querySelector<HTMLElement>('input, textarea, select');
-    control?.setAttribute('aria-invalid', String(error !== undefined));
-    for (const place of field.querySelectorAll('.error')) place.textContent = error ?? '';
+    const input = field.querySelector<HTMLElement>('input, textarea, select');
+    input?.setAttribute('aria-invalid', String(error !== undefined));
+    for (const slot of field.querySelectorAll('.error')) slot.textContent = error ?? '';
   }
-  const wrong = form.querySelector<HTMLElement>('[aria-invalid=true]');
-  wrong?.focus();
-  wrong?.closest('[data-field]')?.scrollIntoView({ block: 'nearest' });
+  const firstInvalid = form.querySelector<HTMLElement>('[aria-invalid=true]');
+  firstInvalid?.focus();
+  firstInvalid?.closest('[data-field]')?.scrollIntoView({ block: 'nearest' });
 }

@@ -1,107 +1,119 @@
-import { act } from './api.ts';
-import { element, notice, showParts, tell } from './dom.ts';
-import { messageParts } from './message.ts';
-import type { Channel } from './protocol.ts';
-import { channelTitle, isReply, linkTo, type PageState } from './state.ts';
+import { postAction } from './api.ts';
+import { createElement, createNotice, showNotice, syncChildren } from './dom.ts';
+import { toMessageItems } from './message.ts';
+import type { SimulatedChannel } from './protocol.ts';
+import { formatChannelTitle, isReply, type PageState, toHref } from './state.ts';
 
-/** The open channel, with a field to write in. */
-export function createChannel(main: HTMLElement): (state: PageState) => void {
-  const head = element('header');
-  const list = element('ol', { attributes: { 'aria-label': 'Messages' } });
-  const empty = element(
+/** Creates the channel pane with its composer, and returns the function that updates it. */
+export function createChannelPane(main: HTMLElement): (state: PageState) => void {
+  const header = createElement('header');
+  const list = createElement('ol', { attributes: { 'aria-label': 'Messages' } });
+  const emptyState = createElement(
     'p',
     { class: 'empty' },
     'Nothing has happened here yet. Type ',
-    element('code', {}, '/moveout'),
+    createElement('code', {}, '/moveout'),
     ' to move a cluster out. To approve it, become somebody else in the menu.',
   );
   const composer = createComposer();
-  // Turned round, so that the browser keeps the newest message in sight.
-  const scroller = element('div', { class: 'scroller' }, element('div', {}, empty, list));
-  main.append(head, scroller, composer.node);
+  // The scroller uses `column-reverse`, so the browser keeps the newest message in view.
+  const scroller = createElement('div', { class: 'scroller' }, createElement('div', {}, emptyState, list));
+  main.append(header, scroller, composer.node);
   return (state) => {
     const { channel, messages } = state;
-    const all = (messages.get(channel.id) ?? []).filter((message) => !isReply(message));
-    head.replaceChildren(
-      element('h1', {}, channelTitle(channel)),
-      element('p', {}, `${channel.topic}${channel.shared ? ' · shared with another organisation' : ''}`),
-    );
-    empty.hidden = all.length > 0 || channel.kind === 'im';
-    showParts(list, messageParts(state, all));
-    composer.show(state, `Message ${channelTitle(channel)}`);
-  };
-}
-
-/** The open thread, on the right; on a phone above everything. */
-export function createThread(aside: HTMLElement): (state: PageState) => void {
-  const close = element('a', { class: 'button' }, 'Close');
-  const first = element('ol', { attributes: { 'aria-label': 'First message' } });
-  const replies = element('ol', { attributes: { 'aria-label': 'Replies' } });
-  const composer = createComposer();
-  const scroller = element('div', { class: 'scroller' }, element('div', {}, first, element('hr'), replies));
-  aside.append(element('header', {}, element('h2', {}, 'Thread'), close), scroller, composer.node);
-  return (state) => {
-    const { here, channel, messages } = state;
-    const all = (messages.get(channel.id) ?? []).filter(
-      ({ ts, thread_ts = ts }) => here.thread !== undefined && thread_ts === here.thread,
-    );
-    aside.hidden = here.thread === undefined;
-    close.href = linkTo({ ...here, thread: undefined });
-    showParts(
-      first,
-      messageParts(
-        state,
-        all.filter((message) => !isReply(message)),
+    const topLevel = (messages.get(channel.id) ?? []).filter((message) => !isReply(message));
+    header.replaceChildren(
+      createElement('h1', {}, formatChannelTitle(channel)),
+      createElement(
+        'p',
+        {},
+        `${channel.topic}${channel.shared ? ' · shared with another organisation' : ''}`,
       ),
     );
-    showParts(replies, messageParts(state, all.filter(isReply)));
-    composer.show(state, 'Reply in this thread');
+    emptyState.hidden = topLevel.length > 0 || channel.kind === 'im';
+    syncChildren(list, toMessageItems(state, topLevel));
+    composer.update(state, `Message ${formatChannelTitle(channel)}`);
   };
 }
 
-interface Composer {
-  readonly node: HTMLElement;
-  readonly show: (state: PageState, label: string) => void;
+/** Creates the thread pane and returns the function that updates it. On a phone it covers the channel. */
+export function createThreadPane(aside: HTMLElement): (state: PageState) => void {
+  const closeLink = createElement('a', { class: 'button' }, 'Close');
+  const parent = createElement('ol', { attributes: { 'aria-label': 'First message' } });
+  const replies = createElement('ol', { attributes: { 'aria-label': 'Replies' } });
+  const composer = createComposer();
+  const scroller = createElement(
+    'div',
+    { class: 'scroller' },
+    createElement('div', {}, parent, createElement('hr'), replies),
+  );
+  aside.append(
+    createElement('header', {}, createElement('h2', {}, 'Thread'), closeLink),
+    scroller,
+    composer.node,
+  );
+  return (state) => {
+    const { route, channel, messages } = state;
+    const threadMessages = (messages.get(channel.id) ?? []).filter(
+      ({ ts, thread_ts = ts }) => route.thread !== undefined && thread_ts === route.thread,
+    );
+    aside.hidden = route.thread === undefined;
+    closeLink.href = toHref({ ...route, thread: undefined });
+    syncChildren(
+      parent,
+      toMessageItems(
+        state,
+        threadMessages.filter((message) => !isReply(message)),
+      ),
+    );
+    syncChildren(replies, toMessageItems(state, threadMessages.filter(isReply)));
+    composer.update(state, 'Reply in this thread');
+  };
 }
 
-function createComposer(): Composer {
-  const input = element('input', { attributes: { autocomplete: 'off' } });
-  const node = element(
+interface MessageComposer {
+  readonly node: HTMLElement;
+  readonly update: (state: PageState, label: string) => void;
+}
+
+function createComposer(): MessageComposer {
+  const input = createElement('input', { attributes: { autocomplete: 'off' } });
+  const node = createElement(
     'form',
-    { class: 'composer place' },
-    notice(),
+    { class: 'composer notice-scope' },
+    createNotice(),
     input,
-    element('button', { class: 'button primary' }, 'Send'),
+    createElement('button', { class: 'button primary' }, 'Send'),
   );
-  let place: { readonly as: string; readonly channel: string; readonly thread_ts?: string | undefined };
+  let destination: { readonly as: string; readonly channel: string; readonly thread_ts?: string | undefined };
   node.addEventListener('submit', (event) => {
     event.preventDefault();
     const text = input.value.trim();
     if (text === '') return;
     const isCommand = text.startsWith('/');
-    if (isCommand && place.thread_ts !== undefined)
-      return tell(node, 'Slash commands do not work in threads. Type it in the channel.');
+    if (isCommand && destination.thread_ts !== undefined)
+      return showNotice(node, 'Slash commands do not work in threads. Type it in the channel.');
     input.value = '';
-    tell(node);
-    void act(isCommand ? 'command' : 'post', { ...place, text }).then(({ error }) => {
-      tell(node, error);
+    showNotice(node);
+    void postAction(isCommand ? 'command' : 'post', { ...destination, text }).then(({ error }) => {
+      showNotice(node, error);
       if (error !== undefined && input.value === '') input.value = text;
     });
   });
   return {
     node,
-    show({ workspace: { me }, channel, here }, label) {
+    update({ workspace: { me }, channel, route }, label) {
       const isThread = node.closest('aside') !== null;
-      place = { as: me.id, channel: channel.id, ...(isThread ? { thread_ts: here.thread } : {}) };
+      destination = { as: me.id, channel: channel.id, ...(isThread ? { thread_ts: route.thread } : {}) };
       input.setAttribute('aria-label', label);
-      const closed = whyClosed(channel, me.id);
-      input.placeholder = closed ?? label;
-      input.disabled = closed !== undefined;
+      const readOnlyReason = getReadOnlyReason(channel, me.id);
+      input.placeholder = readOnlyReason ?? label;
+      input.disabled = readOnlyReason !== undefined;
     },
   };
 }
 
-function whyClosed({ archived, members }: Channel, me: string): string | undefined {
+function getReadOnlyReason({ archived, members }: SimulatedChannel, userId: string): string | undefined {
   if (archived) return 'This channel is archived.';
-  return members.includes(me) ? undefined : 'You are not in this channel and can only look.';
+  return members.includes(userId) ? undefined : 'You are not in this channel and can only look.';
 }

@@ -1,73 +1,73 @@
-interface Parts {
+interface DomElementOptions {
   readonly class?: string;
-  /** `undefined` and `false` are left out, `true` is an attribute without a value. */
+  /** `undefined` and `false` omit the attribute, and `true` sets it without a value. */
   readonly attributes?: Readonly<Record<string, string | boolean | undefined>>;
   readonly onClick?: () => void;
 }
 
-/** Strings become text nodes, so no text from people or bots can turn into markup. */
-export function element<Tag extends keyof HTMLElementTagNameMap>(
+/** Creates a DOM element. String children become text nodes, so message text cannot inject markup. */
+export function createElement<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
-  { class: name, attributes = {}, onClick }: Parts = {},
+  { class: className, attributes = {}, onClick }: DomElementOptions = {},
   ...children: readonly (Node | string)[]
 ): HTMLElementTagNameMap[Tag] {
-  const made = document.createElement(tag);
-  if (name !== undefined) made.className = name;
+  const node = document.createElement(tag);
+  if (className !== undefined) node.className = className;
   for (const [attribute, value] of Object.entries(attributes))
-    if (value !== undefined && value !== false) made.setAttribute(attribute, value === true ? '' : value);
-  if (onClick) made.addEventListener('click', onClick);
-  made.append(...children);
-  return made;
+    if (value !== undefined && value !== false) node.setAttribute(attribute, value === true ? '' : value);
+  if (onClick) node.addEventListener('click', onClick);
+  node.append(...children);
+  return node;
 }
 
-let ids = 0;
+let lastId = 0;
 
-/** Ties labels and errors to their field. */
-export function uniqueId(): string {
-  ids += 1;
-  return `id-${ids}`;
+/** Returns a unique DOM ID, for linking labels and errors to their field. */
+export function createDomId(): string {
+  lastId += 1;
+  return `id-${lastId}`;
 }
 
-/** The place where {@link tell} says why something did not work. */
-export function notice(): HTMLElement {
-  return element('p', { class: 'notice', attributes: { role: 'alert' } });
+/** Creates the element in which {@link showNotice} displays errors. */
+export function createNotice(): HTMLElement {
+  return createElement('p', { class: 'notice', attributes: { role: 'alert' } });
 }
 
-/** Writes into the notice of the message, modal or form around a control. */
-export function tell(from: Element, sentence = ''): void {
-  const place = from.closest('.place')?.querySelector('.notice');
-  if (place) place.textContent = sentence;
+/** Sets or clears the notice of the message, modal or form that contains `control`. */
+export function showNotice(control: Element, message = ''): void {
+  const notice = control.closest('.notice-scope')?.querySelector('.notice');
+  if (notice) notice.textContent = message;
 }
 
-interface Shown {
+interface RenderedChild {
   readonly data: string;
   readonly node: HTMLElement;
 }
 
-export interface Part {
-  /** Unique among its siblings. */
+export interface KeyedChild {
+  /** Must be unique among siblings. */
   readonly key: string;
-  /** What the part shows: it is built again only when this changes, so focus, scroll and typed text survive. */
+  /** The child is rebuilt only when this changes, which preserves focus, scroll position and typed text. */
   readonly data: unknown;
   readonly build: () => HTMLElement;
 }
 
-const shownIn = new WeakMap<HTMLElement, ReadonlyMap<string, Shown>>();
+const renderedChildren = new WeakMap<HTMLElement, ReadonlyMap<string, RenderedChild>>();
 
-/** Makes `parent` have exactly these children, in order. */
-export function showParts(parent: HTMLElement, parts: readonly Part[]): void {
-  const before = shownIn.get(parent);
-  const after = new Map<string, Shown>();
-  for (const { key, data: given, build } of parts) {
-    const data = JSON.stringify(given) ?? '';
-    const old = before?.get(key);
-    after.set(key, old?.data === data ? old : { data, node: build() });
+/** Updates `parent` to contain exactly these children, in order, reusing the unchanged ones. */
+export function syncChildren(parent: HTMLElement, children: readonly KeyedChild[]): void {
+  const previous = renderedChildren.get(parent);
+  const next = new Map<string, RenderedChild>();
+  for (const { key, data: source, build } of children) {
+    const data = JSON.stringify(source) ?? '';
+    const existing = previous?.get(key);
+    next.set(key, existing?.data === data ? existing : { data, node: build() });
   }
-  const nodes = [...after.values()].map(({ node }) => node);
-  const stay = new Set<Element>(nodes);
-  for (const child of [...parent.children]) if (!stay.has(child)) child.remove();
+  const nodes = [...next.values()].map(({ node }) => node);
+  const retained = new Set<Element>(nodes);
+  for (const child of [...parent.children]) if (!retained.has(child)) child.remove();
   nodes.forEach((node, index) => {
     if (parent.children[index] !== node) parent.insertBefore(node, parent.children[index] ?? null);
   });
-  shownIn.set(parent, after);
+  renderedChildren.set(parent, next);
 }

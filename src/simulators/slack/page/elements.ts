@@ -1,240 +1,271 @@
-import { act } from './api.ts';
-import { element, tell, uniqueId } from './dom.ts';
-import { isObject, objectsOf } from './json.ts';
-import { showText, wordsOf } from './mrkdwn.ts';
-import type { Container, Json, JsonObject, StateValues, Workspace } from './protocol.ts';
-import { optionsOf } from './state-values.ts';
+import { postAction } from './api.ts';
+import { createDomId, createElement, showNotice } from './dom.ts';
+import { filterObjects, isObject } from './json.ts';
+import { renderText, toPlainText } from './mrkdwn.ts';
+import type { ActionContainer, Json, JsonObject, StateValues, WorkspaceSnapshot } from './protocol.ts';
+import { listOptions } from './state-values.ts';
 
-/** The message or view around an element. */
-export interface Place {
-  readonly workspace: Workspace;
-  readonly container: Container;
-  /** What the person has filled in. */
+/** The message or view that contains an element. */
+export interface BlockSurface {
+  readonly workspace: WorkspaceSnapshot;
+  readonly container: ActionContainer;
+  /** The user's current input. */
   values: StateValues;
 }
 
-export interface Control {
-  readonly place: Place;
+export interface ElementContext {
+  readonly surface: BlockSurface;
   readonly block: JsonObject;
-  readonly json: JsonObject;
-  /** The id of the element that a label points to. */
+  readonly definition: JsonObject;
+  /** The DOM ID that the element's label refers to. */
   readonly id: string;
 }
 
-const SHOW: Readonly<Record<string, (control: Control) => HTMLElement>> = {
-  button: showButton,
-  overflow: showOverflow,
-  static_select: showSelect,
-  multi_static_select: showPicker,
-  multi_users_select: showPicker,
-  checkboxes: showChoices,
-  radio_buttons: showChoices,
-  plain_text_input: showTextInput,
-  datetimepicker: showDateTime,
+const ELEMENT_RENDERERS: Readonly<Record<string, (context: ElementContext) => HTMLElement>> = {
+  button: renderButton,
+  overflow: renderOverflow,
+  static_select: renderSelect,
+  multi_static_select: renderMultiSelect,
+  multi_users_select: renderMultiSelect,
+  checkboxes: renderChoices,
+  radio_buttons: renderChoices,
+  plain_text_input: renderTextInput,
+  datetimepicker: renderDateTimePicker,
 };
 
-export function showElement(control: Control): HTMLElement {
-  const type = String(control.json.type);
-  return SHOW[type]?.(control) ?? element('p', { class: 'unsupported' }, `unsupported: ${type}`);
+export function renderElement(context: ElementContext): HTMLElement {
+  const type = String(context.definition.type);
+  return (
+    ELEMENT_RENDERERS[type]?.(context) ?? createElement('p', { class: 'unsupported' }, `unsupported: ${type}`)
+  );
 }
 
-/** Whether an element has several controls, which a legend names and not a label. */
-export function isGroup({ type }: JsonObject): boolean {
+/** Whether an element consists of several inputs and therefore needs a legend instead of a label. */
+export function isInputGroup({ type }: JsonObject): boolean {
   return ['checkboxes', 'radio_buttons', 'multi_static_select', 'multi_users_select'].includes(String(type));
 }
 
-function showButton(control: Control): HTMLElement {
-  const { style, text } = control.json;
-  const button = element('button', { class: `button ${style ?? ''}` }, wordsOf(text));
+function renderButton(context: ElementContext): HTMLElement {
+  const { style, text } = context.definition;
+  const button = createElement('button', { class: `button ${style ?? ''}` }, toPlainText(text));
   button.type = 'button';
-  button.addEventListener('click', () => void use(control, button));
+  button.addEventListener('click', () => void dispatchAction(context, button));
   return button;
 }
 
-function showOverflow(control: Control): HTMLElement {
-  const summary = element('summary', { class: 'button', attributes: { 'aria-label': 'More actions' } }, '⋯');
-  const menu = element('details', { class: 'overflow', attributes: { name: 'menu' } }, summary);
-  const items = objectsOf(control.json.options).map((option) =>
-    element(
+function renderOverflow(context: ElementContext): HTMLElement {
+  const summary = createElement(
+    'summary',
+    { class: 'button', attributes: { 'aria-label': 'More actions' } },
+    '⋯',
+  );
+  const menu = createElement('details', { class: 'overflow', attributes: { name: 'menu' } }, summary);
+  const items = filterObjects(context.definition.options).map((option) =>
+    createElement(
       'button',
       {
         attributes: { type: 'button' },
         onClick: () => {
           menu.open = false;
-          void use(control, summary, { selected_option: option });
+          void dispatchAction(context, summary, { selected_option: option });
         },
       },
-      wordsOf(option.text),
+      toPlainText(option.text),
     ),
   );
-  menu.append(element('div', { class: 'menu' }, ...items));
+  menu.append(createElement('div', { class: 'menu' }, ...items));
   return menu;
 }
 
-function showSelect(control: Control): HTMLElement {
-  const { json, id } = control;
-  const chosen = stateOf(control).selected_option;
-  const value = isObject(chosen) ? chosen.value : '';
-  const show = (option: JsonObject): HTMLElement =>
-    element(
+function renderSelect(context: ElementContext): HTMLElement {
+  const { definition, id } = context;
+  const selected = getState(context).selected_option;
+  const value = isObject(selected) ? selected.value : '';
+  const renderOption = (option: JsonObject): HTMLElement =>
+    createElement(
       'option',
       { attributes: { value: String(option.value), selected: option.value === value } },
-      wordsOf(option.text),
+      toPlainText(option.text),
     );
-  const select = element(
+  const select = createElement(
     'select',
-    { attributes: { id, 'aria-label': wordsOf(json.placeholder) || undefined } },
-    element('option', { attributes: { value: '' } }, wordsOf(json.placeholder) || 'Choose'),
-    ...objectsOf(json.options).map(show),
-    ...objectsOf(json.option_groups).map((group) =>
-      element(
+    { attributes: { id, 'aria-label': toPlainText(definition.placeholder) || undefined } },
+    createElement('option', { attributes: { value: '' } }, toPlainText(definition.placeholder) || 'Choose'),
+    ...filterObjects(definition.options).map(renderOption),
+    ...filterObjects(definition.option_groups).map((group) =>
+      createElement(
         'optgroup',
-        { attributes: { label: wordsOf(group.label) } },
-        ...objectsOf(group.options).map(show),
+        { attributes: { label: toPlainText(group.label) } },
+        ...filterObjects(group.options).map(renderOption),
       ),
     ),
   );
   select.addEventListener('change', () => {
-    const option = optionsOf(json).find((each) => each.value === select.value);
-    change(control, select, { selected_option: option ?? null });
+    const option = listOptions(definition).find((candidate) => candidate.value === select.value);
+    handleChange(context, select, { selected_option: option ?? null });
   });
   return select;
 }
 
-/** A multi-select: its checkboxes are behind a line that says what is chosen. */
-function showPicker(control: Control): HTMLElement {
-  const summary = element('summary');
-  const choices = showChoices(control);
-  const tellChosen = (): void => {
-    const label = (value: string) =>
+/** Renders a multi-select as a collapsible list of checkboxes with a summary of the selection. */
+function renderMultiSelect(context: ElementContext): HTMLElement {
+  const summary = createElement('summary');
+  const choices = renderChoices(context);
+  const updateSummary = (): void => {
+    const findLabel = (value: string) =>
       choices.querySelector(`label:has([value="${CSS.escape(value)}"]) span`)?.firstChild?.textContent;
-    const chosen = valuesIn(stateOf(control)).map(label);
-    summary.textContent = chosen.join(', ') || wordsOf(control.json.placeholder) || 'Choose';
+    const selected = listSelectedValues(getState(context)).map(findLabel);
+    summary.textContent = selected.join(', ') || toPlainText(context.definition.placeholder) || 'Choose';
   };
-  choices.addEventListener('change', tellChosen);
-  tellChosen();
-  return element('details', { class: 'picker' }, summary, choices);
+  choices.addEventListener('change', updateSummary);
+  updateSummary();
+  return createElement('details', { class: 'picker' }, summary, choices);
 }
 
-function showChoices(control: Control): HTMLElement {
-  const { json, place } = control;
-  const people = json.type === 'multi_users_select';
-  const type = json.type === 'radio_buttons' ? 'radio' : 'checkbox';
-  const options = people
-    ? place.workspace.people.map(({ id, real_name: text }) => ({ value: id, text: { text } }))
-    : optionsOf(json);
-  const chosen = valuesIn(stateOf(control));
-  const name = uniqueId();
-  const boxes = options.map((option) => {
+function renderChoices(context: ElementContext): HTMLElement {
+  const { definition, surface } = context;
+  const isUserSelect = definition.type === 'multi_users_select';
+  const type = definition.type === 'radio_buttons' ? 'radio' : 'checkbox';
+  const options = isUserSelect
+    ? surface.workspace.people.map(({ id, real_name: text }) => ({ value: id, text: { text } }))
+    : listOptions(definition);
+  const selected = listSelectedValues(getState(context));
+  const name = createDomId();
+  const inputs = options.map((option) => {
     const value = String(option.value);
-    return element('input', { attributes: { type, name, value, checked: chosen.includes(value) } });
+    return createElement('input', { attributes: { type, name, value, checked: selected.includes(value) } });
   });
-  const group = element(
+  const group = createElement(
     'div',
     { class: 'choices' },
-    ...boxes.map((box, index) => showChoice(box, options[index] ?? {}, place.workspace)),
+    ...inputs.map((input, index) => renderChoice(input, options[index] ?? {}, surface.workspace)),
   );
-  // In the order in which they were picked.
-  let order = chosen;
+  // Slack reports options in the order in which they were selected.
+  let order = selected;
   group.addEventListener('change', () => {
-    const ticked = boxes.filter((box) => box.checked).map(({ value }) => value);
-    order = [...new Set([...order, ...ticked])].filter((value) => ticked.includes(value));
-    const picked = order
+    const checked = inputs.filter((input) => input.checked).map(({ value }) => value);
+    order = [...new Set([...order, ...checked])].filter((value) => checked.includes(value));
+    const selectedOptions = order
       .map((value) => options.find((option) => String(option.value) === value))
       .filter((option) => option !== undefined);
-    if (people) change(control, group, { selected_users: picked.map(({ value }) => String(value)) });
-    else if (type === 'radio') change(control, group, { selected_option: picked[0] ?? null });
-    else change(control, group, { selected_options: picked });
+    if (isUserSelect)
+      handleChange(context, group, { selected_users: selectedOptions.map(({ value }) => String(value)) });
+    else if (type === 'radio') handleChange(context, group, { selected_option: selectedOptions[0] ?? null });
+    else handleChange(context, group, { selected_options: selectedOptions });
   });
   return group;
 }
 
-function showChoice(box: HTMLElement, { text, description }: JsonObject, workspace: Workspace): HTMLElement {
-  const small = description === undefined ? [] : [element('small', {}, ...showText(description, workspace))];
-  return element('label', {}, box, element('span', {}, ...showText(text, workspace), ...small));
+function renderChoice(
+  input: HTMLElement,
+  { text, description }: JsonObject,
+  workspace: WorkspaceSnapshot,
+): HTMLElement {
+  const details =
+    description === undefined ? [] : [createElement('small', {}, ...renderText(description, workspace))];
+  return createElement(
+    'label',
+    {},
+    input,
+    createElement('span', {}, ...renderText(text, workspace), ...details),
+  );
 }
 
-/** The values of the chosen options or people. */
-function valuesIn({
-  selected_option: one,
-  selected_options: several,
+/** Lists the values of the selected options, or the IDs of the selected users. */
+function listSelectedValues({
+  selected_option: option,
+  selected_options: options,
   selected_users: users,
 }: JsonObject): string[] {
   if (Array.isArray(users)) return users.map(String);
-  return [...objectsOf([one ?? null]), ...objectsOf(several)].map(({ value }) => String(value));
+  return [...filterObjects([option ?? null]), ...filterObjects(options)].map(({ value }) => String(value));
 }
 
-function showTextInput(control: Control): HTMLElement {
-  const { json, id } = control;
-  const attributes = { id, autocomplete: 'off', placeholder: wordsOf(json.placeholder) || undefined };
-  const input = element(json.multiline === true ? 'textarea' : 'input', { attributes });
-  input.value = String(stateOf(control).value ?? '');
-  // Kept, never sent at once: a key must not leave before the form does.
-  input.addEventListener('input', () => keep(control, { value: input.value === '' ? null : input.value }));
+function renderTextInput(context: ElementContext): HTMLElement {
+  const { definition, id } = context;
+  const attributes = {
+    id,
+    autocomplete: 'off',
+    placeholder: toPlainText(definition.placeholder) || undefined,
+  };
+  const input = createElement(definition.multiline === true ? 'textarea' : 'input', { attributes });
+  input.value = String(getState(context).value ?? '');
+  // Text is never dispatched while typing: it may be a secret, which must be sent only on submit.
+  input.addEventListener('input', () =>
+    saveState(context, { value: input.value === '' ? null : input.value }),
+  );
   return input;
 }
 
-/** The reader's own clock, sent as seconds since the epoch. */
-function showDateTime(control: Control): HTMLElement {
-  const input = element('input', { attributes: { id: control.id, type: 'datetime-local' } });
-  const seconds = stateOf(control).selected_date_time;
+/** Renders a date and time picker. It shows local time and reports seconds since the epoch. */
+function renderDateTimePicker(context: ElementContext): HTMLElement {
+  const input = createElement('input', { attributes: { id: context.id, type: 'datetime-local' } });
+  const seconds = getState(context).selected_date_time;
   if (typeof seconds === 'number') {
     const offsetMs = new Date(seconds * 1_000).getTimezoneOffset() * 60_000;
     input.value = new Date(seconds * 1_000 - offsetMs).toISOString().slice(0, 16);
   }
   input.addEventListener('change', () => {
     const time = input.value === '' ? null : Math.floor(new Date(input.value).getTime() / 1_000);
-    change(control, input, { selected_date_time: time });
+    handleChange(context, input, { selected_date_time: time });
   });
   return input;
 }
 
-function stateOf({ place, block, json }: Control): JsonObject {
-  return place.values[String(block.block_id)]?.[String(json.action_id)] ?? {};
+function getState({ surface, block, definition }: ElementContext): JsonObject {
+  return surface.values[String(block.block_id)]?.[String(definition.action_id)] ?? {};
 }
 
-function keep({ place, block, json }: Control, state: JsonObject): void {
+function saveState({ surface, block, definition }: ElementContext, state: JsonObject): void {
   const blockId = String(block.block_id);
-  const filled = { ...place.values[blockId], [String(json.action_id)]: { type: json.type, ...state } };
-  place.values = { ...place.values, [blockId]: filled };
+  const blockValues = {
+    ...surface.values[blockId],
+    [String(definition.action_id)]: { type: definition.type, ...state },
+  };
+  surface.values = { ...surface.values, [blockId]: blockValues };
 }
 
-/** Keeps a new value, and tells the bot where the element asks for it at once. */
-function change(control: Control, node: HTMLElement, state: JsonObject): void {
-  keep(control, state);
-  const { block } = control;
-  if (block.type !== 'input' || block.dispatch_action === true) void use(control, node, state);
+/** Saves a new value, and sends it to the bot if the element dispatches actions. */
+function handleChange(context: ElementContext, node: HTMLElement, state: JsonObject): void {
+  saveState(context, state);
+  const { block } = context;
+  if (block.type !== 'input' || block.dispatch_action === true) void dispatchAction(context, node, state);
 }
 
-/** Tells the bot that an element was used, once the person has confirmed. */
-async function use({ place, block, json }: Control, node: HTMLElement, state?: JsonObject): Promise<void> {
+/** Sends an element's action to the bot, after asking for confirmation if the element requires it. */
+async function dispatchAction(
+  { surface, block, definition }: ElementContext,
+  node: HTMLElement,
+  state?: JsonObject,
+): Promise<void> {
   if (node.ariaBusy === 'true') return;
-  if (isObject(json.confirm) && !(await isConfirmed(json.confirm, place.workspace))) return;
-  tell(node);
+  if (isObject(definition.confirm) && !(await askForConfirmation(definition.confirm, surface.workspace)))
+    return;
+  showNotice(node);
   node.setAttribute('aria-busy', 'true');
-  const { container, values, workspace } = place;
-  const { action_id } = json;
+  const { container, values, workspace } = surface;
+  const { action_id } = definition;
   const click = { as: workspace.me.id, container, block_id: block.block_id, action_id, state, values };
-  const { error } = await act('click', click);
+  const { error } = await postAction('click', click);
   node.removeAttribute('aria-busy');
-  tell(node, error);
+  showNotice(node, error);
 }
 
-function isConfirmed(confirm: JsonObject, workspace: Workspace): Promise<boolean> {
-  const answer = (value: string, words: Json | undefined, look: string): HTMLElement =>
-    element('button', { class: `button ${look}`, attributes: { value } }, wordsOf(words));
-  const look = confirm.style === 'danger' ? 'danger' : 'primary';
-  const title = wordsOf(confirm.title);
-  const dialog = element(
+function askForConfirmation(confirm: JsonObject, workspace: WorkspaceSnapshot): Promise<boolean> {
+  const renderAnswer = (value: string, label: Json | undefined, style: string): HTMLElement =>
+    createElement('button', { class: `button ${style}`, attributes: { value } }, toPlainText(label));
+  const style = confirm.style === 'danger' ? 'danger' : 'primary';
+  const title = toPlainText(confirm.title);
+  const dialog = createElement(
     'dialog',
     { class: 'confirm', attributes: { 'aria-label': title } },
-    element('h2', {}, title),
-    element('div', { class: 'text' }, ...showText(confirm.text, workspace)),
-    element(
+    createElement('h2', {}, title),
+    createElement('div', { class: 'text' }, ...renderText(confirm.text, workspace)),
+    createElement(
       'form',
-      { class: 'foot', attributes: { method: 'dialog' } },
-      answer('no', confirm.deny, ''),
-      answer('yes', confirm.confirm, look),
+      { class: 'footer', attributes: { method: 'dialog' } },
+      renderAnswer('no', confirm.deny, ''),
+      renderAnswer('yes', confirm.confirm, style),
     ),
   );
   document.body.append(dialog);

@@ -1,21 +1,21 @@
 import type { Json, JsonObject } from './protocol.ts';
 
-/** Whether a value is a JSON object (no list, no null). */
+/** Whether a value is a JSON object, as opposed to an array, `null` or a primitive. */
 export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The value if it is a text, else nothing. */
-export function textOf(value: Json | undefined): string | undefined {
+/** Returns the value if it is a string, otherwise `undefined`. */
+export function asString(value: Json | undefined): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
-/** The objects in a list; an empty list for anything that is no list. */
-export function objectsOf(value: Json | undefined): JsonObject[] {
+/** Returns the objects in an array, or an empty array if the value is not an array. */
+export function filterObjects(value: Json | undefined): JsonObject[] {
   return Array.isArray(value) ? value.filter(isObject) : [];
 }
 
-/** The parsed text, or nothing when it is not JSON. Never throws. */
+/** Parses JSON. Returns `undefined` instead of throwing if the text is invalid. */
 export function parseJson(text: string): Json | undefined {
   try {
     const value: Json = JSON.parse(text);
@@ -25,7 +25,9 @@ export function parseJson(text: string): Json | undefined {
   }
 }
 
-/** An object without the keys whose value is undefined, so that spreading it adds nothing. */
-export function withoutUndefined(object: JsonObject): JsonObject {
+/**
+ * Returns a copy without the `undefined` properties, so that spreading it does not overwrite other values.
+ */
+export function omitUndefined(object: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined));
 }

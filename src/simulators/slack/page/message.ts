@@ -1,69 +1,75 @@
-import { showBlocks } from './blocks.ts';
-import { element, notice, type Part } from './dom.ts';
-import { showDate, showMrkdwn } from './mrkdwn.ts';
-import type { ShownFile, ShownMessage } from './protocol.ts';
-import { findPerson, isReply, linkTo, nameOf, type PageState } from './state.ts';
-import { stateValues } from './state-values.ts';
+import { renderBlocks } from './blocks.ts';
+import { createElement, createNotice, type KeyedChild } from './dom.ts';
+import { renderDate, renderMrkdwn } from './mrkdwn.ts';
+import type { FileSnapshot, MessageSnapshot } from './protocol.ts';
+import { findUser, getUserName, isReply, type PageState, toHref } from './state.ts';
+import { buildStateValues } from './state-values.ts';
 
-/** Messages as the items of a list. */
-export function messageParts(state: PageState, messages: readonly ShownMessage[]): Part[] {
-  const all = state.messages.get(state.channel.id) ?? [];
+/** Converts messages to keyed list items. */
+export function toMessageItems(state: PageState, messages: readonly MessageSnapshot[]): KeyedChild[] {
+  const channelMessages = state.messages.get(state.channel.id) ?? [];
   return messages.map((message) => {
-    const replies = all.filter((each) => isReply(each) && each.thread_ts === message.ts).length;
+    const replyCount = channelMessages.filter(
+      (candidate) => isReply(candidate) && candidate.thread_ts === message.ts,
+    ).length;
     return {
       key: message.ts,
-      data: [message, replies],
-      build: () => showMessage(state, message, replies),
+      data: [message, replyCount],
+      build: () => renderMessage(state, message, replyCount),
     };
   });
 }
 
-function showMessage(state: PageState, message: ShownMessage, replies: number): HTMLElement {
+function renderMessage(state: PageState, message: MessageSnapshot, replyCount: number): HTMLElement {
   const { workspace } = state;
-  const { user, ts, channel, blocks = [], files = [], text, edited, ephemeral } = message;
-  const body = element('div', { class: 'blocks' });
-  if (blocks.length === 0) body.append(element('div', { class: 'text' }, ...showMrkdwn(text, workspace)));
+  const { user: userId, ts, channel, blocks = [], files = [], text, edited, ephemeral } = message;
+  const body = createElement('div', { class: 'blocks' });
+  if (blocks.length === 0)
+    body.append(createElement('div', { class: 'text' }, ...renderMrkdwn(text, workspace)));
   else {
     const container = { kind: 'message', channel, ts } as const;
-    showBlocks(body, blocks, { workspace, container, values: stateValues(blocks) });
+    renderBlocks(body, blocks, { workspace, container, values: buildStateValues(blocks) });
   }
-  return element(
+  return createElement(
     'li',
-    { class: `message place ${ephemeral ? 'ephemeral' : ''}`, attributes: { 'data-ts': ts } },
-    showAvatar(nameOf(workspace, user)),
-    element(
+    { class: `message notice-scope ${ephemeral ? 'ephemeral' : ''}`, attributes: { 'data-ts': ts } },
+    renderAvatar(getUserName(workspace, userId)),
+    createElement(
       'div',
       { class: 'message-body' },
-      element('strong', {}, nameOf(workspace, user)),
-      ...(findPerson(workspace, user)?.kind === 'bot' ? [element('small', { class: 'tag' }, 'App')] : []),
-      element('small', {}, showDate(Number(ts), '{time}')),
-      ...(edited ? [element('small', {}, '(edited)')] : []),
-      ...(ephemeral ? [element('small', {}, 'Only visible to you')] : []),
+      createElement('strong', {}, getUserName(workspace, userId)),
+      ...(findUser(workspace, userId)?.kind === 'bot'
+        ? [createElement('small', { class: 'tag' }, 'App')]
+        : []),
+      createElement('small', {}, renderDate(Number(ts), '{time}')),
+      ...(edited ? [createElement('small', {}, '(edited)')] : []),
+      ...(ephemeral ? [createElement('small', {}, 'Only visible to you')] : []),
       body,
-      ...files.map((file) => showFile(file, workspace.me.id)),
-      notice(),
-      ...(ephemeral || isReply(message) ? [] : [showThreadLink(state, message, replies)]),
+      ...files.map((file) => renderFile(file, workspace.me.id)),
+      createNotice(),
+      ...(ephemeral || isReply(message) ? [] : [renderThreadLink(state, message, replyCount)]),
     ),
   );
 }
 
-function showThreadLink({ here }: PageState, { ts }: ShownMessage, replies: number): HTMLElement {
-  const words = replies === 0 ? 'Reply' : replies === 1 ? '1 reply' : `${replies} replies`;
-  const href = linkTo({ ...here, thread: ts, message: ts });
-  return element('a', { class: 'replies', attributes: { href } }, words);
+function renderThreadLink({ route }: PageState, { ts }: MessageSnapshot, replyCount: number): HTMLElement {
+  const countLabel = replyCount === 1 ? '1 reply' : `${replyCount} replies`;
+  const label = replyCount === 0 ? 'Reply' : countLabel;
+  const href = toHref({ ...route, thread: ts, message: ts });
+  return createElement('a', { class: 'replies', attributes: { href } }, label);
 }
 
-function showFile({ id, name, size }: ShownFile, as: string): HTMLElement {
-  const href = `/local/files/${id}?as=${as}`;
+function renderFile({ id, name, size }: FileSnapshot, userId: string): HTMLElement {
+  const href = `/local/files/${id}?as=${userId}`;
   const kB = Math.max(1, Math.round(size / 1_000));
-  return element('a', { class: 'file', attributes: { href, download: name } }, `${name} (${kB} kB)`);
+  return createElement('a', { class: 'file', attributes: { href, download: name } }, `${name} (${kB} kB)`);
 }
 
-/** Initials on a colour of their own. */
-export function showAvatar(name: string): HTMLElement {
+/** Renders a user's initials on a color derived from their name. */
+export function renderAvatar(name: string): HTMLElement {
   const words = name.split(' ');
   const initials = [words[0], words.slice(1).at(-1)].map((word) => word?.charAt(0) ?? '').join('');
-  const avatar = element('span', { class: 'avatar', attributes: { 'aria-hidden': 'true' } }, initials);
+  const avatar = createElement('span', { class: 'avatar', attributes: { 'aria-hidden': 'true' } }, initials);
   const hue = [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 360, 0);
   avatar.style.setProperty('--hue', String(hue));
   return avatar;

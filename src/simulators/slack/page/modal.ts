@@ -1,49 +1,50 @@
-import { act } from './api.ts';
-import { showBlocks, showErrors } from './blocks.ts';
-import { element, notice, tell } from './dom.ts';
-import type { Place } from './elements.ts';
-import type { ShownView, SubmitOutcome, Workspace } from './protocol.ts';
-import { stateValues } from './state-values.ts';
+import { postAction } from './api.ts';
+import { renderBlocks, showFieldErrors } from './blocks.ts';
+import { createElement, createNotice, showNotice } from './dom.ts';
+import type { BlockSurface } from './elements.ts';
+import type { ViewSnapshot, ViewSubmitResult, WorkspaceSnapshot } from './protocol.ts';
+import { buildStateValues } from './state-values.ts';
 
-interface OpenModal {
+interface ModalDialog {
   readonly dialog: HTMLDialogElement;
-  readonly update: (view: ShownView) => void;
+  readonly update: (view: ViewSnapshot) => void;
 }
 
-const open = new Map<string, OpenModal>();
+const openModals = new Map<string, ModalDialog>();
 
-/** Opens, updates and closes dialogs until they are those that the person has open. */
-export function showModals(workspace: Workspace): void {
+/** Opens, updates and closes dialogs to match the user's open views. */
+export function syncModals(workspace: WorkspaceSnapshot): void {
   const { views } = workspace;
-  for (const [id, { dialog }] of open) {
+  for (const [id, { dialog }] of openModals) {
     if (views.some((view) => view.id === id)) continue;
-    open.delete(id);
+    openModals.delete(id);
     dialog.remove();
   }
   for (const view of views) {
-    const modal = open.get(view.id) ?? createModal(view, workspace);
-    open.set(view.id, modal);
+    const modal = openModals.get(view.id) ?? createModal(view, workspace);
+    openModals.set(view.id, modal);
     modal.update(view);
   }
 }
 
-function createModal({ id }: ShownView, workspace: Workspace): OpenModal {
-  const place: Place = { workspace, container: { kind: 'view', view_id: id }, values: {} };
-  const title = element('h2');
-  const body = element('div', { class: 'blocks' });
-  const cancel = element('button', { class: 'button', attributes: { type: 'button' } });
-  const submit = element('button', { class: 'button primary' });
-  const form = element(
+function createModal({ id }: ViewSnapshot, workspace: WorkspaceSnapshot): ModalDialog {
+  const surface: BlockSurface = { workspace, container: { kind: 'view', view_id: id }, values: {} };
+  const title = createElement('h2');
+  const body = createElement('div', { class: 'blocks' });
+  const cancel = createElement('button', { class: 'button', attributes: { type: 'button' } });
+  const submit = createElement('button', { class: 'button primary' });
+  const form = createElement(
     'form',
-    { class: 'place', attributes: { novalidate: true } },
+    { class: 'notice-scope', attributes: { novalidate: true } },
     title,
     body,
-    notice(),
-    element('div', { class: 'foot' }, cancel, submit),
+    createNotice(),
+    createElement('div', { class: 'footer' }, cancel, submit),
   );
-  const dialog = element('dialog', { attributes: { tabindex: '-1' } }, form);
+  const dialog = createElement('dialog', { attributes: { tabindex: '-1' } }, form);
   const as = workspace.me.id;
-  const close = async (): Promise<void> => tell(form, (await act('close', { as, view_id: id })).error);
+  const close = async (): Promise<void> =>
+    showNotice(form, (await postAction('close', { as, view_id: id })).error);
   cancel.addEventListener('click', () => void close());
   dialog.addEventListener('cancel', (event) => {
     event.preventDefault();
@@ -52,13 +53,13 @@ function createModal({ id }: ShownView, workspace: Workspace): OpenModal {
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     submit.disabled = true;
-    void send(form, { as, view_id: id, values: place.values }).then((stays) => {
-      submit.disabled = !stays;
+    void submitModal(form, { as, view_id: id, values: surface.values }).then((needsRetry) => {
+      submit.disabled = !needsRetry;
     });
   });
   document.body.append(dialog);
   dialog.showModal();
-  // Not on Cancel, the only button while the bot still reads.
+  // The browser would focus Cancel, which is the only button while the bot is loading the form.
   dialog.focus();
 
   let hash = '';
@@ -67,24 +68,28 @@ function createModal({ id }: ShownView, workspace: Workspace): OpenModal {
     update(view) {
       if (view.hash === hash) return;
       hash = view.hash;
-      place.values = stateValues(view.blocks, place.values);
+      surface.values = buildStateValues(view.blocks, surface.values);
       title.textContent = view.title;
       dialog.setAttribute('aria-label', view.title);
       cancel.textContent = view.close ?? 'Cancel';
       submit.textContent = view.submit ?? '';
       submit.hidden = view.submit === undefined;
       submit.disabled = false;
-      showBlocks(body, view.blocks, place);
+      renderBlocks(body, view.blocks, surface);
     },
   };
 }
 
-/** Submits a modal; gives whether it waits for better values. What else the bot wants comes as a change of the views. */
-async function send(form: HTMLElement, call: object): Promise<boolean> {
-  tell(form);
-  const outcome: SubmitOutcome = await act<SubmitOutcome>('submit', call);
-  const { errors = {} } = outcome;
-  showErrors(form, errors);
-  tell(form, outcome.error);
-  return !outcome.ok || Object.keys(errors).length > 0;
+/**
+ * Submits a modal and returns whether the user needs to try again.
+ *
+ * If the bot updates or closes the modal, that change arrives with the next snapshot.
+ */
+async function submitModal(form: HTMLElement, request: object): Promise<boolean> {
+  showNotice(form);
+  const result: ViewSubmitResult = await postAction<ViewSubmitResult>('submit', request);
+  const { errors = {} } = result;
+  showFieldErrors(form, errors);
+  showNotice(form, result.error);
+  return !result.ok || Object.keys(errors).length > 0;
 }

@@ -1,81 +1,86 @@
-import { act } from './api.ts';
-import { showBlocks } from './blocks.ts';
-import { createChannel, createThread } from './channel.ts';
-import { element, notice, showParts } from './dom.ts';
-import { showModals } from './modal.ts';
-import { actionPart, createRail } from './rail.ts';
-import { type PageState, readAddress, readState } from './state.ts';
-import { stateValues } from './state-values.ts';
+import { postAction } from './api.ts';
+import { renderBlocks } from './blocks.ts';
+import { createChannelPane, createThreadPane } from './channel.ts';
+import { createElement, createNotice, syncChildren } from './dom.ts';
+import { syncModals } from './modal.ts';
+import { createSidebar, toActionButton } from './rail.ts';
+import { fetchPageState, type PageState, parseRoute } from './state.ts';
+import { buildStateValues } from './state-values.ts';
 
-const here = readAddress(location.search);
-const trouble = element('p', { class: 'trouble', attributes: { role: 'status' } });
-const actions = element('div', { class: 'row' });
-const rail = element('nav', { attributes: { 'aria-label': 'Workspace' } });
-const main = element('main');
-const aside = element('aside', { attributes: { hidden: true } });
-document.body.append(rail, main, aside);
+const route = parseRoute(location.search);
+const statusBanner = createElement('p', { class: 'status-banner', attributes: { role: 'status' } });
+const actions = createElement('div', { class: 'row' });
+const sidebar = createElement('nav', { attributes: { 'aria-label': 'Workspace' } });
+const main = createElement('main');
+const aside = createElement('aside', { attributes: { hidden: true } });
+document.body.append(sidebar, main, aside);
 
-const parts = [
-  createRail(rail),
-  here.app === 'home' ? createHome() : createChannel(main),
-  createThread(aside),
-  showActions,
-  showTrouble,
-  ({ workspace }: PageState) => showModals(workspace),
+const updaters = [
+  createSidebar(sidebar),
+  route.app === 'home' ? createHomePane() : createChannelPane(main),
+  createThreadPane(aside),
+  updateActions,
+  updateConnectionStatus,
+  ({ workspace }: PageState) => syncModals(workspace),
 ];
-main.prepend(trouble, element('div', { class: 'page-actions place' }, actions, notice()));
+main.prepend(
+  statusBanner,
+  createElement('div', { class: 'page-actions notice-scope' }, actions, createNotice()),
+);
 
-/** The App Home. */
-function createHome(): (state: PageState) => void {
-  const blocks = element('div', { class: 'blocks' });
-  main.append(element('div', { class: 'home place' }, notice(), blocks));
+/** Creates the App Home pane and returns the function that updates it. */
+function createHomePane(): (state: PageState) => void {
+  const blocks = createElement('div', { class: 'blocks' });
+  main.append(createElement('div', { class: 'home notice-scope' }, createNotice(), blocks));
   return ({ workspace }) => {
     const { home } = workspace;
     if (!home) return;
     const container = { kind: 'view', view_id: home.id } as const;
-    showBlocks(blocks, home.blocks, { workspace, container, values: stateValues(home.blocks) });
+    renderBlocks(blocks, home.blocks, { workspace, container, values: buildStateValues(home.blocks) });
   };
 }
 
-/** Buttons that the program around the local Slack has added. */
-function showActions({ workspace }: PageState): void {
-  showParts(actions, workspace.actions.filter(({ isAside }) => isAside !== true).map(actionPart));
+/** Shows the host program's extra buttons above the messages. */
+function updateActions({ workspace }: PageState): void {
+  syncChildren(actions, workspace.actions.filter(({ isAside }) => isAside !== true).map(toActionButton));
 }
 
-function showTrouble({ workspace: { bot, bot_connected: connected } }: PageState): void {
-  trouble.textContent = connected ? '' : `${bot.real_name} is not connected. Buttons work again when it is.`;
+function updateConnectionStatus({ workspace: { bot, bot_connected: connected } }: PageState): void {
+  statusBanner.textContent = connected
+    ? ''
+    : `${bot.real_name} is not connected. Buttons work again when it is.`;
 }
 
-let isReading = false;
+let isFetching = false;
 let isStale = false;
 
-/** Reads everything again; what changes meanwhile leads to one more reading. */
+/** Refetches the state and updates the page. Changes during a fetch trigger one more fetch. */
 async function refresh(): Promise<void> {
   isStale = true;
-  if (isReading) return;
-  isReading = true;
+  if (isFetching) return;
+  isFetching = true;
   while (isStale) {
     isStale = false;
     try {
-      const state = await readState(here);
-      for (const show of parts) show(state);
-      reveal();
+      const state = await fetchPageState(route);
+      for (const update of updaters) update(state);
+      scrollToLinkedMessage();
     } catch (error) {
-      trouble.textContent = error instanceof Error ? error.message : String(error);
+      statusBanner.textContent = error instanceof Error ? error.message : String(error);
     }
   }
-  isReading = false;
+  isFetching = false;
 }
 
-let isRevealed = false;
+let hasScrolled = false;
 
-/** Scrolls once to the message that a link led to. */
-function reveal(): void {
-  const message = document.querySelector(`main [data-ts="${CSS.escape(here.message ?? '')}"]`);
-  if (isRevealed || !message) return;
-  isRevealed = true;
+/** Scrolls to the message that the URL points to, once per page load. */
+function scrollToLinkedMessage(): void {
+  const message = document.querySelector(`main [data-ts="${CSS.escape(route.message ?? '')}"]`);
+  if (hasScrolled || !message) return;
+  hasScrolled = true;
   message.scrollIntoView({ block: 'center' });
-  message.classList.add('wanted');
+  message.classList.add('highlighted');
 }
 
 document.addEventListener('click', ({ target }) => {
@@ -87,4 +92,5 @@ const events = new EventSource('/local/events');
 events.addEventListener('open', () => void refresh());
 events.addEventListener('message', () => void refresh());
 events.addEventListener('error', () => void refresh());
-if (here.app === 'home' && here.as !== undefined) void act('open-app', { as: here.as, tab: 'home' });
+if (route.app === 'home' && route.as !== undefined)
+  void postAction('open-app', { as: route.as, tab: 'home' });

@@ -1,23 +1,23 @@
 /**
- * What the page, and a test that plays a person, say to the local Slack over HTTP on loopback. All bodies are JSON.
+ * The types of the control API, through which the UI and the tests act as users. All bodies are JSON.
  *
- * People act with `POST /local/{command,post,click,submit,close,open-app}`; each body names the person in `as`, since there
- * are no passwords. `local-api/person-acts.ts` has the bodies, `local-api/controls.ts` those that only tests send.
+ * User actions are sent to `POST /local/{command,post,click,submit,close,open-app}`. There is no authentication:
+ * each body names the acting user in `as`. The schemas are defined next to the handlers.
  *
- * | read | answer |
+ * | request | response |
  * | --- | --- |
- * | `GET /local/workspace?as=U` | {@link Workspace} as that person sees it; without `as`, as the first one |
- * | `GET /local/history?as=U&channel=C` | `{ messages: ShownMessage[] }`, oldest first, replies and ephemeral ones included |
- * | `GET /local/files/{id}?as=U` | the bytes, as a download |
- * | `GET /local/events` | server-sent events: each says that something has changed |
- * | `GET /local/log` | `{ calls: LoggedCall[], acks: JsonObject[] }`: what the bot called and acknowledged |
+ * | `GET /local/workspace?as=U` | The user's {@link WorkspaceSnapshot}. `as` defaults to the first user. |
+ * | `GET /local/history?as=U&channel=C` | `{ messages: MessageSnapshot[] }`, oldest first, including replies and ephemeral messages. |
+ * | `GET /local/files/{id}?as=U` | The file's content, as a download. |
+ * | `GET /local/events` | A server-sent event for every change. |
+ * | `GET /local/log` | `{ calls: LoggedSlackCall[], acks: JsonObject[] }`: the bot's API calls and acks. |
  */
 
-/** A Block Kit object as Slack stores it. */
+/** Any JSON value, such as a Block Kit object. */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json | undefined };
 export type JsonObject = { [key: string]: Json | undefined };
 
-export interface LocalPerson {
+export interface UserSnapshot {
   readonly id: string;
   readonly name: string;
   readonly real_name: string;
@@ -25,66 +25,66 @@ export interface LocalPerson {
   readonly kind: 'member' | 'guest' | 'deleted' | 'stranger' | 'bot';
 }
 
-export interface Usergroup {
+export interface SimulatedUsergroup {
   readonly id: string;
-  /** Without `@`. */
+  /** The handle, without the leading `@`. */
   readonly handle: string;
   readonly name: string;
   readonly members: readonly string[];
   readonly disabled: boolean;
 }
 
-export interface Channel {
+export interface SimulatedChannel {
   readonly id: string;
-  /** Without `#`. For a direct message: the other person's name. */
+  /** The name, without the leading `#`. A direct message is named after the other participant. */
   readonly name: string;
   readonly kind: 'channel' | 'private' | 'im';
   readonly topic: string;
   readonly members: readonly string[];
   readonly archived: boolean;
-  /** Shared with another organisation (Slack Connect). */
+  /** Whether the channel is shared with another organization through Slack Connect. */
   readonly shared: boolean;
 }
 
-/** Everything the page needs to draw its frame for one person. Only channels that the person is in, and public ones. */
-export interface Workspace {
+/** The workspace as one user sees it, including only the channels that are visible to them. */
+export interface WorkspaceSnapshot {
   readonly team: { readonly id: string; readonly name: string };
-  readonly me: LocalPerson;
-  readonly bot: LocalPerson;
-  /** Those whom the page can switch to. */
-  readonly people: readonly LocalPerson[];
-  readonly channels: readonly Channel[];
-  readonly usergroups: readonly Usergroup[];
-  /** Whether a bot is connected now. */
+  readonly me: UserSnapshot;
+  readonly bot: UserSnapshot;
+  /** The users that the UI can switch to. */
+  readonly people: readonly UserSnapshot[];
+  readonly channels: readonly SimulatedChannel[];
+  readonly usergroups: readonly SimulatedUsergroup[];
+  /** Whether a bot is connected. */
   readonly bot_connected: boolean;
-  /** The modal that is open for this person, if one is. */
-  readonly views: readonly ShownView[];
-  /** What the app has published on this person's home tab; absent before it did. */
-  readonly home?: ShownView | undefined;
-  /** Buttons that the program around the local Slack has added. */
+  /** The user's open modal, if any. */
+  readonly views: readonly ViewSnapshot[];
+  /** The user's Home tab. Absent until the app publishes one. */
+  readonly home?: ViewSnapshot | undefined;
+  /** The extra buttons that the host program has added. */
   readonly actions: readonly { readonly label: string; readonly isAside?: true }[];
 }
 
-export interface ShownFile {
+export interface FileSnapshot {
   readonly id: string;
   readonly name: string;
   readonly size: number;
 }
 
-export interface ShownMessage {
+export interface MessageSnapshot {
   readonly channel: string;
   readonly ts: string;
   readonly thread_ts?: string | undefined;
   readonly user: string;
   readonly text: string;
   readonly blocks?: readonly JsonObject[] | undefined;
-  readonly files?: readonly ShownFile[] | undefined;
+  readonly files?: readonly FileSnapshot[] | undefined;
   readonly edited?: boolean;
-  /** Seen by this person only. */
+  /** Whether only this user can see the message. */
   readonly ephemeral?: boolean;
 }
 
-export interface ShownView {
+export interface ViewSnapshot {
   readonly id: string;
   readonly hash: string;
   readonly type: 'modal' | 'home';
@@ -92,58 +92,63 @@ export interface ShownView {
   readonly submit?: string | undefined;
   readonly close?: string | undefined;
   readonly blocks: readonly JsonObject[];
-  /** Never shown; by this a test finds it. */
+  /** Not displayed. Tests use it to identify the view. */
   readonly callback_id: string;
 }
 
-/** Slack's `view.state.values`: block_id, then action_id, then the element's state. */
+/** Slack's `view.state.values`: each element's state, keyed by block ID and then by action ID. */
 export type StateValues = { readonly [block_id: string]: { readonly [action_id: string]: JsonObject } };
 
-export type Container =
+export type ActionContainer =
   | { readonly kind: 'message'; readonly channel: string; readonly ts: string }
   | { readonly kind: 'view'; readonly view_id: string };
 
-export interface ClickCall {
+export interface ClickRequest {
   readonly as: string;
-  readonly container: Container;
+  readonly container: ActionContainer;
   readonly block_id: string;
   readonly action_id: string;
-  /** What the element adds to the action, such as `selected_option`; nothing for a button. */
+  /** The element's state, such as `selected_option`. Absent for a button. */
   readonly state?: JsonObject | undefined;
-  /** The whole state of the view or message as the person has filled it. */
+  /** The user's current input in the whole view or message. */
   readonly values?: StateValues | undefined;
 }
 
-/** What the acting person sees at once: `ack_ms` until the bot acknowledged, or Slack's `error` (`operation_timeout`). */
-export interface ActOutcome {
+/** The immediate result of a user action: the ack latency, or an error such as `operation_timeout`. */
+export interface UserActionResult {
   readonly ok: boolean;
   readonly ack_ms?: number;
   readonly error?: string;
 }
 
-export interface SubmitOutcome extends ActOutcome {
-  /** Field errors of `response_action: errors`, by block_id. The modal stays open. */
+export interface ViewSubmitResult extends UserActionResult {
+  /** The field errors by block ID, as in `response_action: errors`. The modal stays open. */
   readonly errors?: { readonly [block_id: string]: string };
 }
 
-/** What the workspace lets the app do; what is absent stays as it is. */
-export interface AppStanding {
-  /** `valid`, or the error with which every call with that token is refused: `token_revoked`, `account_inactive`, ... */
+/** A change to what the workspace allows the app to do. Omitted fields keep their values. */
+export interface AppAccessUpdate {
+  /** `valid`, or the error that every call with this token fails with, such as `token_revoked`. */
   readonly bot_token?: string;
   readonly app_token?: string;
-  /** Whether files may be uploaded; if not: `file_uploads_disabled`. */
+  /** Whether uploads are allowed. If not, they fail with `file_uploads_disabled`. */
   readonly uploads?: boolean;
-  /** Whether the plan of the workspace has usergroups; if not: `plan_upgrade_required`. */
+  /** Whether the plan includes user groups. If not, reading one fails with `plan_upgrade_required`. */
   readonly usergroups?: boolean;
 }
 
-/** `times` is 1 unless set. `fail` can repeat the arguments (`echo`); `delay` still does what was asked. */
-export type Fault = { readonly method: string; readonly times?: number | undefined } & (
+/**
+ * A fault to inject into the next `times` calls (by default 1) of a Web API method.
+ *
+ * `fail` returns an error, which includes the call's arguments if `echo` is set. `delay` runs the call
+ * late.
+ */
+export type SlackApiFault = { readonly method: string; readonly times?: number | undefined } & (
   | { readonly kind: 'fail'; readonly error: string; readonly echo?: boolean }
   | { readonly kind: 'delay'; readonly ms: number }
 );
 
-export interface LoggedCall {
+export interface LoggedSlackCall {
   readonly at: number;
   readonly method: string;
   readonly ok: boolean;

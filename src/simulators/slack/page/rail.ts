@@ -1,131 +1,140 @@
-import { act } from './api.ts';
-import { element, type Part, showParts, tell, uniqueId } from './dom.ts';
-import { showAvatar } from './message.ts';
-import type { Channel, LocalPerson } from './protocol.ts';
-import { channelTitle, countUnread, linkTo, type PageState } from './state.ts';
+import { postAction } from './api.ts';
+import { createDomId, createElement, type KeyedChild, showNotice, syncChildren } from './dom.ts';
+import { renderAvatar } from './message.ts';
+import type { SimulatedChannel, UserSnapshot } from './protocol.ts';
+import { countUnread, formatChannelTitle, type PageState, toHref } from './state.ts';
 
-const KINDS: Readonly<Record<LocalPerson['kind'], string>> = {
+const USER_KIND_LABELS: Readonly<Record<UserSnapshot['kind'], string>> = {
   member: '',
   guest: 'guest',
   deleted: 'deleted account',
   stranger: 'external',
   bot: 'app',
 };
-const WIDE = matchMedia('(min-width: 800px)');
+const WIDE_SCREEN = matchMedia('(min-width: 800px)');
 
-/** The left side: where one can go, and who one is. On a phone it is folded. */
-export function createRail(rail: HTMLElement): (state: PageState) => void {
-  const here = element('summary');
+/**
+ * Creates the sidebar, which switches channels and users, and returns the function that updates it.
+ *
+ * On a phone it starts collapsed.
+ */
+export function createSidebar(sidebar: HTMLElement): (state: PageState) => void {
+  const summary = createElement('summary');
   const lists = ['Channels', 'Direct messages', 'Apps', 'You are', 'Consoles of the OCPs'].map((title) => {
-    const id = uniqueId();
-    const heading = element('h2', { attributes: { id } }, title);
-    return { heading, list: element('ul', { attributes: { 'aria-labelledby': id } }) };
+    const id = createDomId();
+    const heading = createElement('h2', { attributes: { id } }, title);
+    return { heading, list: createElement('ul', { attributes: { 'aria-labelledby': id } }) };
   });
-  const again = 'Nothing here is kept. To start over, stop Moveout and start it again.';
-  const box = element(
+  const restartHint = 'Nothing here is kept. To start over, stop Moveout and start it again.';
+  const details = createElement(
     'details',
     {},
-    here,
+    summary,
     ...lists.flatMap(({ heading, list }) => [heading, list]),
-    element('p', { class: 'again' }, again),
+    createElement('p', { class: 'restart-hint' }, restartHint),
   );
-  const fold = (): void => {
-    box.open = WIDE.matches;
+  const syncCollapsed = (): void => {
+    details.open = WIDE_SCREEN.matches;
   };
-  WIDE.addEventListener('change', fold);
-  fold();
-  rail.append(box);
+  WIDE_SCREEN.addEventListener('change', syncCollapsed);
+  syncCollapsed();
+  sidebar.append(details);
 
   return (state) => {
     const { workspace, channel } = state;
     const { channels, people, bot, me } = workspace;
-    const place = state.here.app === 'home' ? bot.real_name : channelTitle(channel);
-    here.replaceChildren(
-      element('strong', {}, workspace.team.name),
-      element('small', {}, `${place} · ${me.real_name}`),
+    const title = state.route.app === 'home' ? bot.real_name : formatChannelTitle(channel);
+    summary.replaceChildren(
+      createElement('strong', {}, workspace.team.name),
+      createElement('small', {}, `${title} · ${me.real_name}`),
     );
-    document.title = `${place} – ${me.real_name} – ${workspace.team.name}`;
-    const rows = [
-      channels.filter(({ kind }) => kind !== 'im').map((each) => channelRow(each, state)),
-      channels.filter(({ kind }) => kind === 'im').map((each) => channelRow(each, state)),
-      [homeRow(state)],
-      people.map((person) => personRow(person, state)),
-      workspace.actions.filter(({ isAside }) => isAside === true).map(inList),
+    document.title = `${title} – ${me.real_name} – ${workspace.team.name}`;
+    const items = [
+      channels.filter(({ kind }) => kind !== 'im').map((entry) => toChannelItem(entry, state)),
+      channels.filter(({ kind }) => kind === 'im').map((entry) => toChannelItem(entry, state)),
+      [toHomeItem(state)],
+      people.map((user) => toUserItem(user, state)),
+      workspace.actions.filter(({ isAside }) => isAside === true).map(toActionItem),
     ];
     lists.forEach(({ heading, list }, index) => {
-      heading.hidden = rows[index]?.length === 0;
-      showParts(list, rows[index] ?? []);
+      heading.hidden = items[index]?.length === 0;
+      syncChildren(list, items[index] ?? []);
     });
   };
 }
 
-function channelRow(channel: Channel, state: PageState): Part {
-  const { here } = state;
-  return row({
-    href: linkTo({ as: here.as, channel: channel.id }),
-    isCurrent: here.app === undefined && channel.id === state.channel.id,
-    name: channelTitle(channel),
-    small: channel.kind === 'private' ? 'private' : '',
+function toChannelItem(channel: SimulatedChannel, state: PageState): KeyedChild {
+  const { route } = state;
+  return toKeyedItem({
+    href: toHref({ as: route.as, channel: channel.id }),
+    isCurrent: route.app === undefined && channel.id === state.channel.id,
+    name: formatChannelTitle(channel),
+    caption: channel.kind === 'private' ? 'private' : '',
     unread: countUnread(state, channel.id),
   });
 }
 
-function homeRow({ here, workspace }: PageState): Part {
-  const href = linkTo({ as: here.as, app: 'home', channel: here.channel });
-  return row({ href, isCurrent: here.app === 'home', name: workspace.bot.real_name, small: 'home' });
-}
-
-function personRow({ id, real_name: name, kind }: LocalPerson, { here, channel }: PageState): Part {
-  const outside = channel.kind === 'channel' && !channel.members.includes(id);
-  return row({
-    href: linkTo({ ...here, as: id, message: undefined }),
-    isCurrent: id === here.as,
-    name,
-    small: outside ? 'outside' : KINDS[kind],
-    avatar: true,
+function toHomeItem({ route, workspace }: PageState): KeyedChild {
+  const href = toHref({ as: route.as, app: 'home', channel: route.channel });
+  return toKeyedItem({
+    href,
+    isCurrent: route.app === 'home',
+    name: workspace.bot.real_name,
+    caption: 'home',
   });
 }
 
-function inList(action: PageState['workspace']['actions'][number]): Part {
-  const part = actionPart(action);
-  return { ...part, build: () => element('li', {}, part.build()) };
+function toUserItem({ id, real_name: name, kind }: UserSnapshot, { route, channel }: PageState): KeyedChild {
+  const isOutsider = channel.kind === 'channel' && !channel.members.includes(id);
+  return toKeyedItem({
+    href: toHref({ ...route, as: id, message: undefined }),
+    isCurrent: id === route.as,
+    name,
+    caption: isOutsider ? 'outside' : USER_KIND_LABELS[kind],
+    hasAvatar: true,
+  });
 }
 
-/** A button that the program around the local Slack has added. */
-export function actionPart({ label }: PageState['workspace']['actions'][number]): Part {
+function toActionItem(action: PageState['workspace']['actions'][number]): KeyedChild {
+  const button = toActionButton(action);
+  return { ...button, build: () => createElement('li', {}, button.build()) };
+}
+
+/** Converts one of the host program's extra buttons to a keyed child. */
+export function toActionButton({ label }: PageState['workspace']['actions'][number]): KeyedChild {
   const build = (): HTMLElement => {
-    const button = element('button', { class: 'button' }, label);
+    const button = createElement('button', { class: 'button' }, label);
     button.addEventListener('click', () => {
-      void act('action', { label }).then(({ error }) => tell(button, error));
+      void postAction('action', { label }).then(({ error }) => showNotice(button, error));
     });
     return button;
   };
   return { key: label, data: label, build };
 }
 
-interface Row {
+interface SidebarItem {
   readonly href: string;
   readonly isCurrent: boolean;
   readonly name: string;
-  readonly small: string;
+  readonly caption: string;
   readonly unread?: number;
-  readonly avatar?: boolean;
+  readonly hasAvatar?: boolean;
 }
 
-function row(shown: Row): Part {
-  const { href, isCurrent, name, small, unread = 0, avatar = false } = shown;
+function toKeyedItem(item: SidebarItem): KeyedChild {
+  const { href, isCurrent, name, caption, unread = 0, hasAvatar = false } = item;
   const build = (): HTMLElement =>
-    element(
+    createElement(
       'li',
       {},
-      element(
+      createElement(
         'a',
         { attributes: { href, 'aria-current': isCurrent ? 'true' : undefined } },
-        ...(avatar ? [showAvatar(name)] : []),
-        element('span', { class: 'rail-name' }, name),
-        element('small', {}, small),
-        ...(unread === 0 ? [] : [element('b', { attributes: { title: 'unread' } }, String(unread))]),
+        ...(hasAvatar ? [renderAvatar(name)] : []),
+        createElement('span', { class: 'sidebar-name' }, name),
+        createElement('small', {}, caption),
+        ...(unread === 0 ? [] : [createElement('b', { attributes: { title: 'unread' } }, String(unread))]),
       ),
     );
-  return { key: `${name} ${href}`, data: shown, build };
+  return { key: `${name} ${href}`, data: item, build };
 }

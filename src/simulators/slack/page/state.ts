@@ -1,83 +1,90 @@
-import { fetchLocal } from './api.ts';
-import type { Channel, LocalPerson, ShownMessage, Workspace } from './protocol.ts';
+import { fetchControlApi } from './api.ts';
+import type { MessageSnapshot, SimulatedChannel, UserSnapshot, WorkspaceSnapshot } from './protocol.ts';
 
-/** Where the page stands. Every link loads it again, so that the browser's own history works. */
-export interface Address {
-  /** The id of the person who one is. */
+/** The navigation state, stored in the query string. Links reload the page, so browser history works. */
+export interface PageRoute {
+  /** The ID of the current user. */
   readonly as?: string | undefined;
-  /** `home` shows the App Home in place of a channel. */
+  /** `home` shows the App Home instead of a channel. */
   readonly app?: string | undefined;
   readonly channel?: string | undefined;
-  /** The first message of the thread that is open. */
+  /** The timestamp of the open thread's parent message. */
   readonly thread?: string | undefined;
-  /** The message to scroll to. */
+  /** The timestamp of the message to scroll to. */
   readonly message?: string | undefined;
 }
 
-export function readAddress(search: string): Address {
+export function parseRoute(search: string): PageRoute {
   return Object.fromEntries(new URLSearchParams(search));
 }
 
-export function linkTo(address: Address): string {
-  const given = Object.entries(address).filter((entry): entry is [string, string] => entry[1] !== undefined);
-  return `?${new URLSearchParams(given)}`;
+export function toHref(route: PageRoute): string {
+  const params = Object.entries(route).filter((entry): entry is [string, string] => entry[1] !== undefined);
+  return `?${new URLSearchParams(params)}`;
 }
 
-/** Everything that the page shows, read again whenever something has changed. */
+/** All data that the page displays. It is refetched after every change. */
 export interface PageState {
-  readonly here: Address;
-  readonly workspace: Workspace;
-  readonly channel: Channel;
-  /** By channel, oldest first. */
-  readonly messages: ReadonlyMap<string, readonly ShownMessage[]>;
+  readonly route: PageRoute;
+  readonly workspace: WorkspaceSnapshot;
+  readonly channel: SimulatedChannel;
+  /** The messages by channel ID, oldest first. */
+  readonly messages: ReadonlyMap<string, readonly MessageSnapshot[]>;
 }
 
-export async function readState(here: Address): Promise<PageState> {
-  const workspace = await fetchLocal<Workspace>('workspace', { as: here.as });
+export async function fetchPageState(route: PageRoute): Promise<PageState> {
+  const workspace = await fetchControlApi<WorkspaceSnapshot>('workspace', { as: route.as });
   const { channels, me } = workspace;
-  const mine = channels.find(({ members }) => members.includes(me.id));
-  const channel = channels.find(({ id }) => id === here.channel) ?? mine ?? channels[0];
+  const firstJoined = channels.find(({ members }) => members.includes(me.id));
+  const channel = channels.find(({ id }) => id === route.channel) ?? firstJoined ?? channels[0];
   if (!channel) throw new Error(`${me.real_name} sees no channel.`);
-  const read = channels.map(async ({ id }) => {
-    const { messages } = await fetchLocal<{ messages: ShownMessage[] }>('history', {
+  const histories = channels.map(async ({ id }) => {
+    const { messages } = await fetchControlApi<{ messages: MessageSnapshot[] }>('history', {
       as: me.id,
       channel: id,
     });
     return [id, messages] as const;
   });
   return {
-    here: { ...here, as: me.id, channel: channel.id },
+    route: { ...route, as: me.id, channel: channel.id },
     workspace,
     channel,
-    messages: new Map(await Promise.all(read)),
+    messages: new Map(await Promise.all(histories)),
   };
 }
 
-export function findPerson({ me, bot, people }: Workspace, id: string): LocalPerson | undefined {
-  return [me, bot, ...people].find((person) => person.id === id);
+export function findUser({ me, bot, people }: WorkspaceSnapshot, id: string): UserSnapshot | undefined {
+  return [me, bot, ...people].find((user) => user.id === id);
 }
 
-export function nameOf(workspace: Workspace, id: string): string {
-  return findPerson(workspace, id)?.real_name ?? id;
+export function getUserName(workspace: WorkspaceSnapshot, id: string): string {
+  return findUser(workspace, id)?.real_name ?? id;
 }
 
-/** `#database-oncall`, or for a direct message the other person. */
-export function channelTitle({ kind, name }: Channel): string {
+/** Formats a channel's title: `#database-oncall`, or the other participant's name for a direct message. */
+export function formatChannelTitle({ kind, name }: SimulatedChannel): string {
   return kind === 'im' ? name : `#${name}`;
 }
 
-export function isReply({ thread_ts, ts }: ShownMessage): boolean {
+export function isReply({ thread_ts, ts }: MessageSnapshot): boolean {
   return thread_ts !== undefined && thread_ts !== ts;
 }
 
-/** Marks the open channel as read, and counts what others wrote in another one since it was open in this tab. */
+/**
+ * Counts the messages that others have posted since the channel was last open in this tab.
+ *
+ * If the channel is open now, this also marks it as read.
+ */
 export function countUnread(
-  { workspace: { me }, channel: open, messages, here }: PageState,
+  { workspace: { me }, channel: openChannel, messages, route }: PageState,
   id: string,
 ): number {
   const key = `${me.id} ${id}`;
-  const all = messages.get(id) ?? [];
-  if (id === open.id && here.app === undefined) sessionStorage.setItem(key, all.at(-1)?.ts ?? '');
-  const seen = sessionStorage.getItem(key) ?? '';
-  return all.filter((message) => message.ts > seen && message.user !== me.id && !isReply(message)).length;
+  const channelMessages = messages.get(id) ?? [];
+  if (id === openChannel.id && route.app === undefined)
+    sessionStorage.setItem(key, channelMessages.at(-1)?.ts ?? '');
+  const lastReadTs = sessionStorage.getItem(key) ?? '';
+  return channelMessages.filter(
+    (message) => message.ts > lastReadTs && message.user !== me.id && !isReply(message),
+  ).length;
 }

@@ -1,11 +1,11 @@
-import type { Channel } from '../page/protocol.ts';
+import type { SimulatedChannel } from '../page/protocol.ts';
 import type { ChannelSeed } from '../workspace-seed.ts';
-import { randomId } from './ids.ts';
-import type { Person } from './people.ts';
+import { generateId } from './ids.ts';
+import type { SimulatedUser } from './people.ts';
 
 /** The channels and direct messages of the workspace. */
-export class Channels {
-  readonly #byId = new Map<string, Channel>();
+export class ChannelStore {
+  readonly #byId = new Map<string, SimulatedChannel>();
 
   constructor(seeds: readonly ChannelSeed[]) {
     for (const seed of seeds) {
@@ -13,32 +13,32 @@ export class Channels {
     }
   }
 
-  all(): Channel[] {
+  list(): SimulatedChannel[] {
     return [...this.#byId.values()];
   }
 
-  find(id: string): Channel | undefined {
+  find(id: string): SimulatedChannel | undefined {
     return this.#byId.get(id);
   }
 
-  setArchived(channel: Channel, archived: boolean): void {
+  setArchived(channel: SimulatedChannel, archived: boolean): void {
     this.#byId.set(channel.id, { ...channel, archived });
   }
 
-  join(channel: Channel, person: string): void {
-    this.#byId.set(channel.id, { ...channel, members: [...new Set([...channel.members, person])] });
+  join(channel: SimulatedChannel, userId: string): void {
+    this.#byId.set(channel.id, { ...channel, members: [...new Set([...channel.members, userId])] });
   }
 
-  /** The direct message between the bot and a person; made at the first call. */
-  direct(bot: string, user: string): { channel: Channel; isNew: boolean } {
-    const known = this.all().find((channel) => channel.kind === 'im' && channel.members.includes(user));
-    if (known) return { channel: known, isNew: false };
-    const channel: Channel = {
-      id: `D${randomId()}`,
-      name: user,
+  /** Returns the direct message channel between the bot and a user, creating it on first use. */
+  openDirectMessage(botId: string, userId: string): { channel: SimulatedChannel; isNew: boolean } {
+    const existing = this.list().find((channel) => channel.kind === 'im' && channel.members.includes(userId));
+    if (existing) return { channel: existing, isNew: false };
+    const channel: SimulatedChannel = {
+      id: `D${generateId()}`,
+      name: userId,
       kind: 'im',
       topic: '',
-      members: [user, bot],
+      members: [userId, botId],
       archived: false,
       shared: false,
     };
@@ -47,8 +47,8 @@ export class Channels {
   }
 }
 
-/** Whether a person sees a channel: as a member, or because it is public and the person is no guest and no stranger. */
-export function canSee(channel: Channel, person: Person): boolean {
-  if (channel.members.includes(person.id)) return true;
-  return channel.kind === 'channel' && person.kind === 'member';
+/** Whether a user can see a channel. Guests and external users see only the channels that they belong to. */
+export function canSee(channel: SimulatedChannel, user: SimulatedUser): boolean {
+  if (channel.members.includes(user.id)) return true;
+  return channel.kind === 'channel' && user.kind === 'member';
 }

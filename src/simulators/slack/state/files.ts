@@ -1,22 +1,22 @@
-import { randomId } from './ids.ts';
+import { generateId } from './ids.ts';
 
-/** A file: announced, then uploaded, then shared. */
-export interface StoredFile {
+/** A file, which is first registered, then uploaded, then shared. */
+export interface UploadedFile {
   readonly id: string;
   readonly name: string;
   readonly title: string;
   readonly owner: string;
-  /** Bytes as announced; the upload must bring exactly so many. */
+  /** The declared size in bytes. The upload must match it exactly. */
   readonly size: number;
   readonly created: number;
   readonly content?: Buffer;
-  /** Channels in which it was shared; empty means private to its owner. */
+  /** The channels that the file is shared in. If empty, it is private to its owner. */
   readonly channels: readonly string[];
 }
 
-/** Files and the one-use tickets with which their bytes are uploaded. */
-export class Files {
-  readonly #byId = new Map<string, StoredFile>();
+/** The workspace's files and their single-use upload tickets. */
+export class UploadedFileStore {
+  readonly #filesById = new Map<string, UploadedFile>();
   readonly #tickets = new Map<string, string>();
   readonly #now: () => number;
 
@@ -24,37 +24,45 @@ export class Files {
     this.#now = now;
   }
 
-  /** Announces a file; the ticket is for one upload. */
-  announce(name: string, size: number, owner: string): { file: StoredFile; ticket: string } {
+  /** Registers a file and returns a ticket for uploading its content. */
+  register(name: string, size: number, owner: string): { file: UploadedFile; ticket: string } {
     const created = Math.floor(this.#now() / 1000);
-    const file: StoredFile = { id: `F${randomId()}`, name, title: name, owner, size, created, channels: [] };
-    const ticket = randomId(24);
-    this.#byId.set(file.id, file);
+    const file: UploadedFile = {
+      id: `F${generateId()}`,
+      name,
+      title: name,
+      owner,
+      size,
+      created,
+      channels: [],
+    };
+    const ticket = generateId(24);
+    this.#filesById.set(file.id, file);
     this.#tickets.set(ticket, file.id);
     return { file, ticket };
   }
 
-  /** The file that a ticket is for; the ticket stays valid until `store`. */
-  awaited(ticket: string): StoredFile | undefined {
+  /** Finds the file that a ticket belongs to. The ticket stays valid until `store` is called. */
+  findByTicket(ticket: string): UploadedFile | undefined {
     return this.find(this.#tickets.get(ticket) ?? '');
   }
 
   store(ticket: string, content: Buffer): void {
-    const file = this.awaited(ticket);
+    const file = this.findByTicket(ticket);
     if (!file) return;
     this.#tickets.delete(ticket);
-    this.#byId.set(file.id, { ...file, content });
+    this.#filesById.set(file.id, { ...file, content });
   }
 
-  /** Shares an uploaded file in a channel under a title. */
-  share(file: StoredFile, title: string, channel: string | undefined): StoredFile {
+  /** Sets an uploaded file's title and shares it in the channel, if one is given. */
+  share(file: UploadedFile, title: string, channel: string | undefined): UploadedFile {
     const channels = channel === undefined ? file.channels : [...file.channels, channel];
     const shared = { ...file, title, channels };
-    this.#byId.set(file.id, shared);
+    this.#filesById.set(file.id, shared);
     return shared;
   }
 
-  find(id: string): StoredFile | undefined {
-    return this.#byId.get(id);
+  find(id: string): UploadedFile | undefined {
+    return this.#filesById.get(id);
   }
 }

@@ -1,90 +1,90 @@
 import type { JsonObject } from '../page/protocol.ts';
-import type { Timestamps } from './ids.ts';
+import type { TimestampGenerator } from './ids.ts';
 
-/** A message as the local Slack keeps it. */
-export interface StoredMessage {
+/** A message as the simulator stores it. */
+export interface SimulatedMessage {
   readonly channel: string;
   readonly ts: string;
-  /** The ts of the parent, on replies only. */
+  /** The parent's timestamp. Set only on replies. */
   readonly threadTs?: string;
   readonly author: string;
   readonly text: string;
   readonly blocks?: readonly JsonObject[];
-  /** Ids of files. */
+  /** The IDs of the attached files. */
   readonly files?: readonly string[];
   readonly edited?: { readonly user: string; readonly ts: string };
-  /** Ephemeral: the only person who sees it. */
-  readonly onlyFor?: string;
+  /** The only user who can see the message. Set only on ephemeral messages. */
+  readonly visibleTo?: string;
 }
 
-/** A message that is still to be posted. */
-export type MessageDraft = Omit<StoredMessage, 'ts' | 'edited'>;
+/** A message that has not been posted yet. */
+export type MessageDraft = Omit<SimulatedMessage, 'ts' | 'edited'>;
 
-/** The parts of a message that an edit can change. */
-export type MessageChange = Partial<Pick<StoredMessage, 'text' | 'blocks'>>;
+/** The fields that an edit can change. */
+export type MessageChange = Partial<Pick<SimulatedMessage, 'text' | 'blocks'>>;
 
-/** All messages, ephemeral ones included, by channel and in the order of their timestamps. */
-export class Messages {
-  readonly #byChannel = new Map<string, Map<string, StoredMessage>>();
+/** All messages, including ephemeral ones, by channel and in timestamp order. */
+export class MessageStore {
+  readonly #byChannel = new Map<string, Map<string, SimulatedMessage>>();
   readonly #deleted = new Set<string>();
-  readonly #timestamps: Timestamps;
-  readonly #tell: () => void;
+  readonly #timestamps: TimestampGenerator;
+  readonly #onChange: () => void;
 
-  /** `tell` is called after every change. */
-  constructor(timestamps: Timestamps, tell: () => void) {
+  /** @param onChange Called after every change. */
+  constructor(timestamps: TimestampGenerator, onChange: () => void) {
     this.#timestamps = timestamps;
-    this.#tell = tell;
+    this.#onChange = onChange;
   }
 
-  post(draft: MessageDraft): StoredMessage {
+  post(draft: MessageDraft): SimulatedMessage {
     const message = { ...draft, ts: this.#timestamps.next() };
-    this.#in(draft.channel).set(message.ts, message);
-    this.#tell();
+    this.#getOrCreateChannel(draft.channel).set(message.ts, message);
+    this.#onChange();
     return message;
   }
 
-  /** Changes a message. `by` is the editor; without it the change leaves no "(edited)". */
-  edit(message: StoredMessage, change: MessageChange, by?: string): StoredMessage {
-    const edited = by === undefined ? {} : { edited: { user: by, ts: this.#timestamps.next() } };
-    const changed = { ...message, ...change, ...edited };
-    this.#in(message.channel).set(message.ts, changed);
-    this.#tell();
-    return changed;
+  /** Edits a message. It is marked as edited only if `editorId` is given. */
+  edit(message: SimulatedMessage, change: MessageChange, editorId?: string): SimulatedMessage {
+    const edited = editorId === undefined ? {} : { edited: { user: editorId, ts: this.#timestamps.next() } };
+    const updated = { ...message, ...change, ...edited };
+    this.#getOrCreateChannel(message.channel).set(message.ts, updated);
+    this.#onChange();
+    return updated;
   }
 
-  /** Deletes a message; false when there is none. Replies stay. */
+  /** Deletes a message but not its replies. Returns `false` if it does not exist. */
   remove(channel: string, ts: string): boolean {
     const message = this.find(channel, ts);
     if (!message) return false;
-    this.#in(channel).delete(ts);
+    this.#getOrCreateChannel(channel).delete(ts);
     this.#deleted.add(`${channel} ${ts}`);
-    this.#tell();
+    this.#onChange();
     return true;
   }
 
-  find(channel: string, ts: string): StoredMessage | undefined {
+  find(channel: string, ts: string): SimulatedMessage | undefined {
     return this.#byChannel.get(channel)?.get(ts);
   }
 
-  /** Whether there is or was such a message: a thread outlives its parent. */
-  existed(channel: string, ts: string): boolean {
+  /** Whether the message exists or was deleted. A thread outlives its parent. */
+  hasExisted(channel: string, ts: string): boolean {
     return this.find(channel, ts) !== undefined || this.#deleted.has(`${channel} ${ts}`);
   }
 
-  /** All messages of a channel, oldest first. */
-  of(channel: string): StoredMessage[] {
+  /** Lists a channel's messages, oldest first. */
+  list(channel: string): SimulatedMessage[] {
     return [...(this.#byChannel.get(channel)?.values() ?? [])];
   }
 
-  /** The replies to a message that everybody sees, oldest first. */
-  replies(channel: string, ts: string): StoredMessage[] {
-    return this.of(channel).filter((message) => message.threadTs === ts && message.onlyFor === undefined);
+  /** Lists a message's replies, oldest first, excluding ephemeral ones. */
+  listReplies(channel: string, ts: string): SimulatedMessage[] {
+    return this.list(channel).filter((message) => message.threadTs === ts && message.visibleTo === undefined);
   }
 
-  #in(channel: string): Map<string, StoredMessage> {
-    const known = this.#byChannel.get(channel);
-    if (known) return known;
-    const created = new Map<string, StoredMessage>();
+  #getOrCreateChannel(channel: string): Map<string, SimulatedMessage> {
+    const existing = this.#byChannel.get(channel);
+    if (existing) return existing;
+    const created = new Map<string, SimulatedMessage>();
     this.#byChannel.set(channel, created);
     return created;
   }

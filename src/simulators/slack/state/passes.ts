@@ -1,46 +1,46 @@
-import { Refusal } from '../refusal.ts';
-import { randomId } from './ids.ts';
+import { SlackApiError } from '../refusal.ts';
+import { generateId } from './ids.ts';
 
-interface Validity {
+interface TokenPolicy {
   readonly uses: number;
-  readonly ms: number;
-  /** In Slack's words. */
-  readonly refusals: { readonly unknown: string; readonly used: string; readonly expired: string };
+  readonly ttlMs: number;
+  /** Slack's error code for each way in which a token can be invalid. */
+  readonly errorCodes: { readonly unknown: string; readonly used: string; readonly expired: string };
 }
 
-/** Where an answer to a response_url goes. */
-export interface ResponseTarget {
+/** Where messages sent to a `response_url` are posted. */
+export interface ResponseUrlTarget {
   readonly user: string;
   readonly channel: string;
   /** The thread of the message that was clicked. */
   readonly threadTs?: string;
 }
 
-/** Trigger ids and response_urls: each stands for something, and is good for some uses within some time. */
-export class Passes<Meaning> {
-  readonly #byId = new Map<string, { readonly meaning: Meaning; readonly issuedAt: number; uses: number }>();
+/** Issues tokens that expire after a time or a number of uses, such as trigger IDs and response URLs. */
+export class ExpiringTokens<Value> {
+  readonly #byId = new Map<string, { readonly value: Value; readonly issuedAt: number; uses: number }>();
   readonly #now: () => number;
-  readonly #validity: Validity;
+  readonly #policy: TokenPolicy;
 
-  constructor(now: () => number, validity: Validity) {
+  constructor(now: () => number, policy: TokenPolicy) {
     this.#now = now;
-    this.#validity = validity;
+    this.#policy = policy;
   }
 
-  issue(meaning: Meaning): string {
-    const id = randomId(24);
-    this.#byId.set(id, { meaning, issuedAt: this.#now(), uses: 0 });
+  issue(value: Value): string {
+    const id = generateId(24);
+    this.#byId.set(id, { value, issuedAt: this.#now(), uses: 0 });
     return id;
   }
 
-  /** Takes one use. */
-  use(id: string): Meaning | Refusal {
-    const { uses, ms, refusals } = this.#validity;
-    const pass = this.#byId.get(id);
-    if (!pass) return new Refusal(refusals.unknown);
-    if (pass.uses >= uses) return new Refusal(refusals.used);
-    if (this.#now() - pass.issuedAt > ms) return new Refusal(refusals.expired);
-    pass.uses += 1;
-    return pass.meaning;
+  /** Consumes one use of a token and returns its value, or an error if the token is no longer valid. */
+  use(id: string): Value | SlackApiError {
+    const { uses, ttlMs, errorCodes } = this.#policy;
+    const token = this.#byId.get(id);
+    if (!token) return new SlackApiError(errorCodes.unknown);
+    if (token.uses >= uses) return new SlackApiError(errorCodes.used);
+    if (this.#now() - token.issuedAt > ttlMs) return new SlackApiError(errorCodes.expired);
+    token.uses += 1;
+    return token.value;
   }
 }

@@ -1,27 +1,27 @@
-import type { LocalPerson, Usergroup } from '../page/protocol.ts';
+import type { SimulatedUsergroup, UserSnapshot } from '../page/protocol.ts';
 import type { WorkspaceSeed } from '../workspace-seed.ts';
 
-/** Somebody who acts or is shown: a person of the seed or the bot. */
-export interface Person {
+/** A user from the seed, or the bot user. */
+export interface SimulatedUser {
   readonly id: string;
   readonly name: string;
   readonly realName: string;
   readonly title: string;
-  readonly kind: LocalPerson['kind'];
+  readonly kind: UserSnapshot['kind'];
   readonly teamId: string;
   readonly workspaces?: readonly string[];
   readonly timeZone: string;
 }
 
-/** Everybody of a seed by id, the bot last. */
-export function peopleOf(seed: WorkspaceSeed): ReadonlyMap<string, Person> {
+/** Creates the seed's users, keyed by ID. The bot user comes last. */
+export function createUsers(seed: WorkspaceSeed): ReadonlyMap<string, SimulatedUser> {
   const { team, bot } = seed;
-  const persons: Person[] = seed.people.map((person) => ({
-    ...person,
-    teamId: person.teamId ?? team.id,
-    timeZone: person.timeZone ?? 'UTC',
+  const users: SimulatedUser[] = seed.users.map((user) => ({
+    ...user,
+    teamId: user.teamId ?? team.id,
+    timeZone: user.timeZone ?? 'UTC',
   }));
-  persons.push({
+  users.push({
     id: bot.id,
     name: bot.name,
     realName: bot.realName,
@@ -30,15 +30,17 @@ export function peopleOf(seed: WorkspaceSeed): ReadonlyMap<string, Person> {
     teamId: team.id,
     timeZone: 'UTC',
   });
-  return new Map(persons.map((person) => [person.id, person]));
+  return new Map(users.map((user) => [user.id, user]));
 }
 
-/** The person as the page gets it. */
-export function shownPerson({ id, name, realName, title, kind }: Person): LocalPerson {
+/** Converts a user to its control API representation. */
+export function toUserSnapshot({ id, name, realName, title, kind }: SimulatedUser): UserSnapshot {
   return { id, name, real_name: realName, title, kind };
 }
 
-/** The usergroups of a seed by id. */
-export function usergroupsOf({ usergroups = [] }: WorkspaceSeed): ReadonlyMap<string, Usergroup> {
+/** Creates the seed's user groups, keyed by ID. */
+export function createUsergroups({
+  usergroups = [],
+}: WorkspaceSeed): ReadonlyMap<string, SimulatedUsergroup> {
   return new Map(usergroups.map((group) => [group.id, { ...group, disabled: group.disabled ?? false }]));
 }

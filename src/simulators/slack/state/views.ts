@@ -1,62 +1,62 @@
 import type { JsonObject, StateValues } from '../page/protocol.ts';
-import { randomId, type Timestamps } from './ids.ts';
+import { generateId, type TimestampGenerator } from './ids.ts';
 
-/** A modal that is open for somebody, or somebody's App Home. */
-export interface OpenView {
+/** A user's open modal or Home tab. */
+export interface StoredView {
   readonly id: string;
   readonly owner: string;
   /** Changes with every update. */
   readonly hash: string;
-  /** The view as the bot gave it, completed with the ids that it left out. */
+  /** The view that the bot sent, with missing IDs filled in. */
   readonly body: JsonObject;
   readonly state: StateValues;
 }
 
-type Kind = 'modal' | 'home';
+type ViewKind = 'modal' | 'home';
 
-/** The one modal that a person can have open here (Slack stacks three), and the home tabs. */
-export class Views {
-  readonly #shown = { modal: new Map<string, OpenView>(), home: new Map<string, OpenView>() };
-  readonly #timestamps: Timestamps;
-  readonly #tell: () => void;
+/** Each user's open modal and Home tab. Slack can stack three modals, but the simulator supports only one. */
+export class ViewStore {
+  readonly #byKind = { modal: new Map<string, StoredView>(), home: new Map<string, StoredView>() };
+  readonly #timestamps: TimestampGenerator;
+  readonly #onChange: () => void;
 
-  /** `tell` is called after every change that a page shows. */
-  constructor(timestamps: Timestamps, tell: () => void) {
+  /** @param onChange Called after every change that is visible in the UI. */
+  constructor(timestamps: TimestampGenerator, onChange: () => void) {
     this.#timestamps = timestamps;
-    this.#tell = tell;
+    this.#onChange = onChange;
   }
 
-  of(user: string, kind: Kind): OpenView | undefined {
-    return this.#shown[kind].get(user);
+  findByUser(userId: string, kind: ViewKind): StoredView | undefined {
+    return this.#byKind[kind].get(userId);
   }
 
-  find(id: string): OpenView | undefined {
-    const all = [...this.#shown.modal.values(), ...this.#shown.home.values()];
-    return all.find((view) => view.id === id);
+  find(id: string): StoredView | undefined {
+    const views = [...this.#byKind.modal.values(), ...this.#byKind.home.values()];
+    return views.find((view) => view.id === id);
   }
 
-  open(owner: string, body: JsonObject, state: StateValues): OpenView {
-    return this.update({ id: `V${randomId()}`, owner, hash: '', body, state }, body, state);
+  open(owner: string, body: JsonObject, state: StateValues): StoredView {
+    return this.update({ id: `V${generateId()}`, owner, hash: '', body, state }, body, state);
   }
 
-  /** Replaces what a view shows; the id stays, the hash is new. */
-  update(view: OpenView, body: JsonObject, state: StateValues): OpenView {
-    const hash = `${this.#timestamps.next()}.${randomId(8)}`;
-    const changed = this.remember({ ...view, body, hash }, state);
-    this.#tell();
-    return changed;
+  /** Replaces a view's content. The view keeps its ID and gets a new hash. */
+  update(view: StoredView, body: JsonObject, state: StateValues): StoredView {
+    const hash = `${this.#timestamps.next()}.${generateId(8)}`;
+    const updated = this.saveState({ ...view, body, hash }, state);
+    this.#onChange();
+    return updated;
   }
 
-  /** Keeps what a person has filled in; this is no update: hash and page stay. */
-  remember(view: OpenView, state: StateValues): OpenView {
-    const changed = { ...view, state };
-    this.#shown[view.body.type === 'home' ? 'home' : 'modal'].set(view.owner, changed);
-    return changed;
+  /** Saves the user's input without changing the hash or notifying the UI. */
+  saveState(view: StoredView, state: StateValues): StoredView {
+    const updated = { ...view, state };
+    this.#byKind[view.body.type === 'home' ? 'home' : 'modal'].set(view.owner, updated);
+    return updated;
   }
 
-  /** Closes a modal, unless another one has taken its place. */
-  close({ owner, id }: OpenView): void {
-    if (this.of(owner, 'modal')?.id === id) this.#shown.modal.delete(owner);
-    this.#tell();
+  /** Closes a modal, unless another one has replaced it. */
+  close({ owner, id }: StoredView): void {
+    if (this.findByUser(owner, 'modal')?.id === id) this.#byKind.modal.delete(owner);
+    this.#onChange();
   }
 }

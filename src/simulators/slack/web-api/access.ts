@@ -1,47 +1,57 @@
-import type { Channel } from '../page/protocol.ts';
-import { Refusal } from '../refusal.ts';
-import type { World } from '../world.ts';
+import type { SimulatedChannel } from '../page/protocol.ts';
+import { SlackApiError } from '../refusal.ts';
+import type { Workspace } from '../world.ts';
 
-const READ = { channel: 'channels:read', private: 'groups:read', im: 'im:read' } as const;
+const READ_SCOPES = { channel: 'channels:read', private: 'groups:read', im: 'im:read' } as const;
 
-/** `missing_scope` unless the manifest grants one of the scopes. */
-export function missingScope(world: World, scopes: readonly string[]): Refusal | undefined {
-  const { scopes: granted } = world.manifest;
+/** Returns a `missing_scope` error unless the manifest grants at least one of the scopes. */
+export function checkScopes(workspace: Workspace, scopes: readonly string[]): SlackApiError | undefined {
+  const { scopes: granted } = workspace.manifest;
   if (scopes.length === 0 || scopes.some((scope) => granted.includes(scope))) return undefined;
-  return new Refusal('missing_scope', { needed: scopes.join(','), provided: granted.join(',') });
+  return new SlackApiError('missing_scope', { needed: scopes.join(','), provided: granted.join(',') });
 }
 
-/** A channel that the bot knows of: public ones, and those that it is in. */
-export function knownChannel(world: World, id: string | undefined): Channel | Refusal {
-  const channel = world.channels.find(id ?? '');
-  if (!channel) return new Refusal('channel_not_found');
-  const isMember = channel.members.includes(world.seed.bot.id);
-  return channel.kind === 'channel' || isMember ? channel : new Refusal('channel_not_found');
+/** Finds a channel that the bot can see, meaning that it is public or the bot belongs to it. */
+export function findVisibleChannel(
+  workspace: Workspace,
+  id: string | undefined,
+): SimulatedChannel | SlackApiError {
+  const channel = workspace.channels.find(id ?? '');
+  if (!channel) return new SlackApiError('channel_not_found');
+  const isMember = channel.members.includes(workspace.seed.bot.id);
+  return channel.kind === 'channel' || isMember ? channel : new SlackApiError('channel_not_found');
 }
 
-/** A channel whose facts the bot may read. */
-export function readableChannel(world: World, id: string | undefined): Channel | Refusal {
-  const channel = knownChannel(world, id);
-  if (channel instanceof Refusal) return channel;
-  return missingScope(world, [READ[channel.kind]]) ?? channel;
+/** Finds a channel whose metadata the bot may read. */
+export function findReadableChannel(
+  workspace: Workspace,
+  id: string | undefined,
+): SimulatedChannel | SlackApiError {
+  const channel = findVisibleChannel(workspace, id);
+  if (channel instanceof SlackApiError) return channel;
+  return checkScopes(workspace, [READ_SCOPES[channel.kind]]) ?? channel;
 }
 
-/** A channel in which the bot may write. A user id stands for the direct message with that person. */
-export function writableChannel(world: World, id: string | undefined): Channel | Refusal {
-  const person = world.people.get(id ?? '');
-  if (person?.kind === 'deleted') return new Refusal('channel_not_found');
-  if (person && person.kind !== 'bot') return openDirect(world, person.id);
-  const channel = knownChannel(world, id);
-  if (channel instanceof Refusal) return channel;
-  if (channel.archived) return new Refusal('is_archived');
-  const mayWrite =
-    channel.members.includes(world.seed.bot.id) || world.manifest.scopes.includes('chat:write.public');
-  return mayWrite ? channel : new Refusal('not_in_channel');
+/** Finds a channel that the bot may post in. A user ID resolves to the direct message with that user. */
+export function findWritableChannel(
+  workspace: Workspace,
+  id: string | undefined,
+): SimulatedChannel | SlackApiError {
+  const user = workspace.users.get(id ?? '');
+  if (user?.kind === 'deleted') return new SlackApiError('channel_not_found');
+  if (user && user.kind !== 'bot') return openDirectMessage(workspace, user.id);
+  const channel = findVisibleChannel(workspace, id);
+  if (channel instanceof SlackApiError) return channel;
+  if (channel.archived) return new SlackApiError('is_archived');
+  const canWrite =
+    channel.members.includes(workspace.seed.bot.id) ||
+    workspace.manifest.scopes.includes('chat:write.public');
+  return canWrite ? channel : new SlackApiError('not_in_channel');
 }
 
-/** The direct message between the bot and a person; pages hear of a new one. */
-export function openDirect(world: World, user: string): Channel {
-  const { channel, isNew } = world.channels.direct(world.seed.bot.id, user);
-  if (isNew) world.events.tell();
+/** Opens the direct message between the bot and a user, and notifies the UI if it is new. */
+export function openDirectMessage(workspace: Workspace, userId: string): SimulatedChannel {
+  const { channel, isNew } = workspace.channels.openDirectMessage(workspace.seed.bot.id, userId);
+  if (isNew) workspace.events.notify();
   return channel;
 }

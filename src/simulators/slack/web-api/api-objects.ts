@@ -1,21 +1,21 @@
-import { withoutUndefined } from '../page/json.ts';
-import type { Channel, Json, JsonObject, StateValues } from '../page/protocol.ts';
-import type { StoredFile } from '../state/files.ts';
-import type { StoredMessage } from '../state/messages.ts';
-import type { Person } from '../state/people.ts';
-import type { OpenView } from '../state/views.ts';
-import type { World } from '../world.ts';
+import { omitUndefined } from '../page/json.ts';
+import type { Json, JsonObject, SimulatedChannel, StateValues } from '../page/protocol.ts';
+import type { UploadedFile } from '../state/files.ts';
+import type { SimulatedMessage } from '../state/messages.ts';
+import type { SimulatedUser } from '../state/people.ts';
+import type { StoredView } from '../state/views.ts';
+import type { Workspace } from '../world.ts';
 
-/** A copy of a state or a list of blocks as plain JSON. */
-function json(value: StateValues | readonly JsonObject[]): Json {
+/** Deep-copies state values or blocks as plain JSON. */
+function cloneJson(value: StateValues | readonly JsonObject[]): Json {
   const copy: Json = JSON.parse(JSON.stringify(value));
   return copy;
 }
 
-/** The `user` of users.info. Of somebody who has left Slack tells less. */
-export function apiUser(person: Person): JsonObject {
-  const { id, name, realName, title, kind, teamId, workspaces, timeZone } = person;
-  const left = {
+/** Builds the `user` object of `users.info`. Slack returns fewer fields for a deactivated user. */
+export function toApiUser(user: SimulatedUser): JsonObject {
+  const { id, name, realName, title, kind, teamId, workspaces, timeZone } = user;
+  const baseFields = {
     id,
     team_id: teamId,
     name,
@@ -25,9 +25,9 @@ export function apiUser(person: Person): JsonObject {
     updated: 0,
     profile: { real_name: realName, display_name: name, title, team: teamId },
   };
-  if (kind === 'deleted') return left;
+  if (kind === 'deleted') return baseFields;
   return {
-    ...left,
+    ...baseFields,
     real_name: realName,
     tz: timeZone,
     is_admin: false,
@@ -39,10 +39,10 @@ export function apiUser(person: Person): JsonObject {
   };
 }
 
-/** The `channel` of conversations.info. */
-export function apiChannel(world: World, channel: Channel): JsonObject {
+/** Builds the `channel` object of `conversations.info`. */
+export function toApiChannel(workspace: Workspace, channel: SimulatedChannel): JsonObject {
   const { id, name, kind, topic, members, archived, shared } = channel;
-  const bot = world.seed.bot.id;
+  const bot = workspace.seed.bot.id;
   if (kind === 'im') {
     return { id, is_im: true, is_archived: archived, user: members.find((member) => member !== bot) ?? bot };
   }
@@ -61,29 +61,29 @@ export function apiChannel(world: World, channel: Channel): JsonObject {
     is_shared: shared,
     is_ext_shared: shared,
     is_org_shared: false,
-    context_team_id: world.seed.team.id,
+    context_team_id: workspace.seed.team.id,
     topic: { value: topic, creator: '', last_set: 0 },
     purpose: { value: '', creator: '', last_set: 0 },
   };
 }
 
-/** A message as conversations.history and payloads carry it. */
-export function apiMessage(world: World, message: StoredMessage): JsonObject {
-  const { bot, team } = world.seed;
+/** Builds a message object as it appears in Web API responses and payloads. */
+export function toApiMessage(workspace: Workspace, message: SimulatedMessage): JsonObject {
+  const { bot, team } = workspace.seed;
   const { ts, text, author, threadTs, blocks, edited } = message;
-  const replies = threadTs === undefined ? world.messages.replies(message.channel, ts) : [];
+  const replies = threadTs === undefined ? workspace.messages.listReplies(message.channel, ts) : [];
   const latest = replies.at(-1);
-  return withoutUndefined({
+  return omitUndefined({
     type: 'message',
     user: author,
     ts,
     text,
-    team: world.people.get(author)?.teamId ?? team.id,
+    team: workspace.users.get(author)?.teamId ?? team.id,
     ...(author === bot.id ? { bot_id: bot.botId, app_id: bot.appId } : {}),
-    blocks: blocks && blocks.length > 0 ? json(blocks) : undefined,
+    blocks: blocks && blocks.length > 0 ? cloneJson(blocks) : undefined,
     files: message.files?.flatMap((id) => {
-      const file = world.files.find(id);
-      return file ? [apiFile(world, file)] : [];
+      const file = workspace.files.find(id);
+      return file ? [toApiFile(workspace, file)] : [];
     }),
     edited: edited ? { ...edited } : undefined,
     thread_ts: threadTs ?? (latest ? ts : undefined),
@@ -91,10 +91,10 @@ export function apiMessage(world: World, message: StoredMessage): JsonObject {
   });
 }
 
-/** The `file` of a message or an upload. Slack says later where it was shared. */
-export function apiFile(world: World, file: StoredFile): JsonObject {
+/** Builds a `file` object. Its shares are empty, because Slack fills them in asynchronously. */
+export function toApiFile(workspace: Workspace, file: UploadedFile): JsonObject {
   const { id, name, title, owner, size, created } = file;
-  const url = `${world.url}local/files/${id}`;
+  const url = `${workspace.url}local/files/${id}`;
   return {
     id,
     created,
@@ -114,10 +114,10 @@ export function apiFile(world: World, file: StoredFile): JsonObject {
   };
 }
 
-/** The `view` of views.* and of payloads. */
-export function apiView(world: World, view: OpenView): JsonObject {
+/** Builds the `view` object of the `views.*` methods and of payloads. */
+export function toApiView(workspace: Workspace, view: StoredView): JsonObject {
   const { body, id, hash, state } = view;
-  const { team, bot } = world.seed;
+  const { team, bot } = workspace.seed;
   return {
     id,
     team_id: team.id,
@@ -125,7 +125,7 @@ export function apiView(world: World, view: OpenView): JsonObject {
     blocks: body.blocks,
     private_metadata: body.private_metadata ?? '',
     callback_id: body.callback_id ?? '',
-    state: { values: json(state) },
+    state: { values: cloneJson(state) },
     hash,
     title: body.title ?? { type: 'plain_text', text: 'View Title', emoji: true },
     clear_on_close: false,

@@ -1,12 +1,12 @@
-import type { JsonObject, LoggedCall } from '../page/protocol.ts';
-import { Refusal } from '../refusal.ts';
+import type { JsonObject, LoggedSlackCall } from '../page/protocol.ts';
+import { SlackApiError } from '../refusal.ts';
 
-/** How many are kept; the oldest go first. */
-const LOGGED = 20_000;
+/** The oldest entries are dropped beyond this limit. */
+const MAX_ENTRIES = 20_000;
 
-/** The outcome of every call of the bot, and what it acknowledged with. */
-export class CallLog {
-  readonly calls: LoggedCall[] = [];
+/** Records the bot's API calls with their results, and the payloads of its acks. */
+export class WebApiCallLog {
+  readonly calls: LoggedSlackCall[] = [];
   readonly acks: JsonObject[] = [];
   readonly #now: () => number;
 
@@ -14,27 +14,29 @@ export class CallLog {
     this.#now = now;
   }
 
-  /** An outcome that is no refusal counts as ok. */
-  add(method: string, args: JsonObject, outcome?: unknown): void {
+  /** Records a call. Any result other than a {@link SlackApiError} counts as success. */
+  add(method: string, args: JsonObject, result?: unknown): void {
     const call = { at: this.#now(), method, args };
-    this.calls.push(outcome instanceof Refusal ? { ...call, ...refused(outcome) } : { ...call, ok: true });
-    if (this.calls.length > LOGGED) this.calls.shift();
+    this.calls.push(
+      result instanceof SlackApiError ? { ...call, ...toErrorFields(result) } : { ...call, ok: true },
+    );
+    if (this.calls.length > MAX_ENTRIES) this.calls.shift();
   }
 
   addAck(payload: JsonObject): void {
     this.acks.push(payload);
-    if (this.acks.length > LOGGED) this.acks.shift();
+    if (this.acks.length > MAX_ENTRIES) this.acks.shift();
   }
 }
 
-function refused(refusal: Refusal): { ok: false; error: string; messages?: readonly string[] } {
-  const messages = messagesOf(refusal);
-  return { ok: false, error: refusal.error, ...(messages.length > 0 ? { messages } : {}) };
+function toErrorFields(error: SlackApiError): { ok: false; error: string; messages?: readonly string[] } {
+  const messages = listErrorMessages(error);
+  return { ok: false, error: error.code, ...(messages.length > 0 ? { messages } : {}) };
 }
 
-/** The messages of `response_metadata`, if a refusal has any. */
-function messagesOf(refusal: Refusal): string[] {
-  const { response_metadata: meta } = refusal.more;
-  if (typeof meta !== 'object' || meta === null || Array.isArray(meta)) return [];
-  return Array.isArray(meta.messages) ? meta.messages.filter((text) => typeof text === 'string') : [];
+/** Lists an error's `response_metadata.messages`, if it has any. */
+function listErrorMessages(error: SlackApiError): string[] {
+  const { response_metadata: metadata } = error.details;
+  if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata)) return [];
+  return Array.isArray(metadata.messages) ? metadata.messages.filter((text) => typeof text === 'string') : [];
 }

@@ -1,110 +1,118 @@
-import { readMessageBlocks } from '../block-kit/read-blocks.ts';
+import { parseMessageBlocks } from '../block-kit/read-blocks.ts';
 import { isObject, parseJson } from '../page/json.ts';
 import type { Json, JsonObject } from '../page/protocol.ts';
-import { type Answer, Refusal } from '../refusal.ts';
+import { SlackApiError, type WebApiResult } from '../refusal.ts';
 import type { MessageChange } from '../state/messages.ts';
-import type { World } from '../world.ts';
+import type { Workspace } from '../world.ts';
 
-/** The arguments that carry JSON inside a form field. */
-const COMPLEX = new Set(['blocks', 'view', 'files']);
+/** The arguments that are JSON-encoded when they are sent as form fields. */
+const JSON_ARGS = new Set(['blocks', 'view', 'files']);
 
-/** The arguments of a call, whichever way they came: a form's texts or JSON values. */
-export class Args {
-  readonly given: JsonObject;
+/** Typed access to a call's arguments, whether they were form-encoded or JSON. */
+export class WebApiArgs {
+  readonly values: JsonObject;
 
-  constructor(given: JsonObject) {
-    this.given = given;
+  constructor(values: JsonObject) {
+    this.values = values;
   }
 
-  /** A text; a number counts as its digits. */
-  text(name: string): string | undefined {
-    const value = this.given[name];
+  /** Returns a string argument. Numbers are converted to strings. */
+  getString(name: string): string | undefined {
+    const value = this.values[name];
     return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
   }
 
-  flag(name: string): boolean {
-    const value = this.given[name];
+  getBoolean(name: string): boolean {
+    const value = this.values[name];
     return value === true || value === 'true' || value === '1';
   }
 
-  /** A whole number, or nothing when it is absent or no number. */
-  whole(name: string): number | undefined {
-    const value = Number(this.text(name) ?? Number.NaN);
+  /** Returns an integer argument, or `undefined` if it is missing or not an integer. */
+  getInteger(name: string): number | undefined {
+    const value = Number(this.getString(name) ?? Number.NaN);
     return Number.isInteger(value) ? value : undefined;
   }
 
-  json(name: string): Json | undefined {
-    return this.given[name];
+  getJson(name: string): Json | undefined {
+    return this.values[name];
   }
 
   has(name: string): boolean {
-    return this.given[name] !== undefined && this.given[name] !== null;
+    return this.values[name] !== undefined && this.values[name] !== null;
   }
 }
 
-/** The arguments in a body; nothing when the body is not what its content type says. The token is left out. */
-export function readArgs(contentType: string, body: string): { args: Args; token?: string } | undefined {
-  const given = contentType.startsWith('application/json') ? parseJson(body || '{}') : formArgs(body);
-  if (!isObject(given)) return undefined;
-  const { token, ...rest } = given;
-  const args = new Args(rest);
+/** Parses a request body into its arguments and its token. Returns `undefined` if the body is malformed. */
+export function parseArgs(
+  contentType: string,
+  body: string,
+): { args: WebApiArgs; token?: string } | undefined {
+  const values = contentType.startsWith('application/json') ? parseJson(body || '{}') : parseFormArgs(body);
+  if (!isObject(values)) return undefined;
+  const { token, ...rest } = values;
+  const args = new WebApiArgs(rest);
   return typeof token === 'string' ? { args, token } : { args };
 }
 
-function formArgs(body: string): JsonObject {
+function parseFormArgs(body: string): JsonObject {
   const pairs = [...new URLSearchParams(body)].map(([name, value]): [string, Json] => [
     name,
-    COMPLEX.has(name) ? (parseJson(value) ?? value) : value,
+    JSON_ARGS.has(name) ? (parseJson(value) ?? value) : value,
   ]);
   return Object.fromEntries(pairs);
 }
 
-/** One call of a Web API method, let in by token and scope. */
-export interface Call {
-  readonly world: World;
-  readonly args: Args;
-  /** Which of the app's tokens it came with. */
-  readonly token: 'bot' | 'app';
+/** A Web API call that has passed the token and scope checks. */
+export interface WebApiCall {
+  readonly workspace: Workspace;
+  readonly args: WebApiArgs;
+  /** The type of token that authenticated the call. */
+  readonly tokenType: 'bot' | 'app';
 }
 
-/** A Web API method: whose token it takes, the scopes of which the manifest must grant one, and what it does. */
-export interface Method {
-  readonly tokens: readonly ('bot' | 'app')[];
-  /** None needed when empty. */
+/** A Web API method, with the token types and scopes that it accepts. */
+export interface WebApiMethod {
+  readonly tokenTypes: readonly ('bot' | 'app')[];
+  /** The manifest must grant at least one of these, unless the list is empty. */
   readonly scopes: readonly string[];
-  readonly run: (call: Call) => Answer;
+  readonly run: (call: WebApiCall) => WebApiResult;
 }
 
-/** A method that a bot token calls. */
-export function botMethod(scopes: string | readonly string[], run: (call: Call) => Answer): Method {
-  return { tokens: ['bot'], scopes: typeof scopes === 'string' ? [scopes] : scopes, run };
+/** Defines a method that requires the bot token. */
+export function defineBotMethod(
+  scopes: string | readonly string[],
+  run: (call: WebApiCall) => WebApiResult,
+): WebApiMethod {
+  return { tokenTypes: ['bot'], scopes: typeof scopes === 'string' ? [scopes] : scopes, run };
 }
 
-/** The methods of one family by their full names. */
-export type Methods = { readonly [name: string]: Method };
+/** Web API methods, keyed by their full names. */
+export type WebApiMethods = { readonly [name: string]: WebApiMethod };
 
-/** What a call says about a message. An update leaves absent fields as they are; an empty list clears the blocks. */
-export function messageArgs(args: Args): MessageChange | Refusal {
-  const text = args.text('text');
-  const blocks = args.has('blocks') ? readMessageBlocks(args.json('blocks') ?? null) : undefined;
-  if (blocks instanceof Refusal) return blocks;
+/**
+ * Parses a call's text and blocks. In an update, an omitted field is unchanged and `[]` clears the blocks.
+ */
+export function parseMessageContent(args: WebApiArgs): MessageChange | SlackApiError {
+  const text = args.getString('text');
+  const blocks = args.has('blocks') ? parseMessageBlocks(args.getJson('blocks') ?? null) : undefined;
+  if (blocks instanceof SlackApiError) return blocks;
   return { ...(text === undefined ? {} : { text }), ...(blocks === undefined ? {} : { blocks }) };
 }
 
-/** Whether a message would show nothing. */
+/** Whether a message has neither text nor blocks. */
 export function isBlank({ text = '', blocks = [] }: MessageChange): boolean {
   return text === '' && blocks.length === 0;
 }
 
-/** The parent of the thread that a call names: replies to a reply go to its parent. */
-export function threadOf(
-  world: World,
+/** Resolves a `thread_ts` argument to the thread's parent. A reply to a reply joins the same thread. */
+export function resolveThread(
+  workspace: Workspace,
   channel: string,
   ts: string | undefined,
-): string | undefined | Refusal {
+): string | undefined | SlackApiError {
   if (ts === undefined) return undefined;
-  const message = world.messages.find(channel, ts);
-  if (message?.onlyFor !== undefined) return new Refusal('cannot_reply_to_message');
+  const message = workspace.messages.find(channel, ts);
+  if (message?.visibleTo !== undefined) return new SlackApiError('cannot_reply_to_message');
   if (message) return message.threadTs ?? ts;
-  return world.messages.existed(channel, ts) ? ts : new Refusal('thread_not_found');
+  return workspace.messages.hasExisted(channel, ts) ? ts : new SlackApiError('thread_not_found');
 }

@@ -1,94 +1,102 @@
 import { LIMITS } from '../limits.ts';
-import { type Answer, Refusal } from '../refusal.ts';
-import type { MessageDraft, StoredMessage } from '../state/messages.ts';
-import type { World } from '../world.ts';
-import { knownChannel, writableChannel } from './access.ts';
-import { apiMessage } from './api-objects.ts';
-import { botMethod, type Call, isBlank, type Methods, messageArgs, threadOf } from './call.ts';
+import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import type { MessageDraft, SimulatedMessage } from '../state/messages.ts';
+import type { Workspace } from '../world.ts';
+import { findVisibleChannel, findWritableChannel } from './access.ts';
+import { toApiMessage } from './api-objects.ts';
+import {
+  defineBotMethod,
+  isBlank,
+  parseMessageContent,
+  resolveThread,
+  type WebApiCall,
+  type WebApiMethods,
+} from './call.ts';
 
-/** What a call wants to post, or why it may not. */
-function draftOf({ world, args }: Call): MessageDraft | Refusal {
-  const channel = writableChannel(world, args.text('channel'));
-  if (channel instanceof Refusal) return channel;
-  const parts = messageArgs(args);
-  if (parts instanceof Refusal) return parts;
-  if (isBlank(parts)) return new Refusal('no_text');
-  const threadTs = threadOf(world, channel.id, args.text('thread_ts'));
-  if (threadTs instanceof Refusal) return threadTs;
+/** Validates a call's arguments and builds the message to post. */
+function parseDraft({ workspace, args }: WebApiCall): MessageDraft | SlackApiError {
+  const channel = findWritableChannel(workspace, args.getString('channel'));
+  if (channel instanceof SlackApiError) return channel;
+  const content = parseMessageContent(args);
+  if (content instanceof SlackApiError) return content;
+  if (isBlank(content)) return new SlackApiError('no_text');
+  const threadTs = resolveThread(workspace, channel.id, args.getString('thread_ts'));
+  if (threadTs instanceof SlackApiError) return threadTs;
   const thread = threadTs === undefined ? {} : { threadTs };
-  return { text: '', ...parts, ...thread, channel: channel.id, author: world.seed.bot.id };
+  return { text: '', ...content, ...thread, channel: channel.id, author: workspace.seed.bot.id };
 }
 
-function postMessage(call: Call): Answer {
-  const draft = draftOf(call);
-  if (draft instanceof Refusal) return draft;
-  const { text, cut } = cutText(draft.text);
-  const message = call.world.messages.post({ ...draft, text });
+function postMessage(call: WebApiCall): WebApiResult {
+  const draft = parseDraft(call);
+  if (draft instanceof SlackApiError) return draft;
+  const { text, isTruncated } = truncateText(draft.text);
+  const message = call.workspace.messages.post({ ...draft, text });
   const warning = { response_metadata: { warnings: ['message_truncated'] }, warning: 'message_truncated' };
   const { channel, ts } = message;
-  return { channel, ts, message: apiMessage(call.world, message), ...(cut ? warning : {}) };
+  return { channel, ts, message: toApiMessage(call.workspace, message), ...(isTruncated ? warning : {}) };
 }
 
-function cutText(text: string): { text: string; cut: boolean } {
-  const points = text.length > LIMITS.message.postText ? [...text] : [];
-  if (points.length <= LIMITS.message.postText) return { text, cut: false };
-  return { text: points.slice(0, LIMITS.message.postText).join(''), cut: true };
+function truncateText(text: string): { text: string; isTruncated: boolean } {
+  const codePoints = text.length > LIMITS.message.postText ? [...text] : [];
+  if (codePoints.length <= LIMITS.message.postText) return { text, isTruncated: false };
+  return { text: codePoints.slice(0, LIMITS.message.postText).join(''), isTruncated: true };
 }
 
-/** The bot's own message that a call names. */
-function ownMessage({ world, args }: Call): StoredMessage | Refusal {
-  const channel = knownChannel(world, args.text('channel'));
-  if (channel instanceof Refusal) return channel;
-  const message = world.messages.find(channel.id, args.text('ts') ?? '');
-  if (!message || message.onlyFor !== undefined) return new Refusal('message_not_found');
-  if (message.author !== world.seed.bot.id) return new Refusal('cant_update_message');
-  if (channel.archived) return new Refusal('is_archived');
-  return channel.members.includes(world.seed.bot.id) ? message : new Refusal('not_in_channel');
+/** Finds the message that a call refers to, provided that the bot may edit it. */
+function findEditableMessage({ workspace, args }: WebApiCall): SimulatedMessage | SlackApiError {
+  const channel = findVisibleChannel(workspace, args.getString('channel'));
+  if (channel instanceof SlackApiError) return channel;
+  const message = workspace.messages.find(channel.id, args.getString('ts') ?? '');
+  if (!message || message.visibleTo !== undefined) return new SlackApiError('message_not_found');
+  if (message.author !== workspace.seed.bot.id) return new SlackApiError('cant_update_message');
+  if (channel.archived) return new SlackApiError('is_archived');
+  return channel.members.includes(workspace.seed.bot.id) ? message : new SlackApiError('not_in_channel');
 }
 
-function update(call: Call): Answer {
-  const { world, args } = call;
-  const message = ownMessage(call);
-  if (message instanceof Refusal) return message;
-  if ([...(args.text('text') ?? '')].length > LIMITS.message.updateText) return new Refusal('msg_too_long');
-  const parts = messageArgs(args);
-  if (parts instanceof Refusal) return parts;
-  if (isBlank({ ...message, ...parts })) return new Refusal('no_text');
-  const changed = world.messages.edit(message, parts, world.seed.bot.id);
-  const { channel, ts, text } = changed;
-  return { channel, ts, text, message: apiMessage(world, changed) };
+function updateMessage(call: WebApiCall): WebApiResult {
+  const { workspace, args } = call;
+  const message = findEditableMessage(call);
+  if (message instanceof SlackApiError) return message;
+  if ([...(args.getString('text') ?? '')].length > LIMITS.message.updateText)
+    return new SlackApiError('msg_too_long');
+  const content = parseMessageContent(args);
+  if (content instanceof SlackApiError) return content;
+  if (isBlank({ ...message, ...content })) return new SlackApiError('no_text');
+  const updated = workspace.messages.edit(message, content, workspace.seed.bot.id);
+  const { channel, ts, text } = updated;
+  return { channel, ts, text, message: toApiMessage(workspace, updated) };
 }
 
-function postEphemeral(call: Call): Answer {
-  const { world, args } = call;
-  const draft = draftOf(call);
-  if (draft instanceof Refusal) return draft;
-  const user = args.text('user') ?? '';
-  const isMember = world.channels.find(draft.channel)?.members.includes(user);
-  if (!isMember) return new Refusal('user_not_in_channel');
-  return { message_ts: world.messages.post({ ...draft, onlyFor: user }).ts };
+function postEphemeral(call: WebApiCall): WebApiResult {
+  const { workspace, args } = call;
+  const draft = parseDraft(call);
+  if (draft instanceof SlackApiError) return draft;
+  const userId = args.getString('user') ?? '';
+  const isMember = workspace.channels.find(draft.channel)?.members.includes(userId);
+  if (!isMember) return new SlackApiError('user_not_in_channel');
+  return { message_ts: workspace.messages.post({ ...draft, visibleTo: userId }).ts };
 }
 
-function getPermalink({ world, args }: Call): Answer {
-  const channel = knownChannel(world, args.text('channel'));
-  if (channel instanceof Refusal) return channel;
-  const message = world.messages.find(channel.id, args.text('message_ts') ?? '');
-  if (!message || message.onlyFor !== undefined) return new Refusal('message_not_found');
-  return { channel: channel.id, permalink: permalink(world, message) };
+function getPermalink({ workspace, args }: WebApiCall): WebApiResult {
+  const channel = findVisibleChannel(workspace, args.getString('channel'));
+  if (channel instanceof SlackApiError) return channel;
+  const message = workspace.messages.find(channel.id, args.getString('message_ts') ?? '');
+  if (!message || message.visibleTo !== undefined) return new SlackApiError('message_not_found');
+  return { channel: channel.id, permalink: buildPermalink(workspace, message) };
 }
 
-/** A link that opens the page at the message. */
-function permalink(world: World, { channel, ts, threadTs }: StoredMessage): string {
-  const link = new URL(world.url);
+/** Builds a link that opens the UI at the message. */
+function buildPermalink(workspace: Workspace, { channel, ts, threadTs }: SimulatedMessage): string {
+  const link = new URL(workspace.url);
   link.searchParams.set('channel', channel);
   link.searchParams.set('message', ts);
   if (threadTs !== undefined) link.searchParams.set('thread', threadTs);
   return link.href;
 }
 
-export const chatMethods: Methods = {
-  'chat.postMessage': botMethod('chat:write', postMessage),
-  'chat.update': botMethod('chat:write', update),
-  'chat.postEphemeral': botMethod('chat:write', postEphemeral),
-  'chat.getPermalink': botMethod([], getPermalink),
+export const chatMethods: WebApiMethods = {
+  'chat.postMessage': defineBotMethod('chat:write', postMessage),
+  'chat.update': defineBotMethod('chat:write', updateMessage),
+  'chat.postEphemeral': defineBotMethod('chat:write', postEphemeral),
+  'chat.getPermalink': defineBotMethod([], getPermalink),
 };

@@ -1,22 +1,22 @@
-import type { Fault } from '../page/protocol.ts';
+import type { SlackApiFault } from '../page/protocol.ts';
 
-/** The faults that wait for the next calls of their method. */
-export class Faults {
-  #waiting: readonly Fault[] = [];
+/** The injected faults that are waiting for a call to their method. */
+export class SlackFaultQueue {
+  #pending: readonly SlackApiFault[] = [];
 
-  add(fault: Fault): void {
-    this.#waiting = [...this.#waiting, ...Array<Fault>(fault.times ?? 1).fill(fault)];
+  add(fault: SlackApiFault): void {
+    this.#pending = [...this.#pending, ...Array<SlackApiFault>(fault.times ?? 1).fill(fault)];
   }
 
   clear(): void {
-    this.#waiting = [];
+    this.#pending = [];
   }
 
-  /** Takes the oldest fault for a call of this method. */
-  take(method: string): Fault | undefined {
-    const found = this.#waiting.findIndex((fault) => fault.method === method);
-    const [fault] = found < 0 ? [] : this.#waiting.slice(found);
-    this.#waiting = this.#waiting.filter((_, at) => at !== found);
+  /** Removes and returns the oldest fault for a method, if there is one. */
+  take(method: string): SlackApiFault | undefined {
+    const matchIndex = this.#pending.findIndex((fault) => fault.method === method);
+    const [fault] = matchIndex < 0 ? [] : this.#pending.slice(matchIndex);
+    this.#pending = this.#pending.filter((_, index) => index !== matchIndex);
     return fault;
   }
 }

@@ -1,103 +1,119 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { readMessageBlocks } from '../block-kit/read-blocks.ts';
-import { reply, replyError } from '../http/reply.ts';
+import { parseMessageBlocks } from '../block-kit/read-blocks.ts';
+import { sendError, sendResponse } from '../http/reply.ts';
 import { LIMITS } from '../limits.ts';
-import { objectsOf, textOf } from '../page/json.ts';
-import type { Channel, JsonObject } from '../page/protocol.ts';
-import { type Answer, Refusal } from '../refusal.ts';
-import type { StoredFile } from '../state/files.ts';
-import type { World } from '../world.ts';
-import { writableChannel } from './access.ts';
-import { apiFile } from './api-objects.ts';
-import { botMethod, type Call, type Methods, threadOf } from './call.ts';
-import { withFault } from './with-fault.ts';
+import { asString, filterObjects } from '../page/json.ts';
+import type { JsonObject, SimulatedChannel } from '../page/protocol.ts';
+import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import type { UploadedFile } from '../state/files.ts';
+import type { Workspace } from '../world.ts';
+import { findWritableChannel } from './access.ts';
+import { toApiFile } from './api-objects.ts';
+import { defineBotMethod, resolveThread, type WebApiCall, type WebApiMethods } from './call.ts';
+import { runWithFaults } from './with-fault.ts';
 
-function getUploadUrl({ world, args }: Call): Answer {
-  const name = args.text('filename');
-  const length = args.whole('length');
-  if (!world.standing.uploads) return new Refusal('file_uploads_disabled');
-  if (!name || length === undefined || length < 1) return new Refusal('invalid_arguments');
-  if (length > LIMITS.fileBytes) return new Refusal('file_upload_size_restricted');
-  const { file, ticket } = world.files.announce(name, length, world.seed.bot.id);
-  return { file_id: file.id, upload_url: `${world.url}upload/v1/${ticket}` };
+function getUploadUrl({ workspace, args }: WebApiCall): WebApiResult {
+  const name = args.getString('filename');
+  const length = args.getInteger('length');
+  if (!workspace.access.uploads) return new SlackApiError('file_uploads_disabled');
+  if (!name || length === undefined || length < 1) return new SlackApiError('invalid_arguments');
+  if (length > LIMITS.fileBytes) return new SlackApiError('file_upload_size_restricted');
+  const { file, ticket } = workspace.files.register(name, length, workspace.seed.bot.id);
+  return { file_id: file.id, upload_url: `${workspace.url}upload/v1/${ticket}` };
 }
 
-function complete(call: Call): Answer {
-  const { world, args } = call;
-  const wanted = objectsOf(args.json('files'));
-  if (wanted.length === 0) return new Refusal('invalid_arguments');
-  const found = wanted.map((each) => world.files.find(textOf(each.id) ?? ''));
-  const files = found.flatMap((file) => (file?.content ? [file] : []));
-  if (files.length < wanted.length) return new Refusal('file_not_found');
-  const target = shareTarget(call);
-  if (target instanceof Refusal) return target;
+function completeUpload(call: WebApiCall): WebApiResult {
+  const { workspace, args } = call;
+  const requested = filterObjects(args.getJson('files'));
+  if (requested.length === 0) return new SlackApiError('invalid_arguments');
+  const candidates = requested.map((entry) => workspace.files.find(asString(entry.id) ?? ''));
+  const files = candidates.flatMap((file) => (file?.content ? [file] : []));
+  if (files.length < requested.length) return new SlackApiError('file_not_found');
+  const target = resolveShareTarget(call);
+  if (target instanceof SlackApiError) return target;
   const shared = files.map((file, index) =>
-    world.files.share(file, textOf(wanted[index]?.title) ?? file.title, target?.channel.id),
+    workspace.files.share(file, asString(requested[index]?.title) ?? file.title, target?.channel.id),
   );
-  if (target) post(call, target, shared);
-  return { files: shared.map((file) => apiFile(world, file)) };
+  if (target) postFiles(call, target, shared);
+  return { files: shared.map((file) => toApiFile(workspace, file)) };
 }
 
-interface ShareTarget {
-  readonly channel: Channel;
+interface FileShareTarget {
+  readonly channel: SimulatedChannel;
   readonly threadTs?: string;
   readonly blocks?: readonly JsonObject[];
 }
 
-/** Where the files go; nothing without a channel: then they stay private. */
-function shareTarget({ world, args }: Call): ShareTarget | Refusal | undefined {
-  const id = args.text('channel_id') ?? args.text('channels');
+/** Resolves where to share the files. Returns `undefined` if no channel is given, so they stay private. */
+function resolveShareTarget({ workspace, args }: WebApiCall): FileShareTarget | SlackApiError | undefined {
+  const id = args.getString('channel_id') ?? args.getString('channels');
   if (!id) return undefined;
-  if (world.people.has(id)) return new Refusal('channel_not_found');
-  const channel = writableChannel(world, id);
-  if (channel instanceof Refusal) return channel;
-  const threadTs = threadOf(world, channel.id, args.text('thread_ts'));
-  if (threadTs instanceof Refusal) return threadTs;
-  const blocks = args.has('blocks') ? readMessageBlocks(args.json('blocks') ?? null) : undefined;
-  if (blocks instanceof Refusal) return blocks;
+  if (workspace.users.has(id)) return new SlackApiError('channel_not_found');
+  const channel = findWritableChannel(workspace, id);
+  if (channel instanceof SlackApiError) return channel;
+  const threadTs = resolveThread(workspace, channel.id, args.getString('thread_ts'));
+  if (threadTs instanceof SlackApiError) return threadTs;
+  const blocks = args.has('blocks') ? parseMessageBlocks(args.getJson('blocks') ?? null) : undefined;
+  if (blocks instanceof SlackApiError) return blocks;
   return { channel, ...(threadTs === undefined ? {} : { threadTs }), ...(blocks ? { blocks } : {}) };
 }
 
-function post({ world, args }: Call, { channel, ...rest }: ShareTarget, files: readonly StoredFile[]): void {
-  world.messages.post({
+function postFiles(
+  { workspace, args }: WebApiCall,
+  { channel, ...rest }: FileShareTarget,
+  files: readonly UploadedFile[],
+): void {
+  workspace.messages.post({
     ...rest,
     channel: channel.id,
-    author: world.seed.bot.id,
-    text: args.text('initial_comment') ?? '',
+    author: workspace.seed.bot.id,
+    text: args.getString('initial_comment') ?? '',
     files: files.map(({ id }) => id),
   });
 }
 
-/** files.* of the external upload flow; the bytes themselves come in between. */
-export const fileMethods: Methods = {
-  'files.getUploadURLExternal': botMethod('files:write', getUploadUrl),
-  'files.completeUploadExternal': botMethod('files:write', complete),
+/**
+ * The `files.*` methods of the external upload flow. {@link serveUpload} receives the content between
+ * them.
+ */
+export const fileMethods: WebApiMethods = {
+  'files.getUploadURLExternal': defineBotMethod('files:write', getUploadUrl),
+  'files.completeUploadExternal': defineBotMethod('files:write', completeUpload),
 };
 
-/** Takes the bytes of an announced file: as the whole body, or as the one part of a form (the SDK sends a form). */
-export async function takeUpload(
-  world: World,
+/**
+ * Receives a registered file's content, either as the raw body or as a multipart form, which the SDK
+ * sends.
+ */
+export async function serveUpload(
+  workspace: Workspace,
   request: IncomingMessage,
   response: ServerResponse,
   ticket: string,
 ): Promise<void> {
   const body = await buffer(request);
-  const file = world.files.awaited(ticket);
+  const file = workspace.files.findByTicket(ticket);
   const args = { file: file?.id ?? null, bytes: body.length };
-  await withFault({ world, response, method: 'upload', args }, async () => {
-    const content = await contentOf(body, request.headers['content-type'] ?? '');
-    const refusal = !file || content?.length !== file.size ? new Refusal('upload_failed') : undefined;
-    world.log.add('upload', args, refusal);
-    if (refusal || !content) {
-      return () => replyError(response, 400, 'The upload does not match what was announced.');
+  await runWithFaults({ workspace, response, method: 'upload', args }, async () => {
+    const content = await extractContent(body, request.headers['content-type'] ?? '');
+    const error = !file || content?.length !== file.size ? new SlackApiError('upload_failed') : undefined;
+    workspace.log.add('upload', args, error);
+    if (error || !content) {
+      return () =>
+        sendError(
+          response,
+          400,
+          'The upload ticket is invalid, or the size differs from the declared length.',
+        );
     }
-    world.files.store(ticket, content);
-    return () => reply(response, `OK - ${content.length}`, { headers: { 'content-type': 'text/plain' } });
+    workspace.files.store(ticket, content);
+    return () =>
+      sendResponse(response, `OK - ${content.length}`, { headers: { 'content-type': 'text/plain' } });
   });
 }
 
-async function contentOf(body: Buffer, type: string): Promise<Buffer | undefined> {
+async function extractContent(body: Buffer, type: string): Promise<Buffer | undefined> {
   if (!type.startsWith('multipart/form-data')) return body;
   try {
     const form = await new Response(new Uint8Array(body), { headers: { 'content-type': type } }).formData();

@@ -1,62 +1,71 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { replyJson } from '../http/reply.ts';
-import { type Answer, Refusal } from '../refusal.ts';
-import type { World } from '../world.ts';
-import { missingScope } from './access.ts';
-import { type Args, type Method, type Methods, readArgs } from './call.ts';
+import { sendJson } from '../http/reply.ts';
+import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import type { Workspace } from '../world.ts';
+import { checkScopes } from './access.ts';
+import { parseArgs, type WebApiArgs, type WebApiMethod, type WebApiMethods } from './call.ts';
 import { chatMethods } from './chat.ts';
 import { fileMethods } from './files.ts';
 import { viewMethods } from './views.ts';
-import { withFault } from './with-fault.ts';
+import { runWithFaults } from './with-fault.ts';
 import { workspaceMethods } from './workspace.ts';
 
-/** Serves one call of the Web API: `POST /api/<method>`. Refusals have HTTP status 200. */
+/** Serves `POST /api/<method>`. As in Slack, errors have HTTP status 200. */
 export async function serveApi(
-  world: World,
+  workspace: Workspace,
   request: IncomingMessage,
   response: ServerResponse,
   method: string,
 ): Promise<void> {
-  const read = readArgs(request.headers['content-type'] ?? '', await text(request));
-  if (!read) {
-    world.log.add(method, {}, new Refusal('invalid_json'));
-    return replyJson(response, new Refusal('invalid_json').body());
+  const parsed = parseArgs(request.headers['content-type'] ?? '', await text(request));
+  if (!parsed) {
+    workspace.log.add(method, {}, new SlackApiError('invalid_json'));
+    return sendJson(response, new SlackApiError('invalid_json').toBody());
   }
-  const token = bearer(request) ?? read.token;
-  await withFault({ world, response, method, args: read.args.given }, () => {
-    const answer = answerCall(world, method, read.args, token);
-    world.log.add(method, read.args.given, answer);
-    const body = answer instanceof Refusal ? answer.body() : { ok: true, ...answer };
-    const headers = { 'x-oauth-scopes': world.manifest.scopes.join(',') };
-    return () => replyJson(response, body, { headers });
+  const token = getBearerToken(request) ?? parsed.token;
+  await runWithFaults({ workspace, response, method, args: parsed.args.values }, () => {
+    const result = callMethod(workspace, method, parsed.args, token);
+    workspace.log.add(method, parsed.args.values, result);
+    const body = result instanceof SlackApiError ? result.toBody() : { ok: true, ...result };
+    const headers = { 'x-oauth-scopes': workspace.manifest.scopes.join(',') };
+    return () => sendJson(response, body, { headers });
   });
 }
 
-function bearer({ headers }: IncomingMessage): string | undefined {
+function getBearerToken({ headers }: IncomingMessage): string | undefined {
   return /^Bearer\s+(\S+)$/i.exec(headers.authorization ?? '')?.[1];
 }
 
-const METHODS: Methods = {
+const METHODS: WebApiMethods = {
   ...workspaceMethods,
   ...chatMethods,
   ...viewMethods,
   ...fileMethods,
 };
 
-/** Answers a call of the Web API: refuses it in Slack's words, or does it. */
-function answerCall(world: World, name: string, args: Args, token: string | undefined): Answer {
+/** Checks a call's token and scopes, then runs the method. */
+function callMethod(
+  workspace: Workspace,
+  name: string,
+  args: WebApiArgs,
+  token: string | undefined,
+): WebApiResult {
   const method = Object.hasOwn(METHODS, name) ? METHODS[name] : undefined;
-  if (!method) return new Refusal('unknown_method', { req_method: name });
-  const kind = admit(world, method, token);
-  if (kind instanceof Refusal) return kind;
-  return missingScope(world, method.scopes) ?? method.run({ world, args, token: kind });
+  if (!method) return new SlackApiError('unknown_method', { req_method: name });
+  const tokenType = authenticate(workspace, method, token);
+  if (tokenType instanceof SlackApiError) return tokenType;
+  return checkScopes(workspace, method.scopes) ?? method.run({ workspace, args, tokenType });
 }
 
-function admit(world: World, method: Method, token: string | undefined): 'bot' | 'app' | Refusal {
-  if (!token) return new Refusal('not_authed');
-  const kind = token === world.botToken ? 'bot' : token === world.appToken ? 'app' : undefined;
-  if (!kind) return new Refusal('invalid_auth');
-  if (world.standing[kind] !== 'valid') return new Refusal(world.standing[kind]);
-  return method.tokens.includes(kind) ? kind : new Refusal('not_allowed_token_type');
+function authenticate(
+  workspace: Workspace,
+  method: WebApiMethod,
+  token: string | undefined,
+): 'bot' | 'app' | SlackApiError {
+  if (!token) return new SlackApiError('not_authed');
+  if (token !== workspace.botToken && token !== workspace.appToken) return new SlackApiError('invalid_auth');
+  const tokenType = token === workspace.botToken ? 'bot' : 'app';
+  if (workspace.access[tokenType] !== 'valid') return new SlackApiError(workspace.access[tokenType]);
+  return method.tokenTypes.includes(tokenType) ? tokenType : new SlackApiError('not_allowed_token_type');
 }

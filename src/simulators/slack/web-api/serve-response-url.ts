@@ -1,47 +1,48 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { reply, replyError, replyJson } from '../http/reply.ts';
+import { sendError, sendJson, sendResponse } from '../http/reply.ts';
 import { isObject, parseJson } from '../page/json.ts';
 import type { JsonObject } from '../page/protocol.ts';
-import { Refusal } from '../refusal.ts';
-import type { World } from '../world.ts';
-import { Args, isBlank, messageArgs } from './call.ts';
-import { withFault } from './with-fault.ts';
+import { SlackApiError } from '../refusal.ts';
+import type { Workspace } from '../world.ts';
+import { isBlank, parseMessageContent, WebApiArgs } from './call.ts';
+import { runWithFaults } from './with-fault.ts';
 
-const GONE = ['no_such_url', 'expired_url', 'used_url'];
+const INVALID_URL_ERRORS = ['no_such_url', 'expired_url', 'used_url'];
 
-/** Serves an answer to a response_url. A refusal has status 404 when the address is used up or expired, else 400. */
+/** Serves a POST to a `response_url`. Errors have status 404 if the URL is no longer valid, otherwise 400. */
 export async function serveResponseUrl(
-  world: World,
+  workspace: Workspace,
   request: IncomingMessage,
   response: ServerResponse,
   id: string,
 ): Promise<void> {
-  const given = parseJson(await text(request));
-  if (!isObject(given)) return replyError(response, 400, 'invalid_payload');
-  await withFault({ world, response, method: 'response_url', args: given }, () => {
-    const refusal = respond(world, id, given);
-    world.log.add('response_url', given, refusal);
-    if (!refusal) return () => reply(response, 'ok', { headers: { 'content-type': 'text/plain' } });
-    const status = GONE.includes(refusal.error) ? 404 : 400;
-    return () => replyJson(response, refusal.body(), { status });
+  const body = parseJson(await text(request));
+  if (!isObject(body)) return sendError(response, 400, 'invalid_payload');
+  await runWithFaults({ workspace, response, method: 'response_url', args: body }, () => {
+    const error = postResponse(workspace, id, body);
+    workspace.log.add('response_url', body, error);
+    if (!error) return () => sendResponse(response, 'ok', { headers: { 'content-type': 'text/plain' } });
+    const status = INVALID_URL_ERRORS.includes(error.code) ? 404 : 400;
+    return () => sendJson(response, error.toBody(), { status });
   });
 }
 
-/** An answer to a response_url: a new message. To replace or delete the old one is not offered here. */
-function respond(world: World, id: string, body: JsonObject): Refusal | undefined {
-  const target = world.responseUrls.use(id);
-  if (target instanceof Refusal) return target;
-  const parts = messageArgs(new Args(body));
-  if (parts instanceof Refusal) return parts;
-  if (isBlank(parts)) return new Refusal('no_text');
-  if (body.replace_original === true || body.delete_original === true) return new Refusal('not_supported');
-  world.messages.post({
-    ...parts,
+/** Posts a new message. Replacing or deleting the original message is not supported. */
+function postResponse(workspace: Workspace, id: string, body: JsonObject): SlackApiError | undefined {
+  const target = workspace.responseUrls.use(id);
+  if (target instanceof SlackApiError) return target;
+  const content = parseMessageContent(new WebApiArgs(body));
+  if (content instanceof SlackApiError) return content;
+  if (isBlank(content)) return new SlackApiError('no_text');
+  if (body.replace_original === true || body.delete_original === true)
+    return new SlackApiError('not_supported');
+  workspace.messages.post({
+    ...content,
     channel: target.channel,
-    author: world.seed.bot.id,
-    text: parts.text ?? '',
-    ...(body.response_type === 'in_channel' ? {} : { onlyFor: target.user }),
+    author: workspace.seed.bot.id,
+    text: content.text ?? '',
+    ...(body.response_type === 'in_channel' ? {} : { visibleTo: target.user }),
     ...(target.threadTs === undefined ? {} : { threadTs: target.threadTs }),
   });
   return undefined;

@@ -1,13 +1,13 @@
-import { type Answer, Refusal } from '../refusal.ts';
-import { openDirect, readableChannel } from './access.ts';
-import { apiChannel, apiUser } from './api-objects.ts';
-import { botMethod, type Call, type Methods } from './call.ts';
+import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import { findReadableChannel, openDirectMessage } from './access.ts';
+import { toApiChannel, toApiUser } from './api-objects.ts';
+import { defineBotMethod, type WebApiCall, type WebApiMethods } from './call.ts';
 
-function test({ world, token }: Call): Answer {
-  const { team, bot } = world.seed;
-  if (token === 'app') return { app_name: world.manifest.appName, app_id: bot.appId };
+function testAuth({ workspace, tokenType }: WebApiCall): WebApiResult {
+  const { team, bot } = workspace.seed;
+  if (tokenType === 'app') return { app_name: workspace.manifest.appName, app_id: bot.appId };
   return {
-    url: world.url,
+    url: workspace.url,
     team: team.name,
     user: bot.name,
     team_id: team.id,
@@ -17,61 +17,66 @@ function test({ world, token }: Call): Answer {
   };
 }
 
-/** A WebSocket address with a ticket for one connection. */
-function openConnection({ world }: Call): Answer {
-  if (!world.manifest.socketMode) return new Refusal('not_allowed');
-  const link = new URL('link/', world.url.replace(/^http/, 'ws'));
-  link.searchParams.set('ticket', world.sockets.ticket());
-  link.searchParams.set('app_id', world.seed.bot.appId);
+/** Returns a WebSocket URL that is valid for one connection. */
+function openConnection({ workspace }: WebApiCall): WebApiResult {
+  if (!workspace.manifest.socketMode) return new SlackApiError('not_allowed');
+  const link = new URL('link/', workspace.url.replace(/^http/, 'ws'));
+  link.searchParams.set('ticket', workspace.sockets.issueTicket());
+  link.searchParams.set('app_id', workspace.seed.bot.appId);
   return { url: link.href };
 }
 
-function channelInfo({ world, args }: Call): Answer {
-  const channel = readableChannel(world, args.text('channel'));
-  return channel instanceof Refusal ? channel : { channel: apiChannel(world, channel) };
+function getChannelInfo({ workspace, args }: WebApiCall): WebApiResult {
+  const channel = findReadableChannel(workspace, args.getString('channel'));
+  return channel instanceof SlackApiError ? channel : { channel: toApiChannel(workspace, channel) };
 }
 
-function channelMembers({ world, args }: Call): Answer {
-  const channel = readableChannel(world, args.text('channel'));
-  if (channel instanceof Refusal) return channel;
-  // A real cursor is opaque; here it is where the next page begins.
-  const start = Number(args.text('cursor') || 0);
-  if (!Number.isInteger(start)) return new Refusal('invalid_cursor');
-  const end = start + (args.whole('limit') ?? 100);
+function listChannelMembers({ workspace, args }: WebApiCall): WebApiResult {
+  const channel = findReadableChannel(workspace, args.getString('channel'));
+  if (channel instanceof SlackApiError) return channel;
+  // Slack's cursors are opaque. Ours is the offset of the next page.
+  const start = Number(args.getString('cursor') || 0);
+  if (!Number.isInteger(start)) return new SlackApiError('invalid_cursor');
+  const end = start + (args.getInteger('limit') ?? 100);
   const next_cursor = end < channel.members.length ? String(end) : '';
   return { members: channel.members.slice(start, end), response_metadata: { next_cursor } };
 }
 
-/** Direct messages with one person. */
-function openConversation({ world, args }: Call): Answer {
-  const user = args.text('users') ?? '';
-  if (user === '') return new Refusal('users_list_not_supplied');
-  const person = world.people.get(user);
-  if (!person) return new Refusal('user_not_found');
-  if (person.kind === 'deleted') return new Refusal('user_disabled');
-  if (person.kind === 'bot') return new Refusal('cannot_dm_bot');
-  return { no_op: false, already_open: false, channel: { id: openDirect(world, user).id } };
+/** Opens a direct message. Group conversations are not supported. */
+function openConversation({ workspace, args }: WebApiCall): WebApiResult {
+  const userId = args.getString('users') ?? '';
+  if (userId === '') return new SlackApiError('users_list_not_supplied');
+  const user = workspace.users.get(userId);
+  if (!user) return new SlackApiError('user_not_found');
+  if (user.kind === 'deleted') return new SlackApiError('user_disabled');
+  if (user.kind === 'bot') return new SlackApiError('cannot_dm_bot');
+  return { no_op: false, already_open: false, channel: { id: openDirectMessage(workspace, userId).id } };
 }
 
-function userInfo({ world, args }: Call): Answer {
-  const person = world.people.get(args.text('user') ?? '');
-  return person ? { user: apiUser(person) } : new Refusal('user_not_found');
+function getUserInfo({ workspace, args }: WebApiCall): WebApiResult {
+  const user = workspace.users.get(args.getString('user') ?? '');
+  return user ? { user: toApiUser(user) } : new SlackApiError('user_not_found');
 }
 
-function groupMembers({ world, args }: Call): Answer {
-  if (!world.standing.usergroups) return new Refusal('plan_upgrade_required');
-  const group = world.usergroups.get(args.text('usergroup') ?? '');
-  if (!group || (group.disabled && !args.flag('include_disabled'))) return new Refusal('no_such_subteam');
+function listUsergroupMembers({ workspace, args }: WebApiCall): WebApiResult {
+  if (!workspace.access.usergroups) return new SlackApiError('plan_upgrade_required');
+  const group = workspace.usergroups.get(args.getString('usergroup') ?? '');
+  if (!group || (group.disabled && !args.getBoolean('include_disabled')))
+    return new SlackApiError('no_such_subteam');
   return { users: [...group.members] };
 }
 
-/** What a bot asks about itself, channels and people. Scopes that depend on the kind of channel are checked inside. */
-export const workspaceMethods: Methods = {
-  'auth.test': { tokens: ['bot', 'app'], scopes: [], run: test },
-  'apps.connections.open': { tokens: ['app'], scopes: [], run: openConnection },
-  'conversations.info': botMethod([], channelInfo),
-  'conversations.members': botMethod([], channelMembers),
-  'conversations.open': botMethod('im:write', openConversation),
-  'users.info': botMethod('users:read', userInfo),
-  'usergroups.users.list': botMethod('usergroups:read', groupMembers),
+/**
+ * The methods for authentication, channels and users.
+ *
+ * Scopes that depend on the channel type are checked by the method itself.
+ */
+export const workspaceMethods: WebApiMethods = {
+  'auth.test': { tokenTypes: ['bot', 'app'], scopes: [], run: testAuth },
+  'apps.connections.open': { tokenTypes: ['app'], scopes: [], run: openConnection },
+  'conversations.info': defineBotMethod([], getChannelInfo),
+  'conversations.members': defineBotMethod([], listChannelMembers),
+  'conversations.open': defineBotMethod('im:write', openConversation),
+  'users.info': defineBotMethod('users:read', getUserInfo),
+  'usergroups.users.list': defineBotMethod('usergroups:read', listUsergroupMembers),
 };
