@@ -9,7 +9,7 @@ const CLUSTERS = '/api/v2/ob/clusters';
 const CLUSTER = { id: 6, name: 'shop', obClusterId: 7, type: 'PRIMARY', status: 'RUNNING', obVersion: '4.2' };
 const SERVER = { id: 1, ip: '10.0.0.1', hostId: 3, zoneName: 'zone1' };
 const KNOWN: Readonly<Record<string, Answer>> = {
-  [CLUSTERS]: list([CLUSTER, { id: 5, name: 'old', obClusterId: 0, type: null, status: 'MOVED_OUT' }]),
+  [CLUSTERS]: list([CLUSTER, { id: 5, name: 'source', obClusterId: 0, type: null, status: 'MOVED_OUT' }]),
   '/api/v2/compute/hosts': list([{ id: 3, innerIpAddress: '10.0.0.1', status: 'ONLINE' }]),
   '/api/v2/obproxy/clusters': refusal(403, 'IAM11000', 'No permission.'),
   [`${CLUSTERS}/6/backup/config/backupStrategy`]: refusal(400, 'BAK21006', 'none'),

@@ -117,12 +117,12 @@ function patternOfChar(char: string): string {
 
 /** Who decided what, one line each: Slack and the data can be edited, a company's log store cannot. */
 export function logDecisions(log: Log, request: MoveRequest, events: readonly RequestEvent[]): void {
-  const { id, parts, terms } = request;
+  const { id, migrations, spec } = request;
   for (const event of events) {
     if (event.actor === 'moveout' && event.type !== 'paused') continue;
-    const about = 'part' in event ? parts.filter((_, at) => at === event.part) : parts;
+    const about = 'migration' in event ? migrations.filter((_, at) => at === event.migration) : migrations;
     const clusters = about.flatMap((part) => part.clusters).join(', ');
-    const route = event.type === 'requested' ? { from: terms.ocp, to: terms.to } : {};
+    const route = event.type === 'requested' ? { from: spec.source, to: spec.target } : {};
     log.info('decision', {
       request: id,
       person: event.actor,
@@ -133,8 +133,9 @@ export function logDecisions(log: Log, request: MoveRequest, events: readonly Re
   }
 }
 
-function whatOf(event: RequestEvent, { parts }: MoveRequest): string {
-  if (event.type === 'closed' || event.type === 'ended') return event.how;
-  if (event.type === 'decided') return parts[event.part]?.notes.decisions.at(-1)?.what ?? event.way;
+function whatOf(event: RequestEvent, { migrations }: MoveRequest): string {
+  if (event.type === 'closed' || event.type === 'ended') return event.outcome;
+  if (event.type === 'recovery-chosen')
+    return migrations[event.migration]?.history.decisions.at(-1)?.action ?? event.action;
   return event.type;
 }

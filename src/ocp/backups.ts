@@ -103,7 +103,7 @@ async function readStrategy(api: OcpApi, path: string, tenant = ''): Promise<Bac
     return read.fault === undefined ? read : { ...read, fault: `${path}/${STRATEGY}, ${read.fault}` };
   } catch (error) {
     const { kind, message } = refusalIn(error);
-    return kind === 'no backup strategy' ? joinBackups([]) : unreadBackup(tenant, message);
+    return kind === 'no-backup-strategy' ? joinBackups([]) : unreadBackup(tenant, message);
   }
 }
 

@@ -9,33 +9,33 @@ type CodeTable = readonly (readonly [FaultKind, string])[];
 
 /** Codes that have exactly one meaning. */
 const DEFINITE_CODES: CodeTable = [
-  ['login refused', '3000 3001 3002 3003 3004 3005 3006 3007 3014 3019 3020'],
-  ['login refused', 'IAM10000 IAM10001 IAM10002 IAM10003 IAM10004 IAM10005 IAM10006 IAM10007'],
-  ['login refused', 'IAM10014 IAM10019 IAM10020'],
-  ['no permission', '3017 3100 6002 6004 COM10009 IAM10017 IAM11000 OBE11065'],
-  ['not found', '1002 4001 11001 11002 11006 COM10002 TSK10001 OBE11001 OBE11002 OBE11006'],
-  ['metadata cluster', '11252 OBE12101'],
+  ['login-rejected', '3000 3001 3002 3003 3004 3005 3006 3007 3014 3019 3020'],
+  ['login-rejected', 'IAM10000 IAM10001 IAM10002 IAM10003 IAM10004 IAM10005 IAM10006 IAM10007'],
+  ['login-rejected', 'IAM10014 IAM10019 IAM10020'],
+  ['permission-denied', '3017 3100 6002 6004 COM10009 IAM10017 IAM11000 OBE11065'],
+  ['not-found', '1002 4001 11001 11002 11006 COM10002 TSK10001 OBE11001 OBE11002 OBE11006'],
+  ['metadata-cluster', '11252 OBE12101'],
   // OBE13034 is not in the table, but OceanBase's own client expects it.
-  ['record exists', '11033 11034 OBE11033 OBE11034 OBE13034'],
-  ['primary first', '11032 11048 OBE11032 OBE11048'],
-  ['still managed', '11051 11052 OBE11051'],
-  ['other place', '7007 7008 7009 11035 11036 11037 CMP07007 CMP07008 CMP07009 OBE11035 OBE11036 OBE11037'],
-  ['wrong proxyro password', 'OBE11406'],
-  ['wrong credential', '3013 8100 8101 8104 CRD08001 CRD08003 CRD08004'],
-  ['cannot decrypt', 'COM30000'],
+  ['record-exists', '11033 11034 OBE11033 OBE11034 OBE13034'],
+  ['primary-first', '11032 11048 OBE11032 OBE11048'],
+  ['still-managed', '11051 11052 OBE11051'],
+  ['idc-mismatch', '7007 7008 7009 11035 11036 11037 CMP07007 CMP07008 CMP07009 OBE11035 OBE11036 OBE11037'],
+  ['wrong-proxyro-password', 'OBE11406'],
+  ['wrong-ssh-credential', '3013 8100 8101 8104 CRD08001 CRD08003 CRD08004'],
+  ['decryption-failed', 'COM30000'],
   // 20300 and BAK30002 mean that the database is too old for backup strategies of tenants.
-  ['no backup strategy', '20106 20300 BAK21006 BAK30002'],
+  ['no-backup-strategy', '20106 20300 BAK21006 BAK30002'],
 ];
 
 /** Codes for which a secret is only one of several possible causes. */
 const AMBIGUOUS_CODES: CodeTable = [
   // "Cannot connect": the password, the allowlist or the network. A wrong root@sys password has no code of its own.
-  ['wrong password', '11100 11101 OBE11101 OBE12000'],
+  ['wrong-password', '11100 11101 OBE11101 OBE12000'],
   // The credential, the host's sudo configuration or the network.
-  ['wrong credential', '7002 7015 7016 7026 8102 8103 11047'],
-  ['wrong credential', 'CMP07002 CMP07015 CMP07016 CMP07026 CRD08005 CRD08006 OBE11047'],
+  ['wrong-ssh-credential', '7002 7015 7016 7026 8102 8103 11047'],
+  ['wrong-ssh-credential', 'CMP07002 CMP07015 CMP07016 CMP07026 CRD08005 CRD08006 OBE11047'],
   // An OBProxy cannot log in, or OCP has a different password on record.
-  ['wrong proxyro password', '21006 ODP21006 ODP21011'],
+  ['wrong-proxyro-password', '21006 ODP21006 ODP21011'],
 ];
 
 /** Codes whose text resembles a pattern below, although they are about something else. */
@@ -51,7 +51,7 @@ const UNRELATED_CODES = [
   '7020 7024 7035 CMP07024 CMP07035 OBE23103',
 ].flatMap((codes) => codes.split(' '));
 
-const STATUS_KINDS: Readonly<Record<number, FaultKind>> = { 403: 'no permission', 404: 'not found' };
+const STATUS_KINDS: Readonly<Record<number, FaultKind>> = { 403: 'permission-denied', 404: 'not-found' };
 
 const CLUSTER = String.raw`(?:(?:the|this) )?(?:primary |standby )?(?:oceanbase )?cluster(?: \S+)?`;
 const PRIMARY = String.raw`(?:the|its) primary(?: cluster)?(?: \S+)?`;
@@ -61,11 +61,11 @@ const PRIMARY = String.raw`(?:the|its) primary(?: cluster)?(?: \S+)?`;
  * Each pattern covers a whole sentence, so that a second problem cannot hide behind the first.
  */
 const WAIVABLE_SENTENCES: Partial<Record<FaultKind, readonly string[]>> = {
-  'still managed': [
+  'still-managed': [
     String.raw`${CLUSTER}(?: to be taken over)? already exists in ocp(?: cluster)? \S+`,
     `(?:${CLUSTER}|it) is (?:still |already )?managed by (?:another|other) ocp`,
   ],
-  'primary first': [
+  'primary-first': [
     `take over ${PRIMARY} (?:first|and then the standby clusters?)`,
     `take ${PRIMARY} over first`,
     `${PRIMARY} must be taken over (?:first|before (?:the|its) standby(?: clusters?)?)`,
@@ -78,13 +78,13 @@ const PRECHECK_PREAMBLE = /^(?:cluster takeover precheck|precheck of the cluster
 
 /** Patterns that only choose advice. The first match wins. */
 const ADVICE_PATTERNS: readonly (readonly [FaultKind, RegExp])[] = [
-  ['record exists', /to be taken over already exists(?! in ocp)/i],
-  ['clocks differ', /\bclock ?diff/i],
-  ['wrong credential', /\b(ssh|sudo)\b/i],
-  ['wrong proxyro password', /\bproxyro\b.*\b(password|incorrect)\b|\bpassword\b.*\bproxyro\b/i],
-  ['wrong password', /\bpassword\b|\baccess denied for user\b/i],
-  ['other place', /\b(idc|region)\b/i],
-  ['host check failed', /\bpre check for create host\b/i],
+  ['record-exists', /to be taken over already exists(?! in ocp)/i],
+  ['clock-skew', /\bclock ?diff/i],
+  ['wrong-ssh-credential', /\b(ssh|sudo)\b/i],
+  ['wrong-proxyro-password', /\bproxyro\b.*\b(password|incorrect)\b|\bpassword\b.*\bproxyro\b/i],
+  ['wrong-password', /\bpassword\b|\baccess denied for user\b/i],
+  ['idc-mismatch', /\b(idc|region)\b/i],
+  ['host-check-failed', /\bpre check for create host\b/i],
 ];
 
 /** Names are removed before the search, because a cluster may be called `password-vault`. */
@@ -101,7 +101,7 @@ export interface ErrorResponse {
 
 /** Classifies an error response. Returns undefined if Moveout has no special handling for it. */
 export function classifyError({ status, code, messages }: ErrorResponse): Classification | undefined {
-  if (status === 401) return { kind: 'login refused', certainty: 'definite' };
+  if (status === 401) return { kind: 'login-rejected', certainty: 'definite' };
 
   const reasons = [...new Set(messages)].filter((message) => message !== '');
   const definite = findKind(DEFINITE_CODES, code);
@@ -123,7 +123,7 @@ export function classifyError({ status, code, messages }: ErrorResponse): Classi
 
 /** Guesses the meaning of text that has no code: a precheck message, or the name or log of a subtask. */
 export function guessFromText(...messages: readonly string[]): Classification | undefined {
-  const waivable = (['still managed', 'primary first'] as const).find((kind) => statesOnly(kind, messages));
+  const waivable = (['still-managed', 'primary-first'] as const).find((kind) => statesOnly(kind, messages));
   const text = messages.join(' ').replaceAll(NAMES, '');
   const kind = waivable ?? ADVICE_PATTERNS.find(([, pattern]) => pattern.test(text))?.[0];
   return kind && { kind, certainty: 'probable' };

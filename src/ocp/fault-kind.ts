@@ -28,16 +28,16 @@ export function refusalSentence(
     `${settingOf(name, 'ACCESS_KEY_ID')} and ${settingOf(name, 'ACCESS_KEY_SECRET')}`,
   ];
   const reason = quoted(reasons) || `HTTP ${status}.`;
-  if (kind === 'login refused') {
+  if (kind === 'login-rejected') {
     const advice = isUser
       ? `Check that account in OCP, and ${user}. Moveout tries again in 5 minutes.`
       : `Check ${key}, that its clock and ours agree, and that no proxy changes the signed request.`;
     return `OCP ${name} does not accept the login: ${reason} ${advice}`;
   }
   const refused = `OCP ${name} refused: ${reason}`;
-  if (kind === 'cannot decrypt' && !isUser)
+  if (kind === 'decryption-failed' && !isUser)
     return `${refused} It cannot read passwords that come with an access key. Set ${user} in place of ${key}.`;
-  if (kind !== 'no permission') return refused;
+  if (kind !== 'permission-denied') return refused;
   return `${refused} Its user for Moveout may lack the permission for ${method} ${path}; docs/ocp.md has the list.`;
 }
 

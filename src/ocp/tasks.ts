@@ -73,18 +73,18 @@ const TASK_STATES: Readonly<Record<string, Task['state']>> = {
   CANCELING: 'running',
   FAILED: 'failed',
   SUCCESSFUL: 'succeeded',
-  ABORTED: 'given up',
-  CANCELED: 'given up',
+  ABORTED: 'aborted',
+  CANCELED: 'aborted',
 };
 
 export function toTask({ operation, subtasks, cluster, tags, ...record }: TaskRecord): Task {
   const state = TASK_STATES[record.status] ?? 'unknown';
-  const isUndo = operation === 'ROLLBACK' || (state === 'succeeded' && hasDoneNothing(subtasks));
+  const isRollback = operation === 'ROLLBACK' || (state === 'succeeded' && hasDoneNothing(subtasks));
   return {
     ...record,
     clusterId: record.clusterId ?? cluster?.id ?? tags?.[0]?.clusterId,
-    isUndo,
-    state: state === 'succeeded' && isUndo ? 'undone' : state,
+    isRollback,
+    state: state === 'succeeded' && isRollback ? 'rolled-back' : state,
     subtasks: inOrder(subtasks).map(toSubtask),
   };
 }
@@ -103,7 +103,7 @@ function toSubtask({ tags = [], timeout: limitS, ...record }: SubtaskRecord): Su
     ...(record.status === 'DISREGARDED' && { status: 'SUCCESSFUL', operation: 'SKIP' }),
     limitS,
     host: others.length === 0 ? host : undefined,
-    fault: record.status === 'FAILED' ? guessFromText(record.name)?.kind : undefined,
+    failureKind: record.status === 'FAILED' ? guessFromText(record.name)?.kind : undefined,
   };
 }
 

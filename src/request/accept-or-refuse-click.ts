@@ -9,47 +9,49 @@ import { type Person, whyNot } from './who-may.ts';
 export interface Action {
   readonly kind: ActionKind;
   /** The terms that the person read before approving. */
-  readonly terms?: Terms | undefined;
+  readonly spec?: Terms | undefined;
   /** What {@link seenOf} gave when the card was shown. */
-  readonly seen: string;
+  readonly versionToken: string;
   readonly reason?: string | undefined;
   /** The OCPs that the question named as silent: each may already have the cluster. */
-  readonly silent?: readonly string[] | undefined;
+  readonly unreachableOcps?: readonly string[] | undefined;
 }
 
 /** Where the clusters of a part are now, in the order in which they would leave now. */
 export interface Now {
-  readonly places: Places;
+  readonly locations: Places;
   readonly clusters: readonly string[];
   /** An OCP says what nobody expected, and has said so for less than a minute. */
-  readonly isUnsure?: boolean;
+  readonly isUnconfirmed?: boolean;
   /** The OCPs that may have a cluster by now, and do not answer. */
-  readonly silent?: readonly string[];
+  readonly unreachableOcps?: readonly string[];
   /** The OCP of the last call is one of them. */
-  readonly isCallUnread?: boolean;
+  readonly isOperationOcpUnreachable?: boolean;
 }
 
 export type Refusal =
   | NonNullable<ReturnType<typeof whyNot>>
-  | 'card is old'
-  | 'reason missing'
-  | 'not sure'
-  | 'requester deactivated'
-  | 'requester unknown'
-  | 'not now';
+  | 'stale-card'
+  | 'reason-missing'
+  | 'observation-unconfirmed'
+  | 'requester-deactivated'
+  | 'requester-unknown'
+  | 'action-unavailable';
 
 export type Decision = { readonly events: readonly EventBody[] } | { readonly refusal: Refusal };
 
 /** What a button carries: the failures shown with it, and the parts that waited. If these have changed, the click is refused. */
-export function seenOf({ parts }: MoveRequest, kind: ActionKind): string {
+export function seenOf({ migrations }: MoveRequest, kind: ActionKind): string {
   // Two people may vote at the same time.
   if (kind === 'approve' || kind === 'reject') return '';
   // One letter a part, since Slack allows 150 characters.
-  const states = parts.map((part) => {
-    if (part.halt !== undefined) return 'h';
+  const states = migrations.map((part) => {
+    if (part.stallReason !== undefined) return 'h';
     return isWaiting(part) ? 'w' : '-';
   });
-  const failures = parts.flatMap(({ halt, notes }) => (halt === undefined ? [] : (notes.stop?.seq ?? [])));
+  const failures = migrations.flatMap(({ stallReason, history }) =>
+    stallReason === undefined ? [] : (history.stall?.seq ?? []),
+  );
   return [...states, Math.max(0, ...failures)].join('');
 }
 
@@ -60,19 +62,19 @@ export function decide(
   person: Person,
   now: ReadonlyMap<number, Now>,
 ): Decision {
-  const { kind, seen, reason = '', terms = request.terms } = action;
-  const { places, silent = [] } = now.get(partOnItsWay(request) ?? -1) ?? {};
+  const { kind, versionToken, reason = '', spec = request.spec } = action;
+  const { locations, unreachableOcps = [] } = now.get(partOnItsWay(request) ?? -1) ?? {};
   const refuse = (refusal: Refusal) => ({ refusal });
-  const notAllowed = whyNot(request.terms.requester, kind, person);
+  const notAllowed = whyNot(request.spec.requester, kind, person);
   if (notAllowed !== undefined) return refuse(notAllowed);
-  const isUnasked = silent.some((ocp) => action.silent?.includes(ocp) !== true);
-  const isOther = JSON.stringify(terms) !== JSON.stringify(request.terms);
-  if (isUnasked || isOther || seen !== seenOf(request, kind)) return refuse('card is old');
-  if ([...now.values()].some(({ isUnsure }) => isUnsure)) return refuse('not sure');
+  const isUnasked = unreachableOcps.some((ocp) => action.unreachableOcps?.includes(ocp) !== true);
+  const isOther = JSON.stringify(spec) !== JSON.stringify(request.spec);
+  if (isUnasked || isOther || versionToken !== seenOf(request, kind)) return refuse('stale-card');
+  if ([...now.values()].some(({ isUnconfirmed }) => isUnconfirmed)) return refuse('observation-unconfirmed');
   // Slack may deliver a click twice.
   if (kind === 'approve' && hasApproved(request, person.id)) return { events: [] };
-  if (!offers(request, places).includes(kind)) return refuse('not now');
-  if (kind === 'reject' && reason.trim() === '') return refuse('reason missing');
+  if (!offers(request, locations).includes(kind)) return refuse('action-unavailable');
+  if (kind === 'reject' && reason.trim() === '') return refuse('reason-missing');
   return { events: eventsOf(request, action, now) };
 }
 
@@ -82,14 +84,19 @@ function eventsOf(
   now: ReadonlyMap<number, Now>,
 ): EventBody[] {
   const at = partOnItsWay(request) ?? 0;
-  const decided = (part: number, way: Way, skip?: number[]): EventBody => {
-    const { places = {}, clusters = request.parts[part]?.clusters ?? [], isCallUnread } = now.get(part) ?? {};
-    const isGivenUp = isCallUnread && way !== 'retry' ? ({ isGivenUp: true } as const) : {};
+  const decided = (migration: number, action: Way, skip?: number[]): EventBody => {
+    const {
+      locations = {},
+      clusters = request.migrations[migration]?.clusters ?? [],
+      isOperationOcpUnreachable,
+    } = now.get(migration) ?? {};
+    const isGivenUp =
+      isOperationOcpUnreachable && action !== 'retry' ? ({ isOcpAbandoned: true } as const) : {};
     return {
-      part,
-      type: 'decided',
-      way,
-      places,
+      migration,
+      type: 'recovery-chosen',
+      action,
+      locations,
       clusters: [...clusters],
       ...(skip && { skip }),
       ...isGivenUp,
@@ -99,24 +106,24 @@ function eventsOf(
     case 'approve':
       return [{ type: 'approved' }];
     case 'reject':
-      return [{ type: 'closed', how: 'rejected', reason: reason.trim() }];
+      return [{ type: 'closed', outcome: 'rejected', reason: reason.trim() }];
     case 'cancel':
-      return [{ type: 'closed', how: 'cancelled' }];
+      return [{ type: 'closed', outcome: 'canceled' }];
     case 'pause':
       return [{ type: 'paused' }];
-    case 'continue':
+    case 'resume':
       return [{ type: 'resumed' }];
     case 'retry':
-    case 'back':
-    case 'on':
+    case 'roll-back':
+    case 'roll-forward':
       return [decided(at, kind)];
     case 'skip': {
-      const part = request.parts[at];
+      const part = request.migrations[at];
       return [decided(at, 'retry', part && skippable(part).map(({ id }) => id))];
     }
-    case 'retry others':
+    case 'retry-blocked':
       return heldUp(request).map((part) => decided(part, 'retry'));
-    case 'finish':
-      return [{ part: at, type: 'ended', how: 'by hand' }];
+    case 'hand-off':
+      return [{ migration: at, type: 'ended', outcome: 'handed-off' }];
   }
 }

@@ -30,10 +30,10 @@ function canGo(cluster: ClusterSummary, records: readonly KeptCluster[]): boolea
 /** The parts that can go, and those with a cluster that cannot. Clusters of open requests are in neither. */
 export function sortOut(
   listed: readonly ClusterSummary[],
-  open: readonly Pick<MoveRequest, 'terms'>[],
+  open: readonly Pick<MoveRequest, 'spec'>[],
   records: readonly KeptCluster[],
 ) {
-  const claims = open.flatMap(({ terms }) => claimsOf(terms));
+  const claims = open.flatMap(({ spec }) => claimsOf(spec));
   const here = listed.filter((one) => !isMovedOut(one) && !claims.includes(claimOn(one, one.ocp)));
   const parts = partsOf(here, here);
   const isFree = (part: Parts[number]) => part.every((one) => canGo(one, records));

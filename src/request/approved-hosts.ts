@@ -7,8 +7,8 @@ import { hostNameIn } from './move.ts';
 import type { RequestPart } from './part-history.ts';
 
 /** The hosts that may be deleted: the checked ones, and offline ones in case they come back online. */
-export function listApprovedHosts({ deleteHosts, keepHosts }: Move): HostRef[] {
-  return [...deleteHosts, ...keepHosts.filter(({ deleteIfOnline }) => deleteIfOnline)];
+export function listApprovedHosts({ hostsToDelete, retainedHosts }: Move): HostRef[] {
+  return [...hostsToDelete, ...retainedHosts.filter(({ deleteIfOnline }) => deleteIfOnline)];
 }
 
 /**
@@ -17,7 +17,7 @@ export function listApprovedHosts({ deleteHosts, keepHosts }: Move): HostRef[] {
  * @param inventory The source's hosts, or `undefined` if they could not be read: every host may then remain.
  */
 export function listRemainingHosts(
-  part: Pick<RequestPart, 'moves' | 'hostDeletion'>,
+  part: Pick<RequestPart, 'clusterSpecs' | 'hostDeletion'>,
   move: Move,
   inventory: readonly InventoryHost[] | undefined,
   facts: HostFacts,
@@ -47,7 +47,7 @@ export function retainHostsInUse(hosts: readonly RemainingHost[]): PartEvent | u
     ({ disposition }) => disposition.kind === 'retain' && disposition.reason === 'in-use',
   );
   if (inUse.length === 0) return undefined;
-  return { type: 'hosts retained', hosts: inUse.map(({ name }) => name), reason: { code: 'in-use' } };
+  return { type: 'hosts-retained', hosts: inUse.map(({ name }) => name), reason: { code: 'in-use' } };
 }
 
 /** Builds the event that retains the hosts whose use is unknown; `undefined` if there are none. */
@@ -58,7 +58,7 @@ export function retainUnknownHosts(hosts: readonly RemainingHost[]): PartEvent |
   if (unknown.length === 0) return undefined;
   const unreadableOcps = [...new Set(unknown.flatMap(({ ocps }) => ocps))];
   return {
-    type: 'hosts retained',
+    type: 'hosts-retained',
     hosts: unknown.map(({ name }) => name),
     reason: { code: 'unknown', unreadableOcps },
   };

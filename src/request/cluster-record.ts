@@ -11,9 +11,9 @@ const keptStrategy = z.object({
   /** In words, as it last ran; absent if no OCP has reported it. */
   summary: z.string().optional(),
   /** Why the OCP that has the cluster now did not take it; a sentence. */
-  refusal: z.string().optional(),
+  rejection: z.string().optional(),
   /** The last OCP did not report it, so this is how it ran before an earlier move. */
-  isFromMemory: z.literal(true).optional(),
+  isFromEarlierMigration: z.literal(true).optional(),
 });
 
 export type KeptStrategy = Readonly<z.infer<typeof keptStrategy>>;
@@ -26,22 +26,22 @@ export const clusterRecordSchema = z.object({
   addresses: z.array(z.string()).readonly(),
   request: z.string(),
   /** That request still moves it, so Moveout lists no needs yet. */
-  isMoving: z.literal(true).optional(),
+  isMigrating: z.literal(true).optional(),
   strategies: z.array(keptStrategy).readonly(),
   /** The OCP that it left last, or is about to leave. */
-  from: z.string(),
+  source: z.string(),
   /** When it left, or when somebody pressed Finish by Hand. */
   leftAt: z.iso.datetime().optional(),
   /** Set if somebody pressed Finish by Hand while `from` still had it. `task`: the one that has failed there. */
-  byHand: z.object({ by: z.string(), task: z.number().optional() }).optional(),
+  handoff: z.object({ by: z.string(), task: z.number().optional() }).optional(),
   /** Whether each OCP has it, by name, as it was last seen for sure. One without it may be switched off. */
-  places: z.record(z.string(), z.boolean()).readonly(),
+  locations: z.record(z.string(), z.boolean()).readonly(),
   /** `from` has refused to let it go, since it holds the data of that OCP. Never ends. */
-  isOcpsOwn: z.literal(true).optional(),
+  isMetadataCluster: z.literal(true).optional(),
   /** It had all that it needs, so Moveout reports only a second OCP that has it. */
-  hasAll: z.literal(true).optional(),
+  isResolved: z.literal(true).optional(),
   /** An OCP that Moveout does not know has it, as a person says. */
-  elsewhere: z.object({ ocp: z.string(), by: z.string() }).optional(),
+  externalOcp: z.object({ ocp: z.string(), by: z.string() }).optional(),
 });
 
 /** One for each cluster that Moveout moves. The settings of its strategies are sealed beside it. */
@@ -57,15 +57,15 @@ export function recordBeforeLeaving(before: KeptCluster | undefined, now: KeptCl
   const known = (before?.strategies ?? []).map((one): KeptStrategy => {
     const newer = current.get(one.tenant);
     if (newer?.summary !== undefined) return newer;
-    return one.summary !== undefined && isUnread(one.tenant) ? { ...one, isFromMemory: true } : one;
+    return one.summary !== undefined && isUnread(one.tenant) ? { ...one, isFromEarlierMigration: true } : one;
   });
   const isNew = ({ tenant }: KeptStrategy) => !known.some((one) => one.tenant === tenant);
   return { ...before, ...now, strategies: [...known, ...now.strategies.filter(isNew)] };
 }
 
 export function recordAfterLeaving(before: KeptCluster, leftAt: string): KeptCluster {
-  const { byHand: _, elsewhere: _said, ...kept } = before;
-  return { ...kept, leftAt, places: { [kept.from]: false } };
+  const { handoff: _, externalOcp: _said, ...kept } = before;
+  return { ...kept, leftAt, locations: { [kept.source]: false } };
 }
 
 /**
@@ -75,14 +75,19 @@ export function recordAfterLeaving(before: KeptCluster, leftAt: string): KeptClu
  */
 export function applyObservation(
   cluster: KeptCluster,
-  { places, managedBy }: { readonly places: KeptCluster['places']; readonly managedBy: readonly string[] },
+  {
+    locations,
+    managedBy,
+  }: { readonly locations: KeptCluster['locations']; readonly managedBy: readonly string[] },
   now: Date,
 ): KeptCluster {
-  const { from, isMoving, byHand, leftAt } = cluster;
-  const wasInSource = cluster.places[from] === true && !isMoving && byHand === undefined;
+  const { source, isMigrating, handoff, leftAt } = cluster;
+  const wasInSource = cluster.locations[source] === true && !isMigrating && handoff === undefined;
   // An unreachable source still counts as having it, which must not renew the time on every check.
-  const hasLeft = !managedBy.includes(from) && (places[from] === false || leftAt === undefined);
-  return wasInSource && hasLeft ? { ...cluster, places, leftAt: now.toISOString() } : { ...cluster, places };
+  const hasLeft = !managedBy.includes(source) && (locations[source] === false || leftAt === undefined);
+  return wasInSource && hasLeft
+    ? { ...cluster, locations, leftAt: now.toISOString() }
+    : { ...cluster, locations };
 }
 
 /** Whether the cluster left its source while this was its latest request, through Moveout or in a console. */
@@ -97,30 +102,37 @@ export function hasLeftDuring(
 export function recordAfterPart(
   kept: KeptCluster,
   part: RequestPart,
-  { ocp, to }: Pick<Terms, 'ocp' | 'to'>,
+  { source, target }: Pick<Terms, 'source' | 'target'>,
   now: string,
 ) {
-  const { notes, end, call } = part;
+  const { history, outcome, operation } = part;
   const place = placeAtEnd(part, clusterKey(kept));
-  const isNew = place !== 'old' && (kept.leftAt === undefined || kept.leftAt < (notes.begunAt ?? ''));
+  const isNew = place !== 'source' && (kept.leftAt === undefined || kept.leftAt < (history.startedAt ?? ''));
   const next = isNew ? recordAfterLeaving(kept, now) : kept;
-  if (end === undefined) return next;
-  const { isMoving: _, ...settled } = next;
+  if (outcome === undefined) return next;
+  const { isMigrating: _, ...settled } = next;
   // The first check expects the cluster there.
-  const places = { ...next.places, ...placesAt(place, ocp, 'old'), ...placesAt(place, to, 'new') };
-  if (end !== 'by hand' || place !== 'old') return { ...settled, places };
-  const task = call.is === 'task' && notes.stop?.why === 'failed' ? call.id : undefined;
-  return { ...settled, places, leftAt: now, byHand: { by: notes.by ?? '', task } };
+  const locations = {
+    ...next.locations,
+    ...placesAt(place, source, 'source'),
+    ...placesAt(place, target, 'target'),
+  };
+  if (outcome !== 'handed-off' || place !== 'source') return { ...settled, locations };
+  const task =
+    operation.kind === 'task' && history.stall?.reason === 'task-failed' ? operation.id : undefined;
+  return { ...settled, locations, leftAt: now, handoff: { by: history.by ?? '', task } };
 }
 
-function placesAt(place: Place | undefined, ocp: string | undefined, side: Side): KeptCluster['places'] {
+function placesAt(place: Place | undefined, ocp: string | undefined, side: Side): KeptCluster['locations'] {
   if (ocp === undefined || place === undefined || place === 'unknown') return {};
   return { [ocp]: place === side || place === 'both' };
 }
 
-function placeAtEnd({ knownPlaces, end }: RequestPart, key: string): Place | undefined {
-  if (end === undefined || end === 'by hand') return knownPlaces[key];
-  return ({ arrived: 'new', out: 'neither', back: 'old', stays: 'old' } as const)[end];
+function placeAtEnd({ knownLocations, outcome }: RequestPart, key: string): Place | undefined {
+  if (outcome === undefined || outcome === 'handed-off') return knownLocations[key];
+  return (
+    { migrated: 'target', 'moved-out': 'none', 'rolled-back': 'source', 'not-migrated': 'source' } as const
+  )[outcome];
 }
 
 /** Whether the cluster holds the data of its OCP, and must stay there. */
@@ -129,7 +141,8 @@ export function isOcpsOwn(
   cluster: Pick<ClusterIdentity, 'ocp' | 'name' | 'obClusterId'>,
 ) {
   return all.some(
-    (kept) => kept.isOcpsOwn && kept.from === cluster.ocp && clusterKey(kept) === clusterKey(cluster),
+    (kept) =>
+      kept.isMetadataCluster && kept.source === cluster.ocp && clusterKey(kept) === clusterKey(cluster),
   );
 }
 

@@ -57,7 +57,7 @@ export interface Subtask {
   readonly prohibitSkip?: boolean | undefined;
   readonly limitS?: number | undefined;
   /** What its name suggests about its failure. This is always a guess. */
-  readonly fault?: FaultKind | undefined;
+  readonly failureKind?: FaultKind | undefined;
   readonly startTime?: string | undefined;
   readonly finishTime?: string | undefined;
 }
@@ -67,9 +67,9 @@ export interface Task {
   readonly name: string;
   readonly clusterId?: number | undefined;
   /** `given up`: aborted or cancelled, which is final. `unknown`: a state that Moveout does not know. */
-  readonly state: 'running' | 'failed' | 'succeeded' | 'undone' | 'given up' | 'unknown';
+  readonly state: 'running' | 'failed' | 'succeeded' | 'rolled-back' | 'aborted' | 'unknown';
   /** OCP undoes it, has undone it, or failed to. */
-  readonly isUndo: boolean;
+  readonly isRollback: boolean;
   readonly status: string;
   readonly prohibitRollback: boolean;
   readonly subtasks: readonly Subtask[];

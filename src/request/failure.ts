@@ -3,27 +3,27 @@ import { z } from 'zod';
 
 /** The kinds of fault that Moveout distinguishes. Only ocp/ reads OCP's codes and texts to find the kind. */
 const faultKind = z.enum([
-  'login refused',
-  'no permission',
-  'not found',
+  'login-rejected',
+  'permission-denied',
+  'not-found',
   /** The cluster holds OCP's own data, and must stay. */
-  'metadata cluster',
-  'record exists',
-  'primary first',
-  'still managed',
+  'metadata-cluster',
+  'record-exists',
+  'primary-first',
+  'still-managed',
   /** The IDC or region of a host differs. */
-  'other place',
+  'idc-mismatch',
   /** Of root@sys. */
-  'wrong password',
-  'wrong proxyro password',
+  'wrong-password',
+  'wrong-proxyro-password',
   /** The one for SSH. */
-  'wrong credential',
+  'wrong-ssh-credential',
   /** OCP cannot decrypt the password, perhaps because Moveout logs in with an access key. */
-  'cannot decrypt',
-  'clocks differ',
+  'decryption-failed',
+  'clock-skew',
   /** The check of a host that is new to the OCP has failed, for a reason that Moveout does not recognize. */
-  'host check failed',
-  'no backup strategy',
+  'host-check-failed',
+  'no-backup-strategy',
 ]);
 export type FaultKind = z.infer<typeof faultKind>;
 
@@ -38,9 +38,9 @@ export interface Classification {
 
 /** Faults that another answer of a person can mend, and which answer to ask for again. */
 export const WRONG_ANSWERS: Partial<Record<FaultKind, 'passwords' | 'proxyro' | 'hosts'>> = {
-  'wrong password': 'passwords',
-  'wrong proxyro password': 'proxyro',
-  'wrong credential': 'hosts',
+  'wrong-password': 'passwords',
+  'wrong-proxyro-password': 'proxyro',
+  'wrong-ssh-credential': 'hosts',
 };
 
 export const failure = z.object({

@@ -6,13 +6,13 @@ import { hasMoved } from './part.ts';
 
 /** True until the first part has moved. */
 export function goesAlone({
-  terms,
-  parts,
+  spec,
+  migrations,
 }: {
-  readonly terms: Terms;
-  readonly parts: readonly Part[];
+  readonly spec: Terms;
+  readonly migrations: readonly Part[];
 }): boolean {
-  return terms.pauseAfterFirst === true && !parts.some(hasMoved);
+  return spec.pauseAfterFirst === true && !migrations.some(hasMoved);
 }
 
 /** The box of the form is ticked for more clusters than this. */

@@ -7,23 +7,30 @@ import type { MoveRequest } from './request.ts';
 import { beginOfNext } from './when-it-begins.ts';
 
 /** How long one part took from one OCP to another, without the time in which it was stopped. */
-export interface PastMove extends Pick<Terms, 'ocp' | 'to'> {
+export interface PastMove extends Pick<Terms, 'source' | 'target'> {
   readonly ms: number;
 }
 
 /** Only the last ones count: the clusters of an OCP move in the order of their size. */
 const LAST_MOVES = 20;
 
-export function pastMovesOf({ terms, parts }: Pick<MoveRequest, 'terms' | 'parts'>): readonly PastMove[] {
-  return parts.filter(hasMoved).flatMap(({ notes: { begunAt, endedAt, stoppedMs } }) => {
-    if (begunAt === undefined || endedAt === undefined) return [];
-    return { ocp: terms.ocp, to: terms.to, ms: Date.parse(endedAt) - Date.parse(begunAt) - stoppedMs };
+export function pastMovesOf({
+  spec,
+  migrations,
+}: Pick<MoveRequest, 'spec' | 'migrations'>): readonly PastMove[] {
+  return migrations.filter(hasMoved).flatMap(({ history: { startedAt, endedAt, stalledMs } }) => {
+    if (startedAt === undefined || endedAt === undefined) return [];
+    return {
+      source: spec.source,
+      target: spec.target,
+      ms: Date.parse(endedAt) - Date.parse(startedAt) - stalledMs,
+    };
   });
 }
 
 /** The median of the last moves between these two OCPs; undefined if there were none. `past`: the oldest first. */
-export function usualMs({ ocp, to }: Pick<Terms, 'ocp' | 'to'>, past: readonly PastMove[]) {
-  const own = past.filter((one) => one.ocp === ocp && one.to === to).slice(-LAST_MOVES);
+export function usualMs({ source, target }: Pick<Terms, 'source' | 'target'>, past: readonly PastMove[]) {
+  const own = past.filter((one) => one.source === source && one.target === target).slice(-LAST_MOVES);
   return own.map(({ ms }) => ms).sort((a, b) => a - b)[Math.floor(own.length / 2)];
 }
 
@@ -38,22 +45,22 @@ interface Night {
  * Undefined if none is left, or if there is no time for one of them.
  */
 export function nightsOf(
-  { terms, parts, approvals, isApproved }: MoveRequest,
+  { spec, migrations, approvals, isApproved }: MoveRequest,
   ms: number,
   now: Date,
   times: { readonly calendar: Calendar },
 ) {
-  const votes = isApproved ? approvals : [{ person: '', at: now.toISOString() }];
-  const left = parts.filter(({ end }) => end === undefined);
+  const votes = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
+  const left = migrations.filter(({ outcome }) => outcome === undefined);
   const nights: Night[] = [];
   let end = now;
   for (const part of left.toSorted((a, b) => Number(isOnItsWay(b)) - Number(isOnItsWay(a)))) {
     const since = end.toISOString();
-    const begin = countsFrom(part, now) ?? beginOfNext({ terms, approvals: votes, since }, end, times);
-    if (begin === 'stays') return undefined;
+    const begin = countsFrom(part, now) ?? beginOfNext({ spec, approvals: votes, since }, end, times);
+    if (begin === 'never') return undefined;
     const night = nights.at(-1);
-    if (night === undefined || begin > end) nights.push({ begin, clusters: part.moves.length });
-    else night.clusters += part.moves.length;
+    if (night === undefined || begin > end) nights.push({ begin, clusters: part.clusterSpecs.length });
+    else night.clusters += part.clusterSpecs.length;
     end = latest(end, new Date(begin.getTime() + ms));
   }
   return nights.length === 0 ? undefined : { nights: nights as readonly Night[], end, ms: left.length * ms };
@@ -61,7 +68,7 @@ export function nightsOf(
 
 /** Undefined if it has not begun. One that has stopped may take the whole time again. */
 function countsFrom(part: RequestPart, now: Date): Date | undefined {
-  const { begunAt, stoppedMs } = part.notes;
+  const { startedAt, stalledMs } = part.history;
   if (!isOnItsWay(part)) return undefined;
-  return part.halt === undefined && begunAt ? new Date(Date.parse(begunAt) + stoppedMs) : now;
+  return part.stallReason === undefined && startedAt ? new Date(Date.parse(startedAt) + stalledMs) : now;
 }

@@ -13,7 +13,7 @@ export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan
   const chosen = deletable.filter((host) => deleteHostIds.includes(host.id));
   const markRetained = (host: (typeof hosts)[number]): HostRef => {
     if (classifyHost(host, facts).kind === 'unknown') return { ...host, isUseUnknown: true };
-    const isDeletedIfOnline = plan.to !== undefined && isOffline(host) && deletable.includes(host);
+    const isDeletedIfOnline = plan.target !== undefined && isOffline(host) && deletable.includes(host);
     return isDeletedIfOnline ? { ...host, deleteIfOnline: true } : host;
   };
   return {
@@ -24,19 +24,22 @@ export function moveWith(facts: OcpFacts, deleteHostIds: readonly number[], plan
     status,
     obVersion,
     proxyClusters,
-    deleteHosts: chosen,
-    keepHosts: hosts.filter((host) => !chosen.includes(host)).map(markRetained),
-    warnings: checkRules(facts, plan).flatMap(({ level, text }) => (level === 'warns' ? [text] : [])),
+    hostsToDelete: chosen,
+    retainedHosts: hosts.filter((host) => !chosen.includes(host)).map(markRetained),
+    warnings: checkRules(facts, plan).flatMap(({ level, text }) => (level === 'warning' ? [text] : [])),
   };
 }
 
-export function hostsOf({ keepHosts, deleteHosts }: Move): readonly HostRef[] {
-  return [...keepHosts, ...deleteHosts];
+export function hostsOf({ retainedHosts, hostsToDelete }: Move): readonly HostRef[] {
+  return [...retainedHosts, ...hostsToDelete];
 }
 
 /** A name that no other host of the part has. Events name hosts so. */
-export function hostNameIn({ moves }: { readonly moves: readonly Move[] }, host: NamedHost): string {
-  return hostName(host, moves.flatMap(hostsOf));
+export function hostNameIn(
+  { clusterSpecs }: { readonly clusterSpecs: readonly Move[] },
+  host: NamedHost,
+): string {
+  return hostName(host, clusterSpecs.flatMap(hostsOf));
 }
 
 /** Names of the hosts that were added since the approval. */
@@ -45,7 +48,7 @@ export function newHosts(move: Move, { hosts }: Cluster): readonly string[] {
   return hosts.filter(({ address }) => !known.includes(address)).map((host) => hostName(host, hosts));
 }
 
-export function staying(clusters: readonly Omit<LeftOut, 'why'>[], why: string | undefined): LeftOut[] {
-  if (why === undefined) return [];
-  return clusters.map(({ id, name, obClusterId }) => ({ id, name, obClusterId, why }));
+export function staying(clusters: readonly Omit<LeftOut, 'reason'>[], reason: string | undefined): LeftOut[] {
+  if (reason === undefined) return [];
+  return clusters.map(({ id, name, obClusterId }) => ({ id, name, obClusterId, reason }));
 }

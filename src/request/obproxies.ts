@@ -10,6 +10,6 @@ export function proxiesOf(clusters: readonly Pick<Cluster, 'type' | 'proxyCluste
 }
 
 /** Whether the old OCP is to keep the address of the cluster for its OBProxies. Only if one may link to it, never for a standby. */
-export function keepsClusterInfo(terms: Terms, approved: Move, today: Cluster) {
-  return today.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && terms.keepClusterInfo;
+export function keepsClusterInfo(spec: Terms, approved: Move, today: Cluster) {
+  return today.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && spec.keepClusterInfo;
 }

@@ -11,11 +11,11 @@ export function claimOn(
 }
 
 /** Each cluster in its OCP, and its place in the new one. */
-export function claimsOf({ parts, ocp, to = ocp }: Terms): string[] {
-  return parts.flat().flatMap((move) => [claimOn(move, ocp), claimOn(move, to)]);
+export function claimsOf({ migrations, source, target = source }: Terms): string[] {
+  return migrations.flat().flatMap((move) => [claimOn(move, source), claimOn(move, target)]);
 }
 
 /** Whether this request is open, and has one of these claims already. */
 export function holdsAnyOf(request: MoveRequest, claims: readonly string[]): boolean {
-  return !hasEnded(request) && claimsOf(request.terms).some((claim) => claims.includes(claim));
+  return !hasEnded(request) && claimsOf(request.spec).some((claim) => claims.includes(claim));
 }

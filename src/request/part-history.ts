@@ -4,7 +4,7 @@ import type { Move, PartEvent, Side, StampedPart, Step, Way } from './events.ts'
 import { hostNameIn, hostsOf } from './move.ts';
 import { getClearedClusters, isStalledOnHosts, mayHaveLeft, type Part } from './part.ts';
 
-type Stop = Omit<Extract<PartEvent, { type: 'stopped' }>, 'type'> & {
+type Stop = Omit<Extract<PartEvent, { type: 'stalled' }>, 'type'> & {
   /** The number of the event: a click carries it, and is refused when another failure has come since. */
   readonly seq: number;
   /** When it failed. For a repeated failure to start, when the first one happened. */
@@ -15,59 +15,59 @@ type Stop = Omit<Extract<PartEvent, { type: 'stopped' }>, 'type'> & {
 };
 
 interface Notes {
-  readonly waitsUntil?: string;
-  readonly begunAt?: string | undefined;
+  readonly scheduledFor?: string;
+  readonly startedAt?: string | undefined;
   readonly endedAt?: string;
-  readonly haltedAt?: string;
+  readonly stalledAt?: string;
   /** How long it was stopped since it began. */
-  readonly stoppedMs: number;
+  readonly stalledMs: number;
   readonly by?: string;
   readonly reason?: string | undefined;
-  readonly stop?: Stop;
+  readonly stall?: Stop;
   /** When it first failed to start since the last operator decision. */
   readonly firstFailureAt?: string | undefined;
   readonly decisions: readonly {
     readonly by: string;
     readonly at: string;
-    readonly what: Way | 'skip' | 'take over anyway';
+    readonly action: Way | 'skip' | 'take-over-anyway';
   }[];
   /** The clusters whose credentials are with the requester. */
   readonly delivered: readonly string[];
   /** Names of the files with their credentials. */
   readonly files: readonly string[];
   /** Hosts that should have been deleted, and stay; by name. */
-  readonly keptHosts: readonly string[];
+  readonly remainingHosts: readonly string[];
   /** The clusters whose hosts the old OCP has deleted, except `keptHosts`. */
-  readonly hostsDeletedOf: readonly string[];
+  readonly clustersWithDeletedHosts: readonly string[];
   /** The old OCP fell silent during a move-out, and people went on without it. */
-  readonly isLeaveUnseen?: boolean | undefined;
-  readonly task?: { readonly step: Step; readonly id: number };
+  readonly isMoveOutUnconfirmed?: boolean | undefined;
+  readonly task?: { readonly intent: Step; readonly id: number };
   /** The newest task of the cluster before the last call. */
   readonly lastTaskId: number;
   /** The id of each cluster in the old and in the new OCP, by `name:obClusterId`. */
   readonly ids: Readonly<Record<string, Partial<Record<Side, number>>>>;
   /** When the first of its clusters had left its OCP. */
-  readonly outAt?: string;
+  readonly movedOutAt?: string;
   readonly statuses: Readonly<Record<string, string | undefined>>;
   /** The SSH credential of the last take-over, if that adds hosts. */
   readonly credentialId?: number | undefined;
 }
 
 export interface RequestPart extends Part {
-  readonly moves: readonly Move[];
-  readonly notes: Notes;
+  readonly clusterSpecs: readonly Move[];
+  readonly history: Notes;
 }
 
 export const NO_NOTES: Notes = {
   decisions: [],
   delivered: [],
   files: [],
-  keptHosts: [],
-  hostsDeletedOf: [],
+  remainingHosts: [],
+  clustersWithDeletedHosts: [],
   ids: {},
   statuses: {},
   lastTaskId: 0,
-  stoppedMs: 0,
+  stalledMs: 0,
 };
 
 function withId({ ids }: Notes, { cluster, ocp }: Step, id: number | undefined): Notes['ids'] {
@@ -79,93 +79,109 @@ export function noted(was: RequestPart, now: Part, event: StampedPart, seq: numb
   return { ...timeStopped(was, now, event), ...whatHappened(was, now, event, seq) };
 }
 
-function timeStopped({ halt, notes }: RequestPart, now: Part, { type, at }: StampedPart): Partial<Notes> {
-  if (type === 'began') return { stoppedMs: 0 };
-  if (halt === undefined) return now.halt === undefined ? {} : { haltedAt: at };
-  if (now.halt !== undefined) return {};
-  return { stoppedMs: notes.stoppedMs + Date.parse(at) - Date.parse(notes.haltedAt ?? at) };
+function timeStopped(
+  { stallReason, history }: RequestPart,
+  now: Part,
+  { type, at }: StampedPart,
+): Partial<Notes> {
+  if (type === 'started') return { stalledMs: 0 };
+  if (stallReason === undefined) return now.stallReason === undefined ? {} : { stalledAt: at };
+  if (now.stallReason !== undefined) return {};
+  return { stalledMs: history.stalledMs + Date.parse(at) - Date.parse(history.stalledAt ?? at) };
 }
 
 /** Failures to start form one series, whatever their reasons, so they share one alert and one deadline. */
-function noteFailure({ firstFailureAt }: Notes, part: Part, stop: Stop): Partial<Notes> {
-  if (mayHaveLeft(part)) return { stop };
-  if (firstFailureAt === undefined) return { stop, firstFailureAt: stop.at };
-  return { stop: { ...stop, at: firstFailureAt, isRepeat: true } };
+function noteFailure({ firstFailureAt }: Notes, part: Part, stall: Stop): Partial<Notes> {
+  if (mayHaveLeft(part)) return { stall };
+  if (firstFailureAt === undefined) return { stall, firstFailureAt: stall.at };
+  return { stall: { ...stall, at: firstFailureAt, isRepeat: true } };
 }
 
 /** Replaces what an earlier, provisional result said about the hosts of these clusters. */
 function noteDeletedHosts(part: RequestPart, clusters: readonly string[], stillListed: readonly string[]) {
-  const { notes, moves, hostDeletion } = part;
-  const hosts = moves.filter((move) => clusters.includes(clusterKey(move))).flatMap(hostsOf);
+  const { history, clusterSpecs, hostDeletion } = part;
+  const hosts = clusterSpecs.filter((move) => clusters.includes(clusterKey(move))).flatMap(hostsOf);
   const names = hosts.map((host) => hostNameIn(part, host));
-  const ofOtherClusters = notes.keptHosts.filter((name) => !names.includes(name));
+  const ofOtherClusters = history.remainingHosts.filter((name) => !names.includes(name));
   return {
-    keptHosts: [...new Set([...ofOtherClusters, ...hostDeletion.retained, ...stillListed])],
-    hostsDeletedOf: [...new Set([...notes.hostsDeletedOf, ...clusters])],
+    remainingHosts: [...new Set([...ofOtherClusters, ...hostDeletion.retained, ...stillListed])],
+    clustersWithDeletedHosts: [...new Set([...history.clustersWithDeletedHosts, ...clusters])],
   };
 }
 
 function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: number): Partial<Notes> {
-  const { notes, call } = was;
+  const { history, operation } = was;
   const { at, actor: by } = event;
-  const ocp = call.is === 'none' ? undefined : call.step.ocp;
+  const ocp = operation.kind === 'none' ? undefined : operation.intent.ocp;
   switch (event.type) {
-    case 'waits':
+    case 'scheduled':
       // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.
       return {
-        waitsUntil: event.until,
-        firstFailureAt: notes.stop?.why === 'refused' ? notes.firstFailureAt : undefined,
+        scheduledFor: event.until,
+        firstFailureAt: history.stall?.reason === 'rejected' ? history.firstFailureAt : undefined,
       };
-    case 'began':
-      return { begunAt: at, keptHosts: event.keptHosts ?? [] };
-    case 'hosts retained':
-      return { keptHosts: [...new Set([...notes.keptHosts, ...event.hosts])] };
-    case 'delivered':
-      return { delivered: [...notes.delivered, event.cluster], files: [...notes.files, event.file] };
-    case 'intended': {
-      const { step, lastTaskId, clusterId, credentialId, status = notes.statuses[step.cluster] } = event;
-      const statuses = { ...notes.statuses, [step.cluster]: status };
-      return { ids: withId(notes, step, clusterId), statuses, lastTaskId, credentialId };
+    case 'started':
+      return { startedAt: at, remainingHosts: event.remainingHosts ?? [] };
+    case 'hosts-retained':
+      return { remainingHosts: [...new Set([...history.remainingHosts, ...event.hosts])] };
+    case 'credentials-delivered':
+      return { delivered: [...history.delivered, event.cluster], files: [...history.files, event.file] };
+    case 'operation-intended': {
+      const {
+        intent,
+        lastTaskId,
+        clusterId,
+        credentialId,
+        status = history.statuses[intent.cluster],
+      } = event;
+      const statuses = { ...history.statuses, [intent.cluster]: status };
+      return { ids: withId(history, intent, clusterId), statuses, lastTaskId, credentialId };
     }
-    case 'accepted':
-      if (call.is === 'none') return {};
-      return { ids: withId(notes, call.step, event.clusterId), task: { step: call.step, id: event.taskId } };
-    case 'refused':
-      return noteFailure(notes, now, { seq, at, ocp, why: 'refused', failure: event.failure });
-    case 'stopped':
-      return noteFailure(notes, now, { ...event, seq, at, ocp });
-    case 'undone':
-      // Keep the earlier reason: it is more specific.
-      return now.halt === undefined && notes.stop ? {} : { stop: { seq, at, ocp, why: 'undone' } };
-    case 'confirmed':
-      return { outAt: notes.outAt ?? at };
-    case 'hosts deleted':
-      return noteDeletedHosts(was, getClearedClusters(was, event), event.keptHosts);
-    case 'decided': {
-      const isOverride = isStalledOnHosts(was) && event.way === 'retry';
-      const chosen = event.skip === undefined ? event.way : 'skip';
-      const decision = { by, at, what: isOverride ? 'take over anyway' : chosen } as const;
-      // Take Over Anyway leaves these hosts in the source.
-      const keptHosts = isOverride ? (notes.stop?.hosts ?? []) : [];
+    case 'operation-accepted':
+      if (operation.kind === 'none') return {};
       return {
-        keptHosts: [...new Set([...notes.keptHosts, ...keptHosts])],
-        decisions: [...notes.decisions, decision],
+        ids: withId(history, operation.intent, event.clusterId),
+        task: { intent: operation.intent, id: event.taskId },
+      };
+    case 'operation-rejected':
+      return noteFailure(history, now, { seq, at, ocp, reason: 'rejected', failure: event.failure });
+    case 'stalled':
+      return noteFailure(history, now, { ...event, seq, at, ocp });
+    case 'operation-rolled-back':
+      // Keep the earlier reason: it is more specific.
+      return now.stallReason === undefined && history.stall
+        ? {}
+        : { stall: { seq, at, ocp, reason: 'task-rolled-back' } };
+    case 'operation-confirmed':
+      return { movedOutAt: history.movedOutAt ?? at };
+    case 'hosts-deleted':
+      return noteDeletedHosts(was, getClearedClusters(was, event), event.remainingHosts);
+    case 'recovery-chosen': {
+      const isOverride = isStalledOnHosts(was) && event.action === 'retry';
+      const chosen = event.skip === undefined ? event.action : 'skip';
+      const decision = { by, at, action: isOverride ? 'take-over-anyway' : chosen } as const;
+      // Take Over Anyway leaves these hosts in the source.
+      const keptHosts = isOverride ? (history.stall?.hosts ?? []) : [];
+      return {
+        remainingHosts: [...new Set([...history.remainingHosts, ...keptHosts])],
+        decisions: [...history.decisions, decision],
         firstFailureAt: undefined,
-        isLeaveUnseen:
-          notes.isLeaveUnseen || (event.isGivenUp && call.is !== 'none' && call.step.name === 'leave'),
+        isMoveOutUnconfirmed:
+          history.isMoveOutUnconfirmed ||
+          (event.isOcpAbandoned && operation.kind !== 'none' && operation.intent.kind === 'move-out'),
         // A part that has not left is checked again.
-        begunAt: mayHaveLeft(was) ? notes.begunAt : undefined,
+        startedAt: mayHaveLeft(was) ? history.startedAt : undefined,
       };
     }
     case 'ended':
       return { reason: event.reason, endedAt: at, by };
-    case 'backups set':
-    case 'hosts reappeared':
-    case 'host deletion requested':
-    case 'put off':
-    case 'steered':
-    case 'succeeded':
-    case 'went on':
+    case 'backups-recreated':
+    case 'hosts-reappeared':
+    case 'host-deletion-requested':
+    case 'operation-deferred':
+    case 'task-recovery-sent':
+    case 'operation-succeeded':
+    case 'stall-cleared':
       return {};
   }
 }

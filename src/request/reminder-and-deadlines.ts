@@ -13,15 +13,15 @@ const REMIND_AFTER_MS = 15 * 60_000;
 
 /** What is due now, or when it will be. Undefined when nothing will. */
 export function dueOf(request: MoveRequest, now: Date, approvalTtlMs: number): VoteEvent | Date | undefined {
-  const expired = { type: 'closed', how: 'expired' } as const;
+  const expired = { type: 'closed', outcome: 'expired' } as const;
   if (request.isClosed) return undefined;
   if (request.isApproved) {
     const lasts = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_LASTS_MS);
-    const isAnyLeft = request.parts.some(isWaiting);
+    const isAnyLeft = request.migrations.some(isWaiting);
     return isAnyLeft && now >= lasts ? expired : lasts;
   }
   const asked = new Date(request.requestedAt);
-  const closes = votingClosesAt(asked, request.terms.start, approvalTtlMs);
+  const closes = votingClosesAt(asked, request.spec.start, approvalTtlMs);
   if (now >= closes) return expired;
   const remindAt = new Date(asked.getTime() + REMIND_AFTER_MS);
   if (request.isReminded || remindAt >= closes) return closes;
@@ -29,9 +29,9 @@ export function dueOf(request: MoveRequest, now: Date, approvalTtlMs: number): V
 }
 
 /** Whether a part could not begin for two hours. Then it stays in its OCP. */
-export function hasTriedTooLong({ halt, notes }: RequestPart, now: Date): boolean {
-  if (halt === undefined || notes.stop === undefined) return false;
-  return now.getTime() - Date.parse(notes.stop.at) >= MAX_DELAY_MS;
+export function hasTriedTooLong({ stallReason, history }: RequestPart, now: Date): boolean {
+  if (stallReason === undefined || history.stall === undefined) return false;
+  return now.getTime() - Date.parse(history.stall.at) >= MAX_DELAY_MS;
 }
 
 /** Voting closes two hours after a chosen start, since nothing begins later than that. */

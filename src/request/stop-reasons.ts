@@ -27,14 +27,14 @@ interface Reason {
 
 type ReasonName =
   | Why
-  | 'hosts unreadable'
-  | 'outside OCP'
-  | 'elsewhere'
-  | 'host is down'
-  | 'clocks differ'
-  | 'host check failed'
-  | 'record exists'
-  | 'wrong answer';
+  | 'hosts-unreadable'
+  | 'non-ocp-failure'
+  | 'managed-by-other-ocp'
+  | 'host-offline'
+  | 'clock-skew'
+  | 'host-check-failed'
+  | 'record-exists'
+  | 'wrong-credentials';
 
 const because = ({ why }: ReasonContext) => why;
 const mend = () => 'Mend that and press Retry';
@@ -44,62 +44,66 @@ const continuesByItself = ({ ocp }: ReasonContext) => `Moveout continues when ${
 
 export const REASONS: Readonly<Record<ReasonName, Reason>> = {
   blocked: { says: because, helps: () => 'Press Retry when that has changed' },
-  refused: { says: because, helps: mend },
-  'wrong answer': { says: because, helps: () => 'Press Retry: it asks for another one' },
-  'record exists': { says: because, helps: mend, green: 'on' },
-  'host is down': {
+  rejected: { says: because, helps: mend },
+  'wrong-credentials': { says: because, helps: () => 'Press Retry: it asks for another one' },
+  'record-exists': { says: because, helps: mend, green: 'roll-forward' },
+  'host-offline': {
     says: ({ host }) => `Its host ${host} does not answer.`,
     helps: () => 'Start that host and press Retry',
   },
-  'clocks differ': {
+  'clock-skew': {
     says: because,
     helps: ({ ocp }) =>
       `The clock check uses ping. Does your network block that? ${setClocks(ocp)}, and press Retry`,
   },
-  'host check failed': {
+  'host-check-failed': {
     says: because,
     helps: () =>
       "If the task's log shows no other cause, the clock check may be blocked. Fix the cause and press Retry",
   },
-  failed: { says: because, helps: mend },
-  undone: {
+  'task-failed': { says: because, helps: mend },
+  'task-rolled-back': {
     says: ({ ocp }) => `${ocp} has undone its task.`,
     helps: () => 'Ask who did that, then press Retry',
   },
-  'no answer': {
+  'outcome-unknown': {
     says: ({ ocp }) => `${ocp} did not answer, and its lists do not tell whether it has begun.`,
     helps: ({ ocp }) =>
       `Moveout keeps looking. If the task list of ${ocp} does not show it, choose Send Again`,
     lasts: true,
   },
-  silent: { says: ({ why, ocp }) => why || `${ocp} cannot be read.`, helps: continuesByItself, lasts: true },
-  'outside OCP': { says: because, helps: () => 'Moveout retries automatically', lasts: true },
-  'not listed': {
+  unreachable: {
+    says: ({ why, ocp }) => why || `${ocp} cannot be read.`,
+    helps: continuesByItself,
+    lasts: true,
+  },
+  'non-ocp-failure': { says: because, helps: () => 'Moveout retries automatically', lasts: true },
+  'listing-mismatch': {
     says: ({ ocp }) => `${ocp} has ended its task, and its list of clusters does not agree.`,
     helps: () => 'Moveout continues when the list agrees',
     lasts: true,
   },
-  'host not deleted': {
+  'hosts-not-deleted': {
     says: ({ ocp, host, hostCount, why }) =>
       `${ocp} still lists ${hostCount === 1 ? 'host' : 'hosts'} ${host}, so the takeover has not started. ${why}`.trim(),
     helps: ({ ocp, hostCount }) =>
       `In ${ocp}, open Hosts and delete ${hostCount === 1 ? 'this host' : `these ${hostCount} hosts`} from the inventory. The servers keep running, and Moveout then resumes. Do not delete the cluster`,
   },
-  'hosts unreadable': {
+  'hosts-unreadable': {
     says: ({ ocp, host, why }) =>
       `Moveout cannot check whether ${ocp}'s inventory still lists ${host}, so the takeover has not started. ${why}`.trim(),
     helps: ({ ocp }) => `Check ${ocp}. Moveout resumes as soon as it can read the host list`,
   },
-  'in both': {
+  'managed-twice': {
     says: () => 'Two OCPs manage it, each without the other.',
     helps: () =>
       'Choose the OCP that keeps it; in the console of the other one press Migrate Cluster, never Delete. Moveout does nothing until then',
   },
-  elsewhere: {
+  'managed-by-other-ocp': {
     says: because,
     helps: () => 'If it is to stay there, press Finish by Hand. If not, move it out there',
   },
-  'moved by somebody': {
+  'moved-externally': {
     says: () => 'Somebody has moved, renamed or deleted it in a console.',
     helps: () => 'Ask who did that, then press Retry',
   },
@@ -107,34 +111,36 @@ export const REASONS: Readonly<Record<ReasonName, Reason>> = {
 
 /** What is said while a part goes on all the same. */
 export const WARNINGS = {
-  'no OCP': { says: ({ why }: ReasonContext) => `${why} Moveout tries again.` },
-  'OCP is silent': { says: ({ why }: ReasonContext) => `The move waits: ${why} Moveout tries again.` },
-  'slow step': {
+  unmanaged: { says: ({ why }: ReasonContext) => `${why} Moveout tries again.` },
+  'ocp-unreachable': { says: ({ why }: ReasonContext) => `The move waits: ${why} Moveout tries again.` },
+  'slow-subtask': {
     says: ({ ocp, why }: ReasonContext) => `${ocp} has worked on ${why} for longer than it may.`,
   },
-  'not saved': { says: ({ why }: ReasonContext) => `${why} Moveout tries again.` },
-  'internal error': {
+  'storage-failed': { says: ({ why }: ReasonContext) => `${why} Moveout tries again.` },
+  'internal-error': {
     says: () => 'Moveout hit an internal error and keeps retrying. Ask its administrator to check the log.',
   },
 } as const;
 
 /** Why a part has stopped, or why it did last. */
 export function stopReason({
-  notes: { stop },
-  knownPlaces,
-}: Pick<RequestPart, 'notes' | 'knownPlaces'>): Reason | undefined {
-  if (stop === undefined) return undefined;
-  if (stop.why === 'moved by somebody' && Object.values(knownPlaces).includes('elsewhere'))
-    return REASONS.elsewhere;
-  if (stop.why === 'silent' && stop.failure?.origin !== undefined) return REASONS['outside OCP'];
-  if (stop.why === 'host not deleted')
-    return REASONS[stop.isInventoryUnreadable ? 'hosts unreadable' : stop.why];
-  const kind = stop.failure?.kind;
-  if (stop.task?.subtasks[0]?.isOffline) return REASONS['host is down'];
-  if (kind === 'clocks differ' || kind === 'host check failed' || kind === 'record exists')
-    return REASONS[kind];
+  history: { stall },
+  knownLocations,
+}: Pick<RequestPart, 'history' | 'knownLocations'>): Reason | undefined {
+  if (stall === undefined) return undefined;
+  if (stall.reason === 'moved-externally' && Object.values(knownLocations).includes('other'))
+    return REASONS['managed-by-other-ocp'];
+  if (stall.reason === 'unreachable' && stall.failure?.origin !== undefined)
+    return REASONS['non-ocp-failure'];
+  if (stall.reason === 'hosts-not-deleted')
+    return REASONS[stall.isInventoryUnreadable ? 'hosts-unreadable' : stall.reason];
+  const kind = stall.failure?.kind;
+  if (stall.task?.subtasks[0]?.isOffline) return REASONS['host-offline'];
+  if (kind === 'clock-skew' || kind === 'host-check-failed' || kind === 'record-exists') return REASONS[kind];
   // Retry of a failed task asks nothing.
-  return REASONS[isWrongAnswer(stop.failure) && stop.task === undefined ? 'wrong answer' : stop.why];
+  return REASONS[
+    isWrongAnswer(stall.failure) && stall.task === undefined ? 'wrong-credentials' : stall.reason
+  ];
 }
 
 /** What stops `next` half-way in an OCP that must add its hosts. `failedFor`: the cluster that met it last. */

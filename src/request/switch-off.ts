@@ -46,8 +46,8 @@ export function stillThere(
 export type StillThere = ReturnType<typeof stillThere>;
 
 /** Whether a cluster that has left this OCP may have to come back. One that lacks only backups is in another OCP. */
-export function mayComeBack(ocp: string, { from }: KeptCluster, needs: readonly Need[]): boolean {
-  return from === ocp && needs.some((need) => !('strategy' in need));
+export function mayComeBack(ocp: string, { source }: KeptCluster, needs: readonly Need[]): boolean {
+  return source === ocp && needs.some((need) => !('strategy' in need));
 }
 
 /**
@@ -57,8 +57,8 @@ export function mayComeBack(ocp: string, { from }: KeptCluster, needs: readonly 
 export function canBeSwitchedOff(
   { proxies, arbitration, clusters, hidden }: StillThere,
   { openRequests, away }: Readonly<Record<'openRequests' | 'away', number>>,
-): 'yes' | 'only this' | 'no' {
+): 'yes' | 'one-cluster-left' | 'no' {
   if (openRequests + away > 0) return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
-  return clusters.length === 0 ? 'yes' : 'only this';
+  return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }

@@ -7,9 +7,9 @@ import type { RequestPart } from './part-history.ts';
 export const ocpRecordSchema = z.object({
   id: z.string().regex(/^OCP-.+$/),
   /** The last cluster, `name:obClusterId`, whose take-over has failed at the clock check. Ends when the OCP has added hosts. */
-  clocksFailedFor: z.string().optional(),
+  clockCheckFailedFor: z.string().optional(),
   /** What it said of SSH credentials that it refused, by their ids. Each ends when hosts were added with it. */
-  refusedCredentials: z.record(z.string(), z.string()),
+  rejectedCredentials: z.record(z.string(), z.string()),
 });
 export type OcpRecord = Readonly<z.infer<typeof ocpRecordSchema>>;
 
@@ -30,13 +30,14 @@ interface Shown {
 }
 
 /** Undefined when the event says nothing about the OCP. `part` is as it was before it. */
-export function shownBy({ call, notes }: RequestPart, event: PartEvent): Shown | undefined {
-  const { credentialId } = notes;
-  if (call.is === 'none' || call.step.name !== 'arrive' || credentialId === undefined) return undefined;
-  const about = { cluster: call.step.cluster, credentialId };
-  if (event.type === 'succeeded') return about;
-  const failure = event.type === 'stopped' || event.type === 'refused' ? event.failure : undefined;
-  return failure?.kind === 'clocks differ' || failure?.kind === 'wrong credential'
+export function shownBy({ operation, history }: RequestPart, event: PartEvent): Shown | undefined {
+  const { credentialId } = history;
+  if (operation.kind === 'none' || operation.intent.kind !== 'takeover' || credentialId === undefined)
+    return undefined;
+  const about = { cluster: operation.intent.cluster, credentialId };
+  if (event.type === 'operation-succeeded') return about;
+  const failure = event.type === 'stalled' || event.type === 'operation-rejected' ? event.failure : undefined;
+  return failure?.kind === 'clock-skew' || failure?.kind === 'wrong-ssh-credential'
     ? { ...about, failure }
     : undefined;
 }
@@ -44,11 +45,12 @@ export function shownBy({ call, notes }: RequestPart, event: PartEvent): Shown |
 /** The record after a take-over. Safe to repeat. */
 export function learned(known: OcpRecord | undefined, id: string, shown: Shown): OcpRecord {
   const { cluster, credentialId, failure } = shown;
-  const { refusedCredentials = {} } = known ?? {};
+  const { rejectedCredentials = {} } = known ?? {};
   if (failure === undefined) {
-    const { [credentialId]: _, ...others } = refusedCredentials;
-    return { id, refusedCredentials: others };
+    const { [credentialId]: _, ...others } = rejectedCredentials;
+    return { id, rejectedCredentials: others };
   }
-  if (failure.kind === 'clocks differ') return { ...known, id, refusedCredentials, clocksFailedFor: cluster };
-  return { ...known, id, refusedCredentials: { ...refusedCredentials, [credentialId]: failure.message } };
+  if (failure.kind === 'clock-skew')
+    return { ...known, id, rejectedCredentials, clockCheckFailedFor: cluster };
+  return { ...known, id, rejectedCredentials: { ...rejectedCredentials, [credentialId]: failure.message } };
 }

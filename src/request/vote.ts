@@ -2,14 +2,14 @@
 import type { Terms } from './events.ts';
 
 interface Vote {
-  readonly terms: Pick<Terms, 'neededApprovals'>;
-  readonly approvals: readonly Readonly<{ person: string; at: string }>[];
+  readonly spec: Pick<Terms, 'requiredApprovals'>;
+  readonly approvals: readonly Readonly<{ user: string; at: string }>[];
 }
 
-export function missingApprovals({ terms, approvals }: Vote): number {
-  return Math.max(0, terms.neededApprovals - approvals.length);
+export function missingApprovals({ spec, approvals }: Vote): number {
+  return Math.max(0, spec.requiredApprovals - approvals.length);
 }
 
 export function hasApproved({ approvals }: Pick<Vote, 'approvals'>, person: string): boolean {
-  return approvals.some((approval) => approval.person === person);
+  return approvals.some((approval) => approval.user === person);
 }

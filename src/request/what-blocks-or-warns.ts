@@ -22,7 +22,7 @@ export interface OcpFacts {
   readonly listings: readonly Listing[];
   readonly hasMoveOutOptions: boolean;
   /** It holds the data of its OCP: {@link isOcpsOwn}. */
-  readonly isOcpsOwn?: boolean;
+  readonly isMetadataCluster?: boolean;
   /** Whose backup strategies OCP does not report: names of tenants, or for example `the cluster`. */
   readonly unreadBackups: readonly string[];
   /** Its tenants that are the standby of a tenant in another cluster. */
@@ -31,7 +31,7 @@ export interface OcpFacts {
 
 /** One sentence for people; names from outside are not escaped in it. */
 export interface Finding {
-  readonly level: 'blocks' | 'warns';
+  readonly level: 'blocker' | 'warning';
   readonly text: string;
   readonly standby?: ClusterIdentity | undefined;
   /** Perhaps true only because an OCP cannot be read now. */
@@ -45,15 +45,17 @@ export interface Plan {
   readonly together: readonly string[];
   /** The others of the same request. */
   readonly others?: readonly string[];
-  readonly to?: string | undefined;
+  readonly target?: string | undefined;
 }
 
 export function checkRules(facts: OcpFacts, plan: Plan): Finding[] {
-  if (facts.isOcpsOwn) return [blocks(ownText(facts.cluster.ocp))];
+  if (facts.isMetadataCluster) return [blocks(ownText(facts.cluster.ocp))];
   return [
     ...state(facts),
     ...standbyFirst(facts, plan),
-    ...(plan.to === undefined ? [] : [...proxiesFirst(facts.cluster), ...sameNameThere(facts, plan.to)]),
+    ...(plan.target === undefined
+      ? []
+      : [...proxiesFirst(facts.cluster), ...sameNameThere(facts, plan.target)]),
     ...sharedHosts(facts.cluster, plan),
     ...checkHostsAreKnown(facts, plan),
     ...offlineHosts(facts, plan),
@@ -66,8 +68,8 @@ export function namedIn(together: readonly unknown[], cluster: Cluster, text: st
   return together.length === 1 ? text : `${clusterKey(cluster)}: ${text}`;
 }
 
-const blocks = (text: string, more: Partial<Finding> = {}): Finding => ({ level: 'blocks', text, ...more });
-const warns = (text: string): Finding => ({ level: 'warns', text });
+const blocks = (text: string, more: Partial<Finding> = {}): Finding => ({ level: 'blocker', text, ...more });
+const warns = (text: string): Finding => ({ level: 'warning', text });
 
 /** OCP then refuses every further move-out, since it moves only RUNNING, STOPPED and UNAVAILABLE clusters. */
 export const ABORTED = 'Somebody has aborted its move-out there, and OCP still lists it as MOVINGOUT.';
@@ -80,7 +82,7 @@ export function ownText(ocp: string): string {
 function state({ cluster, task }: OcpFacts): Finding[] {
   const { status, ocp } = cluster;
   if (isAtRest(cluster)) return [];
-  if (status === 'MOVINGOUT' && task?.state === 'given up')
+  if (status === 'MOVINGOUT' && task?.state === 'aborted')
     return [blocks(`${ABORTED} Ask OceanBase's support.`)];
   if (task?.state === 'failed')
     return [blocks(`Its task ${task.id} has failed there. End that first: OCP ${ocp}, Task Center.`)];
@@ -142,11 +144,11 @@ function sharedHosts(cluster: Cluster, { together, others = [] }: Plan): Finding
 }
 
 /** With a target, every host must be either deleted or retained, so the migration waits for an unknown one. */
-function checkHostsAreKnown(facts: OcpFacts, { to }: Plan): Finding[] {
+function checkHostsAreKnown(facts: OcpFacts, { target }: Plan): Finding[] {
   const { cluster, listings } = facts;
   const wait = (text: string) => blocks(text, { isUnread: true });
   if (cluster.hosts.length === 0) return [wait(`OCP ${cluster.ocp} reports no hosts for this cluster.`)];
-  if (to === undefined) return warnOfUnknownHosts(facts);
+  if (target === undefined) return warnOfUnknownHosts(facts);
   const unreadableOcps = cluster.hosts.flatMap((host) => {
     const disposition = classifyHost(host, facts);
     return disposition.kind === 'unknown' ? disposition.unreadableOcps : [];
@@ -156,7 +158,7 @@ function checkHostsAreKnown(facts: OcpFacts, { to }: Plan): Finding[] {
     if (ocp === cluster.ocp || listing === undefined || 'clusters' in listing)
       return wait(`OCP ${ocp} does not report which services run on the cluster's hosts.`);
     const text =
-      ocp === to
+      ocp === target
         ? listing.unreadable
         : `Moveout cannot check whether OCP ${ocp} uses the cluster's hosts. ${listing.unreadable} If OCP ${ocp} was decommissioned, remove it from OCP_NAMES.`;
     return { ...wait(text), unreadableOcp: ocp };
@@ -180,7 +182,7 @@ function warnOfUnknownHosts(facts: OcpFacts): Finding[] {
   ];
 }
 
-function offlineHosts(facts: OcpFacts, { to }: Plan): Finding[] {
+function offlineHosts(facts: OcpFacts, { target }: Plan): Finding[] {
   const {
     cluster: { ocp, hosts, status },
     hasMoveOutOptions,
@@ -192,7 +194,7 @@ function offlineHosts(facts: OcpFacts, { to }: Plan): Finding[] {
   const [are, them] = offline.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const cannotSkip = hasMoveOutOptions ? '' : `, or the task of OCP ${ocp} fails`;
   const deletable = hosts
-    .filter((host) => to !== undefined && isOffline(host) && classifyHost(host, facts).kind === 'delete')
+    .filter((host) => target !== undefined && isOffline(host) && classifyHost(host, facts).kind === 'delete')
     .map((host) => hostName(host, hosts));
   const deletion = `A host that is back online before the takeover is deleted from OCP ${ocp}'s inventory, and its server keeps running: ${enumerateNames(deletable)}.`;
   return [

@@ -8,21 +8,24 @@ import { type ActionKind, heldUp } from './which-buttons.ts';
 
 /** The OCP that may need new answers before it takes clusters over, and these clusters. Undefined if there is none. */
 export function askedFirst(kind: ActionKind, request: MoveRequest) {
-  if (kind === 'retry others') {
-    const held = heldUp(request).flatMap((at) => request.parts[at] ?? []);
-    const wrong = held.filter(({ notes }) => isWrongAnswer(notes.stop?.failure));
+  if (kind === 'retry-blocked') {
+    const held = heldUp(request).flatMap((at) => request.migrations[at] ?? []);
+    const wrong = held.filter(({ history }) => isWrongAnswer(history.stall?.failure));
     if (wrong.length === 0) return undefined;
-    return { side: 'new' as const, moves: wrong.flatMap(({ moves }) => moves) };
+    return { side: 'target' as const, clusterSpecs: wrong.flatMap(({ clusterSpecs }) => clusterSpecs) };
   }
   const part = movingPart(request);
-  if (part === undefined || !Object.values(part.knownPlaces).includes('neither')) return undefined;
-  const goals: Partial<Record<ActionKind, RequestPart['goal']>> = {
+  if (part === undefined || !Object.values(part.knownLocations).includes('none')) return undefined;
+  const goals: Partial<Record<ActionKind, RequestPart['destination']>> = {
     // Retry continues a failed task, which needs no passwords, and Take Over Anyway follows no rejection.
-    ...(part.call.is === 'task' || isStalledOnHosts(part) ? {} : { retry: part.goal }),
-    back: 'old',
-    on: part.approved,
+    ...(part.operation.kind === 'task' || isStalledOnHosts(part) ? {} : { retry: part.destination }),
+    'roll-back': 'source',
+    'roll-forward': part.approvedDestination,
   };
-  const side = goals[kind] ?? 'neither';
-  if (side === 'neither') return undefined;
-  return { side, moves: part.moves.filter((move) => part.knownPlaces[clusterKey(move)] !== side) };
+  const side = goals[kind] ?? 'none';
+  if (side === 'none') return undefined;
+  return {
+    side,
+    clusterSpecs: part.clusterSpecs.filter((move) => part.knownLocations[clusterKey(move)] !== side),
+  };
 }

@@ -24,7 +24,7 @@ interface Choice {
 }
 
 /** `since`: the approval, the end of the part before, or Resume. An answer up to `now` means now. */
-export function beginOf(choice: Choice, since: Date, now: Date): Date | 'stays' {
+export function beginOf(choice: Choice, since: Date, now: Date): Date | 'never' {
   const { start, calendar, approvedAt } = choice;
   const chosen = start.kind === 'at' ? new Date(start.at) : approvedAt;
   const end = new Date(approvedAt.getTime() + APPROVAL_LASTS_MS);
@@ -37,21 +37,21 @@ export function beginOf(choice: Choice, since: Date, now: Date): Date | 'stays' 
     if (to.getTime() - begin.getTime() <= needed) continue;
     const isMissed = now.getTime() - begin.getTime() > MAX_DELAY_MS || to.getTime() - now.getTime() <= needed;
     if (!isMissed) return begin;
-    return isNightly ? beginOf(choice, now, now) : 'stays';
+    return isNightly ? beginOf(choice, now, now) : 'never';
   }
-  return 'stays';
+  return 'never';
 }
 
 export function beginOfNext(
-  { terms, approvals, since }: Pick<MoveRequest, 'terms' | 'approvals' | 'since'>,
+  { spec, approvals, since }: Pick<MoveRequest, 'spec' | 'approvals' | 'since'>,
   now: Date,
   { calendar }: { readonly calendar: Calendar },
-): Date | 'stays' {
+): Date | 'never' {
   // After the clock was set back, stored times may lie in the future. They must not delay the part.
   const happened = (at: string) => new Date(Math.min(Date.parse(at), now.getTime()));
   const approvedAt = happened(approvals.at(-1)?.at ?? since);
   // An approval after the deadline starts no move.
-  const isLate = terms.start.kind === 'at' && approvedAt >= votingClosesAt(approvedAt, terms.start, 0);
-  const choice = { start: terms.start, calendar: { ...calendar, ...terms.hours }, approvedAt };
-  return isLate ? 'stays' : beginOf(choice, happened(since), now);
+  const isLate = spec.start.kind === 'at' && approvedAt >= votingClosesAt(approvedAt, spec.start, 0);
+  const choice = { start: spec.start, calendar: { ...calendar, ...spec.hours }, approvedAt };
+  return isLate ? 'never' : beginOf(choice, happened(since), now);
 }

@@ -12,75 +12,79 @@ export const ACTION_KINDS = [
   'approve',
   'reject',
   'retry',
-  'back',
-  'on',
+  'roll-back',
+  'roll-forward',
   /** OCP leaves out the steps that failed. */
   'skip',
   /** Those that could not begin are tried again. */
-  'retry others',
-  'continue',
+  'retry-blocked',
+  'resume',
   'pause',
   /** What has not left stays where it is. */
   'cancel',
-  'finish',
+  'hand-off',
 ] as const;
 export type ActionKind = (typeof ACTION_KINDS)[number];
 
 /** `places`: where the clusters of the part that is on its way were last seen. */
 export function offers(request: MoveRequest, places?: Places): readonly ActionKind[] {
-  const { parts, isApproved, isClosed, isPaused } = request;
+  const { migrations, isApproved, isClosed, isPaused } = request;
   const part = movingPart(request);
   const ways = part === undefined ? [] : waysOf(part, places);
   const isVote = !isApproved && !isClosed;
-  const isAnyWaiting = parts.some(isWaiting);
+  const isAnyWaiting = migrations.some(isWaiting);
   const can: Readonly<Record<ActionKind, boolean>> = {
     approve: isVote,
     reject: isVote,
     retry: ways.includes('retry'),
-    back: ways.includes('back') && !isHalfOut(part),
-    on: ways.includes('on'),
+    'roll-back': ways.includes('roll-back') && !isHalfOut(part),
+    'roll-forward': ways.includes('roll-forward'),
     skip: part !== undefined && skippable(part).length > 0,
-    'retry others': heldUp(request).length > 0,
-    continue: isAnyWaiting && isPaused && part === undefined,
+    'retry-blocked': heldUp(request).length > 0,
+    resume: isAnyWaiting && isPaused && part === undefined,
     pause: isAnyWaiting && !isPaused && !goesAlone(request) && part !== undefined,
     cancel: isAnyWaiting,
-    finish: part !== undefined,
+    'hand-off': part !== undefined,
   };
   return hasEnded(request) ? [] : ACTION_KINDS.filter((kind) => can[kind]);
 }
 
 /** What can be done about a part that has stopped. Finish by Hand is always there. */
 export function waysOf(part: Part, places: Places = {}): readonly Way[] {
-  const { call, halt, goal, clusters, knownPlaces } = part;
+  const { operation, stallReason, destination, clusters, knownLocations } = part;
   const seen = Object.entries(places).filter(([, place]) => place !== 'unknown');
-  const placesNow = { ...knownPlaces, ...Object.fromEntries(seen) };
+  const placesNow = { ...knownLocations, ...Object.fromEntries(seen) };
   const isAny = (place: Place) => clusters.some((cluster) => placesNow[cluster] === place);
-  if (halt === undefined || halt === 'in both' || isAny('both') || isAny('elsewhere')) return [];
-  const isLeaving = call.is !== 'none' && call.step.name === 'leave';
-  const isTaken = call.is !== 'none' && isTakenBefore(call.step, placesNow);
+  if (stallReason === undefined || stallReason === 'managed-twice' || isAny('both') || isAny('other'))
+    return [];
+  const isLeaving = operation.kind !== 'none' && operation.intent.kind === 'move-out';
+  const isTaken = operation.kind !== 'none' && isTakenBefore(operation.intent, placesNow);
   const can: Readonly<Record<Way, boolean>> = {
     // Not for one that left and is still listed: the list may be late.
-    retry: !isTaken && !(call.is === 'succeeded' && isLeaving),
+    retry: !isTaken && !(operation.kind === 'succeeded' && isLeaving),
     // Not if a cluster may have arrived in the new OCP: then both would have it.
-    back: goal !== 'old' && mayHaveLeft(part) && !isAny('new') && call.is !== 'succeeded',
+    'roll-back':
+      destination !== 'source' && mayHaveLeft(part) && !isAny('target') && operation.kind !== 'succeeded',
     // Also if the old OCP has stopped answering during the move-out: the person goes on without it.
-    on: (goal === 'old' && call.is !== 'succeeded') || (isLeaving && halt === 'silent'),
+    'roll-forward':
+      (destination === 'source' && operation.kind !== 'succeeded') ||
+      (isLeaving && stallReason === 'unreachable'),
   };
-  return (['retry', 'back', 'on'] as const).filter((way) => can[way]);
+  return (['retry', 'roll-back', 'roll-forward'] as const).filter((way) => can[way]);
 }
 
 /** There is no way back from a move-out that OCP cannot roll back. A take-over can be aborted instead. */
 function isHalfOut(part?: RequestPart): boolean {
-  const isFinal = part?.notes.stop?.task?.prohibitRollback === true;
-  return isFinal && part.call.is === 'task' && part.call.step.name === 'leave';
+  const isFinal = part?.history.stall?.task?.prohibitRollback === true;
+  return isFinal && part.operation.kind === 'task' && part.operation.intent.kind === 'move-out';
 }
 
 /** The parts that could not begin. The others go on without them. */
-export function heldUp({ parts }: Pick<MoveRequest, 'parts'>): readonly number[] {
-  return parts.flatMap((part, at) => (isWaiting(part) && part.halt !== undefined ? [at] : []));
+export function heldUp({ migrations }: Pick<MoveRequest, 'migrations'>): readonly number[] {
+  return migrations.flatMap((part, at) => (isWaiting(part) && part.stallReason !== undefined ? [at] : []));
 }
 
-export function skippable({ halt, notes }: RequestPart): readonly FailedSubtask[] {
-  const subtasks = halt === 'failed' ? (notes.stop?.task?.subtasks ?? []) : [];
+export function skippable({ stallReason, history }: RequestPart): readonly FailedSubtask[] {
+  const subtasks = stallReason === 'task-failed' ? (history.stall?.task?.subtasks ?? []) : [];
   return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
 }

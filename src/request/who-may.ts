@@ -11,7 +11,7 @@ export interface Roster {
 }
 
 /** Why somebody may not; `unknown` when Slack does not say who that is. */
-export type NotAllowed = 'no full member' | 'not in the channel' | 'not on the list' | 'unknown';
+export type NotAllowed = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | 'unknown';
 
 /** The state of a user's Slack account; `unknown` when Slack did not report it. */
 export type AccountStatus = 'active' | 'deactivated' | 'unknown';
@@ -37,19 +37,19 @@ export async function whyNotInRole(
   roster: Roster | undefined,
   membership: Membership,
 ): Promise<NotAllowed | undefined> {
-  if (role !== 'member' && !(await membership.isInChannel())) return 'not in the channel';
+  if (role !== 'member' && !(await membership.isInChannel())) return 'not-in-channel';
   if (role === 'viewer') return undefined;
-  if (!(await membership.isFullMember())) return 'no full member';
+  if (!(await membership.isFullMember())) return 'not-full-member';
   if (role === 'member' || roster === undefined || roster.people.includes(person)) return undefined;
   const inGroups = await Promise.all(roster.groups.map((id) => membership.isInGroup(id)));
-  return inGroups.includes(true) ? undefined : 'not on the list';
+  return inGroups.includes(true) ? undefined : 'not-on-allowlist';
 }
 
 /** Why somebody may not press this button of a request. */
 export function whyNot(requester: string, kind: ActionKind, person: Person) {
   const { id, isAdmin, notApprover, notRequester } = person;
   const isOwn = id === requester;
-  if (kind === 'approve' || kind === 'reject') return isOwn ? 'own request' : notApprover;
+  if (kind === 'approve' || kind === 'reject') return isOwn ? 'own-request' : notApprover;
   // Everybody who may request or approve counts as on call, so that no cluster stays blocked at night.
   return isOwn || isAdmin ? undefined : notApprover && notRequester;
 }

@@ -19,7 +19,7 @@ export async function advanceRequest(world: World, id: string): Promise<Date | u
     await recordApproved(world, request);
     await trackMissingClusters(world, request);
     let isUnsure = false;
-    for (const part of request.parts) isUnsure = (await checkNeeds(world, request, part)) || isUnsure;
+    for (const part of request.migrations) isUnsure = (await checkNeeds(world, request, part)) || isUnsure;
     const secondLook = isUnsure ? later(world, world.pace.surprise) : undefined;
     if (hasEnded(request)) return secondLook ?? archiveWhenDone(world, request);
     const due = dueOf(request, world.clock.now(), world.times.approvalTtlMs);
@@ -35,9 +35,9 @@ async function archiveWhenDone(world: World, request: MoveRequest): Promise<Date
   const { id, seq } = request;
   world.seen.delete(id);
   world.pastMoves.record(request);
-  const { postedSeq, isMorningOver } = await world.store.cursor(id);
+  const { postedSeq, areRemindersDone } = await world.store.cursor(id);
   if (postedSeq < seq) return later(world, world.pace.watch);
-  if (canHaveFollowUps(world, request) && !isMorningOver) return later(world, HOUR_MS);
+  if (canHaveFollowUps(world, request) && !areRemindersDone) return later(world, HOUR_MS);
   await world.store.archive(id);
   return undefined;
 }

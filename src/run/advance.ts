@@ -64,11 +64,12 @@ export async function advanceHeldUp(world: World, id: string): Promise<Date | un
 async function advance(world: World, id: string, at: number, isHeld = false): Promise<Date | undefined> {
   for (;;) {
     const stored = await world.store.read(id);
-    const part = stored?.request.parts[at];
-    if (stored === undefined || part === undefined || part.end !== undefined) return undefined;
+    const part = stored?.request.migrations[at];
+    if (stored === undefined || part === undefined || part.outcome !== undefined) return undefined;
     const { request } = stored;
     // A part that can continue is the work of advanceNext.
-    if (!isDriven(ignoringGapPause(request), at) || (isHeld && part.halt === undefined)) return undefined;
+    if (!isDriven(ignoringGapPause(request), at) || (isHeld && part.stallReason === undefined))
+      return undefined;
     const job: Job = { ...lookingAt(world, request, at, part), record: recorder(world, request, at) };
     const done = await step(job).catch((error: unknown) => afterError(job, error));
     const result = endIfTooLate(job, done);
@@ -80,22 +81,24 @@ async function advance(world: World, id: string, at: number, isHeld = false): Pr
 
 /** Records events of one part. Ignores changes to other parts. */
 function recorder(world: World, before: MoveRequest, at: number): Job['record'] {
-  let part = before.parts[at];
+  let part = before.migrations[at];
   return async (...events) => {
     const now = world.clock.now().toISOString();
     // Saved before the event: after a crash in between, Moveout repeats both.
     for (const event of events) await learnFrom(world, before, part, event);
-    const bodies = events.map((event): RequestEvent => ({ ...event, part: at, at: now, actor: 'moveout' }));
+    const bodies = events.map(
+      (event): RequestEvent => ({ ...event, migration: at, at: now, actor: 'moveout' }),
+    );
     for (let request = before; ; ) {
       const result = await world.store.append(request, bodies);
       if ('appended' in result) {
-        part = result.appended.request.parts[at];
-        world.seen.get(before.id, at).halt = part?.halt;
+        part = result.appended.request.migrations[at];
+        world.seen.get(before.id, at).stallReason = part?.stallReason;
         world.jobs.wake(request.id);
         return true;
       }
       request = result.conflict.request;
-      if (!isDeepStrictEqual(request.parts[at], part) || !isDriven(request, at)) return false;
+      if (!isDeepStrictEqual(request.migrations[at], part) || !isDriven(request, at)) return false;
     }
   };
 }
@@ -107,10 +110,10 @@ async function learnFrom(
   part: RequestPart | undefined,
   event: PartEvent,
 ) {
-  if (part === undefined || part.call.is === 'none') return;
+  if (part === undefined || part.operation.kind === 'none') return;
   const shown = shownBy(part, event);
   if (shown === undefined) return;
-  const id = ocpRecordId(ocpAt(world, request, part.call.step.ocp).name);
+  const id = ocpRecordId(ocpAt(world, request, part.operation.intent.ocp).name);
   await world.ocpRecords.change(id, (known) => learned(known, id, shown));
 }
 
@@ -119,18 +122,18 @@ async function step(job: Job): Promise<StepResult> {
   await followPart(world, request, part);
   const seen = await look(job);
   const subtask = nextSubtask(last.task);
-  const what = `${seen.task?.is} ${subtask?.id} ${subtask?.runTime}`;
+  const what = `${seen.task?.kind} ${subtask?.id} ${subtask?.runTime}`;
   // If an answer is missing, the time of the running step counts on.
   if (seen.task !== undefined)
-    last.running = seen.task.is === 'failed' ? undefined : sinceWhen(world, what, last.running);
+    last.running = seen.task.kind === 'failed' ? undefined : sinceWhen(world, what, last.running);
   // Keep only states at rest: during a move OCP's state says nothing about the database.
   const atRest = Object.entries(seen.records).filter(([, record]) => isAtRest(record));
   last.records = { ...last.records, ...Object.fromEntries(atRest) };
-  last.places = seen.places;
+  last.locations = seen.locations;
   last.unclear = seen.unclear ?? last.unclear;
-  last.areInOld = seen.areInOld;
+  last.areAllInSource = seen.areAllInSource;
   // If somebody has already moved a cluster by hand, the part does not wait for its start time.
-  const hasNoneMoved = Object.values(seen.places).every((place) => ['old', 'unknown'].includes(place));
+  const hasNoneMoved = Object.values(seen.locations).every((place) => ['source', 'unknown'].includes(place));
   // After a gap the request has just been paused, so look at it again.
   if (!mayHaveLeft(part) && (await pauseAfterGap(world))) return { again: world.clock.now() };
   const notYet = hasNoneMoved ? waitForStart(job) : undefined;
@@ -138,43 +141,44 @@ async function step(job: Job): Promise<StepResult> {
   const hosts = await observeHosts(job, seen);
   const next = nextStep(part, { ...seen, hosts });
   // While an OCP is silent the same row decides every few seconds.
-  if (next.do !== 'wait' && next.row !== last.row)
+  if (next.kind !== 'wait' && next.row !== last.row)
     world.explain?.({ request: request.id, clusters: part.clusters.join(', '), why: next.row });
   last.row = next.row;
-  switch (next.do) {
+  switch (next.kind) {
     case 'record':
       return withDetails(job, next.events, seen, hosts?.failure);
     case 'send':
       return (
-        waitToResend(job) ?? (next.step.name === 'leave' ? leave(job, next.step) : arrive(job, next.step))
+        waitToResend(job) ??
+        (next.intent.kind === 'move-out' ? leave(job, next.intent) : arrive(job, next.intent))
       );
-    case 'steer':
+    case 'recover-task':
       return waitToResend(job) ?? steerTask(job);
-    case 'delete hosts':
+    case 'delete-hosts':
       return requestHostDeletion(job, next.hosts);
-    case 'set backups':
-      return setBackups(job, Object.values(seen.places).includes('new') ? 'new' : 'old');
+    case 'recreate-backups':
+      return setBackups(job, Object.values(seen.locations).includes('target') ? 'target' : 'source');
     case 'wait':
-      if (hosts !== undefined && part.halt === undefined) return waitForHosts(job, hosts.failure);
+      if (hosts !== undefined && part.stallReason === undefined) return waitForHosts(job, hosts.failure);
       last.trouble = undefined;
-      if (await canBeginNow(job)) return { events: [{ type: 'went on' }] };
-      return { again: later(world, part.halt === undefined ? world.pace.follow : world.pace.watch) };
+      if (await canBeginNow(job)) return { events: [{ type: 'stall-cleared' }] };
+      return { again: later(world, part.stallReason === undefined ? world.pace.follow : world.pace.watch) };
   }
 }
 
 /** Waits for the start time, or ends a part that has missed it. Undefined when the part may begin, or has begun. */
 function waitForStart({ world, request, part, last }: Job): StepResult | undefined {
-  if (mayHaveLeft(part) || part.halt !== undefined) return undefined;
+  if (mayHaveLeft(part) || part.stallReason !== undefined) return undefined;
   if (request.isPaused) return { again: later(world, world.pace.watch) };
   const now = world.clock.now();
   const begin = beginOfNext(request, now, world.times);
-  if (begin === 'stays')
+  if (begin === 'never')
     return canStay(part, last)
-      ? { events: [{ type: 'ended', how: 'stays', reason: 'It could not begin in time.' }] }
+      ? { events: [{ type: 'ended', outcome: 'not-migrated', reason: 'It could not begin in time.' }] }
       : undefined;
   if (begin <= now) return undefined;
   const until = begin.toISOString();
-  return until === part.notes.waitsUntil ? { again: begin } : { events: [{ type: 'waits', until }] };
+  return until === part.history.scheduledFor ? { again: begin } : { events: [{ type: 'scheduled', until }] };
 }
 
 async function withDetails(
@@ -184,21 +188,21 @@ async function withDetails(
   inventoryFailure: Failure | undefined,
 ): Promise<StepResult> {
   const { world, part, request, last } = job;
-  const { call } = part;
+  const { operation } = part;
   const [event] = events;
-  if (event?.type === 'stopped') {
+  if (event?.type === 'stalled') {
     if (event.isInventoryUnreadable) return { events: [{ ...event, failure: inventoryFailure }] };
-    if (event.why === 'silent')
-      return retryThenStop(job, 'silent', { message: fault ?? '', ocp: unclear[0] });
+    if (event.reason === 'unreachable')
+      return retryThenStop(job, 'unreachable', { message: fault ?? '', ocp: unclear[0] });
     // These are about the OCP of the call. Another one may be silent, too.
-    if (REASONS[event.why].lasts) return retryThenStop(job, event.why);
+    if (REASONS[event.reason].lasts) return retryThenStop(job, event.reason);
     // `fault` names the third OCP that has it.
-    if (Object.values(event.places ?? {}).includes('elsewhere') && fault !== undefined)
+    if (Object.values(event.locations ?? {}).includes('other') && fault !== undefined)
       return { events: [{ ...event, failure: { message: fault } }] };
-    if (call.is === 'task' && last.task !== undefined)
-      return { events: [{ ...event, ...(await whyTaskFailed(job, last.task, call.step)) }] };
+    if (operation.kind === 'task' && last.task !== undefined)
+      return { events: [{ ...event, ...(await whyTaskFailed(job, last.task, operation.intent)) }] };
   }
-  if (event?.type === 'went on') return { events: [event, ...(await checkAfterSilence(job))] };
+  if (event?.type === 'stall-cleared') return { events: [event, ...(await checkAfterSilence(job))] };
   if (event?.type === 'ended') {
     // The part has ended, so people can now read what its clusters lack.
     await checkNeeds(world, request, { ...part, ...foldPart(part, event) });
@@ -211,12 +215,16 @@ async function withDetails(
 /** The OCPs answer again. Checks that they also answer all that the next step asks, and throws if not. */
 async function checkAfterSilence(job: Job): Promise<readonly PartEvent[]> {
   const { world, request, part } = job;
-  const { halt, call, goal, moves } = part;
-  if (halt !== 'silent' || call.is !== 'none') return [];
+  const { stallReason, operation, destination, clusterSpecs } = part;
+  if (stallReason !== 'unreachable' || operation.kind !== 'none') return [];
   const event = mayHaveLeft(part) ? undefined : await prepare(job);
-  const next = moves.at(-1);
-  if (mayHaveLeft(part) && goal !== 'neither' && next !== undefined)
-    await checkTakeOver(ocpAt(world, request, goal), next, await knownSecrets(world.vault, request.id));
+  const next = clusterSpecs.at(-1);
+  if (mayHaveLeft(part) && destination !== 'none' && next !== undefined)
+    await checkTakeOver(
+      ocpAt(world, request, destination),
+      next,
+      await knownSecrets(world.vault, request.id),
+    );
   // Drops other results: the rules are checked again when the part begins.
-  return event?.type === 'delivered' ? [event] : [];
+  return event?.type === 'credentials-delivered' ? [event] : [];
 }

@@ -21,16 +21,16 @@ export async function pauseAfterGap(world: World): Promise<boolean> {
 }
 
 /** A request that waits for approval needs no pause: people decide about it now. */
-function hasNotBegun({ isApproved, isPaused, parts }: MoveRequest): boolean {
-  return isApproved && !isPaused && parts.some(isWaiting);
+function hasNotBegun({ isApproved, isPaused, migrations }: MoveRequest): boolean {
+  return isApproved && !isPaused && migrations.some(isWaiting);
 }
 
-async function pause(world: World, request: MoveRequest, awaySince: string | undefined): Promise<void> {
+async function pause(world: World, request: MoveRequest, downSince: string | undefined): Promise<void> {
   if (!hasNotBegun(request)) return;
   const at = world.clock.now().toISOString();
-  const event: RequestEvent = { type: 'paused', awaySince, at, actor: 'moveout' };
+  const event: RequestEvent = { type: 'paused', downSince, at, actor: 'moveout' };
   const result = await world.store.append(request, [event]);
   // Somebody has changed the request since it was read.
-  if ('conflict' in result) return pause(world, result.conflict.request, awaySince);
+  if ('conflict' in result) return pause(world, result.conflict.request, downSince);
   world.jobs.wake(request.id);
 }

@@ -29,9 +29,10 @@ export async function act(
 ): Promise<Acted> {
   const [person, stored] = await Promise.all([personOf(world, personId), readClicked(world, id)]);
   const { request } = stored;
-  const { requestedAt, terms } = request;
-  const closes = votingClosesAt(new Date(requestedAt), terms.start, world.times.approvalTtlMs);
-  if (action.kind === 'approve' && world.clock.now() >= closes) return { refusal: 'not now', request };
+  const { requestedAt, spec } = request;
+  const closes = votingClosesAt(new Date(requestedAt), spec.start, world.times.approvalTtlMs);
+  if (action.kind === 'approve' && world.clock.now() >= closes)
+    return { refusal: 'action-unavailable', request };
   const decision = decide(request, action, person, await readNow(world, request, action.kind));
   if ('refusal' in decision) return { refusal: decision.refusal, request };
   const denial = decision.events.length > 0 ? await checkRequester(world, request, action.kind) : undefined;
@@ -46,11 +47,12 @@ export async function act(
     // Somebody else was first: decide again on what is true now.
     if ('conflict' in result) return act(world, id, personId, action, answers);
     for (const event of events)
-      if (event.type === 'decided') waiveClaims(world.seen.get(request.id, event.part), action.silent ?? []);
+      if (event.type === 'recovery-chosen')
+        waiveClaims(world.seen.get(request.id, event.migration), action.unreachableOcps ?? []);
     // So the thread says at once what the clusters need.
-    if (action.kind === 'finish')
+    if (action.kind === 'hand-off')
       // The decision is already stored, so an error here must not make the click look failed.
-      for (const part of result.appended.request.parts)
+      for (const part of result.appended.request.migrations)
         await checkNeeds(world, request, part).catch((error: unknown) =>
           world.internalErrors.report('follow-up check', error, { request: id }),
         );
@@ -68,8 +70,8 @@ export async function checkRequester(
   kind: ActionKind,
 ): Promise<Refusal | undefined> {
   if (kind !== 'approve') return undefined;
-  const status = await people.readAccountStatus(request.terms.requester);
-  return status === 'active' ? undefined : `requester ${status}`;
+  const status = await people.readAccountStatus(request.spec.requester);
+  return status === 'active' ? undefined : `requester-${status}`;
 }
 
 /** Throws if the request is missing, so that nobody takes a click for done. */
@@ -94,20 +96,20 @@ export async function personOf(
 const WAYS: Readonly<Partial<Record<ActionKind, Way>>> = {
   retry: 'retry',
   skip: 'retry',
-  back: 'back',
-  on: 'on',
+  'roll-back': 'roll-back',
+  'roll-forward': 'roll-forward',
 };
 
 /** Whether OCPs are asked before a person decides: one of them may have the cluster by now. */
-export function asksOcps({ parts }: MoveRequest, kind: ActionKind): boolean {
-  const [part, way] = [parts.find(isOnItsWay), WAYS[kind]];
+export function asksOcps({ migrations }: MoveRequest, kind: ActionKind): boolean {
+  const [part, way] = [migrations.find(isOnItsWay), WAYS[kind]];
   return part !== undefined && way !== undefined && mayAlsoHaveIt(part, way) !== undefined;
 }
 
 /** The OCPs that may have the cluster by now, and do not answer within ten seconds; names. */
 export async function silentBehind(world: World, request: MoveRequest, kind: ActionKind) {
   const now = asksOcps(request, kind) ? await readNow(world, request, kind) : new Map<number, Now>();
-  return [...now.values()].flatMap(({ silent = [] }) => silent);
+  return [...now.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
 }
 
 /** Reads what is stored with a decision: where the clusters are now, and which of them is the primary today. */
@@ -115,27 +117,28 @@ async function readNow(world: World, request: MoveRequest, kind: ActionKind) {
   const one = partOnItsWay(request);
   const way = WAYS[kind];
   const parts =
-    kind === 'retry others' ? heldUp(request) : way !== undefined && one !== undefined ? [one] : [];
+    kind === 'retry-blocked' ? heldUp(request) : way !== undefined && one !== undefined ? [one] : [];
   const read = async (at: number): Promise<readonly [number, Now]> => {
-    const part = request.parts[at];
-    if (part === undefined) return [at, { places: {}, clusters: [] }];
+    const part = request.migrations[at];
+    if (part === undefined) return [at, { locations: {}, clusters: [] }];
     const looking = lookingAt(world, request, at, part);
-    const { places, records, unclear = [], isUnsure = false } = await lookForPerson(looking);
+    const { locations, records, unclear = [], isUnconfirmed = false } = await lookForPerson(looking);
     looking.last.unclear = unclear;
     const [last = ''] = part.clusters.slice(-1);
     // If no OCP lists them, only the refusal `primary first` shows that the roles have changed.
     // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.
     const isStandby = (key: string) =>
       records[key]?.type === 'STANDBY' ||
-      (key === last && part.notes.stop?.failure?.kind === 'primary first');
+      (key === last && part.history.stall?.failure?.kind === 'primary-first');
     const rank = (key: string) => Number(!isStandby(key));
     const clusters = part.clusters.toSorted((a, b) => rank(a) - rank(b));
     const other = way && mayAlsoHaveIt(part, way);
-    const working = other === 'old' ? request.terms.to : request.terms.ocp;
-    const silent = other === undefined ? [] : unclear.filter((ocp) => ocp !== working);
-    const { call } = part;
-    const isCallUnread = call.is !== 'none' && silent.includes(ocpAt(world, request, call.step.ocp).name);
-    return [at, { places, clusters, isUnsure, silent, isCallUnread }];
+    const working = other === 'source' ? request.spec.target : request.spec.source;
+    const unreachableOcps = other === undefined ? [] : unclear.filter((ocp) => ocp !== working);
+    const { operation } = part;
+    const isOperationOcpUnreachable =
+      operation.kind !== 'none' && unreachableOcps.includes(ocpAt(world, request, operation.intent.ocp).name);
+    return [at, { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable }];
   };
   return new Map(await Promise.all(parts.map(read)));
 }

@@ -36,7 +36,7 @@ export interface CheckedCluster {
   /** When the OCPs said so; undefined where nobody has looked since the start. */
   readonly at?: Date | undefined;
   /** An OCP says something else by now, and a second look has to tell. */
-  readonly isUnsure?: boolean;
+  readonly isUnconfirmed?: boolean;
 }
 
 export function needsNow({
@@ -46,22 +46,24 @@ export function needsNow({
   const all = clusters.all();
   return all.map((kept) => {
     const { seen = seenBefore(kept), at, surprise } = checked.get(kept.id);
-    const neighbours = seen.neighbours?.filter((key) => !all.some((one) => isFollowing(one, key, kept.from)));
-    const needs = needsOf(kept, { ...seen, neighbours });
-    return { kept, needs, ocp: seen.ocps?.[0], at, isUnsure: surprise !== undefined };
+    const neighbors = seen.neighbors?.filter((key) => !all.some((one) => isFollowing(one, key, kept.source)));
+    const needs = needsOf(kept, { ...seen, neighbors });
+    return { kept, needs, ocp: seen.ocps?.[0], at, isUnconfirmed: surprise !== undefined };
   });
 }
 
 /** Whether this cluster has left the OCP, or a request moves it out. */
 function isFollowing(kept: KeptCluster, key: string, from: string): boolean {
-  return clusterKey(kept) === key && kept.from === from && (kept.isMoving || kept.places[from] === false);
+  return (
+    clusterKey(kept) === key && kept.source === from && (kept.isMigrating || kept.locations[from] === false)
+  );
 }
 
 /** What the record says while nobody has looked since the start. */
-function seenBefore({ places }: KeptCluster): SeenCluster {
-  const ocps = Object.keys(places).filter((name) => places[name]);
-  const isKnown = Object.keys(places).length > 0;
-  return { ocps: isKnown ? ocps : undefined, isSure: false };
+function seenBefore({ locations }: KeptCluster): SeenCluster {
+  const ocps = Object.keys(locations).filter((name) => locations[name]);
+  const isKnown = Object.keys(locations).length > 0;
+  return { ocps: isKnown ? ocps : undefined, isCertain: false };
 }
 
 /** If the OCPs do not answer, what was seen last stays, with its time. Throws only when the store fails. */
@@ -73,19 +75,19 @@ async function checkClusters(world: World, wanted = world.clusters.all()): Promi
       world.internalErrors.report('follow-up check', error),
     );
     if (found === undefined) return;
-    const { places, ...seen } = found;
+    const { locations, ...seen } = found;
     const last = world.checked.get(kept.id);
-    const isSurprise = Object.entries(places).some(([name, has]) => has !== (kept.places[name] ?? has));
-    const surprise = isSurprise ? sinceWhen(world, JSON.stringify(places), last.surprise) : undefined;
+    const isSurprise = Object.entries(locations).some(([name, has]) => has !== (kept.locations[name] ?? has));
+    const surprise = isSurprise ? sinceWhen(world, JSON.stringify(locations), last.surprise) : undefined;
     const isEmpty = listings.some(
-      (one) => kept.places[one.ocp] && 'clusters' in one && one.clusters.length === 0,
+      (one) => kept.locations[one.ocp] && 'clusters' in one && one.clusters.length === 0,
     );
     if (needsSecondLook(world, surprise, isEmpty)) {
       world.checked.setUnconfirmed(kept.id, surprise);
       return;
     }
     const apply = (known: KeptCluster) =>
-      applyObservation(known, { places, managedBy: seen.ocps }, world.clock.now());
+      applyObservation(known, { locations, managedBy: seen.ocps }, world.clock.now());
     if (!isDeepStrictEqual(apply(kept), kept))
       await world.clusters.change(kept.id, (known) => known && apply(known));
     world.checked.setConfirmed(kept.id, seen, world.clock.now());
@@ -103,12 +105,14 @@ export async function checkOpenNeeds(world: World): Promise<void> {
 
 /** Wakes each request, even an archived one, that has an unconfirmed observation. It observes again after a minute. */
 function scheduleSecondObservations(world: World): void {
-  for (const { kept, isUnsure } of needsNow(world)) if (isUnsure) world.jobs.wake(kept.request);
+  for (const { kept, isUnconfirmed } of needsNow(world)) if (isUnconfirmed) world.jobs.wake(kept.request);
 }
 
 /** Whether a request can have follow-ups: one of its clusters has left its source, or was handed off. */
 export function canHaveFollowUps({ clusters }: Pick<World, 'clusters'>, request: MoveRequest): boolean {
-  return request.parts.some(mayNeedSomething) || clusters.all().some((kept) => hasLeftDuring(request, kept));
+  return (
+    request.migrations.some(mayNeedSomething) || clusters.all().some((kept) => hasLeftDuring(request, kept))
+  );
 }
 
 /**
@@ -118,7 +122,7 @@ export function canHaveFollowUps({ clusters }: Pick<World, 'clusters'>, request:
  */
 export async function checkLocations(world: World, request: MoveRequest): Promise<'checked' | 'unconfirmed'> {
   await trackMissingClusters(world, request);
-  for (const part of request.parts) await followPart(world, request, part);
+  for (const part of request.migrations) await followPart(world, request, part);
   const tracked = world.clusters.all().filter((kept) => kept.request === request.id);
   await checkClusters(world, tracked);
   return tracked.some(({ id }) => world.checked.isUnconfirmed(id)) ? 'unconfirmed' : 'checked';
@@ -126,9 +130,9 @@ export async function checkLocations(world: World, request: MoveRequest): Promis
 
 /** Checks what the clusters of an ended part need. Safe to repeat; gives whether a second look is needed. */
 export async function checkNeeds(world: World, request: MoveRequest, part: RequestPart): Promise<boolean> {
-  if (part.end === undefined) return false;
+  if (part.outcome === undefined) return false;
   const isNew = await followPart(world, request, part);
-  const wanted = part.moves.flatMap((move) => recordOf(world, move) ?? []);
+  const wanted = part.clusterSpecs.flatMap((move) => recordOf(world, move) ?? []);
   const isUnsure = () => wanted.some(({ id }) => world.checked.isUnconfirmed(id));
   if (!isNew && !isUnsure()) return false;
   await checkClusters(world, wanted);
@@ -144,7 +148,7 @@ function listingOf(
   ocp: Ocp,
   wanted: readonly KeptCluster[],
 ): Promise<Listing> {
-  const isNeeded = wanted.some(({ places }) => places[ocp.name] !== false);
+  const isNeeded = wanted.some(({ locations }) => locations[ocp.name] !== false);
   return readListing(ocp, isNeeded ? pace.watch : pace.secondLook);
 }
 
@@ -153,30 +157,30 @@ async function findEverywhere(world: World, kept: KeptCluster, listings: readonl
   const found = await Promise.all(listings.map((listing) => findThere(world, kept, listing)));
   const there = found.filter(({ isThere }) => isThere === true);
   // One that is not in the settings any more may still have it.
-  const isAsked = (name: string) => !kept.places[name] || listings.some(({ ocp }) => ocp === name);
-  const isSure =
-    found.every(({ isThere }) => isThere !== undefined) && Object.keys(kept.places).every(isAsked);
-  if (there.length === 0 && !isSure) return undefined;
+  const isAsked = (name: string) => !kept.locations[name] || listings.some(({ ocp }) => ocp === name);
+  const isCertain =
+    found.every(({ isThere }) => isThere !== undefined) && Object.keys(kept.locations).every(isAsked);
+  if (there.length === 0 && !isCertain) return undefined;
   const known = found.flatMap(({ ocp, isThere }) =>
     isThere === undefined ? [] : [[ocp.name, isThere] as const],
   );
-  const places = { ...kept.places, ...Object.fromEntries(known) };
+  const locations = { ...kept.locations, ...Object.fromEntries(known) };
   const ocps = there.map(({ ocp }) => ocp.name);
   const [only, ...others] = there;
-  if (only?.record === undefined || others.length > 0) return { places, ocps, isSure };
+  if (only?.record === undefined || others.length > 0) return { locations, ocps, isCertain };
   const { ocp, record } = only;
   const isBusy = !isAtRest(record);
   const backups = seenBackups(kept, await ocp.readBackups(record.id, true));
-  const neighbours = ocp.name === kept.from ? [] : neighboursOf(kept, listings);
-  return { places, ocps, isSure, isBusy, neighbours, backups };
+  const neighbors = ocp.name === kept.source ? [] : neighboursOf(kept, listings);
+  return { locations, ocps, isCertain, isBusy, neighbors, backups };
 }
 
 function neighboursOf(
-  { from, addresses, ...kept }: KeptCluster,
+  { source, addresses, ...kept }: KeptCluster,
   listings: readonly Listing[],
 ): readonly string[] {
   const isNear = (one: ClusterSummary) =>
-    one.ocp === from && one.addresses.some((address) => addresses.includes(address));
+    one.ocp === source && one.addresses.some((address) => addresses.includes(address));
   return listedClusters(listings)
     .filter(isNear)
     .map(clusterKey)
@@ -187,7 +191,7 @@ function neighboursOf(
 async function findThere(world: World, kept: KeptCluster, listing: Listing) {
   const ocp = ocpNamed(world, listing.ocp);
   const seen = 'clusters' in listing ? await seenIn(ocp, listing.clusters, kept) : undefined;
-  const unread = { record: undefined, isThere: kept.places[ocp.name] === false ? false : undefined };
+  const unread = { record: undefined, isThere: kept.locations[ocp.name] === false ? false : undefined };
   return { ocp, ...(seen ?? unread) };
 }
 

@@ -11,8 +11,8 @@ import type { Looking } from './world.ts';
 /** Updates the claims from one read, and marks the result as unknown while its OCP may still manage the cluster. */
 export function applyClaims({ part, last }: Looking, found: Found): Found {
   const { ocp, key, side, isThere, isUnverified, hasNoClusters } = found;
-  const place = part.knownPlaces[key];
-  if (part.call.is !== 'none' || side === part.goal || (place !== 'neither' && place !== 'elsewhere'))
+  const place = part.knownLocations[key];
+  if (part.operation.kind !== 'none' || side === part.destination || (place !== 'none' && place !== 'other'))
     return found;
 
   last.claims ??= new Set();

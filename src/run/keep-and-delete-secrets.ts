@@ -65,14 +65,14 @@ export function mergeSecrets(known: Secrets, newer: Secrets): Secrets {
 
 /** Deletes the secrets that a request no longer needs. Safe to repeat. */
 export async function forgetSecrets(vault: Vault, request: MoveRequest): Promise<void> {
-  const { id, parts, terms } = request;
+  const { id, migrations, spec } = request;
   if (hasEnded(request)) return vault.forget(id);
-  const open = parts.filter(({ end }) => end === undefined);
-  const isAnyToDeliver = open.some(({ clusters, notes }) =>
-    clusters.some((one) => !notes.delivered.includes(one)),
+  const open = migrations.filter(({ outcome }) => outcome === undefined);
+  const isAnyToDeliver = open.some(({ clusters, history }) =>
+    clusters.some((one) => !history.delivered.includes(one)),
   );
-  const arriving = parts.filter(needsPasswords).flatMap(({ clusters }) => clusters);
-  const isAnyArriving = terms.to !== undefined || open.some(({ goal }) => goal === 'old');
+  const arriving = migrations.filter(needsPasswords).flatMap(({ clusters }) => clusters);
+  const isAnyArriving = spec.target !== undefined || open.some(({ destination }) => destination === 'source');
   await change(vault, id, ({ key, passwords, proxyro, hosts }) => ({
     key: isAnyToDeliver ? key : undefined,
     passwords: only(arriving, passwords),

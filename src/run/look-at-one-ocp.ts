@@ -37,8 +37,8 @@ export interface Found {
 /** The old or the new OCP. `limitMs`: how long it may take if it must answer. */
 export async function lookAt(job: Looking, side: Side, limitMs: number): Promise<readonly Found[]> {
   const { world, request, part } = job;
-  const { ocp: old, to } = request.terms;
-  const name = side === 'old' ? old : to;
+  const { source: old, target } = request.spec;
+  const name = side === 'source' ? old : target;
   if (name === undefined) return part.clusters.map((key) => ({ ocp: '', side, key, isThere: false }));
   let clusters: readonly ClusterSummary[] = [];
   try {
@@ -46,13 +46,13 @@ export async function lookAt(job: Looking, side: Side, limitMs: number): Promise
     const milliseconds = isNeeded(part, side) ? limitMs : patienceWith(job, ocp.name);
     clusters = await withOcpTimeout(name, ocp.listClusters(), milliseconds);
     return await Promise.all(
-      part.moves.map(async (move) => {
+      part.clusterSpecs.map(async (move) => {
         const key = clusterKey(move);
         // Only the new OCP needs the id: the old one still lists the servers that the request names.
-        const id = side === 'new' ? part.notes.ids[key]?.new : undefined;
+        const id = side === 'target' ? part.history.ids[key]?.target : undefined;
         const record = await findIn(ocp, clusters, move, id);
         const hasNoClusters = clusters.length === 0;
-        const isEmpty = hasNoClusters && part.knownPlaces[key] === side;
+        const isEmpty = hasNoClusters && part.knownLocations[key] === side;
         const seen =
           record === undefined
             ? await withoutRecord(job, side, ocp, { key, isEmpty })
@@ -63,7 +63,7 @@ export async function lookAt(job: Looking, side: Side, limitMs: number): Promise
   } catch (error) {
     const { message: fault } = failureOf(error);
     const unknown = { ocp: name, side, isThere: undefined, fault, isSilent: true } as const;
-    return part.moves.map((move) => ({
+    return part.clusterSpecs.map((move) => ({
       ...unknown,
       key: clusterKey(move),
       isUnverified: mayList(clusters, move),
@@ -85,7 +85,8 @@ async function withoutRecord(
   { key, isEmpty }: { readonly key: string; readonly isEmpty: boolean },
 ): Promise<Seen> {
   // Only a successful move-out explains an empty list. Otherwise the OCP may be starting, or hiding everything.
-  const isUnexplained = isEmpty && !(part.call.is === 'succeeded' && part.call.step.cluster === key);
+  const isUnexplained =
+    isEmpty && !(part.operation.kind === 'succeeded' && part.operation.intent.cluster === key);
   if (!isUnexplained && !isDue(part, key, side)) return { isThere: false };
   const { hosts } = await ocp.leftovers();
   if (isUnexplained && hosts.length === 0)
@@ -99,31 +100,34 @@ async function withoutRecord(
 async function withRecord({ part }: Looking, side: Side, ocp: Ocp, record: ClusterSummary): Promise<Seen> {
   const { id, status } = record;
   const key = clusterKey(record);
-  const isKnownThere = part.knownPlaces[key] === side;
+  const isKnownThere = part.knownLocations[key] === side;
   if (THERE.includes(status)) {
     // After our own call the list is enough.
-    const isOurs = isKnownThere || (part.call.is !== 'none' && part.call.step.ocp === side);
+    const isOurs = isKnownThere || (part.operation.kind !== 'none' && part.operation.intent.ocp === side);
     if (isOurs || (await reachesHost(ocp, record))) return { isThere: true };
     const fault = `OCP ${ocp.name} lists ${key}, and reaches none of its hosts.`;
     return { isThere: undefined, isSilent: true, fault };
   }
-  const name = MOVING[status];
-  const task = name && (await taskOn(ocp, record));
-  if (name === undefined || task === undefined)
+  const kind = MOVING[status];
+  const task = kind && (await taskOn(ocp, record));
+  if (kind === undefined || task === undefined)
     return {
       isThere: undefined,
       fault: `OCP ${ocp.name} lists ${key} as ${status}, and shows no task for it.`,
     };
   // An aborted take-over leaves only a record. After an aborted move-out the cluster is still there.
-  if (task.state === 'given up') return { isThere: name === 'leave' };
-  const is = task.state === 'failed' ? 'failed' : task.isUndo ? 'undoing' : 'running';
+  if (task.state === 'aborted') return { isThere: kind === 'move-out' };
+  const is = task.state === 'failed' ? 'failed' : task.isRollback ? 'rolling-back' : 'running';
   return {
     isThere: isKnownThere,
-    task: { id: task.id, clusterId: id, step: { name, cluster: key, ocp: side }, is },
+    task: { id: task.id, clusterId: id, intent: { kind, cluster: key, ocp: side }, kind: is },
   };
 }
 
-const MOVING: Readonly<Record<string, 'leave' | 'arrive'>> = { MOVINGOUT: 'leave', TAKINGOVER: 'arrive' };
+const MOVING: Readonly<Record<string, 'move-out' | 'takeover'>> = {
+  MOVINGOUT: 'move-out',
+  TAKINGOVER: 'takeover',
+};
 
 /** Whether somebody has taken one of these over in an OCP of ours that is no part of the request. */
 export async function lookElsewhere(

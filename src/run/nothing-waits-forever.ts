@@ -20,20 +20,25 @@ function noteTrouble(job: Job, key: string, what: string, isOurs?: boolean): Dat
 }
 
 /** `fault`: why something is not known. */
-export function retryThenStop(job: Job, why: Why, fault: Failure = { message: '' }): StepResult {
+export function retryThenStop(job: Job, reason: Why, fault: Failure = { message: '' }): StepResult {
   const { world, request, part } = job;
   const { pace } = world;
   // Without a call only the new OCP can be the one whose list does not agree.
-  const side = part.call.is !== 'none' ? part.call.step.ocp : why === 'not listed' ? 'new' : 'old';
-  const { terms } = request;
-  const { ocp = side === 'old' ? terms.ocp : (terms.to ?? terms.ocp), origin } = fault;
-  const message = REASONS[why].says({ ocp: `OCP ${ocp}`, host: '', why: fault.message });
-  const since = noteTrouble(job, `${why} ${origin ?? ocp}`, message);
+  const side =
+    part.operation.kind !== 'none'
+      ? part.operation.intent.ocp
+      : reason === 'listing-mismatch'
+        ? 'target'
+        : 'source';
+  const { spec } = request;
+  const { ocp = side === 'source' ? spec.source : (spec.target ?? spec.source), origin } = fault;
+  const message = REASONS[reason].says({ ocp: `OCP ${ocp}`, host: '', why: fault.message });
+  const since = noteTrouble(job, `${reason} ${origin ?? ocp}`, message);
   // Nobody watches a cluster that is in no OCP, so Moveout reports it sooner.
   const limit = isBetween(part) ? pace.between : pace.patience;
-  if (isOver(world, since, limit) && part.halt !== why)
-    return { events: [{ type: 'stopped', why, failure: { message, ocp, ...(origin && { origin }) } }] };
-  return { again: later(world, part.halt === undefined ? pace.secondLook : pace.watch) };
+  if (isOver(world, since, limit) && part.stallReason !== reason)
+    return { events: [{ type: 'stalled', reason, failure: { message, ocp, ...(origin && { origin }) } }] };
+  return { again: later(world, part.stallReason === undefined ? pace.secondLook : pace.watch) };
 }
 
 const MAX_RESEND_DELAY_MS = 60_000;
@@ -48,13 +53,13 @@ export function noteUnsent({ world, last }: Job, { failure, nextTryMs = 0 }: Ocp
 export function waitToResend(job: Job): StepResult | undefined {
   const { unsent } = job.last;
   if (unsent === undefined || isOver(job.world, unsent.at, unsent.delayMs)) return undefined;
-  return retryThenStop(job, 'silent', unsent.failure);
+  return retryThenStop(job, 'unreachable', unsent.failure);
 }
 
 /** Schedules the next read of the source's hosts. If the last one failed, the card says so until the migration stalls. */
 export function waitForHosts(job: Job, failure: Failure | undefined): StepResult {
   if (failure === undefined) job.last.trouble = undefined;
-  else noteTrouble(job, `hosts ${job.request.terms.ocp}`, failure.message);
+  else noteTrouble(job, `hosts ${job.request.spec.source}`, failure.message);
   return { again: later(job.world, job.world.pace.secondLook) };
 }
 
@@ -73,5 +78,5 @@ export function afterError(job: Job, error: unknown): StepResult {
   if (isStorageError(error)) return noteStoreFault(job, error);
   const failure = failureOf(error);
   job.world.internalErrors.report('step', error, { request: job.request.id });
-  return retryThenStop(job, 'silent', failure);
+  return retryThenStop(job, 'unreachable', failure);
 }

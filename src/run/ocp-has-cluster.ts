@@ -61,7 +61,7 @@ export const THERE = [
 async function hasCluster(ocp: Ocp, record?: ClusterSummary): Promise<boolean | undefined> {
   if (record === undefined) return false;
   if (record.status === 'TAKINGOVER')
-    return (await taskOn(ocp, record))?.state === 'given up' ? false : undefined;
+    return (await taskOn(ocp, record))?.state === 'aborted' ? false : undefined;
   return ([...THERE, 'MOVINGOUT'].includes(record.status) && (await reachesHost(ocp, record))) || undefined;
 }
 
@@ -96,7 +96,7 @@ function createNoHostsError({ name }: Ocp, record: ClusterSummary): OcpFault {
 export async function taskOn(ocp: Ocp, { id }: ClusterSummary): Promise<Task | undefined> {
   const tasks = await tasksOn(ocp, id);
   const newest = (...states: readonly Task['state'][]) => tasks.find(({ state }) => states.includes(state));
-  return newest('running') ?? newest('failed', 'given up');
+  return newest('running') ?? newest('failed', 'aborted');
 }
 
 /** Newest first; none where our user may not see them. */

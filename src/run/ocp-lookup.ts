@@ -24,6 +24,6 @@ export function ocpNamed({ ocps }: OcpClients, name: string): Ocp {
  *
  * @throws {OcpNotConfiguredError} If the OCP has been removed from the settings.
  */
-export function ocpAt(world: OcpClients, { terms }: Pick<MoveRequest, 'terms'>, side: Side): Ocp {
-  return ocpNamed(world, side === 'old' ? terms.ocp : (terms.to ?? ''));
+export function ocpAt(world: OcpClients, { spec }: Pick<MoveRequest, 'spec'>, side: Side): Ocp {
+  return ocpNamed(world, side === 'source' ? spec.source : (spec.target ?? ''));
 }

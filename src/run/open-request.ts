@@ -6,16 +6,16 @@ import type { World } from './world.ts';
 
 export interface Asked {
   readonly viewId: string;
-  readonly terms: Terms;
+  readonly spec: Terms;
   readonly secrets: Secrets;
 }
 
 /** Seals the key and opens the request; `busy` is the one that is open for that cluster. Throws when the store refuses; then nothing is kept. */
-export async function openRequest(world: World, { viewId, terms, secrets }: Asked) {
+export async function openRequest(world: World, { viewId, spec, secrets }: Asked) {
   const id = idOf(viewId);
   await addSecrets(world.vault, id, secrets);
   const at = world.clock.now().toISOString();
-  const event: RequestEvent = { type: 'requested', at, actor: terms.requester, terms };
+  const event: RequestEvent = { type: 'requested', at, actor: spec.requester, spec };
   // The error is rethrown below, unless the request was stored after all.
   const result = await world.store.open(id, event).catch((fault: unknown) => ({ fault }));
   // Also when nobody knows yet whether it was stored.

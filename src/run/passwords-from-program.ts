@@ -10,7 +10,7 @@ import type { World } from './world.ts';
 /** The secrets with passwords that were just read; those of proxyro only of clusters that are `proxied`. `missing`: why there is none, by cluster. */
 export async function withReadPasswords(
   readPassword: ReadPassword,
-  { ocp, proxied = [] }: Pick<Terms, 'ocp' | 'proxied'>,
+  { source, proxied = [] }: Pick<Terms, 'source' | 'proxied'>,
   moves: readonly Move[],
   secrets: Secrets,
 ) {
@@ -20,8 +20,8 @@ export async function withReadPasswords(
   const read = async (move: Move) => {
     const key = clusterKey(move);
     try {
-      passwords[key] = await readPassword(ocp, move, 'root@sys');
-      if (proxied.includes(key)) proxyro[key] = await readPassword(ocp, move, 'proxyro@sys');
+      passwords[key] = await readPassword(source, move, 'root@sys');
+      if (proxied.includes(key)) proxyro[key] = await readPassword(source, move, 'proxyro@sys');
     } catch (error) {
       if (!(error instanceof Blocked)) throw error;
       missing[key] = { cannot: { message: error.message } };

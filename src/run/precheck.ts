@@ -37,7 +37,7 @@ export async function whyNoTakeOvers(ocp: Ocp): Promise<string | undefined> {
   });
   if (!(fault instanceof OcpFault)) return undefined;
   const { kind, message } = fault.failure;
-  return kind === 'no permission' ? message : undefined;
+  return kind === 'permission-denied' ? message : undefined;
 }
 
 /** When a precheck runs, which decides the objections that may be waived. */
@@ -87,7 +87,7 @@ function isConclusive({ certainty }: Failure, { cluster }: TakeOverCheck): boole
 }
 
 async function explainRejection(ocp: Ocp, move: Move, failure: Failure): Promise<Cannot> {
-  if (failure.kind === 'record exists') return { cannot: await aboutRecord(ocp, move, failure) };
+  if (failure.kind === 'record-exists') return { cannot: await aboutRecord(ocp, move, failure) };
   const advice = move.status === 'STOPPED' ? ' It is stopped: start it first.' : '';
   const message = `OCP ${ocp.name} cannot take it over: ${failure.message}${advice}`;
   return { cannot: { ...failure, message, ocp: ocp.name } };
@@ -95,7 +95,7 @@ async function explainRejection(ocp: Ocp, move: Move, failure: Failure): Promise
 
 /** If an old record stands in the way, adds to the failure which one it is and what to do. */
 export async function aboutRecord(ocp: Ocp, move: Move, failure: Failure): Promise<Failure> {
-  if (failure.kind !== 'record exists') return failure;
+  if (failure.kind !== 'record-exists') return failure;
   const record = (await ocp.listClusters()).find(
     // The record may have lost its cluster id: then it has 0.
     ({ name, obClusterId, status }) =>
@@ -139,7 +139,7 @@ function newHostsFor(
   const [sshPort = 22, ...others] = new Set(unknown.map((host) => host.sshPort));
   const names = unknownHosts.join(', ');
   if (credentialId === undefined)
-    return { message: `it needs an SSH credential for ${names}.`, kind: 'wrong credential' };
+    return { message: `it needs an SSH credential for ${names}.`, kind: 'wrong-ssh-credential' };
   if (typeId === undefined)
     return { message: `it has no host type for ${names}. Make one there: Hosts, Host Types.` };
   if (others.length > 0)
@@ -160,16 +160,16 @@ function whyNotTaken(
   const [first = { message: 'it does not say why.' }] = reasons;
   if (reasons.length === 0 && objections.length > 0) return undefined;
   const words = reasons.map(({ message }) => message);
-  const advice = reasons.some(({ kind }) => kind === 'other place') ? [OTHER_PLACE] : [];
+  const advice = reasons.some(({ kind }) => kind === 'idc-mismatch') ? [OTHER_PLACE] : [];
   return { ...first, message: [...words, ...advice].join(' ') || first.message };
 }
 
 /** Whether the next steps resolve this objection. Once the cluster has moved out, a guess is not enough. */
 function isWaived({ kind, certainty }: Failure, move: Move, stage: PrecheckStage): boolean {
   if (stage.kind === 'before-takeover') return false;
-  if (stage.kind === 'before-abort') return kind === 'still managed' && certainty === 'definite';
+  if (stage.kind === 'before-abort') return kind === 'still-managed' && certainty === 'definite';
   const followsPrimary = move.type === 'STANDBY' && stage.clusterCount > 1;
-  return kind === 'still managed' || (kind === 'primary first' && followsPrimary);
+  return kind === 'still-managed' || (kind === 'primary-first' && followsPrimary);
 }
 
 const OTHER_PLACE =
@@ -178,9 +178,9 @@ const OTHER_PLACE =
 function whatIsMissing({ passwords, proxyro }: Secrets, key: string, isProxied: boolean): Cannot | undefined {
   const again = (user: string) => `The password of ${user} is needed again.`;
   if (passwords?.[key] === undefined)
-    return { cannot: { message: again('root@sys'), kind: 'wrong password' } };
+    return { cannot: { message: again('root@sys'), kind: 'wrong-password' } };
   if (isProxied && proxyro?.[key] === undefined)
-    return { cannot: { message: again('proxyro@sys'), kind: 'wrong proxyro password' } };
+    return { cannot: { message: again('proxyro@sys'), kind: 'wrong-proxyro-password' } };
   return undefined;
 }
 
@@ -192,9 +192,9 @@ export async function checkWithSealed(
   stage?: PrecheckStage,
 ): Promise<TakeOverOrder | Cannot> {
   const key = clusterKey(move);
-  const { terms } = request;
+  const { spec } = request;
   const known = await knownSecrets(world.vault, request.id);
-  const missing = whatIsMissing(known, key, terms.proxied?.includes(key) === true);
+  const missing = whatIsMissing(known, key, spec.proxied?.includes(key) === true);
   const check = async (secrets: Secrets) => {
     const result = await checkTakeOver(ocp, move, secrets, stage);
     const sent = { cluster: key, ocp: ocp.name, secrets };
@@ -204,10 +204,10 @@ export async function checkWithSealed(
   const order = missing ?? (await check(known));
   // Run the password program only if the sealed password is missing or refused. It cannot mend an SSH credential.
   const isWrong =
-    'cannot' in order && isWrongAnswer(order.cannot) && order.cannot.kind !== 'wrong credential';
+    'cannot' in order && isWrongAnswer(order.cannot) && order.cannot.kind !== 'wrong-ssh-credential';
   if (!isWrong || world.readPassword === undefined) return order;
 
-  const read = await withReadPasswords(world.readPassword, terms, [move], {});
+  const read = await withReadPasswords(world.readPassword, spec, [move], {});
   const unread = read.missing[key];
   if (unread !== undefined) return missing ? { cannot: { ...missing.cannot, ...unread.cannot } } : order;
 

@@ -24,7 +24,7 @@ export async function readFacts(world: World, ocp: Ocp, clusterId: number) {
     cluster,
     task,
     hasMoveOutOptions,
-    isOcpsOwn: isOcpsOwn(world.clusters.all(), cluster),
+    isMetadataCluster: isOcpsOwn(world.clusters.all(), cluster),
     listings,
     unreadBackups,
     followers,

@@ -9,27 +9,27 @@ import { isOver } from './time.ts';
 import type { Looking } from './world.ts';
 
 /** The task of our call; undefined while nobody can say how it stands. Throws when the OCP does not answer. */
-export async function readCallTask(job: Looking, step: Step, id: number): Promise<SeenTask | undefined> {
+export async function readCallTask(job: Looking, intent: Step, id: number): Promise<SeenTask | undefined> {
   const { world, last } = job;
-  const task = await readTask(job, { step, id });
+  const task = await readTask(job, { intent, id });
   if (task === undefined) return undefined;
   last.task = task;
-  const is = task.state === 'given up' ? 'undone' : task.state;
+  const is = task.state === 'aborted' ? 'rolled-back' : task.state;
   if (is === 'unknown') return undefined;
   // OCP was asked to go on with it a moment ago, and may not show that yet.
   if (is === 'failed' && last.steeredAt && !isOver(world, last.steeredAt, world.pace.steered))
-    return { id, step, is: 'running' };
-  return { id, step, is: is === 'running' && task.isUndo ? 'undoing' : is };
+    return { id, intent, kind: 'running' };
+  return { id, intent, kind: is === 'running' && task.isRollback ? 'rolling-back' : is };
 }
 
 export async function readTask(
   { world, request, part }: Pick<Looking, 'world' | 'request' | 'part'>,
-  { step, id }: { readonly step: Step; readonly id: number },
+  { intent, id }: { readonly intent: Step; readonly id: number },
 ): Promise<Task | undefined> {
-  const move = moveIn(part, step.cluster);
-  const task = await ocpAt(world, request, step.ocp).readTask(id);
+  const move = moveIn(part, intent.cluster);
+  const task = await ocpAt(world, request, intent.ocp).readTask(id);
   // OCP reuses task ids after a reinstall.
-  const ours = part.notes.ids[step.cluster]?.[step.ocp];
+  const ours = part.history.ids[intent.cluster]?.[intent.ocp];
   if (task === undefined || (ours !== undefined && !isTaskOf(task, ours))) return undefined;
   return { ...task, subtasks: task.subtasks.map((subtask) => withHostName(subtask, move)) };
 }

@@ -50,14 +50,14 @@ export async function recordCluster(world: World, request: MoveRequest, ocp: Ocp
   const before = recordOf(world, move);
   const id = before?.id ?? recordIdOf([clusterKey(move), ...addresses]);
   const strategies = await readStrategies(world.vault, ocp, listed.id, id);
-  const now = { id, name, obClusterId, addresses, strategies, request: request.id, from: ocp.name };
-  const places = { [ocp.name]: true };
+  const now = { id, name, obClusterId, addresses, strategies, request: request.id, source: ocp.name };
+  const locations = { [ocp.name]: true };
   await world.clusters.change(id, (known) => {
     const {
-      hasAll: _,
-      byHand: _by,
+      isResolved: _,
+      handoff: _by,
       ...kept
-    } = recordBeforeLeaving(known, { ...now, isMoving: true, places });
+    } = recordBeforeLeaving(known, { ...now, isMigrating: true, locations });
     return kept;
   });
   // The card of the earlier request no longer shows this cluster's needs.
@@ -66,14 +66,14 @@ export async function recordCluster(world: World, request: MoveRequest, ocp: Ocp
 
 /** Records clusters at the approval already: if somebody moves one by hand before its turn, its backup strategies are lost. */
 export async function recordApproved(world: World, request: MoveRequest): Promise<void> {
-  const waiting = request.isApproved ? request.parts.filter(isWaiting) : [];
-  for (const move of waiting.flatMap(({ moves }) => moves)) {
+  const waiting = request.isApproved ? request.migrations.filter(isWaiting) : [];
+  for (const move of waiting.flatMap(({ clusterSpecs }) => clusterSpecs)) {
     const known = recordOf(world, move);
     // An earlier request keeps the record only while its follow-ups may be open.
-    const isReleased = known?.hasAll || (known?.request !== request.id && known?.leftAt === undefined);
+    const isReleased = known?.isResolved || (known?.request !== request.id && known?.leftAt === undefined);
     if (!isReleased) continue;
     try {
-      await recordCluster(world, request, ocpNamed(world, request.terms.ocp), move);
+      await recordCluster(world, request, ocpNamed(world, request.spec.source), move);
     } catch (error) {
       if (error instanceof StoreFault) throw error;
       world.internalErrors.report('cluster tracking', error, { request: request.id });
@@ -88,11 +88,11 @@ export async function recordApproved(world: World, request: MoveRequest): Promis
  * Their backup strategies were never read, so they are recorded as unknown.
  */
 export async function trackMissingClusters(world: World, request: MoveRequest): Promise<void> {
-  const untracked = request.parts
-    .filter(({ end }) => end === 'stays')
-    .flatMap(({ moves }) => moves)
+  const untracked = request.migrations
+    .filter(({ outcome }) => outcome === 'not-migrated')
+    .flatMap(({ clusterSpecs }) => clusterSpecs)
     .filter((move) => recordOf(world, move) === undefined);
-  const source = world.ocps.find(({ name }) => name === request.terms.ocp);
+  const source = world.ocps.find(({ name }) => name === request.spec.source);
   if (!request.isClosed || untracked.length === 0 || source === undefined) return;
   const listing = await readListing(source, world.pace.answer);
   if (!('clusters' in listing)) return;
@@ -101,10 +101,13 @@ export async function trackMissingClusters(world: World, request: MoveRequest): 
     const { name, obClusterId } = move;
     const addresses = addressesOf(move);
     const id = recordIdOf([clusterKey(move), ...addresses]);
-    const identity = { id, name, obClusterId, addresses, request: request.id, from: source.name };
+    const identity = { id, name, obClusterId, addresses, request: request.id, source: source.name };
     const strategies = [{ tenant: encodeBackupScope({ kind: 'cluster' }) }];
-    const places = { [source.name]: true };
-    await world.clusters.change(id, (known) => known ?? { ...identity, strategies, places, isMoving: true });
+    const locations = { [source.name]: true };
+    await world.clusters.change(
+      id,
+      (known) => known ?? { ...identity, strategies, locations, isMigrating: true },
+    );
   }
 }
 
@@ -115,15 +118,15 @@ function recordIdOf(identity: readonly string[]): string {
 /** Updates the records of the clusters of a part. Safe to repeat; gives whether something has changed. */
 export async function followPart(
   world: World,
-  { id, terms }: MoveRequest,
+  { id, spec }: MoveRequest,
   part: RequestPart,
 ): Promise<boolean> {
   const now = world.clock.now().toISOString();
   let isNew = false;
-  for (const move of part.moves) {
+  for (const move of part.clusterSpecs) {
     const kept = recordOf(world, move);
-    if (kept === undefined || kept.request !== id || !kept.isMoving) continue;
-    await world.clusters.change(kept.id, (known) => known && recordAfterPart(known, part, terms, now));
+    if (kept === undefined || kept.request !== id || !kept.isMigrating) continue;
+    await world.clusters.change(kept.id, (known) => known && recordAfterPart(known, part, spec, now));
     const next = recordOf(world, move);
     // What was seen of it before it left is old.
     if (next?.leftAt !== kept.leftAt) world.checked.delete(kept.id);

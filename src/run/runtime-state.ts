@@ -8,12 +8,12 @@ import type { Lasting } from './time.ts';
 /** What was last seen of a part. In memory only: it is read again after a restart. */
 export interface PartSeen {
   /** As Moveout itself recorded it last. Messages that wait for Slack read it. */
-  halt?: Why | undefined;
+  stallReason?: Why | undefined;
   /** Of the table in request/next-step.ts: the one that decided last. */
   row?: string | undefined;
   task?: Task | undefined;
-  places?: Places | undefined;
-  areInOld?: boolean | undefined;
+  locations?: Places | undefined;
+  areAllInSource?: boolean | undefined;
   records?: Readonly<Record<string, ClusterSummary>> | undefined;
   /** Names of OCPs that did not say whether they have its clusters. */
   unclear?: readonly string[] | undefined;
@@ -40,7 +40,7 @@ export interface RuntimeStateStore {
   /** Returns a migration's state, or an empty state that is not stored if its request is not tracked. */
   get(requestId: string, migrationIndex: number): PartSeen;
   /** Returns a migration's state for updating in place, and starts tracking its request if necessary. */
-  getOrCreate(request: Pick<MoveRequest, 'id' | 'parts'>, migrationIndex: number): PartSeen;
+  getOrCreate(request: Pick<MoveRequest, 'id' | 'migrations'>, migrationIndex: number): PartSeen;
   /** Lists the states of a request's migrations in order. Empty if the request is not tracked. */
   list(requestId: string): readonly PartSeen[];
   /** Stops tracking a request. */
@@ -55,7 +55,7 @@ export function createRuntimeStateStore(): RuntimeStateStore {
   return {
     get: (requestId, migrationIndex) => statesByRequest.get(requestId)?.[migrationIndex] ?? {},
     getOrCreate(request, migrationIndex) {
-      const states = statesByRequest.get(request.id) ?? request.parts.map((): PartSeen => ({}));
+      const states = statesByRequest.get(request.id) ?? request.migrations.map((): PartSeen => ({}));
       statesByRequest.set(request.id, states);
       return states[migrationIndex] ?? {};
     },

@@ -10,7 +10,7 @@ import type { Job, StepResult } from './world.ts';
 /** Checks every ten minutes whether a part that was blocked or refused can begin now. */
 export async function canBeginNow(job: Job): Promise<boolean> {
   const { world, part, last } = job;
-  if (mayHaveLeft(part) || (part.halt !== 'blocked' && part.halt !== 'refused')) return false;
+  if (mayHaveLeft(part) || (part.stallReason !== 'blocked' && part.stallReason !== 'rejected')) return false;
   last.triedAt ??= world.steady.now();
   if (!isOver(world, last.triedAt, world.pace.tryAgain)) return false;
   last.triedAt = undefined;
@@ -20,7 +20,9 @@ export async function canBeginNow(job: Job): Promise<boolean> {
 
 /** Ends a migration that is past its two hours, instead of letting it wait or try again. */
 export function endIfTooLate({ world, part, last }: Job, result: StepResult): StepResult {
-  const isRetrying = 'again' in result || result.events[0]?.type === 'went on';
+  const isRetrying = 'again' in result || result.events[0]?.type === 'stall-cleared';
   if (!isRetrying || !canStay(part, last) || !hasTriedTooLong(part, world.clock.now())) return result;
-  return { events: [{ type: 'ended', how: 'stays', reason: part.notes.stop?.failure?.message }] };
+  return {
+    events: [{ type: 'ended', outcome: 'not-migrated', reason: part.history.stall?.failure?.message }],
+  };
 }

@@ -9,7 +9,7 @@ import type { World } from './world.ts';
 
 /** A problem with one migration that is shown on its request's card. */
 export interface Warning {
-  readonly is: keyof typeof WARNINGS;
+  readonly kind: keyof typeof WARNINGS;
   readonly part: number;
   readonly why: string;
 }
@@ -24,21 +24,21 @@ export function warningsOf(
 ): Warning[] {
   // The other warnings are omitted, because the observations behind them are no longer updated.
   if (world.internalErrors.isBlocking(request.id))
-    return [{ is: 'internal error', part: partOnItsWay(request) ?? 0, why: '' }];
+    return [{ kind: 'internal-error', part: partOnItsWay(request) ?? 0, why: '' }];
   if (hasEnded(request)) return [];
-  return request.parts.flatMap(({ end, halt, ...part }, at): Warning[] => {
-    if (end !== undefined || halt !== undefined) return [];
-    const { trouble, running, task, surprise, places = {} } = world.seen.get(request.id, at);
+  return request.migrations.flatMap(({ outcome, stallReason, ...part }, at): Warning[] => {
+    if (outcome !== undefined || stallReason !== undefined) return [];
+    const { trouble, running, task, surprise, locations = {} } = world.seen.get(request.id, at);
     const step = nextSubtask(task);
     const isSlow = running && step && isOver(world, running.since, (step.limitS ?? STEP_LIMIT_S) * 1_000);
     // Not if an OCP unexpectedly lists the cluster: the second look decides.
-    const isAlone = isBetween(part) && surprise === undefined && !Object.values(places).includes('new');
+    const isAlone = isBetween(part) && surprise === undefined && !Object.values(locations).includes('target');
     const isUnsaved = trouble?.isOurs && isOver(world, trouble.since, world.pace.patience);
     const isShown = trouble && surprise === undefined && isOver(world, trouble.since, world.pace.shown);
-    const is = isUnsaved ? 'not saved' : isAlone ? 'no OCP' : 'OCP is silent';
+    const kind = isUnsaved ? 'storage-failed' : isAlone ? 'unmanaged' : 'ocp-unreachable';
     return [
-      ...(isUnsaved || (isShown && !trouble.isOurs) ? [{ is, part: at, why: trouble.what } as const] : []),
-      ...(isSlow ? [{ is: 'slow step', part: at, why: subtaskName(step) } as const] : []),
+      ...(isUnsaved || (isShown && !trouble.isOurs) ? [{ kind, part: at, why: trouble.what } as const] : []),
+      ...(isSlow ? [{ kind: 'slow-subtask', part: at, why: subtaskName(step) } as const] : []),
     ];
   });
 }

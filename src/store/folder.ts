@@ -11,9 +11,9 @@ import { isSystemError, NotKnown, StoreFault } from '../run/errors.ts';
 import { checked, type Files, notOurs } from './files.ts';
 import { createLease, type LeaseRecord, type LeaseTerms } from './one-process-works.ts';
 
-export function openFolder(folder: string, terms: LeaseTerms) {
-  const record = folderLease(folder, terms.mark);
-  const lease = createLease(record, terms);
+export function openFolder(folder: string, spec: LeaseTerms) {
+  const record = folderLease(folder, spec.mark);
+  const lease = createLease(record, spec);
   return { files: checked(folderFiles(folder, record.isOurs)), lease, close: lease.release };
 }
 

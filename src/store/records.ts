@@ -8,8 +8,10 @@ import { reasonOf } from '../request/sentence.ts';
 import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
 import { DamagedRecordError, NotKnown, StoreFault } from '../run/errors.ts';
 import type { Records } from '../run/ports/storage.ts';
+import { FORMAT_VERSION, withUpcast } from './data-version.ts';
 import { type Files, SilentStore } from './files.ts';
 import { recordsIn, UNSIGNED } from './signed-files.ts';
+import { upcastClusterRecord, upcastOcpRecord } from './upcast/v1.ts';
 
 /** For a file without a valid signature. Such a file stays where it is: its cluster may be on its way. */
 const SIGN =
@@ -17,6 +19,16 @@ const SIGN =
 
 export type OnDamage = (damage: Error) => void;
 type Schema<T> = z.ZodType<T & { readonly id: string }>;
+
+/** Parses a tracked cluster in any readable format. */
+export const storedClusterSchema = withUpcast(clusterRecordSchema, upcastClusterRecord);
+/** Parses an OCP record in any readable format. */
+export const storedOcpSchema = withUpcast(ocpRecordSchema, upcastOcpRecord);
+
+/** Writes a request, cluster or OCP record in the current format. */
+export async function writeRecord(files: Files, path: string, record: object): Promise<void> {
+  await writeStored(files, path, { format: FORMAT_VERSION, ...record });
+}
 
 export async function writeStored(files: Files, path: string, content: unknown): Promise<void> {
   await databaseAt(files, path, content).write();
@@ -72,8 +84,8 @@ function faultsOf(error: unknown): string {
 /** Needs the lease. */
 export async function openRecords(files: Files, leftOut?: OnDamage) {
   return {
-    clusters: await readAll(files, 'clusters', clusterRecordSchema, leftOut),
-    ocpRecords: await readAll(files, 'ocps', ocpRecordSchema, leftOut),
+    clusters: await readAll(files, 'clusters', storedClusterSchema, leftOut),
+    ocpRecords: await readAll(files, 'ocps', storedOcpSchema, leftOut),
   };
 }
 
@@ -94,7 +106,7 @@ async function readAll<T extends { readonly id: string }>(
         const next = to(before);
         if (next === before) return;
         if (next === undefined) await files.remove(`${folder}/${id}.json`);
-        else await writeStored(files, `${folder}/${id}.json`, next);
+        else await writeRecord(files, `${folder}/${id}.json`, next);
         if (next === undefined) known.delete(id);
         else known.set(id, next);
       }),

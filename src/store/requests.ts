@@ -4,22 +4,28 @@ import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
 import { canMean } from '../request/cluster.ts';
-import { clusterRecordSchema } from '../request/cluster-record.ts';
 import { eventSchema, REQUEST_ID, type RequestEvent } from '../request/events.ts';
 import { claimsOf, holdsAnyOf } from '../request/one-request-per-cluster.ts';
 import { fold, hasEnded, type MoveRequest } from '../request/request.ts';
-import { ocpRecordSchema } from '../request/trouble-for-next-cluster.ts';
 import { ignoreOperationalError, StoreFault } from '../run/errors.ts';
 import { cursorSchema, type Store, type StoredRequest } from '../run/ports/storage.ts';
-import { hasData, VERSION } from './data-version.ts';
+import { hasData, upgradeDataVersion, withUpcast } from './data-version.ts';
 import type { Files } from './files.ts';
-import { type OnDamage, readAllStored, readStored, writeStored } from './records.ts';
+import {
+  type OnDamage,
+  readAllStored,
+  readStored,
+  storedClusterSchema,
+  storedOcpSchema,
+  writeRecord,
+} from './records.ts';
+import { upcastRequestRecord } from './upcast/v1.ts';
 
 type OnEvents = (request: MoveRequest, events: readonly RequestEvent[]) => void;
 
 /** Needs the lease. `leftOut` is called for damaged requests that had not ended. */
 export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: OnEvents): Promise<Store> {
-  if (!(await hasData(files))) await files.write('version', VERSION);
+  await upgradeDataVersion(files);
   for (const name of await files.names('active')) {
     // A crash, or a copy that was put back, may have left the active file of an archived request.
     // If the archived file cannot be read, the active one is kept.
@@ -29,7 +35,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
   /** One after the other, so that no cluster is taken twice. */
   const changes = new PQueue({ concurrency: 1 });
   const activePath = (id: string) => `active/${id}.json`;
-  const readActive = (id: string) => readStored(files, activePath(id), requestSchema);
+  const readActive = (id: string) => readStored(files, activePath(id), storedRequestSchema);
 
   async function read(id: string): Promise<RequestFile | undefined> {
     if (!REQUEST_ID.test(id)) return undefined;
@@ -42,7 +48,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
   }
   async function active(onDamage = leftOut): Promise<readonly StoredRequest[]> {
     const found: StoredRequest[] = [];
-    for await (const file of readAllStored(files, 'active', requestSchema, onDamage)) found.push(file);
+    for await (const file of readAllStored(files, 'active', storedRequestSchema, onDamage)) found.push(file);
     return found.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
   }
   /** Returns the content as it will be read. Throws before it writes something that could not be read again. */
@@ -51,7 +57,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
     const { request, ...plain } = written;
     // Logged before it is written: somebody with access to the database could catch the signed text, and store it later.
     onEvents?.(request, added);
-    await writeStored(files, path, plain);
+    await writeRecord(files, path, plain);
     return written;
   }
 
@@ -61,7 +67,7 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
     open: (id, event) =>
       changes.add(async () => {
         if ((await read(id)) !== undefined) throw new Error(`The request id ${id} is taken.`);
-        const claims = claimsOf(fold(id, [event]).terms);
+        const claims = claimsOf(fold(id, [event]).spec);
         const others = await active(refuseUnread);
         const busy = others.find(({ request }) => holdsAnyOf(request, claims));
         if (busy !== undefined) return { busy };
@@ -78,10 +84,10 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
       }),
     async ended(limit, cluster) {
       const isWanted = ({ request }: StoredRequest) =>
-        cluster === undefined || request.terms.parts.flat().some((one) => canMean(cluster, one));
+        cluster === undefined || request.spec.migrations.flat().some((one) => canMean(cluster, one));
       const found = (await active()).filter((file) => hasEnded(file.request) && isWanted(file));
       const enough = found.length + limit;
-      for await (const file of readAllStored(files, 'archive', requestSchema)) {
+      for await (const file of readAllStored(files, 'archive', storedRequestSchema)) {
         if (isWanted(file)) found.push(file);
         if (found.length === enough) break;
       }
@@ -118,15 +124,15 @@ export async function verifyRequests(files: Files) {
   const leftOut = ({ message }: Error) => faults.push(message);
   // In this order, since a bot may archive a request meanwhile.
   for (const folder of ['active', 'archive'])
-    for await (const { id } of readAllStored(files, folder, requestSchema, leftOut)) whole.add(id);
-  for await (const _ of readAllStored(files, 'clusters', clusterRecordSchema, leftOut));
-  for await (const _ of readAllStored(files, 'ocps', ocpRecordSchema, leftOut));
+    for await (const { id } of readAllStored(files, folder, storedRequestSchema, leftOut)) whole.add(id);
+  for await (const _ of readAllStored(files, 'clusters', storedClusterSchema, leftOut));
+  for await (const _ of readAllStored(files, 'ocps', storedOcpSchema, leftOut));
   return { requests: whole.size, faults };
 }
 
 async function readArchived(files: Files, id: string): Promise<RequestFile | undefined> {
   const name = (await files.names('archive')).find((one) => one.endsWith(`${id}.json`));
-  return name === undefined ? undefined : readStored(files, `archive/${name}`, requestSchema);
+  return name === undefined ? undefined : readStored(files, `archive/${name}`, storedRequestSchema);
 }
 
 /** The last event of an ended request is its end. */
@@ -142,5 +148,6 @@ const requestSchema = z
   })
   // Throws when the events make no sense.
   .transform((content) => ({ ...content, request: fold(content.id, content.events) }));
+const storedRequestSchema = withUpcast(requestSchema, upcastRequestRecord);
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;
 type Content = Omit<RequestFile, 'request'>;

@@ -115,7 +115,7 @@ it('A standby goes before its primary, also when another OCP manages the standby
   await form.submit();
   const card = await cardWith(ada, 'approve', 'orders');
   await press(grace, card, 'approve');
-  await cardWith(ada, 'elsewhere', card);
+  await cardWith(ada, 'mark-taken-over', card);
   const left = faults.calls.filter(({ name }) => name === 'hz.moveOut').map(({ args }) => args);
   const [primary, standby] = orders.toSorted((a, b) => a.type.localeCompare(b.type));
   // OBProxies link to the primary only, so OCP keeps only its address.
@@ -127,18 +127,18 @@ it('A standby goes before its primary, also when another OCP manages the standby
 
 it("If OCP does not allow Moveout's user to move or take over clusters, people read it before anybody approves", async () => {
   // OCP does not tell who may move a cluster out, only who may see it.
-  faults.next('hz.readCluster', refusal('Not for this user.', 'no permission'));
+  faults.next('hz.readCluster', refusal('Not for this user.', 'permission-denied'));
   const none = await formOf('logistics');
   expect(none.view.submit).toBeUndefined();
   expect(none.text()).toContain('Not for this user.');
   await none.close();
 
-  faults.next('sh.hostChoices', refusal('Not for this user.', 'no permission'));
+  faults.next('sh.hostChoices', refusal('Not for this user.', 'permission-denied'));
   const noHosts = await formOf('logistics');
   expect(noHosts.text()).toContain('Not for this user.');
   await noHosts.close();
 
-  faults.next('sh.checkTakeOver', refusal('Not for this user.', 'no permission'), 99);
+  faults.next('sh.checkTakeOver', refusal('Not for this user.', 'permission-denied'), 99);
   await formOf('logistics');
   const form = await askIntoSh(ada);
   faults.clear();

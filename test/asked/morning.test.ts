@@ -19,7 +19,7 @@ it('At nine in the morning people read what a moved cluster still lacks (with th
   const { ada, grace } = scene;
   const card = await askToMove(ada, 'payments');
   await press(grace, card, 'approve');
-  await cardWith(ada, 'elsewhere', card);
+  await cardWith(ada, 'mark-taken-over', card);
   const replies = async () => (await ada.thread(card.channel, card.ts)).map(messageText);
   await ada.waitForReply(card, /^⚠ @U0ADA .*payments/);
 

@@ -46,7 +46,7 @@ it('A ticked host is deleted from the old OCP. An unticked one stays there (when
   await form.uncheck(/^billing-b1 /);
   await fillIn(form);
   await form.submit();
-  const card = await cardWith(ada, 'elsewhere', await approved('billing'));
+  const card = await cardWith(ada, 'mark-taken-over', await approved('billing'));
   expect(scene.hostsOf('billing')).toEqual(['billing-b1']);
   await ada.waitForReply(card, /^✓ .*: billing-a1, billing-c1$/m);
 
@@ -55,7 +55,7 @@ it('A ticked host is deleted from the old OCP. An unticked one stays there (when
   await inOld.uncheck(/^orders-dr-b1 /);
   await fillIn(inOld);
   await inOld.submit();
-  await cardWith(ada, 'elsewhere', await approved('orders'));
+  await cardWith(ada, 'mark-taken-over', await approved('orders'));
   isOld = false;
   expect(scene.hostsOf('orders-dr')).toEqual(['orders-dr-b1']);
 
@@ -70,7 +70,7 @@ it('A ticked host is deleted from the old OCP. An unticked one stays there (when
   const staying = scene.hostsOf('analytics').filter((host) => !ticked.includes(host));
   await fillIn(ten);
   await ten.submit();
-  await cardWith(ada, 'elsewhere', await approved('analytics'));
+  await cardWith(ada, 'mark-taken-over', await approved('analytics'));
   expect(scene.hostsOf('analytics')).toEqual(staying);
 });
 
@@ -79,7 +79,7 @@ it('A host with another service has no box and stays', async () => {
   expect(form.text().match(/\[.\] archive-\S+/g)).toEqual(['[x] archive-2024-b1']);
   await fillIn(form);
   await form.submit();
-  await cardWith(ada, 'elsewhere', await approved('archive_2024'));
+  await cardWith(ada, 'mark-taken-over', await approved('archive_2024'));
   expect(scene.hostsOf('archive-2024')).toEqual(['archive-2024-a1', 'archive-2024-c1']);
 });
 
@@ -108,8 +108,8 @@ it("The credential file is in the requester's direct messages before the cluster
   await press(grace, card, 'approve');
   const stopped = await ada.waitForChange(card, /^[^⏳▶]/u);
   await scene.controls.setApp({ uploads: true });
-  await press(ada, stopped, 'retry others');
-  await cardWith(ada, 'elsewhere', card);
+  await press(ada, stopped, 'retry-blocked');
+  await cardWith(ada, 'mark-taken-over', card);
   const file = files.find(({ name }) => name.startsWith('coupons'));
   const sent = (await ada.directMessages()).find((one) => one.files?.some(({ id }) => id === file?.id));
   expect(sent?.text, 'how to open it').toContain(file?.name);
@@ -189,7 +189,7 @@ it("The thread shows each step until the cluster is gone from OCP's list", async
   const late = await ada.waitForChange(progress, /^(❌ \D+|✓ .*list.*)$/mu);
   expect(messageText(late)).not.toMatch(/^✓ .*list/m);
   isListed = false;
-  await cardWith(ada, 'elsewhere', card);
+  await cardWith(ada, 'mark-taken-over', card);
   const done = await ada.waitForChange(progress, /^✓ .*list/m);
   expect(messageText(done)).not.toMatch(/^[▶·❌]/m);
 });
@@ -208,7 +208,7 @@ it('`/moveout status` says where a request stands', async () => {
   faults.next('hz.exportCredentials', { kind: 'preceded', by: async () => (moving = await status()) });
   faults.next('hz.moveOut', refusal('A backup runs.'));
   await press(grace, card, 'approve');
-  await cardWith(ada, 'retry others', card);
+  await cardWith(ada, 'retry-blocked', card);
   expect(moving).toMatch(new RegExp(`^▶ .*${id}$`, 'm'));
   expect(await status()).toMatch(new RegExp(`^❌ .*A backup runs.*${id}$`, 'm'));
 });

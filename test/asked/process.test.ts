@@ -18,7 +18,7 @@ async function takenCalls(folder: string): Promise<number> {
   const requests = join(folder, 'active');
   const files = await readdir(requests);
   const texts = await Promise.all(files.map((name) => readFile(join(requests, name), 'utf8')));
-  return texts.join().split('"accepted"').length - 1;
+  return texts.join().split('"operation-accepted"').length - 1;
 }
 
 /** The OCP makes a task for its next call, and never answers. The task does not run until the test starts it. */

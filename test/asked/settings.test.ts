@@ -40,7 +40,7 @@ it('Only members of the channel approve, nobody their own request, nobody twice'
   for (const person of [grace, grace]) await press(person, card, 'approve');
   expect(scene.ocpState().tasks).toEqual([]);
   await press(linus, card, 'approve');
-  const moved = await cardWith(ada, 'elsewhere', card);
+  const moved = await cardWith(ada, 'mark-taken-over', card);
   await press(ada, moved, 'details');
   const details = await ada.waitForView(/Change 4812/);
   expect(details.text().match(/U0(GRACE|LINUS|OUTSIDE)/g)).toEqual([grace.id, linus.id]);
@@ -57,7 +57,7 @@ it('Only members of the channel approve, nobody their own request, nobody twice'
   const next = await cardWith(three.ada, 'approve', 'payments');
   for (const person of [three.grace, three.linus, three.grace, three.olga])
     await press(person, next, 'approve');
-  await press(three.ada, await cardWith(three.ada, 'elsewhere', next), 'details');
+  await press(three.ada, await cardWith(three.ada, 'mark-taken-over', next), 'details');
   const counted = await three.ada.waitForView(/Change 4813/);
   expect(counted.text().match(/U0(GRACE|LINUS|OUTSIDE)/g)).toEqual(ask);
 });

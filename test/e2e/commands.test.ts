@@ -11,7 +11,7 @@ afterAll(() => scene.stop());
 const { ada, grace, controls } = scene;
 const moved = await askToMove(ada, 'loyalty');
 await press(grace, moved, 'approve');
-await cardWith(ada, 'elsewhere', moved);
+await cardWith(ada, 'mark-taken-over', moved);
 const waiting = await askToMove(ada, 'payments');
 const id = /MO-\w{6}/.exec(JSON.stringify(waiting.blocks))?.[0] ?? '';
 
@@ -108,7 +108,7 @@ it('the home has what waits for you, what runs and your requests', async () => {
   expect(approver.text()).toMatch(/Waits for you\n.*payments:1001/);
   expect((await ada.openHome()).text()).not.toContain('Waits for you');
   await press(grace, waiting, 'approve');
-  await cardWith(ada, 'elsewhere', waiting);
+  await cardWith(ada, 'mark-taken-over', waiting);
   await grace.openApp();
   await grace.waitForHome((_, text) => !text.includes('Waits for you'));
   await ada.openApp();

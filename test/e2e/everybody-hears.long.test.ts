@@ -71,7 +71,7 @@ it('in another channel the cards are posted again, people are asked there, and n
   const history = await ada.waitForMessage('G0DBA', /coupons/);
   expect(JSON.stringify(history.blocks)).toMatch(/<http[^>]*C0ONCALL[^>]*\|MO-/);
   await press(grace, card, 'approve');
-  await cardWith(ada, 'elsewhere', card);
+  await cardWith(ada, 'mark-taken-over', card);
 });
 
 it('a start that OCP holds up stands on the card, and people are told', async () => {
@@ -86,7 +86,7 @@ it('a start that OCP holds up stands on the card, and people are told', async ()
   faults.next('hz.listClusters', unanswered, 99);
   expect(await toldPrivately(ada, () => ada.command('/moveout list'))).not.toMatch(/^0/);
   faults.clear();
-  const done = await cardWith(ada, 'elsewhere', card);
+  const done = await cardWith(ada, 'mark-taken-over', card);
   // What is shown was seen before.
   faults.next('hz.readTask', unanswered, 99);
   await press(ada, done, 'task');
@@ -107,7 +107,7 @@ it('a disk that is full half-way is told once, and nothing is told twice', async
   await ada.waitForReply(card, /@U0ADA @U0GRACE .*cannot be written/s);
   rmSync(folder);
   renameSync(away, folder);
-  await cardWith(ada, 'elsewhere', card, { timeoutMs: 60_000 });
+  await cardWith(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
   const texts = (await ada.thread(CHANNEL, card.ts)).map(({ text }) => text);
   expect(new Set(texts).size).toBe(texts.length);
 });

@@ -139,10 +139,10 @@ it('a choice of the start and Ask Again keep what was typed, also while the clus
   await form.submit();
   const card = await cardWith(ada, 'approve', 'archive');
   await press(ada, card, 'cancel');
-  const ended = await cardWith(ada, 'again', card);
+  const ended = await cardWith(ada, 'request-again', card);
   const busy = lies((cluster: Cluster) => ({ ...cluster, status: 'OPERATING' }));
   faults.next('hz.readCluster', busy, 9);
-  await press(ada, ended, 'again');
+  await press(ada, ended, 'request-again');
   const again = await ada.waitForView(/^🚫/m);
   faults.clear();
   await again.click('Check Again');

@@ -45,7 +45,7 @@ it.each(['bj', 'sh'])('waits for OCP %s by name if it becomes unreachable before
   const card = await cardWith(grace, 'approve', 'payments');
   faults.next(`${name}.listHosts`, unanswered, ALWAYS);
   await press(grace, card, 'approve');
-  expect(messageText(await cardWith(grace, 'retry others', card))).toContain(`when OCP ${name} answers`);
+  expect(messageText(await cardWith(grace, 'retry-blocked', card))).toContain(`when OCP ${name} answers`);
 });
 
 it('tells approvers why unknown hosts stay without a target, and lists them at the end', async () => {
@@ -80,7 +80,7 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   expect.soft(messageText(await ada.waitForReply(card, /It took/))).toMatch(/may still have payments-a1/);
   const thread = (await ada.thread(card.channel, card.ts)).map(messageText);
   expect.soft(thread).toContainEqual(expect.stringMatching(/U0GRACE.*Take Over Anyway/));
-  expect.soft(scene.log()).toContain('"person":"U0GRACE","what":"take over anyway"');
+  expect.soft(scene.log()).toContain('"person":"U0GRACE","what":"take-over-anyway"');
   await ada.clickButton(await ada.waitForChange(card, /\[Summary\]/), 'Summary');
   expect((await ada.waitForView(/Begun/)).text()).toMatch(/U0GRACE.*Take Over Anyway/);
 });

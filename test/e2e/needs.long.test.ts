@@ -51,8 +51,8 @@ it('loyalty moves there and back, and people read which backup is off until it i
 it('a person says which other OCP has it, or that no backup is needed; and can take the first back', async () => {
   const card = await askToMove(ada, 'payments');
   await press(grace, card, 'approve');
-  const out = await cardWith(ada, 'elsewhere', card);
-  await press(ada, out, 'elsewhere');
+  const out = await cardWith(ada, 'mark-taken-over', card);
+  await press(ada, out, 'mark-taken-over');
   const question = await ada.waitForView(/Which one/);
   await question.submit();
   expect(question.errors).not.toEqual({});
@@ -65,7 +65,7 @@ it('a person says which other OCP has it, or that no backup is needed; and can t
   const known = await status();
   expect(messageText(known)).toMatch(/payments:1001 is in ocp-bj, says @U0ADA/);
   await toldPrivately(ada, () => ada.clickButton(known, 'It Has Not'));
-  await cardWith(ada, 'elsewhere', card);
+  await cardWith(ada, 'mark-taken-over', card);
   expect(messageText(await status())).toMatch(/No OCP watches payments/);
 
   await moved('billing');

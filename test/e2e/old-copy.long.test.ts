@@ -21,7 +21,7 @@ it('what an old copy would begin waits until somebody presses Continue', async (
   const copy = await temporaryFolder();
   await cp(dataDir, copy, { recursive: true });
   await press(ada, await cardWith(ada, 'cancel', card), 'cancel');
-  await cardWith(ada, 'again', card);
+  await cardWith(ada, 'request-again', card);
 
   await scene.restart(undefined, async () => {
     vi.setSystemTime(atHour(22));
@@ -29,9 +29,9 @@ it('what an old copy would begin waits until somebody presses Continue', async (
     await cp(copy, dataDir, { recursive: true });
   });
   await grace.waitForReply(card, /@U0ADA @U0GRACE .*10:10.*22:10/);
-  const paused = await cardWith(grace, 'continue', card);
+  const paused = await cardWith(grace, 'resume', card);
   expect(scene.ocpState().tasks).toEqual([]);
   expect(scene.log()).toMatch(/"person":"moveout","what":"paused"/);
-  await press(grace, paused, 'continue');
-  await cardWith(grace, 'elsewhere', card);
+  await press(grace, paused, 'resume');
+  await cardWith(grace, 'mark-taken-over', card);
 });

@@ -78,7 +78,7 @@ it('no secret is written or said, also when OCP and Slack repeat what they were 
   expect((await leaks(['It moves to the new OCP'])).length).toBeGreaterThan(1);
   expect(await leaks()).toEqual([]);
   await press(grace, card, 'approve');
-  const refused = await cardWith(ada, 'retry others', card);
+  const refused = await cardWith(ada, 'retry-blocked', card);
   expect(await leaks()).toEqual([]);
 
   await controls.fault({
@@ -87,8 +87,8 @@ it('no secret is written or said, also when OCP and Slack repeat what they were 
     error: 'invalid_arguments',
     echo: true,
   });
-  await press(ada, refused, 'retry others');
-  await press(ada, await ada.waitForChange(card, /invalid_arguments/), 'retry others');
+  await press(ada, refused, 'retry-blocked');
+  await press(ada, await ada.waitForChange(card, /invalid_arguments/), 'retry-blocked');
   await cardWith(ada, 'summary', card);
   await ada.openHome();
   await ada.command('/moveout doctor');

@@ -18,16 +18,16 @@ it('moves five clusters one after another', async () => {
 
   const stopped = await cardWith(ada, 'retry', card, { timeoutMs: 60_000 });
   expect(messageText(stopped)).toContain('logistics-c1');
-  for (const action of ['back', 'skip', 'pause', 'cancel', 'finish'])
+  for (const action of ['roll-back', 'skip', 'pause', 'cancel', 'hand-off'])
     expect(offered(stopped)).toContain(action);
   // What somebody must do is said when it is known, with the place.
   const toDo = await ada.waitForReply(card, /^⚠ Left to do.*loyalty.*OCP sh, Backup & Recovery > points/s);
   await press(grace, stopped, 'pause');
   await scene.setHostStatus(4402, 'ONLINE');
   await press(grace, await cardWith(ada, 'retry', card), 'retry');
-  const paused = await cardWith(ada, 'continue', card, { timeoutMs: 60_000 });
+  const paused = await cardWith(ada, 'resume', card, { timeoutMs: 60_000 });
   expect(messageText(paused)).toContain('payments');
-  await press(grace, paused, 'continue');
+  await press(grace, paused, 'resume');
 
   const done = await cardWith(ada, 'summary', card, { timeoutMs: 60_000 });
   const end = messageText(await ada.waitForReply(card, /@U0ADA @U0GRACE 5 clusters are in OCP sh/));
@@ -41,7 +41,7 @@ it('moves five clusters one after another', async () => {
   const [passwords, ...files] = await ada.directMessages();
   expect(files.map(({ thread_ts }) => thread_ts)).toEqual(Array(5).fill(passwords?.ts));
 
-  await press(ada, done, 'again');
+  await press(ada, done, 'request-again');
   const rest = await ada.waitForView(/search:1006/);
   expect(rest.text()).not.toContain('loyalty');
   await rest.close();

@@ -27,17 +27,17 @@ it('a card that was deleted is posted again', async () => {
     ({ ts }, text) => ts !== card.ts && /^⏳ .*loyalty/.test(text),
   );
   await press(grace, second, 'approve');
-  await cardWith(ada, 'elsewhere', second);
+  await cardWith(ada, 'mark-taken-over', second);
 });
 
 it('a file that Slack refuses moves nothing, and Retry sends it', async () => {
   await controls.setApp({ uploads: false });
   const card = await askToMove(ada, 'coupons');
   await press(grace, card, 'approve');
-  const failed = await cardWith(ada, 'retry others', card);
+  const failed = await cardWith(ada, 'retry-blocked', card);
   await controls.setApp({ uploads: true });
-  await press(ada, failed, 'retry others');
-  await cardWith(ada, 'elsewhere', card);
+  await press(ada, failed, 'retry-blocked');
+  await cardWith(ada, 'mark-taken-over', card);
 });
 
 it('a whole move without edits brings three cards: the question, the move and the end', async () => {
@@ -48,7 +48,7 @@ it('a whole move without edits brings three cards: the question, the move and th
   // Also when Slack does not take a new one at first.
   await controls.fault({ method: 'chat.postMessage', kind: 'fail', error: 'internal_error', times: 1 });
   await press(grace, card, 'approve');
-  await cardWith(ada, 'elsewhere', 'payments');
+  await cardWith(ada, 'mark-taken-over', 'payments');
   // The pace of a scene looks at a card every second.
   await pause(2_500);
   const cards = (await ada.messages()).filter(

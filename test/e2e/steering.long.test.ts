@@ -48,6 +48,6 @@ it('a host that OCP still has after Skip is named at the end', async () => {
 it('an administrator outside of the channel finishes it by hand', async () => {
   const card = await stopped('archive_2024', 4301);
   await toldPrivately(olga, () => olga.command('/moveout status archive_2024', 'C0GENERAL'), 'C0GENERAL');
-  await press(olga, await olga.waitForMessage('C0GENERAL', /archive_2024/), 'finish');
+  await press(olga, await olga.waitForMessage('C0GENERAL', /archive_2024/), 'hand-off');
   expect(messageText(await cardWith(ada, 'summary', card))).toContain('@U0OUTSIDE');
 });

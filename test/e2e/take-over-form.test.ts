@@ -156,7 +156,7 @@ it('an OCP that lists no SSH credential is told its number', async () => {
 });
 
 it('doctor says who may take no clusters over', async () => {
-  faults.next('sh.checkTakeOver', refusal('No permission.', 'no permission'), 9);
+  faults.next('sh.checkTakeOver', refusal('No permission.', 'permission-denied'), 9);
   const told = await toldPrivately(ada, () => ada.command('/moveout doctor'));
   expect(told).toMatch(/❌ .*OCP sh.*No permission/);
   faults.clear();

@@ -26,19 +26,19 @@ async function approved(name: string, filled?: Parameters<typeof askIntoSh>[1]):
 it('moves a cluster into another OCP, also when its password was changed since the form', async () => {
   await ada.command('/moveout payments');
   const form = await askIntoSh(ada);
-  const objections = [{ message: 'Its password is wrong.', kind: 'wrong password' } as const];
+  const objections = [{ message: 'Its password is wrong.', kind: 'wrong-password' } as const];
   const changed = lies((check: TakeOverCheck) => ({ ...check, valid: false, objections }));
   faults.next('sh.checkTakeOver', changed, 99);
   const card = await cardWith(ada, 'approve', 'payments:1001');
   await form.close();
   await press(grace, card, 'approve');
-  await press(grace, await cardWith(ada, 'retry others', card), 'retry others');
-  const question = await questionOf(grace, 'retry others');
+  await press(grace, await cardWith(ada, 'retry-blocked', card), 'retry-blocked');
+  const question = await questionOf(grace, 'retry-blocked');
   faults.clear();
   await question.type('Password of root@sys', 'example-sys');
   await question.submit();
   const done = await cardWith(ada, 'summary', card);
-  expect(offered(done)).not.toContain('elsewhere');
+  expect(offered(done)).not.toContain('mark-taken-over');
   const list = await toldPrivately(ada, () => ada.command('/moveout list payments'));
   expect(list).toMatch(/^OCP sh\npayments:1001$/m);
 });
@@ -67,7 +67,7 @@ it('a primary and its standby: Retry asks again for what the new OCP refused', a
 it('a cluster that the new OCP refuses for good goes back, and can be asked for again', async () => {
   faults.next('sh.takeOver', full, 9);
   await ada.command('/moveout analytics');
-  const stopped = await cardWith(ada, 'back', await approved('analytics'), { timeoutMs: 60_000 });
+  const stopped = await cardWith(ada, 'roll-back', await approved('analytics'), { timeoutMs: 60_000 });
   expect(messageText(stopped)).toContain('disk is full');
   // An answer is kept for some seconds.
   await expect
@@ -76,8 +76,8 @@ it('a cluster that the new OCP refuses for good goes back, and can be asked for 
   await press(guest, stopped, 'retry');
   expect((await guest.waitForView(/full members/)).view.submit).toBeUndefined();
   faults.next('sh.listClusters', unanswered, 99);
-  await press(grace, stopped, 'back');
-  const question = await questionOf(grace, 'back');
+  await press(grace, stopped, 'roll-back');
+  const question = await questionOf(grace, 'roll-back');
   // Somebody may have taken it over there in the console.
   expect(question.text()).toContain('OCP sh does not say');
   faults.clear();
@@ -96,7 +96,7 @@ it('a cluster that the new OCP refuses for good goes back, and can be asked for 
   expect(question.text()).not.toContain('root@sys');
   await question.select('ops-ssh');
   await question.submit();
-  await press(ada, await cardWith(ada, 'again', stopped), 'again');
+  await press(ada, await cardWith(ada, 'request-again', stopped), 'request-again');
   const again = await ada.waitForView(/Type move out/);
   for (const wanted of ['analytics:1009', 'root@sys']) expect(again.text()).toContain(wanted);
   await again.close();

@@ -57,6 +57,6 @@ it('the private card of a status can cancel, but people vote in the channel', as
   const shown = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
   expect(offered(shown)).not.toContain('approve');
   await press(ada, shown, 'cancel');
-  await cardWith(ada, 'again', card);
+  await cardWith(ada, 'request-again', card);
   expect(await controls.refusals()).toEqual([]);
 });

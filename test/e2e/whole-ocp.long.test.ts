@@ -101,7 +101,7 @@ it('up to five clusters with other passwords have a field each', async () => {
   const card = await cardWith(ada, 'approve', '6 clusters');
   expect(wrongLogins).toBe(6 * HOSTS_TRIED);
   await press(ada, card, 'cancel');
-  await press(ada, await cardWith(ada, 'again', card), 'again');
+  await press(ada, await cardWith(ada, 'request-again', card), 'request-again');
   const again = await ada.waitForView(PASSWORD);
   for (const name of numbered(own)) expect(again.text()).toContain(name);
   await again.close();

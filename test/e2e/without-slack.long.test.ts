@@ -26,7 +26,7 @@ it('starts without Slack, follows its run, and tells everything later', async ()
     .poll(scene.listClusters, { timeout: 20_000 })
     .not.toContainEqual(expect.objectContaining({ name: 'payments' }));
   proxy.change('let');
-  await cardWith(ada, 'elsewhere', card, { timeoutMs: 30_000 });
+  await cardWith(ada, 'mark-taken-over', card, { timeoutMs: 30_000 });
   await ada.waitForReply(card, /^⚠ @U0ADA/);
   expect(await ada.directMessages()).toHaveLength(1);
 });

@@ -28,14 +28,14 @@ const BREAKS: readonly Break[] = [
     sentence:
       'The form has a ticked box for each host that OCP will delete (more than ten hosts: their names)',
     file: 'slack/form/hosts-field.ts',
-    search: '(!isChoice && form.parts.flat().length > 1)',
+    search: '(!isChoice && form.migrations.flat().length > 1)',
     replacement: '!isChoice',
   },
   {
     sentence:
       'A ticked host is deleted from the old OCP. An unticked one stays there (when the cluster moves out alone)',
     file: 'request/approved-hosts.ts',
-    search: 'return [...deleteHosts, ',
+    search: 'return [...hostsToDelete, ',
     replacement: 'return [',
   },
   {
@@ -61,7 +61,7 @@ const BREAKS: readonly Break[] = [
     sentence:
       "The credential file is in the requester's direct messages before the cluster leaves, and opens with that key only",
     file: 'run/steps/send-credentials.ts',
-    search: 'if (move === undefined || request.terms.exportedInConsole)',
+    search: 'if (move === undefined || request.spec.exportedInConsole)',
     replacement: 'if (true)',
   },
   {
@@ -85,20 +85,20 @@ const BREAKS: readonly Break[] = [
   {
     sentence: 'With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected; another start brings a warning',
     file: 'slack/form/start-field.ts',
-    search: "calendar.offPeak === undefined ? 'when approved' : 'off-peak'",
-    replacement: "'when approved'",
+    search: "calendar.offPeak === undefined ? 'on-approval' : 'off-peak'",
+    replacement: "'on-approval'",
   },
   {
     sentence:
       "If OCP does not allow Moveout's user to move or take over clusters, people read it before anybody approves",
     file: 'run/precheck.ts',
-    search: "return kind === 'still managed' ||",
-    replacement: "return kind === 'no permission' ||",
+    search: "return kind === 'still-managed' ||",
+    replacement: "return kind === 'permission-denied' ||",
   },
   {
     sentence: 'Only members of the channel approve, nobody their own request, nobody twice',
     file: 'request/who-may.ts',
-    search: "isOwn ? 'own request' : notApprover",
+    search: "isOwn ? 'own-request' : notApprover",
     replacement: 'notApprover',
   },
   {
@@ -110,7 +110,7 @@ const BREAKS: readonly Break[] = [
   {
     sentence: "The thread shows each step until the cluster is gone from OCP's list",
     file: 'request/where-it-is.ts',
-    search: "return isListed === (name === 'arrive');",
+    search: "return isListed === (kind === 'takeover');",
     replacement: 'return true;',
   },
   {

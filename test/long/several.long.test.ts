@@ -15,21 +15,21 @@ async function alone(world: RunWorld): Promise<string> {
 
 /** People press what the card offers where nobody can know whether an OCP took a call. */
 async function runToItsEnd(world: RunWorld, id: string): Promise<MoveRequest> {
-  const decisions: readonly ActionKind[] = ['retry', 'retry others'];
+  const decisions: readonly ActionKind[] = ['retry', 'retry-blocked'];
   for (let round = 0; round < 5; round += 1) {
     const request = await world.run(id);
     if (hasEnded(request)) return request;
     const decision = decisions.find((kind) => offers(request).includes(kind));
-    if (request.terms.to !== undefined) await world.answer(id);
+    if (request.spec.target !== undefined) await world.answer(id);
     if (decision !== undefined) await world.act(id, GRACE, decision);
   }
   return world.read(id);
 }
 
 it.each<[string, (world: RunWorld) => Promise<string>, string[], string[]]>([
-  ['one alone', alone, ['out'], [OUT]],
-  ['one into another OCP', (world) => world.askInto(['payments']), ['arrived'], [OUT, INTO]],
-  ['a pair', (world) => world.askInto(PAIR), ['arrived'], [OUT, OUT, INTO, INTO]],
+  ['one alone', alone, ['moved-out'], [OUT]],
+  ['one into another OCP', (world) => world.askInto(['payments']), ['migrated'], [OUT, INTO]],
+  ['a pair', (world) => world.askInto(PAIR), ['migrated'], [OUT, OUT, INTO, INTO]],
 ])('%s', { timeout: 900_000 }, async (_, ask, ends, taken) => {
   for (let call = 1, isOver = false; !isOver; call += 1) {
     const world = await createRunWorld();
@@ -38,7 +38,7 @@ it.each<[string, (world: RunWorld) => Promise<string>, string[], string[]]>([
     const request = await runToItsEnd(world, id);
     const where = `after call ${call}`;
     expect(
-      request.parts.map(({ end }) => end),
+      request.migrations.map(({ outcome }) => outcome),
       where,
     ).toEqual(ends);
     expect(world.taken(), where).toEqual(taken);

@@ -53,8 +53,8 @@ async function read(request: MoveRequest): Promise<string> {
 
 const hasNight =
   (count: number) =>
-  ({ parts }: MoveRequest): boolean =>
-    new Set(parts.flatMap(({ notes }) => notes.waitsUntil ?? [])).size > count;
+  ({ migrations }: MoveRequest): boolean =>
+    new Set(migrations.flatMap(({ history }) => history.scheduledFor ?? [])).size > count;
 
 it('a host goes down in the first night, and OCP sh falls silent in the second', {
   timeout: 300_000,
@@ -83,13 +83,15 @@ it('a host goes down in the first night, and OCP sh falls silent in the second',
   expect(await read(await world.run(id, isStill))).toContain('no OCP');
   await world.sh.behave({ isOff: false });
   // Nobody can know whether it got the call.
-  await world.run(id, ({ parts }) => parts.some(({ halt }) => halt === 'no answer'));
+  await world.run(id, ({ migrations }) =>
+    migrations.some(({ stallReason }) => stallReason === 'outcome-unknown'),
+  );
   await world.answer(id);
   await world.act(id, GRACE, 'retry');
   expect(await read(await world.run(id, hasNight(2)))).toContain('Wednesday 22:00');
 
-  const { endedAt = '', parts } = await world.run(id, () => false);
-  expect(new Set(parts.map(({ end }) => end))).toEqual(new Set(['arrived']));
+  const { endedAt = '', migrations } = await world.run(id, () => false);
+  expect(new Set(migrations.map(({ outcome }) => outcome))).toEqual(new Set(['migrated']));
   const minutesOff = ends.map((end) => Math.abs((end?.getTime() ?? 0) - Date.parse(endedAt)) / MINUTE);
   expect(Math.max(...minutesOff)).toBeLessThanOrEqual(30);
 
@@ -98,10 +100,10 @@ it('a host goes down in the first night, and OCP sh falls silent in the second',
   const mentions = events.flatMap((event) => {
     request = apply(request, event);
     const line = threadLine(event, request, { ...aboutNow(world.world()), now: new Date(event.at) }) ?? '';
-    return line.includes(`<@${GRACE}>`) && event.type !== 'decided' && event.type !== 'approved'
+    return line.includes(`<@${GRACE}>`) && event.type !== 'recovery-chosen' && event.type !== 'approved'
       ? event.type
       : [];
   });
   // Trouble, the end of each night, and nothing else.
-  expect(mentions).toEqual(['stopped', 'waits', 'stopped', 'stopped', 'waits', 'ended']);
+  expect(mentions).toEqual(['stalled', 'scheduled', 'stalled', 'stalled', 'scheduled', 'ended']);
 });

@@ -3,56 +3,74 @@ import { expect, it } from 'vitest';
 import { strollRow, walkRow } from '../walk/row.ts';
 import { type Meanwhile, walk } from '../walk/walk.ts';
 
-const arrives = ['arrived', 'back', 'stays'];
+const arrives = ['migrated', 'not-migrated', 'rolled-back'];
 const a = ['a'];
 const pair = ['standby', 'primary'];
 const [CONSOLES, SILENT] = [{ consoles: 1 }, { silences: 1 }] as const;
 
-it.each<[string, string[], 'new' | 'neither', Meanwhile, string[]]>([
-  ['a pair alone, and consoles', pair, 'neither', { consoles: 2 }, ['arrived', 'back', 'out', 'stays']],
-  ['a pair alone, and silences', pair, 'neither', { silences: 2 }, ['back', 'out', 'stays']],
-  ['a pair alone that changes roles', pair, 'neither', { swaps: 2 }, ['back', 'out', 'stays']],
-  ['consoles', a, 'new', { consoles: 2 }, arrives],
-  ['a pair, and consoles', pair, 'new', CONSOLES, arrives],
-  ['silences', a, 'new', { silences: 2 }, arrives],
-  ['a pair, and a silence', pair, 'new', SILENT, arrives],
-  ['a pair, and old lists', pair, 'new', { oldLists: 1 }, arrives],
-  ['old lists and consoles', a, 'new', { ...CONSOLES, oldLists: 1 }, arrives],
-  ['a silence after somebody worked in the console', a, 'new', { ...CONSOLES, ...SILENT }, arrives],
-  ['consoles, and the old OCP is switched off', a, 'new', { ...CONSOLES, dies: 'old' }, arrives],
-  ['consoles, and the new OCP is switched off', a, 'new', { ...CONSOLES, dies: 'new' }, arrives],
-  ['a silence, and then an old list', a, 'new', { ...SILENT, oldLists: 1 }, arrives],
-  ['consoles that take their time', a, 'new', { ...CONSOLES, areSlow: true }, arrives],
-  ['a cluster that is busy where it has arrived', a, 'new', { ...CONSOLES, busy: 1 }, arrives],
-  ['a third OCP', a, 'new', { consoles: 2, hasThird: true }, arrives],
-  ['a pair that changes roles', pair, 'new', { swaps: 2 }, arrives],
-  ['a pair whose hosts are not deleted', pair, 'new', { hasSlowDeletion: true }, arrives],
-  ['a pair whose hosts go offline and come back', pair, 'new', { hostChanges: 2 }, arrives],
+it.each<[string, string[], 'target' | 'none', Meanwhile, string[]]>([
+  [
+    'a pair alone, and consoles',
+    pair,
+    'none',
+    { consoles: 2 },
+    ['migrated', 'moved-out', 'not-migrated', 'rolled-back'],
+  ],
+  ['a pair alone, and silences', pair, 'none', { silences: 2 }, ['moved-out', 'not-migrated', 'rolled-back']],
+  [
+    'a pair alone that changes roles',
+    pair,
+    'none',
+    { swaps: 2 },
+    ['moved-out', 'not-migrated', 'rolled-back'],
+  ],
+  ['consoles', a, 'target', { consoles: 2 }, arrives],
+  ['a pair, and consoles', pair, 'target', CONSOLES, arrives],
+  ['silences', a, 'target', { silences: 2 }, arrives],
+  ['a pair, and a silence', pair, 'target', SILENT, arrives],
+  ['a pair, and old lists', pair, 'target', { oldLists: 1 }, arrives],
+  ['old lists and consoles', a, 'target', { ...CONSOLES, oldLists: 1 }, arrives],
+  ['a silence after somebody worked in the console', a, 'target', { ...CONSOLES, ...SILENT }, arrives],
+  ['consoles, and the old OCP is switched off', a, 'target', { ...CONSOLES, dies: 'source' }, arrives],
+  ['consoles, and the new OCP is switched off', a, 'target', { ...CONSOLES, dies: 'target' }, arrives],
+  ['a silence, and then an old list', a, 'target', { ...SILENT, oldLists: 1 }, arrives],
+  ['consoles that take their time', a, 'target', { ...CONSOLES, areSlow: true }, arrives],
+  ['a cluster that is busy where it has arrived', a, 'target', { ...CONSOLES, busy: 1 }, arrives],
+  ['a third OCP', a, 'target', { consoles: 2, hasThird: true }, arrives],
+  ['a pair that changes roles', pair, 'target', { swaps: 2 }, arrives],
+  ['a pair whose hosts are not deleted', pair, 'target', { hasSlowDeletion: true }, arrives],
+  ['a pair whose hosts go offline and come back', pair, 'target', { hostChanges: 2 }, arrives],
   [
     'a host that changes state while the host list is unreadable',
     a,
-    'new',
+    'target',
     { hostChanges: 2, hostOutages: 1, hasSlowDeletion: true },
     arrives,
   ],
-  ['a host that changes state while an OCP is unreachable', a, 'new', { hostChanges: 2, ...SILENT }, arrives],
+  [
+    'a host that changes state while an OCP is unreachable',
+    a,
+    'target',
+    { hostChanges: 2, ...SILENT },
+    arrives,
+  ],
   [
     'hosts that are not deleted while an OCP is unreachable',
     a,
-    'new',
+    'target',
     { hasSlowDeletion: true, ...SILENT },
     arrives,
   ],
-  ['hosts that are not deleted, and consoles', a, 'new', { hasSlowDeletion: true, ...CONSOLES }, arrives],
+  ['hosts that are not deleted, and consoles', a, 'target', { hasSlowDeletion: true, ...CONSOLES }, arrives],
   [
     'a shared host that changes state, and a third OCP that fails',
     a,
-    'new',
+    'target',
     { hostSharings: 1, thirdOutages: 1, hostChanges: 2 },
     arrives,
   ],
-])('%s: every way keeps the promises', { timeout: 120_000 }, (_, clusters, goal, meanwhile, ends) => {
-  const { states, ...seen } = walk(clusters, goal, meanwhile);
+])('%s: every way keeps the promises', { timeout: 120_000 }, (_, clusters, destination, meanwhile, ends) => {
+  const { states, ...seen } = walk(clusters, destination, meanwhile);
   expect(seen).toEqual({ ends, faults: [] });
   expect(states).toBeGreaterThan(30);
 });
@@ -69,7 +87,7 @@ it('two parts, with Pause, Resume, Cancel and Finish by Hand at any moment', { t
 });
 
 it('a pair, while others work in the consoles again and again', { timeout: 300_000 }, () => {
-  expect(walk(['standby', 'primary'], 'new', { consoles: 2 }).faults).toEqual([]);
+  expect(walk(['standby', 'primary'], 'target', { consoles: 2 }).faults).toEqual([]);
 });
 
 it.each<[string, number, Meanwhile]>([

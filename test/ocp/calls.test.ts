@@ -59,7 +59,7 @@ describe('what changes something', () => {
 
   it.each<[string, Answer, boolean]>([
     ['a cut connection', cut, true],
-    ['no answer', never, true],
+    ['outcome-unknown', never, true],
     ['a server error', refusal(500, 0, ''), true],
     ['a server error with its reason', refusal(500, 1, 'x'), false],
     ['a server error in an answer with 200', json(200, { successful: false, status: 500 }), true],

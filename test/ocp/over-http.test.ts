@@ -63,7 +63,7 @@ it('moves a cluster from one OCP into the other', async () => {
   const task = await hz.moveOut(id, { deleteHostIds, skipHostIds: [] });
   expect(task).toMatchObject({ clusterId: id, status: 'RUNNING', prohibitRollback: false });
   const out = await ended(hz, task.id);
-  expect(out).toMatchObject({ status: 'SUCCESSFUL', isUndo: false });
+  expect(out).toMatchObject({ status: 'SUCCESSFUL', isRollback: false });
   expect(out.subtasks[0]?.name).toBe('Prepare move out cluster');
   expect((await hz.whySubtaskFailed(task.id, out.subtasks[0]?.id ?? 0))?.message).toMatch(/MOVINGOUT/);
   expect(await hz.readCluster(id)).toBeUndefined();
@@ -114,7 +114,7 @@ it('moves standbys out first, and primaries in first', async () => {
 /** A move-out that fails, since a host of the cluster goes down. */
 async function failedMove(): Promise<Task> {
   const task = await movedOut('logistics:1005');
-  expect(task).toMatchObject({ state: 'failed', isUndo: false, prohibitRollback: false });
+  expect(task).toMatchObject({ state: 'failed', isRollback: false, prohibitRollback: false });
   return task;
 }
 
@@ -136,7 +136,7 @@ it('It rolls back to where it was', async () => {
   const { hz } = ocps;
   const { id, clusterId = 0 } = await failedMove();
   await hz.rollBackTask(id);
-  expect(await ended(hz, id)).toMatchObject({ state: 'undone', isUndo: true });
+  expect(await ended(hz, id)).toMatchObject({ state: 'rolled-back', isRollback: true });
   expect((await hz.readCluster(clusterId))?.status).toBe('RUNNING');
   expect((await refused(hz.retryTask(id))).failure.code).toBe('TSK10007');
 });
@@ -145,7 +145,7 @@ it('It goes on when the failed step is skipped', async () => {
   const { hz } = ocps;
   const { id, subtasks } = await failedMove();
   await hz.skipSubtask(id, subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0);
-  expect(await ended(hz, id)).toMatchObject({ state: 'succeeded', isUndo: false });
+  expect(await ended(hz, id)).toMatchObject({ state: 'succeeded', isRollback: false });
 });
 
 it('carries backup strategies over by the names of the tenants', async () => {
@@ -208,7 +208,7 @@ it('A take-over that was given up leaves its record, and another OCP can have th
   expect((await refused(hz.takeOver(order))).failure.code).toBe('OBE11051');
   await sh.abortTask(task.id);
   expect(await sh.listClusters()).toMatchObject([{ name: 'logistics', status: 'TAKINGOVER' }]);
-  expect((await refused(sh.checkTakeOver(order))).failure.kind).toBe('record exists');
+  expect((await refused(sh.checkTakeOver(order))).failure.kind).toBe('record-exists');
   expect((await ended(hz, (await hz.takeOver(order)).id)).state).toBe('succeeded');
   await both.sh.deleteRecord(task.clusterId ?? 0);
   expect(await sh.listClusters()).toEqual([]);

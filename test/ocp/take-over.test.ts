@@ -40,7 +40,7 @@ it('The precheck is read with its reasons and the hosts that are unknown, and wi
     valid: false,
     objections: [
       { message: 'wrong: ***' },
-      { message: 'idc does not match', kind: 'other place', certainty: 'probable' },
+      { message: 'idc does not match', kind: 'idc-mismatch', certainty: 'probable' },
     ],
     unknownHosts: ['10.0.0.2'],
     conflicts: ['pay-service'],
@@ -56,11 +56,11 @@ it.each([[undefined], [[]]])('rejects a passed precheck whose servers are %j', a
 });
 
 it.each<[string, number, string | number, string]>([
-  ['record exists', 400, 'OBE13034', 'Cluster shop:1001 to be taken over already exists.'],
-  ['record exists', 400, 0, 'Cluster shop:1001 to be taken over already exists.'],
-  ['record exists', 400, 'OBE11034', 'x'],
-  ['wrong password', 500, 'OBE11101', `Wrong password ${ORDER.rootSysPassword}`],
-  ['wrong proxyro password', 500, 'OBE11406', 'x'],
+  ['record-exists', 400, 'OBE13034', 'Cluster shop:1001 to be taken over already exists.'],
+  ['record-exists', 400, 0, 'Cluster shop:1001 to be taken over already exists.'],
+  ['record-exists', 400, 'OBE11034', 'x'],
+  ['wrong-password', 500, 'OBE11101', `Wrong password ${ORDER.rootSysPassword}`],
+  ['wrong-proxyro-password', 500, 'OBE11406', 'x'],
 ])('Both calls say in a word why they were refused: %s, by HTTP %i and %s', async (kind, ...said) => {
   const { checkTakeOver, takeOver } = await ocpThat(refusal(...said));
   for (const call of [checkTakeOver, takeOver]) {
@@ -110,7 +110,7 @@ it('The take-over tells how to reach unknown hosts, and gives the task with the 
 it('SSH credentials are those of hosts, whatever OCP lists', async () => {
   const credentials = [
     { id: 1, name: 'ssh', targetType: 'HOST' },
-    { id: 2, name: 'old' },
+    { id: 2, name: 'source' },
   ];
   server = await oddServer((response, request) =>
     list(

@@ -53,15 +53,15 @@ describe('a task', () => {
     ['succeeded', false, done, []],
     ['succeeded', false, done, [done, {}]],
     ['succeeded', false, done, [{ status: 'DISREGARDED' }]],
-    ['undone', true, done, [{ operation: 'ROLLBACK' }]],
-    ['undone', true, done, [{ status: 'DISREGARDED' }, {}]],
-    ['undone', true, { ...done, operation: 'ROLLBACK' }, [done]],
-    ['given up', false, { status: 'ABORTED' }, [done, {}]],
+    ['rolled-back', true, done, [{ operation: 'ROLLBACK' }]],
+    ['rolled-back', true, done, [{ status: 'DISREGARDED' }, {}]],
+    ['rolled-back', true, { ...done, operation: 'ROLLBACK' }, [done]],
+    ['aborted', false, { status: 'ABORTED' }, [done, {}]],
     ['unknown', false, { status: 'SUSPENDED' }, [done, {}]],
-  ])('is %s, undo %s: %j with %j', async (state, isUndo, more, subtasks) => {
+  ])('is %s, undo %s: %j with %j', async (state, isRollback, more, subtasks) => {
     const record = { ...task(subtasks.map((one, at) => subtask(at, [], one))), ...more };
     const ocp = await ocpWith({ [`${TASKS}/1`]: data(record) });
-    expect(await ocp.readTask(1)).toMatchObject({ state, isUndo });
+    expect(await ocp.readTask(1)).toMatchObject({ state, isRollback });
   });
 
   it('counts a subtask that was disregarded as skipped', async () => {
@@ -91,8 +91,8 @@ describe('a task', () => {
       ]),
     });
     expect(await ocp.tasksOf(5)).toMatchObject([
-      { id: 3, isUndo: false, subtasks: [{ id: 11, operation: 'EXECUTE' }] },
-      { id: 1, isUndo: true },
+      { id: 3, isRollback: false, subtasks: [{ id: 11, operation: 'EXECUTE' }] },
+      { id: 1, isRollback: true },
     ]);
   });
 

@@ -67,7 +67,7 @@ it('logs a reconciler bug with its source line, alerts users, fails /healthz, an
   expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
 
   bot.kill('SIGUSR2');
-  await cardWith(ada, 'elsewhere', card, { timeoutMs: 90_000 });
+  await cardWith(ada, 'mark-taken-over', card, { timeoutMs: 90_000 });
 });
 
 it('logs a bug during startup with its source line, and exits', async () => {

@@ -36,7 +36,7 @@ it('needs nothing but the build to move a cluster out, and leaves nothing behind
   const ada = new Person(url, 'U0ADA');
   const card = await askToMove(ada, 'payments');
   await press(new Person(url, 'U0GRACE'), card, 'approve');
-  await cardWith(ada, 'elsewhere', card, { timeoutMs: 60_000 });
+  await cardWith(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
   await ada.waitForDirectMessage(({ files = [] }) => files.length === 1);
 
   bot.kill('SIGTERM');

@@ -21,68 +21,96 @@ import {
 
 const approved: EventBody = { type: 'approved' };
 const paused: EventBody = { type: 'paused' };
-const cancelled: EventBody = { type: 'closed', how: 'cancelled' };
+const cancelled: EventBody = { type: 'closed', outcome: 'canceled' };
 const failure = { message: 'No.' };
-const stopped = (why: Why): PartEvent => ({ type: 'stopped', why, failure });
+const stopped = (reason: Why): PartEvent => ({ type: 'stalled', reason, failure });
 const failed = (prohibitRollback: boolean, prohibitSkip?: true): PartEvent => {
   const subtasks = [{ id: 81, name: 'Delete hosts', ...(prohibitSkip && { prohibitSkip }) }];
-  return { type: 'stopped', why: 'failed', failure, task: { prohibitRollback, subtasks } };
+  return { type: 'stalled', reason: 'task-failed', failure, task: { prohibitRollback, subtasks } };
 };
-const sent: PartEvent = { type: 'intended', step: LEAVE, lastTaskId: 7 };
+const sent: PartEvent = { type: 'operation-intended', intent: LEAVE, lastTaskId: 7 };
 const leaving = LEAVES.slice(0, 2);
 const arriving = [...LEAVES, ...ARRIVES.slice(0, 2)];
-const back: PartEvent = { type: 'decided', way: 'back', places: {}, clusters: [PAYMENTS] };
+const back: PartEvent = { type: 'recovery-chosen', action: 'roll-back', locations: {}, clusters: [PAYMENTS] };
 const withOne = (...events: readonly PartEvent[]) => requestAfter([approved, ...first(...events)]);
 const withTwo = (...bodies: readonly EventBody[]) => requestAfter([approved, ...bodies], TWO);
 const alone = (...events: readonly PartEvent[]) =>
-  requestAfter([approved, ...first(...events)], { to: undefined });
+  requestAfter([approved, ...first(...events)], { target: undefined });
 
 const OFFERS: [string, MoveRequest, readonly ActionKind[], Places?][] = [
   ['people vote', requestAfter([]), ['approve', 'reject', 'cancel']],
   ['it is approved', withOne(), ['cancel']],
-  ['a rule blocks it', withOne(stopped('blocked')), ['retry others', 'cancel']],
-  ['OCP refused to let it go', withOne(sent, { type: 'refused', failure }), ['retry others', 'cancel']],
-  ['it leaves', withOne(...leaving), ['finish']],
-  ['nobody knows whether it leaves', withOne(sent, stopped('no answer')), ['retry', 'back', 'finish']],
-  ['the old OCP is silent', withOne(...leaving, stopped('silent')), ['retry', 'back', 'on', 'finish']],
+  ['a rule blocks it', withOne(stopped('blocked')), ['retry-blocked', 'cancel']],
+  [
+    'OCP refused to let it go',
+    withOne(sent, { type: 'operation-rejected', failure }),
+    ['retry-blocked', 'cancel'],
+  ],
+  ['it leaves', withOne(...leaving), ['hand-off']],
+  [
+    'nobody knows whether it leaves',
+    withOne(sent, stopped('outcome-unknown')),
+    ['retry', 'roll-back', 'hand-off'],
+  ],
+  [
+    'the old OCP is silent',
+    withOne(...leaving, stopped('unreachable')),
+    ['retry', 'roll-back', 'roll-forward', 'hand-off'],
+  ],
   [
     'it has left, and is still listed',
-    withOne(...leaving, { type: 'succeeded' }, stopped('not listed')),
-    ['finish'],
+    withOne(...leaving, { type: 'operation-succeeded' }, stopped('listing-mismatch')),
+    ['hand-off'],
   ],
-  ['the move-out has failed', withOne(...leaving, failed(false)), ['retry', 'back', 'skip', 'finish']],
-  ['it cannot be rolled back', withOne(...leaving, failed(true)), ['retry', 'skip', 'finish']],
-  ['its step cannot be skipped', withOne(...leaving, failed(false, true)), ['retry', 'back', 'finish']],
-  ['the new OCP refuses it', withOne(...LEAVES, stopped('refused')), ['retry', 'back', 'finish']],
-  ['the take-over has failed', withOne(...arriving, failed(true)), ['retry', 'back', 'skip', 'finish']],
-  ['it goes back', withOne(...LEAVES, stopped('refused'), back), ['finish']],
-  ['the old one refuses, too', withOne(...LEAVES, back, stopped('refused')), ['retry', 'on', 'finish']],
-  ['both OCPs have it', withOne(...LEAVES, stopped('in both')), ['finish'], { [PAYMENTS]: 'both' }],
-  ['it has arrived', withOne(...LEAVES, { type: 'ended', how: 'arrived' }), []],
-  ['it is in no OCP of ours', alone(...LEAVES, { type: 'ended', how: 'out' }), []],
-  ['one of two leaves', withTwo(...first(...leaving)), ['pause', 'cancel', 'finish']],
+  ['the move-out has failed', withOne(...leaving, failed(false)), ['retry', 'roll-back', 'skip', 'hand-off']],
+  ['it cannot be rolled back', withOne(...leaving, failed(true)), ['retry', 'skip', 'hand-off']],
+  [
+    'its step cannot be skipped',
+    withOne(...leaving, failed(false, true)),
+    ['retry', 'roll-back', 'hand-off'],
+  ],
+  ['the new OCP refuses it', withOne(...LEAVES, stopped('rejected')), ['retry', 'roll-back', 'hand-off']],
+  [
+    'the take-over has failed',
+    withOne(...arriving, failed(true)),
+    ['retry', 'roll-back', 'skip', 'hand-off'],
+  ],
+  ['it goes back', withOne(...LEAVES, stopped('rejected'), back), ['hand-off']],
+  [
+    'the old one refuses, too',
+    withOne(...LEAVES, back, stopped('rejected')),
+    ['retry', 'roll-forward', 'hand-off'],
+  ],
+  ['both OCPs have it', withOne(...LEAVES, stopped('managed-twice')), ['hand-off'], { [PAYMENTS]: 'both' }],
+  ['it has arrived', withOne(...LEAVES, { type: 'ended', outcome: 'migrated' }), []],
+  ['it is in no OCP of ours', alone(...LEAVES, { type: 'ended', outcome: 'moved-out' }), []],
+  ['one of two leaves', withTwo(...first(...leaving)), ['pause', 'cancel', 'hand-off']],
   [
     'the first of two goes alone',
     requestAfter([approved, ...first(...leaving)], { ...TWO, pauseAfterFirst: true }),
-    ['cancel', 'finish'],
+    ['cancel', 'hand-off'],
   ],
-  ['the other one waits for Continue', withTwo(...first(...leaving), paused), ['cancel', 'finish']],
-  ['Continue is next', withTwo(...first({ type: 'ended', how: 'arrived' }), paused), ['continue', 'cancel']],
-  ['the other one stays', withTwo(...first(...leaving), cancelled), ['finish']],
+  ['the other one waits for Continue', withTwo(...first(...leaving), paused), ['cancel', 'hand-off']],
+  [
+    'Continue is next',
+    withTwo(...first({ type: 'ended', outcome: 'migrated' }), paused),
+    ['resume', 'cancel'],
+  ],
+  ['the other one stays', withTwo(...first(...leaving), cancelled), ['hand-off']],
 ];
 const KINDS = [...new Set(OFFERS.flatMap(([, , kinds]) => kinds))];
 const grace: Person = { id: GRACE, isAdmin: false };
 
 const on = (request: MoveRequest, kind: ActionKind, change: Partial<Action> = {}): Action => ({
   kind,
-  seen: seenOf(request, kind),
+  versionToken: seenOf(request, kind),
   reason: 'Not tonight',
   ...change,
 });
 
-it.each(OFFERS)('%s: what can be done, and nothing else', (_, request, kinds, places) => {
-  expect(offers(request, places)).toEqual(kinds);
-  const now = new Map(places && [[0, { places, clusters: [PAYMENTS] }]]);
+it.each(OFFERS)('%s: what can be done, and nothing else', (_, request, kinds, locations) => {
+  expect(offers(request, locations)).toEqual(kinds);
+  const now = new Map(locations && [[0, { locations, clusters: [PAYMENTS] }]]);
   for (const kind of KINDS) {
     // Grace has approved, and a second click of hers is no fault.
     const person = kind === 'approve' ? { id: 'U0LINUS', isAdmin: false } : grace;
@@ -102,11 +130,11 @@ function refusalOf(request: MoveRequest, action: Action, person = grace): Refusa
 describe('who may', () => {
   const neither = (why: NotAllowed) => ({ notRequester: why, notApprover: why });
   const PEOPLE: readonly Person[] = [
-    { id: ADA, isAdmin: true, ...neither('no full member') },
+    { id: ADA, isAdmin: true, ...neither('not-full-member') },
     grace,
-    { id: 'U0ONCALL', isAdmin: false, notApprover: 'not on the list' },
-    { id: 'U0ADMIN', isAdmin: true, ...neither('not in the channel') },
-    { id: 'U0GUEST', isAdmin: false, ...neither('no full member') },
+    { id: 'U0ONCALL', isAdmin: false, notApprover: 'not-on-allowlist' },
+    { id: 'U0ADMIN', isAdmin: true, ...neither('not-in-channel') },
+    { id: 'U0GUEST', isAdmin: false, ...neither('not-full-member') },
   ];
   const may = undefined;
   const failedMove = withOne(...leaving, failed(false));
@@ -116,19 +144,19 @@ describe('who may', () => {
     [
       'approve',
       requestAfter([]),
-      ['own request', may, 'not on the list', 'not in the channel', 'no full member'],
+      ['own-request', may, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
     ],
     [
       'reject',
       requestAfter([]),
-      ['own request', may, 'not on the list', 'not in the channel', 'no full member'],
+      ['own-request', may, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
     ],
-    ['cancel', requestAfter([]), [may, may, may, may, 'no full member']],
-    ['pause', withTwo(...first(...leaving)), [may, may, may, may, 'no full member']],
-    ['retry', failedMove, [may, may, may, may, 'no full member']],
-    ['skip', failedMove, [may, may, may, may, 'no full member']],
-    ['back', failedMove, [may, may, may, may, 'no full member']],
-    ['finish', failedMove, [may, may, may, may, 'no full member']],
+    ['cancel', requestAfter([]), [may, may, may, may, 'not-full-member']],
+    ['pause', withTwo(...first(...leaving)), [may, may, may, may, 'not-full-member']],
+    ['retry', failedMove, [may, may, may, may, 'not-full-member']],
+    ['skip', failedMove, [may, may, may, may, 'not-full-member']],
+    ['roll-back', failedMove, [may, may, may, may, 'not-full-member']],
+    ['hand-off', failedMove, [may, may, may, may, 'not-full-member']],
   ])('%s', (kind, request, expected) => {
     expect(PEOPLE.map((person) => refusalOf(request, on(request, kind), person))).toEqual(expected);
   });
@@ -136,48 +164,50 @@ describe('who may', () => {
 
 describe('is refused', () => {
   const failedMove = withOne(...leaving, failed(false));
-  const again = withOne(...leaving, failed(false), { type: 'went on' }, failed(false));
+  const again = withOne(...leaving, failed(false), { type: 'stall-cleared' }, failed(false));
   const asked = requestAfter([]);
 
-  it.each<ActionKind>(['retry', 'skip', 'back', 'finish'])(
+  it.each<ActionKind>(['retry', 'skip', 'roll-back', 'hand-off'])(
     '%s, when another failure has come since',
     (kind) => {
-      expect(refusalOf(again, on(failedMove, kind))).toBe('card is old');
+      expect(refusalOf(again, on(failedMove, kind))).toBe('stale-card');
       expect(refusalOf(again, on(again, kind))).toBeUndefined();
     },
   );
 
   it('an approval of other terms than were read', () => {
-    const terms = { ...asked.terms, reason: 'Another one' };
-    expect(refusalOf(asked, on(asked, 'approve', { terms }))).toBe('card is old');
-    expect(refusalOf(asked, on(asked, 'approve', { terms: asked.terms }))).toBeUndefined();
+    const spec = { ...asked.spec, reason: 'Another one' };
+    expect(refusalOf(asked, on(asked, 'approve', { spec }))).toBe('stale-card');
+    expect(refusalOf(asked, on(asked, 'approve', { spec: asked.spec }))).toBeUndefined();
   });
 
-  const arrived: PartEvent = { type: 'ended', how: 'arrived' };
-  const second = (event: PartEvent): EventBody => ({ ...event, part: 1 });
-  const THREE: Partial<Terms> = { parts: [...(TWO.parts ?? []), [moveOf({ id: 3, name: 'search' })]] };
+  const arrived: PartEvent = { type: 'ended', outcome: 'migrated' };
+  const second = (event: PartEvent): EventBody => ({ ...event, migration: 1 });
+  const THREE: Partial<Terms> = {
+    migrations: [...(TWO.migrations ?? []), [moveOf({ id: 3, name: 'search' })]],
+  };
   const row = (...events: readonly EventBody[]) => requestAfter([approved, ...events], THREE);
 
   /** What people saw, and what has happened when they answer. */
   it.each<[ActionKind, readonly EventBody[], readonly EventBody[]]>([
-    ['continue', [paused], [{ type: 'resumed' }, ...first(arrived), paused]],
+    ['resume', [paused], [{ type: 'resumed' }, ...first(arrived), paused]],
     ['cancel', [], first(...leaving)],
     ['pause', first(...leaving), [...first(arrived), second(sent)]],
-    ['finish', first(...leaving), [...first(arrived), second(sent)]],
+    ['hand-off', first(...leaving), [...first(arrived), second(sent)]],
   ])('%s, when it would be about another cluster now', (kind, before, since) => {
     const [seen, now] = [row(...before), row(...before, ...since)];
     expect(refusalOf(seen, on(seen, kind))).toBeUndefined();
-    expect(refusalOf(now, on(seen, kind))).toBe('card is old');
+    expect(refusalOf(now, on(seen, kind))).toBe('stale-card');
     expect(refusalOf(now, on(now, kind))).toBeUndefined();
   });
 
   it.each(['', ' '])('a rejection with %j as its reason', (reason) => {
     const request = requestAfter([]);
-    expect(refusalOf(request, on(request, 'reject', { reason }))).toBe('reason missing');
+    expect(refusalOf(request, on(request, 'reject', { reason }))).toBe('reason-missing');
   });
 
   it('a second vote of the same person', () => {
-    const request = requestAfter([approved], { neededApprovals: 2 });
+    const request = requestAfter([approved], { requiredApprovals: 2 });
     expect(refusalOf(request, on(request, 'approve'))).toBeUndefined();
     expect(decide(request, on(request, 'approve'), grace, new Map())).toEqual({ events: [] });
     expect(refusalOf(request, on(request, 'approve'), { id: 'U0LINUS', isAdmin: false })).toBeUndefined();
@@ -186,15 +216,15 @@ describe('is refused', () => {
 
 it('Skip names the steps that OCP can leave out; a decision carries where the clusters are now', () => {
   const request = withOne(...leaving, failed(false));
-  const now = new Map([[0, { places: { [PAYMENTS]: 'old' as const }, clusters: [PAYMENTS] }]]);
+  const now = new Map([[0, { locations: { [PAYMENTS]: 'source' as const }, clusters: [PAYMENTS] }]]);
   expect(decide(request, on(request, 'skip'), grace, now)).toEqual({
     events: [
       {
-        part: 0,
-        type: 'decided',
-        way: 'retry',
+        migration: 0,
+        type: 'recovery-chosen',
+        action: 'retry',
         skip: [81],
-        places: { [PAYMENTS]: 'old' },
+        locations: { [PAYMENTS]: 'source' },
         clusters: [PAYMENTS],
       },
     ],

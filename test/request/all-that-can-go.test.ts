@@ -66,8 +66,8 @@ it('what is busy is told, and clusters of open requests are left out', () => {
     named('own'),
     named('g', { status: 'OPERATING', standbys: [standby] }),
   ];
-  const request = requestAfter([], { parts: [[moveOf({ name: 'd', obClusterId: 1 })]] });
-  const record: KeptCluster = { ...KEPT, name: 'own', obClusterId: 1, isOcpsOwn: true };
+  const request = requestAfter([], { migrations: [[moveOf({ name: 'd', obClusterId: 1 })]] });
+  const record: KeptCluster = { ...KEPT, name: 'own', obClusterId: 1, isMetadataCluster: true };
   const { free, busy } = sortOut(listed, [request], [record]);
   expect([namesOf(free), namesOf(busy)]).toEqual(['a e', 'b own f+g']);
 });

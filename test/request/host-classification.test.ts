@@ -62,27 +62,29 @@ describe('the request form', () => {
   const together = ['orders:1002'];
 
   it.each([
-    ['waits for an unknown host with a target', 'sh', [{ level: 'blocks', isUnread: true }]],
-    ['only warns of an unknown host without a target', undefined, [{ level: 'warns' }]],
-  ])('%s', (_, to, findings) => {
-    expect(checkRules(factsOf({}, { listings: [UNREACHABLE] }), { together, to })).toMatchObject(findings);
+    ['waits for an unknown host with a target', 'sh', [{ level: 'blocker', isUnread: true }]],
+    ['only warns of an unknown host without a target', undefined, [{ level: 'warning' }]],
+  ])('%s', (_, target, findings) => {
+    expect(checkRules(factsOf({}, { listings: [UNREACHABLE] }), { together, target })).toMatchObject(
+      findings,
+    );
   });
 
   it('treats a cluster without hosts as unreadable', () => {
     expect(checkRules(factsOf({ hosts: [] }), { together })).toMatchObject([
-      { level: 'blocks', isUnread: true },
+      { level: 'blocker', isUnread: true },
     ]);
   });
 
   it.each([
     ['with a target', 'sh', true],
     ['without a target', undefined, undefined],
-  ])('covers an unchecked offline host, and says so, only %s', (_, to, deleteIfOnline) => {
+  ])('covers an unchecked offline host, and says so, only %s', (_, target, deleteIfOnline) => {
     const move = moveWith(factsOf({ hosts: [hostWith(1), hostWith(2, [], 'OFFLINE')] }), [1], {
       together,
-      to,
+      target,
     });
-    expect(move.keepHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
+    expect(move.retainedHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
     expect(move.warnings.some((text) => text.includes('back online'))).toBe(deleteIfOnline === true);
   });
 });

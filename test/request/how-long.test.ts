@@ -6,14 +6,14 @@ import { calendarOf } from '../support/calendar-of.ts';
 import { ARRIVES, first, LEAVES, moveOf, requestAfter } from '../support/example-request.ts';
 
 const MINUTE = 60_000;
-const BEGAN: PartEvent = { type: 'began', clusters: ['payments:1001'], keptHosts: [] };
+const BEGAN: PartEvent = { type: 'started', clusters: ['payments:1001'], remainingHosts: [] };
 const NIGHTS = 'Mon-Sun 22:00-02:00';
 const at = (time: string) => new Date(`2026-11-${time}Z`);
 const partsOf = (count: number) =>
   Array.from({ length: count }, (_, index) => [moveOf({ id: index, name: `c${index}` })]);
 
 it.each<[string, string, Start['kind'], number, number, string, number[]]>([
-  ['at any hour', '', 'when approved', 3, 20, '02T11:00', [3]],
+  ['at any hour', '', 'on-approval', 3, 20, '02T11:00', [3]],
   ['in one night', NIGHTS, 'off-peak', 4, 60, '03T02:00', [4]],
   // The last half hour of a night begins nothing.
   ['in three nights', NIGHTS, 'off-peak', 11, 55, '05T00:45', [4, 4, 3]],
@@ -21,28 +21,32 @@ it.each<[string, string, Start['kind'], number, number, string, number[]]>([
   ['not at all in 30 days', 'Mon 22:00-23:00', 'off-peak', 9, 60, '', []],
 ])('asked for at ten in the morning, %s', (_, hours, kind, count, minutes, end, nights) => {
   const start = kind === 'at' ? { kind, at: at('03T22:00').toISOString() } : { kind };
-  const request = requestAfter([], { start, parts: partsOf(count) });
+  const request = requestAfter([], { start, migrations: partsOf(count) });
   const calendar = calendarOf(hours);
   const plan = nightsOf(request, minutes * MINUTE, at('02T10:00'), { calendar });
   expect(plan?.end).toEqual(end === '' ? undefined : at(end));
   expect(plan?.nights.map(({ clusters }) => clusters) ?? []).toEqual(nights);
 });
 
-const SILENT: PartEvent = { type: 'stopped', why: 'silent' };
+const SILENT: PartEvent = { type: 'stalled', reason: 'unreachable' };
 
 /** Each event comes a minute after the one before. */
 it.each<[string, readonly PartEvent[]]>([
   ['without a stop', []],
   ['with a stop of two minutes', [SILENT, SILENT]],
 ])('a move took nine minutes, %s', (_, stops) => {
-  const events = [BEGAN, ...LEAVES, ...stops, ...ARRIVES, { type: 'ended', how: 'arrived' } as const];
-  const { terms, ...request } = requestAfter([{ type: 'approved' }, ...first(...events)]);
-  const past = pastMovesOf({ terms, ...request });
-  expect(usualMs(terms, past)).toBe(9 * MINUTE);
-  expect(usualMs({ ...terms, to: 'bj' }, past)).toBeUndefined();
+  const events = [BEGAN, ...LEAVES, ...stops, ...ARRIVES, { type: 'ended', outcome: 'migrated' } as const];
+  const { spec, ...request } = requestAfter([{ type: 'approved' }, ...first(...events)]);
+  const past = pastMovesOf({ spec, ...request });
+  expect(usualMs(spec, past)).toBe(9 * MINUTE);
+  expect(usualMs({ ...spec, target: 'bj' }, past)).toBeUndefined();
 });
 
 it('the median of the last moves counts', () => {
-  const past = [90, 90, 90, ...Array<number>(18).fill(4), 60, 60].map((ms) => ({ ocp: 'hz', to: 'sh', ms }));
-  expect(usualMs({ ocp: 'hz', to: 'sh' }, past)).toBe(4);
+  const past = [90, 90, 90, ...Array<number>(18).fill(4), 60, 60].map((ms) => ({
+    source: 'hz',
+    target: 'sh',
+    ms,
+  }));
+  expect(usualMs({ source: 'hz', target: 'sh' }, past)).toBe(4);
 });

@@ -21,7 +21,7 @@ it.each([
   const move = moveWith(facts, chosen, plan);
   const ids = (hosts: readonly { readonly id: number }[]) => hosts.map(({ id }) => id);
   const offline = hostsOf(move).filter(({ isOffline }) => isOffline);
-  expect({ deleted: ids(move.deleteHosts), kept: ids(move.keepHosts), offline: ids(offline) }).toEqual(
+  expect({ deleted: ids(move.hostsToDelete), kept: ids(move.retainedHosts), offline: ids(offline) }).toEqual(
     expected,
   );
 });

@@ -17,60 +17,65 @@ const UNREAD: KeptStrategy = { tenant: 'pay' };
 const LEFT = recordAfterLeaving({ ...KEPT, strategies: [WEEKLY] }, time(1).toISOString());
 const seen = (ocps: readonly string[] | undefined): SeenCluster => ({
   ocps,
-  isSure: true,
+  isCertain: true,
   backups: new Map(),
 });
 const byHand = { by: 'U0ADA' };
 const elsewhere = { ocp: 'ocp-bj', by: 'U0ADA' };
 
 it.each<[string, KeptCluster, readonly string[] | undefined, readonly string[]]>([
-  ['not known is not "fine"', LEFT, undefined, ['a look']],
-  ['two OCPs have it', LEFT, ['hz', 'sh'], ['one OCP']],
-  ['its card says how it stands', { ...LEFT, isMoving: true }, [], []],
-  ['another OCP has it, says Ada', { ...LEFT, elsewhere }, [], []],
-  ['and one of ours takes it over', { ...LEFT, elsewhere }, ['sh'], ['backups']],
-  ['it leaves once more', recordAfterLeaving({ ...LEFT, elsewhere }, time(2).toISOString()), [], ['an OCP']],
+  ['not known is not "fine"', LEFT, undefined, ['location-unknown']],
+  ['two OCPs have it', LEFT, ['hz', 'sh'], ['managed-twice']],
+  ['its card says how it stands', { ...LEFT, isMigrating: true }, [], []],
+  ['another OCP has it, says Ada', { ...LEFT, externalOcp: elsewhere }, [], []],
+  ['and one of ours takes it over', { ...LEFT, externalOcp: elsewhere }, ['sh'], ['backups-off']],
+  [
+    'it leaves once more',
+    recordAfterLeaving({ ...LEFT, externalOcp: elsewhere }, time(2).toISOString()),
+    [],
+    ['unmanaged'],
+  ],
   [
     'people have moved it by hand before',
-    recordAfterLeaving({ ...LEFT, byHand }, time(2).toISOString()),
+    recordAfterLeaving({ ...LEFT, handoff: byHand }, time(2).toISOString()),
     ['hz'],
-    ['backups'],
+    ['backups-off'],
   ],
 ])('%s', (_, kept, ocps, needs) => {
-  expect(needsOf(kept, seen(ocps)).map(({ is }) => is)).toEqual(needs);
+  expect(needsOf(kept, seen(ocps)).map(({ kind }) => kind)).toEqual(needs);
 });
 
 it.each<[string, Partial<KeptCluster>, boolean, readonly string[]]>([
   ['it never left', { leftAt: undefined }, false, []],
-  ['people move it by hand', { byHand }, false, []],
-  ['its task has failed there', { byHand }, true, ['its move']],
-  ['it came back', {}, false, ['backups']],
+  ['people move it by hand', { handoff: byHand }, false, []],
+  ['its task has failed there', { handoff: byHand }, true, ['handoff-task-failed']],
+  ['it came back', {}, false, ['backups-off']],
 ])('OCP hz has it, and %s', (_, change, isBusy, needs) => {
-  expect(needsOf({ ...LEFT, ...change }, { ...seen(['hz']), isBusy }).map(({ is }) => is)).toEqual(needs);
+  expect(needsOf({ ...LEFT, ...change }, { ...seen(['hz']), isBusy }).map(({ kind }) => kind)).toEqual(needs);
 });
 
 it.each<[string, KeptStrategy, SeenBackup | undefined, readonly string[]]>([
   ['OCP sh runs it', WEEKLY, 'on', []],
-  ['OCP sh has none', WEEKLY, undefined, ['backups']],
-  ['nobody knows whether it had one', UNREAD, undefined, ['a look at its backups']],
-  ['OCP sh does not tell', WEEKLY, 'unread', ['a look at its backups']],
-  ['OCP sh waits for a first backup', WEEKLY, { newest: undefined }, ['a first backup']],
-  ['its last backup is older than the move', WEEKLY, { newest: time(0) }, ['a first backup']],
+  ['OCP sh has none', WEEKLY, undefined, ['backups-off']],
+  ['nobody knows whether it had one', UNREAD, undefined, ['backups-unknown']],
+  ['OCP sh does not tell', WEEKLY, 'unread', ['backups-unknown']],
+  ['OCP sh waits for a first backup', WEEKLY, { newest: undefined }, ['first-backup']],
+  ['its last backup is older than the move', WEEKLY, { newest: time(0) }, ['first-backup']],
   ['it has a new backup', UNREAD, { newest: time(2) }, []],
 ])('a tenant had backups, and %s', (_, strategy, backup, needs) => {
   const backups = new Map(backup && [['pay', backup]]);
   const found = needsOf({ ...LEFT, strategies: [strategy] }, { ...seen(['sh']), backups });
-  expect(found.map(({ is }) => is)).toEqual(needs);
+  expect(found.map(({ kind }) => kind)).toEqual(needs);
 });
 
 it('before anybody has looked, nobody is told that backups are off, or not needed', () => {
-  const unseen = { ocps: ['sh'], isSure: true };
-  expect(needsOf(LEFT, unseen)).toEqual([{ is: 'a look at its backups', strategy: WEEKLY }]);
+  const unseen = { ocps: ['sh'], isCertain: true };
+  expect(needsOf(LEFT, unseen)).toEqual([{ kind: 'backups-unknown', strategy: WEEKLY }]);
   expect(needsOf(withoutBackups(LEFT, 'crm'), unseen)).toHaveLength(1);
   expect(needsOf(withoutBackups(LEFT, 'pay'), unseen)).toEqual([]);
 });
 
-const fromMemory = { ...WEEKLY, isFromMemory: true };
+const fromMemory = { ...WEEKLY, isFromEarlierMigration: true };
 const [daily, crm, every] = [{ ...WEEKLY, summary: 'daily' }, { tenant: 'crm' }, { tenant: 'every tenant' }];
 it.each<[string, KeptStrategy[], object[]]>([
   ['tells another one', [daily], [daily]],
@@ -87,19 +92,19 @@ const days = (count: number) => time(1 + count * 24 * 60);
 
 it('a record stays for 30 days after all is well: a second OCP may come back with the cluster', () => {
   const kept = recordAfterLook(WELL, seen(['sh']), days(1));
-  expect(kept).toMatchObject({ hasAll: true });
+  expect(kept).toMatchObject({ isResolved: true });
   if (kept === undefined) return;
   expect(needsOf(kept, seen([]))).toEqual([]);
-  expect(needsOf(kept, seen(['hz', 'sh']))).toEqual([{ is: 'one OCP', ocps: ['hz', 'sh'] }]);
+  expect(needsOf(kept, seen(['hz', 'sh']))).toEqual([{ kind: 'managed-twice', ocps: ['hz', 'sh'] }]);
   expect(recordAfterLook(kept, seen(['hz', 'sh']), days(31))).toBe(kept);
   expect(recordAfterLook(kept, seen(['sh']), days(31))).toBeUndefined();
 });
 
 it.each<[string, KeptCluster, SeenCluster]>([
-  ['it is moving', { ...WELL, isMoving: true }, seen(['hz'])],
-  ['people still move it by hand', { ...WELL, byHand }, seen(['hz'])],
-  ['an OCP does not answer', WELL, { ...seen(['sh']), isSure: false }],
-  ['people say that another OCP has it', { ...WELL, elsewhere }, seen([])],
+  ['it is moving', { ...WELL, isMigrating: true }, seen(['hz'])],
+  ['people still move it by hand', { ...WELL, handoff: byHand }, seen(['hz'])],
+  ['an OCP does not answer', WELL, { ...seen(['sh']), isCertain: false }],
+  ['people say that another OCP has it', { ...WELL, externalOcp: elsewhere }, seen([])],
   ['it needs backups', LEFT, seen(['sh'])],
 ])('a record stays as it is while %s', (_, kept, now) => {
   expect(recordAfterLook(kept, now, days(1))).toBe(kept);

@@ -10,7 +10,7 @@ import {
 import { factsOf, hostWith, ORDERS } from '../support/example-cluster.ts';
 
 const ALONE: Plan = { together: ['orders:1002'] };
-const INTO: Plan = { ...ALONE, to: 'sh' };
+const INTO: Plan = { ...ALONE, target: 'sh' };
 const PAIR: Plan = { together: ['orders:1003', 'orders:1002'] };
 const standbys = [{ name: 'orders', obClusterId: 1003 }];
 const standby: ClusterSummary = { ...ORDERS, ocp: 'sh', id: 9, obClusterId: 1003, type: 'STANDBY' };
@@ -38,19 +38,19 @@ describe('a state', () => {
     ['MOVED_OUT', 1],
     ['A_NEW_ONE', 1],
   ])('%s blocks: %i', (status, count) => {
-    expect(found('blocks', { status }, {}, ALONE)).toHaveLength(count);
+    expect(found('blocker', { status }, {}, ALONE)).toHaveLength(count);
   });
 });
 
 describe('a task that ended badly', () => {
-  const task = { id: 1003, name: 'x', status: 'x', isUndo: false, prohibitRollback: false, subtasks: [] };
+  const task = { id: 1003, name: 'x', status: 'x', isRollback: false, prohibitRollback: false, subtasks: [] };
   it.each<[string, Task['state'], RegExp]>([
     ['OPERATING', 'running', /Another task/],
     ['OPERATING', 'failed', /1003/],
     ['MOVINGOUT', 'failed', /1003/],
-    ['MOVINGOUT', 'given up', /aborted/],
+    ['MOVINGOUT', 'aborted', /aborted/],
   ])('%s, and its task is %s', (status, state, says) => {
-    const [first] = found('blocks', { status }, { task: { ...task, state } }, ALONE);
+    const [first] = found('blocker', { status }, { task: { ...task, state } }, ALONE);
     expect(first?.text).toMatch(says);
   });
 });
@@ -68,13 +68,13 @@ it.each<[string, Partial<Cluster>, Partial<OcpFacts>, Plan, object[]]>([
   ['a standby that goes with it', { standbys }, listing(standby), PAIR, []],
   ['an OBProxy on a host, into another OCP', proxy, {}, INTO, [{ text: expect.stringMatching('odp-pay') }]],
   ['an OBProxy on a host, moved out alone', proxy, {}, ALONE, []],
-  ['another one of its name in the new OCP', {}, namesake('10.9.9.9'), INTO, [{ level: 'blocks' }]],
+  ['another one of its name in the new OCP', {}, namesake('10.9.9.9'), INTO, [{ level: 'blocker' }]],
   ['the record that another one left there', {}, namesake('10.9.9.9', 'MOVED_OUT'), INTO, []],
   ['itself in the new OCP', {}, namesake('10.0.0.2'), INTO, []],
   ['a namesake, moved out alone', {}, namesake('10.9.9.9'), ALONE, []],
   ['a second cluster on a host', second, {}, INTO, []],
 ])('blocks, or not: %s', (_, change, more, plan, expected) => {
-  expect(found('blocks', change, more, plan)).toMatchObject(expected);
+  expect(found('blocker', change, more, plan)).toMatchObject(expected);
 });
 
 const noSkip = { hasMoveOutOptions: false };
@@ -96,5 +96,5 @@ it.each<[string, Partial<Cluster>, Partial<OcpFacts>, Plan, string | undefined]>
   ['a backup strategy that OCP does not tell', {}, { unreadBackups: ['ledger'] }, ALONE, 'ledger'],
 ])('warns of %s', (_, change, more, plan, name) => {
   const expected = name === undefined ? [] : [{ text: expect.stringContaining(name) }];
-  expect(found('warns', change, more, plan)).toMatchObject(expected);
+  expect(found('warning', change, more, plan)).toMatchObject(expected);
 });

@@ -8,10 +8,8 @@ import { TERMS } from '../support/example-request.ts';
 /** Day and time in December 2026. */
 const at = (text: string) => new Date(`2026-12-${text}:00Z`);
 const startOf = (text: string): Start =>
-  text === 'when approved' || text === 'off-peak'
-    ? { kind: text }
-    : { kind: 'at', at: at(text).toISOString() };
-const shown = (when: Date | 'stays') => (when === 'stays' ? when : when.toISOString().slice(8, 16));
+  text === 'on-approval' || text === 'off-peak' ? { kind: text } : { kind: 'at', at: at(text).toISOString() };
+const shown = (when: Date | 'never') => (when === 'never' ? when : when.toISOString().slice(8, 16));
 
 const NIGHTS = 'Mon-Sun 22:00-05:00';
 const FREEZE = '2026-12-10..2026-12-11; 2026-12-20..2026-12-21';
@@ -20,14 +18,14 @@ const calendar = calendarOf(NIGHTS, FREEZE);
 describe('a part begins', () => {
   // Approved on 1 December at 00:00. What it waits for is there since the second time, the third one is now.
   it.each([
-    ['when approved', 'when approved', '01T10:00', '01T10:00', '01T10:00'],
-    ['when the one before ends, by day as well', 'when approved', '02T14:00', '02T14:00', '02T14:00'],
-    ['Moveout was away for an hour', 'when approved', '01T10:00', '01T11:00', '01T10:00'],
-    ['and for three: nobody meant that time', 'when approved', '01T10:00', '01T13:01', 'stays'],
-    ['approved in a freeze', 'when approved', '10T15:00', '10T15:00', '12T00:00'],
-    ['approved a moment before it', 'when approved', '09T23:59', '09T23:59', '09T23:59'],
-    ['held up until the freeze has begun', 'when approved', '09T23:59', '10T00:30', 'stays'],
-    ['a pause that lasts for 30 days', 'when approved', '31T00:00', '31T00:00', 'stays'],
+    ['on-approval', 'on-approval', '01T10:00', '01T10:00', '01T10:00'],
+    ['when the one before ends, by day as well', 'on-approval', '02T14:00', '02T14:00', '02T14:00'],
+    ['Moveout was away for an hour', 'on-approval', '01T10:00', '01T11:00', '01T10:00'],
+    ['and for three: nobody meant that time', 'on-approval', '01T10:00', '01T13:01', 'never'],
+    ['approved in a freeze', 'on-approval', '10T15:00', '10T15:00', '12T00:00'],
+    ['approved a moment before it', 'on-approval', '09T23:59', '09T23:59', '09T23:59'],
+    ['held up until the freeze has begun', 'on-approval', '09T23:59', '10T00:30', 'never'],
+    ['a pause that lasts for 30 days', 'on-approval', '31T00:00', '31T00:00', 'never'],
 
     ['approved in the day, for the night', 'off-peak', '01T10:00', '01T10:00', '01T22:00'],
     ['approved in the night', 'off-peak', '01T23:10', '01T23:10', '01T23:10'],
@@ -39,12 +37,12 @@ describe('a part begins', () => {
     ['away for half of the night, and there is time left', 'off-peak', '01T10:00', '02T01:00', '02T01:00'],
     ['away until a minute before the night ends', 'off-peak', '02T03:30', '02T04:59', '02T22:00'],
     ['the night is cut by a freeze', 'off-peak', '09T23:40', '09T23:40', '12T00:00'],
-    ['no night is left within 30 days', 'off-peak', '30T23:40', '30T23:40', 'stays'],
+    ['no night is left within 30 days', 'off-peak', '30T23:40', '30T23:40', 'never'],
 
     ['at a chosen time in the day', '03T14:00', '01T10:00', '01T10:00', '03T14:00'],
     ['approved an hour after it', '03T14:00', '03T15:00', '03T15:00', '03T15:00'],
     ['the others after it, at any hour', '03T14:00', '04T09:00', '04T09:00', '04T09:00'],
-    ['Moveout was away for 13 hours', '03T14:00', '01T10:00', '04T03:00', 'stays'],
+    ['Moveout was away for 13 hours', '03T14:00', '01T10:00', '04T03:00', 'never'],
     ['at a chosen time in the night', '03T02:00', '01T10:00', '01T10:00', '03T02:00'],
     ['at a chosen time just before morning', '03T04:45', '01T10:00', '01T10:00', '03T22:00'],
     ['the others after it, when morning has come', '03T02:00', '03T05:10', '03T05:10', '03T22:00'],
@@ -52,7 +50,7 @@ describe('a part begins', () => {
     ['at a chosen time in a night of the freeze', '11T02:00', '01T10:00', '01T10:00', '12T00:00'],
     ['the others after that', '11T02:00', '12T06:00', '12T06:00', '12T22:00'],
     ['at a chosen day of the freeze', '11T14:00', '01T10:00', '01T10:00', '12T00:00'],
-    ['a chosen time after the 30 days', '31T14:00', '01T10:00', '01T10:00', 'stays'],
+    ['a chosen time after the 30 days', '31T14:00', '01T10:00', '01T10:00', 'never'],
   ])('%s (%s)', (_, start, since, now, begin) => {
     const choice = { start: startOf(start), calendar, approvedAt: at('01T00:00') };
     expect(shown(beginOf(choice, at(since), at(now)))).toBe(begin);
@@ -60,7 +58,7 @@ describe('a part begins', () => {
 
   it('never in off-peak hours that are configured no more', () => {
     const choice = { start: startOf('off-peak'), calendar: calendarOf(''), approvedAt: at('01T00:00') };
-    expect(beginOf(choice, at('01T10:00'), at('01T10:00'))).toBe('stays');
+    expect(beginOf(choice, at('01T10:00'), at('01T10:00'))).toBe('never');
   });
 });
 
@@ -68,17 +66,17 @@ it.each([
   ['other hours are set meanwhile', 'off-peak', '01T10:00', calendarOf('Mon-Sun 08:00-18:00'), '01T22:00'],
   ['none are set any more', 'off-peak', '01T10:00', calendarOf(''), '01T22:00'],
   ['a freeze comes', 'off-peak', '01T10:00', calendarOf(NIGHTS, '2026-12-01'), '02T00:00'],
-  ['the clock is set back', 'when approved', '01T02:00', calendar, '01T02:00'],
+  ['the clock is set back', 'on-approval', '01T02:00', calendar, '01T02:00'],
 ])('it begins when people were told, though %s', (_, start, now, settings, begin) => {
   const { timezone, offPeak = [] } = calendar;
-  const terms = { ...TERMS, start: startOf(start), hours: { timezone, offPeak } };
+  const spec = { ...TERMS, start: startOf(start), hours: { timezone, offPeak } };
   const approvedAt = at('01T10:00').toISOString();
-  const request = { terms, approvals: [{ person: 'U0GRACE', at: approvedAt }], since: approvedAt };
+  const request = { spec, approvals: [{ user: 'U0GRACE', at: approvedAt }], since: approvedAt };
   expect(shown(beginOfNext(request, at(now), { calendar: settings }))).toBe(begin);
 });
 
 it.each([
-  ['when approved', '02T10:00'],
+  ['on-approval', '02T10:00'],
   ['off-peak', '02T10:00'],
   ['05T02:00', '05T04:00'],
   ['01T12:00', '01T14:00'],

@@ -21,21 +21,21 @@ it.each([
   ['Moveout was away in the evening', 13 * HOUR_MS, 'Continue'],
   ['the clock is eight hours ahead', 8 * HOUR_MS, 'Continue'],
   ['the clock was set back', -8 * HOUR_MS, 'Continue'],
-  ['Moveout was started again', 14 * MINUTE_MS, 'arrived'],
+  ['Moveout was started again', 14 * MINUTE_MS, 'migrated'],
 ])('%s', async (_, awayMs, expected) => {
   const id = await world.askInto(['payments'], {}, tonight);
   await world.pass(id);
   world.beAway(awayMs);
   expect(stand(await world.run(id))).toBe(expected);
-  if (expected === 'arrived') return;
+  if (expected === 'migrated') return;
   expect(world.taken()).toEqual([]);
-  await world.act(id, ADA, 'continue');
-  expect(stand(await world.run(id))).toBe('arrived');
+  await world.act(id, ADA, 'resume');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it.each([
-  ['had left OCP hz', 'moved by somebody', []],
-  ['was in OCP sh', 'arrived', ['10.20.1.11']],
+  ['had left OCP hz', 'moved-externally', []],
+  ['was in OCP sh', 'migrated', ['10.20.1.11']],
 ])(
   'the data are an old copy, and since then the cluster %s: people need not press Continue to read it',
   async (_, expected, takenOver) => {
@@ -63,5 +63,5 @@ it('who approves after the gap decides about it now', async () => {
   // As at the start, and every minute.
   await pauseAfterGap(world.world());
   await world.act(id, GRACE, 'approve');
-  expect(stand(await world.run(id))).toBe('out');
+  expect(stand(await world.run(id))).toBe('moved-out');
 });

@@ -18,11 +18,11 @@ it('somebody keeps it in the old OCP while that is silent, and it leaves all the
   world = await createRunWorld();
   const id = await world.askInto(['payments']);
   world.before('ocp.moveOut', () => silence(world, 'ocp'));
-  expect(stand(await world.run(id))).toBe('silent');
-  await world.act(id, GRACE, 'back');
+  expect(stand(await world.run(id))).toBe('unreachable');
+  await world.act(id, GRACE, 'roll-back');
   await world.pass(id);
   world.faults.clear();
-  expect(stand(await world.run(id))).toBe('back');
+  expect(stand(await world.run(id))).toBe('rolled-back');
   expect(await places()).toEqual(['RUNNING', 'gone']);
 });
 
@@ -31,9 +31,9 @@ it('the new OCP has refused it, has it by a console, and is silent: the question
   const id = await refusedBySh(world);
   await takeOverByHand(world.sh);
   silence(world, 'sh');
-  expect(await world.act(id, GRACE, 'back', [])).toMatchObject({ refusal: 'card is old' });
+  expect(await world.act(id, GRACE, 'roll-back', [])).toMatchObject({ refusal: 'stale-card' });
   world.faults.clear();
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
+  expect(stand(await world.run(id, () => false))).toBe('migrated');
   expect(await places()).toEqual(['gone', 'RUNNING']);
 });
 
@@ -42,11 +42,11 @@ it('a host was not deleted, and the old OCP is silent: the question behind Retry
   const id = await world.askInto(['payments']);
   const inventory = await world.local.ocp.listHosts();
   world.says('ocp.listHosts', () => inventory, 9999);
-  expect(stand(await world.run(id))).toBe('host not deleted');
+  expect(stand(await world.run(id))).toBe('hosts-not-deleted');
   world.faults.clear();
   await takeOverByHand(world.local);
   silence(world, 'ocp');
-  expect(await world.act(id, GRACE, 'retry', [])).toMatchObject({ refusal: 'card is old' });
+  expect(await world.act(id, GRACE, 'retry', [])).toMatchObject({ refusal: 'stale-card' });
 });
 
 it('a slow answer is an answer: Retry sends nothing while somebody takes it back in the old OCP', async () => {
@@ -66,7 +66,7 @@ it('a slow answer is an answer: Retry sends nothing while somebody takes it back
   await world.answer(id);
   await world.act(id, GRACE, 'retry');
   await takeOverByHand(world.local);
-  expect(stand(await world.run(id, () => false))).toBe('back');
+  expect(stand(await world.run(id, () => false))).toBe('rolled-back');
   expect(await places()).toEqual(['RUNNING', 'gone']);
   // The one that was refused at first.
   expect(world.faults.calls.filter(({ name }) => name === 'sh.takeOver')).toHaveLength(1);
@@ -76,7 +76,7 @@ it('its OCP refuses, somebody moves it out there, and that OCP falls silent: nob
   world = await createRunWorld();
   const id = await world.askInto(['payments']);
   world.faults.next('ocp.moveOut', refusal('A backup runs.'));
-  expect(stand(await world.run(id))).toBe('refused');
+  expect(stand(await world.run(id))).toBe('rejected');
   await moveOutByHand(world.local, PAYMENTS);
   silence(world, 'ocp');
   for (let quarter = 0; quarter < 12; quarter += 1) {
@@ -85,16 +85,16 @@ it('its OCP refuses, somebody moves it out there, and that OCP falls silent: nob
   }
   expect((await world.read(id)).endedAt).toBeUndefined();
   world.faults.clear();
-  expect(stand(await world.run(id, (one) => stand(one) === 'moved by somebody'))).toBe('moved by somebody');
+  expect(stand(await world.run(id, (one) => stand(one) === 'moved-externally'))).toBe('moved-externally');
 });
 
 it('a third OCP has taken it over: Moveout says so, and sends it nowhere', async () => {
   world = await createRunWorld({ third: 'bj' });
   const id = await refusedBySh(world);
   if (world.other) await takeOverByHand(world.other);
-  const request = await world.run(id, (one) => stand(one) === 'moved by somebody');
-  expect(request.parts[0]?.notes.stop?.failure?.message).toContain('OCP bj');
-  expect(offers(request, { [PAYMENTS]: 'elsewhere' })).toEqual(['finish']);
+  const request = await world.run(id, (one) => stand(one) === 'moved-externally');
+  expect(request.migrations[0]?.history.stall?.failure?.message).toContain('OCP bj');
+  expect(offers(request, { [PAYMENTS]: 'other' })).toEqual(['hand-off']);
   await world.answer(id);
   expect(await world.act(id, GRACE, 'retry')).toHaveProperty('refusal');
   expect(await places()).toEqual(['gone', 'gone']);
@@ -104,10 +104,10 @@ it('Retry is about the failure that people saw: a task that fails for the first 
   world = await createRunWorld();
   const id = await world.askInto(['logistics']);
   world.before('ocp.moveOut', () => silence(world, 'ocp'));
-  expect(stand(await world.run(id))).toBe('silent');
+  expect(stand(await world.run(id))).toBe('unreachable');
   await world.act(id, GRACE, 'retry');
   world.faults.clear();
-  expect(stand(await world.run(id))).toBe('failed');
+  expect(stand(await world.run(id))).toBe('task-failed');
   expect(world.times('ocp.retryTask')).toBe(0);
 });
 
@@ -118,8 +118,8 @@ it('an OCP that lists nothing at all for two minutes has not answered: the clust
   const isEmpty = () => world.now().getTime() - since < 120_000;
   world.says<object[]>('ocp.listClusters', (all) => (isEmpty() ? [] : all), 999);
   world.says<object>('ocp.leftovers', (all) => (isEmpty() ? { ...all, hosts: [] } : all), 999);
-  expect(stand(await world.run(id))).toBe('arrived');
-  expect(await world.eventsOf(id)).not.toContain('stopped');
+  expect(stand(await world.run(id))).toBe('migrated');
+  expect(await world.eventsOf(id)).not.toContain('stalled');
 });
 
 it('a third OCP that reaches no host of the cluster does not have it', async () => {
@@ -130,38 +130,38 @@ it('a third OCP that reaches no host of the cluster does not have it', async () 
   world.says('bj.readCluster', () => ({ ...details, hosts }), 999);
   world.says('bj.listClusters', () => [{ ...own, ocp: 'bj', id: 77 }], 999);
   const id = await world.askInto(['payments']);
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it('the question names a third OCP that is silent', async () => {
   world = await createRunWorld({ third: 'bj' });
   const id = await refusedBySh(world);
   silence(world, 'bj');
-  expect(await world.act(id, GRACE, 'retry', [])).toMatchObject({ refusal: 'card is old' });
+  expect(await world.act(id, GRACE, 'retry', [])).toMatchObject({ refusal: 'stale-card' });
   await world.answer(id);
   expect(await world.act(id, GRACE, 'retry', ['bj'])).toHaveProperty('done');
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it('a Retry that its OCP never got is sent again by itself', async () => {
   world = await createRunWorld();
   const id = await world.askInto(['logistics']);
-  expect(stand(await world.run(id))).toBe('failed');
+  expect(stand(await world.run(id))).toBe('task-failed');
   await world.local.bringBack();
   world.faults.next('ocp.retryTask', neverSent, 2);
   await world.answer(id);
   await world.act(id, GRACE, 'retry');
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it('Back while the new OCP is silent: its take-over, which has failed, is rolled back before the old OCP takes over', async () => {
   world = await createRunWorld();
   const id = await failedInSh(world);
   silence(world, 'sh');
-  expect(await world.act(id, GRACE, 'back', ['sh'])).toHaveProperty('done');
+  expect(await world.act(id, GRACE, 'roll-back', ['sh'])).toHaveProperty('done');
   world.faults.clear();
-  expect(stand(await world.run(id))).toBe('failed');
+  expect(stand(await world.run(id))).toBe('task-failed');
   await world.act(id, GRACE, 'retry');
-  expect(stand(await world.run(id))).toBe('back');
+  expect(stand(await world.run(id))).toBe('rolled-back');
   expect(await world.listed(world.local, 'logistics:1005')).toBe('RUNNING');
 });

@@ -34,7 +34,7 @@ async function choose(id: string, kind: ActionKind): Promise<void> {
 
 it('a standby leaves first and arrives last, after the credentials of both', async () => {
   const id = await world.askInto(PAIR);
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
   expect(world.delivered).toEqual(PAIR);
   expect(world.taken()).toEqual(['ocp.moveOut', 'ocp.moveOut', 'sh.takeOver', 'sh.takeOver']);
   for (const key of PAIR) expect(await world.listed(world.sh, key)).toBe('RUNNING');
@@ -45,7 +45,7 @@ it('a cluster that was UNAVAILABLE arrives so', async () => {
   const id = await world.askInto(['payments']);
   const unavailable = lies<object[]>((all) => all.map((one) => ({ ...one, status: 'UNAVAILABLE' })));
   world.before('sh.takeOver', () => world.faults.next('sh.listClusters', unavailable, 999));
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it.each([
@@ -62,11 +62,11 @@ it.each([
 describe('the answer to the take-over is lost', () => {
   it.each<[string, Fault]>([
     ['the new OCP took it', answerLost],
-    ['a gateway sent it twice', sentTwice('Cluster already exists.', 'record exists')],
+    ['a gateway sent it twice', sentTwice('Cluster already exists.', 'record-exists')],
   ])('%s', async (_, fault) => {
     const id = await world.askInto(['payments']);
     world.faults.next('sh.takeOver', fault);
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
     expect(world.taken()).toEqual(ONCE);
   });
 
@@ -77,11 +77,14 @@ describe('the answer to the take-over is lost', () => {
     const id = await world.askInto(['payments']);
     world.faults.next('sh.takeOver', fault);
     const stopped = await world.run(id);
-    expect([stand(stopped), offers(stopped)]).toEqual(['no answer', ['retry', 'back', 'finish']]);
+    expect([stand(stopped), offers(stopped)]).toEqual([
+      'outcome-unknown',
+      ['retry', 'roll-back', 'hand-off'],
+    ]);
     await world.faults.arrive();
     await world.answer(id);
     await world.act(id, ADA, 'retry');
-    expect(stand(await world.run(id, () => false))).toBe('arrived');
+    expect(stand(await world.run(id, () => false))).toBe('migrated');
     expect(world.taken()).toEqual(ONCE);
   });
 });
@@ -89,8 +92,8 @@ describe('the answer to the take-over is lost', () => {
 it('the new OCP restarts just when it is to take the cluster over: Moveout calls it again by itself', async () => {
   const id = await world.askInto(['payments']);
   world.faults.next('sh.takeOver', neverSent, 3);
-  expect(stand(await world.run(id))).toBe('arrived');
-  expect(await world.eventsOf(id)).not.toContain('stopped');
+  expect(stand(await world.run(id))).toBe('migrated');
+  expect(await world.eventsOf(id)).not.toContain('stalled');
 });
 
 describe('hosts', () => {
@@ -101,13 +104,13 @@ describe('hosts', () => {
 
   it('a dead one stops nothing: the next one is asked', async () => {
     const id = await world.askInto(['payments']);
-    const first = (await world.read(id)).parts[0]?.moves[0]?.deleteHosts[0];
+    const first = (await world.read(id)).migrations[0]?.clusterSpecs[0]?.hostsToDelete[0];
     whileLeaving(async () => {
       const known = world.sh.state().hosts.find(({ innerIpAddress }) => innerIpAddress === first?.address);
       await world.sh.setHostStatus(known?.id ?? 0, 'OFFLINE');
       world.before('sh.takeOver', () => world.sh.setHostStatus(known?.id ?? 0, 'ONLINE'));
     });
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
     expect(ordersSent()).toMatchObject([{ address: expect.not.stringMatching(first?.address ?? '') }]);
   });
 
@@ -125,7 +128,7 @@ describe('hosts', () => {
     const id = await world.askInto(['payments']);
     const other = lies<object>((check) => ({ ...check, cluster: { name: 'coupons', obClusterId: 1008 } }));
     whileLeaving(() => world.faults.next('sh.checkTakeOver', other, 9));
-    expect(stand(await world.run(id))).toBe('refused');
+    expect(stand(await world.run(id))).toBe('rejected');
     expect(world.taken()).toEqual(['ocp.moveOut']);
   });
 });
@@ -136,11 +139,11 @@ it('once a cluster has left, no person who goes and no freeze stops its primary'
   world = await createRunWorld({ calendar: { timezone: 'UTC', freeze } });
   const id = await world.askInto(PAIR);
   whileLeaving(() => {
-    world.notAllowed.set(`${GRACE} as approver`, 'not in the channel');
-    world.notAllowed.set(`${ADA} as requester`, 'no full member');
+    world.notAllowed.set(`${GRACE} as approver`, 'not-in-channel');
+    world.notAllowed.set(`${ADA} as requester`, 'not-full-member');
     freeze.push({ from: new Date('2026-11-02'), to: new Date('2026-11-09') });
   });
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
   expect(world.now() < new Date('2026-11-03')).toBe(true);
 });
 
@@ -152,20 +155,20 @@ describe('Back to the old OCP', () => {
     const id = await world.askInto(PAIR);
     if (fault) whileLeaving(() => world.faults.next('ocp.moveOut', fault()));
     else world.faults.next('sh.takeOver', refusal('No.'));
-    expect(offers(await world.run(id))).toContain('back');
-    await choose(id, 'back');
-    expect(stand(await world.run(id))).toBe('back');
+    expect(offers(await world.run(id))).toContain('roll-back');
+    await choose(id, 'roll-back');
+    expect(stand(await world.run(id))).toBe('rolled-back');
     for (const key of PAIR) expect(await world.listed(world.local, key)).toBe('RUNNING');
   });
 
   it('the old OCP refuses, too: On to the new one', async () => {
     const id = await refusedBySh(world);
     world.faults.next('ocp.takeOver', refusal('It exists.'));
-    await choose(id, 'back');
+    await choose(id, 'roll-back');
     const refused = await world.run(id);
-    expect(offers(refused)).toEqual(['retry', 'on', 'finish']);
-    await choose(id, 'on');
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(offers(refused)).toEqual(['retry', 'roll-forward', 'hand-off']);
+    await choose(id, 'roll-forward');
+    expect(stand(await world.run(id))).toBe('migrated');
     expect(await world.listed(world.sh, 'payments:1001')).toBe('RUNNING');
   });
 
@@ -174,9 +177,9 @@ describe('Back to the old OCP', () => {
     whileLeaving(() => world.before('sh.takeOver', () => world.faults.next('sh.takeOver', refusal('No.'))));
     const request = await world.run(id);
     expect(await world.listed(world.sh, 'orders:1002')).toBe('RUNNING');
-    expect(offers(request)).toEqual(['retry', 'finish']);
+    expect(offers(request)).toEqual(['retry', 'hand-off']);
     await choose(id, 'retry');
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
   });
 });
 
@@ -185,21 +188,25 @@ describe('what people do in a console counts', () => {
     const id = await refusedBySh(world);
     const old = await world.local.ocp.listClusters();
     await takeOverByHand(world.sh);
-    const own = { ...(await world.read(id)).parts[0]?.moves[0], status: 'RUNNING', standbys: [] };
+    const own = { ...(await world.read(id)).migrations[0]?.clusterSpecs[0], status: 'RUNNING', standbys: [] };
     const both = lies<object[]>(() => [...old, { ...own, addresses: ['10.20.1.11'] }]);
     world.faults.next('ocp.listClusters', both, 900);
     world.says('ocp.readCluster', () => ({ ...own, hosts: [{ status: 'ONLINE' }] }), 900);
-    const request = await world.run(id, (one) => stand(one) === 'in both');
-    expect(offers(request, { 'payments:1001': 'both' })).toEqual(['finish']);
+    const request = await world.run(id, (one) => stand(one) === 'managed-twice');
+    expect(offers(request, { 'payments:1001': 'both' })).toEqual(['hand-off']);
     expect(world.taken()).toEqual(['ocp.moveOut']);
   });
 
   it('a take-over that somebody began in the other OCP stops ours', async () => {
     const id = await refusedBySh(world);
-    const began = { ...(await world.read(id)).parts[0]?.moves[0], ocp: 'sh', status: 'TAKINGOVER' };
+    const began = {
+      ...(await world.read(id)).migrations[0]?.clusterSpecs[0],
+      ocp: 'sh',
+      status: 'TAKINGOVER',
+    };
     const listed = { ...began, standbys: [], addresses: ['10.20.1.11'] };
     world.says<object[]>('sh.listClusters', (all) => [...all, listed], 900);
-    await choose(id, 'back');
+    await choose(id, 'roll-back');
     await world.run(id);
     expect(world.taken()).toEqual(['ocp.moveOut']);
   });
@@ -207,7 +214,7 @@ describe('what people do in a console counts', () => {
   it('what was aborted half-way out is still where it was', async () => {
     const id = await world.askInto(['payments']);
     const own = (await world.world().ocps[0]?.listClusters())?.filter(({ name }) => name === 'payments');
-    const givenUp = (task: object) => ({ ...task, state: 'given up' });
+    const givenUp = (task: object) => ({ ...task, state: 'aborted' });
     const moving = lies<{ name: string }[]>((all) => [
       ...all.filter(({ name }) => name !== 'payments'),
       ...(own ?? []).map((one) => ({ ...one, status: 'MOVINGOUT' })),
@@ -218,22 +225,27 @@ describe('what people do in a console counts', () => {
       world.says<object[]>('ocp.tasksOf', (all) => all.map(givenUp), 999);
     });
     const request = await world.run(id);
-    expect([stand(request), request.parts[0]?.notes.reason]).toEqual([
-      'back',
+    expect([stand(request), request.migrations[0]?.history.reason]).toEqual([
+      'rolled-back',
       expect.stringMatching(/aborted/),
     ]);
   });
 
   it('the record of an aborted take-over is no arrival', async () => {
     const id = await world.askInto(['payments']);
-    const began = { ...(await world.read(id)).parts[0]?.moves[0], ocp: 'sh', id: 77, status: 'TAKINGOVER' };
+    const began = {
+      ...(await world.read(id)).migrations[0]?.clusterSpecs[0],
+      ocp: 'sh',
+      id: 77,
+      status: 'TAKINGOVER',
+    };
     const record = { ...began, standbys: [], addresses: ['10.20.1.11'] };
     whileLeaving(() => {
       world.says<object[]>('sh.listClusters', (all) => [...all, record], 900);
-      world.says('sh.tasksOf', () => [{ id: 5, state: 'given up', subtasks: [] }], 900);
-      world.faults.next('sh.takeOver', refusal('Cluster already exists.', 'record exists'));
+      world.says('sh.tasksOf', () => [{ id: 5, state: 'aborted', subtasks: [] }], 900);
+      world.faults.next('sh.takeOver', refusal('Cluster already exists.', 'record-exists'));
     });
-    expect(stand(await world.run(id))).toBe('refused');
+    expect(stand(await world.run(id))).toBe('rejected');
   });
 });
 
@@ -243,5 +255,5 @@ it('an old OCP that is switched off once it has let the cluster go is not asked 
     for (const call of ['listClusters', 'readCluster', 'readTask', 'tasksOf'])
       world.faults.next(`ocp.${call}`, unanswered, 9999);
   });
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
+  expect(stand(await world.run(id, () => false))).toBe('migrated');
 });

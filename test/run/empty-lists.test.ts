@@ -26,18 +26,18 @@ async function reconcileFor(id: string, minutes: number): Promise<void> {
 
 async function listUnmanaged(id: string) {
   const request = await world.read(id);
-  return request.parts.flatMap((part) => unwatchedNow(request, part, aboutNow(world.world())));
+  return request.migrations.flatMap((part) => unwatchedNow(request, part, aboutNow(world.world())));
 }
 
 it.each([true, false])(
   'keeps the location unknown when the source lists nothing after a failed move-out (no hosts either: %s)',
   async (withHosts) => {
     const id = await world.askInto(['logistics']);
-    expect(stand(await world.run(id))).toBe('failed');
+    expect(stand(await world.run(id))).toBe('task-failed');
     emptyTheSource({ withHosts });
     for (const minutes of [3, 10]) {
       await reconcileFor(id, minutes);
-      expect(world.world().seen.get(id, 0).places).toEqual({ 'logistics:1005': 'unknown' });
+      expect(world.world().seen.get(id, 0).locations).toEqual({ 'logistics:1005': 'unknown' });
       expect(await listUnmanaged(id)).toEqual([]);
     }
   },
@@ -46,7 +46,7 @@ it.each([true, false])(
 it('does not store that the cluster is gone when the source lists nothing as its move-out fails', async () => {
   const id = await world.askInto(['logistics']);
   world.before('ocp.moveOut', () => emptyTheSource({ withHosts: true }));
-  expect(stand(await world.run(id))).toBe('failed');
+  expect(stand(await world.run(id))).toBe('task-failed');
   await world.restart();
   expect(await listUnmanaged(id)).toEqual([]);
 });
@@ -54,9 +54,9 @@ it('does not store that the cluster is gone when the source lists nothing as its
 it('does not take empty lists as proof that an unanswered move-out has succeeded', async () => {
   const id = await world.askInto(['payments']);
   world.faults.next('ocp.moveOut', unanswered);
-  await world.run(id, ({ parts }) => parts[0]?.call.is === 'sent');
+  await world.run(id, ({ migrations }) => migrations[0]?.operation.kind === 'sent');
   emptyTheSource({ withHosts: true });
   await reconcileFor(id, 20);
-  expect(await world.eventsOf(id)).not.toContain('succeeded');
-  expect(stand(await world.read(id))).toBe('silent');
+  expect(await world.eventsOf(id)).not.toContain('operation-succeeded');
+  expect(stand(await world.read(id))).toBe('unreachable');
 });

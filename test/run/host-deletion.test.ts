@@ -13,7 +13,7 @@ import { createRunWorld, GRACE, type RunWorld, stand } from '../support/run-worl
 
 const HOSTS = ['payments-a1', 'payments-b1', 'payments-c1'];
 const MINUTE_MS = 60_000;
-const STALLED = 'host not deleted';
+const STALLED = 'hosts-not-deleted';
 
 let world: RunWorld;
 afterEach(() => world.close());
@@ -29,7 +29,7 @@ const asStuckOcp = (ocp: Ocp): Ocp => ({ ...asLegacyOcp(ocp), deleteHosts: async
 
 const listSourceHosts = (prefix = 'payments-') =>
   world.local.state().hosts.flatMap(({ name }) => (name.startsWith(prefix) ? [name] : []));
-const getKeptHosts = ({ parts }: MoveRequest) => parts[0]?.notes.keptHosts;
+const getKeptHosts = ({ migrations }: MoveRequest) => migrations[0]?.history.remainingHosts;
 const countCalls = (name: string) => world.faults.calls.filter((call) => call.name === name).length;
 
 function updateHost(ocp: LocalOcp, name: string, change: (host: HostRecord) => Partial<HostRecord>) {
@@ -75,11 +75,11 @@ describe('an OCP outside the request', () => {
       const id = await world.askInto(['payments']);
       world.faults.next(`bj.${call}`, unanswered, 9_999);
       const waiting = await world.run(id);
-      expect([stand(waiting), world.taken()]).toEqual(['silent', []]);
-      expect(waiting.parts[0]?.notes.stop?.failure?.message).toMatch(/OCP bj.*OCP_NAMES/);
+      expect([stand(waiting), world.taken()]).toEqual(['unreachable', []]);
+      expect(waiting.migrations[0]?.history.stall?.failure?.message).toMatch(/OCP bj.*OCP_NAMES/);
 
       world.faults.clear();
-      expect(stand(await runFor(id, 30))).toBe('arrived');
+      expect(stand(await runFor(id, 30))).toBe('migrated');
       expect(listSourceHosts()).toEqual([]);
     },
   );
@@ -89,10 +89,10 @@ describe('an OCP outside the request', () => {
     const id = await world.ask('payments');
     silence(world, 'bj');
     await world.approve(id);
-    expect(stand(await world.run(id))).toBe('out');
+    expect(stand(await world.run(id))).toBe('moved-out');
     expect(listSourceHosts()).toEqual(HOSTS);
     const stored = await world.world().store.read(id);
-    expect(stored?.events.find(({ type }) => type === 'hosts retained')).toMatchObject({
+    expect(stored?.events.find(({ type }) => type === 'hosts-retained')).toMatchObject({
       hosts: HOSTS,
       reason: { code: 'unknown', unreadableOcps: ['bj'] },
     });
@@ -102,7 +102,7 @@ describe('an OCP outside the request', () => {
     world = await createRunWorld({ third: 'bj', wrapOcp: asLegacyOcp });
     const id = await world.askInto(['orders:1003', 'orders:1002']);
     world.before('ocp.moveOut', () => silence(world, 'bj'));
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
     expect(listSourceHosts('orders-')).toEqual([]);
   });
 
@@ -111,9 +111,9 @@ describe('an OCP outside the request', () => {
     const id = await world.askInto(['payments']);
     await addCluster(getThirdOcp(), 'payments-c1');
     world.before('ocp.moveOut', () => silence(world, 'bj'));
-    await world.run(id, ({ parts }) => parts[0]?.call.is === 'task');
+    await world.run(id, ({ migrations }) => migrations[0]?.operation.kind === 'task');
     await world.restart();
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
     expect(listSourceHosts()).toEqual(['payments-c1']);
   });
 });
@@ -129,13 +129,16 @@ describe("the source's host list after the move-out", () => {
     world = await createRunWorld({ wrapOcp: asLegacyOcp });
     const id = await migrateWithHostList(fault);
     const waiting = await runFor(id, 9);
-    expect([stand(waiting), warningsOf(world.world(), waiting)]).toMatchObject(['moves', [{ is: 'no OCP' }]]);
+    expect([stand(waiting), warningsOf(world.world(), waiting)]).toMatchObject([
+      'moves',
+      [{ kind: 'unmanaged' }],
+    ]);
     const stalled = await runFor(id, 60);
-    expect([stand(stalled), stalled.parts[0]?.notes.stop?.hosts]).toEqual([STALLED, HOSTS]);
+    expect([stand(stalled), stalled.migrations[0]?.history.stall?.hosts]).toEqual([STALLED, HOSTS]);
     expect([world.taken(), countCalls('ocp.deleteHosts')]).toEqual([['ocp.moveOut'], 0]);
 
     world.faults.clear();
-    expect(stand(await runFor(id, 10))).toBe('arrived');
+    expect(stand(await runFor(id, 10))).toBe('migrated');
     expect(listSourceHosts()).toEqual([]);
   });
 
@@ -168,7 +171,7 @@ describe("the source's host list after the move-out", () => {
     const hosts = example.hosts.filter(({ name }) => HOSTS.includes(name));
     world = await createRunWorld({ inventory: { ...example, clusters, hosts } });
     const id = await world.askInto(['payments']);
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
   });
 
   it('does not keep a move-out without a target from ending', async () => {
@@ -177,7 +180,7 @@ describe("the source's host list after the move-out", () => {
     world.before('ocp.moveOut', () => world.faults.next('ocp.listHosts', unanswered, 9_999));
     await world.approve(id);
     const ended = await world.run(id);
-    expect([stand(ended), getKeptHosts(ended)]).toEqual(['out', HOSTS]);
+    expect([stand(ended), getKeptHosts(ended)]).toEqual(['moved-out', HOSTS]);
   });
 });
 
@@ -197,7 +200,7 @@ describe('a host that is offline in the form', () => {
     let hostsAtTakeover: readonly string[] | undefined;
     world.before('sh.takeOver', () => (hostsAtTakeover = listSourceHosts()));
     const ended = await world.run(id);
-    expect([stand(ended), hostsAtTakeover, getKeptHosts(ended)]).toEqual(['arrived', [], []]);
+    expect([stand(ended), hostsAtTakeover, getKeptHosts(ended)]).toEqual(['migrated', [], []]);
   });
 
   it('is deleted if it is back online before a rejected takeover is retried', async () => {
@@ -207,13 +210,13 @@ describe('a host that is offline in the form', () => {
     await setStatus('payments-c1', 'ONLINE');
     await world.act(id, GRACE, 'retry');
     const ended = await world.run(id);
-    expect([stand(ended), listSourceHosts(), getKeptHosts(ended)]).toEqual(['arrived', [], []]);
+    expect([stand(ended), listSourceHosts(), getKeptHosts(ended)]).toEqual(['migrated', [], []]);
   });
 
   it('stays in the source, without a wait, if it is still offline', async () => {
     world = await createRunWorld({ wrapOcp: asLegacyOcp });
     const ended = await runFor(await requestWithOfflineHost(), 5);
-    expect([stand(ended), getKeptHosts(ended)]).toEqual(['arrived', ['payments-c1']]);
+    expect([stand(ended), getKeptHosts(ended)]).toEqual(['migrated', ['payments-c1']]);
     expect(listSourceHosts()).toEqual(['payments-c1']);
   });
 });
@@ -223,10 +226,10 @@ describe('a host that gains a second cluster', () => {
     world = await createRunWorld({ wrapOcp: asLegacyOcp });
     const id = await world.askInto(['payments']);
     world.faults.next('ocp.moveOut', refusal('A backup is running.'));
-    expect(stand(await world.run(id))).toBe('refused');
+    expect(stand(await world.run(id))).toBe('rejected');
     await addCluster(world.local, 'payments-c1');
     const ended = await runFor(id, 30);
-    expect([stand(ended), getKeptHosts(ended)]).toEqual(['arrived', ['payments-c1']]);
+    expect([stand(ended), getKeptHosts(ended)]).toEqual(['migrated', ['payments-c1']]);
     expect([listSourceHosts(), countCalls('ocp.deleteHosts')]).toEqual([['payments-c1'], 1]);
   });
 
@@ -239,7 +242,7 @@ describe('a host that gains a second cluster', () => {
     const id = await world.askInto(['payments']);
     world.before('ocp.moveOut', () => addCluster(getOcp(), 'payments-c1'));
     const ended = await world.run(id);
-    expect([stand(ended), getKeptHosts(ended)]).toEqual(['arrived', ['payments-c1']]);
+    expect([stand(ended), getKeptHosts(ended)]).toEqual(['migrated', ['payments-c1']]);
     expect(listSourceHosts()).toEqual(['payments-c1']);
   });
 
@@ -251,7 +254,7 @@ describe('a host that gains a second cluster', () => {
     const services = [{ type: 'OMS', name: 'oms' }];
     await updateHost(world.local, 'db', (host) => (host.innerIpAddress === '10.20.1.13' ? { services } : {}));
     const ended = await world.run(id);
-    expect([stand(ended), getKeptHosts(ended)]).toEqual(['arrived', ['db 10.20.1.13']]);
+    expect([stand(ended), getKeptHosts(ended)]).toEqual(['migrated', ['db 10.20.1.13']]);
     expect(listSourceHosts('db')).toHaveLength(1);
   });
 });
@@ -264,7 +267,7 @@ describe('the separate deletion', () => {
     await world.restart();
     expect([stand(await world.run(id)), countCalls('ocp.deleteHosts')]).toEqual([STALLED, 1]);
     await deleteInConsole();
-    expect(stand(await runFor(id, 10))).toBe('arrived');
+    expect(stand(await runFor(id, 10))).toBe('migrated');
   });
 
   it.each([
@@ -274,7 +277,7 @@ describe('the separate deletion', () => {
     world = await createRunWorld({ wrapOcp: asLegacyOcp });
     const id = await world.askInto(['payments']);
     world.faults.next('ocp.deleteHosts', fault);
-    expect([stand(await world.run(id)), countCalls('ocp.deleteHosts')]).toEqual(['arrived', calls]);
+    expect([stand(await world.run(id)), countCalls('ocp.deleteHosts')]).toEqual(['migrated', calls]);
   });
 
   it("stalls the migration immediately, with OCP's reason, if it is rejected", async () => {
@@ -282,7 +285,7 @@ describe('the separate deletion', () => {
     const id = await world.askInto(['payments']);
     world.faults.next('ocp.deleteHosts', refusal('It is in use.'));
     const stalled = await runFor(id, 3);
-    expect([stand(stalled), stalled.parts[0]?.notes.stop?.failure?.message]).toEqual([
+    expect([stand(stalled), stalled.migrations[0]?.history.stall?.failure?.message]).toEqual([
       STALLED,
       'It is in use.',
     ]);
@@ -291,17 +294,17 @@ describe('the separate deletion', () => {
   it('is not needed when the move-out has deleted the hosts', async () => {
     world = await createRunWorld();
     const id = await world.askInto(['payments']);
-    expect([stand(await world.run(id)), countCalls('ocp.deleteHosts')]).toEqual(['arrived', 0]);
+    expect([stand(await world.run(id)), countCalls('ocp.deleteHosts')]).toEqual(['migrated', 0]);
   });
 
   it('precedes the takeover of a cluster that was moved out in the console', async () => {
     world = await createRunWorld();
     const id = await world.askInto(['payments']);
     await moveOutByHand(world.local, 'payments:1001');
-    expect(stand(await world.run(id))).toBe('moved by somebody');
+    expect(stand(await world.run(id))).toBe('moved-externally');
     expect(listSourceHosts()).toEqual(HOSTS);
     await world.act(id, GRACE, 'retry');
-    expect([stand(await world.run(id)), listSourceHosts()]).toEqual(['arrived', []]);
+    expect([stand(await world.run(id)), listSourceHosts()]).toEqual(['migrated', []]);
   });
 });
 
@@ -312,12 +315,12 @@ describe('Take Over Anyway', () => {
   ])('overrides the wait while the source %s', async (_, prepare) => {
     world = await createRunWorld({ wrapOcp: asStuckOcp });
     const id = await world.askInto(['payments']);
-    expect(offers(await world.run(id))).toEqual(['retry', 'back', 'finish']);
+    expect(offers(await world.run(id))).toEqual(['retry', 'roll-back', 'hand-off']);
     prepare();
     expect(stand(await runFor(id, 10))).toBe(STALLED);
     await world.act(id, GRACE, 'retry');
     const ended = await world.run(id);
-    expect([stand(ended), getKeptHosts(ended)]).toEqual(['arrived', HOSTS]);
+    expect([stand(ended), getKeptHosts(ended)]).toEqual(['migrated', HOSTS]);
   });
 
   it("covers only the standby's hosts while its primary has not moved out", async () => {
@@ -332,8 +335,8 @@ describe('Take Over Anyway', () => {
     world = await createRunWorld({ wrapOcp: asStuckOcp });
     const id = await world.askInto(['payments']);
     await world.run(id);
-    await world.act(id, GRACE, 'back');
+    await world.act(id, GRACE, 'roll-back');
     const ended = await world.run(id);
-    expect([stand(ended), getKeptHosts(ended)]).toEqual(['back', []]);
+    expect([stand(ended), getKeptHosts(ended)]).toEqual(['rolled-back', []]);
   });
 });

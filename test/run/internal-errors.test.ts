@@ -21,7 +21,7 @@ beforeEach(async () => {
 afterEach(() => world.close());
 
 const listErrorLines = () => world.logged.filter(({ level }) => level === 'error');
-const listWarnings = (request: MoveRequest) => warningsOf(world.world(), request).map(({ is }) => is);
+const listWarnings = (request: MoveRequest) => warningsOf(world.world(), request).map(({ kind }) => kind);
 
 /** Reconciles once a minute, for longer than any stall takes. */
 async function runForTwentyMinutes(id: string): Promise<MoveRequest> {
@@ -36,7 +36,7 @@ async function runForTwentyMinutes(id: string): Promise<MoveRequest> {
 async function breakWhileUnmanaged(call: string): Promise<string> {
   const id = await world.askInto(['payments']);
   world.before('ocp.moveOut', () => world.faults.next('sh.checkTakeOver', unanswered, ALWAYS));
-  await world.run(id, ({ parts }) => parts.some(isBetween));
+  await world.run(id, ({ migrations }) => migrations.some(isBetween));
   world.faults.clear();
   world.faults.next(call, bug, ALWAYS);
   return id;
@@ -56,8 +56,8 @@ it.each([
   await runForTwentyMinutes(id);
   const request = await runForTwentyMinutes(id);
 
-  expect(request.parts.map(({ halt, end }) => halt ?? end)).toEqual([undefined]);
-  expect(listWarnings(request)).toEqual(['internal error']);
+  expect(request.migrations.map(({ stallReason, outcome }) => stallReason ?? outcome)).toEqual([undefined]);
+  expect(listWarnings(request)).toEqual(['internal-error']);
   expect(JSON.stringify([request, describeRequest(request, aboutNow(world.world()))])).not.toContain(
     BUG_TEXT,
   );
@@ -66,7 +66,7 @@ it.each([
   expect(world.world().internalErrors.isRecent()).toBe(true);
 
   world.faults.clear();
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
   expect(world.world().internalErrors.isBlocking(id)).toBe(false);
   world.wait(5 * 60_000);
   expect(world.world().internalErrors.isRecent()).toBe(false);
@@ -75,7 +75,7 @@ it.each([
 it('logs a TypeError in the move-out call, and does not send the call again', async () => {
   const id = await world.askInto(['payments']);
   world.faults.next('ocp.moveOut', bug);
-  expect(stand(await world.run(id))).toBe('no answer');
+  expect(stand(await world.run(id))).toBe('outcome-unknown');
   expect(listErrorLines()).toHaveLength(1);
   expect(world.faults.calls.filter(({ name }) => name === 'ocp.moveOut')).toHaveLength(1);
 });
@@ -89,21 +89,21 @@ it('mentions the operators when an internal error leaves a cluster unmanaged', a
 it('lets an operator hand off a migration whose observation throws', async () => {
   const id = await breakWhileUnmanaged('sh.listClusters');
   await runForTwentyMinutes(id);
-  await world.act(id, GRACE, 'finish');
-  expect(stand(await world.read(id))).toBe('by hand');
+  await world.act(id, GRACE, 'hand-off');
+  expect(stand(await world.read(id))).toBe('handed-off');
 });
 
 it('does not wait for an OCP when Slack does not take the credential file', async () => {
   const id = await world.askInto(['payments']);
   world.faults.next('delivery.deliver', { kind: 'throws', error: new SlackError('Slack is down.') }, ALWAYS);
-  const { parts } = await world.run(id);
-  expect(parts.map(stopReason)).toEqual([REASONS['outside OCP']]);
+  const { migrations } = await world.run(id);
+  expect(migrations.map(stopReason)).toEqual([REASONS['non-ocp-failure']]);
   expect(listErrorLines()).toEqual([]);
 });
 
 it('does not report an OCP outage as an internal error', async () => {
   const id = await world.askInto(['payments']);
   world.faults.next('ocp.listClusters', unanswered, ALWAYS);
-  expect(stand(await world.run(id))).toBe('silent');
+  expect(stand(await world.run(id))).toBe('unreachable');
   expect(listErrorLines()).toEqual([]);
 });

@@ -27,13 +27,13 @@ beforeEach(() => {
 });
 
 const approved: EventBody = { type: 'approved' };
-const delivered: PartEvent = { type: 'delivered', cluster: PAYMENTS, file: 'payments.age' };
+const delivered: PartEvent = { type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.age' };
 const left: readonly PartEvent[] = [delivered, ...LEAVES];
-const stopped: PartEvent = { type: 'stopped', why: 'refused' };
+const stopped: PartEvent = { type: 'stalled', reason: 'rejected' };
 const taken: readonly PartEvent[] = [...left, ...ARRIVES];
-const arrived: PartEvent = { type: 'ended', how: 'arrived' };
+const arrived: PartEvent = { type: 'ended', outcome: 'migrated' };
 
-const alone: Partial<Terms> = { to: undefined };
+const alone: Partial<Terms> = { target: undefined };
 
 describe.each<[string, EventBody[], Partial<Terms>, string]>([
   ['people vote', [], {}, 'key passwords proxyro hosts'],
@@ -42,8 +42,13 @@ describe.each<[string, EventBody[], Partial<Terms>, string]>([
   ['the new OCP has refused it', [approved, ...first(...left, stopped)], {}, 'passwords proxyro hosts'],
   ['the new OCP has it', [approved, ...first(...taken)], {}, 'passwords proxyro hosts'],
   ['it has arrived', [approved, ...first(...taken, arrived)], {}, ''],
-  ['it was cancelled', [{ type: 'closed', how: 'cancelled' }], {}, ''],
-  ['it has moved out alone', [approved, ...first(...left, { type: 'ended', how: 'out' })], alone, ''],
+  ['it was cancelled', [{ type: 'closed', outcome: 'canceled' }], {}, ''],
+  [
+    'it has moved out alone',
+    [approved, ...first(...left, { type: 'ended', outcome: 'moved-out' })],
+    alone,
+    '',
+  ],
 ])('%s', (_, events, change, expected) => {
   it(`needs: ${expected}`, async () => {
     await addSecrets(vault, 'MO-7K3F2A', ALL);

@@ -20,6 +20,6 @@ it('while another Moveout may be at work no OCP is asked anything; later the run
   expect(stand(await world.read(id))).toBe('moves');
   expect(world.taken()).toEqual([]);
   isOurs = true;
-  expect(stand(await world.run(id))).toBe('out');
+  expect(stand(await world.run(id))).toBe('moved-out');
   expect(world.taken()).toEqual(['ocp.moveOut']);
 });

@@ -40,42 +40,42 @@ it.each<[string, Fault, Record<string, Fault>]>([
   });
   const request = await world.run(id);
   if (fault !== answerLost) {
-    expect(stand(request)).toBe('no answer');
+    expect(stand(request)).toBe('outcome-unknown');
     await world.faults.arrive();
     if (fault === unanswered) await world.act(id, GRACE, 'retry');
   }
   // What came late is found.
-  expect(stand(await world.run(id, () => false))).toBe('out');
+  expect(stand(await world.run(id, () => false))).toBe('moved-out');
   expect(world.times('ocp.moveOut')).toBe(1);
 });
 
 it('a refusal that speaks of a password means none that people typed: they are kept for the new OCP', async () => {
   const id = await world.askInto(['payments']);
-  world.faults.next('ocp.moveOut', refusal('The password of root@sys is wrong.', 'wrong password'));
-  expect(stand(await world.run(id))).toBe('refused');
+  world.faults.next('ocp.moveOut', refusal('The password of root@sys is wrong.', 'wrong-password'));
+  expect(stand(await world.run(id))).toBe('rejected');
   expect(await knownSecrets(world.world().vault, id)).toHaveProperty('passwords');
 });
 
 it('it fails half-way, and Back leaves it where it was', async () => {
   const id = await approved('logistics');
-  expect(stand(await world.run(id))).toBe('failed');
-  await world.act(id, GRACE, 'back');
-  expect(stand(await world.run(id))).toBe('back');
+  expect(stand(await world.run(id))).toBe('task-failed');
+  await world.act(id, GRACE, 'roll-back');
+  expect(stand(await world.run(id))).toBe('rolled-back');
   expect(await world.listed(world.local, 'logistics:1005')).toBe('RUNNING');
 });
 
 it('a gateway sent it twice: the task of the first call is found', async () => {
   const id = await approved();
   world.faults.next('ocp.moveOut', sentTwice('It is MOVINGOUT.'));
-  expect(stand(await world.run(id))).toBe('out');
+  expect(stand(await world.run(id))).toBe('moved-out');
   expect(world.times('ocp.moveOut')).toBe(1);
 });
 
 it('the name server fails once, at the move-out: nobody is asked, and the next cluster follows', async () => {
   const id = await world.askInto([['payments'], ['analytics']]);
   world.faults.next('ocp.moveOut', neverSent);
-  expect(stand(await world.run(id))).toBe('arrived,arrived');
-  expect(await world.eventsOf(id)).not.toContain('stopped');
+  expect(stand(await world.run(id))).toBe('migrated,migrated');
+  expect(await world.eventsOf(id)).not.toContain('stalled');
 });
 
 it.each(['readCluster', 'listClusters', 'exportCredentials', 'tasksOf', 'moveOut', 'readTask'])(
@@ -83,8 +83,8 @@ it.each(['readCluster', 'listClusters', 'exportCredentials', 'tasksOf', 'moveOut
   async (call) => {
     const id = await approved();
     world.faults.next(`ocp.${call}`, throttled, 2);
-    expect(stand(await world.run(id))).toBe('out');
-    expect(await world.eventsOf(id)).not.toContain('stopped');
+    expect(stand(await world.run(id))).toBe('moved-out');
+    expect(await world.eventsOf(id)).not.toContain('stalled');
     expect(world.times('ocp.moveOut')).toBe(1);
   },
 );
@@ -100,18 +100,18 @@ describe('right before it begins OCP is read again', () => {
     ['another operation runs', inStatus('OPERATING'), 'blocked'],
     ['somebody moved it out', inStatus('MOVED_OUT'), 'blocked'],
     ['it is gone', lies(() => undefined), 'blocked'],
-    ['it was stopped, which is no rule', inStatus('STOPPED'), 'out'],
-    ['a host went offline, which nobody need approve', hostDown, 'out'],
+    ['it was stopped, which is no rule', inStatus('STOPPED'), 'moved-out'],
+    ['a host went offline, which nobody need approve', hostDown, 'moved-out'],
   ])('%s', async (_, fault, expected) => {
     const id = await approved();
     world.faults.next('ocp.readCluster', fault, 99);
     expect(stand(await world.run(id))).toBe(expected);
-    expect(world.taken()).toHaveLength(expected === 'out' ? 1 : 0);
+    expect(world.taken()).toHaveLength(expected === 'moved-out' ? 1 : 0);
   });
 
   it('a host that carries something else by now stays, and is named', async () => {
     const id = await approved();
-    const host = (await world.read(id)).parts[0]?.moves[0]?.deleteHosts[0];
+    const host = (await world.read(id)).migrations[0]?.clusterSpecs[0]?.hostsToDelete[0];
     const busy = lies<Cluster>((cluster) => ({
       ...cluster,
       hosts: cluster.hosts.map((one) =>
@@ -120,12 +120,15 @@ describe('right before it begins OCP is read again', () => {
     }));
     world.faults.next('ocp.readCluster', busy, 99);
     const request = await world.run(id);
-    expect([stand(request), request.parts[0]?.notes.keptHosts]).toEqual(['out', [host?.name]]);
+    expect([stand(request), request.migrations[0]?.history.remainingHosts]).toEqual([
+      'moved-out',
+      [host?.name],
+    ]);
   });
 
   it.each(['readCluster', 'exportCredentials', 'tasksOf'])('%s fails for a while', async (call) => {
     const id = await approved();
     world.faults.next(`ocp.${call}`, unanswered, 20);
-    expect(stand(await world.run(id))).toBe('out');
+    expect(stand(await world.run(id))).toBe('moved-out');
   });
 });

@@ -36,7 +36,7 @@ async function observeTwice(id: string): Promise<void> {
   await world.pass(id);
 }
 
-const listFollowUps = () => needsNow(world.world()).flatMap(({ needs }) => needs.map(({ is }) => is));
+const listFollowUps = () => needsNow(world.world()).flatMap(({ needs }) => needs.map(({ kind }) => kind));
 const describeCard = async (id: string) => describe(await world.read(id), aboutNow(world.world()));
 
 it('reports the real location and the missing backups of a canceled cluster', async () => {
@@ -46,7 +46,7 @@ it('reports the real location and the missing backups of a canceled cluster', as
   await world.pass(id);
   expect((await describeCard(id)).headline).not.toContain('stays in');
   await observeTwice(id);
-  expect(listFollowUps()).toContain('backups');
+  expect(listFollowUps()).toContain('backups-off');
   expect(await describeCard(id)).toMatchObject({ mark: '⚠', headline: expect.stringContaining('OCP sh') });
   expect(stayingOf(await world.read(id), aboutNow(world.world()))).toEqual([]);
 
@@ -62,8 +62,8 @@ it('reports a cluster that was moved out while its request expired without appro
   await moveOutByHand(world.local, PAYMENTS);
   world.wait(DAY_MS);
   await observeTwice(id);
-  expect((await world.read(id)).closed?.how).toBe('expired');
-  expect(listFollowUps()).toEqual(['an OCP']);
+  expect((await world.read(id)).closed?.outcome).toBe('expired');
+  expect(listFollowUps()).toEqual(['unmanaged']);
   expect((await describeCard(id)).headline).not.toContain('stays in');
 });
 
@@ -90,7 +90,7 @@ it('repeats an unconfirmed observation after a minute when the request is archiv
   const id = await world.askInto(['payments']);
   const { seq } = await world.run(id);
   const { store, jobs } = world.world();
-  await store.saveCursor(id, { postedSeq: seq, isMorningOver: true });
+  await store.saveCursor(id, { postedSeq: seq, areRemindersDone: true });
   await world.pass(id);
   expect(await store.active()).toEqual([]);
 
@@ -102,5 +102,5 @@ it('repeats an unconfirmed observation after a minute when the request is archiv
   expect(await advanceRequest(world.world(), id)).toEqual(new Date(world.now().getTime() + 60_000));
   world.wait(60_000);
   expect(await advanceRequest(world.world(), id)).toBeUndefined();
-  expect(listFollowUps()).toEqual(['an OCP']);
+  expect(listFollowUps()).toEqual(['unmanaged']);
 });

@@ -20,15 +20,17 @@ beforeEach(async () => {
 });
 afterEach(() => world.close());
 
-/** Such as `backups ledger`. */
+/** Such as `backups-off ledger`. */
 function needs(): readonly string[] {
   const all = needsNow(world.world()).flatMap((one) => one.needs);
-  return all.map((need) => `${need.is} ${('strategy' in need && need.strategy?.tenant) || ''}`.trim()).sort();
+  return all
+    .map((need) => `${need.kind} ${('strategy' in need && need.strategy?.tenant) || ''}`.trim())
+    .sort();
 }
 
-async function move(name: string, to = 'sh'): Promise<void> {
-  const id = await world.askInto([name], {}, { ocp: to === 'sh' ? 'hz' : 'sh', to });
-  expect(stand(await world.run(id))).toBe('arrived');
+async function move(name: string, target = 'sh'): Promise<void> {
+  const id = await world.askInto([name], {}, { source: target === 'sh' ? 'hz' : 'sh', target });
+  expect(stand(await world.run(id))).toBe('migrated');
 }
 
 /** Another day: Slack was told everything, and the OCPs are asked again. */
@@ -37,7 +39,7 @@ async function nextDay(): Promise<void> {
   world.wait(DAY);
   await lookTwice();
   for (const { request } of await store.active()) {
-    await store.saveCursor(request.id, { postedSeq: request.seq, isMorningOver: needs().length === 0 });
+    await store.saveCursor(request.id, { postedSeq: request.seq, areRemindersDone: needs().length === 0 });
     await world.pass(request.id);
   }
   await checkAllClusters(world.world());
@@ -63,7 +65,7 @@ it('its strategies are set where it arrives, those of tenants first: else they g
   );
   expect(set).toEqual(['invoices', 'ledger', '']);
   expect(await strategiesIn(world.sh, 'billing:1010')).toEqual(['the cluster', 'invoices']);
-  expect(needs()).toEqual(['a first backup invoices', 'backups ledger']);
+  expect(needs()).toEqual(['backups-off ledger', 'first-backup invoices']);
 });
 
 it('settings that somebody has put back from an old copy are not set: its storage was another one then', async () => {
@@ -75,7 +77,7 @@ it('settings that somebody has put back from an old copy are not set: its storag
   });
   await move('billing:1010');
   expect(world.times('sh.createBackup')).toBe(0);
-  expect(needs()).toContain('backups invoices');
+  expect(needs()).toContain('backups-off invoices');
 });
 
 it('there and back, and no OCP could set its backups: people read it until somebody has set them up', async () => {
@@ -84,13 +86,13 @@ it('there and back, and no OCP could set its backups: people read it until someb
   // What is sealed for a cluster outlives requests and restarts.
   await forgetStaleSecrets(world.world());
   await move('loyalty:1007', 'hz');
-  expect(needs()).toEqual(['backups points']);
+  expect(needs()).toEqual(['backups-off points']);
   await nextDay();
-  expect(needs()).toEqual(['backups points']);
+  expect(needs()).toEqual(['backups-off points']);
   await world.local.setUpBackups();
   await nextDay();
   expect(needs()).toEqual([]);
-  expect(world.world().clusters.all()).toMatchObject([{ hasAll: true, strategies: [] }]);
+  expect(world.world().clusters.all()).toMatchObject([{ isResolved: true, strategies: [] }]);
   expect(await world.world().vault.sealed()).toEqual([]);
 });
 
@@ -99,7 +101,7 @@ it('an OCP that was seen without it may be switched off', async () => {
   await world.sh.setUpBackups();
   world.faults.next('ocp.listClusters', unanswered, 99);
   await nextDay();
-  expect(world.world().clusters.all()).toMatchObject([{ hasAll: true }]);
+  expect(world.world().clusters.all()).toMatchObject([{ isResolved: true }]);
 });
 
 it.each<[string, Fault]>([
@@ -116,20 +118,20 @@ it.each<[string, Fault]>([
 
 it('of what people finish by hand the failed task is told while its OCP has it, and then what it had', async () => {
   const id = await world.askInto(['logistics']);
-  expect(stand(await world.run(id))).toBe('failed');
-  await world.act(id, GRACE, 'finish');
+  expect(stand(await world.run(id))).toBe('task-failed');
+  await world.act(id, GRACE, 'hand-off');
   await world.run(id);
-  expect(needs()).toEqual(['its move']);
+  expect(needs()).toEqual(['handoff-task-failed']);
   await nextDay();
   await world.local.bringBack();
   const [task] = await world.local.ocp.tasksOf(6);
   await world.local.ocp.retryTask(task?.id ?? 0);
   await expect.poll(() => world.listed(world.local, 'logistics:1005')).toBeUndefined();
   await nextDay();
-  expect(needs()).toEqual(['an OCP']);
+  expect(needs()).toEqual(['unmanaged']);
   const isDone = async () => {
     const request = await world.read(id);
-    return request.parts.map((part) => isAtGoal(request, part, aboutNow(world.world())));
+    return request.migrations.map((part) => isAtGoal(request, part, aboutNow(world.world())));
   };
   expect(await isDone()).toEqual([false]);
   await takeOverByHand(world.sh, '10.20.5.11');
@@ -155,7 +157,7 @@ it.each<[string, number, BackupOutcome, string | undefined]>([
   });
   await move('billing:1010');
   const [kept] = world.world().clusters.all();
-  expect(kept?.strategies.find(({ tenant }) => tenant === 'invoices')?.refusal).toBe(refusal);
+  expect(kept?.strategies.find(({ tenant }) => tenant === 'invoices')?.rejection).toBe(refusal);
   expect(await strategiesIn(world.sh, 'billing:1010')).toContain('the cluster');
   // What OCP has taken is not sent again.
   expect(count === 1).toBe('set' in outcome);
@@ -169,16 +171,16 @@ it('one old list changes nothing that people read: it takes a second look', asyn
   world.says('sh.listClusters', () => old);
   await checkAllClusters(world.world());
   expect(needs()).toEqual(before);
-  expect(needsNow(world.world()).map(({ isUnsure }) => isUnsure)).toEqual([false, true]);
+  expect(needsNow(world.world()).map(({ isUnconfirmed }) => isUnconfirmed)).toEqual([false, true]);
   await lookTwice();
-  expect(needsNow(world.world()).map(({ isUnsure }) => isUnsure)).toEqual([false, false]);
+  expect(needsNow(world.world()).map(({ isUnconfirmed }) => isUnconfirmed)).toEqual([false, false]);
 });
 
 it('one old list of the old OCP does not delete the record of a cluster that no OCP has', async () => {
   const old = await world.local.ocp.listClusters();
   const id = await world.ask('payments');
   await world.approve(id);
-  expect(stand(await world.run(id))).toBe('out');
+  expect(stand(await world.run(id))).toBe('moved-out');
   const { store, clusters } = world.world();
   await store.archive(id);
   const before = clusters.all();
@@ -189,7 +191,7 @@ it('one old list of the old OCP does not delete the record of a cluster that no 
   world.says('ocp.readCluster', () => cluster);
   world.says('ocp.readBackups', () => ({ strategies: [], unread: [] }));
   await checkAllClusters(world.world());
-  expect(needsNow(world.world())).toMatchObject([{ isUnsure: true, needs: [{ is: 'an OCP' }] }]);
+  expect(needsNow(world.world())).toMatchObject([{ isUnconfirmed: true, needs: [{ kind: 'unmanaged' }] }]);
   expect(clusters.all()).toEqual(before);
 });
 
@@ -206,9 +208,9 @@ it('somebody moves it in the consoles before its night: it gets the backups that
   await world.pass(id);
   await moveOutByHand(world.local, 'billing:1010');
   await takeOverByHand(world.sh, '10.20.11.11');
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
+  expect(stand(await world.run(id, () => false))).toBe('migrated');
   expect(await strategiesIn(world.sh, 'billing:1010')).toContain('the cluster');
-  expect(needs()).toContain('backups ledger');
+  expect(needs()).toContain('backups-off ledger');
 });
 
 it('one is gone before its strategies were read: those of the others are kept all the same', async () => {
@@ -228,7 +230,7 @@ it('an old OCP comes back from its backup two days later, and reaches the hosts:
   expect([needs(), await world.world().store.active()]).toEqual([[], []]);
   await world.local.change(() => before);
   await lookTwice();
-  expect(needs()).toEqual(['one OCP']);
+  expect(needs()).toEqual(['managed-twice']);
 });
 
 it('it comes back in the middle of a move, and reaches no host: it does not have the cluster', async () => {
@@ -240,7 +242,7 @@ it('it comes back in the middle of a move, and reaches no host: it does not have
     world.wait(15_000);
     await world.pass(id);
   }
-  expect(stand(await world.read(id))).toBe('refused');
+  expect(stand(await world.read(id))).toBe('rejected');
 });
 
 it('the only cluster of an OCP is moved out there by hand: people read that no OCP has it', async () => {
@@ -250,12 +252,12 @@ it('the only cluster of an OCP is moved out there by hand: people read that no O
   await checkAllClusters(world.world());
   world.wait(HOUR);
   await checkAllClusters(world.world());
-  expect(needs()).toEqual(['an OCP']);
+  expect(needs()).toEqual(['unmanaged']);
 });
 
 it('an old OCP that is no longer in the settings holds up nothing', async () => {
   const id = await world.askInto(['loyalty:1007']);
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
   const others = world.world().ocps.filter(({ name }) => name !== 'hz');
   await expect(advanceRequest({ ...world.world(), ocps: others }, id)).resolves.toBeDefined();
 });
@@ -266,7 +268,7 @@ it('a second move by hand, before its night: it still gets the backups that it h
   await nextDay();
   const had = await strategiesIn(world.sh, 'billing:1010');
   const start = { kind: 'at', at: new Date(world.now().getTime() + HOUR).toISOString() } as const;
-  const id = await world.askInto(['billing:1010'], {}, { ocp: 'sh', to: 'hz', start });
+  const id = await world.askInto(['billing:1010'], {}, { source: 'sh', target: 'hz', start });
   await world.pass(id);
   expect(world.world().clusters.all()[0]?.strategies.length).toBeGreaterThanOrEqual(had.length);
 });

@@ -8,7 +8,7 @@ import { moveOf, TERMS } from '../support/example-request.ts';
 import { createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
 
 const KEY = 'Correct-Horse-7-Battery';
-const LOYALTY = { ...TERMS, parts: [[moveOf({ name: 'loyalty' })]] };
+const LOYALTY = { ...TERMS, migrations: [[moveOf({ name: 'loyalty' })]] };
 
 let world: RunWorld;
 beforeEach(async () => {
@@ -16,8 +16,8 @@ beforeEach(async () => {
 });
 afterEach(() => world.close());
 
-const submit = (viewId: string, terms = TERMS) =>
-  openRequest(world.world(), { viewId, terms, secrets: { key: KEY } });
+const submit = (viewId: string, spec = TERMS) =>
+  openRequest(world.world(), { viewId, spec, secrets: { key: KEY } });
 const sealed = () => world.world().vault.sealed();
 
 it('the same form submitted twice, even at once, is one request', async () => {
@@ -46,13 +46,13 @@ it('keeps nothing when the disk refuses', async () => {
 it('nobody approves it once its time is over, though it still stands there', async () => {
   const id = await world.ask('payments');
   world.wait(25 * 3_600_000);
-  expect(await world.act(id, GRACE, 'approve')).toMatchObject({ refusal: 'not now' });
+  expect(await world.act(id, GRACE, 'approve')).toMatchObject({ refusal: 'action-unavailable' });
 });
 
 it('what people do about a request that cannot be found is not taken for done', async () => {
-  await expect(act(world.world(), 'MO-ZZZZZZ', GRACE, { kind: 'cancel', seen: '' })).rejects.toBeInstanceOf(
-    StoreFault,
-  );
+  await expect(
+    act(world.world(), 'MO-ZZZZZZ', GRACE, { kind: 'cancel', versionToken: '' }),
+  ).rejects.toBeInstanceOf(StoreFault);
 });
 
 it('forgets at the start the secrets that no open request needs', async () => {

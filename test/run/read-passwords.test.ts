@@ -29,34 +29,34 @@ it.each([
   ['gives another one', () => 'of another cluster'],
 ])('it arrives, though the program %s now', async (_, say) => {
   const id = await approvedWith(say);
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it('a password that was changed since is read again', async () => {
   const id = await approvedWith(() => 'example-sys', { [PAYMENTS]: 'of yesterday' });
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it('when no password is right any more, people type one behind Retry', async () => {
   const id = await approvedWith(fails);
   world.before('ocp.moveOut', () => world.world().vault.forget(id));
   const request = await world.run(id);
-  expect(stand(request)).toBe('refused');
-  expect(request.parts[0]?.notes.stop?.failure).toEqual({
+  expect(stand(request)).toBe('rejected');
+  expect(request.migrations[0]?.history.stall?.failure).toEqual({
     message: 'The vault is sealed.',
-    kind: 'wrong password',
+    kind: 'wrong-password',
   });
   expect(world.taken()).toEqual(['ocp.moveOut']);
   await world.answer(id);
   await world.act(id, GRACE, 'retry');
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 /** OCP `sh` takes the password `right` alone; the program gives what `given` says. */
 async function checked(vault: Vault, given: string, unknownHosts: readonly string[] = []) {
   const checkTakeOver: Ocp['checkTakeOver'] = async ({ rootSysPassword }) => {
     const valid = rootSysPassword === 'right';
-    const objections = valid ? [] : [{ message: 'Its password is wrong.', kind: 'wrong password' as const }];
+    const objections = valid ? [] : [{ message: 'Its password is wrong.', kind: 'wrong-password' as const }];
     return { valid, objections, unknownHosts, cluster: moveOf() };
   };
   const request = requestAfter([]);
@@ -78,5 +78,5 @@ it('a missing SSH credential says nothing against the password', async () => {
   const vault = openVault(memoryFiles(), 'xoxb-test');
   await addSecrets(vault, 'MO-7K3F2A', { passwords: { [PAYMENTS]: 'right' } });
   const answer = await checked(vault, 'of today', ['10.0.1.1']);
-  expect(answer).toMatchObject({ cannot: { kind: 'wrong credential' } });
+  expect(answer).toMatchObject({ cannot: { kind: 'wrong-ssh-credential' } });
 });

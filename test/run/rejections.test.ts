@@ -44,7 +44,7 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     world = await createRunWorld();
     const id = await world.askInto(['payments']);
     injectAfterMoveOut(await rejectWith(CANNOT_CONNECT), 1);
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
   });
 
   it('keeps the password if no host works, and Retry accepts a new one or none', async () => {
@@ -52,11 +52,11 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     const id = await world.askInto(['payments']);
     injectAfterMoveOut(await rejectWith(CANNOT_CONNECT), 99);
     const request = await world.run(id);
-    expect(stand(request)).toBe('refused');
+    expect(stand(request)).toBe('rejected');
     const secrets = await loadSecrets(id);
     expect(secrets.passwords).toEqual({ [PAYMENTS]: 'example-sys' });
 
-    const moves = request.parts[0]?.moves ?? [];
+    const moves = request.migrations[0]?.clusterSpecs ?? [];
     const takeover = await readTakeOver(world.sh.ocp, moves, { proxied: [], areRead: false });
     expect(questionsFor(takeover, secrets, true)).toMatchObject({
       isKnown: true,
@@ -64,7 +64,7 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     });
     world.faults.clear();
     await world.act(id, GRACE, 'retry');
-    expect(stand(await world.run(id))).toBe('arrived');
+    expect(stand(await world.run(id))).toBe('migrated');
   });
 
   it('is still reported as a probably wrong password if the last host is down', async () => {
@@ -72,21 +72,32 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     const id = await world.askInto(['payments']);
     world.faults.next('sh.checkTakeOver', await rejectWith(CANNOT_CONNECT), 2);
     world.faults.next('sh.checkTakeOver', await rejectWith(refusal(500, 'OBE11102', 'No server is up.')));
-    const { parts } = await world.run(id);
-    expect(parts[0]?.notes.stop?.failure).toMatchObject({ kind: 'wrong password', certainty: 'probable' });
+    const { migrations } = await world.run(id);
+    expect(migrations[0]?.history.stall?.failure).toMatchObject({
+      kind: 'wrong-password',
+      certainty: 'probable',
+    });
   });
 });
 
 describe('secrets after a rejection', () => {
   it.each([
-    ['sudo needs a password', refusal(400, 'CRD08006', 'sudo: a password is required'), 'wrong credential'],
-    ['the connection fails', CANNOT_CONNECT, 'wrong password'],
-    ['only the text blames root', refusal(400, 0, 'The password of root@sys is wrong.'), 'wrong password'],
-    ['only the text blames SSH', refusal(400, 0, 'SSH login failed: wrong password.'), 'wrong credential'],
+    [
+      'sudo needs a password',
+      refusal(400, 'CRD08006', 'sudo: a password is required'),
+      'wrong-ssh-credential',
+    ],
+    ['the connection fails', CANNOT_CONNECT, 'wrong-password'],
+    ['only the text blames root', refusal(400, 0, 'The password of root@sys is wrong.'), 'wrong-password'],
+    [
+      'only the text blames SSH',
+      refusal(400, 0, 'SSH login failed: wrong password.'),
+      'wrong-ssh-credential',
+    ],
   ])('are all kept when %s', async (_, answer, kind) => {
     world = await createRunWorld();
     const id = await refusedBySh(world, { fault: await rejectWith(answer) });
-    expect((await world.read(id)).parts[0]?.notes.stop?.failure?.kind).toBe(kind);
+    expect((await world.read(id)).migrations[0]?.history.stall?.failure?.kind).toBe(kind);
     expect(await loadSecrets(id)).toEqual({
       passwords: { [PAYMENTS]: 'example-sys' },
       hosts: { hz: CREDENTIAL, sh: CREDENTIAL },
@@ -107,8 +118,8 @@ describe('secrets after a rejection', () => {
   it("keep the source's SSH credential when the target's is missing", async () => {
     world = await createRunWorld();
     const id = await world.askInto(['logistics'], { hosts: { hz: CREDENTIAL } });
-    const { parts } = await world.run(id);
-    expect(parts[0]?.notes.stop?.failure?.kind).toBe('wrong credential');
+    const { migrations } = await world.run(id);
+    expect(migrations[0]?.history.stall?.failure?.kind).toBe('wrong-ssh-credential');
     expect((await loadSecrets(id)).hosts).toEqual({ hz: CREDENTIAL });
   });
 
@@ -135,8 +146,8 @@ describe('secrets after a rejection', () => {
     const id = await world.askInto(['payments'], stored, { proxied: [PAYMENTS] });
     world.faults.next('sh.checkTakeOver', await rejectWith(CANNOT_CONNECT), 3);
     world.faults.next('sh.checkTakeOver', await rejectWith(WRONG_PROXYRO));
-    const { parts } = await world.run(id);
-    expect(parts[0]?.notes.stop?.failure?.kind).toBe('wrong proxyro password');
+    const { migrations } = await world.run(id);
+    expect(migrations[0]?.history.stall?.failure?.kind).toBe('wrong-proxyro-password');
     expect(await loadSecrets(id)).toMatchObject(stored);
   });
 
@@ -150,7 +161,7 @@ describe('secrets after a rejection', () => {
     world = await createRunWorld({ readPassword });
     id = await world.askInto(['payments'], { passwords: { [PAYMENTS]: 'outdated' } });
     world.faults.next('sh.takeOver', await rejectWith(refusal(400, 0, 'A disk is full.')));
-    expect(stand(await world.run(id))).toBe('refused');
+    expect(stand(await world.run(id))).toBe('rejected');
     expect(await loadSecrets(id)).toMatchObject({ ...typed, passwords: { [PAYMENTS]: 'example-sys' } });
   });
 });
@@ -165,7 +176,7 @@ describe('precheck objections', () => {
       world = await createRunWorld();
       const id = await world.askInto(['payments']);
       world.faults.next('sh.checkTakeOver', await objectWith([message]), 99);
-      expect(stand(await world.run(id))).toBe('refused');
+      expect(stand(await world.run(id))).toBe('rejected');
       expect(world.taken()).toEqual(['ocp.moveOut']);
     },
   );
@@ -199,7 +210,7 @@ describe('precheck objections', () => {
       world = await createRunWorld();
       const id = await failedInSh(world);
       world.faults.next('ocp.checkTakeOver', await create(), 99);
-      await world.act(id, GRACE, 'back');
+      await world.act(id, GRACE, 'roll-back');
       await world.run(id);
       expect(world.times('sh.abortTask')).toBe(aborts);
     },
@@ -211,20 +222,23 @@ describe('a failed check of new hosts', () => {
   async function failHostCheck(log: string) {
     const { whySubtaskFailed } = (await oddServer(data({ log }))).client().ocp;
     world = await createRunWorld({ wrapOcp: (ocp): Ocp => ({ ...ocp, whySubtaskFailed }) });
-    const { parts } = await world.read(await failedInSh(world));
+    const { migrations } = await world.read(await failedInSh(world));
     const [record] = world.world().ocpRecords.all();
-    return { failure: parts[0]?.notes.stop?.failure, clocksFailedFor: record?.clocksFailedFor };
+    return {
+      failure: migrations[0]?.history.stall?.failure,
+      clockCheckFailedFor: record?.clockCheckFailedFor,
+    };
   }
 
   it("shows OCP's reason without passwords, and does not blame the clocks", async () => {
-    const { failure, clocksFailedFor } = await failHostCheck('No space left on /home (example-sys)');
+    const { failure, clockCheckFailedFor } = await failHostCheck('No space left on /home (example-sys)');
     expect(failure?.message).toContain('No space left on /home (***)');
-    expect([failure?.kind, clocksFailedFor]).toEqual(['host check failed', undefined]);
+    expect([failure?.kind, clockCheckFailedFor]).toEqual(['host-check-failed', undefined]);
   });
 
   it('warns the next cluster if the log names the clock check', async () => {
-    const { failure, clocksFailedFor } = await failHostCheck('Execute clock diff failed');
-    expect(failure).toMatchObject({ kind: 'clocks differ', message: expect.stringContaining('clock diff') });
-    expect(clocksFailedFor).toMatch(/^logistics:/);
+    const { failure, clockCheckFailedFor } = await failHostCheck('Execute clock diff failed');
+    expect(failure).toMatchObject({ kind: 'clock-skew', message: expect.stringContaining('clock diff') });
+    expect(clockCheckFailedFor).toMatch(/^logistics:/);
   });
 });

@@ -16,15 +16,16 @@ const THREE = [['payments:1001'], ['loyalty:1007'], ['ocp_meta:1']];
 let world: RunWorld;
 afterEach(() => world.close());
 
-const ends = ({ parts }: MoveRequest) => parts.map(({ end, halt }) => end ?? halt ?? 'waits');
+const ends = ({ migrations }: MoveRequest) =>
+  migrations.map(({ outcome, stallReason }) => outcome ?? stallReason ?? 'scheduled');
 
 it('one after another, and what cannot begin holds nobody and stays after two hours', async () => {
   world = await createRunWorld(HOURS);
   const id = await world.askInto([['search:1006'], ['payments:1001'], ['loyalty:1007']]);
   const held = await world.run(id);
-  expect(ends(held)).toEqual(['blocked', 'arrived', 'arrived']);
-  expect(offers(held)).toContain('retry others');
-  expect(ends(await world.run(id, () => false))).toEqual(['stays', 'arrived', 'arrived']);
+  expect(ends(held)).toEqual(['blocked', 'migrated', 'migrated']);
+  expect(offers(held)).toContain('retry-blocked');
+  expect(ends(await world.run(id, () => false))).toEqual(['not-migrated', 'migrated', 'migrated']);
 });
 
 it('what was blocked can be retried once the reason is gone', async () => {
@@ -32,9 +33,9 @@ it('what was blocked can be retried once the reason is gone', async () => {
   const busy = lies<object>((cluster) => ({ ...cluster, status: 'OPERATING' }));
   const id = await world.askInto([['payments:1001'], ['loyalty:1007']]);
   world.faults.next('ocp.readCluster', busy);
-  expect(ends(await world.run(id))).toEqual(['blocked', 'arrived']);
-  await world.act(id, GRACE, 'retry others');
-  expect(ends(await world.run(id))).toEqual(['arrived', 'arrived']);
+  expect(ends(await world.run(id))).toEqual(['blocked', 'migrated']);
+  await world.act(id, GRACE, 'retry-blocked');
+  expect(ends(await world.run(id))).toEqual(['migrated', 'migrated']);
 });
 
 it('the first one goes alone: the others wait, once, until somebody has looked', async () => {
@@ -43,11 +44,11 @@ it('the first one goes alone: the others wait, once, until somebody has looked',
   const id = await world.askInto(row, {}, { pauseAfterFirst: true });
   // The very first could not begin, so the next one counts.
   const paused = await world.run(id, ({ isPaused }) => isPaused);
-  expect(ends(paused)).toEqual(['blocked', 'arrived', 'waits']);
+  expect(ends(paused)).toEqual(['blocked', 'migrated', 'scheduled']);
   // That was intended.
   expect(stoppedSince(paused)).toBeUndefined();
-  await world.act(id, GRACE, 'continue');
-  expect(ends(await world.run(id))).toEqual(['blocked', 'arrived', 'arrived']);
+  await world.act(id, GRACE, 'resume');
+  expect(ends(await world.run(id))).toEqual(['blocked', 'migrated', 'migrated']);
 });
 
 describe('the second one stands still half-way', () => {
@@ -55,30 +56,30 @@ describe('the second one stands still half-way', () => {
     world = await createRunWorld();
     const id = await world.askInto([['payments:1001'], ['loyalty:1007'], ['ocp_meta:1']]);
     world.before('sh.takeOver', () => world.faults.next('sh.takeOver', refused));
-    expect(ends(await world.run(id))).toEqual(['arrived', 'refused', 'waits']);
+    expect(ends(await world.run(id))).toEqual(['migrated', 'rejected', 'scheduled']);
     await world.answer(id);
     return id;
   }
 
   it('it goes back: the others pause until Continue', async () => {
     const id = await stopped();
-    await world.act(id, GRACE, 'back');
+    await world.act(id, GRACE, 'roll-back');
     const paused = await world.run(id);
-    expect([ends(paused), paused.isPaused]).toEqual([['arrived', 'back', 'waits'], true]);
-    expect(offers(paused)).toEqual(['continue', 'cancel']);
-    await world.act(id, GRACE, 'continue');
-    expect(ends(await world.run(id))).toEqual(['arrived', 'back', 'stays']);
+    expect([ends(paused), paused.isPaused]).toEqual([['migrated', 'rolled-back', 'scheduled'], true]);
+    expect(offers(paused)).toEqual(['resume', 'cancel']);
+    await world.act(id, GRACE, 'resume');
+    expect(ends(await world.run(id))).toEqual(['migrated', 'rolled-back', 'not-migrated']);
   });
 
   it('it is finished by hand: the others pause, and can be left', async () => {
     const id = await stopped();
-    await world.act(id, GRACE, 'finish');
+    await world.act(id, GRACE, 'hand-off');
     expect((await world.run(id)).isPaused).toBe(true);
     await world.act(id, GRACE, 'cancel');
-    expect(ends(await world.run(id))).toEqual(['arrived', 'by hand', 'stays']);
+    expect(ends(await world.run(id))).toEqual(['migrated', 'handed-off', 'not-migrated']);
     // Nobody watches it.
-    const needs = needsNow(world.world()).flatMap((one) => one.needs.map(({ is }) => is));
-    expect(needs).toContain('an OCP');
+    const needs = needsNow(world.world()).flatMap((one) => one.needs.map(({ kind }) => kind));
+    expect(needs).toContain('unmanaged');
   });
 });
 
@@ -91,7 +92,7 @@ it('night after night: what the morning leaves over begins when the next night d
       begun[name] = world.now();
       if (name === 'payments') world.before('ocp.readTask', () => world.wait(HOUR));
     });
-  expect(ends(await world.run(id))).toEqual(['arrived', 'arrived']);
+  expect(ends(await world.run(id))).toEqual(['migrated', 'migrated']);
   expect(begun.payments?.toISOString()).toMatch(/^2026-11-02T22:0/);
   expect(begun.loyalty?.toISOString()).toMatch(/^2026-11-03T22:0/);
 });
@@ -101,7 +102,7 @@ it('a move that nobody could begin for two hours begins at no other time', async
   const id = await world.askInto([['payments:1001']]);
   // Moveout was away.
   world.wait(13 * HOUR);
-  expect(ends(await world.run(id))).toEqual(['stays']);
+  expect(ends(await world.run(id))).toEqual(['not-migrated']);
   expect(world.taken()).toEqual([]);
 });
 
@@ -110,9 +111,9 @@ it('what its OCP refuses is tried again by itself for two hours, and people are 
   const id = await world.askInto(['payments']);
   world.faults.next('ocp.moveOut', refused, 3);
   const since = new Set<string | undefined>();
-  const request = await world.run(id, ({ parts: [part] }) => {
-    if (part?.halt === 'refused') since.add(part.notes.stop?.at);
+  const request = await world.run(id, ({ migrations: [part] }) => {
+    if (part?.stallReason === 'rejected') since.add(part.history.stall?.at);
     return false;
   });
-  expect([ends(request), since.size]).toEqual([['arrived'], 1]);
+  expect([ends(request), since.size]).toEqual([['migrated'], 1]);
 });

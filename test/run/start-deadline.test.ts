@@ -35,7 +35,7 @@ async function listFailures(id: string) {
   const { store, times } = world.world();
   const events = (await store.read(id))?.events ?? [];
   return events.flatMap((event, index) => {
-    if (event.type !== 'refused' && event.type !== 'stopped') return [];
+    if (event.type !== 'operation-rejected' && event.type !== 'stalled') return [];
     const request = fold(id, events.slice(0, index + 1));
     const line = threadLine(event, request, { times, now: new Date(event.at) });
     return { request, at: event.at, line, isAlert: line?.includes(ADA) === true };
@@ -43,7 +43,7 @@ async function listFailures(id: string) {
 }
 
 function expectEndAfterTwoHours(request: MoveRequest, firstFailureAt = ''): void {
-  expect(stand(request)).toBe('stays');
+  expect(stand(request)).toBe('not-migrated');
   const elapsedMs = Date.parse(request.endedAt ?? '') - Date.parse(firstFailureAt);
   expect(elapsedMs).toBeGreaterThanOrEqual(2 * HOUR_MS);
   expect(elapsedMs).toBeLessThan(2 * HOUR_MS + 15 * MINUTE_MS);
@@ -70,8 +70,8 @@ it('keeps the deadline when a migration is blocked, rejected and unreachable in 
   failToConnect(20);
   const request = await world.run(id, hasEnded);
   const failures = await listFailures(id);
-  const reasons = new Set(failures.map((failure) => failure.request.parts[0]?.halt));
-  expect(reasons).toEqual(new Set(['blocked', 'refused', 'silent']));
+  const reasons = new Set(failures.map((failure) => failure.request.migrations[0]?.stallReason));
+  expect(reasons).toEqual(new Set(['blocked', 'rejected', 'unreachable']));
   expectEndAfterTwoHours(request, failures[0]?.at);
   expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
 });
@@ -81,7 +81,7 @@ it('alerts again and restarts the two hours after an operator retries', async ()
   rejectWithNewNumbers('ocp.moveOut', 20);
   await world.run(id);
   world.wait(HOUR_MS);
-  expect(await world.act(id, GRACE, 'retry others')).toHaveProperty('done');
+  expect(await world.act(id, GRACE, 'retry-blocked')).toHaveProperty('done');
   const request = await world.run(id, hasEnded);
   const alerts = (await listFailures(id)).filter(({ isAlert }) => isAlert);
   expect(alerts).toHaveLength(2);
@@ -91,7 +91,7 @@ it('alerts again and restarts the two hours after an operator retries', async ()
 it('waits instead of starting when the OBProxies of a cluster cannot be read', async () => {
   const id = await world.askInto(['loyalty']);
   world.says<object>('ocp.readCluster', (cluster) => ({ ...cluster, proxyClusters: undefined }), 99);
-  expect(stand(await world.run(id))).toBe('silent');
+  expect(stand(await world.run(id))).toBe('unreachable');
   expect(world.taken()).toEqual([]);
 });
 

@@ -22,7 +22,7 @@ async function takeOverInConsole(
   world = await createRunWorld({ third: 'bj', wrapOcp });
   const id = await world.askInto(['payments']);
   world.before('ocp.moveOut', () => world.faults.next(interrupted, unanswered, 9_999));
-  await world.run(id, ({ parts }) => parts[0]?.knownPlaces['payments:1001'] === 'neither');
+  await world.run(id, ({ migrations }) => migrations[0]?.knownLocations['payments:1001'] === 'none');
   const owner = (name === 'bj' && world.other) || world.local;
   await takeOverByHand(owner);
   await expect.poll(() => world.listed(owner, 'payments:1001')).toBe('RUNNING');
@@ -38,7 +38,7 @@ describe.each(['bj', 'ocp'] as const)('when %s has taken the cluster over', (nam
   ])('no takeover is prepared while its details %s', async (_, fault) => {
     const id = await takeOverInConsole(name);
     world.faults.next(`${name}.readCluster`, fault, 9_999);
-    expect([stand(await world.run(id)), countCalls('sh.checkTakeOver')]).toEqual(['silent', 0]);
+    expect([stand(await world.run(id)), countCalls('sh.checkTakeOver')]).toEqual(['unreachable', 0]);
   });
 
   it.each([
@@ -48,7 +48,7 @@ describe.each(['bj', 'ocp'] as const)('when %s has taken the cluster over', (nam
     const id = await takeOverInConsole(name);
     await world.pass(id);
     world.faults.next(`${name}.listClusters`, fault, 9_999);
-    expect([stand(await world.run(id)), countCalls('sh.checkTakeOver')]).toEqual(['silent', 0]);
+    expect([stand(await world.run(id)), countCalls('sh.checkTakeOver')]).toEqual(['unreachable', 0]);
   });
 
   it('no takeover is prepared if only its hosts show that', async () => {
@@ -63,16 +63,16 @@ it('waits while a third OCP is still taking the cluster over', async () => {
   const id = await takeOverInConsole('bj');
   const asTakingOver = (all: ClusterSummary[]) => all.map((one) => ({ ...one, status: 'TAKINGOVER' }));
   world.says('bj.listClusters', asTakingOver, 9_999);
-  expect([stand(await world.run(id)), countCalls('sh.checkTakeOver')]).toEqual(['silent', 0]);
+  expect([stand(await world.run(id)), countCalls('sh.checkTakeOver')]).toEqual(['unreachable', 0]);
 });
 
 it('lets an operator continue without an OCP that listed the cluster and then became unreachable', async () => {
   const id = await takeOverInConsole('bj');
   await world.pass(id);
   silence(world, 'bj');
-  expect(stand(await world.run(id))).toBe('silent');
+  expect(stand(await world.run(id))).toBe('unreachable');
   await world.act(id, GRACE, 'retry');
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it('deletes no hosts from a source that has taken the cluster back and returns an empty cluster list', async () => {
@@ -92,5 +92,5 @@ it('does not start while a third OCP lists clusters but no hosts', async () => {
   const [guest] = await world.local.ocp.listClusters();
   world.says('bj.listClusters', () => [{ ...guest, ocp: 'bj', name: 'guest', addresses: [] }], 9_999);
   world.faults.next('bj.listHosts', empty, 9_999);
-  expect([stand(await world.run(id)), world.taken()]).toEqual(['silent', []]);
+  expect([stand(await world.run(id)), world.taken()]).toEqual(['unreachable', []]);
 });

@@ -14,7 +14,8 @@ beforeEach(async () => {
 });
 afterEach(() => world.close());
 
-const warnings = async (id: string) => warningsOf(world.world(), await world.read(id)).map(({ is }) => is);
+const warnings = async (id: string) =>
+  warningsOf(world.world(), await world.read(id)).map(({ kind }) => kind);
 /** The steps of a task stay as they are, though none may take longer than ten minutes. */
 const hangs = (status: string, more: Partial<Task> = {}) =>
   lies<Task>(({ subtasks, ...task }) => ({
@@ -37,14 +38,14 @@ it('the new OCP is silent while no OCP has the cluster: the card says so in seco
   const told: string[] = [];
   const request = await world.run(id, (one) => {
     const [first] = warningsOf(world.world(), one);
-    if (first !== undefined && told.length === 0) told.push(`${first.is} ${Math.ceil(minutes(since))}`);
-    return stand(one) === 'silent';
+    if (first !== undefined && told.length === 0) told.push(`${first.kind} ${Math.ceil(minutes(since))}`);
+    return stand(one) === 'unreachable';
   });
-  expect(told).toEqual(['no OCP 1']);
+  expect(told).toEqual(['unmanaged 1']);
   expect(minutes(since)).toBeLessThan(3);
-  expect(offers(request)).toEqual(['retry', 'back', 'finish']);
+  expect(offers(request)).toEqual(['retry', 'roll-back', 'hand-off']);
   world.faults.clear();
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
+  expect(stand(await world.run(id, () => false))).toBe('migrated');
   expect(logged.filter((row, at) => row === logged[at - 1])).toEqual([]);
 });
 
@@ -56,17 +57,20 @@ it('so they do after a restart, when the first of two has arrived before it', as
   };
   world.before('sh.takeOver', () => world.before('ocp.readTask', restart));
   const request = await world.run(id);
-  expect(request.parts.map(({ end, halt }) => end ?? halt)).toEqual(['arrived', 'silent']);
+  expect(request.migrations.map(({ outcome, stallReason }) => outcome ?? stallReason)).toEqual([
+    'migrated',
+    'unreachable',
+  ]);
 });
 
 it('an OCP that has just come back speaks of a wrong password: that is asked for only when it says so again', async () => {
   const id = await world.askInto(['payments']);
   world.before('ocp.readTask', () => world.faults.next('sh.checkTakeOver', unanswered, 900));
-  expect(stand(await world.run(id))).toBe('silent');
+  expect(stand(await world.run(id))).toBe('unreachable');
   world.faults.clear();
-  const objections = [{ message: 'Check its password.', kind: 'wrong password' }];
+  const objections = [{ message: 'Check its password.', kind: 'wrong-password' }];
   world.says('sh.checkTakeOver', (verdict) => ({ ...(verdict as object), valid: false, objections }));
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
+  expect(stand(await world.run(id, () => false))).toBe('migrated');
 });
 
 it('an OCP lists it, and Moveout looks once more: nobody reads meanwhile that no OCP has it', async () => {
@@ -78,7 +82,7 @@ it('an OCP lists it, and Moveout looks once more: nobody reads meanwhile that no
     told.push(...warningsOf(world.world(), one).map(({ why }) => why));
     return false;
   });
-  expect([stand(request), ...told]).toEqual(['arrived']);
+  expect([stand(request), ...told]).toEqual(['migrated']);
 });
 
 it('a step of a task that takes longer than it may is a warning, and the part goes on', async () => {
@@ -88,9 +92,9 @@ it('a step of a task that takes longer than it may is a warning, and the part go
   await world.run(id, () => minutes(begin) > 9);
   expect(await warnings(id)).toEqual([]);
   await world.run(id, () => minutes(begin) > 11);
-  expect(await warnings(id)).toEqual(['slow step']);
+  expect(await warnings(id)).toEqual(['slow-subtask']);
   world.faults.clear();
-  expect(stand(await world.run(id))).toBe('arrived');
+  expect(stand(await world.run(id))).toBe('migrated');
 });
 
 it('a task whose steps do not even begin is a warning, too, also where an answer is missing now and then', async () => {
@@ -101,7 +105,7 @@ it('a task whose steps do not even begin is a warning, too, also where an answer
   }
   const begin = world.now();
   await world.run(id, () => minutes(begin) > 11);
-  expect(await warnings(id)).toEqual(['slow step']);
+  expect(await warnings(id)).toEqual(['slow-subtask']);
 });
 
 it('the reason of a refusal is not lost when the list cannot be read right after it', async () => {
@@ -113,41 +117,41 @@ it('the reason of a refusal is not lost when the list cannot be read right after
   world = await createRunWorld({ wrapOcp: (ocp) => (ocp.name === 'sh' ? { ...ocp, takeOver } : ocp) });
   const id = await world.askInto(['payments']);
   const request = await world.run(id);
-  expect(request.parts[0]?.notes.stop?.failure?.message).toMatch(/data directories/);
+  expect(request.migrations[0]?.history.stall?.failure?.message).toMatch(/data directories/);
 });
 
 it('somebody takes it over in the old OCP while a colleague presses Retry: Moveout waits for the end of that', async () => {
   const id = await failedInSh(world);
   await world.answer(id);
   const all = await world.local.ocp.listClusters();
-  const own = (await world.read(id)).parts[0]?.moves[0];
+  const own = (await world.read(id)).migrations[0]?.clusterSpecs[0];
   const begun = { ...own, id: 77, status: 'TAKINGOVER', standbys: [], addresses: ['10.20.5.11'] };
   world.says('ocp.listClusters', () => [...all, begun], 99);
   world.says('ocp.tasksOf', () => [{ id: 5, state: 'running', subtasks: [] }], 99);
-  expect(await world.act(id, 'U0GRACE', 'retry')).toMatchObject({ refusal: 'not sure' });
+  expect(await world.act(id, 'U0GRACE', 'retry')).toMatchObject({ refusal: 'observation-unconfirmed' });
 });
 
 it('a rollback that hangs is a warning, too, and how long its task had failed before is none', async () => {
   const id = await failedInSh(world);
   await world.answer(id);
   world.wait(3_600_000);
-  await world.act(id, 'U0GRACE', 'back');
+  await world.act(id, 'U0GRACE', 'roll-back');
   expect(await warnings(id)).toEqual([]);
   await world.pass(id);
-  world.faults.next('sh.readTask', hangs('RUNNING', { isUndo: true }), 9999);
+  world.faults.next('sh.readTask', hangs('RUNNING', { isRollback: true }), 9999);
   const begin = world.now();
   await world.run(id, () => minutes(begin) > 11);
-  expect(await warnings(id)).toEqual(['slow step']);
+  expect(await warnings(id)).toEqual(['slow-subtask']);
 });
 
 it('the old OCP falls silent right after Back: it stands still once, with a way on', async () => {
   const id = await failedInSh(world);
   await world.answer(id);
-  await world.act(id, 'U0GRACE', 'back');
+  await world.act(id, 'U0GRACE', 'roll-back');
   silence(world, 'ocp');
   const begin = world.now();
   const request = await world.run(id, () => minutes(begin) > 30);
-  const stops = (await world.eventsOf(id)).filter((type) => type === 'stopped');
+  const stops = (await world.eventsOf(id)).filter((type) => type === 'stalled');
   expect([stops.length, offers(request).includes('retry')]).toEqual([2, true]);
 });
 
@@ -158,7 +162,7 @@ it('backs off, and then stalls, when a move-out can never be sent although reads
   const countAttempts = () => world.faults.calls.filter(({ name }) => name === 'ocp.moveOut').length;
   await world.run(id, () => minutes(begin) > 6 || countAttempts() > 20);
   expect(countAttempts()).toBeLessThan(15);
-  expect(await world.eventsOf(id)).toContain('stopped');
+  expect(await world.eventsOf(id)).toContain('stalled');
   world.faults.clear();
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
+  expect(stand(await world.run(id, () => false))).toBe('migrated');
 });

@@ -23,7 +23,7 @@ it("OCP's own metadata cluster is blocked from then on, also after a restart", a
   const asked = await world.ask('ocp_meta');
   await world.approve(asked);
   const request = await world.run(asked);
-  expect(stand(request)).toBe('stays');
+  expect(stand(request)).toBe('not-migrated');
   await world.restart();
   // Nobody is offered to ask for it again.
   expect(stayingOf(request, aboutNow(world.world()))).toEqual([]);
@@ -31,17 +31,17 @@ it("OCP's own metadata cluster is blocked from then on, also after a restart", a
   const listed = await hz?.listClusters();
   const id = listed?.find(({ name }) => name === 'ocp_meta')?.id ?? 0;
   const facts = hz && (await readFacts(world.world(), hz, id));
-  expect(facts && checkRules(facts, { together: [] }).map(({ level }) => level)).toEqual(['blocks']);
+  expect(facts && checkRules(facts, { together: [] }).map(({ level }) => level)).toEqual(['blocker']);
 });
 
 it('it is known, too, if its standby had left before OCP refused', async () => {
   const primary = world.local.state().clusters.find(({ obClusterId }) => obClusterId === 1002);
   Object.assign(primary ?? {}, { metaDb: true });
   const id = await world.askInto(PAIR);
-  expect(stand(await world.run(id))).toBe('refused');
-  await world.act(id, GRACE, 'back');
+  expect(stand(await world.run(id))).toBe('rejected');
+  await world.act(id, GRACE, 'roll-back');
   const request = await world.run(id);
-  expect(stand(request)).toBe('back');
+  expect(stand(request)).toBe('rolled-back');
   expect(stayingOf(request, aboutNow(world.world())).map(clusterKey)).toEqual(['orders:1003']);
 });
 
@@ -57,10 +57,10 @@ it('an OCP that cannot compare clocks is named until it has added hosts', async 
   await world.sh.behave({ checksClocks: true });
   const id = await world.askInto([['payments:1001'], ['loyalty:1007']]);
   const ahead = async () => troublesAhead(await world.read(id), aboutNow(world.world())).join();
-  expect(stand(await world.run(id))).toBe('failed');
+  expect(stand(await world.run(id))).toBe('task-failed');
   // The card says it already.
   expect(await ahead()).toBe('');
-  await world.act(id, GRACE, 'back');
+  await world.act(id, GRACE, 'roll-back');
   expect(stand(await world.run(id))).toBe('Continue');
   await world.restart();
   expect(await ahead()).toMatch(/hosts of payments:1001.* loyalty /);
@@ -70,16 +70,16 @@ it('an OCP that cannot compare clocks is named until it has added hosts', async 
   const question = async () => troublesAhead(await world.read(other), aboutNow(world.world())).join();
   expect(await question()).toMatch(/hosts of payments:1001.* billing /);
   await world.sh.behave({ checksClocks: false });
-  await world.act(id, GRACE, 'continue');
-  expect(stand(await world.run(id))).toBe('back,arrived');
+  await world.act(id, GRACE, 'resume');
+  expect(stand(await world.run(id))).toBe('rolled-back,migrated');
   expect(await question()).toBe('');
 });
 
 it('an SSH credential that an OCP refused is known until hosts were added with it', () => {
-  const failure = { message: 'No.', kind: 'wrong credential' } as const;
+  const failure = { message: 'No.', kind: 'wrong-ssh-credential' } as const;
   const refused = learned(undefined, 'OCP-sh', { cluster: 'fx:1', credentialId: 17, failure });
   const afterSuccessWith = (credentialId: number) =>
-    learned(refused, 'OCP-sh', { cluster: 'fx:1', credentialId }).refusedCredentials;
+    learned(refused, 'OCP-sh', { cluster: 'fx:1', credentialId }).rejectedCredentials;
   expect(afterSuccessWith(7)).toEqual({ 17: 'No.' });
   expect(afterSuccessWith(17)).toEqual({});
 });
@@ -97,7 +97,7 @@ it('primary and standby change roles between approval and start: they go in the 
   });
   Object.assign(standby ?? {}, { type: 'PRIMARY', standbyClusters: [{ name: 'orders', obClusterId: 1002 }] });
   Object.assign(primary ?? {}, { type: 'STANDBY', standbyClusters: [] });
-  expect(stand(await world.run(id, () => false))).toBe('arrived');
+  expect(stand(await world.run(id, () => false))).toBe('migrated');
 });
 
 it('the reason names the OCP that gave it', async () => {
@@ -107,24 +107,24 @@ it('the reason names the OCP that gave it', async () => {
     (check: object) => ({
       ...check,
       valid: false,
-      objections: [{ message: 'Execute clock diff failed', kind: 'clocks differ' }],
+      objections: [{ message: 'Execute clock diff failed', kind: 'clock-skew' }],
     }),
     200,
   );
-  const { parts } = await world.run(id);
-  expect(parts[0]?.notes.stop?.failure?.ocp).toBe('sh');
+  const { migrations } = await world.run(id);
+  expect(migrations[0]?.history.stall?.failure?.ocp).toBe('sh');
 });
 
 it('an OCP that is silent before the start is named', async () => {
   const id = await world.askInto([['payments:1001']]);
   await world.sh.behave({ isOff: true });
-  const { parts } = await world.run(id);
-  expect(parts[0]?.notes.stop).toMatchObject({ why: 'silent', failure: { ocp: 'sh' } });
+  const { migrations } = await world.run(id);
+  expect(migrations[0]?.history.stall).toMatchObject({ reason: 'unreachable', failure: { ocp: 'sh' } });
 });
 
 describe('two clusters share a host, and one has moved: the other one must follow', () => {
   const needs = () => needsNow(world.world()).flatMap((one) => one.needs);
-  const neighbour = { is: 'its neighbour', neighbour: 'coupons:1008' };
+  const neighbour = { kind: 'shared-host', neighbor: 'coupons:1008' };
 
   it('until it has', async () => {
     forgetHosts('coupons');
@@ -136,19 +136,19 @@ describe('two clusters share a host, and one has moved: the other one must follo
 
   it('also if it was to follow in the same request, and stays', async () => {
     const id = await world.askInto([['loyalty:1007'], ['coupons:1008']]);
-    await world.run(id, ({ parts }) => parts[0]?.end !== undefined);
+    await world.run(id, ({ migrations }) => migrations[0]?.outcome !== undefined);
     expect(needs()).not.toContainEqual(neighbour);
     await world.act(id, GRACE, 'cancel');
-    expect(stand(await world.run(id))).toBe('arrived,stays');
+    expect(stand(await world.run(id))).toBe('migrated,not-migrated');
     expect(needs()).toContainEqual(neighbour);
   });
 });
 
 describe('OCP hz is switched off after the move-out, and the reason names OCP sh', () => {
   it.each([
-    ['its answer to the take-over is missing', 'no answer', unanswered, {}],
-    ['it falls silent, too', 'silent', unanswered, { isOff: true }],
-  ])('%s', async (_, why, fault, habits) => {
+    ['its answer to the take-over is missing', 'outcome-unknown', unanswered, {}],
+    ['it falls silent, too', 'unreachable', unanswered, { isOff: true }],
+  ])('%s', async (_, reason, fault, habits) => {
     const id = await world.askInto([['payments:1001']]);
     const by = async () => {
       await world.local.behave({ isOff: true });
@@ -156,7 +156,7 @@ describe('OCP hz is switched off after the move-out, and the reason names OCP sh
       if (fault.kind === 'throws') throw fault.error;
     };
     world.faults.next('sh.takeOver', { kind: 'preceded', by });
-    const { parts } = await world.run(id);
-    expect(parts[0]?.notes.stop).toMatchObject({ why, failure: { ocp: 'sh' } });
+    const { migrations } = await world.run(id);
+    expect(migrations[0]?.history.stall).toMatchObject({ reason, failure: { ocp: 'sh' } });
   });
 });

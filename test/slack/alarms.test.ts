@@ -4,7 +4,10 @@ import { ADA, at, first, GRACE, LEAVE, requestAfter, TIMES } from '../support/ex
 
 const request = requestAfter([
   { type: 'approved' },
-  ...first({ type: 'intended', step: LEAVE, lastTaskId: 7 }, { type: 'stopped', why: 'no answer' }),
+  ...first(
+    { type: 'operation-intended', intent: LEAVE, lastTaskId: 7 },
+    { type: 'stalled', reason: 'outcome-unknown' },
+  ),
 ]);
 const ADMIN = 'U0ADMIN';
 const key = `${request.id} ${at(3).toISOString()}`;
@@ -23,7 +26,7 @@ it.each([
 });
 
 it('a warning is told at once, and administrators are mentioned from the second time on', () => {
-  const warnings = () => [{ is: 'not saved' as const, part: 0, why: 'The disk is full.' }];
+  const warnings = () => [{ kind: 'storage-failed' as const, part: 0, why: 'The disk is full.' }];
   const about = { now: at(64), times: TIMES, warnings };
   const told = new Map([[key, about.now]]);
   const [alarm] = alarmsOf(request, about, told, [ADMIN]);

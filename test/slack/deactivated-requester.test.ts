@@ -12,8 +12,8 @@ async function openRequest() {
 }
 
 it.each([
-  ['deactivated', 'requester deactivated'],
-  ['unknown', 'requester unknown'],
+  ['deactivated', 'requester-deactivated'],
+  ['unknown', 'requester-unknown'],
 ] as const)(
   "denies approval but allows rejection when the requester's account is %s",
   async (status, refusal) => {
@@ -32,7 +32,7 @@ it('says that the requester has left Slack when the credential file cannot be de
     fetch: async () => Response.json({ ok: false, error: 'user_disabled' }),
   });
   const file = { name: 'payments.zip', bytes: new Uint8Array() };
-  const deliveries = request.terms.parts
+  const deliveries = request.spec.migrations
     .flat()
     .map((move) => createDelivery(client).deliver(request, move, file, ''));
   await expect(Promise.all(deliveries)).rejects.toThrow(Blocked);

@@ -12,7 +12,7 @@ import { ADA, createRunWorld, GRACE } from '../support/run-world.ts';
 async function openForm({ isAllowed = true } = {}) {
   const run = await createRunWorld();
   onTestFinished(run.close);
-  if (!isAllowed) run.notAllowed.set(`${ADA} as requester`, 'not on the list');
+  if (!isAllowed) run.notAllowed.set(`${ADA} as requester`, 'not-on-allowlist');
   const warn = vi.fn();
   const clients = { interactive: { views: { update: async () => ({}) } } };
   const shared = { channel: 'C0ONCALL', approvals: 1, openViews: createModalSessionStore() };
@@ -20,23 +20,21 @@ async function openForm({ isAllowed = true } = {}) {
   await fillForm(bot, 'V1', {
     person: ADA,
     target: 'loyalty',
-    typed: { start: { kind: 'when approved' } },
+    typed: { start: { kind: 'on-approval' } },
   });
   return { run, bot, warn };
 }
 
 it('logs a user who may not open the form', async () => {
   const { warn } = await openForm({ isAllowed: false });
-  expect(warn.mock.calls).toEqual([['refused', { person: ADA, what: 'open form', why: 'not on the list' }]]);
+  expect(warn.mock.calls).toEqual([['refused', { person: ADA, what: 'open form', why: 'not-on-allowlist' }]]);
 });
 
 it('logs a submission by a user who lost the permission after opening the form', async () => {
   const { run, bot, warn } = await openForm();
-  run.notAllowed.set(`${ADA} as requester`, 'not in the channel');
+  run.notAllowed.set(`${ADA} as requester`, 'not-in-channel');
   await submitForm(bot, 'V1', bot.openViews.get('V1') as Form, {});
-  expect(warn.mock.calls).toEqual([
-    ['refused', { person: ADA, what: 'submit form', why: 'not in the channel' }],
-  ]);
+  expect(warn.mock.calls).toEqual([['refused', { person: ADA, what: 'submit form', why: 'not-in-channel' }]]);
 });
 
 it("logs a submission of another user's form", async () => {

@@ -20,39 +20,39 @@ import { ARRIVE, at, KEPT, LEAVE, moveOf, requestAfter, TIMES } from '../support
 const NAMES = Array.from({ length: 50 }, (_, index) => `${index}-`.padEnd(60, 'x'));
 const parts = NAMES.map((name, id) => [moveOf({ id, name })]);
 
-const arrives = (part: number): EventBody[] => {
-  const cluster = `${NAMES[part]}:1001`;
-  const through: readonly PartEvent[] = [{ type: 'succeeded' }, { type: 'confirmed' }];
+const arrives = (migration: number): EventBody[] => {
+  const cluster = `${NAMES[migration]}:1001`;
+  const through: readonly PartEvent[] = [{ type: 'operation-succeeded' }, { type: 'operation-confirmed' }];
   const events: readonly PartEvent[] = [
-    { type: 'began', clusters: [cluster], keptHosts: [] },
-    { type: 'intended', step: { ...LEAVE, cluster }, lastTaskId: 0 },
+    { type: 'started', clusters: [cluster], remainingHosts: [] },
+    { type: 'operation-intended', intent: { ...LEAVE, cluster }, lastTaskId: 0 },
     ...through,
-    { type: 'intended', step: { ...ARRIVE, cluster }, lastTaskId: 0 },
+    { type: 'operation-intended', intent: { ...ARRIVE, cluster }, lastTaskId: 0 },
     ...through,
-    { type: 'ended', how: 'arrived' },
+    { type: 'ended', outcome: 'migrated' },
   ];
-  return events.map((event) => ({ ...event, part }));
+  return events.map((event) => ({ ...event, migration }));
 };
-const failed: PartEvent = { type: 'stopped', why: 'failed' };
+const failed: PartEvent = { type: 'stalled', reason: 'task-failed' };
 const approved: EventBody = { type: 'approved' };
 const allOf = (count: number) => [approved, ...NAMES.slice(0, count).flatMap((_, part) => arrives(part))];
 
 it.each<[string, readonly EventBody[]]>([
   ['waits for approval', []],
   ['moves', [...allOf(49), ...arrives(49).slice(0, 4)]],
-  ['has stopped', [...allOf(3), ...arrives(3).slice(0, 2), { ...failed, part: 3 }]],
+  ['has stopped', [...allOf(3), ...arrives(3).slice(0, 2), { ...failed, migration: 3 }]],
   ['has ended', allOf(50)],
 ])('a request that %s', async (_, events) => {
-  const request = requestAfter(events, { parts });
-  const kept = request.parts.flatMap(({ end, moves }): KeptCluster[] =>
-    end === undefined
+  const request = requestAfter(events, { migrations: parts });
+  const kept = request.migrations.flatMap(({ outcome, clusterSpecs }): KeptCluster[] =>
+    outcome === undefined
       ? []
-      : moves.map(({ name }) => ({ ...KEPT, id: `CL-${name}`, name, places: { sh: true } })),
+      : clusterSpecs.map(({ name }) => ({ ...KEPT, id: `CL-${name}`, name, locations: { sh: true } })),
   );
   const strategy = { tenant: 'y'.repeat(60) };
   const checked = kept.map((one) => ({
     kept: one,
-    needs: [{ is: 'a first backup', strategy } as const, { is: 'backups', strategy } as const],
+    needs: [{ kind: 'first-backup', strategy } as const, { kind: 'backups-off', strategy } as const],
   }));
   const about = {
     now: at(1_000),

@@ -7,7 +7,11 @@ import { describe } from '../../src/slack/words/card-text.ts';
 import { at, first, LEAVES, requestAfter, TIMES } from '../support/example-request.ts';
 
 const about = { now: at(30), times: { ...TIMES, approvalTtlMs: 0 } };
-const stall: PartEvent = { type: 'stopped', why: 'host not deleted', hosts: ['payments-a1', 'payments-b1'] };
+const stall: PartEvent = {
+  type: 'stalled',
+  reason: 'hosts-not-deleted',
+  hosts: ['payments-a1', 'payments-b1'],
+};
 const createRequest = (event: PartEvent) => requestAfter([{ type: 'approved' }, ...first(...LEAVES, event)]);
 
 it('says that hosts are to be deleted from the inventory, and the cluster is not', () => {

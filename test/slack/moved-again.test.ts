@@ -8,12 +8,14 @@ import { at, KEPT, moveOf, requestAfter, TIMES } from '../support/example-reques
 const NAMES = ['payments', 'loyalty', 'orders'];
 
 function headline(count: number, changes: Readonly<Record<string, Partial<KeptCluster>>>): string {
-  const ended = NAMES.slice(0, count).map((_, part): EventBody => ({ part, type: 'ended', how: 'arrived' }));
-  const parts = NAMES.slice(0, count).map((name, id) => [moveOf({ id, name })]);
-  const request = requestAfter([{ type: 'approved' }, ...ended], { parts });
+  const ended = NAMES.slice(0, count).map(
+    (_, migration): EventBody => ({ migration, type: 'ended', outcome: 'migrated' }),
+  );
+  const migrations = NAMES.slice(0, count).map((name, id) => [moveOf({ id, name })]);
+  const request = requestAfter([{ type: 'approved' }, ...ended], { migrations });
   const checked = NAMES.map((name) => ({
     needs: [],
-    kept: { ...KEPT, id: `CL-${name}`, name, places: { hz: false, sh: true }, ...changes[name] },
+    kept: { ...KEPT, id: `CL-${name}`, name, locations: { hz: false, sh: true }, ...changes[name] },
   }));
   const said = describe(request, { now: at(9), times: TIMES, checked });
   return [said.headline, ...said.lines].join(' ');
@@ -31,19 +33,19 @@ it.each<[string, number, Readonly<Record<string, Partial<KeptCluster>>>, RegExp]
   [
     'a later request has not moved it yet',
     3,
-    { loyalty: { request: 'MO-B', isMoving: true } },
+    { loyalty: { request: 'MO-B', isMigrating: true } },
     /^3 clusters/,
   ],
   [
     'a later request was cancelled',
     3,
-    { loyalty: { request: 'MO-B', from: 'sh', places: { sh: true } } },
+    { loyalty: { request: 'MO-B', source: 'sh', locations: { sh: true } } },
     /^3 clusters/,
   ],
   [
     'somebody has moved one in a console',
     3,
-    { orders: { places: { sh: false, bj: true } } },
+    { orders: { locations: { sh: false, bj: true } } },
     /^2 of 3 .*orders/,
   ],
 ])('%s', (_, count, changes, text) => {

@@ -37,9 +37,9 @@ function peopleBy(answers: Answers) {
 
 it.each<[string, Answers, string | undefined]>([
   ['a full member', {}, undefined],
-  ['a guest', { 'users.info': { user: { ...MEMBER, is_restricted: true } } }, 'no full member'],
-  ['somebody who has left', { 'users.info': { user: { deleted: true } } }, 'no full member'],
-  ['of another workspace', { 'users.info': { user: { ...MEMBER, team_id: 'T0OTHER' } } }, 'no full member'],
+  ['a guest', { 'users.info': { user: { ...MEMBER, is_restricted: true } } }, 'not-full-member'],
+  ['somebody who has left', { 'users.info': { user: { deleted: true } } }, 'not-full-member'],
+  ['of another workspace', { 'users.info': { user: { ...MEMBER, team_id: 'T0OTHER' } } }, 'not-full-member'],
   ['no user in the answer', { 'users.info': {} }, 'unknown'],
   ['whether somebody has left is missing', { 'users.info': without('deleted') }, 'unknown'],
   ['whether a guest is missing', { 'users.info': without('is_restricted') }, 'unknown'],
@@ -55,9 +55,7 @@ it('who has just left the channel may not approve any more', async () => {
   const people = peopleBy(answers);
   expect(await people.whyNot('U0GRACE', 'approver')).toBeUndefined();
   answers['conversations.members'] = { members: [] };
-  await expect
-    .poll(() => people.whyNot('U0GRACE', 'approver'), { timeout: 3_000 })
-    .toBe('not in the channel');
+  await expect.poll(() => people.whyNot('U0GRACE', 'approver'), { timeout: 3_000 }).toBe('not-in-channel');
 });
 
 it.each<[string, object]>([

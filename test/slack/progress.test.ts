@@ -5,15 +5,21 @@ import type { PartEvent } from '../../src/request/events.ts';
 import { stepLines } from '../../src/slack/thread/progress.ts';
 import { ARRIVES, first, LEAVES, moveOf, PAYMENTS, requestAfter } from '../support/example-request.ts';
 
-const began: PartEvent = { type: 'began', clusters: [PAYMENTS], keptHosts: [] };
+const began: PartEvent = { type: 'started', clusters: [PAYMENTS], remainingHosts: [] };
 const sent = LEAVES.slice(0, 2);
 const succeeded = LEAVES.slice(0, 3);
-const hostStays: PartEvent = { type: 'stopped', why: 'host not deleted', hosts: ['payments-a1'] };
-const givenUp: PartEvent = { type: 'decided', way: 'on', places: {}, clusters: [PAYMENTS], isGivenUp: true };
+const hostStays: PartEvent = { type: 'stalled', reason: 'hosts-not-deleted', hosts: ['payments-a1'] };
+const givenUp: PartEvent = {
+  type: 'recovery-chosen',
+  action: 'roll-forward',
+  locations: {},
+  clusters: [PAYMENTS],
+  isOcpAbandoned: true,
+};
 
 /** The marks of the steps Gone from the list, and Hosts. */
-function marks(events: readonly PartEvent[], parts = [[moveOf()]]): string {
-  const request = requestAfter([{ type: 'approved' }, ...first(...events)], { parts });
+function marks(events: readonly PartEvent[], migrations = [[moveOf()]]): string {
+  const request = requestAfter([{ type: 'approved' }, ...first(...events)], { migrations });
   const own = stepLines(request, 0, {}).filter((line) => line.includes('OCP hz'));
   return own.map((line) => line.split(' ')[0]).join(' ');
 }
@@ -24,15 +30,19 @@ it.each<[string, readonly PartEvent[], string]>([
   ['the hosts are being deleted', LEAVES, '✓ ▶'],
   [
     'the hosts were deleted',
-    [...LEAVES, { type: 'hosts deleted', clusters: [PAYMENTS], keptHosts: [] }],
+    [...LEAVES, { type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: [] }],
     '✓ ✓',
   ],
   [
     'version 1.0.0 recorded that the hosts were deleted',
-    [...succeeded, { type: 'hosts deleted', keptHosts: [] }, { type: 'confirmed' }],
+    [...succeeded, { type: 'hosts-deleted', remainingHosts: [] }, { type: 'operation-confirmed' }],
     '✓ ✓',
   ],
-  ['people have gone on without the old OCP', [...sent, { type: 'stopped', why: 'silent' }, givenUp], ''],
+  [
+    'people have gone on without the old OCP',
+    [...sent, { type: 'stalled', reason: 'unreachable' }, givenUp],
+    '',
+  ],
 ])('%s', (_, events, expected) => {
   expect(marks([began, ...events])).toBe(expected);
 });

@@ -57,8 +57,8 @@ it('once the cluster that stood still is finished by hand, its request waits lik
   run = await createRunWorld();
   const id = await run.askInto([['logistics:1005'], ['payments:1001']]);
   await run.run(id);
-  await run.act(id, GRACE, 'finish');
-  await run.act(id, GRACE, 'continue');
+  await run.act(id, GRACE, 'hand-off');
+  await run.act(id, GRACE, 'resume');
   const { publish, posted, urgent } = publisher();
   await publish(id);
   expect(posted.length).toBeGreaterThan(0);

@@ -17,20 +17,20 @@ import { KEPT, requestAfter, TIMES } from '../support/example-request.ts';
 interface Left extends Partial<Leftovers> {
   readonly clusters?: readonly ClusterSummary[];
   /** An open request. */
-  readonly terms?: Partial<Terms>;
+  readonly spec?: Partial<Terms>;
   readonly kept?: Partial<KeptCluster>;
   /** What OCP sh has. */
   readonly moved?: readonly ClusterSummary[];
 }
 
-async function answerTo({ clusters = [], terms, kept, moved = [], ...leftovers }: Left): Promise<Message> {
+async function answerTo({ clusters = [], spec, kept, moved = [], ...leftovers }: Left): Promise<Message> {
   const ocp: Partial<Ocp> = {
     name: 'hz',
     listClusters: async () => clusters,
     leftovers: async () => ({ proxies: [], arbitration: [], hosts: [], ...leftovers }),
   };
-  const open = terms === undefined ? [] : [{ request: requestAfter([], terms) }];
-  const away = { ...KEPT, addresses: [], places: { hz: false } };
+  const open = spec === undefined ? [] : [{ request: requestAfter([], spec) }];
+  const away = { ...KEPT, addresses: [], locations: { hz: false } };
   const world = {
     ocps: [{ name: 'sh', listClusters: async () => moved }],
     store: { active: async () => open },
@@ -50,7 +50,7 @@ const carries = (type: string) => ({
   hosts: [{ name: 'a1', address: '10.0.0.1', services: [{ type, name: 'shop:7' }] }],
 });
 
-const OWN = { ...ORDERS, id: 'CL-1', isOcpsOwn: true, places: { hz: true } } as const;
+const OWN = { ...ORDERS, id: 'CL-1', isMetadataCluster: true, locations: { hz: true } } as const;
 
 it.each<[string, Left, RegExp]>([
   ['nothing', {}, /Yes:/],
@@ -62,12 +62,12 @@ it.each<[string, Left, RegExp]>([
   ['a cluster that our user does not see', carries('OB_CLUSTER'), /Not yet/],
   ['an OBProxy that our user does not see', carries('OB_PROXY'), /Not yet/],
   ['arbitration services that it does not tell', { arbitration: undefined }, /Yes, if/],
-  ['a cluster that may come back', { terms: { ocp: 'hz' } }, /Not yet/],
-  ['one on its way into it', { terms: { ocp: 'sh', to: 'hz' } }, /Not yet/],
-  ['one between two others', { terms: { ocp: 'sh', to: 'bj' } }, /Yes:/],
+  ['a cluster that may come back', { spec: { source: 'hz' } }, /Not yet/],
+  ['one on its way into it', { spec: { source: 'sh', target: 'hz' } }, /Not yet/],
+  ['one between two others', { spec: { source: 'sh', target: 'bj' } }, /Yes:/],
   ['one that left it, and that no OCP has', { kept: {} }, /Not yet/],
-  ['one that left another OCP', { kept: { from: 'sh' } }, /Yes:/],
-  ['one that somebody knows in another OCP', { kept: { elsewhere: { ocp: 'bj', by: 'U0ADA' } } }, /Yes:/],
+  ['one that left another OCP', { kept: { source: 'sh' } }, /Yes:/],
+  ['one that somebody knows in another OCP', { kept: { externalOcp: { ocp: 'bj', by: 'U0ADA' } } }, /Yes:/],
 ])('what is left: %s', async (_, left, answer) => {
   expect((await answerTo(left)).text).toMatch(answer);
 });

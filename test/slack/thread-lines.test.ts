@@ -23,7 +23,7 @@ async function lineOf(id: string, until: (request: MoveRequest) => boolean): Pro
 }
 
 it('a reminder asks nobody who has approved', async () => {
-  const id = await world.ask('payments', { neededApprovals: 2, ask: [GRACE, LINUS] });
+  const id = await world.ask('payments', { requiredApprovals: 2, approvers: [GRACE, LINUS] });
   await world.approve(id);
   const line = await lineOf(id, ({ isReminded }) => isReminded);
   expect(line).toContain(LINUS);
@@ -49,7 +49,7 @@ it('the log of a take-over, which may hold passwords, is not quoted', async () =
   const log = lies(() => ({ message: 'login as root@sys with example-sys' }));
   for (const call of ['ocp', 'sh']) world.faults.next(`${call}.whySubtaskFailed`, log, 99);
   const line = await lineOf(id, isStill);
-  expect(stand(await world.read(id))).toBe('failed');
+  expect(stand(await world.read(id))).toBe('task-failed');
   expect(line).toContain('payments');
   expect(line).not.toContain('example-sys');
 });
@@ -64,7 +64,7 @@ it('each part is told with its time, once, also what a night has left over', asy
   const stored = await store.read(id);
   const lines = (stored?.events ?? []).flatMap((event, index, all) => {
     const then = fold(id, all.slice(0, index + 1));
-    return event.type === 'waits' ? [threadLine(event, then, { now: new Date(event.at), times })] : [];
+    return event.type === 'scheduled' ? [threadLine(event, then, { now: new Date(event.at), times })] : [];
   });
   expect(lines).toEqual([
     expect.stringMatching(/payments.*Monday 22:00/),
@@ -77,11 +77,11 @@ it('one reason that holds up several clusters is posted once, and is one line on
   world.faults.next('sh.checkTakeOver', refusal('It is full.'), 99);
   const id = await world.askInto([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
   const request = await world.run(id);
-  expect(request.parts.map(({ halt }) => halt)).toEqual(['blocked', 'blocked', 'blocked']);
+  expect(request.migrations.map(({ stallReason }) => stallReason)).toEqual(['blocked', 'blocked', 'blocked']);
   const about = { now: world.now(), times: world.world().times };
   const { events = [] } = (await world.world().store.read(id)) ?? {};
   const lines = events.flatMap((event, index) =>
-    event.type === 'stopped' ? (threadLine(event, fold(id, events.slice(0, index + 1)), about) ?? []) : [],
+    event.type === 'stalled' ? (threadLine(event, fold(id, events.slice(0, index + 1)), about) ?? []) : [],
   );
   expect(lines).toHaveLength(1);
   const { headline, lines: others } = describe(request, about);

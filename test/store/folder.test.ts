@@ -89,7 +89,7 @@ it('what is refused names its file', async () => {
   const folder = await temporaryFolder();
   const files = folderFiles(folder, () => true);
   await writeFile(join(folder, 'active'), 'in the way');
-  const refused = files.write('active/a', 'new');
+  const refused = files.write('active/a', 'target');
   await expect(refused).rejects.toBeInstanceOf(StoreFault);
   await expect(refused).rejects.toThrow(/cannot be written: .+ \(active\/a, E\w+\)\.$/);
   const { lease } = await openData(join(folder, 'active'));

@@ -3,28 +3,50 @@ import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { upcastClusterRecord, upcastOcpRecord, upcastRequestRecord } from '../../src/store/upcast/v1.ts';
 import { memoryFiles } from '../support/memory-files.ts';
 import { createRunWorld, stand } from '../support/run-world.ts';
-import { contentOf, RELEASED } from './released-data.ts';
+import { contentOf, copyReleasedData, RELEASED } from './released-data.ts';
 
-/** In memory, so that the folder stays as that version has written it. */
-async function copyOf(version: string) {
-  const files = memoryFiles();
-  const folder = join(RELEASED, version);
-  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true }))
-    if (entry.isFile()) {
-      const path = join(entry.parentPath, entry.name);
-      await files.write(path.slice(folder.length + 1), await readFile(path));
-    }
-  return files;
+const copyOf = (version: string) => copyReleasedData(version, memoryFiles());
+
+/** The part of a release's snapshot that is written in the vocabulary of its format. */
+interface Snapshot {
+  readonly requests: readonly { id: string; stand: string; terms: unknown; cursor: unknown }[];
+  readonly clusters: readonly unknown[];
+  readonly ocps: readonly unknown[];
+}
+
+const V1_STATUSES: Readonly<Record<string, string>> = {
+  arrived: 'migrated',
+  refused: 'rejected',
+  stays: 'not-migrated',
+};
+
+/** Translates the 1.0.0 snapshot. The conversions that it relies on are pinned in upcast.test.ts. */
+function upcastSnapshot(snapshot: Snapshot): object {
+  const requests = snapshot.requests.map(({ id, stand: status, terms, cursor }) => {
+    const record = upcastRequestRecord({ events: [{ terms }], cursor }) as {
+      events: object[];
+      cursor: object;
+    };
+    return { id, stand: V1_STATUSES[status] ?? status, ...record.events[0], cursor: record.cursor };
+  });
+  return {
+    ...snapshot,
+    requests,
+    clusters: snapshot.clusters.map(upcastClusterRecord),
+    ocps: snapshot.ocps.map(upcastOcpRecord),
+  };
 }
 
 const versions = readdirSync(RELEASED).filter((name) => !name.endsWith('.json'));
 
 describe.each(versions)('data of %s', (version) => {
   it('are all there', async () => {
-    const expected: unknown = JSON.parse(await readFile(join(RELEASED, `${version}.json`), 'utf8'));
-    expect(await contentOf(await copyOf(version))).toMatchObject(expected as object);
+    const snapshot: Snapshot = JSON.parse(await readFile(join(RELEASED, `${version}.json`), 'utf8'));
+    const expected = version === '1.0.0' ? upcastSnapshot(snapshot) : snapshot;
+    expect(await contentOf(await copyOf(version))).toMatchObject(expected);
   });
 
   it('a request that waited for its approval moves its cluster', async () => {
@@ -34,7 +56,7 @@ describe.each(versions)('data of %s', (version) => {
     );
     const id = open?.request.id ?? '';
     await world.approve(id);
-    expect(stand(await world.run(id))).toBe('out');
+    expect(stand(await world.run(id))).toBe('moved-out');
     await world.close();
   });
 });

@@ -1,4 +1,6 @@
 /** The data folders that released versions have written, and what a Moveout finds in them. */
+import { readdirSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Files } from '../../src/store/files.ts';
 import { openRecords } from '../../src/store/records.ts';
@@ -8,6 +10,17 @@ import { signsOfLife } from '../../src/store/signs-of-life.ts';
 import { stand } from '../support/run-world.ts';
 
 export const RELEASED = join(import.meta.dirname, 'released');
+
+/** Copies the data of a release, so that the fixture stays as that release wrote it. */
+export async function copyReleasedData(version: string, files: Files): Promise<Files> {
+  const folder = join(RELEASED, version);
+  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) {
+      const path = join(entry.parentPath, entry.name);
+      await files.write(path.slice(folder.length + 1), await readFile(path));
+    }
+  return files;
+}
 
 /** All of it, as plain JSON. */
 export async function contentOf(files: Files): Promise<unknown> {
@@ -20,7 +33,7 @@ export async function contentOf(files: Files): Promise<unknown> {
   const ids = [...new Set(stored.map(({ request }) => request.id))].sort();
   const requests = ids.map(async (id) => {
     const request = (await store.read(id))?.request;
-    return { id, stand: request && stand(request), terms: request?.terms, cursor: await store.cursor(id) };
+    return { id, stand: request && stand(request), spec: request?.spec, cursor: await store.cursor(id) };
   });
   const secrets = (await vault.sealed()).map(async (id) => [id, await vault.unseal(id)] as const);
   const content = {

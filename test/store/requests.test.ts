@@ -56,7 +56,7 @@ describe('a request', () => {
       request: { seq: 2, approvals: [{}] },
       events: [{ type: 'requested' }, { type: 'approved' }],
     });
-    expect((await store.read(B))?.request).toMatchObject({ closed: { how: 'cancelled' } });
+    expect((await store.read(B))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
     expect((await store.ended(1, 'CL2')).map(({ request }) => request.id)).toEqual([B]);
   });
 
@@ -102,7 +102,7 @@ describe('a request', () => {
     const { files } = await example();
     const store = await openRequests(files);
     const known = (await store.read(A))?.request as MoveRequest;
-    const other = { ...known, terms: { ...known.terms, reason: 'Another one' } };
+    const other = { ...known, spec: { ...known.spec, reason: 'Another one' } };
     expect(await store.append(other, [cancelled()])).toHaveProperty('conflict');
     expect(await store.append(known, [cancelled()])).toHaveProperty('appended');
   });
@@ -116,7 +116,7 @@ describe('a request', () => {
     await writeFile(active, copy);
     const again = await openRequests(files);
     expect(await again.active()).toEqual([]);
-    expect((await again.read(A))?.request).toMatchObject({ closed: { how: 'cancelled' } });
+    expect((await again.read(A))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
   });
 });
 

@@ -26,9 +26,9 @@ async function ask(world: RunWorld): Promise<void> {
     postedSeq: 4,
     card: { channel: 'C0ONCALL', ts: '1.1' },
     progressTs: '1.2',
-    toDoTs: '1.3',
-    morningAt: tonight,
-    isMorningOver: true,
+    checklistTs: '1.3',
+    reminderCheckedAt: tonight,
+    areRemindersDone: true,
   });
   await store.archive(own);
   await world.run(await world.askInto(['loyalty:1007']));
@@ -45,8 +45,8 @@ const world = await createRunWorld({ files });
 await ask(world);
 await world.world().ocpRecords.change('OCP-sh', () => ({
   id: 'OCP-sh',
-  clocksFailedFor: 'loans:1003',
-  refusedCredentials: { 17: 'OCP sh refused it.' },
+  clockCheckFailedFor: 'loans:1003',
+  rejectedCredentials: { 17: 'OCP sh refused it.' },
 }));
 await signsOfLife(files).give(world.now().toISOString());
 await writeFile(`${folder}.json`, `${JSON.stringify(await contentOf(files), undefined, 2)}\n`);

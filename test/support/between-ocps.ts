@@ -15,7 +15,7 @@ export async function refusedBySh(
 ): Promise<string> {
   const id = await world.askInto([name]);
   world.faults.next('sh.takeOver', fault, 900);
-  expect(stand(await world.run(id))).toBe('refused');
+  expect(stand(await world.run(id))).toBe('rejected');
   world.faults.clear();
   return id;
 }
@@ -26,7 +26,7 @@ export async function failedInSh(world: RunWorld): Promise<string> {
   const id = await world.askInto(['logistics']);
   // Its move-out would fail, too.
   for (const { id: host } of world.local.state().hosts) await world.local.setHostStatus(host, 'ONLINE');
-  expect(stand(await world.run(id))).toBe('failed');
+  expect(stand(await world.run(id))).toBe('task-failed');
   return id;
 }
 

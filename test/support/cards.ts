@@ -2,7 +2,8 @@
 import { filterObjects } from '../../src/simulators/slack/page/json.ts';
 import type { MessageSnapshot, UserActionResult } from '../../src/simulators/slack/page/protocol.ts';
 import { listElements } from '../../src/simulators/slack/page/state-values.ts';
-import { actionId, type CardAction, parseCardValue } from '../../src/slack/card/button-labels.ts';
+import { actionId, parseCardValue } from '../../src/slack/card/button-labels.ts';
+import type { CardAction } from '../../src/slack/wire-ids.ts';
 import { messageText, words } from './flatten-blocks.ts';
 import type { Modal } from './modal.ts';
 import type { Person } from './person.ts';
@@ -39,7 +40,16 @@ export function cardWith(
 }
 
 /** Behind these there is always a question. */
-const ASKS: CardAction[] = ['approve', 'cancel', 'pause', 'continue', 'skip', 'back', 'on', 'finish'];
+const ASKS: CardAction[] = [
+  'approve',
+  'cancel',
+  'pause',
+  'resume',
+  'skip',
+  'roll-back',
+  'roll-forward',
+  'hand-off',
+];
 
 /** Presses it on a button or in the menu, and says yes to what is asked; what has fields is left open. */
 export async function press(

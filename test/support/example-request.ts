@@ -19,10 +19,10 @@ export function moveOf(change: Partial<Move> = {}): Move {
     obClusterId: 1001,
     type: 'PRIMARY',
     status: 'RUNNING',
-    deleteHosts: [
+    hostsToDelete: [
       { id: 11, name: 'payments-a1', address: '10.0.1.1', zone: 'zone1', sqlPort: 2881, sshPort: 22 },
     ],
-    keepHosts: [],
+    retainedHosts: [],
     warnings: [],
     ...change,
   };
@@ -31,15 +31,15 @@ export function moveOf(change: Partial<Move> = {}): Move {
 export const TERMS: Terms = {
   requester: ADA,
   reason: 'Change 4812',
-  ask: [GRACE],
-  neededApprovals: 1,
-  start: { kind: 'when approved' },
-  ocp: 'hz',
-  to: 'sh',
-  parts: [[moveOf()]],
-  leftOut: [],
+  approvers: [GRACE],
+  requiredApprovals: 1,
+  start: { kind: 'on-approval' },
+  source: 'hz',
+  target: 'sh',
+  migrations: [[moveOf()]],
+  excluded: [],
 };
-export const TWO: Partial<Terms> = { parts: [[moveOf()], [moveOf({ id: 2, name: 'loyalty' })]] };
+export const TWO: Partial<Terms> = { migrations: [[moveOf()], [moveOf({ id: 2, name: 'loyalty' })]] };
 
 /** What Moveout keeps of that cluster. */
 export const KEPT: KeptCluster = {
@@ -49,37 +49,37 @@ export const KEPT: KeptCluster = {
   addresses: ['10.0.1.1'],
   request: 'MO-7K3F2A',
   strategies: [],
-  from: 'hz',
-  places: {},
+  source: 'hz',
+  locations: {},
 };
 /** In UTC, at any hour. */
 export const TIMES = { calendar: { timezone: 'UTC', freeze: [] } };
 
-export const LEAVE: Step = { name: 'leave', cluster: PAYMENTS, ocp: 'old' };
-export const ARRIVE: Step = { name: 'arrive', cluster: PAYMENTS, ocp: 'new' };
+export const LEAVE: Step = { kind: 'move-out', cluster: PAYMENTS, ocp: 'source' };
+export const ARRIVE: Step = { kind: 'takeover', cluster: PAYMENTS, ocp: 'target' };
 
 export const LEAVES: readonly PartEvent[] = [
-  { type: 'intended', step: LEAVE, lastTaskId: 7 },
-  { type: 'accepted', taskId: 8 },
-  { type: 'succeeded' },
-  { type: 'confirmed' },
+  { type: 'operation-intended', intent: LEAVE, lastTaskId: 7 },
+  { type: 'operation-accepted', taskId: 8 },
+  { type: 'operation-succeeded' },
+  { type: 'operation-confirmed' },
 ];
 export const ARRIVES: readonly PartEvent[] = [
-  { type: 'intended', step: ARRIVE, lastTaskId: 0 },
-  { type: 'accepted', taskId: 9 },
-  { type: 'succeeded' },
-  { type: 'confirmed' },
+  { type: 'operation-intended', intent: ARRIVE, lastTaskId: 0 },
+  { type: 'operation-accepted', taskId: 9 },
+  { type: 'operation-succeeded' },
+  { type: 'operation-confirmed' },
 ];
 
 export const first = (...events: readonly PartEvent[]): EventBody[] =>
-  events.map((event) => ({ ...event, part: 0 }));
+  events.map((event) => ({ ...event, migration: 0 }));
 
 /** Each event is a minute after the one before it; Grace does what people do. */
 export function eventsAfter(bodies: readonly EventBody[], change: Partial<Terms> = {}): RequestEvent[] {
-  const requested: EventBody = { type: 'requested', terms: { ...TERMS, ...change } };
+  const requested: EventBody = { type: 'requested', spec: { ...TERMS, ...change } };
   return [requested, ...bodies].map((body, minutes) => ({
     ...body,
-    actor: minutes === 0 ? ADA : 'part' in body && body.type !== 'decided' ? 'moveout' : GRACE,
+    actor: minutes === 0 ? ADA : 'migration' in body && body.type !== 'recovery-chosen' ? 'moveout' : GRACE,
     at: at(minutes).toISOString(),
   }));
 }
@@ -89,8 +89,8 @@ export function requestAfter(bodies: readonly EventBody[], change?: Partial<Term
 }
 
 export function requested(move: Partial<Move> = {}): RequestEvent {
-  const terms = { ...TERMS, parts: [[moveOf(move)]] };
-  return { type: 'requested', at: at(0).toISOString(), actor: ADA, terms };
+  const spec = { ...TERMS, migrations: [[moveOf(move)]] };
+  return { type: 'requested', at: at(0).toISOString(), actor: ADA, spec };
 }
 
 export function approved(): RequestEvent {
@@ -98,7 +98,7 @@ export function approved(): RequestEvent {
 }
 
 export function cancelled(): RequestEvent {
-  return { type: 'closed', how: 'cancelled', at: at(2).toISOString(), actor: ADA };
+  return { type: 'closed', outcome: 'canceled', at: at(2).toISOString(), actor: ADA };
 }
 
 export async function appendTo(store: Store, id: string, events: readonly RequestEvent[]) {

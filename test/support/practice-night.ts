@@ -109,7 +109,7 @@ export function describePracticeNight(clusters: number, { fallsSilent = false } 
 
     const card = await cardWith(ada, 'approve', `${clusters} clusters`);
     await press(grace, card, 'approve');
-    await press(grace, await cardWith(ada, 'continue', card), 'continue');
+    await press(grace, await cardWith(ada, 'resume', card), 'resume');
     await scene.workInConsoles(/practice-hz: Break/);
     const stopped = await cardWith(ada, 'retry', card, { timeoutMs: 30_000 });
     await scene.workInConsoles(/^Bring /);

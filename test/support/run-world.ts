@@ -54,10 +54,13 @@ const LANES = [
 
 /** Where a request stands, in a word: how its parts ended, why one stands still, or what it waits for. */
 export function stand(request: MoveRequest): string {
-  if (hasEnded(request)) return request.parts.map(({ end }) => end).join();
-  const halted = request.parts[partOnItsWay(request) ?? -1]?.halt;
+  if (hasEnded(request)) return request.migrations.map(({ outcome }) => outcome).join();
+  const halted = request.migrations[partOnItsWay(request) ?? -1]?.stallReason;
   const next = nextPart(request);
-  if (next === 'people') return halted ?? request.parts.find(({ halt }) => halt !== undefined)?.halt ?? next;
+  if (next === 'people')
+    return (
+      halted ?? request.migrations.find(({ stallReason }) => stallReason !== undefined)?.stallReason ?? next
+    );
   return typeof next === 'number' ? 'moves' : next;
 }
 
@@ -92,7 +95,7 @@ export async function createRunWorld({
   let now = new Date(BEGIN);
   const clock = { now: () => now };
   /** While Moveout runs, its last sign of life is always new, however far a test moves the clock. */
-  let awaySince: string | undefined;
+  let downSince: string | undefined;
   const faults = createFaults();
   const openOcp = (name: string, own: Inventory, others: () => readonly LocalOcp[]) =>
     openLocalOcp({
@@ -136,7 +139,7 @@ export async function createRunWorld({
       internalErrors: createInternalErrors({ log, steady: clock, jobs: { publish: () => undefined } }),
       store: faults.around('store', await openRequests(files), ['open', 'append', 'archive']),
       vault: faults.around('vault', openVault(files, 'xoxb-test')),
-      signs: { last: async () => awaySince ?? now.toISOString(), give: async () => (awaySince = undefined) },
+      signs: { last: async () => downSince ?? now.toISOString(), give: async () => (downSince = undefined) },
       clusters: faults.around('clusters', clusters, ['change']),
       ocpRecords: faults.around('ocpRecords', ocpRecords, ['change']),
       checked: createFollowUpCache(),
@@ -218,15 +221,19 @@ export async function createRunWorld({
     silent?: readonly string[],
   ): Promise<Acted | undefined> {
     const stored = await world.store.read(id);
-    const seen = stored === undefined ? '' : seenOf(stored.request, kind);
+    const versionToken = stored === undefined ? '' : seenOf(stored.request, kind);
     return alive(async () => {
       const read = silent ?? (stored && (await silentBehind(world, stored.request, kind)));
-      return act(world, id, person, { kind, seen, reason: 'No', silent: read });
+      return act(world, id, person, { kind, versionToken, reason: 'No', unreachableOcps: read });
     });
   }
 
   /** Clusters of the example that go together, by the beginnings of their names and numbers. */
-  async function partOf(names: readonly string[], to?: string, from = 'hz'): Promise<Terms['parts'][number]> {
+  async function partOf(
+    names: readonly string[],
+    target?: string,
+    from = 'hz',
+  ): Promise<Terms['migrations'][number]> {
     const listed = await (from === 'hz' ? local : sh).ocp.listClusters();
     const moves = names.map(async (name) => {
       const cluster = listed.find((one) => clusterKey(one).startsWith(name));
@@ -234,17 +241,17 @@ export async function createRunWorld({
       if (facts === undefined) throw new Error(`There is no cluster ${name}.`);
       // As in the form, an offline host starts unchecked.
       const hosts = facts.cluster.hosts.filter((host) => !isOffline(host)).map(({ id }) => id);
-      const move = moveWith(facts, hosts, { together: names, to });
-      const known = (to === 'hz' ? local : sh).state().hosts.map((host) => host.innerIpAddress);
+      const move = moveWith(facts, hosts, { together: names, target });
+      const known = (target === 'hz' ? local : sh).state().hosts.map((host) => host.innerIpAddress);
       const isNew = facts.cluster.hosts.some(({ address }) => !known.includes(address));
-      return to !== undefined && isNew ? { ...move, addsHosts: true as const } : move;
+      return target !== undefined && isNew ? { ...move, addsHosts: true as const } : move;
     });
     return Promise.all(moves);
   }
 
-  async function openFor(terms: Terms, secrets: Secrets): Promise<string> {
-    const viewId = `V${terms.parts.flat().map(clusterKey).join()}${now.getTime()}`;
-    const result = await openRequest(world, { viewId, terms, secrets });
+  async function openFor(spec: Terms, secrets: Secrets): Promise<string> {
+    const viewId = `V${spec.migrations.flat().map(clusterKey).join()}${now.getTime()}`;
+    const result = await openRequest(world, { viewId, spec, secrets });
     if ('busy' in result) throw new Error(`${result.busy.request.id} is open.`);
     return result.opened.request.id;
   }
@@ -252,12 +259,12 @@ export async function createRunWorld({
   const common = {
     requester: ADA,
     reason: 'test',
-    ask: [GRACE],
-    neededApprovals: 1,
-    start: { kind: 'when approved' },
-    ocp: 'hz',
-    leftOut: [],
-  } satisfies Omit<Terms, 'parts'>;
+    approvers: [GRACE],
+    requiredApprovals: 1,
+    start: { kind: 'on-approval' },
+    source: 'hz',
+    excluded: [],
+  } satisfies Omit<Terms, 'migrations'>;
 
   return {
     faults,
@@ -277,13 +284,13 @@ export async function createRunWorld({
     },
     /** Moveout does not run for so long, or somebody sets the clock. */
     beAway(ms: number): void {
-      awaySince = now.toISOString();
+      downSince = now.toISOString();
       now = new Date(now.getTime() + ms);
     },
     /** Asks for a move-out of a cluster of the example, and gives its request's id. */
     async ask(name: string, change: Partial<Terms> = {}): Promise<string> {
-      const terms: Terms = { ...common, parts: [await partOf([name])], ...change };
-      return openFor(terms, terms.exportedInConsole === true ? {} : { key: KEY });
+      const spec: Terms = { ...common, migrations: [await partOf([name])], ...change };
+      return openFor(spec, spec.exportedInConsole === true ? {} : { key: KEY });
     },
     /** As {@link ask}, into OCP `sh`, and approved already; in the order in which they leave, one part or several. */
     async askInto(
@@ -295,12 +302,12 @@ export async function createRunWorld({
       const rows = names.some(isOne)
         ? [names as readonly string[]]
         : (names as readonly (readonly string[])[]);
-      const { to = 'sh', ocp } = change;
-      const parts = await Promise.all(rows.map((row) => partOf(row, to, ocp)));
-      const terms: Terms = { ...common, parts, to, ...change };
-      const id = await openFor(terms, {
+      const { target = 'sh', source } = change;
+      const migrations = await Promise.all(rows.map((row) => partOf(row, target, source)));
+      const spec: Terms = { ...common, migrations, target, ...change };
+      const id = await openFor(spec, {
         key: KEY,
-        ...answersFor(terms.parts.flat().map(clusterKey)),
+        ...answersFor(spec.migrations.flat().map(clusterKey)),
         ...secrets,
       });
       await click(id, GRACE, 'approve');
@@ -313,8 +320,8 @@ export async function createRunWorld({
     },
     /** What the modal behind Retry does first. */
     async answer(id: string, change: Secrets = {}): Promise<void> {
-      const { terms } = await read(id);
-      const answers = answersFor(terms.parts.flat().map(clusterKey));
+      const { spec } = await read(id);
+      const answers = answersFor(spec.migrations.flat().map(clusterKey));
       await alive(() => addSecrets(world.vault, id, { ...answers, ...change }));
     },
     /** The secrets of a request. What is sealed for a cluster stays as long as it may need it. */

@@ -42,9 +42,9 @@ async function click(
   kind: ActionKind,
 ): Promise<Acted | undefined> {
   // Back and On ask whether the other OCP was stopped; otherwise a late call has arrived by now.
-  await world.faults.arrive(() => kind === 'back' || kind === 'on');
-  const { terms } = await world.read(id);
-  if (terms.to !== undefined) await world.answer(id);
+  await world.faults.arrive(() => kind === 'roll-back' || kind === 'roll-forward');
+  const { spec } = await world.read(id);
+  if (spec.target !== undefined) await world.answer(id);
   return world.act(id, person, kind);
 }
 
@@ -125,7 +125,7 @@ async function setHosts(world: RunWorld, status: string, count: number): Promise
   }
 }
 
-const REMEDIES: readonly ActionKind[] = ['approve', 'retry', 'continue', 'retry others', 'on'];
+const REMEDIES: readonly ActionKind[] = ['approve', 'retry', 'resume', 'retry-blocked', 'roll-forward'];
 
 /** All is well again, and people press what the card offers them first. */
 async function comeToAnEnd(world: RunWorld, id: string): Promise<MoveRequest> {
@@ -145,37 +145,46 @@ async function comeToAnEnd(world: RunWorld, id: string): Promise<MoveRequest> {
 }
 
 async function keepsItsPromises(world: RunWorld, request: MoveRequest): Promise<void> {
-  for (const part of request.parts) await isWhereItSays(world, part);
+  for (const part of request.migrations) await isWhereItSays(world, part);
   await isSentOnce(world, request);
   await world.pass(request.id);
   expect(await world.sealedFor(request.id), 'its secrets are forgotten').toEqual([]);
 }
 
-const THERE = { arrived: [false, true], back: [true, false], stays: [true, false], out: [false, false] };
+const THERE = {
+  migrated: [false, true],
+  'rolled-back': [true, false],
+  'not-migrated': [true, false],
+  'moved-out': [false, false],
+};
 
-async function isWhereItSays(world: RunWorld, { end, clusters }: RequestPart): Promise<void> {
+async function isWhereItSays(world: RunWorld, { outcome, clusters }: RequestPart): Promise<void> {
   for (const key of clusters) {
     const listed = [await world.listed(world.local, key), await world.listed(world.sh, key)];
     const isThere = listed.map((status) => status !== undefined && status !== 'MOVED_OUT');
-    if (end === 'by hand') expect(isThere, `${key} is not in both`).not.toEqual([true, true]);
-    else expect(isThere, `${key}: ${end}`).toEqual(THERE[end ?? 'stays']);
+    if (outcome === 'handed-off') expect(isThere, `${key} is not in both`).not.toEqual([true, true]);
+    else expect(isThere, `${key}: ${outcome}`).toEqual(THERE[outcome ?? 'not-migrated']);
   }
 }
 
 /** After its credentials, and again only when OCP has refused it or a person has decided. */
 async function isSentOnce(world: RunWorld, request: MoveRequest): Promise<void> {
   const events = (await world.world().store.read(request.id))?.events ?? [];
-  for (const key of request.terms.parts.flat().map(clusterKey)) {
+  for (const key of request.spec.migrations.flat().map(clusterKey)) {
     const own = events.flatMap((event, at) => {
-      const isOwn = event.type === 'intended' && event.step.cluster === key;
-      return isOwn ? [{ at, step: JSON.stringify(event.step) }] : [];
+      const isOwn = event.type === 'operation-intended' && event.intent.cluster === key;
+      return isOwn ? [{ at, step: JSON.stringify(event.intent) }] : [];
     });
-    const delivered = events.findIndex((event) => event.type === 'delivered' && event.cluster === key);
+    const delivered = events.findIndex(
+      (event) => event.type === 'credentials-delivered' && event.cluster === key,
+    );
     if (own[0] !== undefined) expect(delivered, 'credentials first').toBeLessThan(own[0].at);
     for (const [count, { at, step }] of own.entries()) {
       const before = own.slice(0, count).findLast((one) => one.step === step);
       const between = before === undefined ? [] : events.slice(before.at, at).map(({ type }) => type);
-      const mayRepeat = between.some((type) => ['decided', 'put off', 'refused'].includes(type));
+      const mayRepeat = between.some((type) =>
+        ['recovery-chosen', 'operation-deferred', 'operation-rejected'].includes(type),
+      );
       expect(before === undefined || mayRepeat, `${step} is sent once`).toBe(true);
     }
   }

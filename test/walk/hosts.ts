@@ -76,7 +76,7 @@ export function mustBeDeleted(model: HostModel, cluster: string, silent?: Side):
 }
 
 const isInventoryReadable = (model: HostModel, silent?: Side) =>
-  model.unreadable !== 'inventory' && silent !== 'old';
+  model.unreadable !== 'inventory' && silent !== 'source';
 
 /**
  * The deletion invariant: only an online host that nothing else uses is deleted.
@@ -112,7 +112,11 @@ export function observeHost(model: HostModel, cluster: string, part: Part, silen
     sqlPort: 2881,
     sshPort: 22,
   };
-  const move = moveOf({ name: cluster, deleteHosts: [], keepHosts: [{ ...ref, deleteIfOnline: true }] });
+  const move = moveOf({
+    name: cluster,
+    hostsToDelete: [],
+    retainedHosts: [{ ...ref, deleteIfOnline: true }],
+  });
   const host = model.listed[cluster];
   const listIn = (ocp: 'source' | 'third'): InventoryHost[] => {
     if (host === undefined) return [];
@@ -128,7 +132,7 @@ export function observeHost(model: HostModel, cluster: string, part: Part, silen
     listings: mayHaveLeft(part) ? omitUnreadableOutsiders([third], 'target') : [third],
   };
   const inventory = isInventoryReadable(model, silent) ? listIn('source') : undefined;
-  const remaining = listRemainingHosts({ ...part, moves: [move] }, move, inventory, facts);
+  const remaining = listRemainingHosts({ ...part, clusterSpecs: [move] }, move, inventory, facts);
   return remaining.map((found) => ({ ...found, cluster }));
 }
 

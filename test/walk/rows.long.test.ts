@@ -3,29 +3,29 @@ import { expect, it } from 'vitest';
 import { ROWS, type Row } from '../../src/request/next-step.ts';
 import { type Meanwhile, table, walk } from './walk.ts';
 
-const ARRIVES = 'arrived,back,stays';
+const ARRIVES = 'migrated,not-migrated,rolled-back';
 
 /** Short ones first: the first story that notices is enough. */
-const STORIES: readonly (readonly [string[], 'new' | 'neither', Meanwhile, ends: string])[] = [
-  [['a'], 'new', {}, ARRIVES],
-  [['a'], 'neither', {}, 'back,out,stays'],
-  [['a'], 'new', { hostOutages: 1, hasSlowDeletion: true }, ARRIVES],
-  [['a'], 'neither', { hasSlowDeletion: true }, 'back,out,stays'],
-  [['a'], 'new', { hostSharings: 1, thirdOutages: 1 }, ARRIVES],
-  [['a'], 'new', { silences: 1 }, ARRIVES],
-  [['a'], 'new', { oldLists: 1 }, ARRIVES],
-  [['a'], 'new', { busy: 1, consoles: 1 }, ARRIVES],
-  [['a'], 'new', { consoles: 1, areSlow: true }, ARRIVES],
-  [['a'], 'new', { consoles: 1 }, ARRIVES],
-  [['a'], 'new', { consoles: 2, hasThird: true }, ARRIVES],
-  [['standby', 'primary'], 'new', { consoles: 1 }, ARRIVES],
-  [['standby', 'primary'], 'neither', { consoles: 2 }, 'arrived,back,out,stays'],
+const STORIES: readonly (readonly [string[], 'target' | 'none', Meanwhile, ends: string])[] = [
+  [['a'], 'target', {}, ARRIVES],
+  [['a'], 'none', {}, 'moved-out,not-migrated,rolled-back'],
+  [['a'], 'target', { hostOutages: 1, hasSlowDeletion: true }, ARRIVES],
+  [['a'], 'none', { hasSlowDeletion: true }, 'moved-out,not-migrated,rolled-back'],
+  [['a'], 'target', { hostSharings: 1, thirdOutages: 1 }, ARRIVES],
+  [['a'], 'target', { silences: 1 }, ARRIVES],
+  [['a'], 'target', { oldLists: 1 }, ARRIVES],
+  [['a'], 'target', { busy: 1, consoles: 1 }, ARRIVES],
+  [['a'], 'target', { consoles: 1, areSlow: true }, ARRIVES],
+  [['a'], 'target', { consoles: 1 }, ARRIVES],
+  [['a'], 'target', { consoles: 2, hasThird: true }, ARRIVES],
+  [['standby', 'primary'], 'target', { consoles: 1 }, ARRIVES],
+  [['standby', 'primary'], 'none', { consoles: 2 }, 'migrated,moved-out,not-migrated,rolled-back'],
 ];
 
 function isNoticed(rows: readonly Row[]): boolean {
-  return STORIES.some(([clusters, goal, meanwhile, right]) => {
+  return STORIES.some(([clusters, destination, meanwhile, right]) => {
     table.rows = rows;
-    const { ends, faults } = walk(clusters, goal, meanwhile);
+    const { ends, faults } = walk(clusters, destination, meanwhile);
     table.rows = ROWS;
     return faults.length > 0 || String(ends) !== right;
   });

@@ -15,11 +15,11 @@ export const cursorSchema = z.object({
   card: z.object({ channel: z.string(), ts: z.string() }).optional(),
   progressTs: z.string().optional(),
   /** Of the list of what people must do in the OCPs. */
-  toDoTs: z.string().optional(),
+  checklistTs: z.string().optional(),
   /** When the thread was last checked for a morning message about needs. */
-  morningAt: z.iso.datetime().optional(),
+  reminderCheckedAt: z.iso.datetime().optional(),
   /** It says no more in the morning. */
-  isMorningOver: z.boolean().optional(),
+  areRemindersDone: z.boolean().optional(),
 });
 
 /** How far the messages in Slack are. If this is lost, a message may appear twice. */

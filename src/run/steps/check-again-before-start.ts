@@ -21,12 +21,12 @@ import { sendNextCredentials } from './send-credentials.ts';
 export async function prepare(job: Job): Promise<PartEvent | undefined> {
   try {
     const { clusters, hosts } = await checkPart(job);
-    if (job.part.notes.begunAt === undefined) return { type: 'began', clusters };
+    if (job.part.history.startedAt === undefined) return { type: 'started', clusters };
     // With a target, an unknown host has already failed the preflight checks.
     return retainHostsInUse(hosts) ?? retainUnknownHosts(hosts) ?? (await sendNextCredentials(job));
   } catch (error) {
     if (!(error instanceof Blocked)) throw error;
-    return { type: 'stopped', why: 'blocked', failure: error.failure };
+    return { type: 'stalled', reason: 'blocked', failure: error.failure };
   }
 }
 
@@ -37,17 +37,17 @@ export async function prepare(job: Job): Promise<PartEvent | undefined> {
  */
 export async function checkPart(job: Job): Promise<{ clusters: string[]; hosts: RemainingHost[] }> {
   const { world, request, part } = job;
-  const ocp = ocpAt(world, request, 'old');
-  const plan: Plan = { together: part.clusters, to: request.terms.to };
+  const ocp = ocpAt(world, request, 'source');
+  const plan: Plan = { together: part.clusters, target: request.spec.target };
   const clusters: Cluster[] = [];
   const hosts: RemainingHost[] = [];
-  for (const move of part.moves) {
+  for (const move of part.clusterSpecs) {
     const facts = await readFacts(world, ocp, (await findCluster(ocp, move)).id);
-    const rule = checkRules(facts, plan).find(({ level }) => level === 'blocks');
+    const rule = checkRules(facts, plan).find(({ level }) => level === 'blocker');
     if (rule?.isUnread)
       throw new OcpFault({ message: rule.text, ocp: rule.unreadableOcp }, { unanswered: true });
     if (rule !== undefined) throw new Blocked(namedIn(plan.together, facts.cluster, rule.text));
-    if (plan.to !== undefined) await requireNewOcp(job, move, facts.cluster);
+    if (plan.target !== undefined) await requireNewOcp(job, move, facts.cluster);
     clusters.push(facts.cluster);
     hosts.push(...listRemainingHosts(part, move, facts.cluster.hosts, facts));
   }
@@ -63,7 +63,7 @@ async function requireNewOcp(job: Job, move: Move, now: Cluster): Promise<void> 
   const added = newHosts(move, now);
   if (added.length > 0)
     throw new Blocked(`${enumerateNames(added)} came to it since it was approved. Ask again.`);
-  const isKnown = move.proxyClusters?.length || request.terms.proxied?.includes(clusterKey(move));
+  const isKnown = move.proxyClusters?.length || request.spec.proxied?.includes(clusterKey(move));
   const proxies = proxiesOf([now]);
   // If they were unreadable in the form too, the approvers were warned.
   if (proxies === undefined && move.proxyClusters !== undefined && !isKnown) {
@@ -74,7 +74,7 @@ async function requireNewOcp(job: Job, move: Move, now: Cluster): Promise<void> 
     throw new Blocked('An OBProxy links to it since it was approved. Ask again.');
   // Primary and standby may have changed roles since the approval.
   const today = { ...move, type: now.type };
-  const stage = { kind: 'before-move-out', clusterCount: part.moves.length } as const;
-  const order = await checkWithSealed(job, ocpAt(world, request, 'new'), today, stage);
+  const stage = { kind: 'before-move-out', clusterCount: part.clusterSpecs.length } as const;
+  const order = await checkWithSealed(job, ocpAt(world, request, 'target'), today, stage);
   if ('cannot' in order) throw new Blocked(order.cannot);
 }

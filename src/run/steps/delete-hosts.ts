@@ -34,7 +34,7 @@ export async function observeHosts(job: Job, seen: Looked): Promise<ObservedHost
   const { hosts, failure } = await fetchInventory(job, seen);
   const classify = (listings: readonly Listing[]) =>
     moves.flatMap((move) =>
-      listRemainingHosts(part, move, hosts, { cluster: { ...move, ocp: request.terms.ocp }, listings }),
+      listRemainingHosts(part, move, hosts, { cluster: { ...move, ocp: request.spec.source }, listings }),
     );
   // The other OCPs are read only if, going by the source alone, a host would be deleted.
   const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
@@ -51,7 +51,7 @@ async function fetchInventory(
   { world, request, part }: Job,
   seen: Looked,
 ): Promise<{ readonly hosts?: readonly InventoryHost[]; readonly failure?: Failure }> {
-  const source = ocpAt(world, request, 'old');
+  const source = ocpAt(world, request, 'source');
   const unreadable = (message: string) => ({ failure: { message, ocp: source.name } });
   // Hosts are deleted only while the source confirms that it has released their cluster.
   if (seen.unclear?.includes(source.name))
@@ -84,7 +84,7 @@ function isEmptyInventoryExpected(part: Part): boolean {
 }
 
 async function fetchOtherListings(job: Job): Promise<Listing[]> {
-  const { ocp: source, to: target } = job.request.terms;
+  const { source, target } = job.request.spec;
   const others = job.world.ocps.filter(({ name }) => name !== source);
   const listings = await Promise.all(
     others.map((ocp) => fetchListingWithHosts(ocp, patienceWith(job, ocp.name))),
@@ -102,9 +102,9 @@ async function fetchOtherListings(job: Job): Promise<Listing[]> {
  * @throws OcpFault if the request was not sent.
  */
 export async function requestHostDeletion(job: Job, hosts: readonly RemainingHost[]): Promise<StepResult> {
-  const requested = { type: 'host deletion requested', hosts: toDeletionRequests(hosts) } as const;
+  const requested = { type: 'host-deletion-requested', hosts: toDeletionRequests(hosts) } as const;
   try {
-    await ocpAt(job.world, job.request, 'old').deleteHosts(hosts.map(({ id }) => id));
+    await ocpAt(job.world, job.request, 'source').deleteHosts(hosts.map(({ id }) => id));
     return { events: [requested] };
   } catch (error) {
     if (!(error instanceof OcpFault) || error.nextTryMs !== undefined) throw error;

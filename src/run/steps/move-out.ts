@@ -22,12 +22,12 @@ export async function leave(job: Job, step: Step): Promise<StepResult> {
   const { world, request, part } = job;
   const event = mayHaveLeft(part) ? undefined : await prepare(job);
   if (event !== undefined) return { events: [event] };
-  const ocp = ocpAt(world, request, 'old');
+  const ocp = ocpAt(world, request, 'source');
   const move = moveIn(part, step.cluster);
   // Its id may be that of another cluster by now.
   const facts = await readFacts(world, ocp, (await findCluster(ocp, move)).id);
   const listings = mayHaveLeft(part)
-    ? omitUnreadableOutsiders(facts.listings, request.terms.to)
+    ? omitUnreadableOutsiders(facts.listings, request.spec.target)
     : facts.listings;
   const hosts = listRemainingHosts(part, move, facts.cluster.hosts, { ...facts, listings });
   const retention = retainHostsInUse(hosts);
@@ -39,13 +39,13 @@ export async function leave(job: Job, step: Step): Promise<StepResult> {
   const order = {
     deleteHostIds: deletable.map(({ id }) => id),
     skipHostIds: facts.cluster.hosts.filter(isOffline).map(({ id }) => id),
-    keepClusterInfo: keepsClusterInfo(request.terms, move, facts.cluster),
+    keepClusterInfo: keepsClusterInfo(request.spec, move, facts.cluster),
   };
   // Record all clusters of the part now: people may finish it by hand before the others have left.
-  for (const one of part.moves)
-    if (part.knownPlaces[clusterKey(one)] === 'old') await recordCluster(world, request, ocp, one);
+  for (const one of part.clusterSpecs)
+    if (part.knownLocations[clusterKey(one)] === 'source') await recordCluster(world, request, ocp, one);
   const details = {
-    deleteHosts: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
+    hostsToDelete: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
     hasOnlyTheseHosts: isWholeInventory(order.deleteHostIds, facts) || undefined,
   };
   return sendOnce(job, step, { record: facts.cluster, details }, () => ocp.moveOut(facts.cluster.id, order));

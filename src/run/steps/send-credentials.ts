@@ -11,16 +11,16 @@ import type { Job } from '../world.ts';
 /** Sends the next file that is missing. Undefined when the requester has all, or has exported them in the console. */
 export async function sendNextCredentials(job: Job): Promise<PartEvent | undefined> {
   const { request, part } = job;
-  const move = part.moves.find((one) => !part.notes.delivered.includes(clusterKey(one)));
-  if (move === undefined || request.terms.exportedInConsole) return undefined;
-  return { type: 'delivered', cluster: clusterKey(move), file: await sendCredentials(job, move) };
+  const move = part.clusterSpecs.find((one) => !part.history.delivered.includes(clusterKey(one)));
+  if (move === undefined || request.spec.exportedInConsole) return undefined;
+  return { type: 'credentials-delivered', cluster: clusterKey(move), file: await sendCredentials(job, move) };
 }
 
 /** Sends the credentials and gives the name of the file. After a crash the file may come twice. */
 async function sendCredentials({ world, request }: Job, move: Move): Promise<string> {
   const { key } = await knownSecrets(world.vault, request.id);
   if (key === undefined) throw new Blocked('The encryption key is lost. Ask again, with a new one.');
-  const ocp = ocpAt(world, request, 'old');
+  const ocp = ocpAt(world, request, 'source');
   try {
     const file = await ocp.exportCredentials(await findCluster(ocp, move), key);
     await world.delivery.deliver(request, move, file, ocp.howToOpenCredentials);

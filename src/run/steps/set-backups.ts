@@ -19,7 +19,7 @@ export async function setBackups(job: Job, side: Side): Promise<StepResult> {
   last.backups ??= { since: world.steady.now(), answers: new Map() };
   const { answers, since } = last.backups;
   const isLate = isOver(world, since, world.pace.patience);
-  const all = part.moves.flatMap((move) => recordOf(world, move) ?? []);
+  const all = part.clusterSpecs.flatMap((move) => recordOf(world, move) ?? []);
   const isSet = await Promise.all(
     // After an operational error the step is retried. A strategy that is still missing becomes a follow-up.
     all.map((kept) =>
@@ -30,7 +30,7 @@ export async function setBackups(job: Job, side: Side): Promise<StepResult> {
   );
   if (isSet.includes(false) && !isLate) return { again: later(world, world.pace.secondLook) };
   last.backups = undefined;
-  return { events: [{ type: 'backups set' }] };
+  return { events: [{ type: 'backups-recreated' }] };
 }
 
 async function setFor(
@@ -64,7 +64,7 @@ async function setFor(
     // If the OCP does not report its strategies, nobody could see the end of the task, so do not wait.
     isWaiting ||= notReady !== undefined || (set?.taskId !== undefined && unread.length === 0);
   }
-  const withRefusal = (one: KeptStrategy) => ({ ...one, refusal: refusals.get(one.tenant) });
+  const withRefusal = (one: KeptStrategy) => ({ ...one, rejection: refusals.get(one.tenant) });
   await world.clusters.change(
     kept.id,
     (known) => known && { ...known, strategies: known.strategies.map(withRefusal) },

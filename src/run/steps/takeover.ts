@@ -12,7 +12,7 @@ import { sendOnce } from './send-once.ts';
 export async function arrive(job: Job, step: Step): Promise<StepResult> {
   const ocp = ocpAt(job.world, job.request, step.ocp);
   const order = await checkWithSealed(job, ocp, moveIn(job.part, step.cluster));
-  if ('cannot' in order) return { events: [{ type: 'stopped', why: 'refused', failure: order.cannot }] };
+  if ('cannot' in order) return { events: [{ type: 'stalled', reason: 'rejected', failure: order.cannot }] };
   // An earlier take-over may have left one behind.
   const record = (await ocp.listClusters()).find((one) => clusterKey(one) === step.cluster);
   const credentialId = order.newHosts?.credentialId;

@@ -5,12 +5,13 @@ import { isPausedAfterGap, type MoveRequest } from '../../request/request.ts';
 import { enumerateNames, subtaskName } from '../../request/sentence.ts';
 import { beginOfNext } from '../../request/when-it-begins.ts';
 import { skippable } from '../../request/which-buttons.ts';
+import type { CardAction } from '../wire-ids.ts';
 import { FIRST_ALONE, movesText, othersWait, troublesAhead, waitingOf } from '../words/card-text.ts';
 import { present } from '../words/mrkdwn.ts';
 import { namesOf, ocpName } from '../words/names.ts';
 import { type About, dayText, durationText } from '../words/time.ts';
 import { areRunning } from '../words/why-it-stopped.ts';
-import { type CardAction, type Scene, sceneOf } from './button-labels.ts';
+import { type Scene, sceneOf } from './button-labels.ts';
 
 /**
  * Empty if no question is needed.
@@ -43,16 +44,16 @@ type Asking = Scene & Readonly<{ wait: string; areAsked: boolean }>;
 const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>> = {
   // The window shows the terms of the request below this text.
   approve: ({ request, about }) => {
-    const { parts, to, pauseAfterFirst, exportedInConsole } = request.terms;
-    const isOne = parts.flat().length === 1;
+    const { migrations, target, pauseAfterFirst, exportedInConsole } = request.spec;
+    const isOne = migrations.flat().length === 1;
     const [they, them, their] = isOne ? ['it is', 'it', 'its'] : ['they are', 'them', 'their'];
     const duration = durationText(request, about);
-    const row = parts.length === 1 ? '' : ', one after another';
+    const row = migrations.length === 1 ? '' : ', one after another';
     return present([
       `${movesText(request, ` ${beginText(request, about)}`)}${row}.`,
       duration && `This takes ${duration}.`,
       pauseAfterFirst && FIRST_ALONE,
-      to === undefined && `Until ${they} taken over, no OCP watches ${them}: alarms and backups are off.`,
+      target === undefined && `Until ${they} taken over, no OCP watches ${them}: alarms and backups are off.`,
       ...troublesAhead(request, about),
       !exportedInConsole && `The requester gets ${their} passwords in an encrypted file.`,
     ]).join(' ');
@@ -60,11 +61,11 @@ const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>
   cancel: ({ request }) => {
     const waiting = waitingOf(request);
     const move = waiting.length === 1 ? 'does not move' : 'do not move';
-    return `${namesOf(request.terms, waiting)} ${move}. Nothing else changes.`;
+    return `${namesOf(request.spec, waiting)} ${move}. Nothing else changes.`;
   },
   pause: ({ request, name }) => `When ${name} has arrived, ${othersWait(request)}`,
-  continue: ({ request, about, next }) => {
-    const others = request.parts.filter(isReady).length - 1;
+  resume: ({ request, about, next }) => {
+    const others = request.migrations.filter(isReady).length - 1;
     const isAlone = others > 0 && goesAlone(request);
     const then = others > 0 && !isAlone ? `, then ${others === 1 ? 'one other' : `${others} others`}` : '';
     const lead = next === '' ? '' : `${next} moves ${beginText(request, about)}${then}.`;
@@ -75,14 +76,14 @@ const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>
       ...troublesAhead(request, about),
     ]).join(' ');
   },
-  retry: ({ part, name, asked, old, other, areAsked }) => {
-    if (part?.halt === 'no answer')
+  retry: ({ part, name, asked, source, other, areAsked }) => {
+    if (part?.stallReason === 'outcome-unknown')
       return `Press this only if the task list of ${asked} has no task for ${name}. Moveout then starts the move again.`;
     if (part === undefined || !areAsked) return '';
-    if (part.halt === 'host not deleted')
-      return `${other} will take over ${name} although ${old}'s inventory may still list ${enumerateNames(part.notes.stop?.hosts ?? [])}. Two OCPs will then have agents on these hosts.`;
-    if (part.call.is === 'task') return `${asked} tries its task for ${name} again.`;
-    return `${part.goal === 'old' ? old : other} tries again to take ${name} over.`;
+    if (part.stallReason === 'hosts-not-deleted')
+      return `${other} will take over ${name} although ${source}'s inventory may still list ${enumerateNames(part.history.stall?.hosts ?? [])}. Two OCPs will then have agents on these hosts.`;
+    if (part.operation.kind === 'task') return `${asked} tries its task for ${name} again.`;
+    return `${part.destination === 'source' ? source : other} tries again to take ${name} over.`;
   },
   skip: ({ request, part, next, asked }) => {
     const steps = part === undefined ? [] : skippable(part);
@@ -92,18 +93,20 @@ const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>
     const then = request.isPaused || goesAlone(request) || next === '' ? '' : ` Then ${next} follows.`;
     return `Press this only if ${lost} lost for good. ${asked} skips ${steps.map(subtaskName).join(', ')}, and the move continues.${then}`;
   },
-  back: ({ name, old, isUnwatched, wait }) =>
+  'roll-back': ({ name, source, isUnwatched, wait }) =>
     isUnwatched
-      ? `${old} takes ${name} over again and watches it, with its alarms. Moveout sets its backups there, too, and says what is missing.${wait}`
-      : `${name} stays in ${old}, with its alarms and backups.${wait}`,
-  on: ({ request, part, name, old, other }) => {
-    if (request.terms.to === undefined) return `${name} moves out of ${old}, as it was approved.`;
+      ? `${source} takes ${name} over again and watches it, with its alarms. Moveout sets its backups there, too, and says what is missing.${wait}`
+      : `${name} stays in ${source}, with its alarms and backups.${wait}`,
+  'roll-forward': ({ request, part, name, source, other }) => {
+    if (request.spec.target === undefined) return `${name} moves out of ${source}, as it was approved.`;
     const takeover = `${other} tries again to take ${name} over, as it was approved.`;
-    if (part === undefined || part.call.is === 'none' || part.call.step.ocp !== 'old') return takeover;
-    return `${takeover} If ${old} is unreachable, Moveout does not wait for it to delete the hosts from its inventory, and two OCPs may then have agents on them.`;
+    if (part === undefined || part.operation.kind === 'none' || part.operation.intent.ocp !== 'source')
+      return takeover;
+    return `${takeover} If ${source} is unreachable, Moveout does not wait for it to delete the hosts from its inventory, and two OCPs may then have agents on them.`;
   },
-  finish: ({ part, name, other, asked, isUnwatched, wait }) => {
-    const task = part?.call.is === 'task' ? `task ${part.call.id} in the console of ${asked}, then ` : '';
+  'hand-off': ({ part, name, other, asked, isUnwatched, wait }) => {
+    const task =
+      part?.operation.kind === 'task' ? `task ${part.operation.id} in the console of ${asked}, then ` : '';
     const first = isUnwatched
       ? `No OCP watches ${name}: alarms and backups are off until you take it over in the console of ${other}.`
       : `You finish the move of ${name} yourself: ${task}Take Over in the console of ${other}. Between the two no OCP watches it.`;
@@ -113,12 +116,12 @@ const QUESTIONS: Readonly<Partial<Record<CardAction, (scene: Asking) => string>>
 
 /** `now`, or `on Wednesday 22:00, in the next off-peak hours`: as if it were approved, or continued, now. */
 export function beginText(request: MoveRequest, about: About): string {
-  const { terms, isApproved, isPaused } = request;
+  const { spec, isApproved, isPaused } = request;
   const since = isApproved && !isPaused ? request.since : about.now.toISOString();
   const approvals = isApproved ? request.approvals : [];
-  const begin = beginOfNext({ terms, approvals, since }, about.now, about.times);
-  if (begin === 'stays') return 'never: no time is left for it';
+  const begin = beginOfNext({ spec, approvals, since }, about.now, about.times);
+  if (begin === 'never') return 'never: no time is left for it';
   if (begin <= about.now) return 'now';
-  const isNight = terms.start.kind === 'off-peak';
+  const isNight = spec.start.kind === 'off-peak';
   return `on ${dayText(begin, about)}${isNight ? ', in the next off-peak hours' : ''}`;
 }

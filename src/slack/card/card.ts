@@ -12,6 +12,7 @@ import { missingApprovals } from '../../request/vote.ts';
 import { mayMissOffPeak } from '../../request/when-it-begins.ts';
 import { type ActionKind, offers } from '../../request/which-buttons.ts';
 import type { World } from '../../run/world.ts';
+import type { CardAction } from '../wire-ids.ts';
 import { describe } from '../words/card-text.ts';
 import { button, context, counted, type Message, option, lines as packed } from '../words/elements.ts';
 import { begunAt, leftOutLines, stayingOf } from '../words/how-it-ended.ts';
@@ -19,7 +20,7 @@ import { escapeText, person, present } from '../words/mrkdwn.ts';
 import { clusterCode, hostsAlong, MAX_NAMES, namesOf, partName } from '../words/names.ts';
 import { openNeeds } from '../words/needs.ts';
 import { type About, dayText, NOT_OFF_PEAK } from '../words/time.ts';
-import { actionId, type CardAction, cardValue, labelOf } from './button-labels.ts';
+import { actionId, cardValue, labelOf } from './button-labels.ts';
 import { beginText } from './button-questions.ts';
 
 interface CardContext extends About {
@@ -32,9 +33,9 @@ interface CardContext extends About {
 
 export function card(request: MoveRequest, shown: CardContext): Message {
   const { mark, headline, lines, more } = describe(request, shown);
-  const { terms, id } = request;
+  const { spec, id } = request;
   const isQuestion = !request.isApproved && !hasEnded(request);
-  const rest = [...(isQuestion ? termsLines(terms, MAX_NAMES) : []), ...lines, ...more];
+  const rest = [...(isQuestion ? termsLines(spec, MAX_NAMES) : []), ...lines, ...more];
   const title = `${mark} ${rest.length > 0 ? `*${headline}*` : headline}`;
   const small = isQuestion ? voteText(request, shown) : whatFor(request);
   return {
@@ -47,17 +48,17 @@ export function card(request: MoveRequest, shown: CardContext): Message {
   };
 }
 
-const ALONE = { parts: [], leftOut: [] };
+const ALONE = { migrations: [], excluded: [] };
 
 /**
  * What people approve. Each cluster has its number here: the OCP may have another cluster with the same name.
  * If there are more than `most`, their names are behind Details and Approve.
  */
-export function termsLines(terms: Terms, most = Number.POSITIVE_INFINITY): string[] {
-  const { parts, leftOut, requester, reason, hours, start } = terms;
-  const all = parts.flat();
-  const isRow = parts.length > 1;
-  const isNamed = all.length + leftOut.length > 1;
+export function termsLines(spec: Terms, most = Number.POSITIVE_INFINITY): string[] {
+  const { migrations, excluded, requester, reason, hours, start } = spec;
+  const all = migrations.flat();
+  const isRow = migrations.length > 1;
+  const isNamed = all.length + excluded.length > 1;
   const factsOf = (move: Move) =>
     present([
       isNamed && clusterCode(move),
@@ -74,61 +75,68 @@ export function termsLines(terms: Terms, most = Number.POSITIVE_INFINITY): strin
   return present([
     `> ${escapeText(reason, 600)}`,
     who.join(' · '),
-    isRow && parts.length <= most && parts.map(nameOf).join(' · '),
-    ...leftOutLines(terms),
-    proxyWarning(terms),
+    isRow && migrations.length <= most && migrations.map(nameOf).join(' · '),
+    ...leftOutLines(spec),
+    proxyWarning(spec),
     mayMissOffPeak(start, hours?.offPeak) && NOT_OFF_PEAK,
-    ...warningLines(terms),
+    ...warningLines(spec),
   ]);
 }
 
 /** Requester and approvers read the same ones. */
-export function warningLines(terms: Terms): string[] {
-  const moves = terms.parts.flat();
+export function warningLines(spec: Terms): string[] {
+  const moves = spec.migrations.flat();
   return [...new Set(moves.flatMap(({ warnings }) => warnings))].map((text) => {
     const those = moves.filter(({ warnings }) => warnings.includes(text));
-    return `⚠ ${moves.length === 1 ? '' : `${namesOf(terms, those)}: `}${escapeText(text, 1_000)}`;
+    return `⚠ ${moves.length === 1 ? '' : `${namesOf(spec, those)}: `}${escapeText(text, 1_000)}`;
   });
 }
 
 /** `Change 4900 · asked by Ada, approved by Grace` */
-function whatFor({ terms, approvals }: MoveRequest): string[] {
-  const people = approvals.map((approval) => person(approval.person)).join(', ');
+function whatFor({ spec, approvals }: MoveRequest): string[] {
+  const people = approvals.map((approval) => person(approval.user)).join(', ');
   const by = people === '' ? '' : `, approved by ${people}`;
-  return [escapeText(terms.reason, 100), `asked by ${person(terms.requester)}${by}`];
+  return [escapeText(spec.reason, 100), `asked by ${person(spec.requester)}${by}`];
 }
 
-function proxyWarning({ parts, keepClusterInfo }: Terms): string | undefined {
-  const names = proxiesOf(parts.flat()) ?? ['OBProxies'];
+function proxyWarning({ migrations, keepClusterInfo }: Terms): string | undefined {
+  const names = proxiesOf(migrations.flat()) ?? ['OBProxies'];
   if (keepClusterInfo === true || names.length === 0) return undefined;
   const which = escapeText(enumerateNames(names), 200);
   return `⚠ Applications behind ${which} may lose the database, unless that was moved out first.`;
 }
 
 function voteText(request: MoveRequest, shown: CardContext): string[] {
-  const { terms, requestedAt } = request;
+  const { spec, requestedAt } = request;
   const begin = beginText(request, shown);
   const when = begin === 'now' ? 'starts when approved' : `starts ${begin}`;
-  const closes = votingClosesAt(new Date(requestedAt), terms.start, shown.times.approvalTtlMs);
+  const closes = votingClosesAt(new Date(requestedAt), spec.start, shown.times.approvalTtlMs);
   return present([
-    terms.parts.length > 1 ? `one after another, ${when}` : when,
+    spec.migrations.length > 1 ? `one after another, ${when}` : when,
     `open until ${dayText(closes, shown)}`,
-    terms.neededApprovals > 1 && `${counted(missingApprovals(request), 'more approval')} needed`,
+    spec.requiredApprovals > 1 && `${counted(missingApprovals(request), 'more approval')} needed`,
     shown.notice && escapeText(shown.notice, 300),
   ]);
 }
 
 /** The candidates for the green button, which is what most people need now. The first one that is offered gets it. */
 function greens(moving: RequestPart | undefined): readonly ActionKind[] {
-  if (moving === undefined) return ['approve', 'continue', 'retry others'];
+  if (moving === undefined) return ['approve', 'resume', 'retry-blocked'];
   // A button that overrides a check is never green.
   if (isStalledOnHosts(moving)) return [];
-  const reason = moving.halt === undefined ? undefined : stopReason(moving);
+  const reason = moving.stallReason === undefined ? undefined : stopReason(moving);
   return reason === undefined || reason.lasts ? [] : [reason.green ?? 'retry', 'retry'];
 }
 
 const VOTES: readonly CardAction[] = ['approve', 'reject'];
-const BESIDE: readonly CardAction[] = ['reject', 'back', 'on', 'elsewhere', 'again', 'summary'];
+const BESIDE: readonly CardAction[] = [
+  'reject',
+  'roll-back',
+  'roll-forward',
+  'mark-taken-over',
+  'request-again',
+  'summary',
+];
 /** Slack allows five entries. */
 const MENU_SIZE = 5;
 /** Left out, in this order, where there are more. */
@@ -136,22 +144,22 @@ const LEAST: readonly CardAction[] = ['details', 'pause', 'skip'];
 
 /** What is possible: request/which-buttons.ts. People vote in the channel alone, where they see what was said. */
 function cardButtons(request: MoveRequest, about: CardContext): ActionsBlock {
-  const { parts } = request;
+  const { migrations } = request;
   const at = partOnItsWay(request) ?? -1;
-  const moving = parts[at];
+  const moving = migrations[at];
   const isOver = hasEnded(request);
-  const hasTask = parts.some(({ notes }) => notes.task !== undefined);
+  const hasTask = migrations.some(({ history }) => history.task !== undefined);
   const all = present<CardAction>([
     hasTask && 'task',
-    ...offers(request, about.seen?.(request, at).places),
-    isOver && openNeeds(request, about).some(({ need }) => need.is === 'an OCP') && 'elsewhere',
-    isOver && stayingOf(request, about).length > 0 && 'again',
+    ...offers(request, about.seen?.(request, at).locations),
+    isOver && openNeeds(request, about).some(({ need }) => need.kind === 'unmanaged') && 'mark-taken-over',
+    isOver && stayingOf(request, about).length > 0 && 'request-again',
     isOver && begunAt(request) !== undefined && 'summary',
     'details',
   ]).filter((action) => !about.isPrivate || !VOTES.includes(action));
   const green = greens(moving).find((kind) => all.includes(kind));
   const others = all.filter((kind) => kind !== green);
-  const isCalm = green === undefined && moving?.halt === undefined && !isOver;
+  const isCalm = green === undefined && moving?.stallReason === undefined && !isOver;
   const calm: CardAction = moving === undefined && !hasTask ? 'cancel' : 'task';
   const beside = isStalledOnHosts(moving) ? ['retry'] : BESIDE;
   const shown = isCalm ? [calm] : others.filter((kind) => beside.includes(kind));

@@ -16,33 +16,33 @@ import { reasonText } from '../words/why-it-stopped.ts';
 const dateText = (when: string, about: About) => dayText(when, about, 'yyyy-MM-dd HH:mm');
 
 export function detailLines(request: MoveRequest, about: About): string[] {
-  const { terms } = request;
+  const { spec } = request;
   return present([
-    `*As it was asked for: ${routeText(terms)}*`,
-    ...terms.parts.flat().flatMap((move) => moveLines(move, ocpName(terms.ocp))),
-    terms.pauseAfterFirst && FIRST_ALONE,
-    terms.exportedInConsole && 'The requester exported the credentials in the OCP console.',
-    terms.keepClusterInfo &&
-      `${ocpName(terms.ocp)} keeps the address of each cluster, so that OBProxies find it.`,
+    `*As it was asked for: ${routeText(spec)}*`,
+    ...spec.migrations.flat().flatMap((move) => moveLines(move, ocpName(spec.source))),
+    spec.pauseAfterFirst && FIRST_ALONE,
+    spec.exportedInConsole && 'The requester exported the credentials in the OCP console.',
+    spec.keepClusterInfo &&
+      `${ocpName(spec.source)} keeps the address of each cluster, so that OBProxies find it.`,
     ...peopleLines(request, about),
   ]);
 }
 
 function moveLines(move: Move, ocp: string): string[] {
-  const { type, status, obVersion = '', deleteHosts, keepHosts, warnings } = move;
-  const all = [...deleteHosts, ...keepHosts];
-  const hosts = (label: string, list: Move['keepHosts']) =>
+  const { type, status, obVersion = '', hostsToDelete, retainedHosts, warnings } = move;
+  const all = [...hostsToDelete, ...retainedHosts];
+  const hosts = (label: string, list: Move['retainedHosts']) =>
     list.length > 0 && `${label}: ${list.map((host) => code(hostName(host, all), 90)).join(', ')}`;
   return present([
     `*${clusterCode(move)}* · ${escapeText(`${type} · ${status} · OceanBase ${obVersion}`, 100)}`,
-    hosts(`Hosts that leave ${ocp} with it`, deleteHosts),
+    hosts(`Hosts that leave ${ocp} with it`, hostsToDelete),
     hosts(
       `Hosts that stay in ${ocp}`,
-      keepHosts.filter(({ deleteIfOnline }) => !deleteIfOnline),
+      retainedHosts.filter(({ deleteIfOnline }) => !deleteIfOnline),
     ),
     hosts(
       `Hosts that stay in ${ocp} unless they are back online before the takeover`,
-      keepHosts.filter(({ deleteIfOnline }) => deleteIfOnline),
+      retainedHosts.filter(({ deleteIfOnline }) => deleteIfOnline),
     ),
     hosts(
       'Offline',
@@ -53,23 +53,24 @@ function moveLines(move: Move, ocp: string): string[] {
 }
 
 export function summaryLines(request: MoveRequest, about: About): string[] {
-  const { id, terms, parts, endedAt } = request;
+  const { id, spec, migrations, endedAt } = request;
   const begun = begunAt(request);
   const toDo = leftToDo(request, about);
   const isDone =
-    endedAt !== undefined && parts.every((part) => part.end !== 'by hand' || isAtGoal(request, part, about));
+    endedAt !== undefined &&
+    migrations.every((part) => part.outcome !== 'handed-off' || isAtGoal(request, part, about));
   const ended = endedAt === undefined ? '' : `, ended ${dateText(endedAt, about)}`;
   return present([
-    `${id}: ${counted(terms.parts.flat().length, 'cluster')} ${routeText(terms)}`,
+    `${id}: ${counted(spec.migrations.flat().length, 'cluster')} ${routeText(spec)}`,
     ...peopleLines(request, about),
     begun !== undefined && `Begun ${dateText(begun, about)}${ended}`,
-    ...parts.flatMap((part) => [
-      `• ${partName(terms, part.moves)} ${stateText(request, part, about)}${timesText(part, about)}`,
-      ...part.notes.decisions.map(
-        ({ by, at, what }) => `  ${person(by)} ${DECISIONS[what]} the move, ${dateText(at, about)}`,
+    ...migrations.flatMap((part) => [
+      `• ${partName(spec, part.clusterSpecs)} ${stateText(request, part, about)}${timesText(part, about)}`,
+      ...part.history.decisions.map(
+        ({ by, at, action }) => `  ${person(by)} ${DECISIONS[action]} the move, ${dateText(at, about)}`,
       ),
     ]),
-    ...leftOutLines(terms).map((text) => `• ${text}`),
+    ...leftOutLines(spec).map((text) => `• ${text}`),
     toDo.length > 0 && 'Left to do:',
     ...toDo.map((text) => `• ${text}`),
     isDone && toDo.length === 0 && 'Nothing is left to do.',
@@ -77,23 +78,23 @@ export function summaryLines(request: MoveRequest, about: About): string[] {
 }
 
 function stateText(request: MoveRequest, part: RequestPart, about: About): string {
-  if (part.end !== undefined) return placeText(request, part, about);
-  if (part.halt !== undefined) return `has stopped. ${reasonText(request, part)}`;
-  return part.notes.begunAt === undefined ? 'waits' : 'moves';
+  if (part.outcome !== undefined) return placeText(request, part, about);
+  if (part.stallReason !== undefined) return `has stopped. ${reasonText(request, part)}`;
+  return part.history.startedAt === undefined ? 'waits' : 'moves';
 }
 
-function timesText({ end, notes }: RequestPart, about: About): string {
-  const { begunAt, endedAt, outAt } = notes;
-  if (begunAt === undefined || endedAt === undefined) return '';
-  const isWatched = outAt !== undefined && (end === 'arrived' || end === 'back');
-  const alone = isWatched ? `; no OCP watched it for ${elapsed(outAt, endedAt)}` : '';
-  return ` (${dateText(begunAt, about)}, after ${elapsed(begunAt, endedAt)}${alone})`;
+function timesText({ outcome, history }: RequestPart, about: About): string {
+  const { startedAt, endedAt, movedOutAt } = history;
+  if (startedAt === undefined || endedAt === undefined) return '';
+  const isWatched = movedOutAt !== undefined && (outcome === 'migrated' || outcome === 'rolled-back');
+  const alone = isWatched ? `; no OCP watched it for ${elapsed(movedOutAt, endedAt)}` : '';
+  return ` (${dateText(startedAt, about)}, after ${elapsed(startedAt, endedAt)}${alone})`;
 }
 
-function peopleLines({ terms, approvals, requestedAt }: MoveRequest, about: About): string[] {
+function peopleLines({ spec, approvals, requestedAt }: MoveRequest, about: About): string[] {
   return [
-    `Reason: ${escapeText(terms.reason, 1_500)}`,
-    `Asked by ${person(terms.requester)}, ${dateText(requestedAt, about)}`,
-    ...approvals.map((one) => `Approved by ${person(one.person)}, ${dateText(one.at, about)}`),
+    `Reason: ${escapeText(spec.reason, 1_500)}`,
+    `Asked by ${person(spec.requester)}, ${dateText(requestedAt, about)}`,
+    ...approvals.map((one) => `Approved by ${person(one.user)}, ${dateText(one.at, about)}`),
   ];
 }

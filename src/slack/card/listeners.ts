@@ -79,18 +79,18 @@ export function registerCard(app: App, bot: Bot): void {
 }
 
 async function clicked(bot: Bot, click: Click, request: MoveRequest, value: CardValue): Promise<void> {
-  const { action, id, seen } = value;
+  const { action, id, versionToken } = value;
   const { user, trigger_id: triggerId } = click;
   const person = user.id;
   const about = aboutNow(bot.world);
-  if (action === 'again') {
-    const { terms } = request;
+  if (action === 'request-again') {
+    const { spec } = request;
     const target = {
-      ocp: terms.ocp,
+      ocp: spec.source,
       clusters: stayingOf(request, about).map(clusterKey),
       withStandbys: true,
     };
-    return openForm(bot, triggerId, { person, target, typed: typedOf(terms, about.now) });
+    return openForm(bot, triggerId, { person, target, typed: typedOf(spec, about.now) });
   }
   const head = {
     title: labelOf(action, request, about),
@@ -100,16 +100,16 @@ async function clicked(bot: Bot, click: Click, request: MoveRequest, value: Card
   if (!isDecision(action))
     return openModal(bot, triggerId, head, async () => {
       const because =
-        request.terms.requester === person ? undefined : await authorizeViewer(bot, person, action);
+        request.spec.requester === person ? undefined : await authorizeViewer(bot, person, action);
       if (because !== undefined) return [because];
       if (action === 'task') return taskLines(bot, request, about);
       if (action === 'summary') return summaryLines(request, about);
       if (action === 'details') return detailLines(request, about);
-      const alone = openNeeds(request, about).filter(({ need }) => need.is === 'an OCP');
+      const alone = openNeeds(request, about).filter(({ need }) => need.kind === 'unmanaged');
       const ids = alone.map(({ kept }) => kept.id);
       return askAbout(bot, person, ids);
     });
-  const decision = { person, id, kind: action, seen };
+  const decision = { person, id, kind: action, versionToken };
   if (!needsConfirmation(request, action)) {
     const refusal = await recordDecision(bot, decision);
     return refusal && tell(bot, click, refusal.text);
@@ -120,9 +120,9 @@ async function clicked(bot: Bot, click: Click, request: MoveRequest, value: Card
 
 /** Whether a modal opens before the action is taken. An action with no risk and no input needs none. */
 function needsConfirmation(request: MoveRequest, kind: ActionKind): boolean {
-  if (kind === 'continue') return isPausedAfterGap(request) || request.parts.some(isReady);
-  if (kind !== 'retry' && kind !== 'retry others') return true;
-  const mayRepeatOperation = kind === 'retry' && movingPart(request)?.halt === 'no answer';
+  if (kind === 'resume') return isPausedAfterGap(request) || request.migrations.some(isReady);
+  if (kind !== 'retry' && kind !== 'retry-blocked') return true;
+  const mayRepeatOperation = kind === 'retry' && movingPart(request)?.stallReason === 'outcome-unknown';
   return mayRepeatOperation || asksOcps(request, kind) || askedFirst(kind, request) !== undefined;
 }
 
@@ -166,21 +166,21 @@ async function ask(bot: Bot, request: MoveRequest, { decision: click, ...about }
   const { world } = bot;
   const { kind, person } = click;
   const refusal =
-    whyNot(request.terms.requester, kind, await personOf(world, person)) ??
+    whyNot(request.spec.requester, kind, await personOf(world, person)) ??
     (await checkRequester(world, request, kind));
   if (refusal !== undefined) return [refused(bot, click, refusal, request)];
-  const silent = asksOcps(request, kind) ? await silentBehind(world, request, kind) : undefined;
-  const text = questionOf(kind, request, aboutNow(world), silent);
+  const unreachableOcps = asksOcps(request, kind) ? await silentBehind(world, request, kind) : undefined;
+  const text = questionOf(kind, request, aboutNow(world), unreachableOcps);
   // The decision carries what the person reads now. If that has changed before the submission, Moveout refuses it.
-  const decision = { ...click, silent, ...(kind === 'approve' && { terms: request.terms }) };
+  const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
   const asked = { ...about, decision, text };
   const needed = askedFirst(kind, request);
   if (needed === undefined) return viewOf(bot, asked);
-  const { side, moves } = needed;
-  const known = { proxied: request.terms.proxied ?? [], areRead: world.readPassword !== undefined };
-  const takeOver = await readTakeOver(ocpAt(world, request, side), moves, known);
+  const { side, clusterSpecs } = needed;
+  const known = { proxied: request.spec.proxied ?? [], areRead: world.readPassword !== undefined };
+  const takeOver = await readTakeOver(ocpAt(world, request, side), clusterSpecs, known);
   const questions = questionsFor(takeOver, await knownSecrets(world.vault, request.id), true);
-  return viewOf(bot, { ...asked, questions, moves });
+  return viewOf(bot, { ...asked, questions, moves: clusterSpecs });
 }
 
 function viewOf(bot: Bot, asked: Asked): Shown {
@@ -188,7 +188,7 @@ function viewOf(bot: Bot, asked: Asked): Shown {
   const why = textField({ id: REASON, label: 'Why?', multiline: true, max_length: 500 });
   const blocks = [
     ...(text === '' ? [] : [section(escapeText(text))]),
-    ...lines(decision.terms ? termsLines(decision.terms) : [], { blocks: 10 }),
+    ...lines(decision.spec ? termsLines(decision.spec) : [], { blocks: 10 }),
     ...(decision.kind === 'reject' ? [why] : []),
     ...takeOverBlocks(questions, true),
   ];
@@ -211,9 +211,9 @@ async function whatIsWrong(bot: Bot, state: ViewState, asked: Asked): Promise<Ou
   if (fault !== undefined) return { text: fault, errors: { [CREDENTIAL]: fault } };
   const isTyped = (key: string) =>
     answers.passwords?.[key] !== undefined || answers.proxyro?.[key] !== undefined;
-  const parts = [moves.filter((move) => isTyped(clusterKey(move)))];
+  const migrations = [moves.filter((move) => isTyped(clusterKey(move)))];
   const secrets = mergeSecrets(await knownSecrets(bot.world.vault, decision.id), answers);
-  const given = { person: decision.person, ocp: questions.ocp, parts, secrets };
+  const given = { person: decision.person, ocp: questions.ocp, migrations, secrets };
   const checked = await checkAnswers(bot, given).catch((error: unknown) => {
     // The answers are checked again before the takeover, so an unreachable OCP does not block the decision.
     if (!(error instanceof OcpFault)) throw error;

@@ -38,14 +38,14 @@ const MAX_SAID = 5;
 /** `2 clusters need somebody (seen at 09:00)`, and a line for each need. */
 export function needBlocks(about: About, wanted = about.checked ?? []): KnownBlock[] {
   const all = wanted.filter(({ needs }) => needs.length > 0);
-  const among = { parts: [(about.checked ?? []).map(({ kept }) => kept)], leftOut: [] };
+  const among = { migrations: [(about.checked ?? []).map(({ kept }) => kept)], excluded: [] };
   const lacks = lacksOf(all);
   const shown = needRows(lacks, among, about);
   const rows = shown.slice(0, MAX_BUTTONS).map(({ text, lack }): SectionBlock => {
     const accessory = buttonFor(lack);
     return { ...section(`⚠ ${text}`), ...(accessory && { accessory }) };
   });
-  const said = wanted.filter(({ kept, needs, ocp }) => kept.elsewhere && needs.length === 0 && !ocp);
+  const said = wanted.filter(({ kept, needs, ocp }) => kept.externalOcp && needs.length === 0 && !ocp);
   const [oldest] = all.flatMap(({ at }) => at ?? []).sort((a, b) => a.getTime() - b.getTime());
   const when = oldest === undefined ? '' : ` (seen at ${hourText(oldest, about)})`;
   const verb = all.length === 1 ? 'needs' : 'need';
@@ -66,7 +66,7 @@ export function needBlocks(about: About, wanted = about.checked ?? []): KnownBlo
 }
 
 function buttonFor({ kept, need }: Lack) {
-  if (need.is === 'an OCP') return button(ELSEWHERE, ASK, kept.id);
+  if (need.kind === 'unmanaged') return button(ELSEWHERE, ASK, kept.id);
   if (!('strategy' in need)) return undefined;
   const { tenant } = need.strategy;
   return button(NOT_NEEDED, ASK, `${kept.id}|${tenant}`);
@@ -87,7 +87,7 @@ export function registerNeeds(app: App, bot: Bot): void {
 }
 
 function headOf(tenant?: string): Head {
-  return { title: tenant === undefined ? ELSEWHERE : NOT_NEEDED, callbackId: actionId('elsewhere') };
+  return { title: tenant === undefined ? ELSEWHERE : NOT_NEEDED, callbackId: actionId('mark-taken-over') };
 }
 
 /** Asks which OCP has these clusters, or whether a tenant needs no backups. `tenant` is empty for the backups of the cluster itself. */
@@ -105,7 +105,10 @@ export function askAbout(bot: Bot, person: string, ids: readonly string[], tenan
     const ocp = typedText(state, OCP).trim();
     const statement =
       tenant === undefined
-        ? { what: `in ${ocp}`, change: (kept: KeptCluster) => ({ ...kept, elsewhere: { ocp, by: person } }) }
+        ? {
+            what: `in ${ocp}`,
+            change: (kept: KeptCluster) => ({ ...kept, externalOcp: { ocp, by: person } }),
+          }
         : {
             what: `no backups needed: ${tenant}`,
             change: (kept: KeptCluster) => withoutBackups(kept, tenant),
@@ -124,7 +127,7 @@ interface Statement {
 
 const NOT_ELSEWHERE: Statement = {
   what: 'not in another OCP',
-  change: ({ elsewhere: _, ...kept }) => kept,
+  change: ({ externalOcp: _, ...kept }) => kept,
 };
 
 /** Records what a person says about a cluster. That needs the same permission as Retry. */
@@ -137,9 +140,9 @@ async function recordStatement(bot: Bot, person: string, id: string, { what, cha
   const stored = await store
     .read(request)
     .catch((error: unknown) => void reportError(bot, 'request lookup', error, { request }));
-  const { requester = '' } = stored?.request.terms ?? {};
+  const { requester = '' } = stored?.request.spec ?? {};
   const refusal = whyNot(requester, 'retry', await personOf(bot.world, person));
-  if (refusal !== undefined && refusal !== 'own request') {
+  if (refusal !== undefined && refusal !== 'own-request') {
     bot.log.warn('refused', { request, person, what, why: refusal });
     return tell(notAllowedText(refusal, channel(bot.channel)));
   }
@@ -149,5 +152,5 @@ async function recordStatement(bot: Bot, person: string, id: string, { what, cha
   jobs.publish(request);
   const changed = change(kept);
   const noted = `Noted: \`/moveout status\` shows what ${clusterCode(kept)} needs.`;
-  return tell(changed.elsewhere ? `${elsewhereText(changed)}.` : noted);
+  return tell(changed.externalOcp ? `${elsewhereText(changed)}.` : noted);
 }

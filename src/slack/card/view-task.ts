@@ -12,21 +12,25 @@ import { type About, elapsed } from '../words/time.ts';
 /** As OCP shows the task now; as it was seen last where OCP does not answer. */
 export async function taskLines(bot: Bot, request: MoveRequest, about: About): Promise<string[]> {
   const { world } = bot;
-  const { terms, parts } = request;
+  const { spec, migrations } = request;
   const at = shownPart(request);
-  const part = parts[at];
-  const call = part?.notes.task;
+  const part = migrations[at];
+  const call = part?.history.task;
   let fault = '';
   const last = (error: unknown) => {
     fault = `⚠ ${escapeText(reportError(bot, 'task view', error), 1_000)}`;
     return world.seen.get(request.id, at).task;
   };
   const task = part && call && (await readTask({ world, request, part }, call).catch(last));
-  const there = parts.filter(({ end }) => end === 'arrived').flatMap(({ moves }) => moves);
+  const there = migrations
+    .filter(({ outcome }) => outcome === 'migrated')
+    .flatMap(({ clusterSpecs }) => clusterSpecs);
   return present([
     // If there are several parts, the card only counts these clusters. Here are their names.
-    parts.length > 1 && there.length > 0 && `In ${ocpName(terms.to)}: ${namesOf(terms, there, there.length)}`,
-    `*${partName(terms, part?.moves ?? [])}*${task ? ` · OCP task ${task.id}` : ''}`,
+    migrations.length > 1 &&
+      there.length > 0 &&
+      `In ${ocpName(spec.target)}: ${namesOf(spec, there, there.length)}`,
+    `*${partName(spec, part?.clusterSpecs ?? [])}*${task ? ` · OCP task ${task.id}` : ''}`,
     fault,
     ...(task ? [task, ...task.subtasks] : []).map((one) => lineOf(one, about.now)),
     !task && !fault && 'Moveout knows of no OCP task yet.',

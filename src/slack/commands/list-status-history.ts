@@ -66,7 +66,7 @@ export async function answerStatus(bot: Bot, about: string): Promise<Message> {
   const named = await readNamed(bot, about);
   const found = named
     ? [named]
-    : open.filter((one) => one.terms.parts.flat().some((move) => canMean(about, move)));
+    : open.filter((one) => one.spec.migrations.flat().some((move) => canMean(about, move)));
   if (found.length > 1) return message('Which one?', await statusLines(bot, found));
   const [request] = found;
   if (request !== undefined) {

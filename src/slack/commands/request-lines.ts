@@ -11,17 +11,19 @@ import { aboutNow, dayText } from '../words/time.ts';
 
 /** One line about a request: its state, and a link to its card. With `cluster`: the end of that cluster's move, if it has ended. */
 export async function lineAbout(bot: Bot, request: MoveRequest, cluster?: string) {
-  const { terms, id, endedAt, parts } = request;
+  const { spec, id, endedAt, migrations } = request;
   const about = aboutNow(bot.world);
   const { mark, headline } = describe(request, about);
-  const own = parts.find(
-    ({ end, moves }) => end !== undefined && cluster && moves.some((move) => canMean(cluster, move)),
+  const own = migrations.find(
+    ({ outcome, clusterSpecs }) =>
+      outcome !== undefined && cluster && clusterSpecs.some((move) => canMean(cluster, move)),
   );
   const text =
-    own && `${markOf(request, own, about)} ${partName(terms, own.moves)} ${placeText(request, own, about)}`;
+    own &&
+    `${markOf(request, own, about)} ${partName(spec, own.clusterSpecs)} ${placeText(request, own, about)}`;
   return [
     (text ?? `${mark} ${headline}`).replace(/\.$/, ''),
-    `asked by ${person(terms.requester)}`,
+    `asked by ${person(spec.requester)}`,
     ...(endedAt === undefined ? [] : [dayText(endedAt, about)]),
     link(await bot.cardLink(id), id),
   ].join(' · ');

@@ -27,14 +27,16 @@ export async function answerSwitchOff(bot: Bot, ocp: Ocp): Promise<Message> {
   const left = stillThere(clusters, leftovers, [...elsewhere, ...records]);
   const about = aboutNow(bot.world);
   const away = about.checked.filter(({ kept, needs }) => mayComeBack(ocp.name, kept, needs));
-  const open = (await openRequestsOf(bot)).filter(({ terms }) => [terms.ocp, terms.to].includes(ocp.name));
+  const open = (await openRequestsOf(bot)).filter(({ spec }) =>
+    [spec.source, spec.target].includes(ocp.name),
+  );
   const can = canBeSwitchedOff(left, { openRequests: open.length, away: away.length });
   const isUnsure = leftovers.arbitration === undefined;
   const isOwn = (one: ClusterSummary) => isOcpsOwn(records, one);
   const all = names(left.clusters.map(clusterKey));
   const answers = {
     yes: `Yes${isUnsure ? ', if it has no arbitration service' : ''}: no cluster or OBProxy is left in it.`,
-    'only this': left.clusters.some(isOwn)
+    'one-cluster-left': left.clusters.some(isOwn)
       ? `Yes: only ${all} is left, which holds the data of ${ocpName(ocp.name)} itself.`
       : `Only ${all} is left. Yes, if it is the database of ${ocpName(ocp.name)} itself.`,
     no: 'Not yet. In this order:',

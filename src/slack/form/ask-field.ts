@@ -13,7 +13,7 @@ export const ASK = 'ask';
 export const ASK_FIELD: FormField = {
   id: ASK,
   blocks: ({ typed, approverGroups, approvals }) => {
-    const people = (typed.ask ?? []).filter((id) => !id.startsWith('S'));
+    const people = (typed.approvers ?? []).filter((id) => !id.startsWith('S'));
     const label = approvals === 1 ? 'Ask' : `Ask (${approvals} must approve)`;
     const placeholder = { type: 'plain_text' as const, text: 'Who should approve?' };
     const select = { type: 'multi_users_select' as const, action_id: ASK, placeholder };
@@ -22,7 +22,7 @@ export const ASK_FIELD: FormField = {
   },
   read: (state, { approverGroups }) => {
     const people = elementOf(state, ASK)?.selected_users ?? [];
-    return { ask: people.length === 0 ? [...approverGroups] : people };
+    return { approvers: people.length === 0 ? [...approverGroups] : people };
   },
 };
 
@@ -30,13 +30,13 @@ export const ASK_FIELD: FormField = {
 export async function askFault(bot: Bot, form: Form): Promise<string | undefined> {
   const { world, clients } = bot;
   const { person, typed, approvals } = form;
-  const { ask = [] } = typed;
-  const asked = await world.people.peopleIn(ask);
+  const { approvers = [] } = typed;
+  const asked = await world.people.peopleIn(approvers);
   const refusals = await Promise.all(
     asked.map(async (id) => whyNot(person, 'approve', await personOf(world, id))),
   );
   const able = asked.filter((_, at) => refusals[at] === undefined);
-  const unable = ask.find((id) => asked.includes(id) && !able.includes(id));
+  const unable = approvers.find((id) => asked.includes(id) && !able.includes(id));
   if (unable !== undefined) {
     const name = await nameOf(clients.interactive, unable).catch((error: unknown) => {
       reportError(bot, 'user lookup', error);

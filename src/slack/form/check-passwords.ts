@@ -15,8 +15,8 @@ import { MAX_WRONG_PASSWORDS } from '../password-attempts.ts';
 import { passwordField } from './take-over-fields.ts';
 
 /** `ocp` takes the clusters over. If `terms` are there, MOVEOUT_PASSWORD_COMMAND gives the passwords, provided that it is set. */
-type Answers = Pick<Terms, 'parts'> &
-  Readonly<{ person: string; ocp: string; secrets: Secrets; terms?: Terms }>;
+type Answers = Pick<Terms, 'migrations'> &
+  Readonly<{ person: string; ocp: string; secrets: Secrets; spec?: Terms }>;
 
 /** An accepted move carries the warnings that this check has added. */
 type Verdict = { readonly kind: 'accepted'; readonly move: Move } | Rejection;
@@ -32,12 +32,12 @@ interface Rejection {
 
 /** Asks the OCP whether the answers are right; throws if it is silent. `secrets`: also those from the program. `right`: not to be typed again. */
 export async function checkAnswers(bot: Pick<Bot, 'world' | 'log' | 'wrongPasswords'>, answers: Answers) {
-  const { person, parts, terms } = answers;
+  const { person, migrations, spec } = answers;
   const to = ocpNamed(bot.world, answers.ocp);
   const known = recordOfOcp(bot.world.ocpRecords.all(), to.name);
   const { readPassword } = bot.world;
   const read =
-    terms && readPassword && (await withReadPasswords(readPassword, terms, parts.flat(), answers.secrets));
+    spec && readPassword && (await withReadPasswords(readPassword, spec, migrations.flat(), answers.secrets));
   const secrets = read?.secrets ?? answers.secrets;
   const isStopped = read === undefined && bot.wrongPasswords.isBlocked(person);
   if (isStopped) bot.log.warn('refused', { person, what: 'submit form', why: 'too many wrong passwords' });
@@ -54,7 +54,7 @@ export async function checkAnswers(bot: Pick<Bot, 'world' | 'log' | 'wrongPasswo
     }
     const { conflicts = [], newHosts } = check;
     const lost = `Applications that log in by ${enumerate(conflicts)} lose the database: OCP ${to.name} has that service name already.`;
-    const refusal = newHosts && known?.refusedCredentials[newHosts.credentialId];
+    const refusal = newHosts && known?.rejectedCredentials[newHosts.credentialId];
     const warnings = [
       ...(conflicts.length > 0 ? [lost] : []),
       ...(refusal ? [`${refusal} Mend that SSH credential first, or this move stops half-way, too.`] : []),
@@ -63,7 +63,7 @@ export async function checkAnswers(bot: Pick<Bot, 'world' | 'log' | 'wrongPasswo
   };
   const queue = new PQueue({ concurrency: 4 });
   const checked = await Promise.all(
-    parts.map((part) => queue.addAll(part.map((move) => () => verdictOn(move, part.length)))),
+    migrations.map((part) => queue.addAll(part.map((move) => () => verdictOn(move, part.length)))),
   );
   const bad = checked.flat().filter((verdict) => verdict.kind === 'rejected');
   const wrong = bad.filter(({ account }) => account !== undefined);

@@ -30,7 +30,7 @@ const FIELDS: readonly FormField[] = [
   {
     id: HOSTS,
     blocks: hostBlocks,
-    read: (state, form) => ({ keptHosts: keptHosts(state, form) }),
+    read: (state, form) => ({ retainedHosts: keptHosts(state, form) }),
     fault: hostsFault,
   },
   OBPROXY_FIELD,
@@ -74,7 +74,7 @@ const FIELDS: readonly FormField[] = [
   START_FIELD,
   {
     id: FIRST,
-    isShown: ({ parts }) => parts.length > 1,
+    isShown: ({ migrations }) => migrations.length > 1,
     blocks: (form) => {
       const text = 'Wait after the first one until somebody has looked';
       return [tick({ id: FIRST, label: 'First cluster', optional: true }, text, isPausedAfterFirst(form))];

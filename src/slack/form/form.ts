@@ -41,13 +41,13 @@ export function parseTarget(value = '""'): Target {
 }
 
 /** What stands in the fields, but for keys and passwords. */
-export interface Typed extends Partial<Pick<Terms, 'reason' | 'ask' | 'start' | 'keepClusterInfo'>> {
+export interface Typed extends Partial<Pick<Terms, 'reason' | 'approvers' | 'start' | 'keepClusterInfo'>> {
   readonly pauseAfterFirst?: boolean;
   /** The OCP that takes the clusters over, or {@link MYSELF}. */
-  readonly to?: string | undefined;
+  readonly target?: string | undefined;
   /** How applications reach them, where it was asked. */
   readonly reached?: string | undefined;
-  readonly keptHosts?: readonly string[];
+  readonly retainedHosts?: readonly string[];
 }
 
 export interface Filling {
@@ -61,9 +61,9 @@ export const MYSELF = '-';
 /** What was read of the clusters. */
 export interface ReadClusters {
   /** In the order in which they go; a primary behind its standbys. */
-  readonly parts: readonly (readonly OcpFacts[])[];
+  readonly migrations: readonly (readonly OcpFacts[])[];
   /** Chosen with them, and not able to go. */
-  readonly leftOut: readonly LeftOut[];
+  readonly excluded: readonly LeftOut[];
 }
 
 export interface Form extends Filling, ReadClusters, About {
@@ -84,9 +84,14 @@ export interface Form extends Filling, ReadClusters, About {
   readonly refusal?: string | undefined;
 }
 
-export function questionsOf({ questions, parts, typed, answers = {} }: Form): TakeOverQuestions | undefined {
+export function questionsOf({
+  questions,
+  migrations,
+  typed,
+  answers = {},
+}: Form): TakeOverQuestions | undefined {
   if (questions === undefined) return undefined;
-  const clusters = parts.flat().map(({ cluster }) => clusterKey(cluster));
+  const clusters = migrations.flat().map(({ cluster }) => clusterKey(cluster));
   const unlinked = questions.unlinked.filter((key) => clusters.includes(key));
   const linked = questions.proxied.filter((key) => clusters.includes(key));
   const proxied = typed.reached === 'proxy' ? [...linked, ...unlinked] : linked;
@@ -108,20 +113,20 @@ export function withoutParts<T extends ReadClusters>(
   whyOf: (part: readonly OcpFacts[]) => string | undefined,
 ): T {
   const clustersOf = (part: readonly OcpFacts[]) => part.map(({ cluster }) => cluster);
-  const stay = from.parts.flatMap((part) => staying(clustersOf(part), whyOf(part)));
-  const parts = from.parts.filter((part) => whyOf(part) === undefined);
-  return { ...from, parts, leftOut: [...from.leftOut, ...stay] };
+  const stay = from.migrations.flatMap((part) => staying(clustersOf(part), whyOf(part)));
+  const migrations = from.migrations.filter((part) => whyOf(part) === undefined);
+  return { ...from, migrations, excluded: [...from.excluded, ...stay] };
 }
 
-export function typedOf(terms: Terms, now: Date): Typed {
-  const { reason, ask, start, keepClusterInfo, pauseAfterFirst = false, parts, to } = terms;
-  const keptHosts = parts.flat().flatMap((move) => move.keepHosts.map(({ address }) => address));
+export function typedOf(spec: Terms, now: Date): Typed {
+  const { reason, approvers, start, keepClusterInfo, pauseAfterFirst = false, migrations, target } = spec;
+  const retainedHosts = migrations.flat().flatMap((move) => move.retainedHosts.map(({ address }) => address));
   const isAhead = start.kind === 'at' && new Date(start.at) > now;
   return {
     reason,
-    ask,
-    keptHosts,
-    to: to ?? MYSELF,
+    approvers,
+    retainedHosts,
+    target: target ?? MYSELF,
     keepClusterInfo,
     pauseAfterFirst,
     ...(isAhead && { start }),
@@ -129,9 +134,9 @@ export function typedOf(terms: Terms, now: Date): Typed {
 }
 
 /** `parts`: all of the request. */
-function planOf(part: readonly OcpFacts[], to?: string, parts: Form['parts'] = [part]): Plan {
+function planOf(part: readonly OcpFacts[], target?: string, parts: Form['migrations'] = [part]): Plan {
   const keys = (all: readonly OcpFacts[]) => all.map(({ cluster }) => clusterKey(cluster));
-  return { together: keys(part), others: keys(parts.flat()), to };
+  return { together: keys(part), others: keys(parts.flat()), target };
 }
 
 /** The rules that keep this part in its OCP now. */
@@ -139,29 +144,29 @@ export function blocksOf(part: readonly OcpFacts[], to?: string): Finding[] {
   const plan = planOf(part, to);
   return part.flatMap((facts) =>
     checkRules(facts, plan)
-      .filter(({ level }) => level === 'blocks')
+      .filter(({ level }) => level === 'blocker')
       .map((one) => ({ ...one, text: namedIn(part, facts.cluster, one.text) })),
   );
 }
 
-export function allHosts({ parts }: Form): Host[] {
-  return parts.flat().flatMap(({ cluster }) => sortedHosts(cluster));
+export function allHosts({ migrations }: Form): Host[] {
+  return migrations.flat().flatMap(({ cluster }) => sortedHosts(cluster));
 }
 
 /** Into another OCP only offline hosts stay. */
 export function isKept({ questions, typed }: Form, host: Host): boolean {
-  const isLeftOut = typed.keptHosts?.includes(host.address) ?? isOffline(host);
+  const isLeftOut = typed.retainedHosts?.includes(host.address) ?? isOffline(host);
   return isLeftOut && (questions === undefined || isOffline(host));
 }
 
 /** Whether the others wait after the first one. By default only if there are many. */
-export function isPausedAfterFirst({ parts, typed }: Form): boolean {
-  return parts.length > 1 && (typed.pauseAfterFirst ?? parts.flat().length > MAX_WITHOUT_PAUSE);
+export function isPausedAfterFirst({ migrations, typed }: Form): boolean {
+  return migrations.length > 1 && (typed.pauseAfterFirst ?? migrations.flat().length > MAX_WITHOUT_PAUSE);
 }
 
 export function termsOf(form: Form): Terms {
-  const { person: requester, typed, approvals: neededApprovals, parts, leftOut, ocp } = form;
-  const { reason = '', ask = [], start, keepClusterInfo } = typed;
+  const { person: requester, typed, approvals: requiredApprovals, migrations, excluded, ocp } = form;
+  const { reason = '', approvers = [], start, keepClusterInfo } = typed;
   const { timezone, offPeak = [] } = form.times.calendar;
   const questions = questionsOf(form);
   const leaving = allHosts(form).filter((host) => !isKept(form, host));
@@ -169,31 +174,31 @@ export function termsOf(form: Form): Terms {
   return {
     requester,
     reason,
-    ask,
+    approvers,
     start,
-    neededApprovals,
-    ocp: ocp.name,
-    leftOut: [...leftOut],
+    requiredApprovals,
+    source: ocp.name,
+    excluded: [...excluded],
     keepClusterInfo,
     ...(ocp.exportInConsole !== undefined && { exportedInConsole: true }),
     ...(isPausedAfterFirst(form) && { pauseAfterFirst: true }),
     hours: { timezone, offPeak },
-    parts: parts.map((part) =>
+    migrations: migrations.map((part) =>
       part.map((facts) => {
-        const move = moveWith(facts, hostIds, planOf(part, questions?.ocp, parts));
+        const move = moveWith(facts, hostIds, planOf(part, questions?.ocp, migrations));
         const isNew = ({ address }: Host) => questions?.newHosts.includes(address);
         return facts.cluster.hosts.some(isNew) ? { ...move, addsHosts: true } : move;
       }),
     ),
-    ...(questions && { to: questions.ocp, proxied: [...questions.proxied] }),
+    ...(questions && { target: questions.ocp, proxied: [...questions.proxied] }),
   };
 }
 
 /** As if it were sent now. */
 export function requestOf(form: Form): MoveRequest {
-  const terms = termsOf(form);
+  const spec = termsOf(form);
   const at = form.now.toISOString();
-  return fold('', [{ type: 'requested', at, actor: terms.requester, terms }]);
+  return fold('', [{ type: 'requested', at, actor: spec.requester, spec }]);
 }
 
 /** The request that has one of the clusters, or brings another one of its name and number. */

@@ -11,8 +11,8 @@ import { tickedValues, type ViewState } from './view-state.ts';
 
 export const HOSTS = 'hosts';
 
-function classifyHosts({ parts }: Form) {
-  return parts
+function classifyHosts({ migrations }: Form) {
+  return migrations
     .flat()
     .flatMap((facts) =>
       sortedHosts(facts.cluster).map((host) => ({ host, disposition: classifyHost(host, facts) })),
@@ -59,7 +59,7 @@ function leaving(form: Form): KnownBlock[] {
   const leave = `leave ${ocpName(form.ocp.name)}, too (they keep running)`;
   const count = `${counted(hosts.length - kept.length, 'host')} ${leave}`;
   const isChoice = form.questions === undefined;
-  if ((!isChoice && form.parts.flat().length > 1) || hosts.length > MAX_LISTED) return [section(count)];
+  if ((!isChoice && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED) return [section(count)];
   if (hosts.length <= LIMITS.boxOptions) {
     const boxes = checkboxes(HOSTS, hosts.map(optionOf), (address) => !kept.includes(address));
     // Slack wants a tick where it is not optional.
@@ -91,11 +91,11 @@ export function keptHosts(state: ViewState, form: Form): string[] {
 
 /** OceanBase wants the hosts deleted before another OCP takes their cluster over. */
 export function hostsFault(state: ViewState, form: Form): string | undefined {
-  const { questions, ocp, parts } = form;
+  const { questions, ocp, migrations } = form;
   if (questions === undefined || !(HOSTS in state)) return undefined;
   const kept = keptHosts(state, form);
   const isRefused = freeHosts(form).some((host) => kept.includes(host.address) && !isOffline(host));
-  const [name] = parts.flat().map(({ cluster }) => cluster.name);
+  const [name] = migrations.flat().map(({ cluster }) => cluster.name);
   const why = `${ocpName(questions.ocp)} takes ${name} over only after all its hosts have left ${ocpName(ocp.name)}.`;
   return isRefused ? why : undefined;
 }

@@ -47,7 +47,7 @@ export function registerForm(app: App, bot: Bot): void {
       const open = formIn(view.id);
       if (open === undefined) return void (await showIn(bot, view.id, sentenceView(FORGOTTEN)));
       // The form is still being made. When it is submitted, Moveout reads this choice.
-      if (!('parts' in open)) return;
+      if (!('migrations' in open)) return;
       const form = filledIn(open, view.state.values, CHOICES);
       if (actionId === TO) return fillForm(bot, view.id, form, form.read);
       await showIn(bot, view.id, formView(form));
@@ -61,7 +61,7 @@ export function registerForm(app: App, bot: Bot): void {
   app.view<ViewSubmitAction>(FORM, async ({ ack, body, view }) => {
     const shown = formIn(view.id);
     if (shown === undefined) return ack(refusing(view));
-    if (!('parts' in shown)) return ack(refusing(view, NOT_YET));
+    if (!('migrations' in shown)) return ack(refusing(view, NOT_YET));
     const chosen = filledIn(shown, view.state.values, CHOICES);
     if (!isMadeFor(shown, chosen)) {
       await ack(refusing(view, shown.refusal ?? NOT_YET));
@@ -73,8 +73,8 @@ export function registerForm(app: App, bot: Bot): void {
   });
 }
 
-function isMadeFor({ typed, questions }: Form, { typed: { to, reached, start } }: Form): boolean {
-  const isAnswered = questions !== undefined || to === undefined || to === MYSELF;
+function isMadeFor({ typed, questions }: Form, { typed: { target, reached, start } }: Form): boolean {
+  const isAnswered = questions !== undefined || target === undefined || target === MYSELF;
   const isReached = (reached === 'proxy') === (typed.reached === 'proxy');
-  return isAnswered && to === typed.to && isReached && start.kind === typed.start.kind;
+  return isAnswered && target === typed.target && isReached && start.kind === typed.start.kind;
 }

@@ -7,9 +7,9 @@ import { tickedValues } from './view-state.ts';
 
 const PROXIES = 'proxies';
 
-const canKeepInfo = ({ parts }: Form) => parts[0]?.[0]?.hasMoveOutOptions === true;
+const canKeepInfo = ({ migrations }: Form) => migrations[0]?.[0]?.hasMoveOutOptions === true;
 /** Those that link to the clusters; undefined where an OCP does not say. */
-const proxiesIn = ({ parts }: Form) => proxiesOf(parts.flat().map(({ cluster }) => cluster));
+const proxiesIn = ({ migrations }: Form) => proxiesOf(migrations.flat().map(({ cluster }) => cluster));
 
 export const OBPROXY_FIELD: FormField = {
   id: PROXIES,

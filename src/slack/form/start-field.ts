@@ -2,6 +2,7 @@
 import type { Start } from '../../request/events.ts';
 import { beginOf, mayMissOffPeak } from '../../request/when-it-begins.ts';
 import type { Times } from '../../run/world.ts';
+import { parseStartKind, START_WIRE_IDS } from '../wire-ids.ts';
 import { context, field, option, select } from '../words/elements.ts';
 import { dayText, NOT_OFF_PEAK } from '../words/time.ts';
 import type { FormField } from './form.ts';
@@ -16,7 +17,7 @@ const NOT_THEN =
 
 /** Off-peak hours, if they are set, at any time of day. */
 export function preselectedStart({ calendar }: Times): Start {
-  return { kind: calendar.offPeak === undefined ? 'when approved' : 'off-peak' };
+  return { kind: calendar.offPeak === undefined ? 'on-approval' : 'off-peak' };
 }
 
 export const START_FIELD: FormField = {
@@ -28,17 +29,20 @@ export const START_FIELD: FormField = {
       now,
       now,
     );
-    const from = night === 'stays' ? '' : `, from ${night > now ? dayText(night, { times, now }) : 'now'}`;
+    const from = night === 'never' ? '' : `, from ${night > now ? dayText(night, { times, now }) : 'now'}`;
     const options = [
-      option('When approved', 'when approved'),
-      ...(offPeak === undefined ? [] : [option(`In off-peak hours${from}`, 'off-peak')]),
-      option('At a date and time', 'at'),
+      option('When approved', START_WIRE_IDS['on-approval']),
+      ...(offPeak === undefined ? [] : [option(`In off-peak hours${from}`, START_WIRE_IDS['off-peak'])]),
+      option('At a date and time', START_WIRE_IDS.at),
     ];
     const known = start.kind === 'at' && start.at !== '' ? Date.parse(start.at) : undefined;
     const initial = known === undefined ? {} : { initial_date_time: Math.floor(known / 1_000) };
     const picker = { type: 'datetimepicker' as const, action_id: START_AT, ...initial };
     return [
-      { ...select({ id: START, label: 'Start' }, options, start.kind), dispatch_action: true },
+      {
+        ...select({ id: START, label: 'Start' }, options, START_WIRE_IDS[start.kind]),
+        dispatch_action: true,
+      },
       ...(start.kind === 'at' ? [field({ id: START_AT, label: 'Date and time' }, picker)] : []),
       ...(mayMissOffPeak(start, offPeak) ? [context(NOT_OFF_PEAK)] : []),
     ];
@@ -50,13 +54,13 @@ export const START_FIELD: FormField = {
     const at = new Date(start.at);
     if (at < now) return 'That time is over.';
     const begin = beginOf({ start, calendar: times.calendar, approvedAt: now }, at, at);
-    return begin === 'stays' || begin > at ? NOT_THEN : undefined;
+    return begin === 'never' || begin > at ? NOT_THEN : undefined;
   },
 };
 
 function startIn(state: ViewState): { readonly start?: Start } {
-  const kind = chosenValue(state, START);
-  if (kind === 'when approved' || kind === 'off-peak') return { start: { kind } };
+  const kind = parseStartKind(chosenValue(state, START));
+  if (kind === 'on-approval' || kind === 'off-peak') return { start: { kind } };
   if (kind !== 'at') return {};
   const seconds = elementOf(state, START_AT)?.selected_date_time;
   return { start: { kind, at: seconds ? new Date(seconds * 1_000).toISOString() : '' } };

@@ -28,22 +28,26 @@ export async function submitForm(bot: Bot, viewId: string, form: Form, state: Vi
   const unable = await askFault(bot, form);
   if (unable !== undefined) return formAgain(form, unable, { [ASK]: unable });
 
-  const terms = termsOf(form);
+  const spec = termsOf(form);
   const secrets = typedSecrets(state, form);
   const questions = questionsOf(form);
-  if (questions === undefined) return openOrRefuse(bot, { viewId, terms, secrets });
-  const { requester: person, parts } = terms;
-  const answers = { person, ocp: questions.ocp, parts, terms, secrets };
+  if (questions === undefined) return openOrRefuse(bot, { viewId, spec, secrets });
+  const { requester: person, migrations } = spec;
+  const answers = { person, ocp: questions.ocp, migrations, spec, secrets };
   const checked = await checkAnswers(bot, answers).catch(failureOf);
   if ('message' in checked) return formAgain(form, checked.message, { [TO]: checked.message });
   if (checked.wrong.length + checked.refused.length > 0) return whatIsLeft(form, checked);
-  return openOrRefuse(bot, { viewId, terms: { ...terms, parts: checked.parts }, secrets: checked.secrets });
+  return openOrRefuse(bot, {
+    viewId,
+    spec: { ...spec, migrations: checked.parts },
+    secrets: checked.secrets,
+  });
 }
 
 async function openOrRefuse(bot: Bot, asked: Asked): Promise<Outcome | undefined> {
   const result = await openRequest(bot.world, asked);
   if ('opened' in result) return undefined;
-  const denial = { person: asked.terms.requester, what: 'submit form', why: 'cluster in open request' };
+  const denial = { person: asked.spec.requester, what: 'submit form', why: 'cluster in open request' };
   bot.log.warn('refused', { request: result.busy.request.id, ...denial });
   const text = await lineAbout(bot, result.busy.request);
   return { text, ...sentenceView(text, []) };
@@ -61,8 +65,8 @@ function whatIsLeft(form: Form, { wrong, refused, right }: Checked): Outcome {
     part.some(({ cluster }) => tooMany.includes(clusterKey(cluster))) ? OTHER_PASSWORD : undefined,
   );
   const why = refused[0]?.why ?? '';
-  if (next.parts.length === 0) return formAgain(form, why, { [TO]: why });
-  const isWhole = next.parts.length === form.parts.length;
+  if (next.migrations.length === 0) return formAgain(form, why, { [TO]: why });
+  const isWhole = next.migrations.length === form.migrations.length;
   const errors = isWhole ? errorsAt(questionsOf(form), questionsOf(next), wrong) : undefined;
   const asked = wrong.find(({ move }) => !tooMany.includes(clusterKey(move)));
   return formAgain(next, asked?.why, errors);
@@ -70,6 +74,6 @@ function whatIsLeft(form: Form, { wrong, refused, right }: Checked): Outcome {
 
 /** Shows the form again. `wrong`: why; not needed for clusters that stay, which the form names. `errors`: if the form needs no other fields. */
 function formAgain(form: Form, wrong?: string, errors?: Outcome['errors']): Outcome {
-  const why = wrong ?? form.leftOut.at(-1)?.why ?? '';
+  const why = wrong ?? form.excluded.at(-1)?.reason ?? '';
   return { ...formView(form, wrong), text: `🚫 Nobody was asked. ${escapeText(why, 1_000)}`, errors };
 }

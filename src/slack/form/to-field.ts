@@ -25,9 +25,9 @@ export const TO_FIELD: FormField = {
       option('I take it over myself', MYSELF),
     ];
     // The form is shown again at once, with the fields that the choice needs.
-    return [{ ...select({ id: TO, label: 'To' }, options, typed.to), dispatch_action: true }];
+    return [{ ...select({ id: TO, label: 'To' }, options, typed.target), dispatch_action: true }];
   },
-  read: (state) => ({ to: chosenValue(state, TO) }),
+  read: (state) => ({ target: chosenValue(state, TO) }),
 };
 
 /** Asks the chosen OCP what it needs. If it does not answer, or can take none of the clusters, the form says so and waits. */
@@ -39,8 +39,8 @@ export async function withNewOcp(bot: Bot, form: Form, to: string): Promise<Form
     const rule = `OCP ${to} takes only one cluster of a name and number`;
     return open === undefined ? blocksOf(part, to)[0]?.text : `${rule}, and ${open.id} brings the other one.`;
   });
-  const clusters = left.parts.flat().map(({ cluster }) => cluster);
-  if (clusters.length === 0) return { ...form, refusal: left.leftOut.at(-1)?.why };
+  const clusters = left.migrations.flat().map(({ cluster }) => cluster);
+  if (clusters.length === 0) return { ...form, refusal: left.excluded.at(-1)?.reason };
   try {
     const proxied = await proxyroKnownTo(world, clusters);
     const areRead = world.readPassword !== undefined;

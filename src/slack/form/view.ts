@@ -45,7 +45,7 @@ export function formView(form: Form, wrong?: string): Shown {
   const first = present([
     ...verdict(form),
     duration && `If it is approved now, it takes ${duration}.`,
-    ...warningLines(request.terms),
+    ...warningLines(request.spec),
     ...(questions?.isEmpty ? newOcpLines(questions) : []),
     ...troublesAhead(request, form).map((text) => `⚠ ${text}`),
   ]);
@@ -53,7 +53,7 @@ export function formView(form: Form, wrong?: string): Shown {
     ...lines(first, { blocks: 20 }),
     ...shownFields(form).flatMap((field) => field.blocks(form)),
     ...(ocp.notice === undefined ? [] : [context(escapeText(ocp.notice, 1_000))]),
-    ...lines(lastLines(form, request.terms, wrong), { blocks: 5 }),
+    ...lines(lastLines(form, request.spec, wrong), { blocks: 5 }),
   ];
   const buttons = { submit: refusal === undefined ? 'Ask for Approval' : 'Check Again', close: 'Cancel' };
   return { view: modal({ callbackId: FORM, blocks, ...buttons, isKept: true }), open: form };
@@ -73,36 +73,36 @@ const FILL_IN = 'Fill in what is empty, and press Ask for Approval.';
 const MEND = 'When that is mended, press Check Again. Or choose something else under To.';
 
 /** Right above the button, where people look when the form comes back. */
-function lastLines({ refusal, parts }: Form, terms: Terms, wrong?: string): string[] {
+function lastLines({ refusal, migrations }: Form, spec: Terms, wrong?: string): string[] {
   if (refusal !== undefined) return [];
   const again = wrong === undefined ? [] : [`🚫 *${escapeText(wrong, 1_000)}*`, FILL_IN];
-  const stay = leftOutLines(terms);
-  const [first = '', ...others] = parts.flat().map(({ cluster }) => clusterCode(cluster));
+  const stay = leftOutLines(spec);
+  const [first = '', ...others] = migrations.flat().map(({ cluster }) => clusterCode(cluster));
   const question = `Ask for ${others.length === 0 ? first : `the other ${others.length + 1}`}?`;
   return [...again, ...stay.slice(0, -1), ...stay.slice(-1).map((last) => `${last} ${question}`)];
 }
 
-function verdict({ parts, refusal, ocp, leftOut, typed }: Form): string[] {
-  const terms = { parts: parts.map((part) => part.map(({ cluster }) => cluster)), leftOut };
-  const all = terms.parts.flat();
-  const names = terms.parts.map((part) => partName(terms, part));
-  const isRow = parts.length > 1;
+function verdict({ migrations, refusal, ocp, excluded, typed }: Form): string[] {
+  const spec = { migrations: migrations.map((part) => part.map(({ cluster }) => cluster)), excluded };
+  const all = spec.migrations.flat();
+  const names = spec.migrations.map((part) => partName(spec, part));
+  const isRow = migrations.length > 1;
   const factsOf = ({ type, status, obVersion, hosts, ...cluster }: Cluster) =>
     present([
-      all.length > 1 && shortName(terms, cluster),
+      all.length > 1 && shortName(spec, cluster),
       escapeText(`${type} · ${status}`, 40),
       obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
       counted(hosts.length, 'host'),
     ]).join(' · ');
   // The reason is right above the button, which may be out of sight.
   const stay =
-    leftOut.length === 0 || refusal !== undefined
+    excluded.length === 0 || refusal !== undefined
       ? []
-      : [`Not ${namesOf(terms, leftOut)}: see the end of this form.`];
+      : [`Not ${namesOf(spec, excluded)}: see the end of this form.`];
   const below = [...(isRow ? [names.join(' · ')] : all.map(factsOf)), ...stay];
   const what = isRow ? `${all.length} clusters` : names.join();
   if (refusal !== undefined) {
-    const lead = `🚫 *${what} cannot move to ${ocpName(typed.to)} now.*`;
+    const lead = `🚫 *${what} cannot move to ${ocpName(typed.target)} now.*`;
     return [`${lead} ${escapeText(refusal, 1_000)}`, MEND, ...below];
   }
   const keep = isRow ? 'The databases keep running.' : 'The database keeps running.';

@@ -29,7 +29,7 @@ async function homeBlocks(bot: Bot, person: string): Promise<KnownBlock[]> {
   if (because !== undefined) return [...first, section(because)];
   const open = await openRequestsOf(bot);
   const mayApprove = (await people.whyNot(person, 'approver')) === undefined;
-  const isOwn = ({ terms }: MoveRequest) => terms.requester === person;
+  const isOwn = ({ spec }: MoveRequest) => spec.requester === person;
   const waitsForMe = (request: MoveRequest) =>
     !request.isApproved && mayApprove && !isOwn(request) && !hasApproved(request, person);
   const others = open.filter((request) => !waitsForMe(request));

@@ -31,6 +31,6 @@ async function findDenial({ world }: Pick<Bot, 'world'>, person: string, role: V
   // `doctor` must also work when Slack does not say who this is: it finds out why.
   if (because === undefined || (role === 'member' && because === 'unknown')) return undefined;
   const active = await world.store.active();
-  const isRequester = active.some(({ request }) => request.terms.requester === person);
+  const isRequester = active.some(({ request }) => request.spec.requester === person);
   return isRequester ? undefined : because;
 }

@@ -7,13 +7,13 @@ import { stoppedText, whoDecides } from './lines-and-mentions.ts';
 
 /** Since when the request has been stopped and needs a person's decision; undefined if it does not. */
 export function stoppedSince(request: MoveRequest): string | undefined {
-  const { parts, paused } = request;
+  const { migrations, paused } = request;
   if (hasEnded(request)) return undefined;
   const next = nextPart(request);
   // No alarm if a person pressed Pause: that was intended.
   if (next === 'Continue') return paused?.by === 'moveout' ? paused.at : undefined;
-  const part = movingPart(request) ?? parts.findLast(({ halt }) => halt !== undefined);
-  return next === 'people' ? part?.notes.stop?.at : undefined;
+  const part = movingPart(request) ?? migrations.findLast(({ stallReason }) => stallReason !== undefined);
+  return next === 'people' ? part?.history.stall?.at : undefined;
 }
 
 /** The alarms that are due now: warnings at once, a stop after 15 minutes, then both every hour. `postedAt`: the last time, by key. */
@@ -30,7 +30,7 @@ export function alarmsOf(
   const all = [
     ...(isStopped ? [{ key: `${request.id} ${since}`, text: stoppedText(request, about, admins) }] : []),
     ...lastingWarnings(request, about).map((warning) => {
-      const key = `${request.id} ${warning.part} ${warning.is}`;
+      const key = `${request.id} ${warning.part} ${warning.kind}`;
       const whom = whoDecides(request, postedAt.has(key) ? admins : []);
       return { key, text: `⚠ ${whom} ${warningText(request, warning, about)}` };
     }),

@@ -18,16 +18,16 @@ import { clusterCode, namesOf, ocpName } from '../words/names.ts';
 /** To the requester, to administrators, to those who were asked and to those who have approved. Throws when nobody got it. */
 export async function tellDirectly(
   bot: Bot,
-  { terms, approvals, id }: MoveRequest,
+  { spec, approvals, id }: MoveRequest,
   texts: readonly string[],
   refusal: unknown,
 ): Promise<void> {
   const text = [
-    `${namesOf(terms, terms.parts.flat())}: Slack takes no messages of Moveout in ${channel(bot.channel)} (${platformError(refusal)}), so you get them here.`,
+    `${namesOf(spec, spec.migrations.flat())}: Slack takes no messages of Moveout in ${channel(bot.channel)} (${platformError(refusal)}), so you get them here.`,
     ...texts,
     `\`/moveout status ${id}\` shows the card, and \`/moveout doctor\` says what to do.`,
   ].join('\n');
-  const ids = [terms.requester, ...bot.world.admins, ...terms.ask, ...approvals.map(({ person }) => person)];
+  const ids = [spec.requester, ...bot.world.admins, ...spec.approvers, ...approvals.map(({ user }) => user)];
   const people = await bot.world.people.peopleIn(ids);
   const sent = await Promise.allSettled(people.map((person) => tellPrivately(bot.clients, { person }, text)));
   for (const result of sent)
@@ -40,12 +40,12 @@ export function createDelivery(client: WebClient): Delivery {
   /** By request id. After a restart the next file begins a message of its own. */
   const threads = new Map<string, string>();
   return {
-    async deliver({ id, terms }, move, file, howToOpen) {
-      const count = terms.parts.flat().length;
+    async deliver({ id, spec }, move, file, howToOpen) {
+      const count = spec.migrations.flat().length;
       const leadOf = (what: string) =>
-        `🔑 Passwords of ${what}. ${ocpName(terms.ocp)} forgets them with the move.`;
+        `🔑 Passwords of ${what}. ${ocpName(spec.source)} forgets them with the move.`;
       try {
-        const { channel: { id: channel } = {} } = await client.conversations.open({ users: terms.requester });
+        const { channel: { id: channel } = {} } = await client.conversations.open({ users: spec.requester });
         if (channel === undefined) throw new SlackError('Slack opened no direct message with the requester.');
         if (count > 1 && !threads.has(id)) {
           const { ts = '' } = await client.chat.postMessage({ channel, text: leadOf(`${count} clusters`) });

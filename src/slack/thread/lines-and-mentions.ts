@@ -20,22 +20,22 @@ import { reasonText } from '../words/why-it-stopped.ts';
 export function threadLine(event: RequestEvent, request: MoveRequest, about: About): string | undefined {
   // The event that ends the request gets the closing message instead of a line of its own.
   if (hasEnded(request) && request.endedAt === event.at) return endMessage(request, about);
-  return 'part' in event ? partLine(event, request, about) : voteLine(event, request, about);
+  return 'migration' in event ? partLine(event, request, about) : voteLine(event, request, about);
 }
 
 function voteLine(event: StampedVote, request: MoveRequest, about: About): string {
-  const { terms } = request;
+  const { spec } = request;
   const actor = person(event.actor);
   switch (event.type) {
     case 'requested':
     case 'reminded':
-      return `${mentions(terms.ask.filter((id) => !hasApproved(request, id)))}, can you approve?`;
+      return `${mentions(spec.approvers.filter((id) => !hasApproved(request, id)))}, can you approve?`;
     case 'approved': {
       const missing = missingApprovals(request);
       return `👍 ${actor} approved.${missing > 0 ? ` ${counted(missing, 'more approval')} needed.` : ''}`;
     }
     case 'closed':
-      return `${actor} keeps the others in ${ocpName(terms.ocp)}.`;
+      return `${actor} keeps the others in ${ocpName(spec.source)}.`;
     case 'paused':
       // Only a person's pause was intended.
       return `⏸ ${event.actor === 'moveout' ? `${whoDecides(request)} ` : ''}${pausedText(request, about)}`;
@@ -46,30 +46,33 @@ function voteLine(event: StampedVote, request: MoveRequest, about: About): strin
 
 /** Undefined for events that need no line: the progress message shows them. */
 function partLine(event: StampedPart, request: MoveRequest, about: About): string | undefined {
-  const { terms, parts } = request;
-  const part = parts[event.part];
+  const { spec, migrations } = request;
+  const part = migrations[event.migration];
   if (part === undefined) return undefined;
   const { type } = event;
-  const name = partName(terms, part.moves);
-  if (type === 'waits' && parts.some(hasMoved)) return nightIsOver(request, about);
-  if (type === 'waits') return `🕙 ${name} moves on ${dayText(event.until, about)}.`;
-  if (type === 'began' && event.keptHosts?.length)
-    return formatRetainedHosts({ hosts: event.keptHosts, reason: { code: 'in-use' } }, terms.ocp);
-  if (type === 'hosts retained') return formatRetainedHosts(event, terms.ocp);
-  if (type === 'decided') {
-    const what = DECISIONS[part.notes.decisions.at(-1)?.what ?? event.way];
+  const name = partName(spec, part.clusterSpecs);
+  if (type === 'scheduled' && migrations.some(hasMoved)) return nightIsOver(request, about);
+  if (type === 'scheduled') return `🕙 ${name} moves on ${dayText(event.until, about)}.`;
+  if (type === 'started' && event.remainingHosts?.length)
+    return formatRetainedHosts({ hosts: event.remainingHosts, reason: { code: 'in-use' } }, spec.source);
+  if (type === 'hosts-retained') return formatRetainedHosts(event, spec.source);
+  if (type === 'recovery-chosen') {
+    const what = DECISIONS[part.history.decisions.at(-1)?.action ?? event.action];
     return `${person(event.actor)} ${what} the move of ${name}.`;
   }
   if (type === 'ended') {
     // An arrival mentions nobody, unless the others wait: the list of what is left to do shows what it needs.
-    const isNews = part.end === 'back' || part.end === 'by hand' || request.paused?.part === event.part;
+    const isNews =
+      part.outcome === 'rolled-back' ||
+      part.outcome === 'handed-off' ||
+      request.paused?.migration === event.migration;
     return isNews ? `⏸ ${whoDecides(request)} ${pausedText(request, about, part)}` : undefined;
   }
-  if (part.halt === undefined || !isStop(event)) return undefined;
+  if (part.stallReason === undefined || !isStop(event)) return undefined;
   // OCP's own cluster: its part ends right after this event.
-  if (part.notes.stop?.failure?.kind === 'metadata cluster') return undefined;
+  if (part.history.stall?.failure?.kind === 'metadata-cluster') return undefined;
   // An automatic retry has failed too. The card and the reminders show the latest reason.
-  if (part.notes.stop?.isRepeat) return undefined;
+  if (part.history.stall?.isRepeat) return undefined;
   // `stoppedText` repeats the card, whose headline may be about another part. So a part that has not left gets its own text.
   if (mayHaveLeft(part)) return stoppedText(request, about);
   const text = heldText(request, part, about);
@@ -84,19 +87,24 @@ function partLine(event: StampedPart, request: MoveRequest, about: About): strin
 const SHARED_ALERT_MS = 5 * 60_000;
 
 /** The other migrations that failed to start just before this one, with the same type of failure. */
-function listRecentlyBlocked({ parts }: MoveRequest, part: RequestPart): readonly RequestPart[] {
-  const { stop } = part.notes;
-  if (stop === undefined) return [];
-  return parts.filter((other) => {
-    const earlier = other.notes.stop;
-    if (other === part || earlier === undefined || !isWaiting(other) || other.halt !== part.halt)
+function listRecentlyBlocked({ migrations }: MoveRequest, part: RequestPart): readonly RequestPart[] {
+  const { stall } = part.history;
+  if (stall === undefined) return [];
+  return migrations.filter((other) => {
+    const earlier = other.history.stall;
+    if (
+      other === part ||
+      earlier === undefined ||
+      !isWaiting(other) ||
+      other.stallReason !== part.stallReason
+    )
       return false;
-    const isRecent = Date.parse(stop.at) - Date.parse(earlier.at) <= SHARED_ALERT_MS;
-    return isRecent && earlier.failure?.kind === stop.failure?.kind;
+    const isRecent = Date.parse(stall.at) - Date.parse(earlier.at) <= SHARED_ALERT_MS;
+    return isRecent && earlier.failure?.kind === stall.failure?.kind;
   });
 }
 
-type Retention = Pick<Extract<StampedPart, { type: 'hosts retained' }>, 'hosts' | 'reason'>;
+type Retention = Pick<Extract<StampedPart, { type: 'hosts-retained' }>, 'hosts' | 'reason'>;
 
 function formatRetainedHosts({ hosts, reason }: Retention, source: string): string {
   const staying = `Staying in ${ocpName(source)}'s inventory: ${formatHostNames(hosts)}.`;
@@ -105,7 +113,8 @@ function formatRetainedHosts({ hosts, reason }: Retention, source: string): stri
   return `${staying} Moveout could not check in ${ocps} whether other services use these hosts.`;
 }
 
-const isStop = ({ type }: RequestEvent) => ['refused', 'stopped', 'undone'].includes(type);
+const isStop = ({ type }: RequestEvent) =>
+  ['operation-rejected', 'stalled', 'operation-rolled-back'].includes(type);
 
 /** The others wait for the next night. */
 function nightIsOver(request: MoveRequest, about: About): string {
@@ -120,23 +129,23 @@ export function stoppedText(request: MoveRequest, about: About, others: readonly
 
 const mentions = (ids: readonly string[]) => ids.map(person).join(' ');
 
-export function whoDecides({ terms, approvals }: MoveRequest, others: readonly string[] = []): string {
-  return mentions([...new Set([terms.requester, ...approvals.map((one) => one.person), ...others])]);
+export function whoDecides({ spec, approvals }: MoveRequest, others: readonly string[] = []): string {
+  return mentions([...new Set([spec.requester, ...approvals.map((one) => one.user), ...others])]);
 }
 
 function endMessage(request: MoveRequest, about: About): string {
-  const { parts, endedAt = '' } = request;
+  const { migrations, endedAt = '' } = request;
   const { mark, headline, lines } = describe(request, about);
-  const begun = parts.some(hasMoved) ? begunAt(request) : undefined;
+  const begun = migrations.some(hasMoved) ? begunAt(request) : undefined;
   const took = begun === undefined ? [] : [`It took ${elapsed(begun, endedAt)}.`];
   const own = checkedOf(request, about).filter(({ kept }) => kept.strategies.length > 0);
   // Backups are checked only for clusters that have left their source.
   const isBackedUp =
     own.some(({ kept }) => hasLeftDuring(request, kept)) &&
-    own.every(({ needs, ocp, isUnsure }) => needs.length === 0 && ocp !== undefined && !isUnsure);
+    own.every(({ needs, ocp, isUnconfirmed }) => needs.length === 0 && ocp !== undefined && !isUnconfirmed);
   return [
     [mark, whoDecides(request), headline, ...took, ...(isBackedUp ? ['Backups are on.'] : [])].join(' '),
-    ...leftToDo(request, about, parts.length === 1 ? undefined : sharedNeeds(request, about)).map(
+    ...leftToDo(request, about, migrations.length === 1 ? undefined : sharedNeeds(request, about)).map(
       (text) => `• ${text}`,
     ),
     ...lines,

@@ -13,13 +13,13 @@ export function morningAfter(
   about: About,
   admins: readonly string[],
 ) {
-  const { terms, endedAt = '' } = request;
+  const { spec, endedAt = '' } = request;
   const morning = lastMorning(about.now, about.times.calendar.timezone);
   if (morning <= new Date(postedAt)) return undefined;
   // If a later request has moved a cluster, the thread of that request reports it.
   const own = checkedOf(request, about);
   // An OCP has just changed what it says. Its list may be old, so wait for the second look.
-  if (own.some(({ isUnsure }) => isUnsure)) return undefined;
+  if (own.some(({ isUnconfirmed }) => isUnconfirmed)) return undefined;
   const toDo = sharedNeeds(request, about).map((text) => `⚠ ${text}`);
   if (toDo.length > 0) {
     const isLate = morning.getTime() - Date.parse(endedAt) > 7 * DAY_MS;
@@ -28,8 +28,9 @@ export function morningAfter(
   // Moveout has not asked the OCPs since it started.
   if (own.some(({ at }) => at === undefined)) return undefined;
   // A person finishes the move by hand, and the old OCP still has the cluster.
-  if (own.some(({ kept }) => kept.byHand !== undefined && kept.places[kept.from])) return { isLast: false };
-  const seen = own.map(({ kept }) => kept).filter(({ elsewhere }) => elsewhere === undefined);
-  const text = `✅ ${namesOf(terms, seen)}: watched, and backed up as before.`;
+  if (own.some(({ kept }) => kept.handoff !== undefined && kept.locations[kept.source]))
+    return { isLast: false };
+  const seen = own.map(({ kept }) => kept).filter(({ externalOcp }) => externalOcp === undefined);
+  const text = `✅ ${namesOf(spec, seen)}: watched, and backed up as before.`;
   return { isLast: true, text: seen.length === 0 ? undefined : text };
 }

@@ -12,29 +12,33 @@ import { ocpName } from '../words/names.ts';
 
 /** The part that is on its way; else the last one that has begun. */
 export function shownPart(request: MoveRequest): number {
-  const last = request.parts.findLastIndex(({ notes }) => notes.begunAt !== undefined);
+  const last = request.migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
   return partOnItsWay(request) ?? Math.max(0, last);
 }
 
 /** `✓ Rules checked`, `▶ 7 of 10: Unreserve host on payments-b1`, `· In OCP sh`: a line each, in their order. */
-export function stepLines({ terms, parts }: MoveRequest, at: number, seen: PartSeen): string[] {
-  const part = parts[at];
+export function stepLines({ spec, migrations }: MoveRequest, at: number, seen: PartSeen): string[] {
+  const part = migrations[at];
   if (part === undefined) return [];
-  const { clusters, goal, knownPlaces, end, call, halt, notes } = part;
-  const [requester, old, to] = [person(terms.requester), ocpName(terms.ocp), ocpName(terms.to)];
-  const isSent = mayHaveLeft(part) || notes.delivered.length === clusters.length;
-  const hasArrived = end === 'arrived' || Object.values(knownPlaces).every((place) => place === 'new');
+  const { clusters, destination, knownLocations, outcome, operation, stallReason, history } = part;
+  const [requester, old, to] = [person(spec.requester), ocpName(spec.source), ocpName(spec.target)];
+  const isSent = mayHaveLeft(part) || history.delivered.length === clusters.length;
+  const hasArrived =
+    outcome === 'migrated' || Object.values(knownLocations).every((place) => place === 'target');
   const steps = present([
-    stepOf(notes.begunAt !== undefined, 'Rules checked'),
-    !terms.exportedInConsole &&
+    stepOf(history.startedAt !== undefined, 'Rules checked'),
+    !spec.exportedInConsole &&
       stepOf(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
-    ...(goal === 'old' ? [stepOf(end === 'back', `Back in ${old}`, `Back to ${old}`)] : stepsOut(part, old)),
-    goal === 'new' && stepOf(hasArrived, `In ${to}`, `Into ${to}`),
+    ...(destination === 'source'
+      ? [stepOf(outcome === 'rolled-back', `Back in ${old}`, `Back to ${old}`)]
+      : stepsOut(part, old)),
+    destination === 'target' && stepOf(hasArrived, `In ${to}`, `Into ${to}`),
   ]);
-  const open = end === undefined ? steps.filter(({ isDone }) => !isDone) : [];
-  const now = open.find(({ isHosts }) => isHosts && halt === 'host not deleted') ?? open[0];
-  const mark = halt === undefined || notes.begunAt === undefined ? '▶' : '❌';
-  const progress = call.is === 'task' && seen.task?.id === call.id ? taskText(seen.task) : undefined;
+  const open = outcome === undefined ? steps.filter(({ isDone }) => !isDone) : [];
+  const now = open.find(({ isHosts }) => isHosts && stallReason === 'hosts-not-deleted') ?? open[0];
+  const mark = stallReason === undefined || history.startedAt === undefined ? '▶' : '❌';
+  const progress =
+    operation.kind === 'task' && seen.task?.id === operation.id ? taskText(seen.task) : undefined;
   return steps.map((one) =>
     one === now ? `${mark} ${progress ?? one.doing}` : `${one.isDone ? '✓' : '·'} ${one.done}`,
   );
@@ -46,16 +50,16 @@ function stepOf(isDone: boolean, done: string, doing = done) {
 
 /** The clusters leave the list of the old OCP, and then their hosts. */
 function stepsOut(part: RequestPart, old: string) {
-  const { clusters, knownPlaces, call, moves, notes, hostDeletion } = part;
-  if (notes.isLeaveUnseen) return [];
-  const hasLeft = (key: string) => hasMoved(part) || knownPlaces[key] !== 'old';
+  const { clusters, knownLocations, operation, clusterSpecs, history, hostDeletion } = part;
+  if (history.isMoveOutUnconfirmed) return [];
+  const hasLeft = (key: string) => hasMoved(part) || knownLocations[key] !== 'source';
   const isOut = clusters.every(hasLeft);
-  const isCleared = (key: string) => key in hostDeletion.cleared || knownPlaces[key] === 'new';
-  const isTakingOver = call.is !== 'none' && call.step.name === 'arrive';
+  const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
+  const isTakingOver = operation.kind !== 'none' && operation.intent.kind === 'takeover';
   const areHostsDone =
     isOut && !isStalledOnHosts(part) && (hasMoved(part) || isTakingOver || clusters.every(isCleared));
   const deleted = areHostsDone ? deletedHosts(part) : [];
-  const hasHosts = areHostsDone ? deleted.length > 0 : moves.flatMap(listApprovedHosts).length > 0;
+  const hasHosts = areHostsDone ? deleted.length > 0 : clusterSpecs.flatMap(listApprovedHosts).length > 0;
   const names = areHostsDone ? `: ${escapeText(enumerateNames(deleted), 400)}` : '';
   return [
     stepOf(isOut, `Gone from the cluster list of ${old}`, `Moving out of ${old}`),
@@ -67,10 +71,10 @@ function stepsOut(part: RequestPart, old: string) {
 }
 
 function deletedHosts(part: RequestPart): string[] {
-  const { hostsDeletedOf, keptHosts } = part.notes;
-  const chosen = hostsDeletedOf.flatMap((key) => listApprovedHosts(moveIn(part, key)));
+  const { clustersWithDeletedHosts, remainingHosts } = part.history;
+  const chosen = clustersWithDeletedHosts.flatMap((key) => listApprovedHosts(moveIn(part, key)));
   const names = new Set(chosen.map((host) => hostNameIn(part, host)));
-  return [...names].filter((name) => !keptHosts.includes(name));
+  return [...names].filter((name) => !remainingHosts.includes(name));
 }
 
 function taskText({ subtasks }: Task): string | undefined {

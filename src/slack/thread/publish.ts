@@ -51,8 +51,8 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   const isUrgent = (request: MoveRequest) => () =>
     stoppedSince(request) !== undefined ||
     warningsOf(world, request).length > 0 ||
-    request.parts.some(
-      ({ end }, at) => end === undefined && world.seen.get(request.id, at).halt !== undefined,
+    request.migrations.some(
+      ({ outcome }, at) => outcome === undefined && world.seen.get(request.id, at).stallReason !== undefined,
     );
   const alarms = (request: MoveRequest) => alarmsOf(request, aboutNow(world), postedAt, world.admins);
 
@@ -137,17 +137,21 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     }
     if (!hasEnded(request)) return;
     await sayMorning(request, cursor, place);
-    for (const ts of [place.ts, cursor.progressTs ?? '', cursor.toDoTs ?? '']) shown.delete(ts);
+    for (const ts of [place.ts, cursor.progressTs ?? '', cursor.checklistTs ?? '']) shown.delete(ts);
   }
 
   async function sayMorning(request: MoveRequest, cursor: Cursor, place: Place): Promise<void> {
-    const { morningAt = request.endedAt, isMorningOver } = cursor;
-    if (isMorningOver || morningAt === undefined || !canHaveFollowUps(world, request)) return;
+    const { reminderCheckedAt = request.endedAt, areRemindersDone } = cursor;
+    if (areRemindersDone || reminderCheckedAt === undefined || !canHaveFollowUps(world, request)) return;
     const about = aboutNow(world);
-    const morning = morningAfter(request, morningAt, about, world.admins);
+    const morning = morningAfter(request, reminderCheckedAt, about, world.admins);
     if (morning === undefined) return;
     if (morning.text !== undefined) await say(request, morning.text, place);
-    await save(request.id, { ...cursor, morningAt: about.now.toISOString(), isMorningOver: morning.isLast });
+    await save(request.id, {
+      ...cursor,
+      reminderCheckedAt: about.now.toISOString(),
+      areRemindersDone: morning.isLast,
+    });
   }
 
   /** `lost`: the message is gone. `fixed`: the workspace forbids edits after some minutes, so news needs another message. */
@@ -196,15 +200,15 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
       postedSeq,
       card: { channel, ts },
       progressTs: undefined,
-      toDoTs: undefined,
+      checklistTs: undefined,
     });
   }
 
   /** Replies that are edited as things change: the steps of the part that moves, and what is left to do. */
   function editedReplies(request: MoveRequest) {
-    const { terms, parts } = request;
+    const { spec, migrations } = request;
     const at = shownPart(request);
-    const title = `${partName(terms, parts[at]?.moves ?? [])} moves ${routeText(terms)}`;
+    const title = `${partName(spec, migrations[at]?.clusterSpecs ?? [])} moves ${routeText(spec)}`;
     const toDo = () => toDoText(request, aboutNow(world));
     return [
       {
@@ -213,7 +217,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
         text: () => [title, ...stepLines(request, at, world.seen.get(request.id, at))].join('\n'),
       },
       {
-        key: 'toDoTs',
+        key: 'checklistTs',
         isDue: toDo() !== undefined,
         text: () => toDo() ?? '✅ Nothing is left to press in the OCPs.',
       },

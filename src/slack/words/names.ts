@@ -7,8 +7,8 @@ import { code, escapeText } from './mrkdwn.ts';
 
 export type ClusterName = Pick<Move, 'name' | 'obClusterId'>;
 export type Among = {
-  readonly parts: readonly (readonly ClusterName[])[];
-  readonly leftOut: readonly ClusterName[];
+  readonly migrations: readonly (readonly ClusterName[])[];
+  readonly excluded: readonly ClusterName[];
 };
 
 export function clusterCode(cluster: ClusterName): string {
@@ -16,15 +16,15 @@ export function clusterCode(cluster: ClusterName): string {
 }
 
 /** The shortest unambiguous name in a request, such as `payments`. If the request has only one cluster, it comes with its number. */
-export function shortName({ parts, leftOut }: Among, cluster: ClusterName): string {
-  const all = [...parts.flat(), ...leftOut];
+export function shortName({ migrations, excluded }: Among, cluster: ClusterName): string {
+  const all = [...migrations.flat(), ...excluded];
   const isClear = all.length > 1 && all.filter(({ name }) => name === cluster.name).length === 1;
   return isClear ? escapeText(cluster.name) : clusterCode(cluster);
 }
 
 /** What moves together: `orders`, or `orders with orders2`. */
-export function partName(terms: Among, moves: readonly ClusterName[]): string {
-  const names = moves.map((move) => shortName(terms, move));
+export function partName(spec: Among, moves: readonly ClusterName[]): string {
+  const names = moves.map((move) => shortName(spec, move));
   const standbys = names.slice(0, -1).join(' and ');
   return `${names.at(-1) ?? ''}${standbys === '' ? '' : ` with ${standbys}`}`;
 }
@@ -32,9 +32,9 @@ export function partName(terms: Among, moves: readonly ClusterName[]): string {
 /** More names than this hide what else is on a card. */
 export const MAX_NAMES = 8;
 
-export function namesOf(terms: Among, clusters: readonly ClusterName[], most = MAX_NAMES): string {
+export function namesOf(spec: Among, clusters: readonly ClusterName[], most = MAX_NAMES): string {
   if (clusters.length > most) return `${clusters.length} clusters`;
-  return clusters.map((one) => shortName(terms, one)).join(', ');
+  return clusters.map((one) => shortName(spec, one)).join(', ');
 }
 
 export function ocpName(name = ''): string {
@@ -42,12 +42,15 @@ export function ocpName(name = ''): string {
 }
 
 /** The OCP that the clusters leave, or the one that takes them over. */
-export function ocpNameAt({ ocp, to }: Pick<Terms, 'ocp' | 'to'>, side: Side = 'old'): string {
-  return ocpName(side === 'old' ? ocp : to);
+export function ocpNameAt(
+  { source, target }: Pick<Terms, 'source' | 'target'>,
+  side: Side = 'source',
+): string {
+  return ocpName(side === 'source' ? source : target);
 }
 
-export function routeText({ ocp, to }: Pick<Terms, 'ocp' | 'to'>): string {
-  return to === undefined ? `out of ${ocpName(ocp)}` : `from ${ocpName(ocp)} to ${ocpName(to)}`;
+export function routeText({ source, target }: Pick<Terms, 'source' | 'target'>): string {
+  return target === undefined ? `out of ${ocpName(source)}` : `from ${ocpName(source)} to ${ocpName(target)}`;
 }
 
 /** Formats host names as code, sorted. Beyond five, the rest are counted. */
@@ -55,8 +58,8 @@ export function formatHostNames(names: readonly string[]): string {
   return enumerate([...new Set(names)].sort(byName.compare).map((name) => code(name)));
 }
 
-export function hostsAlong(moves: readonly Pick<Move, 'deleteHosts' | 'keepHosts'>[]): string {
-  const leaving = moves.flatMap(({ deleteHosts }) => deleteHosts).length;
-  const all = leaving + moves.flatMap(({ keepHosts }) => keepHosts).length;
+export function hostsAlong(moves: readonly Pick<Move, 'hostsToDelete' | 'retainedHosts'>[]): string {
+  const leaving = moves.flatMap(({ hostsToDelete }) => hostsToDelete).length;
+  const all = leaving + moves.flatMap(({ retainedHosts }) => retainedHosts).length;
   return `with ${leaving === all ? '' : `${leaving} of `}${counted(all, 'host')}`;
 }

@@ -10,18 +10,19 @@ import { escapeText, person } from './mrkdwn.ts';
 import { type Among, clusterCode, MAX_NAMES, ocpName, shortName } from './names.ts';
 import { type About, hourText } from './time.ts';
 
-type Broken = Exclude<Need['is'], 'a first backup'>;
+type Broken = Exclude<Need['kind'], 'first-backup'>;
 
 /** A sentence for each kind of need, the most urgent one first. `names`: the clusters that have it; `place`: where to set up their backups. */
 const SAYS: Readonly<Record<Broken, (names: string, ocps: string, place: string) => string>> = {
-  'an OCP': (names) => `No OCP watches ${names}: alarms and backups are off. Press Take Over in the new OCP.`,
-  'one OCP': (names, ocps) =>
+  unmanaged: (names) =>
+    `No OCP watches ${names}: alarms and backups are off. Press Take Over in the new OCP.`,
+  'managed-twice': (names, ocps) =>
     `${ocps} both list ${names}. Choose the one that keeps it. In the console of the other one press Migrate Cluster, never Delete.`,
-  'its move': (names) => `${names}.`,
-  'its neighbour': (names, ocps) => `Two OCPs manage one host. Move out of ${ocps}, too: ${names}.`,
-  backups: (names, _, place) => `Backups are off: ${names}. Set them up: ${place}.`,
-  'a look': (names, ocps) => `It is not known whether an OCP watches ${names}. Look into ${ocps}.`,
-  'a look at its backups': (names, _, place) =>
+  'handoff-task-failed': (names) => `${names}.`,
+  'shared-host': (names, ocps) => `Two OCPs manage one host. Move out of ${ocps}, too: ${names}.`,
+  'backups-off': (names, _, place) => `Backups are off: ${names}. Set them up: ${place}.`,
+  'location-unknown': (names, ocps) => `It is not known whether an OCP watches ${names}. Look into ${ocps}.`,
+  'backups-unknown': (names, _, place) =>
     `It is not known whether backups are on: ${names}. Look there: ${place}.`,
 };
 
@@ -44,14 +45,14 @@ export function openNeeds(request: MoveRequest, about: About, part?: RequestPart
 
 /** Names up to `most` clusters. */
 function needText(kind: Broken, all: readonly Lack[], among: Among, about: About, most: number): string[] {
-  const own = all.filter(({ need }) => need.is === kind);
+  const own = all.filter(({ need }) => need.kind === kind);
   if (own.length === 0) return [];
   const hidden = own.length - most;
   const names = own.map(({ kept, need }) => {
-    if (need.is === 'its move') return byHandText(kept, shortName(among, kept));
-    if (need.is === 'its neighbour')
-      return `${escapeText(need.neighbour)} (shares it with ${shortName(among, kept)})`;
-    const since = kind === 'an OCP' && kept.leftAt ? ` (since ${hourText(kept.leftAt, about)})` : '';
+    if (need.kind === 'handoff-task-failed') return byHandText(kept, shortName(among, kept));
+    if (need.kind === 'shared-host')
+      return `${escapeText(need.neighbor)} (shares it with ${shortName(among, kept)})`;
+    const since = kind === 'unmanaged' && kept.leftAt ? ` (since ${hourText(kept.leftAt, about)})` : '';
     return withTenant(shortName(among, kept), tenantWith(need)) + since;
   });
   const shown = ocpsOf(own);
@@ -66,13 +67,13 @@ function needText(kind: Broken, all: readonly Lack[], among: Among, about: About
 
 function ocpsOf(all: readonly Lack[]): string {
   const ocps = all.flatMap(({ kept, ocp, need }) => {
-    if (need.is === 'its neighbour') return kept.from;
-    return need.is === 'one OCP' ? need.ocps : (ocp ?? []);
+    if (need.kind === 'shared-host') return kept.source;
+    return need.kind === 'managed-twice' ? need.ocps : (ocp ?? []);
   });
   return [...new Set(ocps)].map(ocpName).join(' and ') || 'each OCP';
 }
 
-const firstBackups = (all: readonly Lack[]) => all.filter(({ need }) => need.is === 'a first backup');
+const firstBackups = (all: readonly Lack[]) => all.filter(({ need }) => need.kind === 'first-backup');
 
 /** What to press in the console, and a line for each tenant. */
 export function firstBackupText(all: readonly Lack[], among: Among): string[] {
@@ -85,9 +86,9 @@ export function firstBackupText(all: readonly Lack[], among: Among): string[] {
 }
 
 /** `Grace finishes the move of billing by hand: task 1001 in OCP hz has failed` */
-function byHandText({ byHand, from }: KeptCluster, name: string): string {
-  const { by = '', task } = byHand ?? {};
-  const why = task === undefined ? '' : `: task ${task} in ${ocpName(from)} has failed`;
+function byHandText({ handoff, source }: KeptCluster, name: string): string {
+  const { by = '', task } = handoff ?? {};
+  const why = task === undefined ? '' : `: task ${task} in ${ocpName(source)} has failed`;
   return `${person(by)} finishes the move of ${name} by hand${why}`;
 }
 
@@ -99,29 +100,29 @@ export function sharedNeeds(request: MoveRequest, about: About): string[] {
   const count = firstBackups(lacks).length;
   const need = count === 1 ? 'tenant needs' : 'tenants need';
   return [
-    ...KINDS.flatMap((kind) => needText(kind, lacks, request.terms, about, MAX_NAMES)),
+    ...KINDS.flatMap((kind) => needText(kind, lacks, request.spec, about, MAX_NAMES)),
     ...(count === 0 ? [] : [`${count} ${need} a first backup: the thread says which.`]),
   ];
 }
 
 /** With every name, and with what the clusters had, to set it up again. */
 export function needsToMeet(request: MoveRequest, about: About): string[] {
-  const { terms } = request;
+  const { spec } = request;
   const lacks = openNeeds(request, about);
   const had = lacks.flatMap(({ kept, need }) => {
-    const own = 'strategy' in need && need.is !== 'a first backup' ? [need.strategy] : [];
-    const lost = need.is === 'an OCP' ? kept.strategies : own;
-    return lost.map((one) => hadText(one, withTenant(shortName(terms, kept), one.tenant)));
+    const own = 'strategy' in need && need.kind !== 'first-backup' ? [need.strategy] : [];
+    const lost = need.kind === 'unmanaged' ? kept.strategies : own;
+    return lost.map((one) => hadText(one, withTenant(shortName(spec, kept), one.tenant)));
   });
-  const broken = KINDS.flatMap((kind) => needText(kind, lacks, terms, about, lacks.length));
-  return [...broken, ...had, ...firstBackupText(lacks, terms)];
+  const broken = KINDS.flatMap((kind) => needText(kind, lacks, spec, about, lacks.length));
+  return [...broken, ...had, ...firstBackupText(lacks, spec)];
 }
 
 /** A line for each need but first backups. */
 export function needRows(lacks: readonly Lack[], among: Among, about: About) {
   return lacks.flatMap((lack) => {
-    const { is } = lack.need;
-    return is === 'a first backup' ? [] : { lack, text: needText(is, [lack], among, about, 1).join() };
+    const { kind } = lack.need;
+    return kind === 'first-backup' ? [] : { lack, text: needText(kind, [lack], among, about, 1).join() };
   });
 }
 
@@ -138,11 +139,14 @@ export function withTenant(name: string, tenant = ''): string {
 }
 
 /** `It had these backups: full on Tuesday, 02:15.`, and why an OCP did not take that. */
-export function hadText({ summary = 'what you wrote down', refusal = '' }: KeptStrategy, who = 'It'): string {
-  return `${who} had these backups: ${escapeText(summary, 400)}. ${escapeText(refusal, 300)}`.trim();
+export function hadText(
+  { summary = 'what you wrote down', rejection = '' }: KeptStrategy,
+  who = 'It',
+): string {
+  return `${who} had these backups: ${escapeText(summary, 400)}. ${escapeText(rejection, 300)}`.trim();
 }
 
 export function elsewhereText(kept: KeptCluster): string {
-  const { ocp = '', by = '' } = kept.elsewhere ?? {};
+  const { ocp = '', by = '' } = kept.externalOcp ?? {};
   return `${clusterCode(kept)} is in ${escapeText(ocp, 100)}, says ${person(by)}`;
 }

@@ -74,7 +74,7 @@ const rounded = (ms: number) => Math.ceil(ms / STEP_MS) * STEP_MS;
 
 /** Undefined before a cluster has moved between these OCPs. */
 export function planNow(request: MoveRequest, { past = [], now, times }: About) {
-  const ms = usualMs(request.terms, [...past, ...pastMovesOf(request)]);
+  const ms = usualMs(request.spec, [...past, ...pastMovesOf(request)]);
   return ms === undefined ? undefined : nightsOf(request, ms, now, times);
 }
 
@@ -92,7 +92,7 @@ export function nightText(begin: Date, about: About): string {
 
 /** `about 3 hours, 2 nights: done on Thursday about 01:20`, if it is approved now. Undefined for one cluster, and while nobody knows. */
 export function durationText(request: MoveRequest, about: About): string | undefined {
-  const plan = request.parts.length === 1 ? undefined : planNow(request, about);
+  const plan = request.migrations.length === 1 ? undefined : planNow(request, about);
   if (plan === undefined) return undefined;
   const hours = Math.round(plan.ms / HOUR_MS);
   const long = hours < 2 ? prettyMilliseconds(rounded(plan.ms), { verbose: true }) : `${hours} hours`;

@@ -6,9 +6,9 @@ import { NotKnown, OperationalError, StoreFault } from '../../run/errors.ts';
 import { person } from './mrkdwn.ts';
 
 const notAllowedTexts = (channel: string): Readonly<Record<NotAllowed, string>> => ({
-  'no full member': 'Only full members of this workspace can do that.',
-  'not in the channel': `Only members of ${channel} can do that.`,
-  'not on the list': 'You are not on the list of those who may do that. Ask who runs Moveout.',
+  'not-full-member': 'Only full members of this workspace can do that.',
+  'not-in-channel': `Only members of ${channel} can do that.`,
+  'not-on-allowlist': 'You are not on the list of those who may do that. Ask who runs Moveout.',
   unknown: 'Slack does not say who you are right now. Try again in a minute.',
 });
 
@@ -20,21 +20,24 @@ export function notAllowedText(because: NotAllowed, channel: string): string {
 export function refusalText(refusal: Refusal, request: MoveRequest, channel: string): string {
   const texts: Readonly<Record<Refusal, string>> = {
     ...notAllowedTexts(channel),
-    'own request': 'This is your own request. Somebody else must approve it.',
-    'not sure': 'An OCP has just changed what it says of it. Moveout looks once more: try again in a minute.',
-    'requester deactivated':
+    'own-request': 'This is your own request. Somebody else must approve it.',
+    'observation-unconfirmed':
+      'An OCP has just changed what it says of it. Moveout looks once more: try again in a minute.',
+    'requester-deactivated':
       'The requester has left Slack, and only they hold the credentials. Reject this request and submit a new one.',
-    'requester unknown': 'Slack did not confirm that the requester is still active. Try again in a minute.',
-    'card is old': `Something else has happened since. Look at the card again, or type \`/moveout status ${request.id}\`.`,
-    'reason missing': 'Say why, so that the requester knows what to change.',
-    'not now': tooLateText(request),
+    'requester-unknown': 'Slack did not confirm that the requester is still active. Try again in a minute.',
+    'stale-card': `Something else has happened since. Look at the card again, or type \`/moveout status ${request.id}\`.`,
+    'reason-missing': 'Say why, so that the requester knows what to change.',
+    'action-unavailable': tooLateText(request),
   };
   return texts[refusal];
 }
 
-function tooLateText({ approvals, isApproved, parts }: MoveRequest): string {
-  const last = approvals.at(-1)?.person;
-  return isApproved && last !== undefined && parts.every(({ notes }) => notes.begunAt === undefined)
+function tooLateText({ approvals, isApproved, migrations }: MoveRequest): string {
+  const last = approvals.at(-1)?.user;
+  return isApproved &&
+    last !== undefined &&
+    migrations.every(({ history }) => history.startedAt === undefined)
     ? `${person(last)} approved it a moment ago.`
     : 'That is not possible any more. The card shows where it stands.';
 }
