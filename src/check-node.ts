@@ -1,8 +1,11 @@
 /** Starts Moveout. An older Node.js cannot even load its packages, so the version is checked first. */
-const NEEDED = '20.19';
+const MIN_NODE_VERSION = '20.19';
 
-if (NEEDED.localeCompare(process.versions.node, 'en', { numeric: true }) <= 0) await import('./main.ts');
+if (MIN_NODE_VERSION.localeCompare(process.versions.node, 'en', { numeric: true }) <= 0)
+  await import('./main.ts');
 else {
-  process.stderr.write(`Moveout needs Node.js ${NEEDED} or later. This is ${process.versions.node}.\n`);
+  process.stderr.write(
+    `Moveout needs Node.js ${MIN_NODE_VERSION} or later. This is ${process.versions.node}.\n`,
+  );
   process.exitCode = 1;
 }

@@ -1,34 +1,34 @@
 /** `npm run verify`: checks the stored history, also while a bot works on it. `--sign` signs it with the key. */
 import { stat } from 'node:fs/promises';
-import { readConfig } from './settings/config.ts';
-import { withoutEmpty } from './settings/environment.ts';
-import { openData } from './store/open-data.ts';
+import { loadConfig } from './settings/config.ts';
+import { normalizeEnv } from './settings/environment.ts';
+import { openStorage } from './store/open-data.ts';
 import { verifyRequests } from './store/requests.ts';
-import { age, resealUnder } from './store/seal-secrets.ts';
-import { signAll, signedFiles } from './store/signed-files.ts';
+import { loadAge, reencryptSecrets } from './store/seal-secrets.ts';
+import { signAllRecords, withSignatures } from './store/signed-files.ts';
 
-const say = (line: string) => process.stdout.write(`${line}\n`);
+const printLine = (line: string) => process.stdout.write(`${line}\n`);
 
 async function verify(args: readonly string[]): Promise<void> {
   // Without NODE_ENV: readConfig refuses "production" if there are no Slack tokens, and this program needs none.
-  const { NODE_ENV: _, ...set } = withoutEmpty();
-  const { data, key, slack } = readConfig(set);
+  const { NODE_ENV: _, ...set } = normalizeEnv();
+  const { data, key, slack } = loadConfig(set);
   const [place = data] = args.filter((one) => one !== '--sign');
   const isSigning = args.includes('--sign');
-  const at = isSigning ? await asOwnerOf(place) : place;
-  const { files: unsigned, lease, close } = await openData(at, { secret: key ?? '' });
-  const files = signedFiles(unsigned, key);
+  const at = isSigning ? await dropPrivileges(place) : place;
+  const { backend: unsigned, lease, close } = await openStorage(at, { secret: key ?? '' });
+  const files = withSignatures(unsigned, key);
   try {
     if (isSigning) {
       if (key === undefined) throw new Error('--sign needs MOVEOUT_KEY_FILE.');
-      await lease.acquire({ waits: say, lost: () => process.exit(2) });
-      say(`Signed: ${await signAll(unsigned, key)} files.`);
-      await resealUnder(files, key, slack?.botToken ?? '');
+      await lease.acquire({ onWaiting: printLine, onLost: () => process.exit(2) });
+      printLine(`Signed: ${await signAllRecords(unsigned, key)} files.`);
+      await reencryptSecrets(files, key, slack?.botToken ?? '');
     }
     const { requests, faults } = await verifyRequests(files);
-    for (const fault of faults) say(fault);
+    for (const fault of faults) printLine(fault);
     const sound = key === undefined ? 'undamaged' : 'undamaged and signed';
-    say(`Requests in ${files.place} that are ${sound}: ${requests}.`);
+    printLine(`Requests in ${files.location} that are ${sound}: ${requests}.`);
     process.exitCode = faults.length === 0 ? 0 : 1;
   } finally {
     await close();
@@ -36,11 +36,11 @@ async function verify(args: readonly string[]): Promise<void> {
 }
 
 /** Root becomes the owner of the data, since Moveout cannot read root's files. Returns `.`: the owner may not reach the folders above. */
-async function asOwnerOf(place: string): Promise<string> {
+async function dropPrivileges(place: string): Promise<string> {
   if (place.startsWith('mysql:') || process.getuid?.() !== 0) return place;
   const { uid, gid } = await stat(place);
   // Loaded now: the owner of the data may have no access to the folder of the program.
-  await age();
+  await loadAge();
   process.chdir(place);
   process.setgid?.(gid);
   process.setuid?.(uid);

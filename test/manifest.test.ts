@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { SCOPES } from '../src/start/doctor.ts';
+import { REQUIRED_SCOPES } from '../src/start/doctor.ts';
 
 const manifest: unknown = parse(readFileSync('manifest.yml', 'utf8'));
 
 it('the manifest asks for the scopes that the doctor looks for', () => {
-  expect(manifest).toHaveProperty('oauth_config.scopes', { bot: SCOPES });
+  expect(manifest).toHaveProperty('oauth_config.scopes', { bot: REQUIRED_SCOPES });
 });
 
 // Every conversation needs the rest of it.

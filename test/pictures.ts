@@ -1,43 +1,43 @@
 /** `npm run pictures`: takes README's pictures of the form, of the waiting card and of the thread of several clusters. */
 import { launchBrowser } from './browser/launch-browser.ts';
-import { startBot } from './support/bot-process.ts';
-import { cardWith, press } from './support/cards.ts';
-import { Person } from './support/person.ts';
-import { askIntoSh, CHANNEL, choose } from './support/scene.ts';
+import { spawnBot } from './support/bot-process.ts';
+import { clickCardAction, waitForCardAction } from './support/cards.ts';
+import { UserDriver } from './support/person.ts';
+import { CHANNEL, selectClusters, submitMigrationForm } from './support/scene.ts';
 
 const REASON = 'Change 4812: moves to the new OCP';
 
 const launched = await launchBrowser();
-if ('notRun' in launched) throw new Error(launched.notRun);
+if ('skipReason' in launched) throw new Error(launched.skipReason);
 const { browser } = launched;
-const bot = startBot({ MOVEOUT_LOCAL_PORT: '0' });
+const bot = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
 try {
-  const url = await bot.says(/http:\/\/127\.0\.0\.1:\d+\//);
-  const ada = new Person(url, 'U0ADA');
+  const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
+  const ada = new UserDriver(url, 'U0ADA');
   const page = await browser.newPage({ viewport: { width: 1_000, height: 1_200 }, deviceScaleFactor: 2 });
 
   await page.goto(`${url}?as=U0ADA`);
-  await ada.command('/moveout payments');
+  await ada.runCommand('/moveout payments');
   const form = page.getByRole('dialog');
   await form.getByLabel('Reason').fill(REASON);
   await form.screenshot({ path: 'docs/form.png' });
   await page.keyboard.press('Escape');
   await form.waitFor({ state: 'hidden' });
 
-  await ada.command('/moveout payments');
-  await askIntoSh(ada, { reason: REASON });
-  const { ts } = await cardWith(ada, 'approve', 'payments');
+  await ada.runCommand('/moveout payments');
+  await submitMigrationForm(ada, { reason: REASON });
+  const { ts } = await waitForCardAction(ada, 'approve', 'payments');
   await page.goto(`${url}?as=U0GRACE`);
   const card = page.locator(`[data-ts="${ts}"]`);
   await card.getByText('1 reply').waitFor();
   await card.screenshot({ path: 'docs/card.png' });
 
-  await choose(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
-  await (await askIntoSh(ada)).close();
+  await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
+  await (await submitMigrationForm(ada)).close();
   const asked = await ada.waitForMessage(CHANNEL, /^⏳ .*clusters/);
-  const grace = new Person(url, 'U0GRACE');
-  await press(grace, asked, 'approve');
-  const stopped = await ada.waitForChange(asked, /^❌/, { timeoutMs: 120_000 });
+  const grace = new UserDriver(url, 'U0GRACE');
+  await clickCardAction(grace, asked, 'approve');
+  const stopped = await ada.waitForUpdate(asked, /^❌/, { timeoutMs: 120_000 });
   await page.getByRole('button', { name: /^Bring / }).click();
   await grace.clickButton(stopped, 'Retry');
   await ada.waitForMessage(CHANNEL, /^(✅|⚠) .*clusters are in OCP sh/, { timeoutMs: 120_000 });

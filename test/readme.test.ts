@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { SETTINGS } from '../src/settings/config.ts';
-import { OCP_SETTINGS } from '../src/settings/ocps.ts';
-import { COMMANDS } from '../src/slack/commands/commands.ts';
+import { SETTING_NAMES } from '../src/settings/config.ts';
+import { OCP_SETTING_SUFFIXES } from '../src/settings/ocps.ts';
+import { SUBCOMMANDS } from '../src/slack/commands/commands.ts';
 
 const pages = ['README.md', ...readdirSync('docs').map((name) => join('docs', name))]
   .filter((path) => path.endsWith('.md'))
@@ -45,14 +45,16 @@ describe('README and docs', () => {
 
   it('tell of every setting, and of no other', () => {
     const page = readFileSync('docs/settings.md', 'utf8');
-    const all = [...SETTINGS, ...OCP_SETTINGS.map((name) => `OCP_<NAME>_${name}`)];
+    const all = [...SETTING_NAMES, ...OCP_SETTING_SUFFIXES.map((name) => `OCP_<NAME>_${name}`)];
     expect(found(/^\| `([^`]+)`/gm, page)).toEqual(all.sort());
-    expect(found(/\b((?:MOVEOUT|SLACK)_[A-Z_]+)\b/g).filter((name) => !SETTINGS.includes(name))).toEqual([]);
-    expect(found(/\bOCP_HZ_([A-Z_]+)/g).filter((name) => !OCP_SETTINGS.includes(name))).toEqual([]);
+    expect(found(/\b((?:MOVEOUT|SLACK)_[A-Z_]+)\b/g).filter((name) => !SETTING_NAMES.includes(name))).toEqual(
+      [],
+    );
+    expect(found(/\bOCP_HZ_([A-Z_]+)/g).filter((name) => !OCP_SETTING_SUFFIXES.includes(name))).toEqual([]);
   });
 
   it('tell of every command', () => {
     const told = found(/^\| `\/moveout (\w+)`/gm);
-    expect(COMMANDS.map(({ word }) => word).filter((word) => !told.includes(word))).toEqual([]);
+    expect(SUBCOMMANDS.map(({ name: word }) => word).filter((word) => !told.includes(word))).toEqual([]);
   });
 });

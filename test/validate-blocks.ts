@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { WebAPIPlatformError, WebClient } from '@slack/web-api';
 import type { JsonObject } from '../src/simulators/slack/page/protocol.ts';
-import { SAMPLES_FOLDER } from './support/block-samples.ts';
+import { SAMPLES_DIR_VARIABLE } from './support/block-samples.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'moveout-blocks-'));
-const env = { ...process.env, [SAMPLES_FOLDER]: folder };
+const env = { ...process.env, [SAMPLES_DIR_VARIABLE]: folder };
 const tests = spawnSync('npx', ['vitest', 'run', 'test/e2e'], { env, stdio: 'inherit' });
 const samples = await readSamples(folder);
 await rm(folder, { recursive: true });

@@ -3,14 +3,14 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { writeSync } from 'node:fs';
 import pino from 'pino';
 import type { RequestEvent } from '../request/events.ts';
-import type { MoveRequest } from '../request/request.ts';
-import type { Log, LogFields } from '../run/ports/runtime.ts';
+import type { MigrationRequest } from '../request/request.ts';
+import type { LogFields, Logger } from '../run/ports/runtime.ts';
 import { mapStack } from './source-maps.ts';
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-export type { Log };
+export type { Logger };
 
 const SECRET_FIELDS = ['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'];
 /** Moveout fills these with IDs and fixed words. Masking them would hide the actor of an audit line, and reveal the secret. */
@@ -27,19 +27,19 @@ const STRUCTURAL_FIELDS = [
 ];
 const MASK = '***';
 /** Slack tokens, age secrets and HTTP logins. "Basic Information" is the page where Slack shows the token, not a login. */
-const SECRET_LOOKS =
+const SECRET_PATTERN =
   /\b(xox[a-z]-|xapp-|AGE-SECRET-KEY-|(?:Basic(?! Information(?![\w:+/=-]))|Bearer|OCP-ACCESS-KEY-HMACSHA1) )[\w.:+/=-]+/gi;
 /** Shorter values are found in harmless words. */
-const SHORTEST_SECRET = 4;
+const MIN_SECRET_LENGTH = 4;
 
-const current = new AsyncLocalStorage<string>();
+const currentRequestId = new AsyncLocalStorage<string>();
 
-export function aboutRequest<T>(id: string, work: () => T): T {
-  return current.run(id, work);
+export function withRequestId<T>(id: string, work: () => T): T {
+  return currentRequestId.run(id, work);
 }
 
 /** A line that cannot be written, as on a full disk, is lost and stops nothing. */
-export function toStderr(line: string): void {
+export function writeToStderr(line: string): void {
   try {
     writeSync(2, line);
   } catch {
@@ -47,8 +47,12 @@ export function toStderr(line: string): void {
   }
 }
 
-export function createLog(level: LogLevel, write: (line: string) => void, secrets: readonly string[] = []) {
-  const masked = maskerOf(secrets);
+export function createLogger(
+  level: LogLevel,
+  write: (line: string) => void,
+  secrets: readonly string[] = [],
+) {
+  const masked = createMasker(secrets);
   const lines = pino(
     {
       level,
@@ -60,11 +64,11 @@ export function createLog(level: LogLevel, write: (line: string) => void, secret
     { write },
   );
   const at =
-    (rank: LogLevel): Log[LogLevel] =>
+    (rank: LogLevel): Logger[LogLevel] =>
     (message, fields = {}) => {
       if (!lines.isLevelEnabled(rank)) return;
       const stack = typeof fields.stack === 'string' ? mapStack(fields.stack) : undefined;
-      const request = fields.request ?? current.getStore();
+      const request = fields.request ?? currentRequestId.getStore();
       lines[rank]({ message: masked(message), ...maskFields({ ...fields, stack, request }, masked) });
     };
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
@@ -79,20 +83,20 @@ function maskFields(fields: LogFields, mask: (text: string) => string): LogField
 }
 
 /** Masks the secrets as JSON, URLs, HTML, shells and SQL write them, and all that looks like a token. */
-export function maskerOf(secrets: readonly string[]): (line: string) => string {
+export function createMasker(secrets: readonly string[]): (line: string) => string {
   const longestFirst = [...new Set(secrets)]
-    .filter((secret) => secret.length >= SHORTEST_SECRET)
+    .filter((secret) => secret.length >= MIN_SECRET_LENGTH)
     .sort((a, b) => b.length - a.length);
   const spellings = longestFirst.flatMap((secret) => [
-    ...[...new Set([...quotedInSql(secret), secret])].map(buildPattern),
+    ...[...new Set([...listSqlEscapes(secret), secret])].map(buildPattern),
     ...buildShellPatterns(secret),
   ]);
   const anyOf = new RegExp(spellings.join('|') || '(?!)', 'giu');
-  return (line) => line.replace(anyOf, MASK).replace(SECRET_LOOKS, `$1${MASK}`);
+  return (line) => line.replace(anyOf, MASK).replace(SECRET_PATTERN, `$1${MASK}`);
 }
 
 function buildPattern(text: string): string {
-  return [...text].map(patternOfChar).join('');
+  return [...text].map(buildCharPattern).join('');
 }
 
 /** A shell writes `'` as `'\''` or `'"'"'`, and every further level of quoting adds more quotes and backslashes. */
@@ -103,12 +107,12 @@ function buildShellPatterns(secret: string): string[] {
 }
 
 /** SQL doubles the quotes that it uses. */
-function quotedInSql(secret: string): string[] {
+function listSqlEscapes(secret: string): string[] {
   return ["'", '"'].map((quote) => secret.replaceAll(quote, quote + quote));
 }
 
 /** A pattern that finds a character as it is, or escaped for JSON, URLs or HTML, also several times over. */
-function patternOfChar(char: string): string {
+function buildCharPattern(char: string): string {
   if (/\w/.test(char)) return char;
   const itself = `\\u{${char.codePointAt(0)?.toString(16)}}`;
   const inUrl = `(?:%(?:25){0,3}\\w\\w){${Buffer.byteLength(char)}}`;
@@ -116,7 +120,7 @@ function patternOfChar(char: string): string {
 }
 
 /** Who decided what, one line each: Slack and the data can be edited, a company's log store cannot. */
-export function logDecisions(log: Log, request: MoveRequest, events: readonly RequestEvent[]): void {
+export function writeAuditLog(log: Logger, request: MigrationRequest, events: readonly RequestEvent[]): void {
   const { id, migrations, spec } = request;
   for (const event of events) {
     if (event.actor === 'moveout' && event.type !== 'paused') continue;
@@ -126,14 +130,14 @@ export function logDecisions(log: Log, request: MoveRequest, events: readonly Re
     log.info('decision', {
       request: id,
       person: event.actor,
-      what: whatOf(event, request),
+      what: getAuditAction(event, request),
       clusters,
       ...route,
     });
   }
 }
 
-function whatOf(event: RequestEvent, { migrations }: MoveRequest): string {
+function getAuditAction(event: RequestEvent, { migrations }: MigrationRequest): string {
   if (event.type === 'closed' || event.type === 'ended') return event.outcome;
   if (event.type === 'recovery-chosen')
     return migrations[event.migration]?.history.decisions.at(-1)?.action ?? event.action;

@@ -1,11 +1,11 @@
 /** The metrics for Prometheus: how long calls take, and how many requests there are by status. */
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
-import { nextPart } from '../request/next-part-and-pause.ts';
-import type { Store } from '../run/ports/storage.ts';
+import { selectNextMigration } from '../request/next-part-and-pause.ts';
+import type { RequestStore } from '../run/ports/storage.ts';
 
-const BUCKETS = [0.005, 0.02, 0.1, 0.3, 1, 3, 10, 30];
+const DURATION_BUCKETS_SECONDS = [0.005, 0.02, 0.1, 0.3, 1, 3, 10, 30];
 
-const WAITS_FOR = { approval: 'asked', people: 'stopped', Continue: 'paused', nothing: 'ended' } as const;
+const STATUS_LABELS = { approval: 'asked', people: 'stopped', Continue: 'paused', nothing: 'ended' } as const;
 
 export function createMetrics() {
   const registry = new Registry();
@@ -14,12 +14,12 @@ export function createMetrics() {
     name: 'moveout_call_seconds',
     help: 'Calls to Slack and to each OCP.',
     labelNames: ['to', 'call', 'result'],
-    buckets: BUCKETS,
+    buckets: DURATION_BUCKETS_SECONDS,
     registers: [registry],
   });
   return {
     registry,
-    timed<T>(to: string, call: string, make: () => Promise<T>): Promise<T> {
+    timeCall<T>(to: string, call: string, make: () => Promise<T>): Promise<T> {
       const end = calls.startTimer({ to, call });
       const answer = make();
       // The caller receives the error. This handler only counts it.
@@ -29,7 +29,7 @@ export function createMetrics() {
       );
       return answer;
     },
-    countRequests(store: Store): void {
+    registerRequestGauge(store: RequestStore): void {
       new Gauge({
         name: 'moveout_requests',
         help: 'Requests that are not archived, by status.',
@@ -37,9 +37,9 @@ export function createMetrics() {
         registers: [registry],
         async collect() {
           this.reset();
-          for (const { request } of await store.active()) {
-            const next = nextPart(request);
-            this.inc({ status: typeof next === 'number' ? 'moving' : WAITS_FOR[next] });
+          for (const { request } of await store.listActive()) {
+            const next = selectNextMigration(request);
+            this.inc({ status: typeof next === 'number' ? 'moving' : STATUS_LABELS[next] });
           }
         },
       });

@@ -3,44 +3,45 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import pTimeout from 'p-timeout';
 import type { Registry } from 'prom-client';
-import { reasonOf } from '../request/sentence.ts';
-import { cached } from '../run/cache.ts';
+import { formatError } from '../request/sentence.ts';
+import { cacheResult } from '../run/cache.ts';
 import { CheckFailedError, OperationalError, SetupError } from '../run/errors.ts';
 
 export interface HealthCheck {
   readonly name: string;
   /** If a vital check fails, `/healthz` answers 503. Any other one only makes the status "degraded". */
-  readonly isVital: boolean;
-  look(): Promise<unknown>;
+  readonly isCritical: boolean;
+  run(): Promise<unknown>;
 }
 
-interface Served {
+interface MonitorServerOptions {
   readonly host: string;
   readonly port: number;
   readonly checks: readonly HealthCheck[];
   /** How long an answer of `/healthz` is kept. */
-  readonly keepMs: number;
-  isAtWork(): boolean;
+  readonly healthCacheMs: number;
+  isLeader(): boolean;
   onInternalError(error: unknown): void;
   readonly registry: Registry;
 }
 
-export async function serveMonitor(served: Served) {
-  const { host, port, registry, keepMs } = served;
-  const healthNow = cached(keepMs, () => readHealth(served));
+export async function startMonitorServer(served: MonitorServerOptions) {
+  const { host, port, registry, healthCacheMs } = served;
+  const healthNow = cacheResult(healthCacheMs, () => runHealthChecks(served));
   async function answer(path: string | undefined, response: ServerResponse): Promise<void> {
     // For all probes. Trouble with an OCP or a move must not restart the process: it is needed just then.
-    if (path === '/livez') return reply(response, 200, 'alive\n');
-    if (path === '/metrics') return reply(response, 200, await registry.metrics(), registry.contentType);
-    if (path !== '/healthz') return reply(response, 404, 'GET /livez, /healthz or /metrics\n');
+    if (path === '/livez') return sendResponse(response, 200, 'alive\n');
+    if (path === '/metrics')
+      return sendResponse(response, 200, await registry.metrics(), registry.contentType);
+    if (path !== '/healthz') return sendResponse(response, 404, 'GET /livez, /healthz or /metrics\n');
     const health = await healthNow();
     const status = health.status === 'failing' ? 503 : 200;
-    reply(response, status, `${JSON.stringify(health, undefined, 2)}\n`, 'application/json');
+    sendResponse(response, status, `${JSON.stringify(health, undefined, 2)}\n`, 'application/json');
   }
   const server = createServer((request, response) => {
     void answer(request.url?.split('?')[0], response).catch((error: unknown) => {
       served.onInternalError(error);
-      reply(response, 500, 'failed\n');
+      sendResponse(response, 500, 'failed\n');
     });
   });
   server.listen(port, host);
@@ -58,23 +59,23 @@ export async function serveMonitor(served: Served) {
   };
 }
 
-function reply(response: ServerResponse, status: number, body: string, type = 'text/plain'): void {
+function sendResponse(response: ServerResponse, status: number, body: string, type = 'text/plain'): void {
   response.writeHead(status, { 'content-type': type, 'cache-control': 'no-store' }).end(body);
 }
 
 /** `faults` has the reason of each failed check, by its name. A check that hangs has failed. */
-async function readHealth(served: Served) {
-  const isAtWork = served.isAtWork();
+async function runHealthChecks(served: MonitorServerOptions) {
+  const isAtWork = served.isLeader();
   const faults: Record<string, string> = {};
   let isFailing = false;
-  const examine = async ({ name, isVital, look }: HealthCheck) => {
+  const examine = async ({ name, isCritical, run: look }: HealthCheck) => {
     try {
       await pTimeout(look(), { milliseconds: 2_000, message: new CheckFailedError('No answer within 2 s.') });
     } catch (error) {
       const isInternal = !(error instanceof OperationalError);
       if (isInternal) served.onInternalError(error);
-      faults[name] = isInternal ? 'An internal error occurred. Check the log.' : reasonOf(error);
-      isFailing ||= isVital || isInternal;
+      faults[name] = isInternal ? 'An internal error occurred. Check the log.' : formatError(error);
+      isFailing ||= isCritical || isInternal;
     }
   };
   await Promise.all(served.checks.map(examine));

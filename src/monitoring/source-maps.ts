@@ -8,14 +8,14 @@ import { SourceMap } from 'node:module';
 
 /** In the build, this is `dist/`, which holds every bundle and its map. */
 const BUNDLE_DIRECTORY = new URL('.', import.meta.url).href;
-const LOCATION = /(file:\/\/\S+\.js):(\d+):(\d+)/g;
+const STACK_LOCATION_PATTERN = /(file:\/\/\S+\.js):(\d+):(\d+)/g;
 
 /** A burst of errors shares one parsed map, and the garbage collector frees it afterwards. */
 const parsedMaps = new Map<string, WeakRef<SourceMap>>();
 
 /** Replaces each location in a bundle with one such as `src/run/advance.ts:71:5`, and leaves the others unchanged. */
 export function mapStack(stack: string): string {
-  return stack.replace(LOCATION, (location, url: string, line: string, column: string) => {
+  return stack.replace(STACK_LOCATION_PATTERN, (location, url: string, line: string, column: string) => {
     if (!url.startsWith(BUNDLE_DIRECTORY)) return location;
     const entry = loadSourceMap(url)?.findEntry(Number(line) - 1, Number(column) - 1);
     if (entry === undefined || !('originalSource' in entry)) return location;

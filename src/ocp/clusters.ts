@@ -1,39 +1,39 @@
 /** Reads what an OCP manages: clusters, hosts, OBProxies and arbitration services. Deletes hosts. */
 import { z } from 'zod';
 import type { Cluster, ClusterSummary } from '../request/cluster.ts';
-import { clusterKey, isAtRest, isMovedOut } from '../request/cluster.ts';
-import type { Leftovers } from '../request/switch-off.ts';
+import { getClusterKey, hasStableStatus, isMovedOut } from '../request/cluster.ts';
+import type { OcpResources } from '../request/switch-off.ts';
 import { ignoreOperationalError } from '../run/errors.ts';
-import { type Ocp, unlessRefused } from '../run/ocp-port.ts';
-import type { OcpApi } from './api.ts';
-import type { ClusterRecord, HostRecord } from './records.ts';
+import { ignoreRejection, type OcpClient } from '../run/ocp-port.ts';
+import type { OcpHttpClient } from './api.ts';
+import type { ApiCluster, ApiHost } from './records.ts';
 import {
-  anyCluster,
-  anyHost,
-  bareList,
-  noList,
-  proxyClusterRecord,
-  readList,
-  zonedServerRecord,
+  apiProxyClusterSchema,
+  apiZonedServerSchema,
+  createIncompleteListError,
+  fetchAllPages,
+  normalizedClusterSchema,
+  normalizedHostSchema,
+  parseList,
 } from './records.ts';
 
-const CLUSTERS = '/api/v2/ob/clusters';
-const HOSTS = '/api/v2/compute/hosts';
+const CLUSTERS_PATH = '/api/v2/ob/clusters';
+const HOSTS_PATH = '/api/v2/compute/hosts';
 
-export type OcpLists = ReturnType<typeof listsOf>;
+export type OcpListFetchers = ReturnType<typeof createListFetchers>;
 
-export function listsOf(api: OcpApi) {
+export function createListFetchers(api: OcpHttpClient) {
   return {
-    clusters: () => readList(api, CLUSTERS, anyCluster),
-    hosts: () => readList(api, HOSTS, anyHost),
-    proxies: () => readProxies(api),
+    clusters: () => fetchAllPages(api, CLUSTERS_PATH, normalizedClusterSchema),
+    hosts: () => fetchAllPages(api, HOSTS_PATH, normalizedHostSchema),
+    proxies: () => fetchProxies(api),
   };
 }
 
-export function clusterCalls(
-  api: OcpApi,
-  lists: OcpLists,
-): Pick<Ocp, 'listClusters' | 'readCluster' | 'listHosts'> {
+export function createClusterApi(
+  api: OcpHttpClient,
+  lists: OcpListFetchers,
+): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts'> {
   const { name: ocp } = api.connection;
   return {
     async listClusters() {
@@ -43,24 +43,24 @@ export function clusterCalls(
     async listHosts() {
       return (await lists.hosts()).map((host) => ({ ...host, address: host.innerIpAddress }));
     },
-    async readCluster(id) {
+    async fetchCluster(id) {
       // Searches the list: OCP documents that one, but not the call for a single cluster.
       const clusters = await lists.clusters();
       const record = clusters.find((one) => one.id === id);
       if (record === undefined || isMovedOut(record))
         return record && toCluster(ocp, record, { clusters, hosts: [] });
       const [data, hosts, proxyClusters] = await Promise.all([
-        api.find(`${CLUSTERS}/${id}/servers`),
+        api.find(`${CLUSTERS_PATH}/${id}/servers`),
         lists.hosts(),
-        proxiesServing(lists, record),
+        fetchLinkedProxyNames(lists, record),
       ]);
       if (data === undefined) return undefined;
-      const servers = bareList(api, `${CLUSTERS}/{id}/servers`, zonedServerRecord, data);
+      const servers = parseList(api, `${CLUSTERS_PATH}/{id}/servers`, apiZonedServerSchema, data);
       // Otherwise an empty host list would mean that there is no host to delete. Only a task removes hosts.
       const isHostMissing = servers.some(
         ({ hostId }) => hostId !== undefined && !hosts.some((host) => host.id === hostId),
       );
-      if (isAtRest(record) && isHostMissing) throw noList(api, HOSTS);
+      if (hasStableStatus(record) && isHostMissing) throw createIncompleteListError(api, HOSTS_PATH);
       const names = [...new Set(servers.map(({ zoneName }) => zoneName))];
       const zones = names.map((name) => ({ name, servers: servers.filter((one) => one.zoneName === name) }));
       return { ...toCluster(ocp, { ...record, zones }, { clusters, hosts }), proxyClusters };
@@ -68,48 +68,50 @@ export function clusterCalls(
   };
 }
 
-export function hostCalls(api: OcpApi, { hosts, proxies }: OcpLists) {
+export function createHostApi(api: OcpHttpClient, { hosts, proxies }: OcpListFetchers) {
   return {
-    async leftovers(): Promise<Leftovers> {
-      const all = await Promise.all([proxies(), hosts(), arbitrationServices(api)]);
+    async fetchResources(): Promise<OcpResources> {
+      const all = await Promise.all([proxies(), hosts(), fetchArbitrationServices(api)]);
       const withAddress = all[1].map((host) => ({ ...host, address: host.innerIpAddress }));
       return { proxies: all[0], hosts: withAddress, arbitration: all[2] };
     },
     async deleteHosts(hostIdList: readonly number[]) {
-      await api.post(`${HOSTS}/batchDelete`, { hostIdList });
+      await api.post(`${HOSTS_PATH}/batchDelete`, { hostIdList });
     },
   };
 }
 
-async function readProxies(api: OcpApi) {
-  const records = await readList(api, '/api/v2/obproxy/clusters', proxyClusterRecord);
+async function fetchProxies(api: OcpHttpClient) {
+  const records = await fetchAllPages(api, '/api/v2/obproxy/clusters', apiProxyClusterSchema);
   return records.map(({ name, obLinks }) => ({
     name,
-    serves: (obLinks ?? []).map((link) => clusterKey({ ...link, name: link.clusterName })),
+    serves: (obLinks ?? []).map((link) => getClusterKey({ ...link, name: link.clusterName })),
     ...(obLinks === undefined && { areLinksUnknown: true }),
   }));
 }
 
 /** Undefined if OCP does not report them. Form and card then warn as if there were some. */
-async function proxiesServing(
-  lists: OcpLists,
-  cluster: ClusterRecord,
+async function fetchLinkedProxyNames(
+  lists: OcpListFetchers,
+  cluster: ApiCluster,
 ): Promise<readonly string[] | undefined> {
   if (cluster.obproxyClusters !== undefined) return cluster.obproxyClusters.map(({ name }) => name);
   const all = await lists.proxies().catch(ignoreOperationalError);
   if (all?.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
-  return all?.filter(({ serves }) => serves.includes(clusterKey(cluster))).map(({ name }) => name);
+  return all?.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);
 }
 
-const arbitrationService = z.object({ svrIp: z.string(), svrPort: z.int() });
+const arbitrationServiceSchema = z.object({ svrIp: z.string(), svrPort: z.int() });
 
-async function arbitrationServices(api: OcpApi): Promise<readonly string[] | undefined> {
-  const found = await unlessRefused(readList(api, '/api/v2/arbitration/services', arbitrationService));
+async function fetchArbitrationServices(api: OcpHttpClient): Promise<readonly string[] | undefined> {
+  const found = await ignoreRejection(
+    fetchAllPages(api, '/api/v2/arbitration/services', arbitrationServiceSchema),
+  );
   return found?.map(({ svrIp, svrPort }) => `${svrIp}:${svrPort}`);
 }
 
 /** A cluster without its hosts. `known` are the clusters of the same OCP: a primary may name a standby by its id alone. */
-function toClusterSummary(ocp: string, record: ClusterRecord, known: readonly ClusterRecord[]) {
+function toClusterSummary(ocp: string, record: ApiCluster, known: readonly ApiCluster[]) {
   const { id, name, obClusterId, type, status, obVersion } = record;
   return {
     ocp,
@@ -119,19 +121,19 @@ function toClusterSummary(ocp: string, record: ClusterRecord, known: readonly Cl
     type,
     status,
     obVersion,
-    standbys: standbysOf(record, known),
-    addresses: serverAddresses(record),
+    standbys: listStandbys(record, known),
+    addresses: listServerAddresses(record),
   };
 }
 
 /** Older lists have the root servers only. */
-function serverAddresses({ zones, rootServers }: ClusterRecord): readonly string[] {
+function listServerAddresses({ zones, rootServers }: ApiCluster): readonly string[] {
   const servers = zones.flatMap((zone) => zone.servers.map(({ ip }) => ip));
   const roots = (rootServers ?? []).map(({ address }) => address.replace(/^\[?(.*?)\]?:\d+$/, '$1'));
   return [...new Set([...servers, ...roots])];
 }
 
-function standbysOf(record: ClusterRecord, known: readonly ClusterRecord[]): ClusterSummary['standbys'] {
+function listStandbys(record: ApiCluster, known: readonly ApiCluster[]): ClusterSummary['standbys'] {
   return (record.standbyClusters ?? []).flatMap((standby) => {
     const listed = known.find(({ id }) => id === standby.id);
     const { name, obClusterId } = { ...listed, ...standby };
@@ -144,11 +146,11 @@ function standbysOf(record: ClusterRecord, known: readonly ClusterRecord[]): Clu
 /** A host is of the cluster when a server names its id, or when the host names the cluster as its service. */
 export function toCluster(
   ocp: string,
-  record: ClusterRecord,
-  listed: { readonly clusters: readonly ClusterRecord[]; readonly hosts: readonly HostRecord[] },
+  record: ApiCluster,
+  listed: { readonly clusters: readonly ApiCluster[]; readonly hosts: readonly ApiHost[] },
 ): Cluster {
   const { zones, arbitrationServiceInfo } = record;
-  const key = clusterKey(record);
+  const key = getClusterKey(record);
   const servers = zones.flatMap((zone) => zone.servers.map((server) => ({ ...server, zone: zone.name })));
   // The default ports are OCP's own. The precheck catches a wrong SQL port, and OCP rejects a wrong SSH port.
   const hosts = listed.hosts.flatMap(({ innerIpAddress: address, sshPort = 22, ...host }) => {

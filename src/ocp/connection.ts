@@ -13,11 +13,11 @@ export interface OcpConnection {
 }
 
 /** The environment variable that sets something of an OCP, such as `OCP_HZ_CA_FILE`: sentences name it as the remedy. */
-export function settingOf(ocp: string, what: string): string {
+export function getOcpSettingName(ocp: string, what: string): string {
   return `OCP_${ocp.toUpperCase().replaceAll('-', '_')}_${what}`;
 }
 
-export interface OcpCall {
+export interface OcpHttpRequest {
   readonly method: 'GET' | 'POST';
   /** From `/api` on. */
   readonly path: string;

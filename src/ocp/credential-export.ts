@@ -1,37 +1,44 @@
 /** OCP documents no call that exports credentials, so the settings may name it. That it takes the key as `secret` is a guess. */
-import { type ClusterIdentity, clusterKey } from '../request/cluster.ts';
-import { OcpFault } from '../run/ocp-port.ts';
-import { isOfOcp, isWebPage, jsonOf } from './answer-or-refusal.ts';
-import type { OcpApi } from './api.ts';
-import { settingOf } from './connection.ts';
+import { type ClusterIdentity, getClusterKey } from '../request/cluster.ts';
+import { OcpError } from '../run/ocp-port.ts';
+import { isHtml, isOcpResponse, tryParseJson } from './answer-or-refusal.ts';
+import type { OcpHttpClient } from './api.ts';
+import { getOcpSettingName } from './connection.ts';
 
-const inConsole = (ocp: string) =>
+const formatConsoleExportInstructions = (ocp: string) =>
   `Export the credentials once, for all clusters. In OCP ${ocp}: *System Management* > *Credential Management* > *OceanBase*, select all rows of these clusters on every page, *Batch Export*. Before V4.3.0 it is the *Password Box*.`;
 
-export function credentialExport(api: OcpApi) {
+export function createCredentialApi(api: OcpHttpClient) {
   const { credentialExport: way, name: ocp } = api.connection;
   return {
-    howToOpenCredentials:
+    importInstructions:
       'Import `FILE` in the new OCP, with your key: *System Management* > *Credential Management* > *Import Credential*.',
-    exportInConsole: way === 'console' ? inConsole(ocp) : undefined,
+    manualExportInstructions: way === 'console' ? formatConsoleExportInstructions(ocp) : undefined,
     async exportCredentials(cluster: ClusterIdentity, key: string) {
       if (way === 'console') {
         const message = `The credentials of OCP ${ocp} are exported in its console.`;
-        throw new OcpFault({ message }, { unanswered: false });
+        throw new OcpError({ message }, { unanswered: false });
       }
-      const call = { method: 'POST', ...exportAddress(way.path, cluster), body: { secret: key } } as const;
+      const call = {
+        method: 'POST',
+        ...resolveExportEndpoint(way.path, cluster),
+        body: { secret: key },
+      } as const;
       const { body: bytes, status } = await api.send(call);
       const name = `${cluster.name.replaceAll(/[^A-Za-z0-9_-]/g, '_')}-${cluster.obClusterId}-credentials.osf`;
       if (status === 200 && isEncrypted(bytes, key)) return { name, bytes };
       // None of OCP's words are shown: they may repeat the key.
-      const message = `OCP ${ocp} gave no encrypted credential file for ${clusterKey(cluster)} (HTTP ${status}). Check ${settingOf(ocp, 'CREDENTIAL_EXPORT')}, and the permissions of its user.`;
-      throw new OcpFault({ message }, { unanswered: status >= 500 && !isOfOcp(bytes) });
+      const message = `OCP ${ocp} gave no encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')}, and the permissions of its user.`;
+      throw new OcpError({ message }, { unanswered: status >= 500 && !isOcpResponse(bytes) });
     },
   };
 }
 
 /** Fills the cluster into the path of the setting. Splits off the query, since OCP wants that sorted in the signature. */
-export function exportAddress(template: string, { id, name, obClusterId }: Omit<ClusterIdentity, 'ocp'>) {
+export function resolveExportEndpoint(
+  template: string,
+  { id, name, obClusterId }: Omit<ClusterIdentity, 'ocp'>,
+) {
   const whole = template
     .replaceAll('{clusterId}', String(id))
     .replaceAll('{obClusterId}', String(obClusterId))
@@ -42,5 +49,5 @@ export function exportAddress(template: string, { id, name, obClusterId }: Omit<
 
 /** A file that contains the key counts as not encrypted: anybody who gets it could open it. */
 function isEncrypted(file: Buffer, key: string): boolean {
-  return file.length > 0 && jsonOf(file) === undefined && !isWebPage(file) && !file.includes(key);
+  return file.length > 0 && tryParseJson(file) === undefined && !isHtml(file) && !file.includes(key);
 }

@@ -1,11 +1,11 @@
 /** Classifies OCP's errors: by code first, then by HTTP status, and only then by a guess from the text. */
-import type { Classification, FaultKind } from '../request/failure.ts';
+import type { FailureClassification, FailureKind } from '../request/failure.ts';
 
 /**
  * Codes from OCP's error table, separated by spaces. They are numbers up to V4.2.1 and have a prefix
  * from V4.2.2 on, when some were also renumbered.
  */
-type CodeTable = readonly (readonly [FaultKind, string])[];
+type CodeTable = readonly (readonly [FailureKind, string])[];
 
 /** Codes that have exactly one meaning. */
 const DEFINITE_CODES: CodeTable = [
@@ -51,25 +51,25 @@ const UNRELATED_CODES = [
   '7020 7024 7035 CMP07024 CMP07035 OBE23103',
 ].flatMap((codes) => codes.split(' '));
 
-const STATUS_KINDS: Readonly<Record<number, FaultKind>> = { 403: 'permission-denied', 404: 'not-found' };
+const STATUS_KINDS: Readonly<Record<number, FailureKind>> = { 403: 'permission-denied', 404: 'not-found' };
 
-const CLUSTER = String.raw`(?:(?:the|this) )?(?:primary |standby )?(?:oceanbase )?cluster(?: \S+)?`;
-const PRIMARY = String.raw`(?:the|its) primary(?: cluster)?(?: \S+)?`;
+const CLUSTER_PHRASE = String.raw`(?:(?:the|this) )?(?:primary |standby )?(?:oceanbase )?cluster(?: \S+)?`;
+const PRIMARY_PHRASE = String.raw`(?:the|its) primary(?: cluster)?(?: \S+)?`;
 
 /**
  * The two objections that a migration resolves by itself, and that may therefore be waived.
  * Each pattern covers a whole sentence, so that a second problem cannot hide behind the first.
  */
-const WAIVABLE_SENTENCES: Partial<Record<FaultKind, readonly string[]>> = {
+const WAIVABLE_SENTENCES: Partial<Record<FailureKind, readonly string[]>> = {
   'still-managed': [
-    String.raw`${CLUSTER}(?: to be taken over)? already exists in ocp(?: cluster)? \S+`,
-    `(?:${CLUSTER}|it) is (?:still |already )?managed by (?:another|other) ocp`,
+    String.raw`${CLUSTER_PHRASE}(?: to be taken over)? already exists in ocp(?: cluster)? \S+`,
+    `(?:${CLUSTER_PHRASE}|it) is (?:still |already )?managed by (?:another|other) ocp`,
   ],
   'primary-first': [
-    `take over ${PRIMARY} (?:first|and then the standby clusters?)`,
-    `take ${PRIMARY} over first`,
-    `${PRIMARY} must be taken over (?:first|before (?:the|its) standby(?: clusters?)?)`,
-    `takeover of ${PRIMARY} is not completed`,
+    `take over ${PRIMARY_PHRASE} (?:first|and then the standby clusters?)`,
+    `take ${PRIMARY_PHRASE} over first`,
+    `${PRIMARY_PHRASE} must be taken over (?:first|before (?:the|its) standby(?: clusters?)?)`,
+    `takeover of ${PRIMARY_PHRASE} is not completed`,
   ],
 };
 
@@ -77,7 +77,7 @@ const WAIVABLE_SENTENCES: Partial<Record<FaultKind, readonly string[]>> = {
 const PRECHECK_PREAMBLE = /^(?:cluster takeover precheck|precheck of the cluster[a-z ]*) failed\. cause: ?/i;
 
 /** Patterns that only choose advice. The first match wins. */
-const ADVICE_PATTERNS: readonly (readonly [FaultKind, RegExp])[] = [
+const ADVICE_PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
   ['record-exists', /to be taken over already exists(?! in ocp)/i],
   ['clock-skew', /\bclock ?diff/i],
   ['wrong-ssh-credential', /\b(ssh|sudo)\b/i],
@@ -88,7 +88,7 @@ const ADVICE_PATTERNS: readonly (readonly [FaultKind, RegExp])[] = [
 ];
 
 /** Names are removed before the search, because a cluster may be called `password-vault`. */
-const NAMES = /[\w.-]+:\d+|\w+(?:-\w+)+/g;
+const NAME_PATTERN = /[\w.-]+:\d+|\w+(?:-\w+)+/g;
 
 /** An error response of OCP. */
 export interface ErrorResponse {
@@ -100,7 +100,7 @@ export interface ErrorResponse {
 }
 
 /** Classifies an error response. Returns undefined if Moveout has no special handling for it. */
-export function classifyError({ status, code, messages }: ErrorResponse): Classification | undefined {
+export function classifyError({ status, code, messages }: ErrorResponse): FailureClassification | undefined {
   if (status === 401) return { kind: 'login-rejected', certainty: 'definite' };
 
   const reasons = [...new Set(messages)].filter((message) => message !== '');
@@ -108,7 +108,7 @@ export function classifyError({ status, code, messages }: ErrorResponse): Classi
   if (definite !== undefined) {
     // The code names only the first problem, and waiving it would waive the others too.
     const hasOtherProblem =
-      definite in WAIVABLE_SENTENCES && reasons.length > 1 && !statesOnly(definite, reasons);
+      definite in WAIVABLE_SENTENCES && reasons.length > 1 && !isOnlyObjection(definite, reasons);
     return hasOtherProblem ? undefined : { kind: definite, certainty: 'definite' };
   }
 
@@ -122,19 +122,21 @@ export function classifyError({ status, code, messages }: ErrorResponse): Classi
 }
 
 /** Guesses the meaning of text that has no code: a precheck message, or the name or log of a subtask. */
-export function guessFromText(...messages: readonly string[]): Classification | undefined {
-  const waivable = (['still-managed', 'primary-first'] as const).find((kind) => statesOnly(kind, messages));
-  const text = messages.join(' ').replaceAll(NAMES, '');
+export function guessFromText(...messages: readonly string[]): FailureClassification | undefined {
+  const waivable = (['still-managed', 'primary-first'] as const).find((kind) =>
+    isOnlyObjection(kind, messages),
+  );
+  const text = messages.join(' ').replaceAll(NAME_PATTERN, '');
   const kind = waivable ?? ADVICE_PATTERNS.find(([, pattern]) => pattern.test(text))?.[0];
   return kind && { kind, certainty: 'probable' };
 }
 
-function findKind(table: CodeTable, code: string): FaultKind | undefined {
+function findKind(table: CodeTable, code: string): FailureKind | undefined {
   return table.find(([, codes]) => codes.split(' ').includes(code))?.[0];
 }
 
 /** Whether the messages state this waivable objection and nothing else. */
-function statesOnly(kind: FaultKind, messages: readonly string[]): boolean {
+function isOnlyObjection(kind: FailureKind, messages: readonly string[]): boolean {
   const pattern = new RegExp(`^(?:${WAIVABLE_SENTENCES[kind]?.join('|')})$`, 'i');
   const sentences = messages
     .flatMap((message) => message.replace(PRECHECK_PREAMBLE, '').split(/\.+(?:\s+|$)/))

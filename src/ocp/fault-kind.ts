@@ -1,33 +1,33 @@
 /** Builds the messages for a rejected call and for an unreachable OCP. */
-import type { FaultKind } from '../request/failure.ts';
-import { deepest } from '../request/sentence.ts';
-import type { OcpCall } from './connection.ts';
-import { type OcpConnection, settingOf } from './connection.ts';
+import type { FailureKind } from '../request/failure.ts';
+import { findRootCause } from '../request/sentence.ts';
+import type { OcpHttpRequest } from './connection.ts';
+import { getOcpSettingName, type OcpConnection } from './connection.ts';
 
-const CERTIFICATE = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
+const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
 
-export function noAnswerSentence({ name, proxy }: OcpConnection, cause: unknown): string {
+export function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
   if (cause instanceof Error && cause.name === 'TimeoutError') return `OCP ${name} did not answer in time.`;
-  const url = settingOf(name, 'URL');
-  const behind = cause instanceof Error ? deepest(cause) : {};
+  const url = getOcpSettingName(name, 'URL');
+  const behind = cause instanceof Error ? findRootCause(cause) : {};
   const code = 'code' in behind ? String(behind.code) : 'no connection';
-  if (CERTIFICATE.test(code))
-    return `The certificate of OCP ${name} is refused (${code}). Renew it, or check ${url} and ${settingOf(name, 'CA_FILE')}.`;
-  const settings = proxy === undefined ? url : `${url} and ${settingOf(name, 'PROXY')}`;
+  if (CERTIFICATE_ERROR_PATTERN.test(code))
+    return `The certificate of OCP ${name} is refused (${code}). Renew it, or check ${url} and ${getOcpSettingName(name, 'CA_FILE')}.`;
+  const settings = proxy === undefined ? url : `${url} and ${getOcpSettingName(name, 'PROXY')}`;
   return `OCP ${name} cannot be reached (${code}). Check that it runs, and ${settings}.`;
 }
 
-export function refusalSentence(
+export function formatRejectionMessage(
   { name, login }: OcpConnection,
-  { method, path }: OcpCall,
-  { status, kind, reasons }: { status: number; kind?: FaultKind | undefined; reasons: readonly string[] },
+  { method, path }: OcpHttpRequest,
+  { status, kind, reasons }: { status: number; kind?: FailureKind | undefined; reasons: readonly string[] },
 ): string {
   const isUser = login.kind === 'user';
   const [user, key] = [
-    `${settingOf(name, 'USERNAME')} and ${settingOf(name, 'PASSWORD')}`,
-    `${settingOf(name, 'ACCESS_KEY_ID')} and ${settingOf(name, 'ACCESS_KEY_SECRET')}`,
+    `${getOcpSettingName(name, 'USERNAME')} and ${getOcpSettingName(name, 'PASSWORD')}`,
+    `${getOcpSettingName(name, 'ACCESS_KEY_ID')} and ${getOcpSettingName(name, 'ACCESS_KEY_SECRET')}`,
   ];
-  const reason = quoted(reasons) || `HTTP ${status}.`;
+  const reason = joinReasons(reasons) || `HTTP ${status}.`;
   if (kind === 'login-rejected') {
     const advice = isUser
       ? `Check that account in OCP, and ${user}. Moveout tries again in 5 minutes.`
@@ -41,11 +41,13 @@ export function refusalSentence(
   return `${refused} Its user for Moveout may lack the permission for ${method} ${path}; docs/ocp.md has the list.`;
 }
 
-const MAX_QUOTED = 400;
+const MAX_REASON_LENGTH = 400;
 
 /** Each once, with a full stop; on one line, and cut. */
-function quoted(reasons: readonly string[]): string {
+function joinReasons(reasons: readonly string[]): string {
   const lines = reasons.map((reason) => reason.replaceAll(/\s+/g, ' ').trim()).filter((line) => line !== '');
   const text = [...new Set(lines.map((line) => (/[.!?。！？]$/.test(line) ? line : `${line}.`)))].join(' ');
-  return text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED).replace(/[\ud800-\udbff]$/, '')}….` : text;
+  return text.length > MAX_REASON_LENGTH
+    ? `${text.slice(0, MAX_REASON_LENGTH).replace(/[\ud800-\udbff]$/, '')}….`
+    : text;
 }

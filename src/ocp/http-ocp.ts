@@ -1,67 +1,68 @@
 /** Implements the port `Ocp` with calls to OCP's API. Copies and local OCPs use it, too, with another transport. */
 import { z } from 'zod';
-import { cached } from '../run/cache.ts';
-import type { Ocp } from '../run/ocp-port.ts';
-import { INFO } from './answer-or-refusal.ts';
-import { type ApiOptions, type OcpApi, openOcpApi } from './api.ts';
-import { backupCalls } from './backups.ts';
-import { clusterCalls, hostCalls, listsOf } from './clusters.ts';
+import { cacheResult } from '../run/cache.ts';
+import type { OcpClient } from '../run/ocp-port.ts';
+import { INFO_PATH } from './answer-or-refusal.ts';
+import { createOcpHttpClient, type OcpHttpClient, type OcpHttpOptions } from './api.ts';
+import { createBackupApi } from './backups.ts';
+import { createClusterApi, createHostApi, createListFetchers } from './clusters.ts';
 import type { OcpConnection } from './connection.ts';
-import { credentialExport } from './credential-export.ts';
-import { findExportCall } from './find-export-call.ts';
-import { readRecord } from './records.ts';
-import { takeOvers } from './take-over.ts';
-import { taskCalls } from './tasks.ts';
+import { createCredentialApi } from './credential-export.ts';
+import { fetchExportHint } from './find-export-call.ts';
+import { parseResponse } from './records.ts';
+import { createTakeoverApi } from './take-over.ts';
+import { createTaskApi } from './tasks.ts';
 
-const RECENT_MS = 2_000;
+const LIST_CACHE_MS = 2_000;
 /** An OCP may be upgraded. */
-const VERSION_MS = 5 * 60_000;
+const VERSION_CACHE_MS = 5 * 60_000;
 
 /** V4.3.5, by OCP's page "Move out a cluster". */
-const WITH_OPTIONS = 4_003_005;
+const MIN_MOVE_OUT_OPTIONS_VERSION = 4_003_005;
 
-export type HttpOcp = ReturnType<typeof openHttpOcp>;
+export type OcpClientHandle = ReturnType<typeof createOcpClient>;
 
 /** Connects only with the first call, so that Moveout also starts while an OCP is down. */
-export function openHttpOcp(connection: OcpConnection, options: ApiOptions) {
-  const { steady } = options;
-  const api = openOcpApi(connection, options);
-  const shared = <T>(ms: number, read: () => Promise<T>) => cached(ms, read, () => steady.now().getTime());
-  const version = shared(VERSION_MS, () => readVersion(api));
-  const hasMoveOutOptions = async () => (await version()) >= WITH_OPTIONS;
-  const lists = listsOf(api);
+export function createOcpClient(connection: OcpConnection, options: OcpHttpOptions) {
+  const { monotonicClock } = options;
+  const api = createOcpHttpClient(connection, options);
+  const shared = <T>(ms: number, read: () => Promise<T>) =>
+    cacheResult(ms, read, () => monotonicClock.now().getTime());
+  const version = shared(VERSION_CACHE_MS, () => fetchVersion(api));
+  const hasMoveOutOptions = async () => (await version()) >= MIN_MOVE_OUT_OPTIONS_VERSION;
+  const lists = createListFetchers(api);
   const clustersWithin = (ms: number) =>
-    clusterCalls(api, {
+    createClusterApi(api, {
       clusters: shared(ms, lists.clusters),
       hosts: shared(ms, lists.hosts),
       proxies: shared(ms, lists.proxies),
     });
-  const ocp: Ocp = {
+  const ocp: OcpClient = {
     name: connection.name,
-    ...clusterCalls(api, lists),
+    ...createClusterApi(api, lists),
     recent: {
-      ...clustersWithin(RECENT_MS),
-      withListsReadOnce: () => clustersWithin(Number.POSITIVE_INFINITY),
+      ...clustersWithin(LIST_CACHE_MS),
+      withCachedLists: () => clustersWithin(Number.POSITIVE_INFINITY),
     },
-    ...credentialExport(api),
+    ...createCredentialApi(api),
     hasMoveOutOptions,
-    ...hostCalls(api, lists),
-    ...taskCalls(api, hasMoveOutOptions),
-    ...takeOvers(api, lists),
-    ...backupCalls(api, version),
+    ...createHostApi(api, lists),
+    ...createTaskApi(api, hasMoveOutOptions),
+    ...createTakeoverApi(api, lists),
+    ...createBackupApi(api, version),
   };
-  return { ocp, findExportCall: () => findExportCall(api), close: api.close };
+  return { ocp, fetchExportHint: () => fetchExportHint(api), close: api.close };
 }
 
-const info = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });
+const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });
 
 /**
  * Reads OCP's version as a number: `4.3.5-2025…` is 4003005.
  *
  * @throws OcpFault if it is unreadable, because the version decides what a move-out sends.
  */
-async function readVersion(api: OcpApi): Promise<number> {
-  const { buildVersion } = readRecord(api, INFO, info, await api.get(INFO));
+async function fetchVersion(api: OcpHttpClient): Promise<number> {
+  const { buildVersion } = parseResponse(api, INFO_PATH, apiInfoSchema, await api.get(INFO_PATH));
   const numbers = buildVersion.replace(/^v|[^\d.].*$/gi, '');
   const [major = 0, minor = 0, patch = 0] = numbers.split('.').map(Number);
   return major * 1_000_000 + minor * 1_000 + patch;

@@ -1,9 +1,9 @@
 /** During practice the real OCPs are only read. */
-import { OcpFault } from '../run/ocp-port.ts';
+import { OcpError } from '../run/ocp-port.ts';
 import type { OcpConnection } from './connection.ts';
 
 /** Throws before anything is sent that could change this OCP. */
-export function refuseChanges({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
+export function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
   if (isReadOnly && method !== 'GET')
-    throw new OcpFault({ message: `OCP ${name} is only read: nothing is sent.` }, { unanswered: false });
+    throw new OcpError({ message: `OCP ${name} is only read: nothing is sent.` }, { unanswered: false });
 }

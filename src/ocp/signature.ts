@@ -12,13 +12,13 @@ export interface SignedRequest {
   readonly pathAndQuery: string;
 }
 
-export const SCHEME = 'OCP-ACCESS-KEY-HMACSHA1';
+export const AUTH_SCHEME = 'OCP-ACCESS-KEY-HMACSHA1';
 
-export function signature(request: SignedRequest, secret: string): string {
-  return createHmac('sha1', secret).update(messageOf(request), 'utf8').digest('base64');
+export function signRequest(request: SignedRequest, secret: string): string {
+  return createHmac('sha1', secret).update(buildStringToSign(request), 'utf8').digest('base64');
 }
 
-export function messageOf(request: SignedRequest): string {
+export function buildStringToSign(request: SignedRequest): string {
   return [
     request.method,
     request.body?.length ? createHash('md5').update(request.body).digest('hex').toUpperCase() : '',
@@ -32,7 +32,7 @@ export function messageOf(request: SignedRequest): string {
 }
 
 /** Sorted by name, and percent-encoded but for `A-Z a-z 0-9 - _ . ~`. */
-export function signedQuery(query: Readonly<Record<string, string | number>>): string {
+export function toCanonicalQuery(query: Readonly<Record<string, string | number>>): string {
   const rest = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
   const encoded = (text: string) => encodeURIComponent(text).replaceAll(/[!'()*]/g, rest);
   return Object.keys(query)
@@ -41,18 +41,18 @@ export function signedQuery(query: Readonly<Record<string, string | number>>): s
     .join('&');
 }
 
-export function headersFor(
+export function buildRequestHeaders(
   { login, url }: OcpConnection,
   sent: Pick<SignedRequest, 'method' | 'pathAndQuery' | 'body'>,
 ): Record<string, string> {
   const contentType = 'application/json';
   const common = { 'content-type': contentType, 'accept-language': 'en-US' };
-  if (login.kind === 'user') return { ...common, authorization: `Basic ${basicLogin(login)}` };
+  if (login.kind === 'user') return { ...common, authorization: `Basic ${encodeBasicAuth(login)}` };
   const date = new Date().toUTCString();
-  const signed = signature({ ...sent, date, contentType, host: url.host }, login.secret);
-  return { ...common, date, authorization: `${SCHEME} ${login.id}:${signed}` };
+  const signed = signRequest({ ...sent, date, contentType, host: url.host }, login.secret);
+  return { ...common, date, authorization: `${AUTH_SCHEME} ${login.id}:${signed}` };
 }
 
-export function basicLogin({ username, password }: { username: string; password: string }): string {
+export function encodeBasicAuth({ username, password }: { username: string; password: string }): string {
   return Buffer.from(`${username}:${password}`).toString('base64');
 }

@@ -1,48 +1,67 @@
 /** Takes clusters over. Both calls and their answers hold passwords: nothing of them is logged, and no fault repeats one. */
 import { z } from 'zod';
-import { maskerOf } from '../monitoring/log.ts';
+import { createMasker } from '../monitoring/log.ts';
 import { ignoreOperationalError } from '../run/errors.ts';
-import type { Named, TakeOverCheck, TakeOverOrder } from '../run/ocp-port.ts';
-import { secretsOf } from './answer-or-refusal.ts';
-import type { OcpApi } from './api.ts';
-import type { OcpLists } from './clusters.ts';
+import type { NamedResource, PrecheckResult, TakeoverParams } from '../run/ocp-port.ts';
+import { extractSecrets } from './answer-or-refusal.ts';
+import type { OcpHttpClient } from './api.ts';
+import type { OcpListFetchers } from './clusters.ts';
 import { guessFromText } from './error-classifier.ts';
-import { anyTask, bareList, credentialRecord, namedRecord, readList, readRecord } from './records.ts';
+import {
+  apiCredentialSchema,
+  apiNamedItemSchema,
+  fetchAllPages,
+  normalizedTaskSchema,
+  parseList,
+  parseResponse,
+} from './records.ts';
 import { toTask } from './tasks.ts';
 
-const CLUSTERS = '/api/v2/ob/clusters';
+const CLUSTERS_PATH = '/api/v2/ob/clusters';
 
-const verdict = z.object({ valid: z.boolean(), messages: z.array(z.string()).default([]) });
-const server = z.object({ ip: z.string(), host: z.unknown().optional(), result: verdict.optional() });
-const preCheckFields = z.object({
+const precheckResultSchema = z.object({ valid: z.boolean(), messages: z.array(z.string()).default([]) });
+const precheckServerSchema = z.object({
+  ip: z.string(),
+  host: z.unknown().optional(),
+  result: precheckResultSchema.optional(),
+});
+const precheckFieldsSchema = z.object({
   clusterName: z.string().optional(),
   obClusterId: z.int().optional(),
   /** Service names of tenants that this OCP has already. Older versions have no service names. */
   conflictServiceNames: z.array(z.string()).default([]),
-  result: verdict,
-  servers: z.array(server).default([]),
+  result: precheckResultSchema,
+  servers: z.array(precheckServerSchema).default([]),
 });
 
 /** Without servers, a passed precheck would claim that the OCP knows every host. */
-const preCheckRecord = preCheckFields.refine(({ result, servers }) => !result.valid || servers.length > 0, {
-  path: ['servers'],
-});
+const precheckResponseSchema = precheckFieldsSchema.refine(
+  ({ result, servers }) => !result.valid || servers.length > 0,
+  {
+    path: ['servers'],
+  },
+);
 
 /** A server that fails without a message still needs an objection, or waiving the others would hide it. */
-function listServerMessages({ ip, result }: z.infer<typeof server>): readonly string[] {
+function listServerMessages({ ip, result }: z.infer<typeof precheckServerSchema>): readonly string[] {
   if (result === undefined) return [];
   return result.valid || result.messages.length > 0 ? result.messages : [`Server ${ip} failed the precheck.`];
 }
 
-export function takeOvers(api: OcpApi, lists: OcpLists) {
+export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
   return {
-    async checkTakeOver(order: TakeOverOrder): Promise<TakeOverCheck> {
-      const path = `${CLUSTERS}/takeOverPreCheck`;
-      const record = readRecord(api, path, preCheckRecord, await api.post(path, bodyOf(order)));
+    async precheckTakeover(order: TakeoverParams): Promise<PrecheckResult> {
+      const path = `${CLUSTERS_PATH}/takeOverPreCheck`;
+      const record = parseResponse(
+        api,
+        path,
+        precheckResponseSchema,
+        await api.post(path, buildTakeoverBody(order)),
+      );
       const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = record;
       const messages = [...result.messages, ...servers.flatMap(listServerMessages)];
       const unknown = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
-      const masked = maskerOf(secretsOf(order));
+      const masked = createMasker(extractSecrets(order));
       return {
         valid: result.valid,
         objections: [...new Set(messages)].map((text) => ({
@@ -54,35 +73,36 @@ export function takeOvers(api: OcpApi, lists: OcpLists) {
         cluster: name === undefined || obClusterId === undefined ? undefined : { name, obClusterId },
       };
     },
-    async takeOver(order: TakeOverOrder) {
+    async takeOver(order: TakeoverParams) {
       const { typeId: hostTypeId, ...access } = order.newHosts ?? {};
       const hostInfo = order.newHosts && { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId, ...access };
-      const body = { ...bodyOf(order), switchConfigUrl: true, hostInfo };
-      const data = await api.post(`${CLUSTERS}/takeOver`, body);
-      return toTask(readRecord(api, `${CLUSTERS}/takeOver`, anyTask, data));
+      const body = { ...buildTakeoverBody(order), switchConfigUrl: true, hostInfo };
+      const data = await api.post(`${CLUSTERS_PATH}/takeOver`, body);
+      return toTask(parseResponse(api, `${CLUSTERS_PATH}/takeOver`, normalizedTaskSchema, data));
     },
-    async hostChoices() {
+    async fetchHostOptions() {
       const [hosts, types, credentials] = await Promise.all([
         lists.hosts(),
-        readList(api, '/api/v2/compute/hostTypes', namedRecord),
-        sshCredentials(api),
+        fetchAllPages(api, '/api/v2/compute/hostTypes', apiNamedItemSchema),
+        fetchSshCredentials(api),
       ]);
       return { known: hosts.map(({ innerIpAddress }) => innerIpAddress), types, credentials };
     },
   };
 }
 
-const CREDENTIALS = '/api/v2/profiles/me/credentials';
+const CREDENTIALS_PATH = '/api/v2/profiles/me/credentials';
 
 /** Not documented, but used by OceanBase's own tools. Undefined where this OCP does not tell. */
-async function sshCredentials(api: OcpApi): Promise<readonly Named[] | undefined> {
+async function fetchSshCredentials(api: OcpHttpClient): Promise<readonly NamedResource[] | undefined> {
   const query = { targetType: 'HOST', page: 1, size: api.limits.pageSize };
-  const read = async () => bareList(api, CREDENTIALS, credentialRecord, await api.get(CREDENTIALS, query));
+  const read = async () =>
+    parseList(api, CREDENTIALS_PATH, apiCredentialSchema, await api.get(CREDENTIALS_PATH, query));
   const all = await read().catch(ignoreOperationalError);
   // OCP may ignore the filter in the query.
   return all?.flatMap(({ targetType, ...named }) => (targetType === 'HOST' ? [named] : []));
 }
 
-function bodyOf({ address, port, rootSysPassword, proxyroPassword }: TakeOverOrder): object {
+function buildTakeoverBody({ address, port, rootSysPassword, proxyroPassword }: TakeoverParams): object {
   return { connectionMode: 'direct', address, port, rootSysPassword, proxyroPassword };
 }

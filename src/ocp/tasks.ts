@@ -1,23 +1,23 @@
 /** Starts move-outs, and reads and controls OCP's tasks. */
 import { z } from 'zod';
-import { maskerOf } from '../monitoring/log.ts';
-import { isTaskOf, type Subtask, type Task } from '../request/cluster.ts';
-import type { MoveOutOrder } from '../run/ocp-port.ts';
-import type { OcpApi } from './api.ts';
+import { createMasker } from '../monitoring/log.ts';
+import { mayBelongToCluster, type Subtask, type Task } from '../request/cluster.ts';
+import type { MoveOutParams } from '../run/ocp-port.ts';
+import type { OcpHttpClient } from './api.ts';
 import { guessFromText } from './error-classifier.ts';
-import { anyTask, bareList, readRecord, type SubtaskRecord, type TaskRecord } from './records.ts';
+import { type ApiSubtask, type ApiTask, normalizedTaskSchema, parseList, parseResponse } from './records.ts';
 
-const TASKS = '/api/v2/tasks/instances';
+const TASKS_PATH = '/api/v2/tasks/instances';
 
 /** A subtask that has not run may have no log yet. */
-const logAnswer = z.object({ log: z.string() }).catch({ log: '' });
+const subtaskLogSchema = z.object({ log: z.string() }).catch({ log: '' });
 
-export function taskCalls(api: OcpApi, hasOptions: () => Promise<boolean>) {
-  const taskIn = (data: unknown): Task => toTask(readRecord(api, TASKS, anyTask, data));
+export function createTaskApi(api: OcpHttpClient, hasOptions: () => Promise<boolean>) {
+  const taskIn = (data: unknown): Task => toTask(parseResponse(api, TASKS_PATH, normalizedTaskSchema, data));
   // The answer is not used: the next look at the task shows what has happened.
-  const steer = async (path: string) => void (await api.post(`${TASKS}/${path}`));
+  const steer = async (path: string) => void (await api.post(`${TASKS_PATH}/${path}`));
   return {
-    async moveOut(clusterId: number, order: MoveOutOrder) {
+    async moveOut(clusterId: number, order: MoveOutParams) {
       const options = {
         deleteHostIds: order.deleteHostIds,
         skipOperationHostIds: order.skipHostIds,
@@ -27,21 +27,23 @@ export function taskCalls(api: OcpApi, hasOptions: () => Promise<boolean>) {
       const body = (await hasOptions()) ? options : { deleteHost: false };
       return taskIn(await api.post(`/api/v2/ob/clusters/${clusterId}/moveOut`, body));
     },
-    async tasksOf(clusterId: number) {
+    async listTasks(clusterId: number) {
       // The rest may be thousands.
-      const newest = await api.get(TASKS, { clusterId, sort: 'id,desc', page: 1, size: 50 });
-      return bareList(api, TASKS, anyTask, newest)
+      const newest = await api.get(TASKS_PATH, { clusterId, sort: 'id,desc', page: 1, size: 50 });
+      return parseList(api, TASKS_PATH, normalizedTaskSchema, newest)
         .map(toTask)
-        .filter((task) => isTaskOf(task, clusterId))
+        .filter((task) => mayBelongToCluster(task, clusterId))
         .toSorted((a, b) => b.id - a.id);
     },
-    async readTask(taskId: number) {
-      const data = await api.find(`${TASKS}/${taskId}`);
+    async fetchTask(taskId: number) {
+      const data = await api.find(`${TASKS_PATH}/${taskId}`);
       return data === undefined ? undefined : taskIn(data);
     },
-    async whySubtaskFailed(taskId: number, subtaskId: number, secrets: readonly string[] = []) {
-      const { log } = logAnswer.parse(await api.get(`${TASKS}/${taskId}/subtasks/${subtaskId}/log`));
-      const message = reasonIn(log, maskerOf(secrets));
+    async fetchSubtaskFailure(taskId: number, subtaskId: number, secrets: readonly string[] = []) {
+      const { log } = subtaskLogSchema.parse(
+        await api.get(`${TASKS_PATH}/${taskId}/subtasks/${subtaskId}/log`),
+      );
+      const message = extractFailureReason(log, createMasker(secrets));
       return message === undefined ? undefined : { message, ...guessFromText(message) };
     },
     retryTask: (taskId: number) => steer(`${taskId}/retry`),
@@ -52,18 +54,18 @@ export function taskCalls(api: OcpApi, hasOptions: () => Promise<boolean>) {
 }
 
 /** The context in a subtask's log, which may hold passwords. It may have several lines, so it ends at the next line with a time. */
-const CONTEXT = /^.*\bcontext=Context\([\s\S]*?(?=^\d{4}-|^####|(?![\s\S]))/gm;
-const SECRETS =
+const LOG_CONTEXT_PATTERN = /^.*\bcontext=Context\([\s\S]*?(?=^\d{4}-|^####|(?![\s\S]))/gm;
+const LOG_SECRET_PATTERN =
   /((?:password|passwd|pwd|secret|access_?key)\w*["']?\s*[=:]\s*|\s-p(?=\S))(?:"[^"]*"|'[^']*'|\\.|[^\s,;)}\]])+/gi;
 /** What may follow the reason: places in OCP's program, and its note that the subtask has failed. */
-const NOISE = /^\s*(at |\.\.\. \d+ more|$)|\bSet state for subtask: |^####/;
+const LOG_NOISE_PATTERN = /^\s*(at |\.\.\. \d+ more|$)|\bSet state for subtask: |^####/;
 /** Time, level, thread and class. */
-const LINE_HEAD = /^\d{4}-\d\d-\d\d[T ]\S+\s+(?:[A-Z]+\s+)?(?:\d+ --- \[.*?\] \S+ *: )?/;
+const LOG_PREFIX_PATTERN = /^\d{4}-\d\d-\d\d[T ]\S+\s+(?:[A-Z]+\s+)?(?:\d+ --- \[.*?\] \S+ *: )?/;
 
-function reasonIn(log: string, mask: (text: string) => string): string | undefined {
-  const lines = mask(log.replace(CONTEXT, '')).replace(SECRETS, '$1***').split('\n');
-  const last = lines.findLast((line) => !NOISE.test(line));
-  return last?.trim().replace(LINE_HEAD, '').slice(0, 300);
+function extractFailureReason(log: string, mask: (text: string) => string): string | undefined {
+  const lines = mask(log.replace(LOG_CONTEXT_PATTERN, '')).replace(LOG_SECRET_PATTERN, '$1***').split('\n');
+  const last = lines.findLast((line) => !LOG_NOISE_PATTERN.test(line));
+  return last?.trim().replace(LOG_PREFIX_PATTERN, '').slice(0, 300);
 }
 
 const TASK_STATES: Readonly<Record<string, Task['state']>> = {
@@ -77,25 +79,25 @@ const TASK_STATES: Readonly<Record<string, Task['state']>> = {
   CANCELED: 'aborted',
 };
 
-export function toTask({ operation, subtasks, cluster, tags, ...record }: TaskRecord): Task {
+export function toTask({ operation, subtasks, cluster, tags, ...record }: ApiTask): Task {
   const state = TASK_STATES[record.status] ?? 'unknown';
-  const isRollback = operation === 'ROLLBACK' || (state === 'succeeded' && hasDoneNothing(subtasks));
+  const isRollback = operation === 'ROLLBACK' || (state === 'succeeded' && isRolledBack(subtasks));
   return {
     ...record,
     clusterId: record.clusterId ?? cluster?.id ?? tags?.[0]?.clusterId,
     isRollback,
     state: state === 'succeeded' && isRollback ? 'rolled-back' : state,
-    subtasks: inOrder(subtasks).map(toSubtask),
+    subtasks: sortTopologically(subtasks).map(toSubtask),
   };
 }
 
 /** Recognizes a rollback that OCP still reports as "execute": subtasks are pending again, and none has succeeded. */
-function hasDoneNothing(subtasks: readonly SubtaskRecord[]): boolean {
+function isRolledBack(subtasks: readonly ApiSubtask[]): boolean {
   const isAny = (status: string) => subtasks.some((subtask) => subtask.status === status);
   return isAny('PENDING') && !isAny('SUCCESSFUL');
 }
 
-function toSubtask({ tags = [], timeout: limitS, ...record }: SubtaskRecord): Subtask {
+function toSubtask({ tags = [], timeout: limitS, ...record }: ApiSubtask): Subtask {
   // Only a subtask that works on a single host gets a `host`.
   const [host, ...others] = tags.flatMap(({ svrIp }) => svrIp ?? []);
   return {
@@ -108,10 +110,10 @@ function toSubtask({ tags = [], timeout: limitS, ...record }: SubtaskRecord): Su
 }
 
 /** Each after its upstreams: neither `seriesId` nor OCP's array has the order of running. */
-function inOrder(subtasks: readonly SubtaskRecord[]): readonly SubtaskRecord[] {
-  const seen = new Set<SubtaskRecord>();
-  const ordered: SubtaskRecord[] = [];
-  const place = (one: SubtaskRecord) => {
+function sortTopologically(subtasks: readonly ApiSubtask[]): readonly ApiSubtask[] {
+  const seen = new Set<ApiSubtask>();
+  const ordered: ApiSubtask[] = [];
+  const place = (one: ApiSubtask) => {
     if (seen.has(one)) return;
     seen.add(one);
     subtasks.filter(({ id }) => one.upstreams.includes(id)).forEach(place);

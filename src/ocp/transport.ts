@@ -3,41 +3,44 @@
 import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
 import { Agent, DecoratorHandler, type Dispatcher, interceptors, ProxyAgent, request } from 'undici';
-import { reasonOf } from '../request/sentence.ts';
+import { formatError } from '../request/sentence.ts';
 import { RequestNotBuiltError } from '../run/ocp-port.ts';
-import type { OcpCall, OcpConnection } from './connection.ts';
-import { NeverSent } from './never-sent.ts';
-import { refuseChanges } from './read-only.ts';
-import { headersFor, signedQuery } from './signature.ts';
+import type { OcpConnection, OcpHttpRequest } from './connection.ts';
+import { RequestNotSentError } from './never-sent.ts';
+import { assertMethodAllowed } from './read-only.ts';
+import { buildRequestHeaders, toCanonicalQuery } from './signature.ts';
 
-export interface RawAnswer {
+export interface RawResponse {
   readonly status: number;
   readonly body: Buffer;
 }
 
 export type Transport = ReturnType<typeof createTransport>;
 
-const CONNECT_MS = 5_000;
+const CONNECT_TIMEOUT_MS = 5_000;
 
-type Limits = Readonly<Record<'answerBytes' | 'readAgainAfterMs', number>>;
+type TransportLimits = Readonly<Record<'maxResponseBytes' | 'readRetryDelayMs', number>>;
 
-export function createTransport(connection: OcpConnection, { answerBytes, readAgainAfterMs }: Limits) {
+export function createTransport(
+  connection: OcpConnection,
+  { maxResponseBytes, readRetryDelayMs }: TransportLimits,
+) {
   // OCP may close a kept connection while a request is sent, and nobody knows whether it arrived. So each write gets a new connection.
-  const reads = openDispatcher(connection, 1, answerBytes);
-  const writes = openDispatcher(connection, 0, answerBytes);
-  const tries = { maxRetries: 2, minTimeout: readAgainAfterMs, throwOnError: false };
+  const reads = createDispatcher(connection, 1, maxResponseBytes);
+  const writes = createDispatcher(connection, 0, maxResponseBytes);
+  const tries = { maxRetries: 2, minTimeout: readRetryDelayMs, throwOnError: false };
   const patientReads = reads.compose(interceptors.retry({ ...tries, statusCodes: [502, 503, 504] }));
 
   return {
     /** Rejects when no whole answer comes within `limitMs`. A redirect is an answer like any other, and not followed. */
-    async send(call: OcpCall, limitMs: number): Promise<RawAnswer> {
+    async send(call: OcpHttpRequest, limitMs: number): Promise<RawResponse> {
       const { method } = call;
       // All calls to OCPs pass here.
-      refuseChanges(connection, method);
+      assertMethodAllowed(connection, method);
       const { url, body, headers } = buildRequest(connection, call);
       const signal = AbortSignal.timeout(limitMs);
       let isConnected = false;
-      const noted = whenConnected(method === 'GET' ? patientReads : writes, () => {
+      const noted = withRequestStartHook(method === 'GET' ? patientReads : writes, () => {
         isConnected = true;
       });
       try {
@@ -46,7 +49,7 @@ export function createTransport(connection: OcpConnection, { answerBytes, readAg
         const answer = await pTimeout(sent, { milliseconds: Number.POSITIVE_INFINITY, signal });
         return { status: answer.statusCode, body: Buffer.from(await answer.body.arrayBuffer()) };
       } catch (cause) {
-        throw isConnected ? cause : new NeverSent('OCP got nothing.', { cause });
+        throw isConnected ? cause : new RequestNotSentError('OCP got nothing.', { cause });
       }
     },
     close: async () => void (await Promise.all([reads.destroy(), writes.destroy()])),
@@ -54,28 +57,35 @@ export function createTransport(connection: OcpConnection, { answerBytes, readAg
 }
 
 /** @throws {@link RequestNotBuiltError}, for example in FIPS mode, which lacks the MD5 that OCP's signature needs. */
-function buildRequest(connection: OcpConnection, { method, path, query = {}, body: data }: OcpCall) {
+function buildRequest(connection: OcpConnection, { method, path, query = {}, body: data }: OcpHttpRequest) {
   const { url: base } = connection;
   const prefix = base.pathname.replace(/\/+$/, '');
   try {
-    const search = signedQuery(query);
+    const search = toCanonicalQuery(query);
     // Put together, not resolved: a path that begins with two slashes would lead to another host.
     const url = new URL(`${base.origin}${prefix}${path}${search === '' ? '' : `?${search}`}`);
     const body = data === undefined ? null : Buffer.from(JSON.stringify(data));
-    const headers = headersFor(connection, { method, pathAndQuery: `${url.pathname}${url.search}`, body });
+    const headers = buildRequestHeaders(connection, {
+      method,
+      pathAndQuery: `${url.pathname}${url.search}`,
+      body,
+    });
     return { url, body, headers };
   } catch (cause) {
-    throw new RequestNotBuiltError(connection.name, reasonOf(cause), cause);
+    throw new RequestNotBuiltError(connection.name, formatError(cause), cause);
   }
 }
 
 /** `pipelining` 0 closes every connection after its request. */
-function openDispatcher(
+function createDispatcher(
   { ca, proxy }: OcpConnection,
   pipelining: 0 | 1,
   maxResponseSize: number,
 ): Dispatcher {
-  const connect = { timeout: CONNECT_MS, ...(ca === undefined ? {} : { ca: [...rootCertificates, ca] }) };
+  const connect = {
+    timeout: CONNECT_TIMEOUT_MS,
+    ...(ca === undefined ? {} : { ca: [...rootCertificates, ca] }),
+  };
   // The signal of the call limits the time.
   const common = { pipelining, maxResponseSize, headersTimeout: 0, bodyTimeout: 0 };
   if (proxy === undefined) return new Agent({ connect, ...common });
@@ -84,7 +94,7 @@ function openDispatcher(
 }
 
 /** Calls `begins` right before a request is written to its connection. */
-function whenConnected(dispatcher: Dispatcher, begins: () => void): Dispatcher {
+function withRequestStartHook(dispatcher: Dispatcher, begins: () => void): Dispatcher {
   return dispatcher.compose((dispatch) => (options, handler) => {
     const next: Dispatcher.DispatchHandler = new DecoratorHandler(handler);
     const start = next.onRequestStart?.bind(next);

@@ -1,84 +1,84 @@
 /** Copies of the OCPs that are configured, to practise with. The real ones are only read. */
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { Memory } from 'lowdb';
-import type { Log } from '../monitoring/log.ts';
-import { type OcpApi, openOcpApi, type SeenCall } from '../ocp/api.ts';
-import type { OcpCall, OcpConnection } from '../ocp/connection.ts';
-import { exportAddress } from '../ocp/credential-export.ts';
-import { findExportCall } from '../ocp/find-export-call.ts';
-import { openHttpOcp } from '../ocp/http-ocp.ts';
-import { clusterAs, hostAs, readList } from '../ocp/records.ts';
-import { reasonOf } from '../request/sentence.ts';
+import type { Logger } from '../monitoring/log.ts';
+import { createOcpHttpClient, type OcpCallLogEntry, type OcpHttpClient } from '../ocp/api.ts';
+import type { OcpConnection, OcpHttpRequest } from '../ocp/connection.ts';
+import { resolveExportEndpoint } from '../ocp/credential-export.ts';
+import { fetchExportHint } from '../ocp/find-export-call.ts';
+import { createOcpClient } from '../ocp/http-ocp.ts';
+import { fetchAllPages, withClusterNormalizer, withHostNormalizer } from '../ocp/records.ts';
+import { formatError } from '../request/sentence.ts';
 import { describeError, OperationalError } from '../run/errors.ts';
 import type { Clock } from '../run/ports/runtime.ts';
-import { type BackEnd, openBackEnd } from '../simulators/ocp/back-end.ts';
-import { breakages, consoleActions } from '../simulators/ocp/console-actions.ts';
-import { EXPORT, HOW_TO_OPEN } from '../simulators/ocp/credential-file.ts';
+import { type OcpBackend, openOcpBackend } from '../simulators/ocp/back-end.ts';
+import { listConsoleActions, listFaultToggles } from '../simulators/ocp/console-actions.ts';
+import { CREDENTIAL_EXPORT_PATH, DECRYPTION_INSTRUCTIONS } from '../simulators/ocp/credential-file.ts';
 import type { Inventory } from '../simulators/ocp/inventory.ts';
-import { transportTo } from '../simulators/ocp/local-ocp.ts';
+import { createInProcessTransport } from '../simulators/ocp/local-ocp.ts';
 import {
-  type ClusterRecord,
-  clusterRecord,
-  hostRecord,
-  proxyClusterRecord,
+  type SimulatedCluster,
+  simulatedClusterSchema,
+  simulatedHostSchema,
+  simulatedProxyClusterSchema,
 } from '../simulators/ocp/records.ts';
-import { answer } from '../simulators/ocp/server/routes.ts';
-import { readerOf } from './read-real-ocp.ts';
-import { withoutSecrets } from './without-secrets.ts';
+import { routeOcpRequest } from '../simulators/ocp/server/routes.ts';
+import { createReadThrough } from './read-real-ocp.ts';
+import { redactSecrets } from './without-secrets.ts';
 
-export interface CopyOptions {
+export interface SandboxOptions {
   readonly ocpPaceMs: number;
   readonly clock: Clock;
   /** Measures pauses. It does not jump when somebody sets the system time. */
-  readonly steady: Clock;
-  readonly log: Log;
+  readonly monotonicClock: Clock;
+  readonly log: Logger;
   /** Called for every call of a real OCP. */
-  readonly seen: (call: SeenCall) => void;
+  readonly onCall: (call: OcpCallLogEntry) => void;
 }
 
 /** Rejects when the clusters or hosts of one cannot be read. */
-export async function openCopies(connections: readonly OcpConnection[], options: CopyOptions) {
-  const all: BackEnd[] = [];
-  const copies = await Promise.all(connections.map((connection) => openCopy(connection, options, all)));
+export async function openSandboxes(connections: readonly OcpConnection[], options: SandboxOptions) {
+  const all: OcpBackend[] = [];
+  const copies = await Promise.all(connections.map((connection) => openSandbox(connection, options, all)));
   all.push(...copies.map(({ copy }) => copy));
   return {
     ocps: copies.map(({ ocp }) => ocp),
-    exportHints: copies.map(({ real }) => ({ ocp: real.connection.name, look: () => findExportCall(real) })),
+    exportHints: copies.map(({ real }) => ({ ocp: real.connection.name, run: () => fetchExportHint(real) })),
     stop: async () => void (await Promise.all(copies.map(({ stop }) => stop()))),
-    byHand: () => [...consoleActions(all), ...breakages(all)],
+    listConsoleActions: () => [...listConsoleActions(all), ...listFaultToggles(all)],
   };
 }
 
-async function openCopy(
+async function openSandbox(
   connection: OcpConnection,
-  { ocpPaceMs: paceMs, clock, steady, log, seen }: CopyOptions,
-  all: readonly BackEnd[],
+  { ocpPaceMs: paceMs, clock, monotonicClock, log, onCall: seen }: SandboxOptions,
+  all: readonly OcpBackend[],
 ) {
-  const real = openOcpApi(connection, { steady, seen });
+  const real = createOcpHttpClient(connection, { monotonicClock, onCall: seen });
   const name = `practice-${connection.name}`;
   const onFault = (error: unknown) =>
     log.error(`the copy of OCP ${connection.name} failed`, describeError(error));
-  const copy: BackEnd = await openBackEnd({
+  const copy: OcpBackend = await openOcpBackend({
     name,
     file: name,
     adapter: new Memory<unknown>(),
     clock,
-    paceMs,
-    onFault,
-    inventory: () => inventoryOf(real, log),
-    others: () => all.filter((other) => other !== copy),
+    subtaskDurationMs: paceMs,
+    onWriteError: onFault,
+    inventory: () => fetchInventory(real, log),
+    getPeers: () => all.filter((other) => other !== copy),
   });
-  const readThere = readerOf(real, copy);
-  const transport = transportTo(copy, async (call) => {
+  const readThere = createReadThrough(real, copy);
+  const transport = createInProcessTransport(copy, async (call) => {
     if (call.method === 'GET') return readThere(call);
-    log.info('practice: a real move sends this', { ocp: connection.name, ...describeCall(call) });
-    return exported(copy, connection, call);
+    log.info('practice: a real move sends this', { ocp: connection.name, ...toCallLogFields(call) });
+    return simulateCredentialExport(copy, connection, call);
   });
   return {
     ocp: {
-      ...openHttpOcp({ ...connection, name }, { steady, transport }).ocp,
+      ...createOcpClient({ ...connection, name }, { monotonicClock, transport }).ocp,
       notice: 'Practice: no real cluster is touched, and any password will do.',
-      howToOpenCredentials: HOW_TO_OPEN,
+      importInstructions: DECRYPTION_INSTRUCTIONS,
     },
     copy,
     real,
@@ -90,32 +90,33 @@ async function openCopy(
 }
 
 /** Gives a credential file of the copy, if the call is the one that the settings name for the real OCP. */
-async function exported(
-  copy: BackEnd,
+async function simulateCredentialExport(
+  copy: OcpBackend,
   { credentialExport: way }: OcpConnection,
-  { path, query, body }: OcpCall,
+  { path, query, body }: OcpHttpRequest,
 ) {
   if (way === 'console') return undefined;
-  const isMeant = (one: ClusterRecord) => isDeepStrictEqual(exportAddress(way.path, one), { path, query });
+  const isMeant = (one: SimulatedCluster) =>
+    isDeepStrictEqual(resolveExportEndpoint(way.path, one), { path, query });
   const cluster = copy.state().clusters.find(isMeant);
   if (cluster === undefined) return undefined;
   const own = new URLSearchParams({ clusterId: String(cluster.id) });
-  return answer('POST', EXPORT, { local: copy, query: own, body });
+  return routeOcpRequest('POST', CREDENTIAL_EXPORT_PATH, { local: copy, query: own, body });
 }
 
-function describeCall({ method, path, body }: OcpCall) {
+function toCallLogFields({ method, path, body }: OcpHttpRequest) {
   const shown = { depth: 9, compact: 9, breakLength: Number.POSITIVE_INFINITY };
-  return { call: `${method} ${path}`, body: inspect(withoutSecrets(body, '***'), shown) };
+  return { call: `${method} ${path}`, body: inspect(redactSecrets(body, '***'), shown) };
 }
 
 /** The long lists alone: the rest of a cluster is read when somebody chooses it. */
-async function inventoryOf(real: OcpApi, log: Log): Promise<Inventory> {
+async function fetchInventory(real: OcpHttpClient, log: Logger): Promise<Inventory> {
   const [clusters, hosts, proxyClusters] = await Promise.all([
-    readList(real, '/api/v2/ob/clusters', clusterAs(clusterRecord)),
-    readList(real, '/api/v2/compute/hosts', hostAs(hostRecord)),
-    readList(real, '/api/v2/obproxy/clusters', proxyClusterRecord).catch((error: unknown) => {
+    fetchAllPages(real, '/api/v2/ob/clusters', withClusterNormalizer(simulatedClusterSchema)),
+    fetchAllPages(real, '/api/v2/compute/hosts', withHostNormalizer(simulatedHostSchema)),
+    fetchAllPages(real, '/api/v2/obproxy/clusters', simulatedProxyClusterSchema).catch((error: unknown) => {
       if (!(error instanceof OperationalError)) throw error;
-      log.warn(`OBProxies are not copied: ${reasonOf(error)}`);
+      log.warn(`OBProxies are not copied: ${formatError(error)}`);
       return [];
     }),
   ]);

@@ -1,38 +1,46 @@
 /** Reads in the real OCP what a copy does not know yet. */
 
-import { INFO } from '../ocp/answer-or-refusal.ts';
-import type { OcpApi } from '../ocp/api.ts';
-import type { OcpCall } from '../ocp/connection.ts';
-import { bareList, readList } from '../ocp/records.ts';
+import { INFO_PATH } from '../ocp/answer-or-refusal.ts';
+import type { OcpHttpClient } from '../ocp/api.ts';
+import type { OcpHttpRequest } from '../ocp/connection.ts';
+import { fetchAllPages, parseList } from '../ocp/records.ts';
 import { isMovedOut } from '../request/cluster.ts';
-import type { BackEnd } from '../simulators/ocp/back-end.ts';
-import { type ClusterRecord, tenantRecord, zonedServerRecord } from '../simulators/ocp/records.ts';
-import { type Written, written } from '../simulators/ocp/server/reply.ts';
+import type { OcpBackend } from '../simulators/ocp/back-end.ts';
+import {
+  type SimulatedCluster,
+  simulatedTenantSchema,
+  zonedServerSchema,
+} from '../simulators/ocp/records.ts';
+import { type SerializedResponse, serializeResult } from '../simulators/ocp/server/reply.ts';
 import { withCluster } from '../simulators/ocp/state.ts';
-import { withoutSecrets } from './without-secrets.ts';
+import { redactSecrets } from './without-secrets.ts';
 
 /** No move changes these. */
-const UNCHANGED = [
-  INFO,
+const STATIC_PATHS = [
+  INFO_PATH,
   '/api/v2/compute/hostTypes',
   '/api/v2/profiles/me/credentials',
   '/api/v2/arbitration/services',
 ];
 
 /** Everything is read once. Gives nothing where the copy itself answers. */
-export function readerOf(real: OcpApi, copy: BackEnd): (call: OcpCall) => Promise<Written | undefined> {
+export function createReadThrough(
+  real: OcpHttpClient,
+  copy: OcpBackend,
+): (call: OcpHttpRequest) => Promise<SerializedResponse | undefined> {
   const lastId = copy.state().lastAddedId;
-  const answers = new Map<string, Promise<Written | undefined>>();
+  const answers = new Map<string, Promise<SerializedResponse | undefined>>();
 
-  async function read({ path, query }: OcpCall, cluster: ClusterRecord | undefined) {
-    if (path === INFO) return { status: 200, headers: {}, body: JSON.stringify(await real.get(path)) };
+  async function read({ path, query }: OcpHttpRequest, cluster: SimulatedCluster | undefined) {
+    if (path === INFO_PATH) return { status: 200, headers: {}, body: JSON.stringify(await real.get(path)) };
     if (cluster === undefined || path.endsWith('/dataBackupTasks'))
-      return enveloped(await real.get(path, query));
-    if (path.endsWith('/backupStrategy')) return enveloped(withoutSecrets(await real.get(path), 'practice'));
+      return wrapInEnvelope(await real.get(path, query));
+    if (path.endsWith('/backupStrategy'))
+      return wrapInEnvelope(redactSecrets(await real.get(path), 'practice'));
     const known = path.endsWith('/tenants')
-      ? { tenants: [...(await readList(real, path, tenantRecord))] }
-      : { zones: await readZones(real, path, cluster) };
-    await copy.change((state) => withCluster(state, cluster.id, known));
+      ? { tenants: [...(await fetchAllPages(real, path, simulatedTenantSchema))] }
+      : { zones: await fetchZones(real, path, cluster) };
+    await copy.updateState((state) => withCluster(state, cluster.id, known));
     return undefined;
   }
 
@@ -41,7 +49,7 @@ export function readerOf(real: OcpApi, copy: BackEnd): (call: OcpCall) => Promis
     const id = Number(/^\/api\/v2\/ob\/clusters\/(\d+)\//.exec(path)?.[1]);
     // What was taken over here has a new id.
     const cluster = copy.state().clusters.find((one) => one.id === id && id <= lastId && !isMovedOut(one));
-    if (cluster === undefined && !UNCHANGED.includes(path)) return undefined;
+    if (cluster === undefined && !STATIC_PATHS.includes(path)) return undefined;
     const answer = answers.get(path) ?? read(call, cluster);
     answers.set(path, answer);
     // The caller receives the error. This handler only keeps it out of the cache.
@@ -50,12 +58,16 @@ export function readerOf(real: OcpApi, copy: BackEnd): (call: OcpCall) => Promis
   };
 }
 
-function enveloped(data: unknown): Written {
-  return written({ data }, new URLSearchParams());
+function wrapInEnvelope(data: unknown): SerializedResponse {
+  return serializeResult({ data }, new URLSearchParams());
 }
 
-async function readZones(real: OcpApi, path: string, { zones }: ClusterRecord): Promise<typeof zones> {
-  const servers = bareList(real, path, zonedServerRecord, await real.get(path));
+async function fetchZones(
+  real: OcpHttpClient,
+  path: string,
+  { zones }: SimulatedCluster,
+): Promise<typeof zones> {
+  const servers = parseList(real, path, zonedServerSchema, await real.get(path));
   return [...new Set(servers.map(({ zoneName }) => zoneName))].map((name) => ({
     ...zones.find((zone) => zone.name === name),
     name,

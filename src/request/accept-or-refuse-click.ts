@@ -1,16 +1,21 @@
 /** Decides what a click on a button leads to: events to store, or a refusal. */
-import type { EventBody, Places, Terms, Way } from './events.ts';
-import { isWaiting } from './part.ts';
-import { type MoveRequest, partOnItsWay } from './request.ts';
+import type { ClusterLocations, EventBody, RecoveryAction, RequestSpec } from './events.ts';
+import { isPending } from './part.ts';
+import { findActiveMigrationIndex, type MigrationRequest } from './request.ts';
 import { hasApproved } from './vote.ts';
-import { type ActionKind, heldUp, offers, skippable } from './which-buttons.ts';
-import { type Person, whyNot } from './who-may.ts';
+import {
+  type ActionKind,
+  getAvailableActions,
+  listBlockedIndexes,
+  listSkippableSubtasks,
+} from './which-buttons.ts';
+import { type Actor, checkPermission } from './who-may.ts';
 
-export interface Action {
+export interface ActionInput {
   readonly kind: ActionKind;
   /** The terms that the person read before approving. */
-  readonly spec?: Terms | undefined;
-  /** What {@link seenOf} gave when the card was shown. */
+  readonly spec?: RequestSpec | undefined;
+  /** What {@link createVersionToken} gave when the card was shown. */
   readonly versionToken: string;
   readonly reason?: string | undefined;
   /** The OCPs that the question named as silent: each may already have the cluster. */
@@ -18,8 +23,8 @@ export interface Action {
 }
 
 /** Where the clusters of a part are now, in the order in which they would leave now. */
-export interface Now {
-  readonly locations: Places;
+export interface CurrentLocations {
+  readonly locations: ClusterLocations;
   readonly clusters: readonly string[];
   /** An OCP says what nobody expected, and has said so for less than a minute. */
   readonly isUnconfirmed?: boolean;
@@ -29,8 +34,8 @@ export interface Now {
   readonly isOperationOcpUnreachable?: boolean;
 }
 
-export type Refusal =
-  | NonNullable<ReturnType<typeof whyNot>>
+export type Denial =
+  | NonNullable<ReturnType<typeof checkPermission>>
   | 'stale-card'
   | 'reason-missing'
   | 'observation-unconfirmed'
@@ -38,16 +43,16 @@ export type Refusal =
   | 'requester-unknown'
   | 'action-unavailable';
 
-export type Decision = { readonly events: readonly EventBody[] } | { readonly refusal: Refusal };
+export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly refusal: Denial };
 
 /** What a button carries: the failures shown with it, and the parts that waited. If these have changed, the click is refused. */
-export function seenOf({ migrations }: MoveRequest, kind: ActionKind): string {
+export function createVersionToken({ migrations }: MigrationRequest, kind: ActionKind): string {
   // Two people may vote at the same time.
   if (kind === 'approve' || kind === 'reject') return '';
   // One letter a part, since Slack allows 150 characters.
   const states = migrations.map((part) => {
     if (part.stallReason !== undefined) return 'h';
-    return isWaiting(part) ? 'w' : '-';
+    return isPending(part) ? 'w' : '-';
   });
   const failures = migrations.flatMap(({ stallReason, history }) =>
     stallReason === undefined ? [] : (history.stall?.seq ?? []),
@@ -56,35 +61,35 @@ export function seenOf({ migrations }: MoveRequest, kind: ActionKind): string {
 }
 
 /** `now`: what was just read of each part that the action is about. */
-export function decide(
-  request: MoveRequest,
-  action: Action,
-  person: Person,
-  now: ReadonlyMap<number, Now>,
-): Decision {
+export function decideAction(
+  request: MigrationRequest,
+  action: ActionInput,
+  person: Actor,
+  now: ReadonlyMap<number, CurrentLocations>,
+): ActionDecision {
   const { kind, versionToken, reason = '', spec = request.spec } = action;
-  const { locations, unreachableOcps = [] } = now.get(partOnItsWay(request) ?? -1) ?? {};
-  const refuse = (refusal: Refusal) => ({ refusal });
-  const notAllowed = whyNot(request.spec.requester, kind, person);
+  const { locations, unreachableOcps = [] } = now.get(findActiveMigrationIndex(request) ?? -1) ?? {};
+  const refuse = (refusal: Denial) => ({ refusal });
+  const notAllowed = checkPermission(request.spec.requester, kind, person);
   if (notAllowed !== undefined) return refuse(notAllowed);
   const isUnasked = unreachableOcps.some((ocp) => action.unreachableOcps?.includes(ocp) !== true);
   const isOther = JSON.stringify(spec) !== JSON.stringify(request.spec);
-  if (isUnasked || isOther || versionToken !== seenOf(request, kind)) return refuse('stale-card');
+  if (isUnasked || isOther || versionToken !== createVersionToken(request, kind)) return refuse('stale-card');
   if ([...now.values()].some(({ isUnconfirmed }) => isUnconfirmed)) return refuse('observation-unconfirmed');
   // Slack may deliver a click twice.
   if (kind === 'approve' && hasApproved(request, person.id)) return { events: [] };
-  if (!offers(request, locations).includes(kind)) return refuse('action-unavailable');
+  if (!getAvailableActions(request, locations).includes(kind)) return refuse('action-unavailable');
   if (kind === 'reject' && reason.trim() === '') return refuse('reason-missing');
-  return { events: eventsOf(request, action, now) };
+  return { events: toActionEvents(request, action, now) };
 }
 
-function eventsOf(
-  request: MoveRequest,
-  { kind, reason = '' }: Action,
-  now: ReadonlyMap<number, Now>,
+function toActionEvents(
+  request: MigrationRequest,
+  { kind, reason = '' }: ActionInput,
+  now: ReadonlyMap<number, CurrentLocations>,
 ): EventBody[] {
-  const at = partOnItsWay(request) ?? 0;
-  const decided = (migration: number, action: Way, skip?: number[]): EventBody => {
+  const at = findActiveMigrationIndex(request) ?? 0;
+  const decided = (migration: number, action: RecoveryAction, skip?: number[]): EventBody => {
     const {
       locations = {},
       clusters = request.migrations[migration]?.clusters ?? [],
@@ -119,10 +124,10 @@ function eventsOf(
       return [decided(at, kind)];
     case 'skip': {
       const part = request.migrations[at];
-      return [decided(at, 'retry', part && skippable(part).map(({ id }) => id))];
+      return [decided(at, 'retry', part && listSkippableSubtasks(part).map(({ id }) => id))];
     }
     case 'retry-blocked':
-      return heldUp(request).map((part) => decided(part, 'retry'));
+      return listBlockedIndexes(request).map((part) => decided(part, 'retry'));
     case 'hand-off':
       return [{ migration: at, type: 'ended', outcome: 'handed-off' }];
   }

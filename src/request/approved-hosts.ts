@@ -1,13 +1,13 @@
 /** Applies the host classification to the hosts whose deletion a request's approval covers. */
-import { clusterKey, type InventoryHost, isOffline } from './cluster.ts';
-import type { HostRef, Move, PartEvent } from './events.ts';
+import { getClusterKey, type InventoryHost, isOffline } from './cluster.ts';
+import type { ClusterSpec, HostRef, MigrationEvent } from './events.ts';
 import { classifyHost, type HostFacts } from './host-classification.ts';
 import type { RemainingHost } from './host-deletion.ts';
-import { hostNameIn } from './move.ts';
-import type { RequestPart } from './part-history.ts';
+import { getUniqueHostName } from './move.ts';
+import type { Migration } from './part-history.ts';
 
 /** The hosts that may be deleted: the checked ones, and offline ones in case they come back online. */
-export function listApprovedHosts({ hostsToDelete, retainedHosts }: Move): HostRef[] {
+export function listApprovedHosts({ hostsToDelete, retainedHosts }: ClusterSpec): HostRef[] {
   return [...hostsToDelete, ...retainedHosts.filter(({ deleteIfOnline }) => deleteIfOnline)];
 }
 
@@ -17,13 +17,13 @@ export function listApprovedHosts({ hostsToDelete, retainedHosts }: Move): HostR
  * @param inventory The source's hosts, or `undefined` if they could not be read: every host may then remain.
  */
 export function listRemainingHosts(
-  part: Pick<RequestPart, 'clusterSpecs' | 'hostDeletion'>,
-  move: Move,
+  part: Pick<Migration, 'clusterSpecs' | 'hostDeletion'>,
+  move: ClusterSpec,
   inventory: readonly InventoryHost[] | undefined,
   facts: HostFacts,
 ): RemainingHost[] {
   return listApprovedHosts(move).flatMap((approved): RemainingHost[] => {
-    const identity = { cluster: clusterKey(move), name: hostNameIn(part, approved) };
+    const identity = { cluster: getClusterKey(move), name: getUniqueHostName(part, approved) };
     if (part.hostDeletion.retained.includes(identity.name)) return [];
     if (inventory === undefined) {
       const disposition = { kind: 'unknown', unreadableOcps: [facts.cluster.ocp] } as const;
@@ -42,7 +42,7 @@ function isSameHost(listed: InventoryHost, approved: HostRef): boolean {
 }
 
 /** Builds the event that retains the hosts that now run another service; `undefined` if there are none. */
-export function retainHostsInUse(hosts: readonly RemainingHost[]): PartEvent | undefined {
+export function retainHostsInUse(hosts: readonly RemainingHost[]): MigrationEvent | undefined {
   const inUse = hosts.filter(
     ({ disposition }) => disposition.kind === 'retain' && disposition.reason === 'in-use',
   );
@@ -51,7 +51,7 @@ export function retainHostsInUse(hosts: readonly RemainingHost[]): PartEvent | u
 }
 
 /** Builds the event that retains the hosts whose use is unknown; `undefined` if there are none. */
-export function retainUnknownHosts(hosts: readonly RemainingHost[]): PartEvent | undefined {
+export function retainUnknownHosts(hosts: readonly RemainingHost[]): MigrationEvent | undefined {
   const unknown = hosts.flatMap(({ name, disposition }) =>
     disposition.kind === 'unknown' ? [{ name, ocps: disposition.unreadableOcps }] : [],
   );

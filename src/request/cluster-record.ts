@@ -1,11 +1,11 @@
 /** The record that Moveout keeps of each cluster: what it had before it moved, and where it is. It outlives the request. */
 import { z } from 'zod';
 import { encodeBackupScope } from './backup-scope.ts';
-import { type ClusterIdentity, clusterKey } from './cluster.ts';
-import type { Place, Side, Terms } from './events.ts';
-import type { RequestPart } from './part-history.ts';
+import { type ClusterIdentity, getClusterKey } from './cluster.ts';
+import type { ClusterLocation, OcpRole, RequestSpec } from './events.ts';
+import type { Migration } from './part-history.ts';
 
-const keptStrategy = z.object({
+const trackedStrategySchema = z.object({
   /** The key of its scope; see `backup-scope.ts`. */
   tenant: z.string(),
   /** In words, as it last ran; absent if no OCP has reported it. */
@@ -16,9 +16,9 @@ const keptStrategy = z.object({
   isFromEarlierMigration: z.literal(true).optional(),
 });
 
-export type KeptStrategy = Readonly<z.infer<typeof keptStrategy>>;
+export type TrackedStrategy = Readonly<z.infer<typeof trackedStrategySchema>>;
 
-export const clusterRecordSchema = z.object({
+export const trackedClusterSchema = z.object({
   id: z.string().regex(/^CL-[0-9a-f]{12}$/),
   name: z.string(),
   obClusterId: z.number(),
@@ -27,7 +27,7 @@ export const clusterRecordSchema = z.object({
   request: z.string(),
   /** That request still moves it, so Moveout lists no needs yet. */
   isMigrating: z.literal(true).optional(),
-  strategies: z.array(keptStrategy).readonly(),
+  strategies: z.array(trackedStrategySchema).readonly(),
   /** The OCP that it left last, or is about to leave. */
   source: z.string(),
   /** When it left, or when somebody pressed Finish by Hand. */
@@ -45,25 +45,25 @@ export const clusterRecordSchema = z.object({
 });
 
 /** One for each cluster that Moveout moves. The settings of its strategies are sealed beside it. */
-export type KeptCluster = Readonly<z.infer<typeof clusterRecordSchema>>;
+export type TrackedCluster = Readonly<z.infer<typeof trackedClusterSchema>>;
 
 /** Updates the record before the cluster leaves. It keeps strategies from earlier moves that this OCP does not show. */
-export function recordBeforeLeaving(before: KeptCluster | undefined, now: KeptCluster): KeptCluster {
+export function mergeTrackedCluster(before: TrackedCluster | undefined, now: TrackedCluster): TrackedCluster {
   const current = new Map(now.strategies.map((one) => [one.tenant, one]));
   const isUnread = (tenant: string) =>
     [tenant, encodeBackupScope({ kind: 'all-tenants' })].some(
       (owner) => current.has(owner) && current.get(owner)?.summary === undefined,
     );
-  const known = (before?.strategies ?? []).map((one): KeptStrategy => {
+  const known = (before?.strategies ?? []).map((one): TrackedStrategy => {
     const newer = current.get(one.tenant);
     if (newer?.summary !== undefined) return newer;
     return one.summary !== undefined && isUnread(one.tenant) ? { ...one, isFromEarlierMigration: true } : one;
   });
-  const isNew = ({ tenant }: KeptStrategy) => !known.some((one) => one.tenant === tenant);
+  const isNew = ({ tenant }: TrackedStrategy) => !known.some((one) => one.tenant === tenant);
   return { ...before, ...now, strategies: [...known, ...now.strategies.filter(isNew)] };
 }
 
-export function recordAfterLeaving(before: KeptCluster, leftAt: string): KeptCluster {
+export function markMovedOut(before: TrackedCluster, leftAt: string): TrackedCluster {
   const { handoff: _, externalOcp: _said, ...kept } = before;
   return { ...kept, leftAt, locations: { [kept.source]: false } };
 }
@@ -74,13 +74,13 @@ export function recordAfterLeaving(before: KeptCluster, leftAt: string): KeptClu
  * @param managedBy The OCPs that were seen to manage it.
  */
 export function applyObservation(
-  cluster: KeptCluster,
+  cluster: TrackedCluster,
   {
     locations,
     managedBy,
-  }: { readonly locations: KeptCluster['locations']; readonly managedBy: readonly string[] },
+  }: { readonly locations: TrackedCluster['locations']; readonly managedBy: readonly string[] },
   now: Date,
-): KeptCluster {
+): TrackedCluster {
   const { source, isMigrating, handoff, leftAt } = cluster;
   const wasInSource = cluster.locations[source] === true && !isMigrating && handoff === undefined;
   // An unreachable source still counts as having it, which must not renew the time on every check.
@@ -93,29 +93,29 @@ export function applyObservation(
 /** Whether the cluster left its source while this was its latest request, through Moveout or in a console. */
 export function hasLeftDuring(
   { id, requestedAt }: { readonly id: string; readonly requestedAt: string },
-  { request, leftAt }: KeptCluster,
+  { request, leftAt }: TrackedCluster,
 ): boolean {
   return request === id && leftAt !== undefined && leftAt >= requestedAt;
 }
 
 /** Updates the record of a cluster to what its part has done. */
-export function recordAfterPart(
-  kept: KeptCluster,
-  part: RequestPart,
-  { source, target }: Pick<Terms, 'source' | 'target'>,
+export function applyMigrationProgress(
+  kept: TrackedCluster,
+  part: Migration,
+  { source, target }: Pick<RequestSpec, 'source' | 'target'>,
   now: string,
 ) {
   const { history, outcome, operation } = part;
-  const place = placeAtEnd(part, clusterKey(kept));
+  const place = getFinalLocation(part, getClusterKey(kept));
   const isNew = place !== 'source' && (kept.leftAt === undefined || kept.leftAt < (history.startedAt ?? ''));
-  const next = isNew ? recordAfterLeaving(kept, now) : kept;
+  const next = isNew ? markMovedOut(kept, now) : kept;
   if (outcome === undefined) return next;
   const { isMigrating: _, ...settled } = next;
   // The first check expects the cluster there.
   const locations = {
     ...next.locations,
-    ...placesAt(place, source, 'source'),
-    ...placesAt(place, target, 'target'),
+    ...toPresenceByOcp(place, source, 'source'),
+    ...toPresenceByOcp(place, target, 'target'),
   };
   if (outcome !== 'handed-off' || place !== 'source') return { ...settled, locations };
   const task =
@@ -123,12 +123,16 @@ export function recordAfterPart(
   return { ...settled, locations, leftAt: now, handoff: { by: history.by ?? '', task } };
 }
 
-function placesAt(place: Place | undefined, ocp: string | undefined, side: Side): KeptCluster['locations'] {
+function toPresenceByOcp(
+  place: ClusterLocation | undefined,
+  ocp: string | undefined,
+  side: OcpRole,
+): TrackedCluster['locations'] {
   if (ocp === undefined || place === undefined || place === 'unknown') return {};
   return { [ocp]: place === side || place === 'both' };
 }
 
-function placeAtEnd({ knownLocations, outcome }: RequestPart, key: string): Place | undefined {
+function getFinalLocation({ knownLocations, outcome }: Migration, key: string): ClusterLocation | undefined {
   if (outcome === undefined || outcome === 'handed-off') return knownLocations[key];
   return (
     { migrated: 'target', 'moved-out': 'none', 'rolled-back': 'source', 'not-migrated': 'source' } as const
@@ -136,17 +140,17 @@ function placeAtEnd({ knownLocations, outcome }: RequestPart, key: string): Plac
 }
 
 /** Whether the cluster holds the data of its OCP, and must stay there. */
-export function isOcpsOwn(
-  all: readonly KeptCluster[],
+export function isMetadataCluster(
+  all: readonly TrackedCluster[],
   cluster: Pick<ClusterIdentity, 'ocp' | 'name' | 'obClusterId'>,
 ) {
   return all.some(
     (kept) =>
-      kept.isMetadataCluster && kept.source === cluster.ocp && clusterKey(kept) === clusterKey(cluster),
+      kept.isMetadataCluster && kept.source === cluster.ocp && getClusterKey(kept) === getClusterKey(cluster),
   );
 }
 
 /** A person says that a tenant is backed up already, or needs no backups. */
-export function withoutBackups(kept: KeptCluster, tenant: string): KeptCluster {
+export function dismissBackupStrategy(kept: TrackedCluster, tenant: string): TrackedCluster {
   return { ...kept, strategies: kept.strategies.filter((one) => one.tenant !== tenant) };
 }

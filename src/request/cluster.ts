@@ -1,8 +1,8 @@
 /** The clusters, hosts and tasks of OCP as the rules see them. OCP may add statuses, so these are strings. */
 import leven from 'leven';
 import type { HostRef } from './events.ts';
-import type { FaultKind } from './failure.ts';
-import { byName } from './sentence.ts';
+import type { FailureKind } from './failure.ts';
+import { naturalCollator } from './sentence.ts';
 
 /** `name:obClusterId` is the same in every OCP. `id` is the number that the OCP named `ocp` gives the cluster. */
 export type ClusterIdentity = Pick<ClusterSummary, 'ocp' | 'id' | 'name' | 'obClusterId'>;
@@ -57,7 +57,7 @@ export interface Subtask {
   readonly prohibitSkip?: boolean | undefined;
   readonly limitS?: number | undefined;
   /** What its name suggests about its failure. This is always a guess. */
-  readonly failureKind?: FaultKind | undefined;
+  readonly failureKind?: FailureKind | undefined;
   readonly startTime?: string | undefined;
   readonly finishTime?: string | undefined;
 }
@@ -77,11 +77,11 @@ export interface Task {
   readonly finishTime?: string | undefined;
 }
 
-export const AT_REST = ['RUNNING', 'STOPPED', 'UNAVAILABLE'];
+export const STABLE_STATUSES = ['RUNNING', 'STOPPED', 'UNAVAILABLE'];
 
 /** OCP moves only such a cluster out. */
-export function isAtRest({ status }: Pick<ClusterSummary, 'status'>): boolean {
-  return AT_REST.includes(status);
+export function hasStableStatus({ status }: Pick<ClusterSummary, 'status'>): boolean {
+  return STABLE_STATUSES.includes(status);
 }
 
 /** Whether OCP only keeps the record of a cluster that left it. */
@@ -90,11 +90,11 @@ export function isMovedOut({ status }: Pick<ClusterSummary, 'status'>): boolean 
 }
 
 /** Whether a task may belong to that cluster. Some of OCP's answers do not name the cluster. */
-export function isTaskOf({ clusterId }: Pick<Task, 'clusterId'>, id: number): boolean {
+export function mayBelongToCluster({ clusterId }: Pick<Task, 'clusterId'>, id: number): boolean {
   return clusterId === undefined || clusterId === id;
 }
 
-export function clusterKey(cluster: { readonly name: string; readonly obClusterId: number }): string {
+export function getClusterKey(cluster: { readonly name: string; readonly obClusterId: number }): string {
   return `${cluster.name}:${cluster.obClusterId}`;
 }
 
@@ -103,14 +103,17 @@ export function isOffline(host: Pick<Host, 'status'>): boolean {
 }
 
 /** All services on the host except the cluster itself and OCP's agent. */
-export function otherServices(host: Pick<Host, 'services'>, cluster: Pick<Cluster, 'name' | 'obClusterId'>) {
-  const isOwn = ({ type, name }: Service) => type === 'OB_CLUSTER' && name === clusterKey(cluster);
+export function listOtherServices(
+  host: Pick<Host, 'services'>,
+  cluster: Pick<Cluster, 'name' | 'obClusterId'>,
+) {
+  const isOwn = ({ type, name }: Service) => type === 'OB_CLUSTER' && name === getClusterKey(cluster);
   return host.services.filter((one) => one.type !== 'OCP_AGENT' && !isOwn(one));
 }
 
-export function sortedHosts({ zones, hosts }: Pick<Cluster, 'zones' | 'hosts'>): Host[] {
+export function sortHosts({ zones, hosts }: Pick<Cluster, 'zones' | 'hosts'>): Host[] {
   return hosts.toSorted(
-    (a, b) => zones.indexOf(a.zone) - zones.indexOf(b.zone) || byName.compare(a.name, b.name),
+    (a, b) => zones.indexOf(a.zone) - zones.indexOf(b.zone) || naturalCollator.compare(a.name, b.name),
   );
 }
 
@@ -118,12 +121,12 @@ export function sortedHosts({ zones, hosts }: Pick<Cluster, 'zones' | 'hosts'>):
 export type NamedHost = Pick<Host, 'name' | 'address'>;
 
 /** With its address where another host has the same name. */
-export function hostName(host: NamedHost, all: readonly NamedHost[]): string {
+export function formatHostName(host: NamedHost, all: readonly NamedHost[]): string {
   const isUnique = all.every(({ name, address }) => name !== host.name || address === host.address);
   return isUnique ? host.name : `${host.name} ${host.address}`;
 }
 
-export type Listing =
+export type OcpListing =
   /** `hosts` is read only to classify hosts. */
   | {
       readonly ocp: string;
@@ -134,23 +137,23 @@ export type Listing =
   | { readonly ocp: string; readonly unreadable: string };
 
 /** Without those that have left their OCP. */
-export function listedClusters(listings: readonly Listing[]): ClusterSummary[] {
+export function listManagedClusters(listings: readonly OcpListing[]): ClusterSummary[] {
   const all = listings.flatMap((listing) => ('clusters' in listing ? listing.clusters : []));
   return all.filter((one) => !isMovedOut(one));
 }
 
 /** People type `payments` or `payments:1001`, in any case. */
-export function canMean(typed: string, cluster: Omit<ClusterIdentity, 'id' | 'ocp'>): boolean {
+export function matchesClusterName(typed: string, cluster: Omit<ClusterIdentity, 'id' | 'ocp'>): boolean {
   const wanted = typed.toLowerCase();
-  return [cluster.name, clusterKey(cluster)].some((one) => one.toLowerCase() === wanted);
+  return [cluster.name, getClusterKey(cluster)].some((one) => one.toLowerCase() === wanted);
 }
 
-export function closeMatches(listings: readonly Listing[], typed: string): ClusterSummary[] {
+export function findSimilarClusters(listings: readonly OcpListing[], typed: string): ClusterSummary[] {
   const wanted = typed.toLowerCase();
-  return listedClusters(listings).filter(({ name }) => {
+  return listManagedClusters(listings).filter(({ name }) => {
     const known = name.toLowerCase();
-    return known.includes(wanted) || wanted.includes(known) || leven(known, wanted) <= MAX_TYPOS;
+    return known.includes(wanted) || wanted.includes(known) || leven(known, wanted) <= MAX_EDIT_DISTANCE;
   });
 }
 
-const MAX_TYPOS = 2;
+const MAX_EDIT_DISTANCE = 2;

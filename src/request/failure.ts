@@ -2,7 +2,7 @@
 import { z } from 'zod';
 
 /** The kinds of fault that Moveout distinguishes. Only ocp/ reads OCP's codes and texts to find the kind. */
-const faultKind = z.enum([
+const failureKindSchema = z.enum([
   'login-rejected',
   'permission-denied',
   'not-found',
@@ -25,39 +25,39 @@ const faultKind = z.enum([
   'host-check-failed',
   'no-backup-strategy',
 ]);
-export type FaultKind = z.infer<typeof faultKind>;
+export type FailureKind = z.infer<typeof failureKindSchema>;
 
 /** `definite`: an error code or HTTP status has this one meaning. `probable`: a guess from text or an ambiguous code. */
-const certainty = z.enum(['definite', 'probable']);
+const certaintySchema = z.enum(['definite', 'probable']);
 
 /** What an error of OCP means, and how reliable that is. A guess never deletes a secret. */
-export interface Classification {
-  readonly kind: FaultKind;
-  readonly certainty: z.infer<typeof certainty>;
+export interface FailureClassification {
+  readonly kind: FailureKind;
+  readonly certainty: z.infer<typeof certaintySchema>;
 }
 
 /** Faults that another answer of a person can mend, and which answer to ask for again. */
-export const WRONG_ANSWERS: Partial<Record<FaultKind, 'passwords' | 'proxyro' | 'hosts'>> = {
+export const SECRET_FIELD_BY_FAILURE: Partial<Record<FailureKind, 'passwords' | 'proxyro' | 'hosts'>> = {
   'wrong-password': 'passwords',
   'wrong-proxyro-password': 'proxyro',
   'wrong-ssh-credential': 'hosts',
 };
 
-export const failure = z.object({
+export const failureSchema = z.object({
   /** A sentence for people, with OCP's own words. */
   message: z.string(),
-  kind: faultKind.optional(),
+  kind: failureKindSchema.optional(),
   /** Absent in data of 1.0.0, and if Moveout chose the kind itself, as for a missing secret. */
-  certainty: certainty.optional(),
+  certainty: certaintySchema.optional(),
   /** Name of the OCP that it is about. */
   ocp: z.string().optional(),
   code: z.string().optional(),
   /** Set when the failure did not come from an OCP. */
   origin: z.enum(['slack', 'moveout']).optional(),
 });
-export type Failure = Readonly<z.infer<typeof failure>>;
+export type Failure = Readonly<z.infer<typeof failureSchema>>;
 
-const failedSubtask = z.object({
+const failedSubtaskSchema = z.object({
   id: z.number(),
   name: z.string(),
   host: z.string().optional(),
@@ -65,19 +65,19 @@ const failedSubtask = z.object({
   isOffline: z.literal(true).optional(),
   prohibitSkip: z.literal(true).optional(),
 });
-export type FailedSubtask = Readonly<z.infer<typeof failedSubtask>>;
+export type FailedSubtask = Readonly<z.infer<typeof failedSubtaskSchema>>;
 
-export const taskFailure = z.object({
+export const taskFailureSchema = z.object({
   prohibitRollback: z.boolean(),
   /** Although the task has failed, the OCP no longer has the cluster. */
   isGone: z.literal(true).optional(),
-  subtasks: z.array(failedSubtask),
+  subtasks: z.array(failedSubtaskSchema),
 });
 
-export function isWrongAnswer(failure?: Failure): boolean {
-  return failure?.kind !== undefined && failure.kind in WRONG_ANSWERS;
+export function isCredentialFailure(failure?: Failure): boolean {
+  return failure?.kind !== undefined && failure.kind in SECRET_FIELD_BY_FAILURE;
 }
 
-export interface Cannot {
+export interface FailedCheck {
   readonly cannot: Failure;
 }

@@ -1,19 +1,19 @@
 /** "Wait after the first one until somebody has looked": the first of several clusters moves alone. */
 
-import type { Terms } from './events.ts';
-import type { Part } from './part.ts';
-import { hasMoved } from './part.ts';
+import type { RequestSpec } from './events.ts';
+import type { MigrationState } from './part.ts';
+import { hasSucceeded } from './part.ts';
 
 /** True until the first part has moved. */
-export function goesAlone({
+export function isCanaryPending({
   spec,
   migrations,
 }: {
-  readonly spec: Terms;
-  readonly migrations: readonly Part[];
+  readonly spec: RequestSpec;
+  readonly migrations: readonly MigrationState[];
 }): boolean {
-  return spec.pauseAfterFirst === true && !migrations.some(hasMoved);
+  return spec.pauseAfterFirst === true && !migrations.some(hasSucceeded);
 }
 
 /** The box of the form is ticked for more clusters than this. */
-export const MAX_WITHOUT_PAUSE = 5;
+export const MAX_CLUSTERS_WITHOUT_CANARY = 5;

@@ -1,12 +1,12 @@
 /** Decides for each host whether it may be deleted from the source OCP's inventory. */
 import {
   type ClusterIdentity,
-  clusterKey,
+  getClusterKey,
   type InventoryHost,
   isOffline,
-  type Listing,
-  listedClusters,
-  otherServices,
+  listManagedClusters,
+  listOtherServices,
+  type OcpListing,
   type Service,
   UNREPORTED_SERVICES,
 } from './cluster.ts';
@@ -29,7 +29,7 @@ export interface HostFacts {
   /** The cluster that moves out; `ocp` is the source. */
   readonly cluster: Omit<ClusterIdentity, 'id'>;
   /** What the configured OCPs report. The source's own listing is ignored. */
-  readonly listings: readonly Listing[];
+  readonly listings: readonly OcpListing[];
 }
 
 /** A host as the source lists it now. `deleteIfOnline` limits the approval to a host that is back online. */
@@ -58,30 +58,33 @@ export function classifyHost(host: ClassifiableHost, facts: HostFacts): HostDisp
  * Leaves out the unreadable OCPs that are not the target. After the move-out nothing waits for them:
  * the hosts that they used in their last response are already recorded as retained, and the others count as unused.
  */
-export function omitUnreadableOutsiders(listings: readonly Listing[], target: string | undefined): Listing[] {
+export function omitUnreadableThirdOcps(
+  listings: readonly OcpListing[],
+  target: string | undefined,
+): OcpListing[] {
   return listings.filter((listing) => 'clusters' in listing || listing.ocp === target);
 }
 
 function findHostUsers(host: ClassifiableHost, { cluster, listings }: HostFacts): HostUser[] {
-  const inSource = otherServices(host, cluster)
+  const inSource = listOtherServices(host, cluster)
     .filter(({ type }) => type !== UNREPORTED_SERVICES.type)
     .map((service) => ({ ...service, ocp: cluster.ocp }));
   const inOtherOcps = listings
     .filter(({ ocp }) => ocp !== cluster.ocp)
     .flatMap((listing) =>
-      listClustersAt(host.address, listing)
-        .filter((key) => key !== clusterKey(cluster))
+      listClustersOnHost(host.address, listing)
+        .filter((key) => key !== getClusterKey(cluster))
         .map((name) => ({ type: 'OB_CLUSTER', name, ocp: listing.ocp })),
     );
   return [...inSource, ...inOtherOcps];
 }
 
 /** Uses both of an OCP's lists, because older cluster lists name only the root servers. */
-function listClustersAt(address: string, listing: Listing): string[] {
+function listClustersOnHost(address: string, listing: OcpListing): string[] {
   if (!('clusters' in listing)) return [];
-  const byServer = listedClusters([listing])
+  const byServer = listManagedClusters([listing])
     .filter(({ addresses }) => addresses.includes(address))
-    .map(clusterKey);
+    .map(getClusterKey);
   const byService = (listing.hosts ?? [])
     .filter((host) => host.address === address)
     .flatMap(({ services }) => services)

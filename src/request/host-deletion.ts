@@ -1,5 +1,5 @@
 /** The progress of deleting hosts from the source OCP, which the state machine consults before each takeover. */
-import type { DeletionRequest, PartEvent } from './events.ts';
+import type { DeletionRequest, MigrationEvent } from './events.ts';
 import type { Failure } from './failure.ts';
 import type { HostDisposition } from './host-classification.ts';
 
@@ -93,7 +93,7 @@ export function resetClusters(deletion: HostDeletion, clusters: readonly string[
 /** Records a separate deletion. The result has to be confirmed, so the affected clusters are no longer cleared. */
 export function addDeletionRequests(
   deletion: HostDeletion,
-  { hosts, rejection }: Omit<Extract<PartEvent, { type: 'host-deletion-requested' }>, 'type'>,
+  { hosts, rejection }: Omit<Extract<MigrationEvent, { type: 'host-deletion-requested' }>, 'type'>,
 ): HostDeletion {
   const clusters = hosts.map(({ cluster }) => cluster);
   const requests = [...deletion.requests, ...hosts];

@@ -1,24 +1,24 @@
 /** How long a request takes: from what earlier moves between the same OCPs took, and the hours in which parts may begin. */
-import { type Calendar, latest } from './calendar.ts';
-import type { Terms } from './events.ts';
-import { hasMoved, isOnItsWay } from './part.ts';
-import type { RequestPart } from './part-history.ts';
-import type { MoveRequest } from './request.ts';
-import { beginOfNext } from './when-it-begins.ts';
+import { type Calendar, maxDate } from './calendar.ts';
+import type { RequestSpec } from './events.ts';
+import { hasSucceeded, isInProgress } from './part.ts';
+import type { Migration } from './part-history.ts';
+import type { MigrationRequest } from './request.ts';
+import { getNextStartTime } from './when-it-begins.ts';
 
 /** How long one part took from one OCP to another, without the time in which it was stopped. */
-export interface PastMove extends Pick<Terms, 'source' | 'target'> {
+export interface PastMigration extends Pick<RequestSpec, 'source' | 'target'> {
   readonly ms: number;
 }
 
 /** Only the last ones count: the clusters of an OCP move in the order of their size. */
-const LAST_MOVES = 20;
+const ESTIMATE_SAMPLE_SIZE = 20;
 
-export function pastMovesOf({
+export function listPastMigrations({
   spec,
   migrations,
-}: Pick<MoveRequest, 'spec' | 'migrations'>): readonly PastMove[] {
-  return migrations.filter(hasMoved).flatMap(({ history: { startedAt, endedAt, stalledMs } }) => {
+}: Pick<MigrationRequest, 'spec' | 'migrations'>): readonly PastMigration[] {
+  return migrations.filter(hasSucceeded).flatMap(({ history: { startedAt, endedAt, stalledMs } }) => {
     if (startedAt === undefined || endedAt === undefined) return [];
     return {
       source: spec.source,
@@ -29,12 +29,17 @@ export function pastMovesOf({
 }
 
 /** The median of the last moves between these two OCPs; undefined if there were none. `past`: the oldest first. */
-export function usualMs({ source, target }: Pick<Terms, 'source' | 'target'>, past: readonly PastMove[]) {
-  const own = past.filter((one) => one.source === source && one.target === target).slice(-LAST_MOVES);
+export function getMedianDurationMs(
+  { source, target }: Pick<RequestSpec, 'source' | 'target'>,
+  past: readonly PastMigration[],
+) {
+  const own = past
+    .filter((one) => one.source === source && one.target === target)
+    .slice(-ESTIMATE_SAMPLE_SIZE);
   return own.map(({ ms }) => ms).sort((a, b) => a - b)[Math.floor(own.length / 2)];
 }
 
-interface Night {
+interface EstimatedNight {
   readonly begin: Date;
   /** How many clusters arrive in it. */
   clusters: number;
@@ -44,31 +49,34 @@ interface Night {
  * The nights that the parts that are left still take if each takes `ms`, as if it were approved or continued now.
  * Undefined if none is left, or if there is no time for one of them.
  */
-export function nightsOf(
-  { spec, migrations, approvals, isApproved }: MoveRequest,
+export function estimateSchedule(
+  { spec, migrations, approvals, isApproved }: MigrationRequest,
   ms: number,
   now: Date,
   times: { readonly calendar: Calendar },
 ) {
   const votes = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
   const left = migrations.filter(({ outcome }) => outcome === undefined);
-  const nights: Night[] = [];
+  const nights: EstimatedNight[] = [];
   let end = now;
-  for (const part of left.toSorted((a, b) => Number(isOnItsWay(b)) - Number(isOnItsWay(a)))) {
+  for (const part of left.toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)))) {
     const since = end.toISOString();
-    const begin = countsFrom(part, now) ?? beginOfNext({ spec, approvals: votes, since }, end, times);
+    const begin =
+      getEffectiveStart(part, now) ?? getNextStartTime({ spec, approvals: votes, since }, end, times);
     if (begin === 'never') return undefined;
     const night = nights.at(-1);
     if (night === undefined || begin > end) nights.push({ begin, clusters: part.clusterSpecs.length });
     else night.clusters += part.clusterSpecs.length;
-    end = latest(end, new Date(begin.getTime() + ms));
+    end = maxDate(end, new Date(begin.getTime() + ms));
   }
-  return nights.length === 0 ? undefined : { nights: nights as readonly Night[], end, ms: left.length * ms };
+  return nights.length === 0
+    ? undefined
+    : { nights: nights as readonly EstimatedNight[], end, ms: left.length * ms };
 }
 
 /** Undefined if it has not begun. One that has stopped may take the whole time again. */
-function countsFrom(part: RequestPart, now: Date): Date | undefined {
+function getEffectiveStart(part: Migration, now: Date): Date | undefined {
   const { startedAt, stalledMs } = part.history;
-  if (!isOnItsWay(part)) return undefined;
+  if (!isInProgress(part)) return undefined;
   return part.stallReason === undefined && startedAt ? new Date(Date.parse(startedAt) + stalledMs) : now;
 }

@@ -1,20 +1,27 @@
 /** What has happened to a part: when, by whom, why it stopped, and what people have decided. */
-import { clusterKey } from './cluster.ts';
-import type { Move, PartEvent, Side, StampedPart, Step, Way } from './events.ts';
-import { hostNameIn, hostsOf } from './move.ts';
-import { getClearedClusters, isStalledOnHosts, mayHaveLeft, type Part } from './part.ts';
+import { getClusterKey } from './cluster.ts';
+import type {
+  ClusterSpec,
+  MigrationEvent,
+  OcpRole,
+  Operation,
+  RecoveryAction,
+  StoredMigrationEvent,
+} from './events.ts';
+import { getUniqueHostName, listSpecHosts } from './move.ts';
+import { getClearedClusters, isStalledOnHosts, type MigrationState, mayHaveLeftSource } from './part.ts';
 
-type Stop = Omit<Extract<PartEvent, { type: 'stalled' }>, 'type'> & {
+type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & {
   /** The number of the event: a click carries it, and is refused when another failure has come since. */
   readonly seq: number;
   /** When it failed. For a repeated failure to start, when the first one happened. */
   readonly at: string;
   /** The migration had already failed to start since the last operator decision. */
   readonly isRepeat?: true;
-  readonly ocp?: Side | undefined;
+  readonly ocp?: OcpRole | undefined;
 };
 
-interface Notes {
+interface MigrationHistory {
   readonly scheduledFor?: string;
   readonly startedAt?: string | undefined;
   readonly endedAt?: string;
@@ -23,13 +30,13 @@ interface Notes {
   readonly stalledMs: number;
   readonly by?: string;
   readonly reason?: string | undefined;
-  readonly stall?: Stop;
+  readonly stall?: StallRecord;
   /** When it first failed to start since the last operator decision. */
   readonly firstFailureAt?: string | undefined;
   readonly decisions: readonly {
     readonly by: string;
     readonly at: string;
-    readonly action: Way | 'skip' | 'take-over-anyway';
+    readonly action: RecoveryAction | 'skip' | 'take-over-anyway';
   }[];
   /** The clusters whose credentials are with the requester. */
   readonly delivered: readonly string[];
@@ -41,11 +48,11 @@ interface Notes {
   readonly clustersWithDeletedHosts: readonly string[];
   /** The old OCP fell silent during a move-out, and people went on without it. */
   readonly isMoveOutUnconfirmed?: boolean | undefined;
-  readonly task?: { readonly intent: Step; readonly id: number };
+  readonly task?: { readonly intent: Operation; readonly id: number };
   /** The newest task of the cluster before the last call. */
   readonly lastTaskId: number;
   /** The id of each cluster in the old and in the new OCP, by `name:obClusterId`. */
-  readonly ids: Readonly<Record<string, Partial<Record<Side, number>>>>;
+  readonly ids: Readonly<Record<string, Partial<Record<OcpRole, number>>>>;
   /** When the first of its clusters had left its OCP. */
   readonly movedOutAt?: string;
   readonly statuses: Readonly<Record<string, string | undefined>>;
@@ -53,12 +60,12 @@ interface Notes {
   readonly credentialId?: number | undefined;
 }
 
-export interface RequestPart extends Part {
-  readonly clusterSpecs: readonly Move[];
-  readonly history: Notes;
+export interface Migration extends MigrationState {
+  readonly clusterSpecs: readonly ClusterSpec[];
+  readonly history: MigrationHistory;
 }
 
-export const NO_NOTES: Notes = {
+export const EMPTY_HISTORY: MigrationHistory = {
   decisions: [],
   delivered: [],
   files: [],
@@ -70,20 +77,29 @@ export const NO_NOTES: Notes = {
   stalledMs: 0,
 };
 
-function withId({ ids }: Notes, { cluster, ocp }: Step, id: number | undefined): Notes['ids'] {
+function addClusterId(
+  { ids }: MigrationHistory,
+  { cluster, ocp }: Operation,
+  id: number | undefined,
+): MigrationHistory['ids'] {
   return id === undefined ? ids : { ...ids, [cluster]: { ...ids[cluster], [ocp]: id } };
 }
 
 /** What an event adds to the notes. `was`, `now`: the part before and after it; `seq`: the number of the event. */
-export function noted(was: RequestPart, now: Part, event: StampedPart, seq: number): Partial<Notes> {
-  return { ...timeStopped(was, now, event), ...whatHappened(was, now, event, seq) };
+export function foldHistory(
+  was: Migration,
+  now: MigrationState,
+  event: StoredMigrationEvent,
+  seq: number,
+): Partial<MigrationHistory> {
+  return { ...foldStallTime(was, now, event), ...foldEventDetails(was, now, event, seq) };
 }
 
-function timeStopped(
-  { stallReason, history }: RequestPart,
-  now: Part,
-  { type, at }: StampedPart,
-): Partial<Notes> {
+function foldStallTime(
+  { stallReason, history }: Migration,
+  now: MigrationState,
+  { type, at }: StoredMigrationEvent,
+): Partial<MigrationHistory> {
   if (type === 'started') return { stalledMs: 0 };
   if (stallReason === undefined) return now.stallReason === undefined ? {} : { stalledAt: at };
   if (now.stallReason !== undefined) return {};
@@ -91,17 +107,21 @@ function timeStopped(
 }
 
 /** Failures to start form one series, whatever their reasons, so they share one alert and one deadline. */
-function noteFailure({ firstFailureAt }: Notes, part: Part, stall: Stop): Partial<Notes> {
-  if (mayHaveLeft(part)) return { stall };
+function foldFailure(
+  { firstFailureAt }: MigrationHistory,
+  part: MigrationState,
+  stall: StallRecord,
+): Partial<MigrationHistory> {
+  if (mayHaveLeftSource(part)) return { stall };
   if (firstFailureAt === undefined) return { stall, firstFailureAt: stall.at };
   return { stall: { ...stall, at: firstFailureAt, isRepeat: true } };
 }
 
 /** Replaces what an earlier, provisional result said about the hosts of these clusters. */
-function noteDeletedHosts(part: RequestPart, clusters: readonly string[], stillListed: readonly string[]) {
+function foldDeletedHosts(part: Migration, clusters: readonly string[], stillListed: readonly string[]) {
   const { history, clusterSpecs, hostDeletion } = part;
-  const hosts = clusterSpecs.filter((move) => clusters.includes(clusterKey(move))).flatMap(hostsOf);
-  const names = hosts.map((host) => hostNameIn(part, host));
+  const hosts = clusterSpecs.filter((move) => clusters.includes(getClusterKey(move))).flatMap(listSpecHosts);
+  const names = hosts.map((host) => getUniqueHostName(part, host));
   const ofOtherClusters = history.remainingHosts.filter((name) => !names.includes(name));
   return {
     remainingHosts: [...new Set([...ofOtherClusters, ...hostDeletion.retained, ...stillListed])],
@@ -109,7 +129,12 @@ function noteDeletedHosts(part: RequestPart, clusters: readonly string[], stillL
   };
 }
 
-function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: number): Partial<Notes> {
+function foldEventDetails(
+  was: Migration,
+  now: MigrationState,
+  event: StoredMigrationEvent,
+  seq: number,
+): Partial<MigrationHistory> {
   const { history, operation } = was;
   const { at, actor: by } = event;
   const ocp = operation.kind === 'none' ? undefined : operation.intent.ocp;
@@ -135,18 +160,18 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
         status = history.statuses[intent.cluster],
       } = event;
       const statuses = { ...history.statuses, [intent.cluster]: status };
-      return { ids: withId(history, intent, clusterId), statuses, lastTaskId, credentialId };
+      return { ids: addClusterId(history, intent, clusterId), statuses, lastTaskId, credentialId };
     }
     case 'operation-accepted':
       if (operation.kind === 'none') return {};
       return {
-        ids: withId(history, operation.intent, event.clusterId),
+        ids: addClusterId(history, operation.intent, event.clusterId),
         task: { intent: operation.intent, id: event.taskId },
       };
     case 'operation-rejected':
-      return noteFailure(history, now, { seq, at, ocp, reason: 'rejected', failure: event.failure });
+      return foldFailure(history, now, { seq, at, ocp, reason: 'rejected', failure: event.failure });
     case 'stalled':
-      return noteFailure(history, now, { ...event, seq, at, ocp });
+      return foldFailure(history, now, { ...event, seq, at, ocp });
     case 'operation-rolled-back':
       // Keep the earlier reason: it is more specific.
       return now.stallReason === undefined && history.stall
@@ -155,7 +180,7 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
     case 'operation-confirmed':
       return { movedOutAt: history.movedOutAt ?? at };
     case 'hosts-deleted':
-      return noteDeletedHosts(was, getClearedClusters(was, event), event.remainingHosts);
+      return foldDeletedHosts(was, getClearedClusters(was, event), event.remainingHosts);
     case 'recovery-chosen': {
       const isOverride = isStalledOnHosts(was) && event.action === 'retry';
       const chosen = event.skip === undefined ? event.action : 'skip';
@@ -170,7 +195,7 @@ function whatHappened(was: RequestPart, now: Part, event: StampedPart, seq: numb
           history.isMoveOutUnconfirmed ||
           (event.isOcpAbandoned && operation.kind !== 'none' && operation.intent.kind === 'move-out'),
         // A part that has not left is checked again.
-        startedAt: mayHaveLeft(was) ? history.startedAt : undefined,
+        startedAt: mayHaveLeftSource(was) ? history.startedAt : undefined,
       };
     }
     case 'ended':

@@ -1,27 +1,31 @@
 /** When people are reminded to approve, and when a request or a part ends because nothing has begun. */
 import { DAY_MS, HOUR_MS } from './calendar.ts';
-import type { Start, VoteEvent } from './events.ts';
-import { isWaiting } from './part.ts';
-import type { RequestPart } from './part-history.ts';
-import type { MoveRequest } from './request.ts';
+import type { LifecycleEvent, StartPolicy } from './events.ts';
+import { isPending } from './part.ts';
+import type { Migration } from './part-history.ts';
+import type { MigrationRequest } from './request.ts';
 
 /** A part that could not begin for this long stays in its OCP. */
-export const MAX_DELAY_MS = 2 * HOUR_MS;
+export const MAX_START_DELAY_MS = 2 * HOUR_MS;
 /** A part ends if it has not begun this long after the approval. */
-export const APPROVAL_LASTS_MS = 30 * DAY_MS;
+export const APPROVAL_VALIDITY_MS = 30 * DAY_MS;
 const REMIND_AFTER_MS = 15 * 60_000;
 
 /** What is due now, or when it will be. Undefined when nothing will. */
-export function dueOf(request: MoveRequest, now: Date, approvalTtlMs: number): VoteEvent | Date | undefined {
+export function getDueAction(
+  request: MigrationRequest,
+  now: Date,
+  approvalTtlMs: number,
+): LifecycleEvent | Date | undefined {
   const expired = { type: 'closed', outcome: 'expired' } as const;
   if (request.isClosed) return undefined;
   if (request.isApproved) {
-    const lasts = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_LASTS_MS);
-    const isAnyLeft = request.migrations.some(isWaiting);
+    const lasts = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_VALIDITY_MS);
+    const isAnyLeft = request.migrations.some(isPending);
     return isAnyLeft && now >= lasts ? expired : lasts;
   }
   const asked = new Date(request.requestedAt);
-  const closes = votingClosesAt(asked, request.spec.start, approvalTtlMs);
+  const closes = getApprovalDeadline(asked, request.spec.start, approvalTtlMs);
   if (now >= closes) return expired;
   const remindAt = new Date(asked.getTime() + REMIND_AFTER_MS);
   if (request.isReminded || remindAt >= closes) return closes;
@@ -29,14 +33,14 @@ export function dueOf(request: MoveRequest, now: Date, approvalTtlMs: number): V
 }
 
 /** Whether a part could not begin for two hours. Then it stays in its OCP. */
-export function hasTriedTooLong({ stallReason, history }: RequestPart, now: Date): boolean {
+export function isPastStartDeadline({ stallReason, history }: Migration, now: Date): boolean {
   if (stallReason === undefined || history.stall === undefined) return false;
-  return now.getTime() - Date.parse(history.stall.at) >= MAX_DELAY_MS;
+  return now.getTime() - Date.parse(history.stall.at) >= MAX_START_DELAY_MS;
 }
 
 /** Voting closes two hours after a chosen start, since nothing begins later than that. */
-export function votingClosesAt(requestedAt: Date, start: Start, approvalTtlMs: number): Date {
+export function getApprovalDeadline(requestedAt: Date, start: StartPolicy, approvalTtlMs: number): Date {
   return start.kind === 'at'
-    ? new Date(Date.parse(start.at) + MAX_DELAY_MS)
+    ? new Date(Date.parse(start.at) + MAX_START_DELAY_MS)
     : new Date(requestedAt.getTime() + approvalTtlMs);
 }

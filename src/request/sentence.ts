@@ -1,28 +1,28 @@
 /** Builds parts of sentences for people: lists of names, steps of a task, the reason of an error. */
-const SHOWN_AT_MOST = 5;
+const MAX_LISTED_ITEMS = 5;
 
 /** `ob-2` before `ob-10`. */
-export const byName = new Intl.Collator('en', { numeric: true });
+export const naturalCollator = new Intl.Collator('en', { numeric: true });
 
-/** As {@link enumerate}, in the order of the names: the same things make the same sentence, in whatever order OCP gave them. */
-export function enumerateNames(names: readonly string[]): string {
-  return enumerate([...names].sort(byName.compare));
+/** As {@link formatList}, in the order of the names: the same things make the same sentence, in whatever order OCP gave them. */
+export function formatSortedList(names: readonly string[]): string {
+  return formatList([...names].sort(naturalCollator.compare));
 }
 
 /** `a, b, c`; what is beyond five items is counted: `a, b, c, d, e and 12 more`. */
-export function enumerate(items: readonly string[]): string {
-  const hidden = items.length - SHOWN_AT_MOST;
-  const shown = items.slice(0, SHOWN_AT_MOST).join(', ');
+export function formatList(items: readonly string[]): string {
+  const hidden = items.length - MAX_LISTED_ITEMS;
+  const shown = items.slice(0, MAX_LISTED_ITEMS).join(', ');
   return hidden > 0 ? `${shown} and ${hidden} more` : shown;
 }
 
 /** `Another task works there.` as it stands behind a colon. Names keep their case. */
-export function afterColon(sentence: string): string {
+export function lowercaseFirstWord(sentence: string): string {
   return sentence.replace(/^(Another|It|Its|The) /, (word) => word.toLowerCase());
 }
 
 /** A step of OCP's task and where it works: `"Unreserve host" on payments-b1`. */
-export function subtaskName({
+export function formatSubtask({
   name,
   host,
 }: {
@@ -33,16 +33,16 @@ export function subtaskName({
 }
 
 /** Why something failed, with what is behind it: "fetch failed" alone says nothing. */
-export function reasonOf(error: unknown): string {
+export function formatError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const behind = deepest(error);
+  const behind = findRootCause(error);
   return behind === error || error.message.includes(behind.message)
     ? error.message
     : `${error.message} (${behind.message})`;
 }
 
 /** The innermost cause of an error. If several addresses have failed, the first one counts. */
-export function deepest(error: Error): Error {
+export function findRootCause(error: Error): Error {
   const [first] = error instanceof AggregateError ? error.errors : [error.cause];
-  return first instanceof Error ? deepest(first) : error;
+  return first instanceof Error ? findRootCause(first) : error;
 }

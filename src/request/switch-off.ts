@@ -1,10 +1,10 @@
 /** What is left in an OCP that is to be switched off, in the order in which it must go. */
-import { type ClusterSummary, clusterKey, isMovedOut, type Service } from './cluster.ts';
-import type { KeptCluster } from './cluster-record.ts';
-import type { Need } from './needs.ts';
+import { type ClusterSummary, getClusterKey, isMovedOut, type Service } from './cluster.ts';
+import type { TrackedCluster } from './cluster-record.ts';
+import type { FollowUp } from './needs.ts';
 
 /** What an OCP manages beside its clusters. */
-export interface Leftovers {
+export interface OcpResources {
   /** OBProxy clusters, and the `name:obClusterId` of those that they serve. */
   readonly proxies: readonly Readonly<{ name: string; serves: readonly string[] }>[];
   /** The addresses of its arbitration services; undefined where it does not tell. */
@@ -13,18 +13,18 @@ export interface Leftovers {
 }
 
 /** `others`: clusters that may have been on its hosts. */
-export function stillThere(
+export function listRemainingResources(
   listed: readonly ClusterSummary[],
-  leftovers: Leftovers,
+  leftovers: OcpResources,
   others: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'>[] = [],
 ) {
   const { proxies, arbitration = [], hosts } = leftovers;
   const clusters = listed.filter((one) => !isMovedOut(one));
-  const keys = clusters.map(clusterKey);
-  const seen = [...listed.map(clusterKey), ...proxies.map(({ name }) => name)];
+  const keys = clusters.map(getClusterKey);
+  const seen = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const isCarried = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
   const carried = hosts.flatMap(({ services }) => services.filter(isCarried).map(({ name }) => name));
-  const isIdle = ({ services }: Leftovers['hosts'][number]) =>
+  const isIdle = ({ services }: OcpResources['hosts'][number]) =>
     services.every(({ type }) => type !== 'OB_CLUSTER');
   return {
     /** They must go first: otherwise two OCPs manage their hosts. */
@@ -43,19 +43,19 @@ export function stillThere(
     })),
   };
 }
-export type StillThere = ReturnType<typeof stillThere>;
+export type RemainingResources = ReturnType<typeof listRemainingResources>;
 
 /** Whether a cluster that has left this OCP may have to come back. One that lacks only backups is in another OCP. */
-export function mayComeBack(ocp: string, { source }: KeptCluster, needs: readonly Need[]): boolean {
+export function mayReturnToOcp(ocp: string, { source }: TrackedCluster, needs: readonly FollowUp[]): boolean {
   return source === ocp && needs.some((need) => !('strategy' in need));
 }
 
 /**
- * `openRequests`: how many name it, as old or new OCP. `away`: how many clusters {@link mayComeBack}.
+ * `openRequests`: how many name it, as old or new OCP. `away`: how many clusters {@link mayReturnToOcp}.
  * `only this`: one cluster is left, which may hold the data of the OCP itself.
  */
-export function canBeSwitchedOff(
-  { proxies, arbitration, clusters, hidden }: StillThere,
+export function assessDecommission(
+  { proxies, arbitration, clusters, hidden }: RemainingResources,
   { openRequests, away }: Readonly<Record<'openRequests' | 'away', number>>,
 ): 'yes' | 'one-cluster-left' | 'no' {
   if (openRequests + away > 0) return 'no';

@@ -1,8 +1,8 @@
 /** What take-overs have shown of an OCP. It belongs to that OCP, whichever request has met it, and other requests read it. */
 import { z } from 'zod';
-import type { PartEvent } from './events.ts';
+import type { MigrationEvent } from './events.ts';
 import type { Failure } from './failure.ts';
-import type { RequestPart } from './part-history.ts';
+import type { Migration } from './part-history.ts';
 
 export const ocpRecordSchema = z.object({
   id: z.string().regex(/^OCP-.+$/),
@@ -13,16 +13,16 @@ export const ocpRecordSchema = z.object({
 });
 export type OcpRecord = Readonly<z.infer<typeof ocpRecordSchema>>;
 
-export function ocpRecordId(ocp: string): string {
+export function toOcpRecordId(ocp: string): string {
   return `OCP-${ocp}`;
 }
 
-export function recordOfOcp(all: readonly OcpRecord[], ocp: string | undefined): OcpRecord | undefined {
-  return ocp === undefined ? undefined : all.find(({ id }) => id === ocpRecordId(ocp));
+export function findOcpRecord(all: readonly OcpRecord[], ocp: string | undefined): OcpRecord | undefined {
+  return ocp === undefined ? undefined : all.find(({ id }) => id === toOcpRecordId(ocp));
 }
 
 /** What a take-over that adds hosts has shown of its OCP. */
-interface Shown {
+interface HostAdditionResult {
   readonly cluster: string;
   readonly credentialId: number;
   /** Absent when the hosts were added. */
@@ -30,7 +30,10 @@ interface Shown {
 }
 
 /** Undefined when the event says nothing about the OCP. `part` is as it was before it. */
-export function shownBy({ operation, history }: RequestPart, event: PartEvent): Shown | undefined {
+export function toHostAdditionResult(
+  { operation, history }: Migration,
+  event: MigrationEvent,
+): HostAdditionResult | undefined {
   const { credentialId } = history;
   if (operation.kind === 'none' || operation.intent.kind !== 'takeover' || credentialId === undefined)
     return undefined;
@@ -43,7 +46,11 @@ export function shownBy({ operation, history }: RequestPart, event: PartEvent): 
 }
 
 /** The record after a take-over. Safe to repeat. */
-export function learned(known: OcpRecord | undefined, id: string, shown: Shown): OcpRecord {
+export function applyHostAdditionResult(
+  known: OcpRecord | undefined,
+  id: string,
+  shown: HostAdditionResult,
+): OcpRecord {
   const { cluster, credentialId, failure } = shown;
   const { rejectedCredentials = {} } = known ?? {};
   if (failure === undefined) {

@@ -1,22 +1,22 @@
 /** Retry, Back and On ask for passwords again if an OCP is to take a cluster over. Retry of a failed task does not. */
-import { clusterKey } from './cluster.ts';
-import { isWrongAnswer } from './failure.ts';
+import { getClusterKey } from './cluster.ts';
+import { isCredentialFailure } from './failure.ts';
 import { isStalledOnHosts } from './part.ts';
-import type { RequestPart } from './part-history.ts';
-import { type MoveRequest, movingPart } from './request.ts';
-import { type ActionKind, heldUp } from './which-buttons.ts';
+import type { Migration } from './part-history.ts';
+import { findActiveMigration, type MigrationRequest } from './request.ts';
+import { type ActionKind, listBlockedIndexes } from './which-buttons.ts';
 
 /** The OCP that may need new answers before it takes clusters over, and these clusters. Undefined if there is none. */
-export function askedFirst(kind: ActionKind, request: MoveRequest) {
+export function findTakeoverNeedingInput(kind: ActionKind, request: MigrationRequest) {
   if (kind === 'retry-blocked') {
-    const held = heldUp(request).flatMap((at) => request.migrations[at] ?? []);
-    const wrong = held.filter(({ history }) => isWrongAnswer(history.stall?.failure));
+    const held = listBlockedIndexes(request).flatMap((at) => request.migrations[at] ?? []);
+    const wrong = held.filter(({ history }) => isCredentialFailure(history.stall?.failure));
     if (wrong.length === 0) return undefined;
     return { side: 'target' as const, clusterSpecs: wrong.flatMap(({ clusterSpecs }) => clusterSpecs) };
   }
-  const part = movingPart(request);
+  const part = findActiveMigration(request);
   if (part === undefined || !Object.values(part.knownLocations).includes('none')) return undefined;
-  const goals: Partial<Record<ActionKind, RequestPart['destination']>> = {
+  const goals: Partial<Record<ActionKind, Migration['destination']>> = {
     // Retry continues a failed task, which needs no passwords, and Take Over Anyway follows no rejection.
     ...(part.operation.kind === 'task' || isStalledOnHosts(part) ? {} : { retry: part.destination }),
     'roll-back': 'source',
@@ -26,6 +26,6 @@ export function askedFirst(kind: ActionKind, request: MoveRequest) {
   if (side === 'none') return undefined;
   return {
     side,
-    clusterSpecs: part.clusterSpecs.filter((move) => part.knownLocations[clusterKey(move)] !== side),
+    clusterSpecs: part.clusterSpecs.filter((move) => part.knownLocations[getClusterKey(move)] !== side),
   };
 }

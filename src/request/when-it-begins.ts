@@ -1,49 +1,55 @@
 /** When a part begins: one rule for the first and the others, whatever was chosen. */
-import { type Calendar, HOUR_MS, latest, offPeakHours, unfrozen } from './calendar.ts';
-import type { Start } from './events.ts';
-import { APPROVAL_LASTS_MS, MAX_DELAY_MS, votingClosesAt } from './reminder-and-deadlines.ts';
-import type { MoveRequest } from './request.ts';
+import { type Calendar, excludeFreezes, HOUR_MS, listOffPeakRanges, maxDate } from './calendar.ts';
+import type { StartPolicy } from './events.ts';
+import { APPROVAL_VALIDITY_MS, getApprovalDeadline, MAX_START_DELAY_MS } from './reminder-and-deadlines.ts';
+import type { MigrationRequest } from './request.ts';
 
-const MIN_NIGHT_LEFT_MS = HOUR_MS / 2;
+const MIN_OFF_PEAK_REMAINING_MS = HOUR_MS / 2;
 
 /** Ignores freeze dates: a time that was chosen within off-peak hours means the night, even on a frozen date. */
 function isOffPeak(calendar: Calendar, at: Date): boolean {
-  const [hours] = offPeakHours({ ...calendar, freeze: [] }, { from: at, to: new Date(at.getTime() + 1) });
+  const [hours] = listOffPeakRanges(
+    { ...calendar, freeze: [] },
+    { from: at, to: new Date(at.getTime() + 1) },
+  );
   return hours !== undefined;
 }
 
 /** Off-peak hours are set, and the requester has chosen another start. Form and card warn of that. */
-export function mayMissOffPeak({ kind }: Start, offPeak: Calendar['offPeak'] = []): boolean {
+export function mayMissOffPeak({ kind }: StartPolicy, offPeak: Calendar['offPeak'] = []): boolean {
   return offPeak.length > 0 && kind !== 'off-peak';
 }
 
-interface Choice {
-  readonly start: Start;
+interface StartConstraints {
+  readonly start: StartPolicy;
   readonly calendar: Calendar;
   readonly approvedAt: Date;
 }
 
 /** `since`: the approval, the end of the part before, or Resume. An answer up to `now` means now. */
-export function beginOf(choice: Choice, since: Date, now: Date): Date | 'never' {
+export function getStartTime(choice: StartConstraints, since: Date, now: Date): Date | 'never' {
   const { start, calendar, approvedAt } = choice;
   const chosen = start.kind === 'at' ? new Date(start.at) : approvedAt;
-  const end = new Date(approvedAt.getTime() + APPROVAL_LASTS_MS);
-  const within = { from: latest(chosen, approvedAt), to: end };
+  const end = new Date(approvedAt.getTime() + APPROVAL_VALIDITY_MS);
+  const within = { from: maxDate(chosen, approvedAt), to: end };
   // What misses one night waits for the next.
   const isNightly = start.kind === 'off-peak' || (start.kind === 'at' && isOffPeak(calendar, chosen));
-  const needed = isNightly ? MIN_NIGHT_LEFT_MS : 0;
-  for (const { from, to } of isNightly ? offPeakHours(calendar, within) : unfrozen(within, calendar.freeze)) {
-    const begin = latest(from, since);
+  const needed = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
+  for (const { from, to } of isNightly
+    ? listOffPeakRanges(calendar, within)
+    : excludeFreezes(within, calendar.freeze)) {
+    const begin = maxDate(from, since);
     if (to.getTime() - begin.getTime() <= needed) continue;
-    const isMissed = now.getTime() - begin.getTime() > MAX_DELAY_MS || to.getTime() - now.getTime() <= needed;
+    const isMissed =
+      now.getTime() - begin.getTime() > MAX_START_DELAY_MS || to.getTime() - now.getTime() <= needed;
     if (!isMissed) return begin;
-    return isNightly ? beginOf(choice, now, now) : 'never';
+    return isNightly ? getStartTime(choice, now, now) : 'never';
   }
   return 'never';
 }
 
-export function beginOfNext(
-  { spec, approvals, since }: Pick<MoveRequest, 'spec' | 'approvals' | 'since'>,
+export function getNextStartTime(
+  { spec, approvals, since }: Pick<MigrationRequest, 'spec' | 'approvals' | 'since'>,
   now: Date,
   { calendar }: { readonly calendar: Calendar },
 ): Date | 'never' {
@@ -51,7 +57,7 @@ export function beginOfNext(
   const happened = (at: string) => new Date(Math.min(Date.parse(at), now.getTime()));
   const approvedAt = happened(approvals.at(-1)?.at ?? since);
   // An approval after the deadline starts no move.
-  const isLate = spec.start.kind === 'at' && approvedAt >= votingClosesAt(approvedAt, spec.start, 0);
+  const isLate = spec.start.kind === 'at' && approvedAt >= getApprovalDeadline(approvedAt, spec.start, 0);
   const choice = { start: spec.start, calendar: { ...calendar, ...spec.hours }, approvedAt };
-  return isLate ? 'never' : beginOf(choice, happened(since), now);
+  return isLate ? 'never' : getStartTime(choice, happened(since), now);
 }

@@ -1,21 +1,21 @@
 /** Concludes where the clusters of a part are from what the OCPs show, and whether that needs a second look. */
-import type { Place, Places, Side, Step } from './events.ts';
+import type { ClusterLocation, ClusterLocations, OcpRole, Operation } from './events.ts';
 import type { HostObservation } from './host-deletion.ts';
-import { isWaiting, leadsTo, type Part } from './part.ts';
+import { isPending, leadsToDestination, type MigrationState } from './part.ts';
 
-export interface SeenTask {
+export interface ObservedTask {
   readonly id: number;
   readonly clusterId?: number | undefined;
-  readonly intent: Step;
+  readonly intent: Operation;
   readonly kind: 'running' | 'rolling-back' | 'failed' | 'succeeded' | 'rolled-back';
   /** The task cannot be read: its state follows from the lists. */
   readonly isInferred?: true;
 }
 
-export interface Seen {
-  readonly locations: Places;
+export interface Observation {
+  readonly locations: ClusterLocations;
   /** The task of our call; without a call one that works on a cluster. */
-  readonly task?: SeenTask | undefined;
+  readonly task?: ObservedTask | undefined;
   /** Whether the OCP of our call lists its cluster; after a take-over only if it is at rest there. */
   readonly isListed?: boolean | undefined;
   /** One of the clusters is new in an OCP, which still works on it. */
@@ -26,17 +26,23 @@ export interface Seen {
   readonly hosts?: HostObservation | undefined;
 }
 
-export function isDone({ kind }: Step, { isListed }: Pick<Seen, 'isListed'>): boolean {
+export function isOperationDone({ kind }: Operation, { isListed }: Pick<Observation, 'isListed'>): boolean {
   return isListed === (kind === 'takeover');
 }
 
 /** Whether a part may end as `stays`. Not while the old OCP is silent: somebody may have moved the cluster out there. */
-export function canStay(part: Part, { areAllInSource }: Pick<Seen, 'areAllInSource'>): boolean {
-  return isWaiting(part) && areAllInSource === true;
+export function canEndUnmigrated(
+  part: MigrationState,
+  { areAllInSource }: Pick<Observation, 'areAllInSource'>,
+): boolean {
+  return isPending(part) && areAllInSource === true;
 }
 
 /** Whether an OCP must answer. One that has released the part may be switched off, but people may take a stopped part back there. */
-export function isNeeded({ destination, knownLocations, operation, stallReason }: Part, ocp: Side): boolean {
+export function isOcpRequired(
+  { destination, knownLocations, operation, stallReason }: MigrationState,
+  ocp: OcpRole,
+): boolean {
   const isCalled = operation.kind !== 'none' && operation.intent.ocp === ocp;
   return (
     stallReason !== undefined ||
@@ -47,13 +53,17 @@ export function isNeeded({ destination, knownLocations, operation, stallReason }
 }
 
 /** `listed`: what the lists say of a cluster; undefined where that is not known. `elsewhere`: another OCP of ours has it. */
-export function placeOf(
-  part: Part,
+export function resolveLocation(
+  part: MigrationState,
   cluster: string,
-  { source, target: there, other = false }: Readonly<Record<Side, boolean | undefined> & { other?: boolean }>,
-): Place {
-  const inOld = source ?? (isNeeded(part, 'source') ? undefined : false);
-  const inNew = there ?? (isNeeded(part, 'target') ? undefined : false);
+  {
+    source,
+    target: there,
+    other = false,
+  }: Readonly<Record<OcpRole, boolean | undefined> & { other?: boolean }>,
+): ClusterLocation {
+  const inOld = source ?? (isOcpRequired(part, 'source') ? undefined : false);
+  const inNew = there ?? (isOcpRequired(part, 'target') ? undefined : false);
   if (inOld && inNew) return 'both';
   // The old OCP need not answer: people may have moved the cluster by hand and switched that OCP off.
   if (inNew && (inOld === false || part.stallReason !== 'managed-twice')) return 'target';
@@ -65,9 +75,15 @@ export function placeOf(
 }
 
 /** Whether the clusters are where our calls have moved them. If not, the list may be old, and needs a second look. */
-export function isExpected({ knownLocations, operation, clusters }: Part, seen: Seen): boolean {
+export function isObservationExpected(
+  { knownLocations, operation, clusters }: MigrationState,
+  seen: Observation,
+): boolean {
   const { locations, task } = seen;
-  if (task?.isInferred || (operation.kind === 'sent' && task === undefined && isDone(operation.intent, seen)))
+  if (
+    task?.isInferred ||
+    (operation.kind === 'sent' && task === undefined && isOperationDone(operation.intent, seen))
+  )
     return false;
   const isUnderWay =
     operation.kind === 'succeeded' || (operation.kind === 'task' && task && task.kind !== 'rolled-back');
@@ -80,7 +96,11 @@ export function isExpected({ knownLocations, operation, clusters }: Part, seen: 
 }
 
 /** Whether that OCP should list the cluster. If it does not, the hosts there show whether our user just may not see it. */
-export function isDue({ knownLocations, operation, stallReason }: Part, cluster: string, ocp: Side): boolean {
+export function shouldListCluster(
+  { knownLocations, operation, stallReason }: MigrationState,
+  cluster: string,
+  ocp: OcpRole,
+): boolean {
   const isOurs =
     operation.kind !== 'none' && operation.intent.cluster === cluster && operation.intent.ocp === ocp;
   // After a move-out the hosts may still name the cluster, which proves nothing.
@@ -90,25 +110,38 @@ export function isDue({ knownLocations, operation, stallReason }: Part, cluster:
 }
 
 /** For a part without an open call: the task that runs on its clusters, else a failed one that must be retried or undone. */
-export function taskThatMatters(
-  { destination }: Part,
-  places: Places,
-  tasks: readonly SeenTask[],
-): SeenTask | undefined {
-  const isInTheWay = ({ intent }: SeenTask) =>
-    leadsTo(destination, intent) || (intent.kind === 'takeover' && destination !== 'none');
+export function findRelevantTask(
+  { destination }: MigrationState,
+  places: ClusterLocations,
+  tasks: readonly ObservedTask[],
+): ObservedTask | undefined {
+  const isInTheWay = ({ intent }: ObservedTask) =>
+    leadsToDestination(destination, intent) || (intent.kind === 'takeover' && destination !== 'none');
   const running = tasks.find(({ kind }) => kind !== 'failed');
-  return running ?? tasks.find((task) => isInTheWay(task) && !isTakenBefore(task.intent, places));
+  return running ?? tasks.find((task) => isInTheWay(task) && !isTakenOverByOther(task.intent, places));
 }
 
 /** A take-over that comes too late: another OCP has the cluster. */
-export function isTakenBefore({ kind, ocp, cluster }: Step, places: Places): boolean {
-  const others: readonly (Place | undefined)[] = ['both', 'other', ocp === 'source' ? 'target' : 'source'];
+export function isTakenOverByOther({ kind, ocp, cluster }: Operation, places: ClusterLocations): boolean {
+  const others: readonly (ClusterLocation | undefined)[] = [
+    'both',
+    'other',
+    ocp === 'source' ? 'target' : 'source',
+  ];
   return kind === 'takeover' && others.includes(places[cluster]);
 }
 
 /** Stands in for a task that cannot be read: the lists show whether it has succeeded. */
-export function guessedTask(id: number, intent: Step, isListed: boolean | undefined): SeenTask | undefined {
+export function inferTask(
+  id: number,
+  intent: Operation,
+  isListed: boolean | undefined,
+): ObservedTask | undefined {
   if (isListed === undefined) return undefined;
-  return { id, intent, kind: isDone(intent, { isListed }) ? 'succeeded' : 'rolled-back', isInferred: true };
+  return {
+    id,
+    intent,
+    kind: isOperationDone(intent, { isListed }) ? 'succeeded' : 'rolled-back',
+    isInferred: true,
+  };
 }

@@ -1,11 +1,11 @@
 /** Which buttons a request has now. Who may press them is in who-may.ts. */
-import type { Place, Places, Way } from './events.ts';
+import type { ClusterLocation, ClusterLocations, RecoveryAction } from './events.ts';
 import type { FailedSubtask } from './failure.ts';
-import { goesAlone } from './first-cluster-alone.ts';
-import { isWaiting, mayHaveLeft, type Part } from './part.ts';
-import type { RequestPart } from './part-history.ts';
-import { hasEnded, type MoveRequest, movingPart } from './request.ts';
-import { isTakenBefore } from './where-it-is.ts';
+import { isCanaryPending } from './first-cluster-alone.ts';
+import { isPending, type MigrationState, mayHaveLeftSource } from './part.ts';
+import type { Migration } from './part-history.ts';
+import { findActiveMigration, hasEnded, type MigrationRequest } from './request.ts';
+import { isTakenOverByOther } from './where-it-is.ts';
 
 /** In the order in which a card has them. */
 export const ACTION_KINDS = [
@@ -27,22 +27,25 @@ export const ACTION_KINDS = [
 export type ActionKind = (typeof ACTION_KINDS)[number];
 
 /** `places`: where the clusters of the part that is on its way were last seen. */
-export function offers(request: MoveRequest, places?: Places): readonly ActionKind[] {
+export function getAvailableActions(
+  request: MigrationRequest,
+  places?: ClusterLocations,
+): readonly ActionKind[] {
   const { migrations, isApproved, isClosed, isPaused } = request;
-  const part = movingPart(request);
-  const ways = part === undefined ? [] : waysOf(part, places);
+  const part = findActiveMigration(request);
+  const ways = part === undefined ? [] : listRecoveryActions(part, places);
   const isVote = !isApproved && !isClosed;
-  const isAnyWaiting = migrations.some(isWaiting);
+  const isAnyWaiting = migrations.some(isPending);
   const can: Readonly<Record<ActionKind, boolean>> = {
     approve: isVote,
     reject: isVote,
     retry: ways.includes('retry'),
-    'roll-back': ways.includes('roll-back') && !isHalfOut(part),
+    'roll-back': ways.includes('roll-back') && !isMoveOutIrreversible(part),
     'roll-forward': ways.includes('roll-forward'),
-    skip: part !== undefined && skippable(part).length > 0,
-    'retry-blocked': heldUp(request).length > 0,
+    skip: part !== undefined && listSkippableSubtasks(part).length > 0,
+    'retry-blocked': listBlockedIndexes(request).length > 0,
     resume: isAnyWaiting && isPaused && part === undefined,
-    pause: isAnyWaiting && !isPaused && !goesAlone(request) && part !== undefined,
+    pause: isAnyWaiting && !isPaused && !isCanaryPending(request) && part !== undefined,
     cancel: isAnyWaiting,
     'hand-off': part !== undefined,
   };
@@ -50,21 +53,27 @@ export function offers(request: MoveRequest, places?: Places): readonly ActionKi
 }
 
 /** What can be done about a part that has stopped. Finish by Hand is always there. */
-export function waysOf(part: Part, places: Places = {}): readonly Way[] {
+export function listRecoveryActions(
+  part: MigrationState,
+  places: ClusterLocations = {},
+): readonly RecoveryAction[] {
   const { operation, stallReason, destination, clusters, knownLocations } = part;
   const seen = Object.entries(places).filter(([, place]) => place !== 'unknown');
   const placesNow = { ...knownLocations, ...Object.fromEntries(seen) };
-  const isAny = (place: Place) => clusters.some((cluster) => placesNow[cluster] === place);
+  const isAny = (place: ClusterLocation) => clusters.some((cluster) => placesNow[cluster] === place);
   if (stallReason === undefined || stallReason === 'managed-twice' || isAny('both') || isAny('other'))
     return [];
   const isLeaving = operation.kind !== 'none' && operation.intent.kind === 'move-out';
-  const isTaken = operation.kind !== 'none' && isTakenBefore(operation.intent, placesNow);
-  const can: Readonly<Record<Way, boolean>> = {
+  const isTaken = operation.kind !== 'none' && isTakenOverByOther(operation.intent, placesNow);
+  const can: Readonly<Record<RecoveryAction, boolean>> = {
     // Not for one that left and is still listed: the list may be late.
     retry: !isTaken && !(operation.kind === 'succeeded' && isLeaving),
     // Not if a cluster may have arrived in the new OCP: then both would have it.
     'roll-back':
-      destination !== 'source' && mayHaveLeft(part) && !isAny('target') && operation.kind !== 'succeeded',
+      destination !== 'source' &&
+      mayHaveLeftSource(part) &&
+      !isAny('target') &&
+      operation.kind !== 'succeeded',
     // Also if the old OCP has stopped answering during the move-out: the person goes on without it.
     'roll-forward':
       (destination === 'source' && operation.kind !== 'succeeded') ||
@@ -74,17 +83,17 @@ export function waysOf(part: Part, places: Places = {}): readonly Way[] {
 }
 
 /** There is no way back from a move-out that OCP cannot roll back. A take-over can be aborted instead. */
-function isHalfOut(part?: RequestPart): boolean {
+function isMoveOutIrreversible(part?: Migration): boolean {
   const isFinal = part?.history.stall?.task?.prohibitRollback === true;
   return isFinal && part.operation.kind === 'task' && part.operation.intent.kind === 'move-out';
 }
 
 /** The parts that could not begin. The others go on without them. */
-export function heldUp({ migrations }: Pick<MoveRequest, 'migrations'>): readonly number[] {
-  return migrations.flatMap((part, at) => (isWaiting(part) && part.stallReason !== undefined ? [at] : []));
+export function listBlockedIndexes({ migrations }: Pick<MigrationRequest, 'migrations'>): readonly number[] {
+  return migrations.flatMap((part, at) => (isPending(part) && part.stallReason !== undefined ? [at] : []));
 }
 
-export function skippable({ stallReason, history }: RequestPart): readonly FailedSubtask[] {
+export function listSkippableSubtasks({ stallReason, history }: Migration): readonly FailedSubtask[] {
   const subtasks = stallReason === 'task-failed' ? (history.stall?.task?.subtasks ?? []) : [];
   return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
 }

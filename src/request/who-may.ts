@@ -2,25 +2,25 @@
 import type { ActionKind } from './which-buttons.ts';
 
 /** `member`: of the workspace, and perhaps not of the channel. */
-export type Role = 'requester' | 'approver' | 'viewer' | 'member';
+export type UserRole = 'requester' | 'approver' | 'viewer' | 'member';
 
 /** The people and user groups (`S...`) that may do something. */
-export interface Roster {
+export interface Allowlist {
   readonly people: readonly string[];
   readonly groups: readonly string[];
 }
 
 /** Why somebody may not; `unknown` when Slack does not say who that is. */
-export type NotAllowed = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | 'unknown';
+export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | 'unknown';
 
 /** The state of a user's Slack account; `unknown` when Slack did not report it. */
 export type AccountStatus = 'active' | 'deactivated' | 'unknown';
 
-export interface Person {
+export interface Actor {
   readonly id: string;
   readonly isAdmin: boolean;
-  readonly notRequester?: NotAllowed | undefined;
-  readonly notApprover?: NotAllowed | undefined;
+  readonly notRequester?: RoleDenial | undefined;
+  readonly notApprover?: RoleDenial | undefined;
 }
 
 /** What Slack says of one person. Each question is a call, so the rule asks only what it needs. */
@@ -31,12 +31,12 @@ interface Membership {
 }
 
 /** Requesters and approvers are full members who are in the channel, and on `roster` if there is one. */
-export async function whyNotInRole(
+export async function checkRoleMembership(
   person: string,
-  role: Role,
-  roster: Roster | undefined,
+  role: UserRole,
+  roster: Allowlist | undefined,
   membership: Membership,
-): Promise<NotAllowed | undefined> {
+): Promise<RoleDenial | undefined> {
   if (role !== 'member' && !(await membership.isInChannel())) return 'not-in-channel';
   if (role === 'viewer') return undefined;
   if (!(await membership.isFullMember())) return 'not-full-member';
@@ -46,7 +46,7 @@ export async function whyNotInRole(
 }
 
 /** Why somebody may not press this button of a request. */
-export function whyNot(requester: string, kind: ActionKind, person: Person) {
+export function checkPermission(requester: string, kind: ActionKind, person: Actor) {
   const { id, isAdmin, notApprover, notRequester } = person;
   const isOwn = id === requester;
   if (kind === 'approve' || kind === 'reject') return isOwn ? 'own-request' : notApprover;

@@ -1,5 +1,5 @@
 /** Caches each answer for `ms`. Callers that ask at the same time share one read. Errors are not cached. */
-export function cachedBy<T>(
+export function cacheByKey<T>(
   ms: number,
   read: (about: string) => Promise<T>,
   nowMs = () => performance.now(),
@@ -17,7 +17,7 @@ export function cachedBy<T>(
 }
 
 /** The same for a single question. */
-export function cached<T>(ms: number, read: () => Promise<T>, nowMs?: () => number): () => Promise<T> {
-  const answer = cachedBy(ms, read, nowMs);
+export function cacheResult<T>(ms: number, read: () => Promise<T>, nowMs?: () => number): () => Promise<T> {
+  const answer = cacheByKey(ms, read, nowMs);
   return () => answer('');
 }

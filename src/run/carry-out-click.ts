@@ -1,99 +1,112 @@
 /** Carries out a click on a card: reads the OCPs if the button needs that, and stores the decision. */
-import { type Action, decide, type Now, type Refusal } from '../request/accept-or-refuse-click.ts';
-import type { RequestEvent, Way } from '../request/events.ts';
-import { isOnItsWay, mayAlsoHaveIt } from '../request/part.ts';
-import { votingClosesAt } from '../request/reminder-and-deadlines.ts';
-import { type MoveRequest, partOnItsWay } from '../request/request.ts';
-import { type ActionKind, heldUp } from '../request/which-buttons.ts';
-import type { Person } from '../request/who-may.ts';
-import { checkNeeds } from './check-needs.ts';
+import {
+  type ActionInput,
+  type CurrentLocations,
+  type Denial,
+  decideAction,
+} from '../request/accept-or-refuse-click.ts';
+import type { RecoveryAction, RequestEvent } from '../request/events.ts';
+import { findCompetingOcp, isInProgress } from '../request/part.ts';
+import { getApprovalDeadline } from '../request/reminder-and-deadlines.ts';
+import { findActiveMigrationIndex, type MigrationRequest } from '../request/request.ts';
+import { type ActionKind, listBlockedIndexes } from '../request/which-buttons.ts';
+import type { Actor } from '../request/who-may.ts';
+import { checkFollowUps } from './check-needs.ts';
 import { waiveClaims } from './claims.ts';
-import { StoreFault } from './errors.ts';
-import { addSecrets, type Secrets } from './keep-and-delete-secrets.ts';
-import { lookForPerson } from './look-at-all-ocps.ts';
-import { ocpAt } from './ocp-lookup.ts';
+import { StorageError } from './errors.ts';
+import { addSecrets, type RequestSecrets } from './keep-and-delete-secrets.ts';
+import { observeForAction } from './look-at-all-ocps.ts';
+import { getOcpByRole } from './ocp-lookup.ts';
 import type { StoredRequest } from './ports/storage.ts';
-import { lookingAt, type World } from './world.ts';
+import { createObservationContext, type EngineContext } from './world.ts';
 
-export type Acted =
+export type ActionResult =
   | { readonly done: StoredRequest }
-  | { readonly refusal: Refusal; readonly request: MoveRequest };
+  | { readonly denial: Denial; readonly request: MigrationRequest };
 
 /** Does what a person asks of a request, or says why not. `answers`: what an OCP needs for it. Throws when the store refuses; then nothing was done. */
-export async function act(
-  world: World,
+export async function handleAction(
+  world: EngineContext,
   id: string,
   personId: string,
-  action: Action,
-  answers?: Secrets,
-): Promise<Acted> {
-  const [person, stored] = await Promise.all([personOf(world, personId), readClicked(world, id)]);
+  action: ActionInput,
+  answers?: RequestSecrets,
+): Promise<ActionResult> {
+  const [person, stored] = await Promise.all([fetchActor(world, personId), requireRequest(world, id)]);
   const { request } = stored;
   const { requestedAt, spec } = request;
-  const closes = votingClosesAt(new Date(requestedAt), spec.start, world.times.approvalTtlMs);
+  const closes = getApprovalDeadline(new Date(requestedAt), spec.start, world.schedulePolicy.approvalTtlMs);
   if (action.kind === 'approve' && world.clock.now() >= closes)
-    return { refusal: 'action-unavailable', request };
-  const decision = decide(request, action, person, await readNow(world, request, action.kind));
-  if ('refusal' in decision) return { refusal: decision.refusal, request };
+    return { denial: 'action-unavailable', request };
+  const decision = decideAction(
+    request,
+    action,
+    person,
+    await fetchCurrentLocations(world, request, action.kind),
+  );
+  if ('refusal' in decision) return { denial: decision.refusal, request };
   const denial = decision.events.length > 0 ? await checkRequester(world, request, action.kind) : undefined;
-  if (denial !== undefined) return { refusal: denial, request };
+  if (denial !== undefined) return { denial: denial, request };
   // Saved only now, so that a refused click does not replace earlier answers.
-  if (answers !== undefined) await addSecrets(world.vault, id, answers);
+  if (answers !== undefined) await addSecrets(world.secretStore, id, answers);
   if (decision.events.length === 0) return { done: stored };
   const at = world.clock.now().toISOString();
   const events = decision.events.map((body): RequestEvent => ({ ...body, at, actor: personId }));
   try {
-    const result = await world.store.append(request, events);
+    const result = await world.requestStore.append(request, events);
     // Somebody else was first: decide again on what is true now.
-    if ('conflict' in result) return act(world, id, personId, action, answers);
+    if ('conflict' in result) return handleAction(world, id, personId, action, answers);
     for (const event of events)
       if (event.type === 'recovery-chosen')
-        waiveClaims(world.seen.get(request.id, event.migration), action.unreachableOcps ?? []);
+        waiveClaims(world.runtimeStates.get(request.id, event.migration), action.unreachableOcps ?? []);
     // So the thread says at once what the clusters need.
     if (action.kind === 'hand-off')
       // The decision is already stored, so an error here must not make the click look failed.
       for (const part of result.appended.request.migrations)
-        await checkNeeds(world, request, part).catch((error: unknown) =>
+        await checkFollowUps(world, request, part).catch((error: unknown) =>
           world.internalErrors.report('follow-up check', error, { request: id }),
         );
     return { done: result.appended };
   } finally {
     // Where the store did not answer it may have been stored all the same.
-    world.jobs.wake(id);
+    world.scheduler.enqueue(id);
   }
 }
 
 /** Denies an approval unless the requester is still active in Slack, because only they hold the credentials. */
 export async function checkRequester(
-  { people }: Pick<World, 'people'>,
-  request: MoveRequest,
+  { users: people }: Pick<EngineContext, 'users'>,
+  request: MigrationRequest,
   kind: ActionKind,
-): Promise<Refusal | undefined> {
+): Promise<Denial | undefined> {
   if (kind !== 'approve') return undefined;
-  const status = await people.readAccountStatus(request.spec.requester);
+  const status = await people.fetchAccountStatus(request.spec.requester);
   return status === 'active' ? undefined : `requester-${status}`;
 }
 
 /** Throws if the request is missing, so that nobody takes a click for done. */
-export async function readClicked({ store }: Pick<World, 'store'>, id: string): Promise<StoredRequest> {
+export async function requireRequest(
+  { requestStore: store }: Pick<EngineContext, 'requestStore'>,
+  id: string,
+): Promise<StoredRequest> {
   const stored = await store.read(id);
-  if (stored === undefined) throw new StoreFault(`There is no request ${id}.`);
+  if (stored === undefined) throw new StorageError(`There is no request ${id}.`);
   return stored;
 }
 
-export async function personOf(
-  { people, admins }: Pick<World, 'people' | 'admins'>,
+export async function fetchActor(
+  { users: people, admins }: Pick<EngineContext, 'users' | 'admins'>,
   id: string,
-): Promise<Person> {
+): Promise<Actor> {
   const [notRequester, notApprover] = await Promise.all([
-    people.whyNot(id, 'requester'),
-    people.whyNot(id, 'approver'),
+    people.checkRole(id, 'requester'),
+    people.checkRole(id, 'approver'),
   ]);
   return { id, isAdmin: admins.includes(id), notRequester, notApprover };
 }
 
 /** The buttons after which an OCP may take a cluster over. */
-const WAYS: Readonly<Partial<Record<ActionKind, Way>>> = {
+const RECOVERY_BY_ACTION: Readonly<Partial<Record<ActionKind, RecoveryAction>>> = {
   retry: 'retry',
   skip: 'retry',
   'roll-back': 'roll-back',
@@ -101,29 +114,40 @@ const WAYS: Readonly<Partial<Record<ActionKind, Way>>> = {
 };
 
 /** Whether OCPs are asked before a person decides: one of them may have the cluster by now. */
-export function asksOcps({ migrations }: MoveRequest, kind: ActionKind): boolean {
-  const [part, way] = [migrations.find(isOnItsWay), WAYS[kind]];
-  return part !== undefined && way !== undefined && mayAlsoHaveIt(part, way) !== undefined;
+export function needsOcpCheck({ migrations }: MigrationRequest, kind: ActionKind): boolean {
+  const [part, way] = [migrations.find(isInProgress), RECOVERY_BY_ACTION[kind]];
+  return part !== undefined && way !== undefined && findCompetingOcp(part, way) !== undefined;
 }
 
 /** The OCPs that may have the cluster by now, and do not answer within ten seconds; names. */
-export async function silentBehind(world: World, request: MoveRequest, kind: ActionKind) {
-  const now = asksOcps(request, kind) ? await readNow(world, request, kind) : new Map<number, Now>();
+export async function findUnreachableOcps(world: EngineContext, request: MigrationRequest, kind: ActionKind) {
+  const now = needsOcpCheck(request, kind)
+    ? await fetchCurrentLocations(world, request, kind)
+    : new Map<number, CurrentLocations>();
   return [...now.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
 }
 
 /** Reads what is stored with a decision: where the clusters are now, and which of them is the primary today. */
-async function readNow(world: World, request: MoveRequest, kind: ActionKind) {
-  const one = partOnItsWay(request);
-  const way = WAYS[kind];
+async function fetchCurrentLocations(world: EngineContext, request: MigrationRequest, kind: ActionKind) {
+  const one = findActiveMigrationIndex(request);
+  const way = RECOVERY_BY_ACTION[kind];
   const parts =
-    kind === 'retry-blocked' ? heldUp(request) : way !== undefined && one !== undefined ? [one] : [];
-  const read = async (at: number): Promise<readonly [number, Now]> => {
+    kind === 'retry-blocked'
+      ? listBlockedIndexes(request)
+      : way !== undefined && one !== undefined
+        ? [one]
+        : [];
+  const read = async (at: number): Promise<readonly [number, CurrentLocations]> => {
     const part = request.migrations[at];
     if (part === undefined) return [at, { locations: {}, clusters: [] }];
-    const looking = lookingAt(world, request, at, part);
-    const { locations, records, unclear = [], isUnconfirmed = false } = await lookForPerson(looking);
-    looking.last.unclear = unclear;
+    const looking = createObservationContext(world, request, at, part);
+    const {
+      locations,
+      clusterSummaries: records,
+      inconclusiveOcps = [],
+      isUnconfirmed = false,
+    } = await observeForAction(looking);
+    looking.runtime.inconclusiveOcps = inconclusiveOcps;
     const [last = ''] = part.clusters.slice(-1);
     // If no OCP lists them, only the refusal `primary first` shows that the roles have changed.
     // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.
@@ -132,12 +156,13 @@ async function readNow(world: World, request: MoveRequest, kind: ActionKind) {
       (key === last && part.history.stall?.failure?.kind === 'primary-first');
     const rank = (key: string) => Number(!isStandby(key));
     const clusters = part.clusters.toSorted((a, b) => rank(a) - rank(b));
-    const other = way && mayAlsoHaveIt(part, way);
+    const other = way && findCompetingOcp(part, way);
     const working = other === 'source' ? request.spec.target : request.spec.source;
-    const unreachableOcps = other === undefined ? [] : unclear.filter((ocp) => ocp !== working);
+    const unreachableOcps = other === undefined ? [] : inconclusiveOcps.filter((ocp) => ocp !== working);
     const { operation } = part;
     const isOperationOcpUnreachable =
-      operation.kind !== 'none' && unreachableOcps.includes(ocpAt(world, request, operation.intent.ocp).name);
+      operation.kind !== 'none' &&
+      unreachableOcps.includes(getOcpByRole(world, request, operation.intent.ocp).name);
     return [at, { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable }];
   };
   return new Map(await Promise.all(parts.map(read)));

@@ -1,6 +1,6 @@
 /** Separates the errors that Moveout expects from bugs. */
 import type { Failure } from '../request/failure.ts';
-import { reasonOf } from '../request/sentence.ts';
+import { formatError } from '../request/sentence.ts';
 
 /**
  * An expected error, caused by an OCP, Slack, the storage or the configuration. Its message may be shown to users.
@@ -46,14 +46,14 @@ export class DamagedRecordError extends OperationalError {
 }
 
 /** The store refuses: nothing is recorded, and it may be tried again as it is. `message` is a sentence that says why. */
-export class StoreFault extends OperationalError {
-  override readonly name = 'StoreFault';
+export class StorageError extends OperationalError {
+  override readonly name = 'StorageError';
   readonly code = 'storage-failed';
 }
 
 /** The store did not say whether it has recorded something, and cannot be read now. Later reads tell. */
-export class NotKnown extends OperationalError {
-  override readonly name = 'NotKnown';
+export class WriteOutcomeUnknownError extends OperationalError {
+  override readonly name = 'WriteOutcomeUnknownError';
   readonly code = 'write-outcome-unknown';
   constructor(cause: unknown) {
     super('Moveout cannot reach its data, so nobody knows yet whether that was saved.', { cause });
@@ -61,8 +61,8 @@ export class NotKnown extends OperationalError {
 }
 
 /** Something stands in the way, and nothing was done. `message` is a sentence that says what. */
-export class Blocked extends OperationalError {
-  override readonly name = 'Blocked';
+export class PreconditionError extends OperationalError {
+  override readonly name = 'PreconditionError';
   readonly code = 'precondition-failed';
   readonly failure: Failure;
   constructor(why: string | Failure) {
@@ -87,7 +87,7 @@ export function ignoreOperationalError(error: unknown): undefined {
 
 /** Converts an error that did not come from an OCP into a failure that can be stored. */
 export function toNonOcpFailure(error: OperationalError): Failure {
-  return { message: reasonOf(error), origin: error instanceof SlackError ? 'slack' : 'moveout' };
+  return { message: formatError(error), origin: error instanceof SlackError ? 'slack' : 'moveout' };
 }
 
 /** Returns a key that is equal for repetitions of an error, even if their messages differ. */
@@ -101,7 +101,7 @@ const MAX_CAUSE_DEPTH = 5;
 
 /** Returns the log fields for an error. Its other properties are omitted, because they may hold a payload. */
 export function describeError(error: unknown): { error: string; code: string; stack: string } {
-  const message = error instanceof OperationalError ? reasonOf(error) : String(error);
+  const message = error instanceof OperationalError ? formatError(error) : String(error);
   return { error: message, code: getErrorCode(error), stack: formatStack(error, MAX_CAUSE_DEPTH) };
 }
 

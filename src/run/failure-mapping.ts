@@ -1,14 +1,14 @@
 import type { Failure } from '../request/failure.ts';
-import { Blocked, OperationalError, toNonOcpFailure } from './errors.ts';
-import { OcpFault } from './ocp-port.ts';
+import { OperationalError, PreconditionError, toNonOcpFailure } from './errors.ts';
+import { OcpError } from './ocp-port.ts';
 
 /**
  * Converts an operational error into a failure that can be stored and shown.
  *
  * @throws The error itself if it is an internal error, so that a bug is never mistaken for an outage.
  */
-export function failureOf(error: unknown): Failure {
-  if (error instanceof OcpFault || error instanceof Blocked) return error.failure;
+export function toFailure(error: unknown): Failure {
+  if (error instanceof OcpError || error instanceof PreconditionError) return error.failure;
   if (error instanceof OperationalError) return toNonOcpFailure(error);
   throw error;
 }

@@ -1,13 +1,13 @@
 /** Logs internal errors, and remembers them for the health check and the cards. */
 import { describeError, OperationalError } from './errors.ts';
-import type { Lane } from './loop.ts';
+import type { QueueName } from './loop.ts';
 import { RequestNotBuiltError } from './ocp-port.ts';
-import type { Clock, Jobs, Log, LogFields } from './ports/runtime.ts';
+import type { Clock, LogFields, Logger, SchedulerPort } from './ports/runtime.ts';
 
 /** Twice the longest backoff of the scheduler, so that an error that persists is always recent. */
-const RECENT_MS = 2 * 60_000;
+const RECENT_WINDOW_MS = 2 * 60_000;
 /** An error that has not occurred for this long is logged like a new one. */
-const FORGET_MS = 10 * 60_000;
+const DEDUPLICATION_WINDOW_MS = 10 * 60_000;
 
 /** The internal errors of this process. */
 export interface InternalErrors {
@@ -17,34 +17,39 @@ export interface InternalErrors {
    */
   report(operation: string, error: unknown, fields?: LogFields): void;
   /** Runs one reconciliation of a request, and reports and rethrows its error. */
-  track<T>(lane: Lane, requestId: string, reconcile: () => Promise<T>): Promise<T>;
+  track<T>(queueName: QueueName, requestId: string, reconcile: () => Promise<T>): Promise<T>;
   /** Whether the latest attempt to reconcile the request ended with an internal error. */
   isBlocking(requestId: string): boolean;
   /** Whether any internal error occurred in the last two minutes. */
   isRecent(): boolean;
 }
 
-interface Dependencies {
-  readonly log: Log;
-  readonly steady: Clock;
-  readonly jobs: Pick<Jobs, 'publish'>;
+interface InternalErrorsOptions {
+  readonly log: Logger;
+  readonly monotonicClock: Clock;
+  readonly scheduler: Pick<SchedulerPort, 'enqueuePublish'>;
 }
 
 /** Creates the {@link InternalErrors} of a process. They are kept in memory only. */
-export function createInternalErrors({ log, steady, jobs }: Dependencies): InternalErrors {
+export function createInternalErrors({
+  log,
+  monotonicClock,
+  scheduler: jobs,
+}: InternalErrorsOptions): InternalErrors {
   const occurrences = new Map<string, { readonly times: number; readonly lastMs: number }>();
-  const blockedLanes = new Map<string, Set<Lane>>();
+  const blockedLanes = new Map<string, Set<QueueName>>();
   let lastInternalMs = Number.NEGATIVE_INFINITY;
 
   function countOccurrence(key: string, nowMs: number): number {
-    for (const [other, { lastMs }] of occurrences) if (nowMs - lastMs > FORGET_MS) occurrences.delete(other);
+    for (const [other, { lastMs }] of occurrences)
+      if (nowMs - lastMs > DEDUPLICATION_WINDOW_MS) occurrences.delete(other);
     const times = (occurrences.get(key)?.times ?? 0) + 1;
     occurrences.set(key, { times, lastMs: nowMs });
     return times;
   }
 
   function report(operation: string, error: unknown, fields: LogFields = {}): void {
-    const nowMs = steady.now().getTime();
+    const nowMs = monotonicClock.now().getTime();
     const isInternal = !(error instanceof OperationalError) || error instanceof RequestNotBuiltError;
     if (isInternal) lastInternalMs = nowMs;
     const { stack, ...details } = describeError(error);
@@ -56,31 +61,31 @@ export function createInternalErrors({ log, steady, jobs }: Dependencies): Inter
     else log.warn(`${operation} failed`, { ...fields, ...details, times });
   }
 
-  function setBlocked(requestId: string, lane: Lane, isBlocked: boolean): void {
+  function setBlocked(requestId: string, queueName: QueueName, isBlocked: boolean): void {
     const lanes = blockedLanes.get(requestId) ?? new Set();
     // The publisher cannot show its own error on the card. It posts an alert instead.
-    if (lane === 'publish' || lanes.has(lane) === isBlocked) return;
-    if (isBlocked) lanes.add(lane);
-    else lanes.delete(lane);
+    if (queueName === 'publish' || lanes.has(queueName) === isBlocked) return;
+    if (isBlocked) lanes.add(queueName);
+    else lanes.delete(queueName);
     if (lanes.size > 0) blockedLanes.set(requestId, lanes);
     else blockedLanes.delete(requestId);
-    jobs.publish(requestId);
+    jobs.enqueuePublish(requestId);
   }
 
   return {
     report,
-    async track(lane, requestId, reconcile) {
+    async track(queueName, requestId, reconcile) {
       try {
         const result = await reconcile();
-        setBlocked(requestId, lane, false);
+        setBlocked(requestId, queueName, false);
         return result;
       } catch (error) {
-        report(lane, error, { request: requestId });
-        setBlocked(requestId, lane, !(error instanceof OperationalError));
+        report(queueName, error, { request: requestId });
+        setBlocked(requestId, queueName, !(error instanceof OperationalError));
         throw error;
       }
     },
     isBlocking: (requestId) => blockedLanes.has(requestId),
-    isRecent: () => steady.now().getTime() - lastInternalMs < RECENT_MS,
+    isRecent: () => monotonicClock.now().getTime() - lastInternalMs < RECENT_WINDOW_MS,
   };
 }

@@ -3,15 +3,18 @@
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
-import { REQUEST_ID } from '../request/events.ts';
-import { type Failure, WRONG_ANSWERS } from '../request/failure.ts';
+import { REQUEST_ID_PATTERN } from '../request/events.ts';
+import { type Failure, SECRET_FIELD_BY_FAILURE } from '../request/failure.ts';
 import { needsPasswords } from '../request/part.ts';
-import { hasEnded, type MoveRequest } from '../request/request.ts';
+import { hasEnded, type MigrationRequest } from '../request/request.ts';
 import { ignoreOperationalError } from './errors.ts';
-import type { Vault } from './ports/storage.ts';
-import type { World } from './world.ts';
+import type { SecretStore } from './ports/storage.ts';
+import type { EngineContext } from './world.ts';
 
-const hostAnswer = z.object({ credentialId: z.number().optional(), hostTypeId: z.number().optional() });
+const newHostSettingsSchema = z.object({
+  credentialId: z.number().optional(),
+  hostTypeId: z.number().optional(),
+});
 
 /** Each by cluster, `name:obClusterId`, but for the key and the hosts. */
 const secretsSchema = z.object({
@@ -21,39 +24,49 @@ const secretsSchema = z.object({
   /** Of proxyro@sys. */
   proxyro: z.record(z.string(), z.string()).optional(),
   /** For hosts that an OCP does not know, by its name. */
-  hosts: z.record(z.string(), hostAnswer).optional(),
+  hosts: z.record(z.string(), newHostSettingsSchema).optional(),
 });
-export type Secrets = Readonly<z.infer<typeof secretsSchema>>;
+export type RequestSecrets = Readonly<z.infer<typeof secretsSchema>>;
 
 /** Empty if nothing is sealed, or if another bot token has sealed it. */
-export async function knownSecrets(vault: Vault, id: string): Promise<Secrets> {
-  const sealed = await vault.unseal(id);
+export async function loadRequestSecrets(secretStore: SecretStore, id: string): Promise<RequestSecrets> {
+  const sealed = await secretStore.get(id);
   return sealed === undefined ? {} : secretsSchema.parse(JSON.parse(sealed));
 }
 
 /** One change at a time: each must read what the one before has written. */
-const turns = new WeakMap<Vault, PQueue>();
+const updateQueues = new WeakMap<SecretStore, PQueue>();
 
-function change(vault: Vault, id: string, to: (known: Secrets) => Secrets): Promise<void> {
-  const queue = turns.get(vault) ?? new PQueue({ concurrency: 1 });
-  turns.set(vault, queue);
+function updateSecrets(
+  secretStore: SecretStore,
+  id: string,
+  to: (known: RequestSecrets) => RequestSecrets,
+): Promise<void> {
+  const queue = updateQueues.get(secretStore) ?? new PQueue({ concurrency: 1 });
+  updateQueues.set(secretStore, queue);
   return queue.add(async () => {
-    const known = await knownSecrets(vault, id);
-    const next = filledOnly(to(known));
+    const known = await loadRequestSecrets(secretStore, id);
+    const next = omitEmptyFields(to(known));
     // Another token may have sealed them, and need them again.
-    if (isDeepStrictEqual(next, filledOnly(known))) return;
-    await (Object.keys(next).length === 0 ? vault.forget(id) : vault.seal(id, JSON.stringify(next)));
+    if (isDeepStrictEqual(next, omitEmptyFields(known))) return;
+    await (Object.keys(next).length === 0
+      ? secretStore.delete(id)
+      : secretStore.put(id, JSON.stringify(next)));
   });
 }
 
-const filledOnly = (secrets: Secrets) =>
+const omitEmptyFields = (secrets: RequestSecrets) =>
   Object.fromEntries(Object.entries(secrets).filter(([, one = {}]) => Object.keys(one).length > 0));
 
-export async function addSecrets(vault: Vault, id: string, secrets: Secrets): Promise<void> {
-  await change(vault, id, (known) => mergeSecrets(known, secrets));
+export async function addSecrets(
+  secretStore: SecretStore,
+  id: string,
+  secrets: RequestSecrets,
+): Promise<void> {
+  await updateSecrets(secretStore, id, (known) => mergeSecrets(known, secrets));
 }
 
-export function mergeSecrets(known: Secrets, newer: Secrets): Secrets {
+export function mergeSecrets(known: RequestSecrets, newer: RequestSecrets): RequestSecrets {
   return {
     ...known,
     ...newer,
@@ -64,24 +77,27 @@ export function mergeSecrets(known: Secrets, newer: Secrets): Secrets {
 }
 
 /** Deletes the secrets that a request no longer needs. Safe to repeat. */
-export async function forgetSecrets(vault: Vault, request: MoveRequest): Promise<void> {
+export async function deleteUnneededSecrets(
+  secretStore: SecretStore,
+  request: MigrationRequest,
+): Promise<void> {
   const { id, migrations, spec } = request;
-  if (hasEnded(request)) return vault.forget(id);
+  if (hasEnded(request)) return secretStore.delete(id);
   const open = migrations.filter(({ outcome }) => outcome === undefined);
   const isAnyToDeliver = open.some(({ clusters, history }) =>
     clusters.some((one) => !history.delivered.includes(one)),
   );
   const arriving = migrations.filter(needsPasswords).flatMap(({ clusters }) => clusters);
   const isAnyArriving = spec.target !== undefined || open.some(({ destination }) => destination === 'source');
-  await change(vault, id, ({ key, passwords, proxyro, hosts }) => ({
+  await updateSecrets(secretStore, id, ({ key, passwords, proxyro, hosts }) => ({
     key: isAnyToDeliver ? key : undefined,
-    passwords: only(arriving, passwords),
-    proxyro: only(arriving, proxyro),
+    passwords: pickClusters(arriving, passwords),
+    proxyro: pickClusters(arriving, proxyro),
     hosts: isAnyArriving ? hosts : undefined,
   }));
 }
 
-function only(clusters: readonly string[], all: Readonly<Record<string, string>> = {}) {
+function pickClusters(clusters: readonly string[], all: Readonly<Record<string, string>> = {}) {
   return Object.fromEntries(Object.entries(all).filter(([key]) => clusters.includes(key)));
 }
 
@@ -89,17 +105,22 @@ function only(clusters: readonly string[], all: Readonly<Record<string, string>>
 export interface SentSecrets {
   readonly cluster: string;
   readonly ocp: string;
-  readonly secrets: Secrets;
+  readonly secrets: RequestSecrets;
 }
 
 /**
  * Deletes the secret that an OCP has definitely rejected, so that a recovery action asks for it again.
  * A stored value that differs from the one that was sent is kept: the rejection says nothing about it.
  */
-export async function forgetWrong(vault: Vault, id: string, sent: SentSecrets, { kind, certainty }: Failure) {
-  const field = kind && WRONG_ANSWERS[kind];
+export async function deleteRejectedSecret(
+  secretStore: SecretStore,
+  id: string,
+  sent: SentSecrets,
+  { kind, certainty }: Failure,
+) {
+  const field = kind && SECRET_FIELD_BY_FAILURE[kind];
   if (field === undefined || certainty !== 'definite') return;
-  await change(vault, id, (known) => {
+  await updateSecrets(secretStore, id, (known) => {
     if (field === 'hosts') {
       const { credentialId, ...hostType } = known.hosts?.[sent.ocp] ?? {};
       const wasSent =
@@ -112,15 +133,18 @@ export async function forgetWrong(vault: Vault, id: string, sent: SentSecrets, {
 }
 
 /** Deletes secrets that a crash left behind, of requests that were never opened or have ended. Called before requests are taken. */
-export async function forgetStaleSecrets({ vault, store }: Pick<World, 'vault' | 'store'>): Promise<void> {
+export async function deleteStaleSecrets({
+  secretStore,
+  requestStore: store,
+}: Pick<EngineContext, 'secretStore' | 'requestStore'>): Promise<void> {
   // Secrets of clusters go with their records. A damaged request keeps its own: it may be restored from a backup.
-  for (const id of (await vault.sealed()).filter((one) => REQUEST_ID.test(one))) {
+  for (const id of (await secretStore.listIds()).filter((one) => REQUEST_ID_PATTERN.test(one))) {
     const isNeeded = await store.read(id).then(
       (stored) => stored !== undefined && !hasEnded(stored.request),
       // A request that cannot be read keeps its secrets. The store logs a damaged file when it opens.
       (error: unknown) => ignoreOperationalError(error) ?? true,
     );
     // A Moveout with another bot token may have sealed them, and need them again.
-    if (!isNeeded && (await vault.unseal(id)) !== undefined) await vault.forget(id);
+    if (!isNeeded && (await secretStore.get(id)) !== undefined) await secretStore.delete(id);
   }
 }

@@ -1,28 +1,28 @@
 /** One loop drives everything: it looks every second what is due. The lanes of a request do not wait for each other. */
 import { schedule } from 'node-cron';
 import { getErrorCode } from './errors.ts';
-import type { Clock, Jobs } from './ports/runtime.ts';
+import type { Clock, SchedulerPort } from './ports/runtime.ts';
 
 /** `next`: the part that moves, or is about to. `held up`: parts that could not begin. `publish`: Slack, so its outage stalls no run. */
-const LANES = ['vote', 'next', 'held up', 'publish'] as const;
-export type Lane = (typeof LANES)[number];
+const QUEUE_NAMES = ['vote', 'next', 'held up', 'publish'] as const;
+export type QueueName = (typeof QUEUE_NAMES)[number];
 
-export interface LoopOptions {
+export interface SchedulerOptions {
   /** Reports its own errors. The loop only retries it, with exponential backoff. */
-  pass(lane: Lane, id: string): Promise<Date | undefined>;
+  reconcile(queueName: QueueName, id: string): Promise<Date | undefined>;
   readonly clock: Clock;
-  readonly steady: Clock;
+  readonly monotonicClock: Clock;
   /** Calls `look` regularly, and returns a function that ends this. Default: every second. */
-  beats?: ((look: () => void) => () => unknown) | undefined;
+  startTicker?: ((look: () => void) => () => unknown) | undefined;
 }
 
-export interface Loop extends Jobs {
+export interface Scheduler extends SchedulerPort {
   /** Begins no pass any more; resolves when those under way have ended. */
   stop(): Promise<void>;
 }
 
-interface Place {
-  readonly lane: Lane;
+interface QueueEntry {
+  readonly queueName: QueueName;
   readonly id: string;
   running?: Promise<void> | undefined;
   isWoken: boolean;
@@ -31,23 +31,28 @@ interface Place {
   last: { readonly fault: string; readonly times: number };
 }
 
-const FIRST_RETRY_MS = 1_000;
-const LONGEST_RETRY_MS = 60_000;
+const INITIAL_BACKOFF_MS = 1_000;
+const MAX_BACKOFF_MS = 60_000;
 
-export function createLoop({ pass, clock, steady, beats = everySecond }: LoopOptions): Loop {
-  const places = new Map<string, Place>();
+export function createScheduler({
+  reconcile: pass,
+  clock,
+  monotonicClock,
+  startTicker = runEverySecond,
+}: SchedulerOptions): Scheduler {
+  const places = new Map<string, QueueEntry>();
   let isStopped = false;
 
-  function wakeLane(lane: Lane, id: string): void {
+  function wakeLane(queueName: QueueName, id: string): void {
     if (isStopped) return;
-    const key = `${lane} ${id}`;
-    const place = places.get(key) ?? { lane, id, isWoken: false, last: { fault: '', times: 0 } };
+    const key = `${queueName} ${id}`;
+    const place = places.get(key) ?? { queueName, id, isWoken: false, last: { fault: '', times: 0 } };
     places.set(key, place);
     place.isWoken = true;
     place.running ??= run(key, place);
   }
 
-  async function run(key: string, place: Place): Promise<void> {
+  async function run(key: string, place: QueueEntry): Promise<void> {
     // Lets the caller of `wake` finish first.
     await Promise.resolve();
     while (place.isWoken && !isStopped) {
@@ -58,10 +63,10 @@ export function createLoop({ pass, clock, steady, beats = everySecond }: LoopOpt
     if (place.due === undefined) places.delete(key);
   }
 
-  async function passed(place: Place): Promise<Place['due']> {
-    const { lane, id } = place;
+  async function passed(place: QueueEntry): Promise<QueueEntry['due']> {
+    const { queueName, id } = place;
     try {
-      const due = await pass(lane, id);
+      const due = await pass(queueName, id);
       place.last = { fault: '', times: 0 };
       return due && dueIn(due.getTime() - clock.now().getTime());
     } catch (error) {
@@ -69,27 +74,27 @@ export function createLoop({ pass, clock, steady, beats = everySecond }: LoopOpt
       const fault = getErrorCode(error);
       const times = place.last.fault === fault ? place.last.times + 1 : 1;
       place.last = { fault, times };
-      return dueIn(Math.min(FIRST_RETRY_MS * 2 ** (times - 1), LONGEST_RETRY_MS));
+      return dueIn(Math.min(INITIAL_BACKOFF_MS * 2 ** (times - 1), MAX_BACKOFF_MS));
     }
   }
 
-  function dueIn(ms: number): Place['due'] {
-    return { at: clock.now().getTime() + ms, steadyAt: steady.now().getTime() + ms };
+  function dueIn(ms: number): QueueEntry['due'] {
+    return { at: clock.now().getTime() + ms, steadyAt: monotonicClock.now().getTime() + ms };
   }
 
   function look(): void {
-    const [now, steadyNow] = [clock.now().getTime(), steady.now().getTime()];
-    for (const { lane, id, due, running } of places.values())
+    const [now, steadyNow] = [clock.now().getTime(), monotonicClock.now().getTime()];
+    for (const { queueName, id, due, running } of places.values())
       if (running === undefined && due !== undefined && (due.at <= now || due.steadyAt <= steadyNow))
-        wakeLane(lane, id);
+        wakeLane(queueName, id);
   }
 
-  const end = beats(look);
+  const end = startTicker(look);
   return {
-    wake: (id) => {
-      for (const lane of LANES) wakeLane(lane, id);
+    enqueue: (id) => {
+      for (const queueName of QUEUE_NAMES) wakeLane(queueName, id);
     },
-    publish: (id) => wakeLane('publish', id),
+    enqueuePublish: (id) => wakeLane('publish', id),
     async stop() {
       isStopped = true;
       await end();
@@ -99,12 +104,12 @@ export function createLoop({ pass, clock, steady, beats = everySecond }: LoopOpt
 }
 
 /** A plain timer: setting the clock must not delay it. */
-function everySecond(look: () => void): () => unknown {
+function runEverySecond(look: () => void): () => unknown {
   const timer = setInterval(look, 1_000).unref();
   return () => clearInterval(timer);
 }
 
-export function everyHour(look: () => unknown, timezone: string): () => unknown {
+export function runEveryHour(look: () => unknown, timezone: string): () => unknown {
   const nothing = () => undefined;
   const logger = { debug: nothing, info: nothing, warn: nothing, error: nothing };
   const task = schedule('0 * * * *', look, { name: 'hour', timezone, unref: true, logger });

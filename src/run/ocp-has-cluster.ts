@@ -1,37 +1,41 @@
 /** Finds a cluster in one OCP: its record, whether that OCP has it, and what works on it there. */
 import {
-  AT_REST,
   type ClusterSummary,
-  clusterKey,
+  getClusterKey,
   isMovedOut,
   isOffline,
+  STABLE_STATUSES,
   type Task,
 } from '../request/cluster.ts';
-import type { KeptCluster } from '../request/cluster-record.ts';
-import type { Move } from '../request/events.ts';
+import type { TrackedCluster } from '../request/cluster-record.ts';
+import type { ClusterSpec } from '../request/events.ts';
 import { isSameCluster } from '../request/same-cluster.ts';
-import { Blocked, ignoreOperationalError } from './errors.ts';
-import { type Ocp, OcpFault, unlessRefused } from './ocp-port.ts';
+import { ignoreOperationalError, PreconditionError } from './errors.ts';
+import { ignoreRejection, type OcpClient, OcpError } from './ocp-port.ts';
 
-/** Throws {@link Blocked} when the OCP does not list it, and something else when nobody can know. */
-export async function findCluster(ocp: Ocp, move: Move | KeptCluster): Promise<ClusterSummary> {
-  const found = await findIn(ocp, await ocp.listClusters(), move);
-  if (found === undefined) throw new Blocked(`OCP ${ocp.name} no longer lists ${clusterKey(move)}.`);
+/** Throws {@link PreconditionError} when the OCP does not list it, and something else when nobody can know. */
+export async function requireListedCluster(
+  ocp: OcpClient,
+  move: ClusterSpec | TrackedCluster,
+): Promise<ClusterSummary> {
+  const found = await findListedCluster(ocp, await ocp.listClusters(), move);
+  if (found === undefined)
+    throw new PreconditionError(`OCP ${ocp.name} no longer lists ${getClusterKey(move)}.`);
   return found;
 }
 
 /** `id`: of the cluster, from this OCP's answer to a take-over. */
-export async function findIn(
-  ocp: Ocp,
+export async function findListedCluster(
+  ocp: OcpClient,
   clusters: readonly ClusterSummary[],
-  move: Move | KeptCluster,
+  move: ClusterSpec | TrackedCluster,
   id?: number,
 ) {
-  const same = clusters.filter((one) => clusterKey(one) === clusterKey(move) && !isMovedOut(one));
+  const same = clusters.filter((one) => getClusterKey(one) === getClusterKey(move) && !isMovedOut(one));
   for (const one of same) {
     if (one.id === id) return one;
     // Where the list does not tell the servers, the hosts do.
-    const hosts = one.addresses.length > 0 ? [] : ((await ocp.readCluster(one.id))?.hosts ?? []);
+    const hosts = one.addresses.length > 0 ? [] : ((await ocp.fetchCluster(one.id))?.hosts ?? []);
     const addresses = [...one.addresses, ...hosts.map(({ address }) => address)];
     const isOurs = isSameCluster(move, { ...one, addresses });
     if (isOurs === true) return one;
@@ -41,8 +45,8 @@ export async function findIn(
 }
 
 /** OCP's documented statuses of a cluster that it has. Any other status counts as not known. */
-export const THERE = [
-  ...AT_REST,
+export const MANAGED_STATUSES = [
+  ...STABLE_STATUSES,
   'CREATING',
   'DELETING',
   'RESTARTING',
@@ -58,18 +62,25 @@ export const THERE = [
 ];
 
 /** Whether this OCP has the cluster of a record, busy or at rest; undefined while it takes it over, or reaches none of its hosts. */
-async function hasCluster(ocp: Ocp, record?: ClusterSummary): Promise<boolean | undefined> {
+async function isManagedByOcp(ocp: OcpClient, record?: ClusterSummary): Promise<boolean | undefined> {
   if (record === undefined) return false;
   if (record.status === 'TAKINGOVER')
-    return (await taskOn(ocp, record))?.state === 'aborted' ? false : undefined;
-  return ([...THERE, 'MOVINGOUT'].includes(record.status) && (await reachesHost(ocp, record))) || undefined;
+    return (await fetchCurrentTask(ocp, record))?.state === 'aborted' ? false : undefined;
+  return (
+    ([...MANAGED_STATUSES, 'MOVINGOUT'].includes(record.status) && (await hasOnlineHost(ocp, record))) ||
+    undefined
+  );
 }
 
 /** The record of the cluster, if there is one, and whether this OCP has it. Undefined if the OCP does not tell. */
-export async function seenIn(ocp: Ocp, clusters: readonly ClusterSummary[], move: Move | KeptCluster) {
+export async function probeCluster(
+  ocp: OcpClient,
+  clusters: readonly ClusterSummary[],
+  move: ClusterSpec | TrackedCluster,
+) {
   try {
-    const record = await findIn(ocp, clusters, move);
-    return { record, isThere: await hasCluster(ocp, record) };
+    const record = await findListedCluster(ocp, clusters, move);
+    return { record, isManaged: await isManagedByOcp(ocp, record) };
   } catch (error) {
     // The caller treats an OCP that cannot be read as unknown.
     return ignoreOperationalError(error);
@@ -81,25 +92,25 @@ export async function seenIn(ocp: Ocp, clusters: readonly ClusterSummary[], move
  *
  * @throws OcpFault if the OCP reports no hosts for the cluster.
  */
-export async function reachesHost(ocp: Ocp, record: ClusterSummary): Promise<boolean> {
-  const hosts = (await ocp.readCluster(record.id))?.hosts ?? [];
+export async function hasOnlineHost(ocp: OcpClient, record: ClusterSummary): Promise<boolean> {
+  const hosts = (await ocp.fetchCluster(record.id))?.hosts ?? [];
   if (hosts.length === 0) throw createNoHostsError(ocp, record);
   return hosts.some((host) => !isOffline(host));
 }
 
-function createNoHostsError({ name }: Ocp, record: ClusterSummary): OcpFault {
-  const message = `OCP ${name} lists ${clusterKey(record)}, and does not tell its hosts.`;
-  return new OcpFault({ message, ocp: name }, { unanswered: true });
+function createNoHostsError({ name }: OcpClient, record: ClusterSummary): OcpError {
+  const message = `OCP ${name} lists ${getClusterKey(record)}, and does not tell its hosts.`;
+  return new OcpError({ message, ocp: name }, { unanswered: true });
 }
 
 /** What works on it: the newest task that runs, else the newest that has failed. The names of tasks prove nothing. */
-export async function taskOn(ocp: Ocp, { id }: ClusterSummary): Promise<Task | undefined> {
-  const tasks = await tasksOn(ocp, id);
+export async function fetchCurrentTask(ocp: OcpClient, { id }: ClusterSummary): Promise<Task | undefined> {
+  const tasks = await fetchVisibleTasks(ocp, id);
   const newest = (...states: readonly Task['state'][]) => tasks.find(({ state }) => states.includes(state));
   return newest('running') ?? newest('failed', 'aborted');
 }
 
 /** Newest first; none where our user may not see them. */
-export async function tasksOn(ocp: Ocp, clusterId: number): Promise<readonly Task[]> {
-  return (await unlessRefused(ocp.tasksOf(clusterId))) ?? [];
+export async function fetchVisibleTasks(ocp: OcpClient, clusterId: number): Promise<readonly Task[]> {
+  return (await ignoreRejection(ocp.listTasks(clusterId))) ?? [];
 }

@@ -1,11 +1,11 @@
-import type { Side } from '../request/events.ts';
-import type { MoveRequest } from '../request/request.ts';
+import type { OcpRole } from '../request/events.ts';
+import type { MigrationRequest } from '../request/request.ts';
 import { OcpNotConfiguredError } from './errors.ts';
-import type { Ocp } from './ocp-port.ts';
+import type { OcpClient } from './ocp-port.ts';
 
 /** The clients of all configured OCPs. */
 export interface OcpClients {
-  readonly ocps: readonly Ocp[];
+  readonly ocps: readonly OcpClient[];
 }
 
 /**
@@ -13,7 +13,7 @@ export interface OcpClients {
  *
  * @throws {OcpNotConfiguredError} If the OCP has been removed from the settings.
  */
-export function ocpNamed({ ocps }: OcpClients, name: string): Ocp {
+export function getOcpByName({ ocps }: OcpClients, name: string): OcpClient {
   const ocp = ocps.find((candidate) => candidate.name === name);
   if (ocp === undefined) throw new OcpNotConfiguredError(name);
   return ocp;
@@ -24,6 +24,10 @@ export function ocpNamed({ ocps }: OcpClients, name: string): Ocp {
  *
  * @throws {OcpNotConfiguredError} If the OCP has been removed from the settings.
  */
-export function ocpAt(world: OcpClients, { spec }: Pick<MoveRequest, 'spec'>, side: Side): Ocp {
-  return ocpNamed(world, side === 'source' ? spec.source : (spec.target ?? ''));
+export function getOcpByRole(
+  world: OcpClients,
+  { spec }: Pick<MigrationRequest, 'spec'>,
+  side: OcpRole,
+): OcpClient {
+  return getOcpByName(world, side === 'source' ? spec.source : (spec.target ?? ''));
 }

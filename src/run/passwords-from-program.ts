@@ -1,29 +1,29 @@
 /** Gets the passwords of clusters from MOVEOUT_PASSWORD_COMMAND, so that nobody types them. */
-import { type ClusterSummary, clusterKey } from '../request/cluster.ts';
-import type { Move, Terms } from '../request/events.ts';
-import type { Cannot } from '../request/failure.ts';
-import { Blocked, ignoreOperationalError } from './errors.ts';
-import type { Secrets } from './keep-and-delete-secrets.ts';
-import type { ReadPassword } from './ports/runtime.ts';
-import type { World } from './world.ts';
+import { type ClusterSummary, getClusterKey } from '../request/cluster.ts';
+import type { ClusterSpec, RequestSpec } from '../request/events.ts';
+import type { FailedCheck } from '../request/failure.ts';
+import { ignoreOperationalError, PreconditionError } from './errors.ts';
+import type { RequestSecrets } from './keep-and-delete-secrets.ts';
+import type { PasswordProvider } from './ports/runtime.ts';
+import type { EngineContext } from './world.ts';
 
 /** The secrets with passwords that were just read; those of proxyro only of clusters that are `proxied`. `missing`: why there is none, by cluster. */
-export async function withReadPasswords(
-  readPassword: ReadPassword,
-  { source, proxied = [] }: Pick<Terms, 'source' | 'proxied'>,
-  moves: readonly Move[],
-  secrets: Secrets,
+export async function fetchProvidedPasswords(
+  readPassword: PasswordProvider,
+  { source, proxied = [] }: Pick<RequestSpec, 'source' | 'proxied'>,
+  moves: readonly ClusterSpec[],
+  secrets: RequestSecrets,
 ) {
   const passwords: Record<string, string> = { ...secrets.passwords };
   const proxyro: Record<string, string> = { ...secrets.proxyro };
-  const missing: Record<string, Cannot> = {};
-  const read = async (move: Move) => {
-    const key = clusterKey(move);
+  const missing: Record<string, FailedCheck> = {};
+  const read = async (move: ClusterSpec) => {
+    const key = getClusterKey(move);
     try {
       passwords[key] = await readPassword(source, move, 'root@sys');
       if (proxied.includes(key)) proxyro[key] = await readPassword(source, move, 'proxyro@sys');
     } catch (error) {
-      if (!(error instanceof Blocked)) throw error;
+      if (!(error instanceof PreconditionError)) throw error;
       missing[key] = { cannot: { message: error.message } };
     }
   };
@@ -32,8 +32,8 @@ export async function withReadPasswords(
 }
 
 /** The clusters whose proxyro password the program knows, so that nobody has to type it. */
-export async function proxyroKnownTo(
-  { readPassword }: Pick<World, 'readPassword'>,
+export async function findProvidedProxyroPasswords(
+  { readPassword }: Pick<EngineContext, 'readPassword'>,
   clusters: readonly ClusterSummary[],
 ) {
   if (readPassword === undefined) return [];
@@ -41,5 +41,5 @@ export async function proxyroKnownTo(
   const answers = await Promise.all(
     clusters.map((one) => readPassword(one.ocp, one, 'proxyro@sys', true).catch(ignoreOperationalError)),
   );
-  return clusters.filter((_, at) => answers[at] !== undefined).map(clusterKey);
+  return clusters.filter((_, at) => answers[at] !== undefined).map(getClusterKey);
 }

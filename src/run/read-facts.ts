@@ -1,30 +1,30 @@
 /** Reads from the OCPs what the rules before a move need to know. */
-import { isAtRest, type Listing } from '../request/cluster.ts';
-import { isOcpsOwn } from '../request/cluster-record.ts';
-import { Blocked } from './errors.ts';
-import { failureOf } from './failure-mapping.ts';
-import { taskOn } from './ocp-has-cluster.ts';
-import { type Ocp, withOcpTimeout } from './ocp-port.ts';
-import type { World } from './world.ts';
+import { hasStableStatus, type OcpListing } from '../request/cluster.ts';
+import { isMetadataCluster } from '../request/cluster-record.ts';
+import { PreconditionError } from './errors.ts';
+import { toFailure } from './failure-mapping.ts';
+import { fetchCurrentTask } from './ocp-has-cluster.ts';
+import { type OcpClient, withOcpTimeout } from './ocp-port.ts';
+import type { EngineContext } from './world.ts';
 
 /** How long a command waits for one OCP. */
-export const COMMAND_MS = 5_000;
+export const COMMAND_TIMEOUT_MS = 5_000;
 
-/** What the rules need to know of a cluster. Throws {@link Blocked} when it is gone. */
-export async function readFacts(world: World, ocp: Ocp, clusterId: number) {
+/** What the rules need to know of a cluster. Throws {@link PreconditionError} when it is gone. */
+export async function fetchClusterFacts(world: EngineContext, ocp: OcpClient, clusterId: number) {
   const [cluster, hasMoveOutOptions, listings] = await Promise.all([
-    ocp.readCluster(clusterId),
+    ocp.fetchCluster(clusterId),
     ocp.hasMoveOutOptions(),
     Promise.all(world.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
-  if (cluster === undefined) throw new Blocked(`OCP ${ocp.name} no longer lists it.`);
-  const { unread: unreadBackups, followers = [] } = await ocp.readBackups(clusterId);
-  const task = isAtRest(cluster) ? undefined : await taskOn(ocp, cluster);
+  if (cluster === undefined) throw new PreconditionError(`OCP ${ocp.name} no longer lists it.`);
+  const { unread: unreadBackups, followers = [] } = await ocp.fetchBackups(clusterId);
+  const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
   return {
     cluster,
     task,
     hasMoveOutOptions,
-    isMetadataCluster: isOcpsOwn(world.clusters.all(), cluster),
+    isMetadataCluster: isMetadataCluster(world.trackedClusters.list(), cluster),
     listings,
     unreadBackups,
     followers,
@@ -32,31 +32,31 @@ export async function readFacts(world: World, ocp: Ocp, clusterId: number) {
 }
 
 /** Throws only internal errors: an OCP that cannot be read, or takes longer, does not hide the others. */
-export function readListings(
-  { ocps }: Pick<World, 'ocps'>,
+export function fetchListings(
+  { ocps }: Pick<EngineContext, 'ocps'>,
   milliseconds = Number.POSITIVE_INFINITY,
-): Promise<Listing[]> {
-  return Promise.all(ocps.map((ocp) => readListing(ocp, milliseconds)));
+): Promise<OcpListing[]> {
+  return Promise.all(ocps.map((ocp) => fetchListing(ocp, milliseconds)));
 }
 
-export async function readListing(ocp: Ocp, milliseconds: number): Promise<Listing> {
+export async function fetchListing(ocp: OcpClient, milliseconds: number): Promise<OcpListing> {
   try {
     return { ocp: ocp.name, clusters: await withOcpTimeout(ocp.name, ocp.listClusters(), milliseconds) };
   } catch (error) {
-    return { ocp: ocp.name, unreadable: failureOf(error).message };
+    return { ocp: ocp.name, unreadable: toFailure(error).message };
   }
 }
 
 /** Reads an OCP's clusters and hosts, as the host classification needs them. If either read fails, the OCP is unreadable. */
-export async function fetchListingWithHosts(ocp: Ocp, timeoutMs: number): Promise<Listing> {
+export async function fetchListingWithHosts(ocp: OcpClient, timeoutMs: number): Promise<OcpListing> {
   try {
     const lists = Promise.all([ocp.listClusters(), ocp.listHosts()]);
     const [clusters, hosts] = await withOcpTimeout(ocp.name, lists, timeoutMs);
     // A managed cluster has hosts, so this list is incomplete.
-    if (hosts.length === 0 && clusters.some(isAtRest))
+    if (hosts.length === 0 && clusters.some(hasStableStatus))
       return { ocp: ocp.name, unreadable: `OCP ${ocp.name} lists clusters, but no hosts.` };
     return { ocp: ocp.name, clusters, hosts };
   } catch (error) {
-    return { ocp: ocp.name, unreadable: failureOf(error).message };
+    return { ocp: ocp.name, unreadable: toFailure(error).message };
   }
 }

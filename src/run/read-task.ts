@@ -1,41 +1,49 @@
 /** Reads the state of the OCP task that one of our calls has started. */
-import { hostName, isTaskOf, type Subtask, type Task } from '../request/cluster.ts';
-import type { Move, Step } from '../request/events.ts';
-import { hostsOf } from '../request/move.ts';
-import { moveIn } from '../request/request.ts';
-import type { SeenTask } from '../request/where-it-is.ts';
-import { ocpAt } from './ocp-lookup.ts';
-import { isOver } from './time.ts';
-import type { Looking } from './world.ts';
+import { formatHostName, mayBelongToCluster, type Subtask, type Task } from '../request/cluster.ts';
+import type { ClusterSpec, Operation } from '../request/events.ts';
+import { listSpecHosts } from '../request/move.ts';
+import { getClusterSpec } from '../request/request.ts';
+import type { ObservedTask } from '../request/where-it-is.ts';
+import { getOcpByRole } from './ocp-lookup.ts';
+import { hasElapsed } from './time.ts';
+import type { ObservationContext } from './world.ts';
 
 /** The task of our call; undefined while nobody can say how it stands. Throws when the OCP does not answer. */
-export async function readCallTask(job: Looking, intent: Step, id: number): Promise<SeenTask | undefined> {
-  const { world, last } = job;
-  const task = await readTask(job, { intent, id });
+export async function observeOperationTask(
+  context: ObservationContext,
+  intent: Operation,
+  id: number,
+): Promise<ObservedTask | undefined> {
+  const { engine: world, runtime: last } = context;
+  const task = await fetchOperationTask(context, { intent, id });
   if (task === undefined) return undefined;
   last.task = task;
   const is = task.state === 'aborted' ? 'rolled-back' : task.state;
   if (is === 'unknown') return undefined;
   // OCP was asked to go on with it a moment ago, and may not show that yet.
-  if (is === 'failed' && last.steeredAt && !isOver(world, last.steeredAt, world.pace.steered))
+  if (
+    is === 'failed' &&
+    last.recoverySentAt &&
+    !hasElapsed(world, last.recoverySentAt, world.timeouts.recoveryGraceMs)
+  )
     return { id, intent, kind: 'running' };
   return { id, intent, kind: is === 'running' && task.isRollback ? 'rolling-back' : is };
 }
 
-export async function readTask(
-  { world, request, part }: Pick<Looking, 'world' | 'request' | 'part'>,
-  { intent, id }: { readonly intent: Step; readonly id: number },
+export async function fetchOperationTask(
+  { engine: world, request, migration: part }: Pick<ObservationContext, 'engine' | 'request' | 'migration'>,
+  { intent, id }: { readonly intent: Operation; readonly id: number },
 ): Promise<Task | undefined> {
-  const move = moveIn(part, intent.cluster);
-  const task = await ocpAt(world, request, intent.ocp).readTask(id);
+  const move = getClusterSpec(part, intent.cluster);
+  const task = await getOcpByRole(world, request, intent.ocp).fetchTask(id);
   // OCP reuses task ids after a reinstall.
   const ours = part.history.ids[intent.cluster]?.[intent.ocp];
-  if (task === undefined || (ours !== undefined && !isTaskOf(task, ours))) return undefined;
-  return { ...task, subtasks: task.subtasks.map((subtask) => withHostName(subtask, move)) };
+  if (task === undefined || (ours !== undefined && !mayBelongToCluster(task, ours))) return undefined;
+  return { ...task, subtasks: task.subtasks.map((subtask) => resolveSubtaskHost(subtask, move)) };
 }
 
-function withHostName(subtask: Subtask, move: Move): Subtask {
-  const hosts = hostsOf(move);
+function resolveSubtaskHost(subtask: Subtask, move: ClusterSpec): Subtask {
+  const hosts = listSpecHosts(move);
   const host = hosts.find(({ address }) => address === subtask.host);
-  return host === undefined ? subtask : { ...subtask, host: hostName(host, hosts) };
+  return host === undefined ? subtask : { ...subtask, host: formatHostName(host, hosts) };
 }

@@ -1,49 +1,61 @@
 /** Derives warnings about migrations that are slow or keep failing, but have not stalled. */
 import type { Subtask, Task } from '../request/cluster.ts';
-import { isBetween } from '../request/part.ts';
-import { hasEnded, type MoveRequest, partOnItsWay } from '../request/request.ts';
-import { subtaskName } from '../request/sentence.ts';
-import type { WARNINGS } from '../request/stop-reasons.ts';
-import { isOver } from './time.ts';
-import type { World } from './world.ts';
+import { hasUnmanagedCluster } from '../request/part.ts';
+import { findActiveMigrationIndex, hasEnded, type MigrationRequest } from '../request/request.ts';
+import { formatSubtask } from '../request/sentence.ts';
+import type { WARNING_MESSAGES } from '../request/stop-reasons.ts';
+import { hasElapsed } from './time.ts';
+import type { EngineContext } from './world.ts';
 
 /** A problem with one migration that is shown on its request's card. */
-export interface Warning {
-  readonly kind: keyof typeof WARNINGS;
-  readonly part: number;
-  readonly why: string;
+export interface MigrationWarning {
+  readonly kind: keyof typeof WARNING_MESSAGES;
+  readonly migrationIndex: number;
+  readonly detail: string;
 }
 
 /** Where OCP names no time limit. */
-const STEP_LIMIT_S = 1_800;
+const DEFAULT_SUBTASK_TIMEOUT_S = 1_800;
 
 /** Lists a request's current warnings, based on the runtime state of its migrations. */
-export function warningsOf(
-  world: Pick<World, 'seen' | 'steady' | 'pace' | 'internalErrors'>,
-  request: MoveRequest,
-): Warning[] {
+export function deriveWarnings(
+  world: Pick<EngineContext, 'runtimeStates' | 'monotonicClock' | 'timeouts' | 'internalErrors'>,
+  request: MigrationRequest,
+): MigrationWarning[] {
   // The other warnings are omitted, because the observations behind them are no longer updated.
   if (world.internalErrors.isBlocking(request.id))
-    return [{ kind: 'internal-error', part: partOnItsWay(request) ?? 0, why: '' }];
+    return [{ kind: 'internal-error', migrationIndex: findActiveMigrationIndex(request) ?? 0, detail: '' }];
   if (hasEnded(request)) return [];
-  return request.migrations.flatMap(({ outcome, stallReason, ...part }, at): Warning[] => {
+  return request.migrations.flatMap(({ outcome, stallReason, ...part }, at): MigrationWarning[] => {
     if (outcome !== undefined || stallReason !== undefined) return [];
-    const { trouble, running, task, surprise, locations = {} } = world.seen.get(request.id, at);
-    const step = nextSubtask(task);
-    const isSlow = running && step && isOver(world, running.since, (step.limitS ?? STEP_LIMIT_S) * 1_000);
+    const {
+      transientError: trouble,
+      runningSubtask: running,
+      task,
+      unconfirmed: surprise,
+      locations = {},
+    } = world.runtimeStates.get(request.id, at);
+    const step = findCurrentSubtask(task);
+    const isSlow =
+      running && step && hasElapsed(world, running.since, (step.limitS ?? DEFAULT_SUBTASK_TIMEOUT_S) * 1_000);
     // Not if an OCP unexpectedly lists the cluster: the second look decides.
-    const isAlone = isBetween(part) && surprise === undefined && !Object.values(locations).includes('target');
-    const isUnsaved = trouble?.isOurs && isOver(world, trouble.since, world.pace.patience);
-    const isShown = trouble && surprise === undefined && isOver(world, trouble.since, world.pace.shown);
+    const isAlone =
+      hasUnmanagedCluster(part) && surprise === undefined && !Object.values(locations).includes('target');
+    const isUnsaved =
+      trouble?.isStorageFailure && hasElapsed(world, trouble.since, world.timeouts.stallAfterMs);
+    const isShown =
+      trouble && surprise === undefined && hasElapsed(world, trouble.since, world.timeouts.warnAfterMs);
     const kind = isUnsaved ? 'storage-failed' : isAlone ? 'unmanaged' : 'ocp-unreachable';
     return [
-      ...(isUnsaved || (isShown && !trouble.isOurs) ? [{ kind, part: at, why: trouble.what } as const] : []),
-      ...(isSlow ? [{ kind: 'slow-subtask', part: at, why: subtaskName(step) } as const] : []),
+      ...(isUnsaved || (isShown && !trouble.isStorageFailure)
+        ? [{ kind, migrationIndex: at, detail: trouble.value } as const]
+        : []),
+      ...(isSlow ? [{ kind: 'slow-subtask', migrationIndex: at, detail: formatSubtask(step) } as const] : []),
     ];
   });
 }
 
 /** Returns the first subtask that has not succeeded, if any. */
-export function nextSubtask(task: Task | undefined): Subtask | undefined {
+export function findCurrentSubtask(task: Task | undefined): Subtask | undefined {
   return task?.subtasks.find(({ status }) => status !== 'SUCCESSFUL');
 }

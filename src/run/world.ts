@@ -1,72 +1,72 @@
 /** The dependencies of the engine, and the contexts that it passes to observers and steps. */
 import type { Calendar } from '../request/calendar.ts';
-import type { KeptCluster } from '../request/cluster-record.ts';
-import type { PartEvent } from '../request/events.ts';
-import type { RequestPart } from '../request/part-history.ts';
-import type { MoveRequest } from '../request/request.ts';
+import type { TrackedCluster } from '../request/cluster-record.ts';
+import type { MigrationEvent } from '../request/events.ts';
+import type { Migration } from '../request/part-history.ts';
+import type { MigrationRequest } from '../request/request.ts';
 import type { OcpRecord } from '../request/trouble-for-next-cluster.ts';
 import type { DurationHistory } from './duration-history.ts';
 import type { FollowUpCache } from './follow-up-cache.ts';
 import type { InternalErrors } from './internal-errors.ts';
 import type { OcpClients } from './ocp-lookup.ts';
-import type { Jobs, Log, ReadPassword } from './ports/runtime.ts';
-import type { Delivery, People } from './ports/slack.ts';
-import type { Records, SignsOfLife, Store, Vault } from './ports/storage.ts';
-import type { PartSeen, RuntimeStateStore } from './runtime-state.ts';
+import type { Logger, PasswordProvider, SchedulerPort } from './ports/runtime.ts';
+import type { CredentialDelivery, UserDirectory } from './ports/slack.ts';
+import type { HeartbeatStore, RecordStore, RequestStore, SecretStore } from './ports/storage.ts';
+import type { RuntimeState, RuntimeStateStore } from './runtime-state.ts';
 import type { Clocks } from './time.ts';
-import type { Pace } from './waiting-times.ts';
+import type { Timeouts } from './waiting-times.ts';
 
-export interface Times {
+export interface SchedulePolicy {
   readonly calendar: Calendar;
   readonly approvalTtlMs: number;
 }
 
 /** The engine's persistent data. */
 export interface EngineStorage {
-  readonly store: Store;
-  readonly vault: Vault;
-  readonly signs: SignsOfLife;
+  readonly requestStore: RequestStore;
+  readonly secretStore: SecretStore;
+  readonly heartbeatStore: HeartbeatStore;
   /** The tracked clusters, with what is needed to derive their follow-ups. */
-  readonly clusters: Records<KeptCluster>;
+  readonly trackedClusters: RecordStore<TrackedCluster>;
   /** What earlier takeovers have revealed about each target OCP. */
-  readonly ocpRecords: Records<OcpRecord>;
+  readonly ocpRecords: RecordStore<OcpRecord>;
 }
 
 /** The engine's in-memory state, which is rebuilt after a restart. */
 export interface EngineCaches {
-  readonly seen: RuntimeStateStore;
-  readonly checked: FollowUpCache;
-  readonly pastMoves: DurationHistory;
+  readonly runtimeStates: RuntimeStateStore;
+  readonly followUpCache: FollowUpCache;
+  readonly durationHistory: DurationHistory;
 }
 
 /** The services that the engine calls, other than OCPs and storage. */
 export interface EngineServices {
-  readonly people: People;
-  readonly delivery: Delivery;
-  readonly jobs: Jobs;
+  readonly users: UserDirectory;
+  readonly delivery: CredentialDelivery;
+  readonly scheduler: SchedulerPort;
   /** Absent if users must type the passwords. */
-  readonly readPassword?: ReadPassword | undefined;
+  readonly readPassword?: PasswordProvider | undefined;
 }
 
 /** The settings that affect the engine. */
 export interface EngineConfig {
-  readonly pace: Pace;
-  readonly times: Times;
+  readonly timeouts: Timeouts;
+  readonly schedulePolicy: SchedulePolicy;
   readonly admins: readonly string[];
 }
 
 /** Where the engine reports its decisions and errors. */
 export interface EngineDiagnostics {
-  readonly log: Log;
+  readonly log: Logger;
   readonly internalErrors: InternalErrors;
   /** Logs which transition of the state machine was selected. */
-  readonly explain?: (
+  readonly logTransition?: (
     about: Readonly<{ request: string; clusters: string; why: string | undefined }>,
   ) => void;
 }
 
 /** All dependencies of the engine. A function that needs only a few of them declares just those. */
-export interface World
+export interface EngineContext
   extends EngineStorage,
     EngineCaches,
     EngineServices,
@@ -76,23 +76,36 @@ export interface World
     Clocks {}
 
 /** A part of a request, and its place in the row. */
-export interface Looking {
-  readonly world: World;
-  readonly request: MoveRequest;
-  readonly at: number;
-  readonly part: RequestPart;
-  readonly last: PartSeen;
+export interface ObservationContext {
+  readonly engine: EngineContext;
+  readonly request: MigrationRequest;
+  readonly index: number;
+  readonly migration: Migration;
+  readonly runtime: RuntimeState;
 }
 
-export interface Job extends Looking {
+export interface StepContext extends ObservationContext {
   /** Records events of the part. False when somebody else changed it meanwhile: then nothing was recorded. */
-  record(...events: readonly PartEvent[]): Promise<boolean>;
+  record(...events: readonly MigrationEvent[]): Promise<boolean>;
 }
 
 /** What a step leads to: events to record, or a time for the next look. What it throws is tried again. */
-export type StepResult = { readonly events: readonly PartEvent[] } | { readonly again: Date | undefined };
+export type StepResult =
+  | { readonly events: readonly MigrationEvent[] }
+  | { readonly requeueAt: Date | undefined };
 
 /** Creates the context for observing one migration of a request. */
-export function lookingAt(world: World, request: MoveRequest, at: number, part: RequestPart): Looking {
-  return { world, request, at, part, last: world.seen.getOrCreate(request, at) };
+export function createObservationContext(
+  world: EngineContext,
+  request: MigrationRequest,
+  at: number,
+  part: Migration,
+): ObservationContext {
+  return {
+    engine: world,
+    request,
+    index: at,
+    migration: part,
+    runtime: world.runtimeStates.getOrCreate(request, at),
+  };
 }

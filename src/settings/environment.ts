@@ -1,7 +1,7 @@
 /** How every program of this project reads its environment: empty counts as unset, and one error names all faults. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { maskerOf } from '../monitoring/log.ts';
+import { createMasker } from '../monitoring/log.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -10,45 +10,45 @@ export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
-export interface EnvironmentFault {
+export interface ConfigIssue {
   readonly name: string;
-  readonly fault: string;
+  readonly message: string;
 }
 
-export function configError(program: string, faults: readonly EnvironmentFault[], set: Environment) {
-  const lines = faults.map(({ name, fault }) => `- ${name} ${fault.replace(/\.?$/, '.')}`);
+export function createConfigError(program: string, faults: readonly ConfigIssue[], set: Environment) {
+  const lines = faults.map(({ name, message: fault }) => `- ${name} ${fault.replace(/\.?$/, '.')}`);
   const text = [`${program} does not start, because the environment is wrong:`, ...lines].join('\n');
   // A text may quote a part of a value, and somebody may have put a token into the wrong variable.
-  return new ConfigError(maskerOf(secretsIn(set))(text));
+  return new ConfigError(createMasker(listEnvSecrets(set))(text));
 }
 
 /** Tokens, secrets, and the passwords in URLs, as they are written there and decoded. */
-export function secretsIn(set: Environment): string[] {
+export function listEnvSecrets(set: Environment): string[] {
   return Object.entries(set).flatMap(([name, value = '']) => {
     if (/^(SLACK|OCP)_.*(TOKEN|SECRET|PASSWORD)$/.test(name)) return [value];
-    const password = urlOf(value)?.password ?? '';
+    const password = tryParseUrl(value)?.password ?? '';
     return password === '' ? [] : [password, decodeURIComponent(password)];
   });
 }
 
 /** For programs that Moveout starts: without its own settings, which hold Slack's tokens and the secrets of all OCPs. */
-export function environmentOfOthers(env: Environment = process.env): Environment {
+export function getChildProcessEnv(env: Environment = process.env): Environment {
   return Object.fromEntries(Object.entries(env).filter(([name]) => !/^(SLACK|OCP|MOVEOUT)_/i.test(name)));
 }
 
 /** Kubernetes sets these for each Service, and one may be called `moveout`. */
-const SERVICE_LINK = /_SERVICE_(HOST|PORT)|_PORT_\d+_|=(tcp|udp|sctp):/;
+const KUBERNETES_SERVICE_LINK = /_SERVICE_(HOST|PORT)|_PORT_\d+_|=(tcp|udp|sctp):/;
 
 /** The variables that people set: spaces around a value are dropped, and an empty one counts as unset. */
-export function withoutEmpty(env: Environment = process.env): Record<string, string> {
+export function normalizeEnv(env: Environment = process.env): Record<string, string> {
   const entries = Object.entries(env).map(([name, value]) => [name, (value ?? '').trim()] as const);
   return Object.fromEntries(
-    entries.filter(([name, value]) => value !== '' && !SERVICE_LINK.test(`${name}=${value}`)),
+    entries.filter(([name, value]) => value !== '' && !KUBERNETES_SERVICE_LINK.test(`${name}=${value}`)),
   );
 }
 
 /** Empty for a file that cannot be read. */
-export function textIn(file: string): string {
+export function readFileOrEmpty(file: string): string {
   try {
     return readFileSync(file, 'utf8').trim();
   } catch {
@@ -58,7 +58,7 @@ export function textIn(file: string): string {
 }
 
 /** Undefined for what is no URL, or has a login that cannot be decoded. */
-export function urlOf(text: string): URL | undefined {
+export function tryParseUrl(text: string): URL | undefined {
   try {
     const url = new URL(text);
     decodeURIComponent(`${url.username}${url.password}`);
@@ -69,26 +69,26 @@ export function urlOf(text: string): URL | undefined {
   }
 }
 
-export function isHttp(text: string): boolean {
-  return /^https?:$/.test(urlOf(text)?.protocol ?? '');
+export function isHttpUrl(text: string): boolean {
+  return /^https?:$/.test(tryParseUrl(text)?.protocol ?? '');
 }
 
-const PROXY = 'must be the address of an HTTP proxy, such as http://proxy.example.com:3128';
-export const httpProxy = z.string().refine(isHttp, PROXY);
+const INVALID_PROXY_URL = 'must be the address of an HTTP proxy, such as http://proxy.example.com:3128';
+export const httpProxySchema = z.string().refine(isHttpUrl, INVALID_PROXY_URL);
 
-export function issueFaults(error: z.ZodError | undefined): EnvironmentFault[] {
-  return error?.issues.map((issue) => ({ name: String(issue.path[0]), fault: issue.message })) ?? [];
+export function toConfigIssues(error: z.ZodError | undefined): ConfigIssue[] {
+  return error?.issues.map((issue) => ({ name: String(issue.path[0]), message: issue.message })) ?? [];
 }
 
-export function wholeNumber(min: number, max: number) {
+export function createIntegerSchema(min: number, max: number) {
   const fault = `must be a whole number from ${min} to ${max}`;
-  return matching(/^\d{1,9}$/, fault)
+  return createPatternSchema(/^\d{1,9}$/, fault)
     .transform(Number)
     .refine((number) => number >= min && number <= max, fault);
 }
 
 /** `fault` is a clause that follows the name of the variable. */
-export function matching(pattern: RegExp, fault: string) {
+export function createPatternSchema(pattern: RegExp, fault: string) {
   return z.string().regex(pattern, fault);
 }
 

@@ -3,7 +3,7 @@
  *
  * Cards that were posted before an upgrade still carry these IDs, so they must never change.
  */
-import type { Start } from '../request/events.ts';
+import type { StartPolicy } from '../request/events.ts';
 import type { ActionKind } from '../request/which-buttons.ts';
 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
@@ -29,7 +29,7 @@ const CARD_ACTION_WIRE_IDS: Readonly<Record<CardAction, string>> = {
 };
 
 /** The option values of the form's Start select. */
-export const START_WIRE_IDS: Readonly<Record<Start['kind'], string>> = {
+export const START_WIRE_IDS: Readonly<Record<StartPolicy['kind'], string>> = {
   'on-approval': 'when approved',
   'off-peak': 'off-peak',
   at: 'at',
@@ -46,7 +46,7 @@ export function parseCardAction(wireId: string): CardAction | undefined {
 }
 
 /** Parses the selected option of the Start select. Returns `undefined` if it is missing or unknown. */
-export function parseStartKind(wireId: string | undefined): Start['kind'] | undefined {
+export function parseStartKind(wireId: string | undefined): StartPolicy['kind'] | undefined {
   return findCode(START_WIRE_IDS, wireId);
 }
 

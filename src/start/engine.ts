@@ -1,75 +1,79 @@
-import { aboutRequest, type Log } from '../monitoring/log.ts';
-import { advanceHeldUp, advanceNext } from '../run/advance.ts';
-import { advanceRequest } from '../run/advance-request.ts';
-import { pauseAfterGap, SIGN_EVERY_MS } from '../run/after-a-gap.ts';
+import { type Logger, withRequestId } from '../monitoring/log.ts';
+import { reconcileBlockedMigrations, reconcileNextMigration } from '../run/advance.ts';
+import { reconcileRequest } from '../run/advance-request.ts';
+import { HEARTBEAT_INTERVAL_MS, pauseAfterDowntime } from '../run/after-a-gap.ts';
 import { checkAllClusters } from '../run/check-needs.ts';
 import { createDurationHistory } from '../run/duration-history.ts';
 import { createFollowUpCache } from '../run/follow-up-cache.ts';
 import type { InternalErrors } from '../run/internal-errors.ts';
-import type { Loop } from '../run/loop.ts';
-import { createLoop, type LoopOptions } from '../run/loop.ts';
+import type { Scheduler } from '../run/loop.ts';
+import { createScheduler, type SchedulerOptions } from '../run/loop.ts';
 import type { Clock } from '../run/ports/runtime.ts';
 import { createRuntimeStateStore } from '../run/runtime-state.ts';
-import type { Pace } from '../run/waiting-times.ts';
-import type { EngineServices, EngineStorage, World } from '../run/world.ts';
+import type { Timeouts } from '../run/waiting-times.ts';
+import type { EngineContext, EngineServices, EngineStorage } from '../run/world.ts';
 import type { Config } from '../settings/config.ts';
-import type { Caller } from '../slack/connection/clients.ts';
-import { type OpenedOcps, ocpThrough, steadyClock } from './open-ocps.ts';
-import { passwordCommand } from './run-password-command.ts';
+import type { CallInterceptor } from '../slack/connection/clients.ts';
+import { interceptOcpCalls, type OcpClientPool, systemMonotonicClock } from './open-ocps.ts';
+import { createPasswordCommand } from './run-password-command.ts';
 
-const RECONCILERS = { vote: advanceRequest, next: advanceNext, 'held up': advanceHeldUp };
+const RECONCILERS = {
+  vote: reconcileRequest,
+  next: reconcileNextMigration,
+  'held up': reconcileBlockedMigrations,
+};
 
 /** The inputs of {@link createEngine}. */
 export interface EngineOptions {
   readonly config: Config;
   readonly stores: EngineStorage;
-  readonly ocpConnections: Pick<OpenedOcps, 'ocps' | 'readPassword'>;
+  readonly ocpConnections: Pick<OcpClientPool, 'ocps' | 'readPassword'>;
   /** Wraps OCP calls so that only the leader makes them. */
-  readonly callAsLeader: Caller;
-  readonly slackPorts: Pick<EngineServices, 'people' | 'delivery'>;
+  readonly callAsLeader: CallInterceptor;
+  readonly slackPorts: Pick<EngineServices, 'users' | 'delivery'>;
   /** Updates a request's Slack messages, and returns when to update them next. */
   publish(requestId: string): Promise<Date | undefined>;
-  readonly log: Log;
+  readonly log: Logger;
   readonly internalErrors: InternalErrors;
   readonly clock: Clock;
-  readonly timeouts: Pace;
+  readonly timeouts: Timeouts;
   /** Replaces the scheduler's timer in tests. */
-  readonly ticker?: LoopOptions['beats'];
+  readonly ticker?: SchedulerOptions['startTicker'];
 }
 
 /** Creates the engine's context and its scheduler. Nothing is reconciled until a request is enqueued. */
-export function createEngine(options: EngineOptions): { engine: World; scheduler: Loop } {
+export function createEngine(options: EngineOptions): { engine: EngineContext; scheduler: Scheduler } {
   const { config, ocpConnections, log, internalErrors, clock } = options;
-  const reconcile: LoopOptions['pass'] = (lane, id) =>
-    internalErrors.track(lane, id, () =>
-      lane === 'publish' ? options.publish(id) : RECONCILERS[lane](engine, id),
+  const reconcile: SchedulerOptions['reconcile'] = (queueName, id) =>
+    internalErrors.track(queueName, id, () =>
+      queueName === 'publish' ? options.publish(id) : RECONCILERS[queueName](engine, id),
     );
-  const scheduler = createLoop({
-    pass: (lane, id) => aboutRequest(id, () => reconcile(lane, id)),
+  const scheduler = createScheduler({
+    reconcile: (queueName, id) => withRequestId(id, () => reconcile(queueName, id)),
     clock,
-    steady: steadyClock,
-    beats: options.ticker,
+    monotonicClock: systemMonotonicClock,
+    startTicker: options.ticker,
   });
-  const engine: World = {
+  const engine: EngineContext = {
     ...options.stores,
     ...options.slackPorts,
     log,
     internalErrors,
-    ocps: ocpConnections.ocps.map((ocp) => ocpThrough(options.callAsLeader, ocp)),
-    jobs: scheduler,
+    ocps: ocpConnections.ocps.map((ocp) => interceptOcpCalls(options.callAsLeader, ocp)),
+    scheduler: scheduler,
     clock,
-    steady: steadyClock,
-    pace: options.timeouts,
-    times: config,
+    monotonicClock: systemMonotonicClock,
+    timeouts: options.timeouts,
+    schedulePolicy: config,
     readPassword:
       config.passwordCommand === undefined
         ? ocpConnections.readPassword
-        : passwordCommand(config.passwordCommand),
+        : createPasswordCommand(config.passwordCommand),
     admins: config.admins,
-    explain: (fields) => log.info('next step', fields),
-    seen: createRuntimeStateStore(),
-    checked: createFollowUpCache(),
-    pastMoves: createDurationHistory(),
+    logTransition: (fields) => log.info('next step', fields),
+    runtimeStates: createRuntimeStateStore(),
+    followUpCache: createFollowUpCache(),
+    durationHistory: createDurationHistory(),
   };
   return { engine, scheduler };
 }
@@ -80,25 +84,25 @@ export function createEngine(options: EngineOptions): { engine: World; scheduler
  *
  * @returns A function that stops the heartbeats.
  */
-export async function startHeartbeat(engine: World): Promise<() => void> {
+export async function startHeartbeat(engine: EngineContext): Promise<() => void> {
   const beat = () =>
-    pauseAfterGap(engine).catch((error: unknown) => engine.internalErrors.report('heartbeat', error));
+    pauseAfterDowntime(engine).catch((error: unknown) => engine.internalErrors.report('heartbeat', error));
   await beat();
-  const timer = setInterval(() => void beat(), SIGN_EVERY_MS).unref();
+  const timer = setInterval(() => void beat(), HEARTBEAT_INTERVAL_MS).unref();
   return () => clearInterval(timer);
 }
 
 /** Checks the follow-ups of all tracked clusters. Errors are reported, not thrown. */
-export function refreshFollowUps(engine: World): Promise<void> {
+export function refreshFollowUps(engine: EngineContext): Promise<void> {
   return checkAllClusters(engine).catch((error: unknown) =>
     engine.internalErrors.report('follow-up check', error),
   );
 }
 
 /** Fills the caches, so that the first cards show follow-ups and estimates. Errors are reported, not thrown. */
-export async function warmCaches(engine: World): Promise<void> {
-  const history = engine.pastMoves
-    .load(engine.store)
+export async function warmCaches(engine: EngineContext): Promise<void> {
+  const history = engine.durationHistory
+    .load(engine.requestStore)
     .catch((error: unknown) => engine.internalErrors.report('history', error));
   await Promise.all([refreshFollowUps(engine), history]);
 }

@@ -3,30 +3,30 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import PQueue from 'p-queue';
 import pTimeout from 'p-timeout';
-import { reasonOf } from '../request/sentence.ts';
-import { Blocked } from '../run/errors.ts';
-import type { ReadPassword } from '../run/ports/runtime.ts';
-import { environmentOfOthers } from '../settings/environment.ts';
+import { formatError } from '../request/sentence.ts';
+import { PreconditionError } from '../run/errors.ts';
+import type { PasswordProvider } from '../run/ports/runtime.ts';
+import { getChildProcessEnv } from '../settings/environment.ts';
 
 /** A vault may refuse more at once. */
-const MAX_RUNS = 4;
+const MAX_CONCURRENT_COMMANDS = 4;
 /** People fill a form in this time. */
-const AHEAD_MS = 10 * 60_000;
+const PREFETCH_TTL_MS = 10 * 60_000;
 
 /** Runs the program without a shell. The first line of its output is the password. Nothing of the output is logged or shown. */
-export function passwordCommand(program: string, patienceMs = 10_000): ReadPassword {
-  const runs = new PQueue({ concurrency: MAX_RUNS });
+export function createPasswordCommand(program: string, patienceMs = 10_000): PasswordProvider {
+  const runs = new PQueue({ concurrency: MAX_CONCURRENT_COMMANDS });
   const readAhead = new Map<string, Promise<string>>();
 
   async function run(args: readonly string[]): Promise<string> {
     try {
-      const [password = ''] = (await outputOf(program, args, patienceMs)).split(/\r?\n/);
+      const [password = ''] = (await runCommand(program, args, patienceMs)).split(/\r?\n/);
       if (password === '') throw new Error('its first line is empty');
       return password;
     } catch (error) {
       const [ocp, name, obClusterId, user] = args;
       const wanted = `${program} gave no password of ${user} in ${name}:${obClusterId} of OCP ${ocp}`;
-      throw new Blocked(`${wanted}: ${reasonOf(error)}.`);
+      throw new PreconditionError(`${wanted}: ${formatError(error)}.`);
     }
   }
 
@@ -40,24 +40,24 @@ export function passwordCommand(program: string, patienceMs = 10_000): ReadPassw
       readAhead.set(asked, password);
       // The caller receives the error. This handler only keeps it out of the cache.
       password.catch(forget);
-      setTimeout(forget, AHEAD_MS).unref();
+      setTimeout(forget, PREFETCH_TTL_MS).unref();
     }
     return password;
   };
 }
 
 /** Kills the program when its time is over, with all processes that it has started. Faults hold nothing of its output. */
-async function outputOf(program: string, args: readonly string[], milliseconds: number): Promise<string> {
+async function runCommand(program: string, args: readonly string[], milliseconds: number): Promise<string> {
   const child = spawn(program, args, {
     // It leads a group of processes, which can be ended as one.
     detached: true,
-    env: environmentOfOthers(),
+    env: getChildProcessEnv(),
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     output += text;
-    if (output.length > 65_536) endGroup(child.pid);
+    if (output.length > 65_536) killProcessGroup(child.pid);
   });
   const message = `it took longer than ${milliseconds / 1_000} s`;
   try {
@@ -65,13 +65,13 @@ async function outputOf(program: string, args: readonly string[], milliseconds: 
     if (code !== 0) throw new Error(`it ended with ${signal ?? `code ${code}`}`);
     return output;
   } catch (error) {
-    endGroup(child.pid);
+    killProcessGroup(child.pid);
     child.stdout.destroy();
     throw error;
   }
 }
 
-function endGroup(leader: number | undefined): void {
+function killProcessGroup(leader: number | undefined): void {
   try {
     if (leader !== undefined) process.kill(-leader, 'SIGKILL');
   } catch {

@@ -1,55 +1,60 @@
 /** Assembles the Slack app: its API clients, listeners and publisher. */
 import pTimeout from 'p-timeout';
-import type { Log } from '../monitoring/log.ts';
-import { cachedBy } from '../run/cache.ts';
+import type { Logger } from '../monitoring/log.ts';
+import { cacheByKey } from '../run/cache.ts';
 import type { InternalErrors } from '../run/internal-errors.ts';
-import type { EngineServices, World } from '../run/world.ts';
+import type { EngineContext, EngineServices } from '../run/world.ts';
 import type { Config } from '../settings/config.ts';
-import type { Bot } from '../slack/bot.ts';
-import { registerCard } from '../slack/card/listeners.ts';
+import type { SlackContext } from '../slack/bot.ts';
+import { registerCardListeners } from '../slack/card/listeners.ts';
 import { registerCommands } from '../slack/commands/commands.ts';
-import type { Connections } from '../slack/connection/app.ts';
-import { createApp, reportFaults } from '../slack/connection/app.ts';
-import type { Caller, ClientAccess, SlackClients } from '../slack/connection/clients.ts';
-import { createBoltLogger, type SlackAccess, SlackClient, signIn } from '../slack/connection/clients.ts';
-import { createQueue } from '../slack/connection/queue.ts';
+import type { SocketMonitor } from '../slack/connection/app.ts';
+import { createBoltApp, registerErrorHandler } from '../slack/connection/app.ts';
+import type { CallInterceptor, SlackClientConfig, SlackClients } from '../slack/connection/clients.ts';
+import {
+  createBoltLogger,
+  fetchBotIdentity,
+  InterceptedWebClient,
+  type SlackConnectionConfig,
+} from '../slack/connection/clients.ts';
+import { createMessageQueue } from '../slack/connection/queue.ts';
 import { reportError } from '../slack/errors.ts';
-import { registerForm } from '../slack/form/listeners.ts';
-import { registerHome } from '../slack/home/app-home.ts';
+import { registerFormListeners } from '../slack/form/listeners.ts';
+import { registerHomeListener } from '../slack/home/app-home.ts';
 import { createModalSessionStore } from '../slack/modal-sessions.ts';
 import { createPasswordAttemptLimiter } from '../slack/password-attempts.ts';
-import { createPeople } from '../slack/people/read-people.ts';
-import { createDelivery } from '../slack/thread/direct-messages.ts';
-import { createPublish } from '../slack/thread/publish.ts';
-import type { Files } from '../store/files.ts';
-import { checkupsOf } from './doctor.ts';
-import type { OpenedOcps } from './open-ocps.ts';
+import { createUserDirectory } from '../slack/people/read-people.ts';
+import { createCredentialDelivery } from '../slack/thread/direct-messages.ts';
+import { createPublisher } from '../slack/thread/publish.ts';
+import type { StorageBackend } from '../store/files.ts';
+import { createDiagnosticChecks } from './doctor.ts';
+import type { OcpClientPool } from './open-ocps.ts';
 
 const BACKGROUND_TIMEOUT_MS = 20_000;
 
 /** The inputs of {@link createSlackApi}. */
 export interface SlackApiOptions {
   readonly config: Config;
-  readonly access: SlackAccess;
+  readonly access: SlackConnectionConfig;
   readonly channel: string;
   /** Wraps calls to record their metrics. */
-  readonly callTimed: Caller;
+  readonly callTimed: CallInterceptor;
   /** Wraps calls so that only the leader makes them. */
-  readonly callAsLeader: Caller;
-  readonly log: Log;
+  readonly callAsLeader: CallInterceptor;
+  readonly log: Logger;
   readonly internalErrors: InternalErrors;
 }
 
 /** The Slack Web API clients, which the engine and the Slack app share. */
 export interface SlackApi {
-  readonly access: ClientAccess;
+  readonly access: SlackClientConfig;
   readonly clients: SlackClients;
   /** Resolves once the bot has signed in, and rejects if Slack refuses its token. */
-  readonly identity: ReturnType<typeof signIn>;
+  readonly identity: ReturnType<typeof fetchBotIdentity>;
   /** Aborted when Moveout stops, which also cancels a pending sign-in. */
   readonly shutdown: AbortController;
   /** The engine's ports that Slack implements. */
-  readonly ports: Pick<EngineServices, 'people' | 'delivery'>;
+  readonly ports: Pick<EngineServices, 'users' | 'delivery'>;
 }
 
 /** Creates the Web API clients, and starts signing in without waiting for the result. */
@@ -58,17 +63,17 @@ export function createSlackApi(options: SlackApiOptions): SlackApi {
   const access = { ...options.access, logger: createBoltLogger(log) };
   const clients = {
     // This client works without the lease, so that a waiting user can be told why nothing was saved.
-    interactive: new SlackClient(access, options.callTimed),
-    background: new SlackClient(access, options.callAsLeader, BACKGROUND_TIMEOUT_MS),
+    interactive: new InterceptedWebClient(access, options.callTimed),
+    background: new InterceptedWebClient(access, options.callAsLeader, BACKGROUND_TIMEOUT_MS),
   };
   const shutdown = new AbortController();
-  const identity = signIn(clients.interactive, log, shutdown.signal);
+  const identity = fetchBotIdentity(clients.interactive, log, shutdown.signal);
   // Errors are handled where `identity` is awaited. Until then, an unhandled rejection would end the process.
   identity.catch(() => undefined);
   const onError = (error: unknown) => internalErrors.report('user lookup', error);
   const ports = {
-    people: createPeople(clients.interactive, { ...config, channel, identity, onError }),
-    delivery: createDelivery(clients.background),
+    users: createUserDirectory(clients.interactive, { ...config, channel, identity, onError }),
+    delivery: createCredentialDelivery(clients.background),
   };
   return { access, clients, identity, shutdown, ports };
 }
@@ -78,20 +83,20 @@ export interface SlackAppOptions {
   readonly config: Config;
   readonly api: SlackApi;
   readonly channel: string;
-  readonly engine: World;
+  readonly engine: EngineContext;
   /** Checked by `/moveout doctor`. */
-  readonly files: Files;
+  readonly backend: StorageBackend;
   /** Checked by `/moveout doctor`. */
-  readonly ocpConnections: OpenedOcps;
-  readonly log: Log;
+  readonly ocpConnections: OcpClientPool;
+  readonly log: Logger;
   /** Shortens the rate limit window in tests. */
   readonly rateLimitWindowMs?: number | undefined;
 }
 
 /** The Slack app with all listeners registered. */
 export interface SlackApp {
-  readonly context: Bot;
-  readonly connections: Connections;
+  readonly context: SlackContext;
+  readonly socketMonitor: SocketMonitor;
   /** Updates a request's Slack messages, and returns when to update them next. */
   publish(requestId: string): Promise<Date | undefined>;
   /**
@@ -106,39 +111,46 @@ export interface SlackApp {
 
 /** Creates the Slack app. It receives no events until it is connected. */
 export function createSlackApp(options: SlackAppOptions): SlackApp {
-  const { config, channel, engine, files, log } = options;
+  const { config, channel, engine, backend: files, log } = options;
   const { access, clients, identity, shutdown } = options.api;
-  const queue = createQueue(clients.background, options.rateLimitWindowMs);
-  const { app, connections } = createApp({ ...access, log, identity });
-  const context: Bot = {
+  const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
+  const { app, socketMonitor: connections } = createBoltApp({ ...access, log, identity });
+  const context: SlackContext = {
     // Views may show OCP responses that are up to two seconds old.
-    world: { ...engine, ocps: engine.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) },
+    engine: { ...engine, ocps: engine.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) },
     clients,
     log,
     channel,
-    approvals: config.approvals,
+    requiredApprovals: config.approvals,
     approvers: config.approvers,
-    checkups: checkupsOf({ clients, channel, files, opened: options.ocpConnections, connections, config }),
-    openViews: createModalSessionStore(),
-    wrongPasswords: createPasswordAttemptLimiter(),
-    cardLink: createCardLinkFetcher(engine, clients),
+    diagnosticChecks: createDiagnosticChecks({
+      clients,
+      channel,
+      backend: files,
+      ocpConnections: options.ocpConnections,
+      socketMonitor: connections,
+      config,
+    }),
+    modalSessions: createModalSessionStore(),
+    passwordAttempts: createPasswordAttemptLimiter(),
+    fetchCardLink: createCardLinkFetcher(engine, clients),
   };
-  const publish = createPublish(context, queue);
+  const publish = createPublisher(context, queue);
   registerCommands(app, context);
-  registerForm(app, context);
-  registerCard(app, context);
-  registerHome(app, context);
-  reportFaults(app, context);
+  registerFormListeners(app, context);
+  registerCardListeners(app, context);
+  registerHomeListener(app, context);
+  registerErrorHandler(app, context);
 
   return {
     context,
-    connections,
+    socketMonitor: connections,
     publish,
     async connect(waitMs, onFatalError) {
       // Practice mode must not intercept the clicks meant for a production instance.
       const connection = identity
         .then(() => app.start())
-        .then(() => (config.isPractice ? connections.requireNoOther() : undefined));
+        .then(() => (config.isPractice ? connections.assertSoleInstance() : undefined));
       let isStarted = false;
       connection.catch((error: unknown) => {
         if (isStarted && !shutdown.signal.aborted) onFatalError(error);
@@ -155,16 +167,19 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   };
 }
 
-function createCardLinkFetcher(engine: World, { interactive }: SlackClients): Bot['cardLink'] {
+function createCardLinkFetcher(
+  engine: EngineContext,
+  { interactive }: SlackClients,
+): SlackContext['fetchCardLink'] {
   // The cache key includes the card's own channel, because MOVEOUT_CHANNEL may have changed.
-  const fetchPermalink = cachedBy(Number.POSITIVE_INFINITY, async (key) => {
+  const fetchPermalink = cacheByKey(Number.POSITIVE_INFINITY, async (key) => {
     const [channel = '', message_ts = ''] = key.split(' ');
     return (await interactive.chat.getPermalink({ channel, message_ts })).permalink;
   });
   return async (requestId) => {
-    const { card } = await engine.store.cursor(requestId);
+    const { card } = await engine.requestStore.loadCursor(requestId);
     const skipLink = (error: unknown) =>
-      void reportError({ world: engine }, 'card link', error, { request: requestId });
+      void reportError({ engine: engine }, 'card link', error, { request: requestId });
     return card && fetchPermalink(`${card.channel} ${card.ts}`).catch(skipLink);
   };
 }

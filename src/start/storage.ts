@@ -1,20 +1,20 @@
-import { type Log, logDecisions } from '../monitoring/log.ts';
+import { type Logger, writeAuditLog } from '../monitoring/log.ts';
 import { SetupError } from '../run/errors.ts';
 import type { EngineStorage } from '../run/world.ts';
 import type { Config } from '../settings/config.ts';
-import type { Files } from '../store/files.ts';
-import type { Data } from '../store/open-data.ts';
-import { openData } from '../store/open-data.ts';
-import { openRecords } from '../store/records.ts';
-import { openRequests } from '../store/requests.ts';
-import { openVault } from '../store/seal-secrets.ts';
-import { signedFiles } from '../store/signed-files.ts';
-import { signsOfLife } from '../store/signs-of-life.ts';
+import type { StorageBackend } from '../store/files.ts';
+import type { StorageHandle } from '../store/open-data.ts';
+import { openStorage } from '../store/open-data.ts';
+import { openRecordStores } from '../store/records.ts';
+import { openRequestStore } from '../store/requests.ts';
+import { createSecretStore } from '../store/seal-secrets.ts';
+import { withSignatures } from '../store/signed-files.ts';
+import { createHeartbeatStore } from '../store/signs-of-life.ts';
 
 /** A storage backend that can be read, but not written until its lease is acquired. */
-export interface StorageConnection extends Pick<Data, 'lease' | 'close'> {
+export interface StorageConnection extends Pick<StorageHandle, 'lease' | 'close'> {
   /** Signs and verifies records if a key is configured. */
-  readonly files: Files;
+  readonly backend: StorageBackend;
   /** The secret from which the encryption key is derived. */
   readonly secret: string;
 }
@@ -23,7 +23,7 @@ export interface StorageConnection extends Pick<Data, 'lease' | 'close'> {
 export interface LoadedStorage {
   readonly stores: EngineStorage;
   /** A message for each damaged file that was skipped. The health check reports them until the next start. */
-  readonly damaged: ReadonlySet<string>;
+  readonly damagedFiles: ReadonlySet<string>;
 }
 
 /**
@@ -38,19 +38,19 @@ export async function connectStorage(
   botToken: string,
 ): Promise<StorageConnection> {
   const secret = key ?? botToken;
-  const { files, lease, close } = await openData(location, { secret });
-  return { files: signedFiles(files, key), lease, close, secret };
+  const { backend: files, lease, close } = await openStorage(location, { secret });
+  return { backend: withSignatures(files, key), lease, close, secret };
 }
 
 /** Waits until this process holds the lease, and then loads the stores. */
 export async function createStorage(
-  { files, lease, secret }: StorageConnection,
-  log: Log,
+  { backend: files, lease, secret }: StorageConnection,
+  log: Logger,
   onLeaseLost: (error: SetupError) => void,
 ): Promise<LoadedStorage> {
   await lease.acquire({
-    waits: (why) => log.info(`waiting: ${why}`, { data: files.place }),
-    lost: () => onLeaseLost(new SetupError('Another one works on its data now.')),
+    onWaiting: (why) => log.info(`waiting: ${why}`, { data: files.location }),
+    onLost: () => onLeaseLost(new SetupError('Another one works on its data now.')),
   });
   const damaged = new Set<string>();
   const reportDamaged = ({ message }: Error) => {
@@ -58,10 +58,10 @@ export async function createStorage(
     damaged.add(message);
   };
   const stores = {
-    store: await openRequests(files, reportDamaged, (...stored) => logDecisions(log, ...stored)),
-    ...(await openRecords(files, reportDamaged)),
-    vault: openVault(files, secret),
-    signs: signsOfLife(files),
+    requestStore: await openRequestStore(files, reportDamaged, (...stored) => writeAuditLog(log, ...stored)),
+    ...(await openRecordStores(files, reportDamaged)),
+    secretStore: createSecretStore(files, secret),
+    heartbeatStore: createHeartbeatStore(files),
   };
-  return { stores, damaged };
+  return { stores, damagedFiles: damaged };
 }

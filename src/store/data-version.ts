@@ -6,18 +6,18 @@
  */
 import { z } from 'zod';
 import { SetupError } from '../run/errors.ts';
-import type { Files } from './files.ts';
+import type { StorageBackend } from './files.ts';
 
 /** The format of new records. Raise it when earlier releases can no longer read them. */
 export const FORMAT_VERSION = 2;
 
 const READABLE_VERSIONS = ['1', '2'];
 
-async function readDataVersion(files: Files): Promise<string | undefined> {
+async function readDataVersion(files: StorageBackend): Promise<string | undefined> {
   const version = (await files.read('version'))?.toString();
   if (version === undefined || READABLE_VERSIONS.includes(version)) return version;
   throw new SetupError(
-    `A newer Moveout has written the data in ${files.place}. ` +
+    `A newer Moveout has written the data in ${files.location}. ` +
       'Start that one again, or put the copy back that was made before the upgrade.',
   );
 }
@@ -27,7 +27,7 @@ async function readDataVersion(files: Files): Promise<string | undefined> {
  *
  * @throws {SetupError} If a newer release wrote the data.
  */
-export async function hasData(files: Files): Promise<boolean> {
+export async function hasData(files: StorageBackend): Promise<boolean> {
   return (await readDataVersion(files)) !== undefined;
 }
 
@@ -36,7 +36,7 @@ export async function hasData(files: Files): Promise<boolean> {
  *
  * @throws {SetupError} If a newer release wrote the data.
  */
-export async function upgradeDataVersion(files: Files): Promise<void> {
+export async function upgradeDataVersion(files: StorageBackend): Promise<void> {
   const current = String(FORMAT_VERSION);
   if ((await readDataVersion(files)) !== current) await files.write('version', current);
 }

@@ -2,52 +2,52 @@
 import { uptime } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { ignoreOperationalError, isSystemError, SetupError } from '../run/errors.ts';
-import { SilentStore } from './files.ts';
+import { StorageUnavailableError } from './files.ts';
 
 /** The share of a lease by which the clocks of two machines may drift apart. */
-const MARGIN = 0.1;
-const LOOK_MS = 500;
+const CLOCK_DRIFT_MARGIN = 0.1;
+const POLL_INTERVAL_MS = 500;
 
-export interface LeaseNews {
-  waits(why: string): void;
-  lost(): void;
+export interface LeaseCallbacks {
+  onWaiting(why: string): void;
+  onLost(): void;
 }
 
-export interface LeaseRecord {
+export interface LeaseStore {
   /** Undefined when nobody has it, or who has it is dead. */
-  holder(): Promise<Holder | undefined>;
+  readHolder(): Promise<LeaseHolder | undefined>;
   /** Takes it from the holder that was read last. False when another process was faster. */
-  take(): Promise<boolean>;
+  tryAcquire(): Promise<boolean>;
   renew(): Promise<boolean>;
-  free(): Promise<void>;
+  release(): Promise<void>;
 }
 
-interface Holder {
+interface LeaseHolder {
   /** Changes with each renewal. */
   readonly renewal: string;
-  /** The {@link LeaseTerms.mark} of the holder; undefined when it cannot be read. */
+  /** The {@link LeaseOptions.mark} of the holder; undefined when it cannot be read. */
   readonly mark: string | undefined;
 }
 
-export interface LeaseTerms {
+export interface LeaseOptions {
   /** Derived from the key or the bot token. All processes that wait for the same lease must have the same. */
   readonly mark: string;
   /** A lease that is not renewed for so long is free. */
-  readonly seconds: number;
+  readonly ttlSeconds: number;
 }
 
-export function createLease(record: LeaseRecord, { mark, seconds }: LeaseTerms) {
+export function createLease(record: LeaseStore, { mark, ttlSeconds: seconds }: LeaseOptions) {
   const stopped = new AbortController();
   const { signal } = stopped;
   // By the uptime, which also counts while the machine sleeps.
   let renewedAt = Number.NEGATIVE_INFINITY;
-  let seen: Holder | undefined;
+  let seen: LeaseHolder | undefined;
   let seenAt = 0;
 
   /** Tries once to take the lease. Returns the reason if that fails. Does not compare the clocks of two machines. */
   async function attempt(): Promise<string | undefined> {
     const begun = uptime();
-    const holder = await record.holder();
+    const holder = await record.readHolder();
     if (holder?.renewal !== seen?.renewal) {
       const isAtWork = seen !== undefined && holder?.mark !== undefined;
       if (isAtWork && holder.mark !== mark)
@@ -58,26 +58,26 @@ export function createLease(record: LeaseRecord, { mark, seconds }: LeaseTerms) 
     }
     seen = holder;
     const isFree = holder === undefined || begun - seenAt >= seconds;
-    if (!isFree || !(await record.take())) return 'Another process works on these data.';
+    if (!isFree || !(await record.tryAcquire())) return 'Another process works on these data.';
     renewedAt = begun;
     return undefined;
   }
 
-  async function acquire(news: LeaseNews): Promise<void> {
-    for (let said = ''; ; await pause(LOOK_MS, undefined, { signal })) {
+  async function acquire(news: LeaseCallbacks): Promise<void> {
+    for (let said = ''; ; await pause(POLL_INTERVAL_MS, undefined, { signal })) {
       const why = await attempt().catch((error: unknown) => {
-        if (!(error instanceof SilentStore)) throw error;
+        if (!(error instanceof StorageUnavailableError)) throw error;
         // The holder could not renew the lease either, so the time until it expires starts again.
         seen = undefined;
         return error.message;
       });
       if (why === undefined) return void keep(news);
-      if (why !== said) news.waits(why);
+      if (why !== said) news.onWaiting(why);
       said = why;
     }
   }
 
-  async function keep({ lost }: LeaseNews): Promise<void> {
+  async function keep({ onLost: lost }: LeaseCallbacks): Promise<void> {
     for (;;) {
       // The pause rejects only when it is aborted, which the next line handles.
       await pause(seconds * 250, undefined, { ref: false, signal }).catch(() => undefined);
@@ -98,11 +98,11 @@ export function createLease(record: LeaseRecord, { mark, seconds }: LeaseTerms) 
   return {
     acquire,
     /** Whether nobody else can have it now. */
-    isOurs: () => !signal.aborted && uptime() - renewedAt < seconds * (1 - MARGIN),
+    isHeld: () => !signal.aborted && uptime() - renewedAt < seconds * (1 - CLOCK_DRIFT_MARGIN),
     /** Also ends a wait. Safe to repeat. */
     async release() {
       stopped.abort();
-      if (renewedAt > Number.NEGATIVE_INFINITY) await record.free();
+      if (renewedAt > Number.NEGATIVE_INFINITY) await record.release();
     },
   };
 }

@@ -3,30 +3,34 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
-import { canMean } from '../request/cluster.ts';
-import { eventSchema, REQUEST_ID, type RequestEvent } from '../request/events.ts';
-import { claimsOf, holdsAnyOf } from '../request/one-request-per-cluster.ts';
-import { fold, hasEnded, type MoveRequest } from '../request/request.ts';
-import { ignoreOperationalError, StoreFault } from '../run/errors.ts';
-import { cursorSchema, type Store, type StoredRequest } from '../run/ports/storage.ts';
+import { matchesClusterName } from '../request/cluster.ts';
+import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../request/events.ts';
+import { holdsAnyLock, listLockKeys } from '../request/one-request-per-cluster.ts';
+import { foldRequest, hasEnded, type MigrationRequest } from '../request/request.ts';
+import { ignoreOperationalError, StorageError } from '../run/errors.ts';
+import { cursorSchema, type RequestStore, type StoredRequest } from '../run/ports/storage.ts';
 import { hasData, upgradeDataVersion, withUpcast } from './data-version.ts';
-import type { Files } from './files.ts';
+import type { StorageBackend } from './files.ts';
 import {
-  type OnDamage,
-  readAllStored,
-  readStored,
+  type DamagedRecordHandler,
+  readRecord,
+  readRecords,
   storedClusterSchema,
   storedOcpSchema,
   writeRecord,
 } from './records.ts';
 import { upcastRequestRecord } from './upcast/v1.ts';
 
-type OnEvents = (request: MoveRequest, events: readonly RequestEvent[]) => void;
+type AppendListener = (request: MigrationRequest, events: readonly RequestEvent[]) => void;
 
 /** Needs the lease. `leftOut` is called for damaged requests that had not ended. */
-export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: OnEvents): Promise<Store> {
+export async function openRequestStore(
+  files: StorageBackend,
+  leftOut?: DamagedRecordHandler,
+  onEvents?: AppendListener,
+): Promise<RequestStore> {
   await upgradeDataVersion(files);
-  for (const name of await files.names('active')) {
+  for (const name of await files.list('active')) {
     // A crash, or a copy that was put back, may have left the active file of an archived request.
     // If the archived file cannot be read, the active one is kept.
     const archived = await readArchived(files, basename(name, '.json')).catch(ignoreOperationalError);
@@ -35,10 +39,10 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
   /** One after the other, so that no cluster is taken twice. */
   const changes = new PQueue({ concurrency: 1 });
   const activePath = (id: string) => `active/${id}.json`;
-  const readActive = (id: string) => readStored(files, activePath(id), storedRequestSchema);
+  const readActive = (id: string) => readRecord(files, activePath(id), storedRequestSchema);
 
   async function read(id: string): Promise<RequestFile | undefined> {
-    if (!REQUEST_ID.test(id)) return undefined;
+    if (!REQUEST_ID_PATTERN.test(id)) return undefined;
     return (await readActive(id)) ?? readArchived(files, id);
   }
   async function get(id: string): Promise<RequestFile> {
@@ -48,11 +52,11 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
   }
   async function active(onDamage = leftOut): Promise<readonly StoredRequest[]> {
     const found: StoredRequest[] = [];
-    for await (const file of readAllStored(files, 'active', storedRequestSchema, onDamage)) found.push(file);
+    for await (const file of readRecords(files, 'active', storedRequestSchema, onDamage)) found.push(file);
     return found.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
   }
   /** Returns the content as it will be read. Throws before it writes something that could not be read again. */
-  async function write(path: string, content: Content, added: readonly RequestEvent[] = []) {
+  async function write(path: string, content: RequestFileContent, added: readonly RequestEvent[] = []) {
     const written = requestSchema.parse(JSON.parse(JSON.stringify(content)));
     const { request, ...plain } = written;
     // Logged before it is written: somebody with access to the database could catch the signed text, and store it later.
@@ -63,13 +67,13 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
 
   return {
     read,
-    active: () => active(),
+    listActive: () => active(),
     open: (id, event) =>
       changes.add(async () => {
         if ((await read(id)) !== undefined) throw new Error(`The request id ${id} is taken.`);
-        const claims = claimsOf(fold(id, [event]).spec);
-        const others = await active(refuseUnread);
-        const busy = others.find(({ request }) => holdsAnyOf(request, claims));
+        const claims = listLockKeys(foldRequest(id, [event]).spec);
+        const others = await active(throwUnreadableRequest);
+        const busy = others.find(({ request }) => holdsAnyLock(request, claims));
         if (busy !== undefined) return { busy };
         const content = { id, events: [event], cursor: { postedSeq: 0 } };
         return { opened: await write(activePath(id), content, [event]) };
@@ -82,18 +86,19 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
         const events = [...before.events, ...added];
         return { appended: await write(activePath(known.id), { ...before, events }, added) };
       }),
-    async ended(limit, cluster) {
+    async listEnded(limit, cluster) {
       const isWanted = ({ request }: StoredRequest) =>
-        cluster === undefined || request.spec.migrations.flat().some((one) => canMean(cluster, one));
+        cluster === undefined ||
+        request.spec.migrations.flat().some((one) => matchesClusterName(cluster, one));
       const found = (await active()).filter((file) => hasEnded(file.request) && isWanted(file));
       const enough = found.length + limit;
-      for await (const file of readAllStored(files, 'archive', storedRequestSchema)) {
+      for await (const file of readRecords(files, 'archive', storedRequestSchema)) {
         if (isWanted(file)) found.push(file);
         if (found.length === enough) break;
       }
-      return found.sort((a, b) => endOf(b).localeCompare(endOf(a))).slice(0, limit);
+      return found.sort((a, b) => getEndTime(b).localeCompare(getEndTime(a))).slice(0, limit);
     },
-    cursor: async (id) => (await get(id)).cursor,
+    loadCursor: async (id) => (await get(id)).cursor,
     saveCursor: (id, cursor) =>
       changes.add(async () => {
         const file = await readActive(id);
@@ -105,49 +110,49 @@ export async function openRequests(files: Files, leftOut?: OnDamage, onEvents?: 
         if (file === undefined) return;
         if (!hasEnded(file.request)) throw new Error(`The request ${id} has not ended.`);
         // The name begins with the time of the end, so the archive is sorted by it.
-        const name = `${endOf(file).replaceAll(/[:.]/g, '-')}-${id}.json`;
+        const name = `${getEndTime(file).replaceAll(/[:.]/g, '-')}-${id}.json`;
         await write(`archive/${name}`, file);
         await files.remove(activePath(id));
       }),
   };
 }
 
-function refuseUnread(): never {
+function throwUnreadableRequest(): never {
   const why = 'The file of an open request cannot be read, and it may have the same cluster.';
-  throw new StoreFault(`${why} \`/moveout doctor\` names it.`);
+  throw new StorageError(`${why} \`/moveout doctor\` names it.`);
 }
 
-export async function verifyRequests(files: Files) {
-  if (!(await hasData(files))) throw new Error(`There are no data of Moveout in ${files.place}.`);
+export async function verifyRequests(files: StorageBackend) {
+  if (!(await hasData(files))) throw new Error(`There are no data of Moveout in ${files.location}.`);
   const whole = new Set<string>();
   const faults: string[] = [];
   const leftOut = ({ message }: Error) => faults.push(message);
   // In this order, since a bot may archive a request meanwhile.
   for (const folder of ['active', 'archive'])
-    for await (const { id } of readAllStored(files, folder, storedRequestSchema, leftOut)) whole.add(id);
-  for await (const _ of readAllStored(files, 'clusters', storedClusterSchema, leftOut));
-  for await (const _ of readAllStored(files, 'ocps', storedOcpSchema, leftOut));
+    for await (const { id } of readRecords(files, folder, storedRequestSchema, leftOut)) whole.add(id);
+  for await (const _ of readRecords(files, 'clusters', storedClusterSchema, leftOut));
+  for await (const _ of readRecords(files, 'ocps', storedOcpSchema, leftOut));
   return { requests: whole.size, faults };
 }
 
-async function readArchived(files: Files, id: string): Promise<RequestFile | undefined> {
-  const name = (await files.names('archive')).find((one) => one.endsWith(`${id}.json`));
-  return name === undefined ? undefined : readStored(files, `archive/${name}`, storedRequestSchema);
+async function readArchived(files: StorageBackend, id: string): Promise<RequestFile | undefined> {
+  const name = (await files.list('archive')).find((one) => one.endsWith(`${id}.json`));
+  return name === undefined ? undefined : readRecord(files, `archive/${name}`, storedRequestSchema);
 }
 
 /** The last event of an ended request is its end. */
-function endOf({ events }: StoredRequest): string {
+function getEndTime({ events }: StoredRequest): string {
   return events.at(-1)?.at ?? '';
 }
 
 const requestSchema = z
   .object({
-    id: z.string().regex(REQUEST_ID),
+    id: z.string().regex(REQUEST_ID_PATTERN),
     events: z.array(eventSchema).min(1).readonly(),
     cursor: cursorSchema,
   })
   // Throws when the events make no sense.
-  .transform((content) => ({ ...content, request: fold(content.id, content.events) }));
+  .transform((content) => ({ ...content, request: foldRequest(content.id, content.events) }));
 const storedRequestSchema = withUpcast(requestSchema, upcastRequestRecord);
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;
-type Content = Omit<RequestFile, 'request'>;
+type RequestFileContent = Omit<RequestFile, 'request'>;

@@ -1,24 +1,24 @@
 /** Keeps the time of Moveout's last sign of life with the data: it shows how old they are. */
 import { z } from 'zod';
-import { NotKnown, StoreFault } from '../run/errors.ts';
-import type { SignsOfLife } from '../run/ports/storage.ts';
-import type { Files } from './files.ts';
-import { readStored, writeStored } from './records.ts';
+import { StorageError, WriteOutcomeUnknownError } from '../run/errors.ts';
+import type { HeartbeatStore } from '../run/ports/storage.ts';
+import type { StorageBackend } from './files.ts';
+import { readRecord, writeJsonFile } from './records.ts';
 
-const schema = z.object({ id: z.literal('alive'), at: z.iso.datetime() });
+const heartbeatSchema = z.object({ id: z.literal('alive'), at: z.iso.datetime() });
 
 /** Needs the lease. */
-export function signsOfLife(files: Files): SignsOfLife {
+export function createHeartbeatStore(files: StorageBackend): HeartbeatStore {
   return {
-    async last() {
+    async read() {
       try {
-        return (await readStored(files, 'alive.json', schema))?.at;
+        return (await readRecord(files, 'alive.json', heartbeatSchema))?.at;
       } catch (error) {
-        if (error instanceof StoreFault || error instanceof NotKnown) throw error;
+        if (error instanceof StorageError || error instanceof WriteOutcomeUnknownError) throw error;
         // Damaged, or signed with another key.
         return undefined;
       }
     },
-    give: (at) => writeStored(files, 'alive.json', { id: 'alive', at }),
+    write: (at) => writeJsonFile(files, 'alive.json', { id: 'alive', at }),
   };
 }

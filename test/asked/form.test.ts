@@ -1,23 +1,30 @@
 /** The sentences about the form. */
 import { afterAll, expect, it } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/request/cluster.ts';
-import { cardWith, press } from '../support/cards.ts';
-import { lies, refusal } from '../support/faults.ts';
-import type { Modal } from '../support/modal.ts';
-import { alone, askIntoSh, choose, fillIn, openMoveOut, openScene } from '../support/scene.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { alterResponse, rejectWith } from '../support/faults.ts';
+import type { ModalDriver } from '../support/modal.ts';
+import {
+  fillRequestForm,
+  openMoveOutForm,
+  selectClusters,
+  selectNoTarget,
+  startAppHarness,
+  submitMigrationForm,
+} from '../support/scene.ts';
 
-const scene = await openScene();
+const scene = await startAppHarness();
 afterAll(() => scene.stop());
 const { ada, grace, faults } = scene;
 
 /** As it opens, so OCP sh takes the cluster over. */
-async function formOf(cluster: string): Promise<Modal> {
-  await ada.command(`/moveout ${cluster}`);
+async function formOf(cluster: string): Promise<ModalDriver> {
+  await ada.runCommand(`/moveout ${cluster}`);
   return ada.waitForView(/Check Again|Ask for Approval/);
 }
 
 const cardsAbout = async (cluster: string) =>
-  (await ada.messages()).filter(({ text }) => text.includes(cluster)).length;
+  (await ada.fetchMessages()).filter(({ text }) => text.includes(cluster)).length;
 
 it('`/moveout payments` opens a form', async () => {
   const form = await formOf('payments');
@@ -28,56 +35,56 @@ it('`/moveout payments` opens a form', async () => {
 
 it('The form has a ticked box for each host that OCP will delete (more than ten hosts: their names)', async () => {
   const few = await formOf('payments');
-  expect(few.checked().map((text) => text.split(' ')[0])).toEqual(scene.hostsOf('payments'));
+  expect(few.listChecked().map((text) => text.split(' ')[0])).toEqual(scene.listHostNames('payments'));
   await few.close();
-  faults.next(
-    'hz.readCluster',
-    lies((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
+  faults.inject(
+    'hz.fetchCluster',
+    alterResponse((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
   );
   const ten = await formOf('analytics');
-  expect(ten.checked()).toHaveLength(10);
+  expect(ten.listChecked()).toHaveLength(10);
   await ten.close();
   const many = await formOf('analytics');
-  for (const host of scene.hostsOf('analytics')) expect(many.text()).toContain(host);
+  for (const host of scene.listHostNames('analytics')) expect(many.text()).toContain(host);
   await many.close();
 });
 
 it('The key has 12 to 32 characters of three kinds; any other key is refused at its field', async () => {
-  const form = await openMoveOut(ada, 'billing');
+  const form = await openMoveOutForm(ada, 'billing');
   const longest = 'Key3'.repeat(8);
   for (const key of ['Short-key-1', `${longest}x`, `${longest} `, 'only-two-kinds-of-signs']) {
-    await fillIn(form, { key });
+    await fillRequestForm(form, { key });
     expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['key']);
   }
-  await fillIn(form, { key: longest, phrase: 'not yet' });
+  await fillRequestForm(form, { key: longest, phrase: 'not yet' });
   expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['phrase']);
-  await fillIn(form, { key: 'long-enough1' });
+  await fillRequestForm(form, { key: 'long-enough1' });
   await form.submit();
-  await cardWith(ada, 'approve', 'billing');
+  await waitForCardAction(ada, 'approve', 'billing');
 });
 
 it('Nothing is asked for until `move out` is typed', async () => {
   for (const clusters of [['payments'], ['payments', 'loyalty']]) {
-    await choose(ada, ...clusters);
-    const intoSh = await askIntoSh(ada, { phrase: 'do not move out' });
+    await selectClusters(ada, ...clusters);
+    const intoSh = await submitMigrationForm(ada, { phrase: 'do not move out' });
     expect(Object.keys(intoSh.errors)).toEqual([expect.stringMatching(/Type move out/)]);
     await intoSh.close();
   }
-  const form = await openMoveOut(ada, 'coupons');
-  await fillIn(form);
+  const form = await openMoveOutForm(ada, 'coupons');
+  await fillRequestForm(form);
   await form.type(/Type move out/, 'move');
   expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['phrase']);
   expect(await cardsAbout('coupons')).toBe(0);
   await form.type(/Type move out/, 'Move Out');
   await form.submit();
-  await cardWith(ada, 'approve', 'coupons');
+  await waitForCardAction(ada, 'approve', 'coupons');
 });
 
 it('Only a cluster that is STOPPED, RUNNING or UNAVAILABLE can go', async () => {
   const canGo = async (status: string, name = 'loyalty') => {
-    faults.next(
-      'hz.readCluster',
-      lies((cluster: Cluster) => ({ ...cluster, status })),
+    faults.inject(
+      'hz.fetchCluster',
+      alterResponse((cluster: Cluster) => ({ ...cluster, status })),
     );
     const form = await formOf(name);
     await form.close();
@@ -93,14 +100,14 @@ it('A standby goes before its primary, also when another OCP manages the standby
   const isStandby = ({ type }: ClusterSummary) => type === 'STANDBY';
   // OCP sh manages the standby, which does not even run.
   const elsewhere = orders.filter(isStandby).map((one) => ({ ...one, ocp: 'sh', status: 'STOPPED' }));
-  faults.next(
+  faults.inject(
     'hz.listClusters',
-    lies((all: ClusterSummary[]) => all.filter((one) => !isStandby(one))),
+    alterResponse((all: ClusterSummary[]) => all.filter((one) => !isStandby(one))),
     99,
   );
-  faults.next(
+  faults.inject(
     'sh.listClusters',
-    lies((all: ClusterSummary[]) => [...all, ...elsewhere]),
+    alterResponse((all: ClusterSummary[]) => [...all, ...elsewhere]),
     99,
   );
   const form = await formOf('orders:1002');
@@ -108,14 +115,14 @@ it('A standby goes before its primary, also when another OCP manages the standby
 
   faults.clear();
   await form.click('Check Again');
-  await form.waitFor(/Move Both/);
+  await form.waitForText(/Move Both/);
   expect(form.view.submit).toBeUndefined();
   await form.click('Move Both');
-  await fillIn(await alone(await form.waitFor(/Type move out/)));
+  await fillRequestForm(await selectNoTarget(await form.waitForText(/Type move out/)));
   await form.submit();
-  const card = await cardWith(ada, 'approve', 'orders');
-  await press(grace, card, 'approve');
-  await cardWith(ada, 'mark-taken-over', card);
+  const card = await waitForCardAction(ada, 'approve', 'orders');
+  await clickCardAction(grace, card, 'approve');
+  await waitForCardAction(ada, 'mark-taken-over', card);
   const left = faults.calls.filter(({ name }) => name === 'hz.moveOut').map(({ args }) => args);
   const [primary, standby] = orders.toSorted((a, b) => a.type.localeCompare(b.type));
   // OBProxies link to the primary only, so OCP keeps only its address.
@@ -127,20 +134,20 @@ it('A standby goes before its primary, also when another OCP manages the standby
 
 it("If OCP does not allow Moveout's user to move or take over clusters, people read it before anybody approves", async () => {
   // OCP does not tell who may move a cluster out, only who may see it.
-  faults.next('hz.readCluster', refusal('Not for this user.', 'permission-denied'));
+  faults.inject('hz.fetchCluster', rejectWith('Not for this user.', 'permission-denied'));
   const none = await formOf('logistics');
   expect(none.view.submit).toBeUndefined();
   expect(none.text()).toContain('Not for this user.');
   await none.close();
 
-  faults.next('sh.hostChoices', refusal('Not for this user.', 'permission-denied'));
+  faults.inject('sh.fetchHostOptions', rejectWith('Not for this user.', 'permission-denied'));
   const noHosts = await formOf('logistics');
   expect(noHosts.text()).toContain('Not for this user.');
   await noHosts.close();
 
-  faults.next('sh.checkTakeOver', refusal('Not for this user.', 'permission-denied'), 99);
+  faults.inject('sh.precheckTakeover', rejectWith('Not for this user.', 'permission-denied'), 99);
   await formOf('logistics');
-  const form = await askIntoSh(ada);
+  const form = await submitMigrationForm(ada);
   faults.clear();
   expect(Object.values(form.errors)).toEqual([expect.stringContaining('Not for this user.')]);
   expect(await cardsAbout('logistics')).toBe(0);

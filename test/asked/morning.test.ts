@@ -2,25 +2,25 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { cardWith, press } from '../support/cards.ts';
-import { messageText } from '../support/flatten-blocks.ts';
-import { askToMove, openScene } from '../support/scene.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { getMessageText } from '../support/flatten-blocks.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/scene.ts';
 
 /** 09:00 there is 03:30 UTC, so a job that runs in UTC misses it. */
 const zone = 'Asia/Kolkata';
 const MORNING = /^@U0ADA @U0GRACE\n⚠ .*payments/;
 
 it('At nine in the morning people read what a moved cluster still lacks (with the real node-cron and a set clock)', async () => {
-  const scene = await openScene({ cron: true, env: { MOVEOUT_TIMEZONE: zone } });
+  const scene = await startAppHarness({ useRealCron: true, env: { MOVEOUT_TIMEZONE: zone } });
   onTestFinished(async () => {
     vi.useRealTimers();
     await scene.stop();
   });
   const { ada, grace } = scene;
-  const card = await askToMove(ada, 'payments');
-  await press(grace, card, 'approve');
-  await cardWith(ada, 'mark-taken-over', card);
-  const replies = async () => (await ada.thread(card.channel, card.ts)).map(messageText);
+  const card = await submitMoveOutForm(ada, 'payments');
+  await clickCardAction(grace, card, 'approve');
+  await waitForCardAction(ada, 'mark-taken-over', card);
+  const replies = async () => (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
   await ada.waitForReply(card, /^⚠ @U0ADA .*payments/);
 
   const today = DateTime.fromObject({ hour: 9 }, { zone });

@@ -2,15 +2,15 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { BackEnd } from '../../src/simulators/ocp/back-end.ts';
-import type { TaskRecord } from '../../src/simulators/ocp/records.ts';
-import { wireTime } from '../../src/simulators/ocp/refusal.ts';
-import { openTown } from '../chaos/town.ts';
-import { startBot } from '../support/bot-process.ts';
-import { cardWith, press } from '../support/cards.ts';
-import { openInProcess, serveOcp } from '../support/open-ocps.ts';
-import { Person } from '../support/person.ts';
-import { askIntoSh, CHANNEL, openScene } from '../support/scene.ts';
+import type { OcpBackend } from '../../src/simulators/ocp/back-end.ts';
+import type { SimulatedTask } from '../../src/simulators/ocp/records.ts';
+import { formatOcpTime } from '../../src/simulators/ocp/refusal.ts';
+import { startChaosHarness } from '../chaos/town.ts';
+import { spawnBot } from '../support/bot-process.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { openInProcessOcps, serveOcp } from '../support/open-ocps.ts';
+import { UserDriver } from '../support/person.ts';
+import { CHANNEL, startAppHarness, submitMigrationForm } from '../support/scene.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
 /** How many calls an OCP has accepted, as it is stored. */
@@ -22,11 +22,11 @@ async function takenCalls(folder: string): Promise<number> {
 }
 
 /** The OCP makes a task for its next call, and never answers. The task does not run until the test starts it. */
-function takenInSilence(ocp: BackEnd): Promise<TaskRecord> {
+function takenInSilence(ocp: OcpBackend): Promise<SimulatedTask> {
   return new Promise((resolve) => {
-    vi.spyOn(ocp, 'request').mockImplementationOnce(async (next) => {
-      const [state, task] = next(ocp.surroundings(), wireTime(new Date()));
-      await ocp.change(() => state);
+    vi.spyOn(ocp, 'applyTaskChange').mockImplementationOnce(async (next) => {
+      const [state, task] = next(ocp.getTakeoverContext(), formatOcpTime(new Date()));
+      await ocp.updateState(() => state);
       resolve(task);
       return new Promise(() => undefined);
     });
@@ -34,35 +34,42 @@ function takenInSilence(ocp: BackEnd): Promise<TaskRecord> {
 }
 
 it('Kill the process at any of these steps, start it again: the move goes on and happens once', async () => {
-  const { slack, hz, sh, dataFolder, killAndStart, close } = await openTown(1);
+  const {
+    slack,
+    hz,
+    sh,
+    dataDir: dataFolder,
+    killAndRestart: killAndStart,
+    close,
+  } = await startChaosHarness(1);
   onTestFinished(close);
-  const [ada, grace] = [new Person(slack.url, 'U0ADA'), new Person(slack.url, 'U0GRACE')];
-  await ada.command('/moveout c1');
-  await askIntoSh(ada);
-  const card = await cardWith(ada, 'approve', 'c1');
+  const [ada, grace] = [new UserDriver(slack.url, 'U0ADA'), new UserDriver(slack.url, 'U0GRACE')];
+  await ada.runCommand('/moveout c1');
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(ada, 'approve', 'c1');
   await ada.waitForReply(card, /U0GRACE/);
   await killAndStart();
   const taken = takenInSilence(hz);
-  await press(grace, card, 'approve');
+  await clickCardAction(grace, card, 'approve');
   const task = await taken;
   await killAndStart();
   for (const calls of [1, 2]) {
     const isTaken = async () => (await takenCalls(dataFolder)) >= calls || undefined;
     await waitUntil(isTaken, () => `No OCP has taken call ${calls}.`);
-    if (calls === 1) await hz.request(({ state }) => [state, task]);
+    if (calls === 1) await hz.applyTaskChange(({ state }) => [state, task]);
     await killAndStart();
   }
-  await cardWith(ada, 'summary', card);
+  await waitForCardAction(ada, 'summary', card);
   expect([hz, sh].map(({ state }) => state().tasks.length)).toEqual([1, 1]);
 });
 
 it('A wrong setting stops the start, with its name; an odd answer of OCP is an error, not a guess', async () => {
-  const bot = startBot({ MOVEOUT_APPROVALS: 'two' });
+  const bot = spawnBot({ MOVEOUT_APPROVALS: 'two' });
   onTestFinished(() => bot.kill('SIGKILL'));
   expect(await bot.exited).toEqual({ code: 1, signal: null });
   expect(bot.stderr()).toMatch(/^- MOVEOUT_APPROVALS /m);
 
-  const { both, stop } = await openInProcess();
+  const { both, stop } = await openInProcessOcps();
   // It has a standby, and does not say which one.
   const state = () => {
     const { clusters, ...others } = both.hz.state();
@@ -71,13 +78,13 @@ it('A wrong setting stops the start, with its name; an odd answer of OCP is an e
   const user = { username: 'admin', password: 'password-of-the-ocp' };
   const server = await serveOcp({ ...both.hz, state }, user);
   const slack = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
-  const scene = await openScene({ env: { ...slack, OCP_NAMES: 'hz', ...server.settings } });
+  const scene = await startAppHarness({ env: { ...slack, OCP_NAMES: 'hz', ...server.settings } });
   onTestFinished(async () => {
     await scene.stop();
     await server.stop();
     await stop();
   });
-  await scene.ada.command('/moveout payments');
+  await scene.ada.runCommand('/moveout payments');
   const view = await scene.ada.waitForView(/Check Again|Ask for Approval/);
   expect(view.view.submit).toBeUndefined();
   expect(view.text()).toContain('standbyClusters');

@@ -4,26 +4,26 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { startBot, watched } from '../support/bot-process.ts';
-import { Person } from '../support/person.ts';
+import { spawnBot, watchProcess } from '../support/bot-process.ts';
+import { UserDriver } from '../support/person.ts';
 import { startSlackProcess } from '../support/slack-process.ts';
 
-const STARTS = 9;
-const ANSWERS = 50;
+const START_COUNT = 9;
+const COMMAND_COUNT = 50;
 /** Node gives memory back only after a while. */
-const REST_MS = 60_000;
+const IDLE_MS = 60_000;
 const PROGRAMS = { bare: 'test/bench/bare-bot.mjs', moveout: 'dist/main.js' };
 
-interface Measured {
-  readonly start: number;
-  readonly help: number;
-  readonly memory: number;
+interface Measurement {
+  readonly startupMs: number;
+  readonly helpResponseMs: number;
+  readonly memoryMb: number;
 }
 
 const folder = await mkdtemp(join(tmpdir(), 'moveout-bench-'));
 const slack = await startSlackProcess();
 const login = { OCP_USERNAME: 'moveout', OCP_PASSWORD: 'only-for-the-bench' };
-const ocp = startBot({ ...login, OCP_PORT: '0' }, { program: 'ocp-server.js' });
+const ocp = spawnBot({ ...login, OCP_PORT: '0' }, { program: 'ocp-server.js' });
 const env = {
   PATH: process.env.PATH,
   SLACK_BOT_TOKEN: slack.botToken,
@@ -31,30 +31,34 @@ const env = {
   SLACK_API_URL: slack.apiUrl,
   MOVEOUT_CHANNEL: 'C0ONCALL',
   OCP_NAMES: 'hz',
-  OCP_HZ_URL: await ocp.says(/http:\/\/127\.0\.0\.1:\d+/),
+  OCP_HZ_URL: await ocp.waitForOutput(/http:\/\/127\.0\.0\.1:\d+/),
   OCP_HZ_USERNAME: login.OCP_USERNAME,
   OCP_HZ_PASSWORD: login.OCP_PASSWORD,
   MOVEOUT_DATA_DIR: join(folder, 'data'),
 };
 
-async function measure(program: string, restMs = 0): Promise<Measured> {
+async function measure(program: string, restMs = 0): Promise<Measurement> {
   const begun = performance.now();
-  const bot = watched(spawn(process.execPath, [program], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
-  await bot.says(/"message":"ready"/, { timeoutMs: 60_000 });
+  const bot = watchProcess(spawn(process.execPath, [program], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
+  await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 60_000 });
   const start = performance.now() - begun;
-  const help = await answerTimes(new Person(slack.url, 'U0ADA'));
+  const help = await measureResponseTime(new UserDriver(slack.url, 'U0ADA'));
   await pause(restMs);
   const status = await readFile(`/proc/${bot.pid}/status`, 'utf8');
   bot.kill('SIGTERM');
   await bot.exited;
-  return { start, help, memory: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1_024 };
+  return {
+    startupMs: start,
+    helpResponseMs: help,
+    memoryMb: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1_024,
+  };
 }
 
-async function answerTimes(ada: Person): Promise<number> {
+async function measureResponseTime(ada: UserDriver): Promise<number> {
   const times: number[] = [];
-  for (let count = 0; count < ANSWERS; count += 1) {
+  for (let count = 0; count < COMMAND_COUNT; count += 1) {
     const begun = performance.now();
-    await ada.command('/moveout help');
+    await ada.runCommand('/moveout help');
     times.push(performance.now() - begun);
   }
   return median(times);
@@ -65,9 +69,9 @@ function median(numbers: readonly number[]): number {
 }
 
 try {
-  const bare: Measured[] = [];
-  const moveout: Measured[] = [];
-  for (let count = 0; count < STARTS; count += 1) {
+  const bare: Measurement[] = [];
+  const moveout: Measurement[] = [];
+  for (let count = 0; count < START_COUNT; count += 1) {
     bare.push(await measure(PROGRAMS.bare));
     moveout.push(await measure(PROGRAMS.moveout));
   }
@@ -75,13 +79,13 @@ try {
     const [a, b] = [median(ours), median(theirs)];
     console.log(`${name}: ${(a / b).toFixed(1)} x (${a.toFixed(1)} to ${b.toFixed(1)} ${unit})`);
   };
-  const row = (name: string, pick: (one: Measured) => number) =>
+  const row = (name: string, pick: (one: Measurement) => number) =>
     compare(name, 'ms', moveout.map(pick), bare.map(pick));
-  console.log(`Moveout to a bare Bolt app, medians of ${STARTS} runs in turns:`);
-  row('Start to ready', ({ start }) => start);
-  row('Answer to /moveout help', ({ help }) => help);
-  const [ours, theirs] = [await measure(PROGRAMS.moveout, REST_MS), await measure(PROGRAMS.bare, REST_MS)];
-  compare('Memory after a quiet minute', 'MB', [ours.memory], [theirs.memory]);
+  console.log(`Moveout to a bare Bolt app, medians of ${START_COUNT} runs in turns:`);
+  row('Start to ready', ({ startupMs: start }) => start);
+  row('Answer to /moveout help', ({ helpResponseMs: help }) => help);
+  const [ours, theirs] = [await measure(PROGRAMS.moveout, IDLE_MS), await measure(PROGRAMS.bare, IDLE_MS)];
+  compare('Memory after a quiet minute', 'MB', [ours.memoryMb], [theirs.memoryMb]);
 } finally {
   slack.process.kill('SIGTERM');
   ocp.kill('SIGTERM');

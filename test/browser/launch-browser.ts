@@ -4,18 +4,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium } from 'playwright-core';
 
-const ARGUMENTS = ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-dev-shm-usage'];
+const CHROMIUM_ARGS = ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-dev-shm-usage'];
 
 /** A headless Chromium: that of CHROMIUM_PATH, else one from npm; or the reason why there is none here. */
-export async function launchBrowser(): Promise<{ readonly browser: Browser } | { readonly notRun: string }> {
+export async function launchBrowser(): Promise<
+  { readonly browser: Browser } | { readonly skipReason: string }
+> {
   const own = process.env.CHROMIUM_PATH;
-  if (own) return { browser: await chromium.launch({ executablePath: own, args: ARGUMENTS }) };
+  if (own) return { browser: await chromium.launch({ executablePath: own, args: CHROMIUM_ARGS }) };
   if (process.platform !== 'linux' || process.arch !== 'x64')
-    return { notRun: 'set CHROMIUM_PATH to a Chromium: npm has one for Linux on x64 only' };
-  const folder = await unpackedChromium();
+    return { skipReason: 'set CHROMIUM_PATH to a Chromium: npm has one for Linux on x64 only' };
+  const folder = await ensureChromiumUnpacked();
   const launch = (libraries: NodeJS.ProcessEnv): Promise<Browser> => {
     const env = { ...process.env, ...libraries, FONTCONFIG_FILE: join(folder, 'fonts.conf') };
-    return chromium.launch({ executablePath: join(folder, 'chromium'), args: ARGUMENTS, env });
+    return chromium.launch({ executablePath: join(folder, 'chromium'), args: CHROMIUM_ARGS, env });
   };
   // A small machine may lack some libraries; the package has them.
   const browser = await launch({}).catch(() => launch({ LD_LIBRARY_PATH: join(folder, 'al2023', 'lib') }));
@@ -23,11 +25,11 @@ export async function launchBrowser(): Promise<{ readonly browser: Browser } | {
 }
 
 /** Unpacked aside and then renamed, so that no second process starts a half-written file. */
-async function unpackedChromium(): Promise<string> {
+async function ensureChromiumUnpacked(): Promise<string> {
   const folder = join(tmpdir(), `moveout-chromium-147-open-sans-${process.getuid?.() ?? 0}`);
   if (existsSync(join(folder, 'fonts.conf'))) return folder;
   const aside = await mkdtemp(join(tmpdir(), 'moveout-chromium-'));
-  await unpackInto(aside);
+  await unpackChromium(aside);
   const fonts = `<dir>${folder}/fonts</dir><dir>/usr/share/fonts</dir><cachedir>${folder}/cache</cachedir>`;
   const prefer = '<alias><family>system-ui</family><prefer><family>Open Sans</family></prefer></alias>';
   await writeFile(join(aside, 'fonts.conf'), `<fontconfig>${fonts}${prefer}</fontconfig>`);
@@ -39,7 +41,7 @@ async function unpackedChromium(): Promise<string> {
 }
 
 /** The package unpacks into the process's temporary folder, and its libraries only where it looks like AWS. */
-async function unpackInto(folder: string): Promise<void> {
+async function unpackChromium(folder: string): Promise<void> {
   const { default: packed } = await import('@sparticuz/chromium');
   const { TMPDIR, AWS_LAMBDA_JS_RUNTIME } = process.env;
   Object.assign(process.env, { TMPDIR: folder, AWS_LAMBDA_JS_RUNTIME: 'nodejs20.x' });

@@ -6,7 +6,7 @@ import { type SlackSimulatorHarness, startSlackHarness } from '../simulators/sla
 import { launchBrowser } from './launch-browser.ts';
 
 const launched = await launchBrowser();
-const test = it.skipIf('notRun' in launched);
+const test = it.skipIf('skipReason' in launched);
 
 let harness: SlackSimulatorHarness;
 let browser: Browser | undefined;
@@ -15,7 +15,7 @@ const troubles: string[] = [];
 let down: string | undefined = 'logistics-c1';
 
 beforeAll(async () => {
-  if ('notRun' in launched) return;
+  if ('skipReason' in launched) return;
   browser = launched.browser;
   const bringBack = {
     label: `Bring ${down} back`,

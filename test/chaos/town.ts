@@ -3,34 +3,34 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { openLocalOcps } from '../../src/simulators/ocp/local-ocps.ts';
+import { openOcpSimulators } from '../../src/simulators/ocp/local-ocps.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/local-slack.ts';
-import { type BotProcess, startBot } from '../support/bot-process.ts';
+import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
-import { inventoryOf } from '../support/many-clusters.ts';
+import { buildInventory } from '../support/many-clusters.ts';
 import { serveOcp } from '../support/open-ocps.ts';
 
 const clock = { now: () => new Date() };
-const silent = () => undefined;
-const log = { debug: silent, info: silent, warn: silent, error: silent };
+const noop = () => undefined;
+const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'password-of-the-ocps' };
 
-export type Town = Awaited<ReturnType<typeof openTown>>;
+export type ChaosHarness = Awaited<ReturnType<typeof startChaosHarness>>;
 
 /** `hz` has so many clusters: `c1`, `c2`, ... With a database a second bot waits beside the first. */
-export async function openTown(clusters: number, database?: DatabaseServer) {
+export async function startChaosHarness(clusters: number, database?: DatabaseServer) {
   const folder = await mkdtemp(join(tmpdir(), 'moveout-chaos-'));
   const inventory = join(folder, 'inventory.json');
   const names = Array.from({ length: clusters }, (_, at) => `c${at + 1}`);
-  await writeFile(inventory, JSON.stringify(inventoryOf(names)));
-  const { hz, sh } = await openLocalOcps({ folder, inventory, ocpPaceMs: 150, clock, log });
+  await writeFile(inventory, JSON.stringify(buildInventory(names)));
+  const { hz, sh } = await openOcpSimulators({ folder, inventory, ocpPaceMs: 150, clock, log });
   const [hzServer, shServer] = [await serveOcp(hz, user), await serveOcp(sh, user)];
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   const dataDir = join(folder, 'data');
   const data: Record<string, string> =
     database === undefined
       ? { MOVEOUT_DATA_DIR: dataDir }
-      : { MOVEOUT_DATABASE_URL: await database.newDatabase() };
+      : { MOVEOUT_DATABASE_URL: await database.createDatabase() };
   const env = {
     SLACK_BOT_TOKEN: slack.botToken,
     SLACK_APP_TOKEN: slack.appToken,
@@ -41,12 +41,14 @@ export async function openTown(clusters: number, database?: DatabaseServer) {
     ...hzServer.settings,
     ...shServer.settings,
   };
-  const bots = new Set<BotProcess>();
-  const start = () => bots.add(startBot(env));
+  const bots = new Set<WatchedProcess>();
+  const start = () => bots.add(spawnBot(env));
   const nextReady = () =>
-    Promise.any([...bots].map((one) => one.says(/"message":"ready"/, { timeoutMs: 60_000 }).then(() => one)));
+    Promise.any(
+      [...bots].map((one) => one.waitForOutput(/"message":"ready"/, { timeoutMs: 60_000 }).then(() => one)),
+    );
   /** Gives the bot that works after this, and how long nobody did. */
-  async function without(bot: BotProcess): Promise<BotProcess> {
+  async function without(bot: WatchedProcess): Promise<WatchedProcess> {
     bots.delete(bot);
     start();
     const begun = performance.now();
@@ -61,24 +63,24 @@ export async function openTown(clusters: number, database?: DatabaseServer) {
   return {
     slack,
     /** How long nobody worked after each kill or stop. */
-    pausesMs,
-    dataFolder: database?.folder ?? dataDir,
+    downtimesMs: pausesMs,
+    dataDir: database?.folder ?? dataDir,
     hz,
     sh,
-    async killAndStart() {
+    async killAndRestart() {
       bot.kill('SIGKILL');
       await bot.exited;
       bot = await without(bot);
     },
     /** It is stopped for so long, and wakes up beside its successor. */
-    async holdUp(ms: number) {
+    async suspendLeader(ms: number) {
       const held = bot;
       const wakesUp = pause(ms);
       held.kill('SIGSTOP');
       bot = await without(held);
       await wakesUp;
       held.kill('SIGCONT');
-      await held.says(/Another one works on its data now/);
+      await held.waitForOutput(/Another one works on its data now/);
       await held.exited;
     },
     async close() {

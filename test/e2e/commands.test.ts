@@ -2,33 +2,38 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { cardWith, press } from '../support/cards.ts';
-import { flattenBlocks, messageText } from '../support/flatten-blocks.ts';
-import { askToMove, openMoveOut, openScene, toldPrivately } from '../support/scene.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { flattenBlocks, getMessageText } from '../support/flatten-blocks.ts';
+import {
+  captureEphemeralReply,
+  openMoveOutForm,
+  startAppHarness,
+  submitMoveOutForm,
+} from '../support/scene.ts';
 
-const scene = await openScene();
+const scene = await startAppHarness();
 afterAll(() => scene.stop());
 const { ada, grace, controls } = scene;
-const moved = await askToMove(ada, 'loyalty');
-await press(grace, moved, 'approve');
-await cardWith(ada, 'mark-taken-over', moved);
-const waiting = await askToMove(ada, 'payments');
+const moved = await submitMoveOutForm(ada, 'loyalty');
+await clickCardAction(grace, moved, 'approve');
+await waitForCardAction(ada, 'mark-taken-over', moved);
+const waiting = await submitMoveOutForm(ada, 'payments');
 const id = /MO-\w{6}/.exec(JSON.stringify(waiting.blocks))?.[0] ?? '';
 
-const say = (text: string) => toldPrivately(grace, () => grace.command(`/moveout ${text}`));
+const say = (text: string) => captureEphemeralReply(grace, () => grace.runCommand(`/moveout ${text}`));
 
 it('form, card and thread have few words', async () => {
   const lineCount = (text: string) => text.split('\n').length;
-  const form = await openMoveOut(ada, 'billing');
+  const form = await openMoveOutForm(ada, 'billing');
   const { blocks } = form.view;
   expect(lineCount(form.text())).toBeLessThanOrEqual(24);
   const firstField = blocks.findIndex(({ type }) => type === 'input');
   expect(lineCount(flattenBlocks(blocks.slice(0, firstField)))).toBeLessThanOrEqual(8);
   await form.close();
-  expect(lineCount(messageText(waiting))).toBeLessThanOrEqual(7);
+  expect(lineCount(getMessageText(waiting))).toBeLessThanOrEqual(7);
   // OCP forgets its backup strategies, and nobody else sets them again.
   await ada.waitForReply(moved, /@U0ADA.*\/unmounted\/points/s);
-  expect(await ada.thread(moved.channel, moved.ts)).toHaveLength(4);
+  expect(await ada.fetchReplies(moved.channel, moved.ts)).toHaveLength(4);
 });
 
 it.each([
@@ -55,7 +60,9 @@ it.each([
 it('answers by whatever name the manifest has for it', async () => {
   const manifest = await readFile('manifest.yml', 'utf8');
   await controls.setManifest(manifest.replace('command: /moveout', 'command: /moveout-test'));
-  expect(await toldPrivately(grace, () => grace.command('/moveout-test status'))).toMatch(/payments:1001/);
+  expect(await captureEphemeralReply(grace, () => grace.runCommand('/moveout-test status'))).toMatch(
+    /payments:1001/,
+  );
   await controls.setManifest(manifest);
 });
 
@@ -89,14 +96,14 @@ it.each([
   ['nonsense', /nonsense/],
   ['x'.repeat(2_000), /xxx/],
 ])('"/moveout %s" is told in place of a form', async (typed, wanted) => {
-  await grace.command(`/moveout ${typed}`);
+  await grace.runCommand(`/moveout ${typed}`);
   const view = await grace.waitForView(wanted);
   expect(view.view.submit).toBeUndefined();
   await view.close();
 });
 
 it('"/moveout" with two names offers both', async () => {
-  await grace.command('/moveout search analytics');
+  await grace.runCommand('/moveout search analytics');
   const view = await grace.waitForView(/\[Next\]/);
   expect(view.text()).toMatch(/search:1006/);
   expect(view.text()).toMatch(/analytics:1009/);
@@ -107,13 +114,13 @@ it('the home has what waits for you, what runs and your requests', async () => {
   const approver = await grace.openHome();
   expect(approver.text()).toMatch(/Waits for you\n.*payments:1001/);
   expect((await ada.openHome()).text()).not.toContain('Waits for you');
-  await press(grace, waiting, 'approve');
-  await cardWith(ada, 'mark-taken-over', waiting);
+  await clickCardAction(grace, waiting, 'approve');
+  await waitForCardAction(ada, 'mark-taken-over', waiting);
   await grace.openApp();
   await grace.waitForHome((_, text) => !text.includes('Waits for you'));
   await ada.openApp();
   await ada.waitForHome(/Your last requests\n.*payments:1001/);
   await approver.click('Move Out a Cluster');
   await (await grace.waitForView(/\[Next\]/)).close();
-  expect(await controls.refusals()).toEqual([]);
+  expect(await controls.listRejectedCalls()).toEqual([]);
 });

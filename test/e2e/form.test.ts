@@ -4,14 +4,20 @@ import { join } from 'node:path';
 import { Memory } from 'lowdb';
 import { afterAll, expect, it } from 'vitest';
 import type { Cluster } from '../../src/request/cluster.ts';
-import type { Ocp } from '../../src/run/ocp-port.ts';
-import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
+import type { OcpClient } from '../../src/run/ocp-port.ts';
+import { createExampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/inventory.ts';
-import { openLocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
-import { cardWith, press } from '../support/cards.ts';
-import { lies, unanswered } from '../support/faults.ts';
-import { messageText } from '../support/flatten-blocks.ts';
-import { askIntoSh, choose, fillIn, openMoveOut, openScene } from '../support/scene.ts';
+import { openOcpSimulator } from '../../src/simulators/ocp/local-ocp.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { alterResponse, NO_RESPONSE } from '../support/faults.ts';
+import { getMessageText } from '../support/flatten-blocks.ts';
+import {
+  fillRequestForm,
+  openMoveOutForm,
+  selectClusters,
+  startAppHarness,
+  submitMigrationForm,
+} from '../support/scene.ts';
 
 /** `huge:2000` has 300 hosts in 12 zones. */
 function withHuge({ clusters, hosts, ...others }: Inventory): Inventory {
@@ -37,116 +43,116 @@ function withHuge({ clusters, hosts, ...others }: Inventory): Inventory {
 }
 
 /** A second OCP, which has a cluster `loyalty:1007`, too. */
-async function otherOcp(): Promise<Ocp> {
-  const opened = await openLocalOcp({
+async function otherOcp(): Promise<OcpClient> {
+  const opened = await openOcpSimulator({
     file: 'other',
     adapter: new Memory(),
     name: 'bj',
-    paceMs: 0,
-    onFault: () => undefined,
-    inventory: async () => withHuge(exampleInventory()),
+    subtaskDurationMs: 0,
+    onWriteError: () => undefined,
+    inventory: async () => withHuge(createExampleInventory()),
     clock: { now: () => new Date() },
   });
   return opened.ocp;
 }
 
-const scene = await openScene({ otherOcps: [await otherOcp()] });
+const scene = await startAppHarness({ otherOcps: [await otherOcp()] });
 afterAll(() => scene.stop());
 const { ada, faults, dataDir } = scene;
 
 it('a primary offers its standby, and Check Again reads the rules again', async () => {
-  await ada.command('/moveout orders:1002');
+  await ada.runCommand('/moveout orders:1002');
   const blocked = await ada.waitForView(/^🚫/m);
   expect(blocked.view.submit).toBeUndefined();
   await blocked.click('Check Again');
-  await blocked.waitFor(/^🚫/m);
+  await blocked.waitForText(/^🚫/m);
   await blocked.click('Move Out orders:1003');
-  await blocked.waitFor(/✓ .*orders:1003/);
+  await blocked.waitForText(/✓ .*orders:1003/);
   expect(blocked.view.submit).toBeDefined();
   await blocked.close();
 });
 
 it('a name in two OCPs is a choice', async () => {
-  await ada.command('/moveout loyalty');
+  await ada.runCommand('/moveout loyalty');
   const choice = await ada.waitForView(/Which clusters/);
   expect(choice.text().match(/loyalty:1007/g)).toHaveLength(2);
   await choice.check(/loyalty/);
   await choice.submit();
-  await choice.waitFor(/loyalty:1007 can move/);
+  await choice.waitForText(/loyalty:1007 can move/);
   // Two others may take it over, so people choose.
   expect(choice.text()).not.toMatch(/\[x\] (OCP|I take)/);
   await choice.close();
 });
 
 it('one of two clusters with the same name and number stays while a request brings the other one', async () => {
-  await choose(ada, 'loyalty:1007 — OCP hz');
+  await selectClusters(ada, 'loyalty:1007 — OCP hz');
   const first = await ada.waitForView(/Type move out/);
   await first.select('OCP sh', { label: 'To' });
-  await first.waitFor(/root@sys/);
-  await askIntoSh(ada);
+  await first.waitForText(/root@sys/);
+  await submitMigrationForm(ada);
   expect(first.errors).toEqual({});
-  const card = await cardWith(ada, 'approve', 'loyalty');
-  const id = /MO-\w{6}/.exec(messageText(card))?.[0] ?? '';
+  const card = await waitForCardAction(ada, 'approve', 'loyalty');
+  const id = /MO-\w{6}/.exec(getMessageText(card))?.[0] ?? '';
 
-  const second = await choose(ada, 'huge', 'loyalty:1007 — OCP bj');
-  await second.waitFor(/Type move out/);
+  const second = await selectClusters(ada, 'huge', 'loyalty:1007 — OCP bj');
+  await second.waitForText(/Type move out/);
   await second.select('OCP sh', { label: 'To' });
-  await second.waitFor(new RegExp(`^loyalty stays .*${id}`, 'm'));
+  await second.waitForText(new RegExp(`^loyalty stays .*${id}`, 'm'));
   await second.close();
-  await press(ada, card, 'cancel');
+  await clickCardAction(ada, card, 'cancel');
 });
 
 it('an OCP that is down is no unknown cluster, and Check Again knows the name', async () => {
-  faults.next('hz.listClusters', unanswered, 99);
-  await ada.command('/moveout payments');
+  faults.inject('hz.listClusters', NO_RESPONSE, 99);
+  await ada.runCommand('/moveout payments');
   const view = await ada.waitForView(/not answer/);
   expect(view.text()).not.toContain('No cluster');
   faults.clear();
   await view.click('Check Again');
-  await view.waitFor(/payments:1001 can move/);
+  await view.waitForText(/payments:1001 can move/);
   await view.close();
 });
 
 it('a form that stayed open over a restart says so, and so does every choice in it', async () => {
-  const form = await openMoveOut(ada, 'payments');
-  await fillIn(form);
+  const form = await openMoveOutForm(ada, 'payments');
+  await fillRequestForm(form);
   await scene.restart();
   await form.submit();
   // Right above the button.
   expect(form.errors).toEqual({ 'Type move out to confirm': expect.stringContaining('restarted') });
   await form.select('At a date and time');
-  await form.waitFor(/restarted/);
+  await form.waitForText(/restarted/);
   await form.close();
 });
 
 it('of 300 hosts people choose those to keep', async () => {
-  const form = await openMoveOut(ada, 'huge');
-  expect(form.checked()).toEqual([]);
+  const form = await openMoveOutForm(ada, 'huge');
+  expect(form.listChecked()).toEqual([]);
   expect(form.text()).toMatch(/^300 hosts leave .*\nKeep these hosts in OCP/m);
-  await fillIn(form);
+  await fillRequestForm(form);
   for (const host of [/^huge-7 /, /^huge-299 /]) await form.check(host);
   await form.submit();
-  const card = await cardWith(ada, 'approve', 'huge');
-  expect(messageText(card)).toMatch(/298 of .*300 hosts/);
+  const card = await waitForCardAction(ada, 'approve', 'huge');
+  expect(getMessageText(card)).toMatch(/298 of .*300 hosts/);
 });
 
 it('a choice of the start and Ask Again keep what was typed, also while the cluster is busy', async () => {
-  const form = await openMoveOut(ada, 'archive_2024');
-  await fillIn(form, { reason: 'Change 4812' });
+  const form = await openMoveOutForm(ada, 'archive_2024');
+  await fillRequestForm(form, { reason: 'Change 4812' });
   await form.select('At a date and time');
-  await form.waitFor(/Date and time/);
-  await form.chooseTime('Date and time', new Date(Date.now() + 86_400_000));
+  await form.waitForText(/Date and time/);
+  await form.selectTime('Date and time', new Date(Date.now() + 86_400_000));
   await form.submit();
-  const card = await cardWith(ada, 'approve', 'archive');
-  await press(ada, card, 'cancel');
-  const ended = await cardWith(ada, 'request-again', card);
-  const busy = lies((cluster: Cluster) => ({ ...cluster, status: 'OPERATING' }));
-  faults.next('hz.readCluster', busy, 9);
-  await press(ada, ended, 'request-again');
+  const card = await waitForCardAction(ada, 'approve', 'archive');
+  await clickCardAction(ada, card, 'cancel');
+  const ended = await waitForCardAction(ada, 'request-again', card);
+  const busy = alterResponse((cluster: Cluster) => ({ ...cluster, status: 'OPERATING' }));
+  faults.inject('hz.fetchCluster', busy, 9);
+  await clickCardAction(ada, ended, 'request-again');
   const again = await ada.waitForView(/^🚫/m);
   faults.clear();
   await again.click('Check Again');
-  await again.waitFor(/Change 4812/);
+  await again.waitForText(/Change 4812/);
   expect(again.values).toMatchObject({
     ask: { ask: { selected_users: ['U0GRACE'] } },
     key: { key: { value: null } },
@@ -157,27 +163,27 @@ it('a choice of the start and Ask Again keep what was typed, also while the clus
 });
 
 it('a start that is chosen while an OCP is asked brings its field, too', async () => {
-  await ada.command('/moveout orders:1002');
+  await ada.runCommand('/moveout orders:1002');
   const form = await ada.waitForView(/Move Both/);
   await form.click('Move Both');
-  await form.waitFor(/Type move out/);
+  await form.waitForText(/Type move out/);
   const gate = { open: () => {} };
   const held = new Promise<void>((resolve) => {
     gate.open = resolve;
   });
-  faults.next('hz.listClusters', { kind: 'preceded', by: () => held }, 99);
+  faults.inject('hz.listClusters', { kind: 'preceded', action: () => held }, 99);
   await form.select('OCP sh', { label: 'To' });
   await form.select('At a date and time');
   gate.open();
-  await form.waitFor(/Password of root/);
-  await askIntoSh(ada);
-  await form.waitFor(/^Date and time/m);
+  await form.waitForText(/Password of root/);
+  await submitMigrationForm(ada);
+  await form.waitForText(/^Date and time/m);
   await form.close();
 });
 
 it('a disk that refuses loses nothing that was typed', async () => {
-  const form = await openMoveOut(ada, 'logistics');
-  await fillIn(form);
+  const form = await openMoveOutForm(ada, 'logistics');
+  await fillRequestForm(form);
   const without = async (name: string, act: () => Promise<unknown>) => {
     const folder = join(dataDir, name);
     await rename(folder, `${folder}.away`);
@@ -192,6 +198,6 @@ it('a disk that refuses loses nothing that was typed', async () => {
   await without('sealed', () => form.submit());
   expect(Object.keys(form.errors)).toHaveLength(1);
   await form.submit();
-  await cardWith(ada, 'approve', 'logistics');
-  expect(await scene.controls.refusals()).toEqual([]);
+  await waitForCardAction(ada, 'approve', 'logistics');
+  expect(await scene.controls.listRejectedCalls()).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** A bug behind a command or a modal is logged with its stack, and users see only that there was an internal error. */
 import { expect, it, onTestFinished } from 'vitest';
-import { openScene } from '../support/scene.ts';
+import { startAppHarness } from '../support/scene.ts';
 
 it.each([
   ['a command', '/moveout list'],
@@ -9,13 +9,17 @@ it.each([
   ['the form', '/moveout payments'],
 ])('reports a TypeError behind %s as an internal error', async (_, command) => {
   const listClusters = () => Promise.reject(new TypeError('injected bug'));
-  const scene = await openScene({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
+  const scene = await startAppHarness({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
   onTestFinished(scene.stop);
   const { ada } = scene;
   const readShown = async () =>
-    JSON.stringify([await ada.messages(), await ada.directMessages(), (await ada.workspace()).views]);
+    JSON.stringify([
+      await ada.fetchMessages(),
+      await ada.fetchDirectMessages(),
+      (await ada.fetchWorkspace()).views,
+    ]);
 
-  await ada.command(command);
+  await ada.runCommand(command);
   await expect.poll(readShown, { timeout: 30_000 }).toContain('internal error');
   expect(await readShown()).not.toContain('injected');
   const lines = scene.log().trim().split('\n');

@@ -1,27 +1,27 @@
 /** Somebody puts an old copy of the data back: a move that was cancelled since must not begin. */
 import { cp, rm } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { cardWith, press } from '../support/cards.ts';
-import { askToMove, openScene } from '../support/scene.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/scene.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 const atHour = (hour: number) => new Date(`2026-11-02T${hour}:10:00Z`);
 
 it('what an old copy would begin waits until somebody presses Continue', async () => {
   vi.useFakeTimers({ toFake: ['Date'], now: atHour(10) });
-  const scene = await openScene({ env: { MOVEOUT_OFF_PEAK: 'Mon-Sun 22:00-23:30' } });
+  const scene = await startAppHarness({ env: { MOVEOUT_OFF_PEAK: 'Mon-Sun 22:00-23:30' } });
   onTestFinished(async () => {
     vi.useRealTimers();
     await scene.stop();
   });
   const { ada, grace, dataDir } = scene;
-  const card = await askToMove(ada, 'payments');
-  await press(grace, card, 'approve');
+  const card = await submitMoveOutForm(ada, 'payments');
+  await clickCardAction(grace, card, 'approve');
   await ada.waitForReply(card, /22:00/);
-  const copy = await temporaryFolder();
+  const copy = await createTempDir();
   await cp(dataDir, copy, { recursive: true });
-  await press(ada, await cardWith(ada, 'cancel', card), 'cancel');
-  await cardWith(ada, 'request-again', card);
+  await clickCardAction(ada, await waitForCardAction(ada, 'cancel', card), 'cancel');
+  await waitForCardAction(ada, 'request-again', card);
 
   await scene.restart(undefined, async () => {
     vi.setSystemTime(atHour(22));
@@ -29,9 +29,9 @@ it('what an old copy would begin waits until somebody presses Continue', async (
     await cp(copy, dataDir, { recursive: true });
   });
   await grace.waitForReply(card, /@U0ADA @U0GRACE .*10:10.*22:10/);
-  const paused = await cardWith(grace, 'resume', card);
-  expect(scene.ocpState().tasks).toEqual([]);
+  const paused = await waitForCardAction(grace, 'resume', card);
+  expect(scene.getOcpState().tasks).toEqual([]);
   expect(scene.log()).toMatch(/"person":"moveout","what":"paused"/);
-  await press(grace, paused, 'resume');
-  await cardWith(grace, 'mark-taken-over', card);
+  await clickCardAction(grace, paused, 'resume');
+  await waitForCardAction(grace, 'mark-taken-over', card);
 });

@@ -1,18 +1,18 @@
 /** A whole migration on the page, as wide as a phone. */
 import { afterAll, it } from 'vitest';
 import { launchBrowser } from '../browser/launch-browser.ts';
-import { cardWith } from '../support/cards.ts';
-import { openScene } from '../support/scene.ts';
+import { waitForCardAction } from '../support/cards.ts';
+import { startAppHarness } from '../support/scene.ts';
 
 const launched = await launchBrowser();
-const scene = await openScene();
+const scene = await startAppHarness();
 afterAll(async () => {
   if ('browser' in launched) await launched.browser.close();
   await scene.stop();
 });
 
-it.skipIf('notRun' in launched)('moves a cluster from one OCP into another', async () => {
-  if ('notRun' in launched) return;
+it.skipIf('skipReason' in launched)('moves a cluster from one OCP into another', async () => {
+  if ('skipReason' in launched) return;
   const page = await launched.browser.newPage({ viewport: { width: 390, height: 800 } });
   page.setDefaultTimeout(20_000);
   // The Slack of a scene has no page of its own.
@@ -45,6 +45,6 @@ it.skipIf('notRun' in launched)('moves a cluster from one OCP into another', asy
   await page.getByRole('link', { name: 'Grace Hopper' }).click();
   await page.getByRole('button', { name: 'Approve' }).click();
   await dialog.getByRole('button', { name: 'Approve' }).click();
-  await cardWith(scene.ada, 'summary', 'payments');
+  await waitForCardAction(scene.ada, 'summary', 'payments');
   await page.getByText('is in OCP sh').first().waitFor();
 });

@@ -1,27 +1,33 @@
 /** MOVEOUT_PASSWORD_COMMAND: nobody types a password into Slack. */
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { ROWS } from '../../src/request/next-step.ts';
-import { press } from '../support/cards.ts';
-import { messageText } from '../support/flatten-blocks.ts';
-import type { Modal } from '../support/modal.ts';
-import { CHANNEL, choose, fillIn, openMoveOut, openScene } from '../support/scene.ts';
+import { TRANSITIONS } from '../../src/request/next-step.ts';
+import { clickCardAction } from '../support/cards.ts';
+import { getMessageText } from '../support/flatten-blocks.ts';
+import type { ModalDriver } from '../support/modal.ts';
+import {
+  CHANNEL,
+  fillRequestForm,
+  openMoveOutForm,
+  selectClusters,
+  startAppHarness,
+} from '../support/scene.ts';
 
-const scene = await openScene({ env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/e2e/password.sh') } });
+const scene = await startAppHarness({ env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/e2e/password.sh') } });
 afterAll(() => scene.stop());
 const { ada, grace } = scene;
 
 async function openIntoSh(cluster: string) {
-  const form = await openMoveOut(ada, cluster);
+  const form = await openMoveOutForm(ada, cluster);
   await form.select('OCP sh', { label: 'To' });
   return form;
 }
 
-async function ask(form: Modal) {
-  await form.waitFor(/Applications reach/);
+async function ask(form: ModalDriver) {
+  await form.waitForText(/Applications reach/);
   expect(form.text()).not.toMatch(/Password of/);
   await form.select('directly', { label: /Applications/ });
-  await fillIn(form);
+  await fillRequestForm(form);
   await form.submit();
   return form;
 }
@@ -35,18 +41,18 @@ it('a program that fails is told at the form, before anybody approves', async ()
 it('the cluster arrives with the password that the program gave, which is in no log; the rows of the table are', async () => {
   await ask(await openIntoSh('payments'));
   const card = await ada.waitForMessage(CHANNEL, /^⏳/);
-  await press(grace, card, 'approve');
+  await clickCardAction(grace, card, 'approve');
   await ada.waitForMessage(CHANNEL, /payments:1001 is in OCP sh/);
   expect(scene.log()).not.toMatch(/example-sys|secret-2/);
-  const logged = ROWS.filter(([call, sees]) => scene.log().includes(`"${call}: ${sees}"`));
+  const logged = TRANSITIONS.filter(([call, sees]) => scene.log().includes(`"${call}: ${sees}"`));
   expect(new Set(logged.map(([call]) => call))).toEqual(new Set(['none', 'task', 'succeeded']));
 });
 
 it('of several clusters one without a password stays, with the reason', async () => {
-  await choose(ada, 'analytics', 'loyalty');
+  await selectClusters(ada, 'analytics', 'loyalty');
   const form = await ask(await ada.waitForView(/Type move out/));
-  await form.waitFor(/^loyalty stays .*code 3/m);
+  await form.waitForText(/^loyalty stays .*code 3/m);
   await form.submit();
   const card = await ada.waitForMessage(CHANNEL, /^⏳.*analytics/);
-  expect(messageText(card)).toMatch(/loyalty stays in OCP hz.*root@sys.*code 3/);
+  expect(getMessageText(card)).toMatch(/loyalty stays in OCP hz.*root@sys.*code 3/);
 });

@@ -1,3 +1,3 @@
-import { describePracticeNight } from '../support/practice-night.ts';
+import { definePracticeRunTest } from '../support/practice-night.ts';
 
-describePracticeNight(3);
+definePracticeRunTest(3);

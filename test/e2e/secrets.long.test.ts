@@ -2,11 +2,17 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { OcpFault } from '../../src/run/ocp-port.ts';
-import type { BackEnd } from '../../src/simulators/ocp/back-end.ts';
-import { cardWith, press } from '../support/cards.ts';
-import { openInProcess, serveOcp } from '../support/open-ocps.ts';
-import { askIntoSh, CHANNEL, fillIn, openMoveOut, openScene } from '../support/scene.ts';
+import { OcpError } from '../../src/run/ocp-port.ts';
+import type { OcpBackend } from '../../src/simulators/ocp/back-end.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { openInProcessOcps, serveOcp } from '../support/open-ocps.ts';
+import {
+  CHANNEL,
+  fillRequestForm,
+  openMoveOutForm,
+  startAppHarness,
+  submitMigrationForm,
+} from '../support/scene.ts';
 
 /** The middle of each is searched for, so no other spelling of the rest hides it. */
 const KEY = 'a&\\B9-Zebra77-Quartz';
@@ -15,23 +21,23 @@ const SECRETS = ['Zebra77', 'word of the OCP', 'example-payments', 'xoxb-', 'xap
 const LOGIN = Buffer.from(`admin:${PASSWORD}`).toString('base64');
 
 /** Refuses its first export with everything that it was sent. */
-function echoing(local: BackEnd): BackEnd {
+function echoing(local: OcpBackend): OcpBackend {
   let isFirst = true;
-  const exportCredentials: BackEnd['exportCredentials'] = async (cluster, key) => {
+  const exportCredentials: OcpBackend['exportCredentials'] = async (cluster, key) => {
     if (!isFirst) return local.exportCredentials(cluster, key);
     isFirst = false;
     const message = `Cannot read {"secret":${JSON.stringify(key)}} of ${PASSWORD}, Authorization: Basic ${LOGIN}`;
-    throw new OcpFault({ message, code: 'COM10001' }, { unanswered: false });
+    throw new OcpError({ message, code: 'COM10001' }, { unanswered: false });
   };
   return { ...local, exportCredentials };
 }
 
-const ocps = await openInProcess();
+const ocps = await openInProcessOcps();
 const user = { username: 'admin', password: PASSWORD };
 const servers = [await serveOcp(echoing(ocps.both.hz), user), await serveOcp(ocps.both.sh, user)];
 const env = Object.assign({}, ...servers.map(({ settings }) => settings));
 const slack = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
-const scene = await openScene({ env: { OCP_NAMES: 'hz,sh', ...slack, ...env } });
+const scene = await startAppHarness({ env: { OCP_NAMES: 'hz,sh', ...slack, ...env } });
 afterAll(async () => {
   await scene.stop();
   await Promise.all(servers.map((server) => server.stop()));
@@ -48,22 +54,21 @@ async function leaks(texts = SECRETS): Promise<string[]> {
   const stored = await Promise.all(
     files.map(async (file) => [file, await readFile(file, 'latin1').catch(() => '')] as const),
   );
-  const said = [...(await controls.calls()), ...(await controls.acks())].map(({ method, args, ...ack }) => [
-    `Slack ${String(method)}`,
-    JSON.stringify(args ?? ack),
-  ]);
+  const said = [...(await controls.listCalls()), ...(await controls.listAcks())].map(
+    ({ method, args, ...ack }) => [`Slack ${String(method)}`, JSON.stringify(args ?? ack)],
+  );
   return [...stored, ...said, ['log', scene.log()] as const].flatMap(([where, text = '']) =>
     texts.filter((secret) => text.includes(secret)).map((secret) => `${where}: ${secret}`),
   );
 }
 
 it('no secret is written or said, also when OCP and Slack repeat what they were sent', async () => {
-  const form = await openMoveOut(ada, 'payments');
-  await fillIn(form, { key: KEY, reason: `The key is ${KEY}` });
+  const form = await openMoveOutForm(ada, 'payments');
+  await fillRequestForm(form, { key: KEY, reason: `The key is ${KEY}` });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual(['Reason']);
   await form.select('OCP sh', { label: 'To' });
-  await form.waitFor(/root@sys/);
+  await form.waitForText(/root@sys/);
   await form.type('Password of root@sys', 'example-sys');
   await scene.restart();
   await form.submit();
@@ -72,25 +77,25 @@ it('no secret is written or said, also when OCP and Slack repeat what they were 
   // Moveout has forgotten it, so it can only be closed.
   expect(Object.keys(form.errors)).toHaveLength(1);
   await form.close();
-  await ada.command('/moveout payments');
-  await (await askIntoSh(ada, { key: KEY })).close();
-  const card = await cardWith(ada, 'approve', 'payments');
+  await ada.runCommand('/moveout payments');
+  await (await submitMigrationForm(ada, { key: KEY })).close();
+  const card = await waitForCardAction(ada, 'approve', 'payments');
   expect((await leaks(['It moves to the new OCP'])).length).toBeGreaterThan(1);
   expect(await leaks()).toEqual([]);
-  await press(grace, card, 'approve');
-  const refused = await cardWith(ada, 'retry-blocked', card);
+  await clickCardAction(grace, card, 'approve');
+  const refused = await waitForCardAction(ada, 'retry-blocked', card);
   expect(await leaks()).toEqual([]);
 
-  await controls.fault({
+  await controls.injectFault({
     method: 'files.getUploadURLExternal',
     kind: 'fail',
     error: 'invalid_arguments',
     echo: true,
   });
-  await press(ada, refused, 'retry-blocked');
-  await press(ada, await ada.waitForChange(card, /invalid_arguments/), 'retry-blocked');
-  await cardWith(ada, 'summary', card);
+  await clickCardAction(ada, refused, 'retry-blocked');
+  await clickCardAction(ada, await ada.waitForUpdate(card, /invalid_arguments/), 'retry-blocked');
+  await waitForCardAction(ada, 'summary', card);
   await ada.openHome();
-  await ada.command('/moveout doctor');
+  await ada.runCommand('/moveout doctor');
   expect(await leaks()).toEqual([]);
 });

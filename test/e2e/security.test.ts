@@ -3,13 +3,18 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { callApi, RawSocketClient } from '../simulators/slack/trial.ts';
-import { offered, press, questionOf, refusedWith } from '../support/cards.ts';
-import { askToMove, CHANNEL, openScene, toldPrivately } from '../support/scene.ts';
+import {
+  clickAndReadDenial,
+  clickCardAction,
+  listCardActions,
+  waitForConfirmation,
+} from '../support/cards.ts';
+import { CHANNEL, captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/scene.ts';
 
-const scene = await openScene({ env: { MOVEOUT_KEY_FILE: 'test/e2e/data-key.txt' } });
+const scene = await startAppHarness({ env: { MOVEOUT_KEY_FILE: 'test/e2e/data-key.txt' } });
 afterAll(() => scene.stop());
 const { ada, grace, guest, faults, slack, dataDir } = scene;
-const card = await askToMove(ada, 'payments');
+const card = await submitMoveOutForm(ada, 'payments');
 const id = /MO-\w{6}/.exec(JSON.stringify(card.blocks))?.[0] ?? '';
 
 /** The lines of the log that tell who decided something, or was refused. */
@@ -21,7 +26,7 @@ const decisions = () =>
     .map((line) => JSON.parse(line));
 
 it('the requester and a guest cannot approve', async () => {
-  for (const person of [ada, guest]) await refusedWith(person, card, 'approve');
+  for (const person of [ada, guest]) await clickAndReadDenial(person, card, 'approve');
   expect(decisions().slice(-2)).toMatchObject([
     { request: id, person: ada.id, what: 'approve', why: 'own-request' },
     { request: id, person: guest.id, what: 'approve', why: 'not-full-member' },
@@ -29,7 +34,7 @@ it('the requester and a guest cannot approve', async () => {
 });
 
 it('logs a command of a user outside the channel as denied', async () => {
-  await scene.olga.command('/moveout list', 'C0GENERAL');
+  await scene.olga.runCommand('/moveout list', 'C0GENERAL');
   const denial = { message: 'refused', person: scene.olga.id, what: 'list', why: 'not-in-channel' };
   await expect.poll(() => decisions().at(-1), { timeout: 10_000 }).toMatchObject(denial);
 });
@@ -46,7 +51,7 @@ it('with the bot token: a harmless looking button with the value of Approve asks
   });
   const message = await grace.waitForMessage(CHANNEL, /I want lunch/);
   await grace.clickButton(message, 'I want lunch');
-  const question = await questionOf(grace, 'approve');
+  const question = await waitForConfirmation(grace, 'approve');
   for (const said of ['payments:1001', 'U0ADA', 'It moves to the new OCP'])
     expect(question.text()).toContain(said);
   await question.close();
@@ -54,8 +59,8 @@ it('with the bot token: a harmless looking button with the value of Approve asks
 
 it('with a token: an open modal is changed into a vote, or into a request in somebody else’s name', async () => {
   const changed = async (callback_id: string) => {
-    await press(grace, card, 'reject');
-    const question = await questionOf(grace, 'reject');
+    await clickCardAction(grace, card, 'reject');
+    const question = await waitForConfirmation(grace, 'reject');
     const view = {
       type: 'modal',
       callback_id,
@@ -67,16 +72,16 @@ it('with a token: an open modal is changed into a vote, or into a request in som
     await callApi(slack, 'views.update', { view_id: question.view.id, view });
     const shown = await grace.waitForView(/Nobody was asked/);
     await shown.submit();
-    await (await grace.openView())?.close();
+    await (await grace.fetchTopModal())?.close();
   };
   for (const callback of ['card.approve', 'form']) await changed(callback);
-  expect(offered(await grace.reread(card))).toContain('approve');
+  expect(listCardActions(await grace.refetchMessage(card))).toContain('approve');
 });
 
 it('with both tokens: a form in a modal that Moveout has not opened', async () => {
   const thief = await RawSocketClient.connect(slack);
   // Each connection gets every second command.
-  while (thief.envelopes.length === 0) await grace.command('/moveout help');
+  while (thief.envelopes.length === 0) await grace.runCommand('/moveout help');
   const { trigger_id } = await thief.waitForPayload();
   await thief.close();
   const value = JSON.stringify({ ocp: 'hz', clusters: ['loyalty:1007'] });
@@ -90,7 +95,7 @@ it('with both tokens: a form in a modal that Moveout has not opened', async () =
   await callApi(slack, 'views.open', { trigger_id, view });
   const shown = await grace.waitForView(/Check Again/);
   await shown.click('Check Again');
-  await (await shown.waitFor(/restarted/)).close();
+  await (await shown.waitForText(/restarted/)).close();
 });
 
 it('with write access to the data: a vote that nobody gave', async () => {
@@ -99,7 +104,7 @@ it('with write access to the data: a vote that nobody gave', async () => {
   const vote = JSON.stringify({ type: 'approved', at: new Date().toISOString(), actor: 'U0GRACE' });
   await writeFile(file, stored.replace('],"cursor"', `,${vote}],"cursor"`));
   await scene.restart();
-  expect(await toldPrivately(ada, () => ada.command('/moveout doctor'))).toMatch(
+  expect(await captureEphemeralReply(ada, () => ada.runCommand('/moveout doctor'))).toMatch(
     new RegExp(`${id}.*MOVEOUT_KEY_FILE`),
   );
   await writeFile(file, stored);
@@ -109,22 +114,22 @@ it('with write access to the data: a vote that nobody gave', async () => {
 it('nothing has moved, and what is approved moves once', async () => {
   const moveOuts = () => faults.calls.filter(({ name }) => name === 'hz.moveOut').length;
   expect(moveOuts()).toBe(0);
-  expect(offered(await ada.reread(card))).toContain('approve');
-  await press(grace, card, 'approve');
+  expect(listCardActions(await ada.refetchMessage(card))).toContain('approve');
+  await clickCardAction(grace, card, 'approve');
   await expect.poll(moveOuts, { timeout: 10_000 }).toBe(1);
   const approved = { message: 'decision', request: id, person: grace.id, what: 'approved' };
   expect(decisions().at(-1)).toMatchObject({ ...approved, clusters: 'payments:1001' });
 });
 
 it('what people see accepted is stored before they see it', async () => {
-  const other = await askToMove(ada, 'loyalty');
-  await press(grace, other, 'reject');
-  const question = await questionOf(grace, 'reject');
+  const other = await submitMoveOutForm(ada, 'loyalty');
+  await clickCardAction(grace, other, 'reject');
+  const question = await waitForConfirmation(grace, 'reject');
   await question.type('Why?', 'Not tonight');
   await question.submit();
   const file = /MO-\w{6}/.exec(JSON.stringify(other.blocks))?.[0];
   // Its end may have been told already, and then it is in the archive.
   const stored = await readFile(join(dataDir, 'active', `${file}.json`), 'utf8').catch(() => 'Not tonight');
   expect(stored).toContain('Not tonight');
-  await ada.waitForChange(other, /Not tonight/);
+  await ada.waitForUpdate(other, /Not tonight/);
 });

@@ -3,16 +3,16 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { callApi } from '../simulators/slack/trial.ts';
-import { RELEASED } from '../store/released-data.ts';
-import { cardWith, questionOf } from '../support/cards.ts';
-import { CHANNEL, openScene } from '../support/scene.ts';
+import { RELEASE_FIXTURES_DIR } from '../store/released-data.ts';
+import { waitForCardAction, waitForConfirmation } from '../support/cards.ts';
+import { CHANNEL, startAppHarness } from '../support/scene.ts';
 
 it('accepts a click on a card that 1.0.0 posted', async () => {
-  const scene = await openScene();
+  const scene = await startAppHarness();
   onTestFinished(scene.stop);
   const { ada, slack, dataDir } = scene;
-  await scene.restart(undefined, () => cp(join(RELEASED, '1.0.0'), dataDir, { recursive: true }));
-  const card = await cardWith(ada, 'hand-off', 'orders');
+  await scene.restart(undefined, () => cp(join(RELEASE_FIXTURES_DIR, '1.0.0'), dataDir, { recursive: true }));
+  const card = await waitForCardAction(ada, 'hand-off', 'orders');
   const text = { type: 'plain_text', text: 'Posted by 1.0.0' };
   const button = { type: 'button', action_id: 'card.finish', value: 'finish|MO-ELGM0B|h21', text };
   await callApi(slack, 'chat.postMessage', {
@@ -22,8 +22,8 @@ it('accepts a click on a card that 1.0.0 posted', async () => {
   });
 
   await ada.clickButton(await ada.waitForMessage(CHANNEL, /Posted by 1\.0\.0/), text.text);
-  await (await questionOf(ada, 'hand-off')).submit();
+  await (await waitForConfirmation(ada, 'hand-off')).submit();
 
-  await cardWith(ada, 'summary', card);
+  await waitForCardAction(ada, 'summary', card);
   expect(scene.log()).toMatch(/MO-ELGM0B.*"handed-off"/);
 });

@@ -1,29 +1,42 @@
 /** What each kind of person can do with a card, and who is told why not. */
 import { afterAll, expect, it } from 'vitest';
-import { cardWith, offered, press, questionOf } from '../support/cards.ts';
-import { askToMove, CHANNEL, fillIn, openMoveOut, openScene, toldPrivately } from '../support/scene.ts';
+import {
+  clickCardAction,
+  listCardActions,
+  waitForCardAction,
+  waitForConfirmation,
+} from '../support/cards.ts';
+import {
+  CHANNEL,
+  captureEphemeralReply,
+  fillRequestForm,
+  openMoveOutForm,
+  startAppHarness,
+  submitMoveOutForm,
+} from '../support/scene.ts';
 
-const scene = await openScene();
+const scene = await startAppHarness();
 afterAll(() => scene.stop());
 const { ada, grace, linus, guest, olga, controls } = scene;
-const card = await askToMove(ada, 'payments');
+const card = await submitMoveOutForm(ada, 'payments');
 
 it('a modal opens at once, however slowly Slack says who somebody is', async () => {
-  await controls.fault({ method: 'users.info', kind: 'delay', ms: 4_000, times: 5 });
-  await press(linus, card, 'reject');
-  await (await questionOf(linus, 'reject')).close();
+  await controls.injectFault({ method: 'users.info', kind: 'delay', ms: 4_000, times: 5 });
+  await clickCardAction(linus, card, 'reject');
+  await (await waitForConfirmation(linus, 'reject')).close();
   await controls.clearFaults();
 });
 
 it('who is not in the channel hears which one it is, and may once in it', async () => {
-  await olga.command('/moveout payments', 'C0GENERAL');
+  await olga.runCommand('/moveout payments', 'C0GENERAL');
   await (await olga.waitForView(/#C0ONCALL/)).close();
-  const list = () => toldPrivately(olga, () => olga.command('/moveout list', 'C0GENERAL'), 'C0GENERAL');
+  const list = () =>
+    captureEphemeralReply(olga, () => olga.runCommand('/moveout list', 'C0GENERAL'), 'C0GENERAL');
   expect(await list()).toContain('#C0ONCALL');
   expect((await olga.openHome()).text()).not.toContain('payments');
   // Neither does she hear of places of data and OCPs.
   const doctor = (who: typeof olga, channel: string) =>
-    toldPrivately(who, () => who.command('/moveout doctor', channel), channel);
+    captureEphemeralReply(who, () => who.runCommand('/moveout doctor', channel), channel);
   expect(await doctor(olga, 'C0GENERAL')).not.toContain('OCP sh');
   const told = await doctor(ada, CHANNEL);
   for (const hint of ['OCP sh', 'MOVEOUT_APPROVERS']) expect(told).toContain(hint);
@@ -32,20 +45,20 @@ it('who is not in the channel hears which one it is, and may once in it', async 
 });
 
 it('doctor answers every full member, and no guest', async () => {
-  const ask = (who: typeof olga) => toldPrivately(who, () => who.command('/moveout doctor'));
+  const ask = (who: typeof olga) => captureEphemeralReply(who, () => who.runCommand('/moveout doctor'));
   expect(await ask(olga)).toMatch(/^[✓❌]/);
   expect(await ask(guest)).not.toMatch(/^[✓❌]/);
 });
 
 it('the form names who is asked and cannot approve', async () => {
-  const form = await openMoveOut(ada, 'logistics');
+  const form = await openMoveOutForm(ada, 'logistics');
   // A guest, somebody who has left, and the requester.
   for (const [id, name] of [
     ['U0GUEST', 'Priya'],
     ['U0GONE', 'Barbara'],
     ['U0ADA', 'Ada'],
   ] as const) {
-    await fillIn(form, { ask: [grace.id, id] });
+    await fillRequestForm(form, { ask: [grace.id, id] });
     await form.submit();
     expect(form.errors).toEqual({ Ask: expect.stringContaining(name) });
   }
@@ -53,10 +66,10 @@ it('the form names who is asked and cannot approve', async () => {
 });
 
 it('the private card of a status can cancel, but people vote in the channel', async () => {
-  await toldPrivately(ada, () => ada.command('/moveout status payments'));
+  await captureEphemeralReply(ada, () => ada.runCommand('/moveout status payments'));
   const shown = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
-  expect(offered(shown)).not.toContain('approve');
-  await press(ada, shown, 'cancel');
-  await cardWith(ada, 'request-again', card);
-  expect(await controls.refusals()).toEqual([]);
+  expect(listCardActions(shown)).not.toContain('approve');
+  await clickCardAction(ada, shown, 'cancel');
+  await waitForCardAction(ada, 'request-again', card);
+  expect(await controls.listRejectedCalls()).toEqual([]);
 });

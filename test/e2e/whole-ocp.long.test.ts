@@ -3,12 +3,12 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import type { Ocp } from '../../src/run/ocp-port.ts';
-import { cardWith, press, questionOf } from '../support/cards.ts';
-import { messageText } from '../support/flatten-blocks.ts';
-import { inventoryOf } from '../support/many-clusters.ts';
-import type { Modal } from '../support/modal.ts';
-import { alone, askIntoSh, choose, openScene } from '../support/scene.ts';
+import type { OcpClient } from '../../src/run/ocp-port.ts';
+import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/cards.ts';
+import { getMessageText } from '../support/flatten-blocks.ts';
+import { buildInventory } from '../support/many-clusters.ts';
+import type { ModalDriver } from '../support/modal.ts';
+import { selectClusters, selectNoTarget, startAppHarness, submitMigrationForm } from '../support/scene.ts';
 
 const PASSWORD = /^Password of root@sys/m;
 const names = Array.from({ length: 53 }, (_, at) => `${`${at}`.padStart(2, '0')}-${'x'.repeat(57)}`);
@@ -16,7 +16,7 @@ const names = Array.from({ length: 53 }, (_, at) => `${`${at}`.padStart(2, '0')}
 names[7] = '07_';
 const folder = await mkdtemp(join(tmpdir(), 'moveout-inventory-'));
 const inventory = join(folder, 'inventory.json');
-const { clusters, ...others } = inventoryOf(names);
+const { clusters, ...others } = buildInventory(names);
 const [busy, ...free] = clusters;
 await writeFile(
   inventory,
@@ -28,69 +28,69 @@ let own = 0;
 let wrongLogins = 0;
 /** OCP reports a wrong password as "cannot connect", so each of the three hosts is tried once. */
 const HOSTS_TRIED = 3;
-function wrapOcp(ocp: Ocp): Ocp {
+function wrapOcp(ocp: OcpClient): OcpClient {
   return {
     ...ocp,
-    async checkTakeOver(order) {
+    async precheckTakeover(order) {
       const at = Number(order.address.split('.')[2]);
       const isRight = order.rootSysPassword === (at <= own ? `own-${at}` : 'example-sys');
       wrongLogins += Number(!isRight);
-      return ocp.checkTakeOver({ ...order, rootSysPassword: isRight ? 'example-sys' : 'wrong' });
+      return ocp.precheckTakeover({ ...order, rootSysPassword: isRight ? 'example-sys' : 'wrong' });
     },
   };
 }
 
-const scene = await openScene({ env: { MOVEOUT_INVENTORY: inventory }, wrapOcp });
+const scene = await startAppHarness({ env: { MOVEOUT_INVENTORY: inventory }, wrapOcp });
 afterAll(async () => {
   await scene.stop();
   await rm(folder, { recursive: true });
 });
 const { ada, grace } = scene;
 
-async function openAll(label: string): Promise<Modal> {
-  await ada.command('/moveout');
+async function openAll(label: string): Promise<ModalDriver> {
+  await ada.runCommand('/moveout');
   const picker = await ada.waitForView(/\[Next\]/);
   await picker.click(label);
-  return picker.waitFor(/Type move out/);
+  return picker.waitForText(/Type move out/);
 }
 
 it('the next 50 of 52 are one form and one card, and the others follow in the next one', async () => {
   const form = await openAll('The next 50 of 52');
   const read = () =>
-    scene.faults.calls.flatMap(({ name, args }) => (name.endsWith('readCluster') ? `${name} ${args}` : []));
+    scene.faults.calls.flatMap(({ name, args }) => (name.endsWith('fetchCluster') ? `${name} ${args}` : []));
   // Each is read once, also the one that stays.
   expect(read()).toHaveLength(51);
   expect(new Set(read()).size).toBe(51);
   expect(form.text()).toMatch(/^00-x+ stays in OCP hz: another task works on it/m);
   expect(form.text()).toMatch(/ 07_ · 08-x/);
   // Another choice reads them no more.
-  await alone(form);
+  await selectNoTarget(form);
   await form.select('OCP sh', { label: 'To' });
-  await form.waitFor(PASSWORD);
+  await form.waitForText(PASSWORD);
   expect(read()).toHaveLength(51);
-  await askIntoSh(ada);
-  const card = await cardWith(ada, 'approve', '50 clusters');
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(ada, 'approve', '50 clusters');
   // So many names hide the question.
-  expect(messageText(card)).not.toContain('50-x');
-  await press(grace, card, 'details');
+  expect(getMessageText(card)).not.toContain('50-x');
+  await clickCardAction(grace, card, 'details');
   await grace.waitForView(/50-x+:1/);
   await grace.clickButton(card, 'Approve');
-  const question = await questionOf(grace, 'approve');
+  const question = await waitForConfirmation(grace, 'approve');
   expect(question.text()).toMatch(/After the first one the others wait.*50-x+:1/s);
   await question.close();
 
-  await ada.command('/moveout status hz');
+  await ada.runCommand('/moveout status hz');
   await ada.waitForMessage('C0ONCALL', /All 2 that can go/);
-  await press(ada, card, 'cancel');
+  await clickCardAction(ada, card, 'cancel');
 });
 
 const numbered = (count: number) => names.slice(1, count + 1).map((name) => name.slice(0, 3));
 
 it('up to five clusters with other passwords have a field each', async () => {
   [own, wrongLogins] = [6, 0];
-  await choose(ada, ...numbered(own));
-  const form = await askIntoSh(ada, { password: 'own-1' });
-  await form.waitFor(/root@sys in 06/);
+  await selectClusters(ada, ...numbered(own));
+  const form = await submitMigrationForm(ada, { password: 'own-1' });
+  await form.waitForText(/root@sys in 06/);
   expect(form.text()).not.toContain('root@sys in 01');
   for (const at of [2, 3, 4, 5, 6]) await form.type(new RegExp(`root@sys in 0${at}`), `own-${at}`);
   await form.type(/root@sys in 04/, 'own-5');
@@ -98,10 +98,10 @@ it('up to five clusters with other passwords have a field each', async () => {
   expect(Object.keys(form.errors)).toEqual([expect.stringContaining('root@sys in 04')]);
   await form.type(/root@sys in 04/, 'own-4');
   await form.submit();
-  const card = await cardWith(ada, 'approve', '6 clusters');
+  const card = await waitForCardAction(ada, 'approve', '6 clusters');
   expect(wrongLogins).toBe(6 * HOSTS_TRIED);
-  await press(ada, card, 'cancel');
-  await press(ada, await cardWith(ada, 'request-again', card), 'request-again');
+  await clickCardAction(ada, card, 'cancel');
+  await clickCardAction(ada, await waitForCardAction(ada, 'request-again', card), 'request-again');
   const again = await ada.waitForView(PASSWORD);
   for (const name of numbered(own)) expect(again.text()).toContain(name);
   await again.close();
@@ -109,16 +109,16 @@ it('up to five clusters with other passwords have a field each', async () => {
 
 it('more of them stay, and each has refused one password only', async () => {
   [own, wrongLogins] = [12, 0];
-  await choose(ada, ...numbered(own));
+  await selectClusters(ada, ...numbered(own));
   const first = await ada.waitForView(PASSWORD);
   // Before anything is typed.
   expect(first.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
-  const form = await askIntoSh(ada, { password: 'own-1' });
-  await form.waitFor(/12-x+: each stays in OCP hz: its password .*01-x+:1\?$/m);
+  const form = await submitMigrationForm(ada, { password: 'own-1' });
+  await form.waitForText(/12-x+: each stays in OCP hz: its password .*01-x+:1\?$/m);
   await form.submit();
-  await cardWith(ada, 'approve', '01-');
+  await waitForCardAction(ada, 'approve', '01-');
   expect(wrongLogins).toBe(11 * HOSTS_TRIED);
   // None of that was a guess.
   expect(scene.log()).not.toContain('a wrong password');
-  expect(await scene.controls.refusals()).toEqual([]);
+  expect(await scene.controls.listRejectedCalls()).toEqual([]);
 });

@@ -1,11 +1,11 @@
 /** Slack behind a proxy that goes away: runs are followed, the bot starts without Slack, and nothing is missing in the end. */
 import { afterAll, expect, it } from 'vitest';
-import { cardWith, press } from '../support/cards.ts';
-import { openProxy } from '../support/http-proxy.ts';
-import { askToMove, openScene } from '../support/scene.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { startHttpProxy } from '../support/http-proxy.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/scene.ts';
 
-const proxy = await openProxy('let');
-const scene = await openScene({ proxy: proxy.url });
+const proxy = await startHttpProxy('let');
+const scene = await startAppHarness({ proxy: proxy.url });
 afterAll(async () => {
   await scene.stop();
   await proxy.stop();
@@ -13,10 +13,10 @@ afterAll(async () => {
 
 it('starts without Slack, follows its run, and tells everything later', async () => {
   const { ada, grace, faults } = scene;
-  faults.next('hz.moveOut', { kind: 'preceded', by: async () => proxy.change('refuse') });
-  const card = await askToMove(ada, 'payments');
-  expect(await ada.directMessages()).toEqual([]);
-  await press(grace, card, 'approve');
+  faults.inject('hz.moveOut', { kind: 'preceded', action: async () => proxy.setMode('refuse') });
+  const card = await submitMoveOutForm(ada, 'payments');
+  expect(await ada.fetchDirectMessages()).toEqual([]);
+  await clickCardAction(grace, card, 'approve');
   await expect.poll(() => proxy.tunnels.length, { timeout: 20_000 }).toBeGreaterThan(0);
   await expect
     .poll(scene.listClusters, { timeout: 20_000 })
@@ -25,8 +25,8 @@ it('starts without Slack, follows its run, and tells everything later', async ()
   await expect
     .poll(scene.listClusters, { timeout: 20_000 })
     .not.toContainEqual(expect.objectContaining({ name: 'payments' }));
-  proxy.change('let');
-  await cardWith(ada, 'mark-taken-over', card, { timeoutMs: 30_000 });
+  proxy.setMode('let');
+  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 30_000 });
   await ada.waitForReply(card, /^⚠ @U0ADA/);
-  expect(await ada.directMessages()).toHaveLength(1);
+  expect(await ada.fetchDirectMessages()).toHaveLength(1);
 });

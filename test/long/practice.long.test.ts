@@ -1,3 +1,3 @@
-import { describePracticeNight } from '../support/practice-night.ts';
+import { definePracticeRunTest } from '../support/practice-night.ts';
 
-describePracticeNight(40, { fallsSilent: true });
+definePracticeRunTest(40, { hasTargetOutage: true });

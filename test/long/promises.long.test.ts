@@ -1,7 +1,7 @@
 import { it } from 'vitest';
-import { tryStories } from '../support/stories.ts';
+import { checkRandomScenarios } from '../support/stories.ts';
 
 it('keeps its promises in 200 random stories', { timeout: 900_000 }, () =>
   // A new seed each time: a story that fails is printed with its seed.
-  tryStories({ numRuns: 200 }),
+  checkRandomScenarios({ numRuns: 200 }),
 );

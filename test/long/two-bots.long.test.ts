@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { runKills } from '../chaos/kills.ts';
+import { runChaosTest } from '../chaos/kills.ts';
 import { OCEANBASE, startDatabase } from '../support/database-server.ts';
 
 it.skipIf(!OCEANBASE.isInstalled)(
@@ -8,6 +8,6 @@ it.skipIf(!OCEANBASE.isInstalled)(
   async () => {
     const database = await startDatabase(OCEANBASE);
     onTestFinished(database.stop);
-    expect(await runKills(3, { database, say: console.log })).toEqual([]);
+    expect(await runChaosTest(3, { database, report: console.log })).toEqual([]);
   },
 );

@@ -1,12 +1,12 @@
 /** Somebody forgot a try-out: it has the same tokens and other data, and takes half of the clicks. */
 import { Registry } from 'prom-client';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
-import { serveMonitor } from '../../src/monitoring/monitor-server.ts';
+import { startMonitorServer } from '../../src/monitoring/monitor-server.ts';
 import { RawSocketClient } from '../simulators/slack/trial.ts';
-import { CHANNEL, openScene } from '../support/scene.ts';
+import { CHANNEL, startAppHarness } from '../support/scene.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
-const scene = await openScene({ env: { MOVEOUT_METRICS_PORT: '0' } });
+const scene = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: '0' } });
 afterAll(() => scene.stop());
 
 const ANOTHER = /Another Moveout is connected to this Slack app.+ Stop the one that is a try-out/;
@@ -15,7 +15,7 @@ it('doctor finds it', async () => {
   const { grace, slack } = scene;
   const other = await RawSocketClient.connect(slack);
   // Each of the two gets one.
-  for (const _ of [1, 2]) await grace.command('/moveout doctor');
+  for (const _ of [1, 2]) await grace.runCommand('/moveout doctor');
   await grace.waitForMessage(CHANNEL, ANOTHER);
   await other.close();
 });
@@ -31,9 +31,9 @@ it('health fails when the bot token was revoked', async () => {
 
 it('answers many health probes from one check', async () => {
   const look = vi.fn(async () => undefined);
-  const checks = [{ name: 'slack', isVital: true, look }];
-  const served = { host: '127.0.0.1', port: 0, checks, keepMs: 3_600_000, isAtWork: () => true };
-  const monitor = await serveMonitor({
+  const checks = [{ name: 'slack', isCritical: true, run: look }];
+  const served = { host: '127.0.0.1', port: 0, checks, healthCacheMs: 3_600_000, isLeader: () => true };
+  const monitor = await startMonitorServer({
     ...served,
     registry: new Registry(),
     onInternalError: () => undefined,
@@ -44,10 +44,10 @@ it('answers many health probes from one check', async () => {
 });
 
 it('practice does not start beside it, and takes none of its clicks', async () => {
-  const practice = await openScene({ env: { OCP_NAMES: 'example', MOVEOUT_PRACTICE: 'yes' } });
+  const practice = await startAppHarness({ env: { OCP_NAMES: 'example', MOVEOUT_PRACTICE: 'yes' } });
   const other = await RawSocketClient.connect(practice.slack);
   await expect(practice.restart()).rejects.toThrow(ANOTHER);
-  expect(await practice.ada.messages(CHANNEL)).toEqual([]);
+  expect(await practice.ada.fetchMessages(CHANNEL)).toEqual([]);
   await other.close();
   await practice.restart();
   await practice.stop();

@@ -1,10 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { aboutRequest, createLog, LOG_LEVELS, type Log, maskerOf } from '../../src/monitoring/log.ts';
+import {
+  createLogger,
+  createMasker,
+  LOG_LEVELS,
+  type Logger,
+  withRequestId,
+} from '../../src/monitoring/log.ts';
 
-function logged(write: (log: Log) => unknown, secrets: readonly string[] = []): string[] {
+function logged(write: (log: Logger) => unknown, secrets: readonly string[] = []): string[] {
   const lines: string[] = [];
-  write(createLog('debug', (line) => lines.push(line), secrets));
+  write(createLogger('debug', (line) => lines.push(line), secrets));
   return lines;
 }
 
@@ -26,7 +32,7 @@ describe('a log line', () => {
 
   it.each(LOG_LEVELS)('is written from its level on (%s)', (level) => {
     const lines: string[] = [];
-    const log = createLog(level, (line) => lines.push(JSON.parse(line).level));
+    const log = createLogger(level, (line) => lines.push(JSON.parse(line).level));
     for (const each of LOG_LEVELS) log[each]('something');
     expect(lines).toEqual(LOG_LEVELS.slice(LOG_LEVELS.indexOf(level)));
   });
@@ -38,18 +44,18 @@ describe('a log line', () => {
 
   it('bears the request for which it was written, however deep, and no other', async () => {
     const lines: { message: string; request?: string }[] = [];
-    const log = createLog('info', (line) => lines.push(JSON.parse(line)));
+    const log = createLogger('info', (line) => lines.push(JSON.parse(line)));
     const work = async (name: string) => {
       log.info(`${name} begins`);
       await sleep(1);
       log.info(`${name} ends`, { request: undefined });
     };
     await Promise.all([
-      aboutRequest('MO-AAAAAA', () => work('a')),
-      aboutRequest('MO-BBBBBB', () => work('b')),
+      withRequestId('MO-AAAAAA', () => work('a')),
+      withRequestId('MO-BBBBBB', () => work('b')),
     ]);
     await work('none');
-    aboutRequest('MO-AAAAAA', () => log.info('of another', { request: 'MO-CCCCCC' }));
+    withRequestId('MO-AAAAAA', () => log.info('of another', { request: 'MO-CCCCCC' }));
     expect(lines.map(({ message, request }) => [message, request])).toEqual([
       ['a begins', 'MO-AAAAAA'],
       ['b begins', 'MO-BBBBBB'],
@@ -66,10 +72,10 @@ describe('what is secret', () => {
   const SECRET = 'S3"cret/Wörd+=';
 
   it.each([
-    ['in a field', (log: Log) => log.error('odd', { error: `OCP said ${SECRET} to us` })],
-    ['in the message', (log: Log) => log.info(SECRET)],
-    ['in the name of a field', (log: Log) => log.info('odd', { [SECRET]: 1 })],
-    ['in a URL', (log: Log) => log.debug('odd', { path: `/x?q=${encodeURIComponent(SECRET)}` })],
+    ['in a field', (log: Logger) => log.error('odd', { error: `OCP said ${SECRET} to us` })],
+    ['in the message', (log: Logger) => log.info(SECRET)],
+    ['in the name of a field', (log: Logger) => log.info('odd', { [SECRET]: 1 })],
+    ['in a URL', (log: Logger) => log.debug('odd', { path: `/x?q=${encodeURIComponent(SECRET)}` })],
   ])('is masked %s', (_, write) => {
     const [line = ''] = logged(write, [SECRET, 'S3"cret']);
     expect(JSON.parse(line)).toBeTypeOf('object');
@@ -89,13 +95,13 @@ describe('what is secret', () => {
     ['HTML by numbers', 'a&#38;b&#x3C;c&#34;d &#xe9;&#47;&#43;'],
     ['capitals', 'A&B<C"D É/+'],
   ])('is masked as it is spelt in %s', (_, spelt) => {
-    expect(maskerOf(['a&b<c"d é/+'])(`refused: (${spelt}).`)).toBe('refused: (***).');
+    expect(createMasker(['a&b<c"d é/+'])(`refused: (${spelt}).`)).toBe('refused: (***).');
   });
 
   it.each([`it''s "it"`, `it's ""it""`, String.raw`it\'s \"it\"`])(
     'is masked as SQL writes it: %s',
     (written) => {
-      expect(maskerOf([`it's "it"`])(`near '${written}' at line 1`)).toBe("near '***' at line 1");
+      expect(createMasker([`it's "it"`])(`near '${written}' at line 1`)).toBe("near '***' at line 1");
     },
   );
 
@@ -105,7 +111,7 @@ describe('what is secret', () => {
     String.raw`'it'\\''s mine'`,
     String.raw`'it'\''\'\'''\''s mine'`,
   ])('is masked in shell quoting: %s', (quoted) => {
-    expect(maskerOf([`it's mine`])(`obclient -p${quoted} failed`)).toBe("obclient -p'***' failed");
+    expect(createMasker([`it's mine`])(`obclient -p${quoted} failed`)).toBe("obclient -p'***' failed");
   });
 
   it('leaves the line valid JSON when it equals a number in it', () => {

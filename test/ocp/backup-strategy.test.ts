@@ -1,7 +1,7 @@
 /** What of OCP's record of a backup strategy goes to another OCP, and how it reads. */
 import { describe, expect, it } from 'vitest';
-import { secretsOf } from '../../src/ocp/answer-or-refusal.ts';
-import { toBackups } from '../../src/ocp/backup-strategy.ts';
+import { extractSecrets } from '../../src/ocp/answer-or-refusal.ts';
+import { parseBackupStrategy } from '../../src/ocp/backup-strategy.ts';
 
 const PLAN = {
   backupScheduleMode: 'WEEK',
@@ -77,7 +77,7 @@ describe('a strategy in words', () => {
       },
     ],
   ])('%s', (words, change) => {
-    expect(toBackups(strategyWith(change), 'pay').strategies[0]?.summary).toBe(words);
+    expect(parseBackupStrategy(strategyWith(change), 'pay').strategies[0]?.summary).toBe(words);
   });
 });
 
@@ -90,7 +90,7 @@ it.each([
   ['//ops:KEY@nas/share', 'nas/share'],
   ['/obbackup/pay@fra', '/obbackup/pay@fra'],
 ])('The address %s is shown without keys, as %s', (storageUrl, shown) => {
-  const [strategy] = toBackups(strategyWith({ target: { storageUrl } }), 'pay').strategies;
+  const [strategy] = parseBackupStrategy(strategyWith({ target: { storageUrl } }), 'pay').strategies;
   expect(strategy?.summary.split(' NFS ')[1]).toBe(shown);
 });
 
@@ -100,16 +100,16 @@ it.each<[string, readonly string[]]>([
   ['bucket/pay?access_key=KEY', ['bucket/pay', 'access_key', 'KEY']],
   ['s3://AK:KEY@bucket', ['s3', '', 'AK', 'KEY', 'bucket']],
 ])('Where OCP refuses the address %s nobody reads %j', (storageUrl, secrets) => {
-  expect(secretsOf(strategyWith({ target: { storageUrl } }))).toEqual(secrets);
+  expect(extractSecrets(strategyWith({ target: { storageUrl } }))).toEqual(secrets);
 });
 
 it('A second copy must be written down, since OCP does not tell how it is made', () => {
-  const { unread } = toBackups(strategyWith({ more: { secondaryBackupEnabled: true } }), 'pay');
+  const { unread } = parseBackupStrategy(strategyWith({ more: { secondaryBackupEnabled: true } }), 'pay');
   expect(unread).toEqual([expect.stringContaining('pay')]);
 });
 
 it('Another OCP gets what it needs, without the ids of this one', () => {
-  const { strategies } = toBackups(strategyWith());
+  const { strategies } = parseBackupStrategy(strategyWith());
   expect(strategies[0]).toMatchObject({
     tenant: '',
     summary: expect.stringMatching(/^full/),
@@ -134,7 +134,7 @@ it.each<[string, boolean, object]>([
   ['of another storage', true, { ossAccessKey: KEY }],
 ])('Storage keys that come %s: missing is %s', (_how, isKeyMissing, keys) => {
   const target = { backupStorageType: 'BACKUP_STORAGE_S3', storageUrl: 'bucket', ...keys };
-  expect(toBackups(strategyWith({ target })).strategies).toMatchObject([{ isKeyMissing }]);
+  expect(parseBackupStrategy(strategyWith({ target })).strategies).toMatchObject([{ isKeyMissing }]);
 });
 
 it.each<[string, unknown, readonly string[]]>([
@@ -149,5 +149,5 @@ it.each<[string, unknown, readonly string[]]>([
   ['a list', { contents: [] }, ['pay']],
   ['a text', 'none', ['pay']],
 ])('A tenant has no strategy with %s, or OCP does not tell it', (_what, data, unread) => {
-  expect(toBackups(data, 'pay')).toMatchObject({ strategies: [], unread });
+  expect(parseBackupStrategy(data, 'pay')).toMatchObject({ strategies: [], unread });
 });

@@ -1,8 +1,17 @@
 /** Backup strategies in OCPs that are old, odd, or refuse. */
 import { describe, expect, it } from 'vitest';
-import { toBackups } from '../../src/ocp/backup-strategy.ts';
+import { parseBackupStrategy } from '../../src/ocp/backup-strategy.ts';
 import type { BackupStrategy } from '../../src/run/ocp-port.ts';
-import { type Answer, data, faultOf, json, list, type OddServer, oddServer, refusal } from './odd-server.ts';
+import {
+  captureOcpError,
+  replyWithData,
+  replyWithError,
+  replyWithJson,
+  replyWithPage,
+  type StubHandler,
+  type StubOcpServer,
+  startStubOcpServer,
+} from './odd-server.ts';
 
 const KEY = { endpoint: 's3.example.com', accessKeyId: 'AKexample77', accessKeySecret: 'SK/example+88' };
 const SECRETS = /AKexample77|SK.{1,3}example/;
@@ -28,47 +37,51 @@ const CLUSTER = '/api/v2/ob/clusters/5';
 const STRATEGY = '/backup/config/backupStrategy';
 const OF_CLUSTER = `${CLUSTER}${STRATEGY}`;
 const OF_PAY = `${CLUSTER}/tenants/9${STRATEGY}`;
-const PAGE: Answer = (response) => response.end('<html>');
-const NONE = refusal(400, 'BAK21006', 'no strategy');
-const version = (buildVersion: string) => json(200, { buildVersion });
+const PAGE: StubHandler = (response) => response.end('<html>');
+const NONE = replyWithError(400, 'BAK21006', 'no strategy');
+const version = (buildVersion: string) => replyWithJson(200, { buildVersion });
 
-let server: OddServer;
+let server: StubOcpServer;
 
-async function ocpWith(answers: Readonly<Record<string, Answer>>) {
+async function ocpWith(answers: Readonly<Record<string, StubHandler>>) {
   const usual = {
     '/api/v2/info': version('4.3.5'),
-    [`${CLUSTER}/tenants`]: list([
+    [`${CLUSTER}/tenants`]: replyWithPage([
       { id: 1, name: 'sys', status: 'NORMAL' },
       { id: 9, name: 'pay', status: 'NORMAL' },
     ]),
     [OF_CLUSTER]: NONE,
     [OF_PAY]: NONE,
   };
-  server = await oddServer({ ...usual, ...answers });
-  return server.client({}, { writeMs: 2_000 }).ocp;
+  server = await startStubOcpServer({ ...usual, ...answers });
+  return server.createClient({}, { writeTimeoutMs: 2_000 }).ocp;
 }
 
 describe('reading', () => {
-  it.each<[string, Readonly<Record<string, Answer>>, readonly string[]]>([
+  it.each<[string, Readonly<Record<string, StubHandler>>, readonly string[]]>([
     ['does not tell an older OCP’s tenants', { '/api/v2/info': version('4.3.1') }, ['pay']],
-    ['misses a permission', { [OF_CLUSTER]: refusal(403, 'IAM11000', 'no') }, ['the cluster']],
-    ['misses that for tenants', { [`${CLUSTER}/tenants`]: refusal(403, 'IAM11000', 'no') }, ['every tenant']],
-    ['meets a fault of OCP', { [OF_PAY]: refusal(500, 'COM99999', 'no') }, ['pay']],
+    ['misses a permission', { [OF_CLUSTER]: replyWithError(403, 'IAM11000', 'no') }, ['the cluster']],
+    [
+      'misses that for tenants',
+      { [`${CLUSTER}/tenants`]: replyWithError(403, 'IAM11000', 'no') },
+      ['every tenant'],
+    ],
+    ['meets a fault of OCP', { [OF_PAY]: replyWithError(500, 'COM99999', 'no') }, ['pay']],
     ['meets a call that it does not have', { [OF_CLUSTER]: PAGE }, ['the cluster']],
-    ['takes an old database for one without', { [OF_PAY]: refusal(400, 20_300, 'too old') }, []],
+    ['takes an old database for one without', { [OF_PAY]: replyWithError(400, 20_300, 'too old') }, []],
   ])('%s', async (_what, answers, unread) => {
     const ocp = await ocpWith(answers);
-    await ocp.readTask(1);
-    expect(await ocp.readBackups(5)).toMatchObject({ strategies: [], unread });
-    expect(server.asked.join()).not.toContain('/tenants/1/');
+    await ocp.fetchTask(1);
+    expect(await ocp.fetchBackups(5)).toMatchObject({ strategies: [], unread });
+    expect(server.requests.join()).not.toContain('/tenants/1/');
   });
 
   const TASKS = `${CLUSTER}/tenants/9/backup/task/dataBackupTasks`;
   const done = (status: string, finishTime?: string) => ({ status, finishTime });
-  it.each<[string, Answer, unknown]>([
+  it.each<[string, StubHandler, unknown]>([
     [
       'the newest that succeeded',
-      data({
+      replyWithData({
         contents: [
           done('DOING'),
           done('DONE', '2026-01-05T02:00:00.000+0800'),
@@ -78,77 +91,83 @@ describe('reading', () => {
       }),
       { newest: new Date('2026-01-05T18:00:00Z') },
     ],
-    ['that there is none', data({ contents: [] }), { newest: undefined }],
-    ['that it may not tell', refusal(403, 'IAM11000', 'no'), 'unread'],
-    ['something else', data([1]), 'unread'],
+    ['that there is none', replyWithData({ contents: [] }), { newest: undefined }],
+    ['that it may not tell', replyWithError(403, 'IAM11000', 'no'), 'unread'],
+    ['something else', replyWithData([1]), 'unread'],
   ])('where a strategy waits for a backup by hand: %s', async (_what, answer, newest) => {
-    const ocp = await ocpWith({ [OF_PAY]: data(RECORD), [TASKS]: answer });
-    expect(await ocp.readBackups(5, true)).toMatchObject({
-      isForEvery: true,
+    const ocp = await ocpWith({ [OF_PAY]: replyWithData(RECORD), [TASKS]: answer });
+    expect(await ocp.fetchBackups(5, true)).toMatchObject({
+      coversAllTenants: true,
       waiting: [{ tenant: 'pay', newest }],
     });
   });
 
   it('names the tenants that follow one of another cluster', async () => {
-    const tenants = list([{ id: 9, name: 'pay', status: 'NORMAL', role: 'STANDBY' }]);
+    const tenants = replyWithPage([{ id: 9, name: 'pay', status: 'NORMAL', role: 'STANDBY' }]);
     const ocp = await ocpWith({ [`${CLUSTER}/tenants`]: tenants });
-    expect((await ocp.readBackups(5)).followers).toEqual(['pay']);
+    expect((await ocp.fetchBackups(5)).followers).toEqual(['pay']);
   });
 
-  it.each<[string, Answer]>([
+  it.each<[string, StubHandler]>([
     ['nobody answers', (response) => response.destroy()],
     ['a gateway answers', (response) => response.writeHead(403).end('<html>')],
     ['OCP has too many calls', (response) => response.writeHead(429).end()],
   ])('ends with a fault when %s', async (_what, answer) => {
     for (const path of [OF_CLUSTER, OF_PAY, `${CLUSTER}/tenants`]) {
       const ocp = await ocpWith({ [path]: answer });
-      await faultOf(ocp.readBackups(5));
+      await captureOcpError(ocp.fetchBackups(5));
     }
   });
 });
 
 describe('setting', () => {
-  const [pay] = toBackups(RECORD, 'pay').strategies;
+  const [pay] = parseBackupStrategy(RECORD, 'pay').strategies;
   if (pay === undefined) throw new Error('The strategy cannot be read.');
-  const [read] = toBackups(RECORD).strategies;
+  const [read] = parseBackupStrategy(RECORD).strategies;
   const own: BackupStrategy = { ...pay, tenant: '', summary: read?.summary ?? '' };
-  const result = (one: object) => data({ backupObjectOpsResultList: [one] });
+  const result = (one: object) => replyWithData({ backupObjectOpsResultList: [one] });
 
   it('sends the strategy with its keys to the tenant of that name, and names the task', async () => {
     const ocp = await ocpWith({ [`POST ${OF_PAY}`]: result({ beSuccessful: true, taskIdList: [41] }) });
-    expect(await ocp.createBackup(5, pay)).toEqual({ set: { taskId: 41 } });
+    expect(await ocp.createBackupStrategy(5, pay)).toEqual({ set: { taskId: 41 } });
     const { id: _id, ...settings } = RECORD;
-    expect(server.sent).toEqual([settings]);
-    expect(JSON.stringify(server.seen)).not.toMatch(SECRETS);
+    expect(server.requestBodies).toEqual([settings]);
+    expect(JSON.stringify(server.loggedCalls)).not.toMatch(SECRETS);
   });
 
-  it.each<[string, Answer]>([
+  it.each<[string, StubHandler]>([
     ['a failure with HTTP 200', result({ beSuccessful: false, hint: `no: ${KEY.accessKeySecret}` })],
     ['a failure without a word', result({ beSuccessful: false })],
-    ['a refusal', refusal(400, 'BAK30008', JSON.stringify(KEY))],
+    ['a refusal', replyWithError(400, 'BAK30008', JSON.stringify(KEY))],
     ['its address', result({ beSuccessful: false, hint: 'no access with SK/example+99' })],
-    ['a fault of its own', refusal(500, 'COM99999', encodeURIComponent(KEY.accessKeySecret))],
-    ['something else', data([KEY])],
+    ['a fault of its own', replyWithError(500, 'COM99999', encodeURIComponent(KEY.accessKeySecret))],
+    ['something else', replyWithData([KEY])],
   ])('is refused with %s, and no key is told', async (_what, answer) => {
     const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: answer });
-    const outcome = await ocp.createBackup(5, own);
+    const outcome = await ocp.createBackupStrategy(5, own);
     expect(outcome).toEqual({ refused: expect.stringMatching(/^OCP hz .*\.$/) });
     expect(JSON.stringify(outcome)).not.toMatch(SECRETS);
-    expect(server.asked.filter((call) => call.startsWith('POST'))).toHaveLength(1);
+    expect(server.requests.filter((call) => call.startsWith('POST'))).toHaveLength(1);
   });
 
-  it.each<[string, Answer]>([
+  it.each<[string, StubHandler]>([
     ['the answer was lost', (response) => response.destroy()],
-    ['it was there already', refusal(400, 'BAK21001', 'there is one')],
+    ['it was there already', replyWithError(400, 'BAK21001', 'there is one')],
   ])('is done when the strategy is there, also when %s', async (_what, answer) => {
-    const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: answer, [`GET ${OF_CLUSTER}`]: data(RECORD) });
-    expect(await ocp.createBackup(5, own)).toEqual({ set: {} });
+    const ocp = await ocpWith({
+      [`POST ${OF_CLUSTER}`]: answer,
+      [`GET ${OF_CLUSTER}`]: replyWithData(RECORD),
+    });
+    expect(await ocp.createBackupStrategy(5, own)).toEqual({ set: {} });
   });
 
   it('recognizes its strategy even if an earlier version summarized it in other words', async () => {
-    const answer = refusal(400, 'BAK21001', 'there is one');
-    const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: answer, [`GET ${OF_CLUSTER}`]: data(RECORD) });
-    expect(await ocp.createBackup(5, { ...own, summary: 'weekly' })).toEqual({ set: {} });
+    const answer = replyWithError(400, 'BAK21001', 'there is one');
+    const ocp = await ocpWith({
+      [`POST ${OF_CLUSTER}`]: answer,
+      [`GET ${OF_CLUSTER}`]: replyWithData(RECORD),
+    });
+    expect(await ocp.createBackupStrategy(5, { ...own, summary: 'weekly' })).toEqual({ set: {} });
   });
 
   it('is refused when another strategy is there already', async () => {
@@ -156,28 +175,31 @@ describe('setting', () => {
       ...RECORD,
       obBackupScheduleConfig: { ...RECORD.obBackupScheduleConfig, backupScheduleEnabled: false },
     };
-    const answer = refusal(400, 'BAK21001', 'there is one');
-    const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: answer, [`GET ${OF_CLUSTER}`]: data(other) });
-    expect(await ocp.createBackup(5, own)).toHaveProperty('refused');
+    const answer = replyWithError(400, 'BAK21001', 'there is one');
+    const ocp = await ocpWith({
+      [`POST ${OF_CLUSTER}`]: answer,
+      [`GET ${OF_CLUSTER}`]: replyWithData(other),
+    });
+    expect(await ocp.createBackupStrategy(5, own)).toHaveProperty('refused');
   });
 
   it('ends with a fault, without a key, when the answer was lost and no strategy is there', async () => {
     const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: (response) => response.destroy() });
-    const fault = await faultOf(ocp.createBackup(5, own));
+    const fault = await captureOcpError(ocp.createBackupStrategy(5, own));
     expect(fault.unanswered).toBe(true);
     expect(`${fault.stack}${JSON.stringify(fault.failure)}${String(fault.cause)}`).not.toMatch(SECRETS);
   });
 
-  it.each<[string, Readonly<Record<string, Answer>>, object]>([
+  it.each<[string, Readonly<Record<string, StubHandler>>, object]>([
     [
       'a tenant that is created',
-      { [`${CLUSTER}/tenants`]: list([{ id: 9, name: 'pay', status: 'CREATING' }]) },
+      { [`${CLUSTER}/tenants`]: replyWithPage([{ id: 9, name: 'pay', status: 'CREATING' }]) },
       { notReady: 'Tenant pay is CREATING in OCP hz.' },
     ],
     ['an old OCP', { '/api/v2/info': version('4.3.1') }, { refused: expect.stringMatching(/V4\.3\.2/) }],
   ])('sends nothing to %s', async (_what, answers, outcome) => {
     const ocp = await ocpWith(answers);
-    expect(await ocp.createBackup(5, pay)).toEqual(outcome);
-    expect(server.asked.join()).not.toContain('POST');
+    expect(await ocp.createBackupStrategy(5, pay)).toEqual(outcome);
+    expect(server.requests.join()).not.toContain('POST');
   });
 });

@@ -1,10 +1,10 @@
 /** The classifier against OCP's official error table (oceanbase/ocp-doc, V4.2.1 and V4.2.2). All meanings are paraphrased. */
 import { describe, expect, it } from 'vitest';
 import { classifyError, guessFromText } from '../../src/ocp/error-classifier.ts';
-import type { FaultKind } from '../../src/request/failure.ts';
+import type { FailureKind } from '../../src/request/failure.ts';
 
 /** The old and new codes of one error, its meaning, and the expected kind. */
-type Row = readonly [codes: string, meaning: string, kind?: FaultKind];
+type Row = readonly [codes: string, meaning: string, kind?: FailureKind];
 
 const DEFINITE: readonly Row[] = [
   ['3000 IAM10000', 'Nobody is logged in', 'login-rejected'],

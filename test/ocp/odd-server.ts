@@ -2,35 +2,39 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import { onTestFinished } from 'vitest';
-import { LIMITS, type OcpLimits, type SeenCall } from '../../src/ocp/api.ts';
+import { DEFAULT_HTTP_LIMITS, type OcpCallLogEntry, type OcpHttpLimits } from '../../src/ocp/api.ts';
 import type { OcpConnection } from '../../src/ocp/connection.ts';
-import { type HttpOcp, openHttpOcp } from '../../src/ocp/http-ocp.ts';
-import { OcpFault } from '../../src/run/ocp-port.ts';
+import { createOcpClient, type OcpClientHandle } from '../../src/ocp/http-ocp.ts';
+import { OcpError } from '../../src/run/ocp-port.ts';
 
-export type Answer = (response: ServerResponse, request: IncomingMessage) => unknown;
+export type StubHandler = (response: ServerResponse, request: IncomingMessage) => unknown;
 
-export interface OddServer {
+export interface StubOcpServer {
   readonly port: number;
   /** What was asked, as `GET /path?query`. */
-  readonly asked: readonly string[];
+  readonly requests: readonly string[];
   /** The JSON that came with it. */
-  readonly sent: readonly unknown[];
+  readonly requestBodies: readonly unknown[];
   /** What the clients told of their calls, for the log. */
-  readonly seen: readonly SeenCall[];
-  client(more?: Partial<OcpConnection>, limits?: Partial<OcpLimits>, now?: () => Date): HttpOcp;
+  readonly loggedCalls: readonly OcpCallLogEntry[];
+  createClient(
+    more?: Partial<OcpConnection>,
+    limits?: Partial<OcpHttpLimits>,
+    now?: () => Date,
+  ): OcpClientHandle;
 }
 
-const QUICK: OcpLimits = { ...LIMITS, readAgainAfterMs: 1 };
+const FAST_LIMITS: OcpHttpLimits = { ...DEFAULT_HTTP_LIMITS, readRetryDelayMs: 1 };
 
 /** Answers by a function, by path, or by method and path; is gone after the test. */
-export async function oddServer(
-  answers: Answer | Readonly<Record<string, Answer>>,
+export async function startStubOcpServer(
+  answers: StubHandler | Readonly<Record<string, StubHandler>>,
   tls?: ServerOptions,
-): Promise<OddServer> {
-  const answer = typeof answers === 'function' ? answers : byPath(answers);
+): Promise<StubOcpServer> {
+  const answer = typeof answers === 'function' ? answers : routeByPath(answers);
   const asked: string[] = [];
   const sent: unknown[] = [];
-  const seen: SeenCall[] = [];
+  const seen: OcpCallLogEntry[] = [];
   function listener(request: IncomingMessage, response: ServerResponse): void {
     asked.push(`${request.method} ${request.url}`);
     let body = '';
@@ -44,7 +48,7 @@ export async function oddServer(
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   const port = typeof address === 'object' && address !== null ? address.port : 0;
-  const clients: HttpOcp[] = [];
+  const clients: OcpClientHandle[] = [];
   onTestFinished(async () => {
     await Promise.all(clients.map(({ close }) => close()));
     server.close();
@@ -52,17 +56,17 @@ export async function oddServer(
   });
   return {
     port,
-    asked,
-    sent,
-    seen,
-    client(more = {}, limits = {}, now = () => new Date()) {
+    requests: asked,
+    requestBodies: sent,
+    loggedCalls: seen,
+    createClient(more = {}, limits = {}, now = () => new Date()) {
       const url = new URL(`${tls === undefined ? 'http://127.0.0.1' : 'https://localhost'}:${port}`);
       const login = { kind: 'access key', id: 'AK', secret: 'secret-half-of-the-key' } as const;
       const connection: OcpConnection = { name: 'hz', url, login, credentialExport: 'console', ...more };
-      const client = openHttpOcp(connection, {
-        steady: { now },
-        limits: { ...QUICK, ...limits },
-        seen: (call) => seen.push(call),
+      const client = createOcpClient(connection, {
+        monotonicClock: { now },
+        limits: { ...FAST_LIMITS, ...limits },
+        onCall: (call) => seen.push(call),
       });
       clients.push(client);
       return client;
@@ -71,38 +75,38 @@ export async function oddServer(
 }
 
 /** The fault that a call ends with; fails when it is answered. */
-export async function faultOf(call: Promise<unknown>): Promise<OcpFault> {
+export async function captureOcpError(call: Promise<unknown>): Promise<OcpError> {
   const caught = await call.catch((error: unknown) => error);
-  if (!(caught instanceof OcpFault)) throw new Error(`taken for an answer: ${JSON.stringify(caught)}`);
+  if (!(caught instanceof OcpError)) throw new Error(`taken for an answer: ${JSON.stringify(caught)}`);
   return caught;
 }
 
-export function data(value: unknown): Answer {
-  return json(200, { data: value, successful: true, status: 200, traceId: '5f0d2c1b7a9e4c33' });
+export function replyWithData(value: unknown): StubHandler {
+  return replyWithJson(200, { data: value, successful: true, status: 200, traceId: '5f0d2c1b7a9e4c33' });
 }
 
-export function json(status: number, value: unknown): Answer {
+export function replyWithJson(status: number, value: unknown): StubHandler {
   return (response) =>
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(value));
 }
 
-export function list(contents: readonly unknown[], page: object = {}): Answer {
-  return data({
+export function replyWithPage(contents: readonly unknown[], page: object = {}): StubHandler {
+  return replyWithData({
     contents,
     page: { totalElements: contents.length, totalPages: 1, number: 1, size: 500, ...page },
   });
 }
 
-export function refusal(status: number, code: number | string, message: string): Answer {
+export function replyWithError(status: number, code: number | string, message: string): StubHandler {
   const error = { code, message };
-  return json(status, { successful: false, status, traceId: '5f0d2c1b7a9e4c33', error });
+  return replyWithJson(status, { successful: false, status, traceId: '5f0d2c1b7a9e4c33', error });
 }
 
 /** An OCP that gives these answers by path, and knows nothing else. */
-function byPath(answers: Readonly<Record<string, Answer>>): Answer {
+function routeByPath(answers: Readonly<Record<string, StubHandler>>): StubHandler {
   return (response, request) => {
     const path = (request.url ?? '').replace(/\?.*/, '');
     const named = answers[`${request.method} ${path}`] ?? answers[path];
-    (named ?? refusal(404, 'COM10002', 'not found'))(response, request);
+    (named ?? replyWithError(404, 'COM10002', 'not found'))(response, request);
   };
 }

@@ -1,14 +1,14 @@
 /** No call that changes anything can leave the process while people practise. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Ocp } from '../../src/run/ocp-port.ts';
-import { faultOf, list, oddServer } from './odd-server.ts';
+import type { OcpClient } from '../../src/run/ocp-port.ts';
+import { captureOcpError, replyWithPage, startStubOcpServer } from './odd-server.ts';
 
 const cluster = { ocp: 'hz', id: 1, name: 'payments', obClusterId: 1001 };
 const order = { address: '10.0.0.1', port: 2881, rootSysPassword: 'example-sys' };
-const CHANGES: readonly [string, (ocp: Ocp) => Promise<unknown>][] = [
+const CHANGES: readonly [string, (ocp: OcpClient) => Promise<unknown>][] = [
   ['moveOut', (ocp) => ocp.moveOut(1, { deleteHostIds: [], skipHostIds: [] })],
-  ['checkTakeOver', (ocp) => ocp.checkTakeOver(order)],
+  ['precheckTakeover', (ocp) => ocp.precheckTakeover(order)],
   ['takeOver', (ocp) => ocp.takeOver(order)],
   ['retryTask', (ocp) => ocp.retryTask(7)],
   ['skipSubtask', (ocp) => ocp.skipSubtask(7, 8)],
@@ -22,17 +22,19 @@ const record = { ...cluster, type: 'PRIMARY', status: 'RUNNING', innerIpAddress:
 const path = { path: '/export/{clusterId}' };
 
 it.each(CHANGES)('%s is refused before it is sent, and sent without the guard', async (_name, call) => {
-  const records = list([record, { ...record, id: 3 }]);
-  const server = await oddServer((response, request) =>
+  const records = replyWithPage([record, { ...record, id: 3 }]);
+  const server = await startStubOcpServer((response, request) =>
     request.url === '/api/v2/info'
       ? response.end('{"buildVersion":"4.3.5-20250101"}')
       : records(response, request),
   );
-  const sent = () => server.asked.filter((asked) => !asked.startsWith('GET '));
-  const fault = await faultOf(call(server.client({ credentialExport: path, isReadOnly: true }).ocp));
+  const sent = () => server.requests.filter((asked) => !asked.startsWith('GET '));
+  const fault = await captureOcpError(
+    call(server.createClient({ credentialExport: path, isReadOnly: true }).ocp),
+  );
   expect([fault.unanswered, fault.message]).toEqual([false, expect.stringMatching(/only read/)]);
   expect(sent()).toEqual([]);
-  await call(server.client({ credentialExport: path }).ocp).catch(() => undefined);
+  await call(server.createClient({ credentialExport: path }).ocp).catch(() => undefined);
   expect(sent()).toHaveLength(1);
 });
 

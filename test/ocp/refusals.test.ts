@@ -1,25 +1,32 @@
 /** What is read out of OCP's refusals: its codes, its reasons, and nothing of what we sent to log in. */
 import { describe, expect, it } from 'vitest';
 import type { OcpConnection } from '../../src/ocp/connection.ts';
-import { type Answer, faultOf, json, type OddServer, oddServer, refusal } from './odd-server.ts';
+import {
+  captureOcpError,
+  replyWithError,
+  replyWithJson,
+  type StubHandler,
+  type StubOcpServer,
+  startStubOcpServer,
+} from './odd-server.ts';
 
-let server: OddServer;
+let server: StubOcpServer;
 
-async function ocpThat(answer: Answer, more: Partial<OcpConnection> = {}) {
-  server = await oddServer(answer);
-  return server.client(more).ocp;
+async function ocpThat(answer: StubHandler, more: Partial<OcpConnection> = {}) {
+  server = await startStubOcpServer(answer);
+  return server.createClient(more).ocp;
 }
 
 describe('the code of a refusal', () => {
-  it.each<[string, Answer]>([
-    ['a number with 400', refusal(400, 4001, 'x')],
-    ['a text with 500', refusal(500, 'TSK10001', 'x')],
-    ['a text with 200', json(200, { successful: false, error: { code: 'TSK10001' } })],
-    ['only HTTP 404', refusal(404, 0, 'x')],
+  it.each<[string, StubHandler]>([
+    ['a number with 400', replyWithError(400, 4001, 'x')],
+    ['a text with 500', replyWithError(500, 'TSK10001', 'x')],
+    ['a text with 200', replyWithJson(200, { successful: false, error: { code: 'TSK10001' } })],
+    ['only HTTP 404', replyWithError(404, 0, 'x')],
   ])('says that there is no such task: %s', async (_, answer) => {
     const ocp = await ocpThat(answer);
-    expect(await ocp.readTask(7)).toBeUndefined();
-    expect(server.asked).toHaveLength(1);
+    expect(await ocp.fetchTask(7)).toBeUndefined();
+    expect(server.requests).toHaveLength(1);
   });
 
   it.each([
@@ -28,8 +35,8 @@ describe('the code of a refusal', () => {
     [0, 'A backup runs.', false],
     [0, '', true],
   ])('a server error with a reason is an answer: %j, %j', async (code, reason, unanswered) => {
-    const ocp = await ocpThat(refusal(500, code, reason));
-    expect((await faultOf(ocp.retryTask(7))).unanswered).toBe(unanswered);
+    const ocp = await ocpThat(replyWithError(500, code, reason));
+    expect((await captureOcpError(ocp.retryTask(7))).unanswered).toBe(unanswered);
   });
 });
 
@@ -37,8 +44,8 @@ describe('a refusal', () => {
   it('has the reasons beneath first, each once', async () => {
     const subErrors = [{ message: 'Host h3 is\n offline' }, null, { message: null }, { message: 'No.' }];
     const error = { code: 'COM10001', message: 'No.', subErrors };
-    const ocp = await ocpThat(json(400, { successful: false, error }));
-    const { failure } = await faultOf(ocp.retryTask(7));
+    const ocp = await ocpThat(replyWithJson(400, { successful: false, error }));
+    const { failure } = await captureOcpError(ocp.retryTask(7));
     expect(failure).toEqual({
       message: 'OCP hz refused: Host h3 is offline. No.',
       ocp: 'hz',
@@ -52,15 +59,17 @@ describe('a refusal', () => {
     ['Signature mismatch.', 401, 0, { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
     ['Cannot decrypt.', 500, 'COM30000', { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
   ])("gives OCP's reason before the settings to check: %s", async (reason, status, code, login) => {
-    const ocp = await ocpThat(refusal(status, code, reason), { login });
-    const { failure } = await faultOf(ocp.listClusters());
+    const ocp = await ocpThat(replyWithError(status, code, reason), { login });
+    const { failure } = await captureOcpError(ocp.listClusters());
     expect(failure.message).toMatch(new RegExp(`${reason}.*OCP_HZ_`));
   });
 
   it('is cut when it is long', async () => {
     const long = 'no '.repeat(50_000);
-    const ocp = await ocpThat(json(400, { successful: false, error: { code: long, message: long } }));
-    expect(JSON.stringify((await faultOf(ocp.retryTask(7))).failure).length).toBeLessThan(600);
+    const ocp = await ocpThat(
+      replyWithJson(400, { successful: false, error: { code: long, message: long } }),
+    );
+    expect(JSON.stringify((await captureOcpError(ocp.retryTask(7))).failure).length).toBeLessThan(600);
   });
 
   const LOGINS: readonly OcpConnection['login'][] = [
@@ -80,11 +89,11 @@ describe('a refusal', () => {
       (response, request) => {
         const said = of(request.headers.authorization ?? '');
         const error = { code: said, message: said, subErrors: [{ message: said }] };
-        json(400, { successful: false, error })(response, request);
+        replyWithJson(400, { successful: false, error })(response, request);
       },
       { login },
     );
-    const shown = JSON.stringify((await faultOf(ocp.retryTask(7))).failure);
+    const shown = JSON.stringify((await captureOcpError(ocp.retryTask(7))).failure);
     const secrets = login.kind === 'user' ? [login.password] : [login.id, login.secret];
     for (const secret of secrets)
       for (const spelled of [secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1)])

@@ -1,9 +1,17 @@
 /** What is sent for a take-over, and what is read of the answers, which hold passwords. */
 import { expect, it } from 'vitest';
-import type { TakeOverOrder } from '../../src/run/ocp-port.ts';
-import { type Answer, data, faultOf, list, type OddServer, oddServer, refusal } from './odd-server.ts';
+import type { TakeoverParams } from '../../src/run/ocp-port.ts';
+import {
+  captureOcpError,
+  replyWithData,
+  replyWithError,
+  replyWithPage,
+  type StubHandler,
+  type StubOcpServer,
+  startStubOcpServer,
+} from './odd-server.ts';
 
-const ORDER: TakeOverOrder = {
+const ORDER: TakeoverParams = {
   address: '10.0.0.1',
   port: 2881,
   rootSysPassword: 'Root"of sys%1',
@@ -11,11 +19,11 @@ const ORDER: TakeOverOrder = {
 };
 const SECRETS = /Root.{1,6}of sys|proxy-ro/;
 
-let server: OddServer;
+let server: StubOcpServer;
 
-async function ocpThat(answer: Answer) {
-  server = await oddServer(answer);
-  return server.client({}, { writeMs: 5_000 }).ocp;
+async function ocpThat(answer: StubHandler) {
+  server = await startStubOcpServer(answer);
+  return server.createClient({}, { writeTimeoutMs: 5_000 }).ocp;
 }
 
 /** As the page of OCP's precheck shows it. */
@@ -35,8 +43,8 @@ const PRE_CHECK = {
 };
 
 it('The precheck is read with its reasons and the hosts that are unknown, and without passwords', async () => {
-  const { checkTakeOver } = await ocpThat(data(PRE_CHECK));
-  expect(await checkTakeOver(ORDER)).toEqual({
+  const { precheckTakeover } = await ocpThat(replyWithData(PRE_CHECK));
+  expect(await precheckTakeover(ORDER)).toEqual({
     valid: false,
     objections: [
       { message: 'wrong: ***' },
@@ -46,13 +54,15 @@ it('The precheck is read with its reasons and the hosts that are unknown, and wi
     conflicts: ['pay-service'],
     cluster: { name: 'shop', obClusterId: 1001 },
   });
-  expect(server.sent).toEqual([{ connectionMode: 'direct', ...ORDER }]);
-  expect(JSON.stringify(server.seen)).not.toMatch(SECRETS);
+  expect(server.requestBodies).toEqual([{ connectionMode: 'direct', ...ORDER }]);
+  expect(JSON.stringify(server.loggedCalls)).not.toMatch(SECRETS);
 });
 
 it.each([[undefined], [[]]])('rejects a passed precheck whose servers are %j', async (servers) => {
-  const { checkTakeOver } = await ocpThat(data({ ...PRE_CHECK, result: { valid: true }, servers }));
-  expect((await faultOf(checkTakeOver(ORDER))).unanswered).toBe(true);
+  const { precheckTakeover } = await ocpThat(
+    replyWithData({ ...PRE_CHECK, result: { valid: true }, servers }),
+  );
+  expect((await captureOcpError(precheckTakeover(ORDER))).unanswered).toBe(true);
 });
 
 it.each<[string, number, string | number, string]>([
@@ -62,49 +72,55 @@ it.each<[string, number, string | number, string]>([
   ['wrong-password', 500, 'OBE11101', `Wrong password ${ORDER.rootSysPassword}`],
   ['wrong-proxyro-password', 500, 'OBE11406', 'x'],
 ])('Both calls say in a word why they were refused: %s, by HTTP %i and %s', async (kind, ...said) => {
-  const { checkTakeOver, takeOver } = await ocpThat(refusal(...said));
-  for (const call of [checkTakeOver, takeOver]) {
-    const fault = await faultOf(call(ORDER));
+  const { precheckTakeover, takeOver } = await ocpThat(replyWithError(...said));
+  for (const call of [precheckTakeover, takeOver]) {
+    const fault = await captureOcpError(call(ORDER));
     expect(fault).toMatchObject({ unanswered: false, failure: { kind } });
     expect(JSON.stringify(fault.failure)).not.toMatch(SECRETS);
   }
 });
 
 it('An OCP that cannot read passwords with an access key needs a user and a password', async () => {
-  const { checkTakeOver } = await ocpThat(refusal(500, 'COM30000', 'x'));
-  const { message, unanswered } = await faultOf(checkTakeOver(ORDER));
+  const { precheckTakeover } = await ocpThat(replyWithError(500, 'COM30000', 'x'));
+  const { message, unanswered } = await captureOcpError(precheckTakeover(ORDER));
   expect([unanswered, message]).toEqual([
     false,
     expect.stringMatching(/OCP_HZ_USERNAME.*OCP_HZ_ACCESS_KEY_ID/),
   ]);
 });
 
-it.each<[string, Answer, boolean]>([
-  ['a permission', refusal(403, 'IAM11000', `no: ${JSON.stringify(ORDER)}`), false],
-  ['a fault of its own', refusal(500, 'COM99999', `at ${encodeURIComponent(ORDER.rootSysPassword)}`), false],
-  ['something that cannot be read', data({ id: ORDER.rootSysPassword }), true],
+it.each<[string, StubHandler, boolean]>([
+  ['a permission', replyWithError(403, 'IAM11000', `no: ${JSON.stringify(ORDER)}`), false],
+  [
+    'a fault of its own',
+    replyWithError(500, 'COM99999', `at ${encodeURIComponent(ORDER.rootSysPassword)}`),
+    false,
+  ],
+  ['something that cannot be read', replyWithData({ id: ORDER.rootSysPassword }), true],
   ['nothing', (response) => response.destroy(), true],
 ])(
   'Both calls are sent once and repeat no password when OCP answers with %s',
   async (_what, answer, unanswered) => {
-    const { checkTakeOver, takeOver } = await ocpThat(answer);
-    for (const call of [checkTakeOver, takeOver]) {
-      const fault = await faultOf(call(ORDER));
+    const { precheckTakeover, takeOver } = await ocpThat(answer);
+    for (const call of [precheckTakeover, takeOver]) {
+      const fault = await captureOcpError(call(ORDER));
       expect(fault.unanswered).toBe(unanswered);
       expect(`${fault.stack}${JSON.stringify(fault.failure)}${String(fault.cause)}`).not.toMatch(SECRETS);
     }
-    expect(server.sent).toHaveLength(2);
+    expect(server.requestBodies).toHaveLength(2);
   },
 );
 
 it('The take-over tells how to reach unknown hosts, and gives the task with the new id of the cluster', async () => {
   const task = { id: 77, clusterId: 5_000_034, name: 'Take over primary OB cluster', status: 'RUNNING' };
-  const { takeOver } = await ocpThat(data(task));
+  const { takeOver } = await ocpThat(replyWithData(task));
   expect(await takeOver({ ...ORDER, newHosts: { typeId: 1, credentialId: 9, sshPort: 2222 } })).toMatchObject(
     task,
   );
   const hostInfo = { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId: 1, credentialId: 9, sshPort: 2222 };
-  expect(server.sent).toEqual([{ connectionMode: 'direct', ...ORDER, switchConfigUrl: true, hostInfo }]);
+  expect(server.requestBodies).toEqual([
+    { connectionMode: 'direct', ...ORDER, switchConfigUrl: true, hostInfo },
+  ]);
 });
 
 it('SSH credentials are those of hosts, whatever OCP lists', async () => {
@@ -112,13 +128,13 @@ it('SSH credentials are those of hosts, whatever OCP lists', async () => {
     { id: 1, name: 'ssh', targetType: 'HOST' },
     { id: 2, name: 'source' },
   ];
-  server = await oddServer((response, request) =>
-    list(
+  server = await startStubOcpServer((response, request) =>
+    replyWithPage(
       request.url?.startsWith('/api/v2/profiles/me/credentials')
         ? [...credentials, { id: 9, name: 'sys', targetType: 'OB' }]
         : [],
     )(response, request),
   );
-  const found = (await server.client().ocp.hostChoices()).credentials;
+  const found = (await server.createClient().ocp.fetchHostOptions()).credentials;
   expect(found).toEqual(credentials.map(({ id, name }) => ({ id, name })));
 });

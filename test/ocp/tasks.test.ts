@@ -1,15 +1,24 @@
 /** Tasks as OCP's documentation has them, and what is sent with a move-out. */
 import { describe, expect, it } from 'vitest';
-import type { MoveOutOrder } from '../../src/run/ocp-port.ts';
-import { type Answer, data, faultOf, json, list, type OddServer, oddServer, refusal } from './odd-server.ts';
+import type { MoveOutParams } from '../../src/run/ocp-port.ts';
+import {
+  captureOcpError,
+  replyWithData,
+  replyWithError,
+  replyWithJson,
+  replyWithPage,
+  type StubHandler,
+  type StubOcpServer,
+  startStubOcpServer,
+} from './odd-server.ts';
 
-let server: OddServer;
+let server: StubOcpServer;
 
 const TASKS = '/api/v2/tasks/instances';
 
-async function ocpWith(answers: Readonly<Record<string, Answer>>) {
-  server = await oddServer(answers);
-  return server.client().ocp;
+async function ocpWith(answers: Readonly<Record<string, StubHandler>>) {
+  server = await startStubOcpServer(answers);
+  return server.createClient().ocp;
 }
 
 const subtask = (id: number, upstreams: number[], more: object = {}) => ({
@@ -33,13 +42,13 @@ describe('a task', () => {
     ],
     ['what is listed', [subtask(1, [2, 77]), subtask(2, [78])], [2, 1]],
   ])('has its subtasks in the order of %s', async (_what, subtasks, ids) => {
-    const ocp = await ocpWith({ [`${TASKS}/1`]: data(task(subtasks)) });
-    expect((await ocp.readTask(1))?.subtasks.map(({ id }) => id)).toEqual(ids);
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
+    expect((await ocp.fetchTask(1))?.subtasks.map(({ id }) => id)).toEqual(ids);
   });
 
   it('with subtasks in a circle is shown all the same', async () => {
-    const ocp = await ocpWith({ [`${TASKS}/1`]: data(task([subtask(1, [2]), subtask(2, [1])])) });
-    expect((await ocp.readTask(1))?.subtasks).toHaveLength(2);
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task([subtask(1, [2]), subtask(2, [1])])) });
+    expect((await ocp.fetchTask(1))?.subtasks).toHaveLength(2);
   });
 
   const done = { status: 'SUCCESSFUL' };
@@ -60,20 +69,22 @@ describe('a task', () => {
     ['unknown', false, { status: 'SUSPENDED' }, [done, {}]],
   ])('is %s, undo %s: %j with %j', async (state, isRollback, more, subtasks) => {
     const record = { ...task(subtasks.map((one, at) => subtask(at, [], one))), ...more };
-    const ocp = await ocpWith({ [`${TASKS}/1`]: data(record) });
-    expect(await ocp.readTask(1)).toMatchObject({ state, isRollback });
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(record) });
+    expect(await ocp.fetchTask(1)).toMatchObject({ state, isRollback });
   });
 
   it('counts a subtask that was disregarded as skipped', async () => {
-    const ocp = await ocpWith({ [`${TASKS}/1`]: data(task([subtask(1, [], { status: 'DISREGARDED' })])) });
-    expect((await ocp.readTask(1))?.subtasks).toMatchObject([{ status: 'SUCCESSFUL', operation: 'SKIP' }]);
+    const ocp = await ocpWith({
+      [`${TASKS}/1`]: replyWithData(task([subtask(1, [], { status: 'DISREGARDED' })])),
+    });
+    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([{ status: 'SUCCESSFUL', operation: 'SKIP' }]);
   });
 
   it('tells of a subtask its host, how often it ran, and whether it can be skipped', async () => {
     const tags = [{ clusterId: 5 }, { hostId: 1, svrIp: '10.0.0.1' }];
     const subtasks = [subtask(1, [], { tags, runTime: 2, prohibitSkip: true }), subtask(2, [1])];
-    const ocp = await ocpWith({ [`${TASKS}/1`]: data(task(subtasks)) });
-    expect((await ocp.readTask(1))?.subtasks).toMatchObject([
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
+    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([
       { host: '10.0.0.1', runTime: 2, prohibitSkip: true },
       { host: undefined, prohibitSkip: false },
     ]);
@@ -83,14 +94,14 @@ describe('a task', () => {
     const subtasks = [{ id: 11, name: 's', status: 'PENDING', operation: 'execute' }];
     const one = (id: number, more: object) => ({ id, name: 'out', status: 'RUNNING', subtasks, ...more });
     const ocp = await ocpWith({
-      [TASKS]: list([
+      [TASKS]: replyWithPage([
         one(1, { cluster: { id: 5 }, operation: 'rollback' }),
         one(3, { clusterId: 5 }),
         one(2, { cluster: { id: 6 } }),
         one(4, { tags: [{ clusterId: 6 }, {}] }),
       ]),
     });
-    expect(await ocp.tasksOf(5)).toMatchObject([
+    expect(await ocp.listTasks(5)).toMatchObject([
       { id: 3, isRollback: false, subtasks: [{ id: 11, operation: 'EXECUTE' }] },
       { id: 1, isRollback: true },
     ]);
@@ -98,15 +109,15 @@ describe('a task', () => {
 
   it('is looked for among the newest of its cluster only: the rest may be thousands', async () => {
     const ocp = await ocpWith({
-      [TASKS]: list([{ id: 9, name: 'out', status: 'RUNNING' }], { totalElements: 5_000 }),
+      [TASKS]: replyWithPage([{ id: 9, name: 'out', status: 'RUNNING' }], { totalElements: 5_000 }),
     });
-    expect(await ocp.tasksOf(5)).toMatchObject([{ id: 9 }]);
-    expect(server.asked).toEqual([`GET ${TASKS}?clusterId=5&page=1&size=50&sort=id%2Cdesc`]);
+    expect(await ocp.listTasks(5)).toMatchObject([{ id: 9 }]);
+    expect(server.requests).toEqual([`GET ${TASKS}?clusterId=5&page=1&size=50&sort=id%2Cdesc`]);
   });
 
   it.each(['4001', 'TSK10001', 1002, 'COM10002'])('is not there when OCP says %s', async (code) => {
-    const ocp = await ocpWith({ [`${TASKS}/1`]: refusal(400, code, 'no') });
-    expect(await ocp.readTask(1)).toBeUndefined();
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithError(400, code, 'no') });
+    expect(await ocp.fetchTask(1)).toBeUndefined();
   });
 
   it.each<[string, unknown, string | undefined]>([
@@ -128,8 +139,8 @@ describe('a task', () => {
     ],
     ['nothing yet', null, undefined],
   ])('tells from the log why a subtask failed: %s', async (_what, answer, expected) => {
-    const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: data(answer) });
-    expect((await ocp.whySubtaskFailed(1, 2))?.message).toBe(expected);
+    const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: replyWithData(answer) });
+    expect((await ocp.fetchSubtaskFailure(1, 2))?.message).toBe(expected);
   });
 
   it('finds the reason before what OCP adds, and never in the context, which may hold passwords', async () => {
@@ -150,8 +161,8 @@ describe('a task', () => {
       '',
     ].join('\n');
     const reasonIn = async (text = '') => {
-      const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: data({ log: text }) });
-      return (await ocp.whySubtaskFailed(1, 2))?.message;
+      const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log: text }) });
+      return (await ocp.fetchSubtaskFailure(1, 2))?.message;
     };
     expect(await reasonIn(log)).toBe('Caused by: java.net.ConnectException: 10.0.0.1 refused');
     expect(await reasonIn(log.split('java')[0])).toBe('Task failed');
@@ -160,10 +171,10 @@ describe('a task', () => {
 });
 
 describe('a move-out', () => {
-  const ALL: MoveOutOrder = { deleteHostIds: [1], skipHostIds: [2], keepClusterInfo: true };
-  const PLAIN: MoveOutOrder = { deleteHostIds: [], skipHostIds: [] };
+  const ALL: MoveOutParams = { deleteHostIds: [1], skipHostIds: [2], keepClusterInfo: true };
+  const PLAIN: MoveOutParams = { deleteHostIds: [], skipHostIds: [] };
 
-  it.each<[string, MoveOutOrder, object]>([
+  it.each<[string, MoveOutParams, object]>([
     ['4.2.1', ALL, { deleteHost: false }],
     ['4.3.4', ALL, { deleteHost: false }],
     ['4.3.5', PLAIN, { deleteHostIds: [], skipOperationHostIds: [], retainClusterInfo: false }],
@@ -171,28 +182,28 @@ describe('a move-out', () => {
   ])('says only what V%s knows', async (buildVersion, order, expected) => {
     const begun = { id: 77, name: 'out', status: 'RUNNING', tasks: [subtask(1, [])] };
     const ocp = await ocpWith({
-      '/api/v2/info': json(200, { buildVersion }),
-      '/api/v2/ob/clusters/5/moveOut': data(begun),
+      '/api/v2/info': replyWithJson(200, { buildVersion }),
+      '/api/v2/ob/clusters/5/moveOut': replyWithData(begun),
     });
     expect(await ocp.moveOut(5, order)).toMatchObject({ id: 77, subtasks: [{ id: 1 }] });
-    expect(server.sent).toEqual([expected]);
+    expect(server.requestBodies).toEqual([expected]);
   });
 
   it.each([{}, { buildVersion: '' }, { buildVersion: 'unknown' }, { buildVersion: '4' }])(
     'is not sent when the version is unreadable: %j',
     async (info) => {
-      const ocp = await ocpWith({ '/api/v2/info': json(200, info) });
-      await faultOf(ocp.moveOut(5, ALL));
-      expect(server.asked.join()).not.toContain('POST');
+      const ocp = await ocpWith({ '/api/v2/info': replyWithJson(200, info) });
+      await captureOcpError(ocp.moveOut(5, ALL));
+      expect(server.requests.join()).not.toContain('POST');
     },
   );
 
   it('waits until OCP tells its version', async () => {
-    let answer = refusal(500, 0, '');
+    let answer = replyWithError(500, 0, '');
     const ocp = await ocpWith({ '/api/v2/info': (...call) => answer(...call) });
-    expect((await faultOf(ocp.moveOut(5, PLAIN))).unanswered).toBe(true);
-    expect(server.asked.join()).not.toContain('POST');
-    answer = json(200, { buildVersion: '4.3.5' });
+    expect((await captureOcpError(ocp.moveOut(5, PLAIN))).unanswered).toBe(true);
+    expect(server.requests.join()).not.toContain('POST');
+    answer = replyWithJson(200, { buildVersion: '4.3.5' });
     expect(await ocp.hasMoveOutOptions()).toBe(true);
   });
 });

@@ -2,25 +2,25 @@
 import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { type BotProcess, startBot } from '../support/bot-process.ts';
-import { cardWith, press } from '../support/cards.ts';
-import { freePort } from '../support/free-port.ts';
-import { Person } from '../support/person.ts';
-import { askToMove } from '../support/scene.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { findFreePort } from '../support/free-port.ts';
+import { UserDriver } from '../support/person.ts';
+import { submitMoveOutForm } from '../support/scene.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 const PAGE = /http:\/\/127\.0\.0\.1:\d+\//;
 const PASSWORD = 'hunter-two';
 const THROW = `throw new TypeError('injected bug', { cause: new Error('injected cause xoxb-${PASSWORD}') })`;
 
 /** Starts a copy of `dist`, so that the sources are out of its reach. */
-async function startWithPreload(script: string, env: Record<string, string> = {}): Promise<BotProcess> {
-  const cwd = await temporaryFolder();
+async function startWithPreload(script: string, env: Record<string, string> = {}): Promise<WatchedProcess> {
+  const cwd = await createTempDir();
   await cp('dist', join(cwd, 'dist'), { recursive: true });
   await writeFile(join(cwd, 'preload.mjs'), script);
   const NODE_OPTIONS = '--import ./preload.mjs';
   const settings = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: cwd };
-  const bot = startBot({ ...settings, NODE_OPTIONS, ...env }, { cwd });
+  const bot = spawnBot({ ...settings, NODE_OPTIONS, ...env }, { cwd });
   onTestFinished(async () => {
     bot.kill('SIGKILL');
     await bot.exited;
@@ -28,8 +28,8 @@ async function startWithPreload(script: string, env: Record<string, string> = {}
   return bot;
 }
 
-async function readLoggedStack(bot: BotProcess): Promise<string> {
-  const { stack } = JSON.parse(await bot.says(/^\{"level":"error".*\}$/m, { timeoutMs: 60_000 }));
+async function readLoggedStack(bot: WatchedProcess): Promise<string> {
+  const { stack } = JSON.parse(await bot.waitForOutput(/^\{"level":"error".*\}$/m, { timeoutMs: 60_000 }));
   expect(stack).toMatch(/TypeError: injected bug\n.*\nCaused by: Error: injected cause/s);
   expect(bot.stderr()).not.toContain(PASSWORD);
   return stack;
@@ -50,24 +50,24 @@ it('logs a reconciler bug with its source line, alerts users, fails /healthz, an
       return toSorted.call(this, by);
     };
     process.on('SIGUSR2', () => (Array.prototype.toSorted = toSorted));`;
-  const port = await freePort();
+  const port = await findFreePort();
   const bot = await startWithPreload(script, { MOVEOUT_METRICS_PORT: String(port) });
-  const url = await bot.says(PAGE);
-  const ada = new Person(url, 'U0ADA');
-  const card = await askToMove(ada, 'payments');
-  await press(new Person(url, 'U0GRACE'), card, 'approve');
+  const url = await bot.waitForOutput(PAGE);
+  const ada = new UserDriver(url, 'U0ADA');
+  const card = await submitMoveOutForm(ada, 'payments');
+  await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
 
   expect(await readThrowingLine(await readLoggedStack(bot))).toContain('toSorted');
-  await ada.waitForChange(card, /internal error/, { timeoutMs: 60_000 });
+  await ada.waitForUpdate(card, /internal error/, { timeoutMs: 60_000 });
   const alert = await ada.waitForReply(card, /internal error/, { timeoutMs: 60_000 });
   expect(alert.text).toContain('<@U0ADA>');
-  expect(JSON.stringify(await ada.messages())).not.toContain('injected');
+  expect(JSON.stringify(await ada.fetchMessages())).not.toContain('injected');
   const health = await fetch(`http://127.0.0.1:${port}/healthz`);
   expect(health.status).toBe(503);
   expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
 
   bot.kill('SIGUSR2');
-  await cardWith(ada, 'mark-taken-over', card, { timeoutMs: 90_000 });
+  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 90_000 });
 });
 
 it('logs a bug during startup with its source line, and exits', async () => {
@@ -81,7 +81,7 @@ it('logs a bug during startup with its source line, and exits', async () => {
 
 it('logs an uncaught exception with its stack, and exits', async () => {
   const bot = await startWithPreload(`process.on('SIGUSR2', () => { ${THROW}; });`);
-  await bot.says(PAGE);
+  await bot.waitForOutput(PAGE);
   bot.kill('SIGUSR2');
   await readLoggedStack(bot);
   expect((await bot.exited).code).toBe(1);

@@ -3,19 +3,19 @@ import { cp, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import moveout from '../../package.json' with { type: 'json' };
-import { type BotProcess, startBot } from '../support/bot-process.ts';
-import { cardWith, press } from '../support/cards.ts';
-import { Person } from '../support/person.ts';
-import { askToMove } from '../support/scene.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
+import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { UserDriver } from '../support/person.ts';
+import { submitMoveOutForm } from '../support/scene.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 const PAGE = /http:\/\/127\.0\.0\.1:\d+\//;
 const CLEAN = { code: 0, signal: null };
 const REFUSED = { code: 1, signal: null };
 
 /** It is gone before the folders of its test. */
-function start(...how: Parameters<typeof startBot>): BotProcess {
-  const bot = startBot(...how);
+function start(...how: Parameters<typeof spawnBot>): WatchedProcess {
+  const bot = spawnBot(...how);
   onTestFinished(async () => {
     bot.kill('SIGKILL');
     await bot.exited;
@@ -24,19 +24,19 @@ function start(...how: Parameters<typeof startBot>): BotProcess {
 }
 
 it('needs nothing but the build to move a cluster out, and leaves nothing behind', async () => {
-  const cwd = await temporaryFolder();
+  const cwd = await createTempDir();
   await cp('dist', join(cwd, 'dist'), { recursive: true });
-  const tmp = await temporaryFolder();
+  const tmp = await createTempDir();
   const env = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: tmp };
   const bot = start(env, { cwd });
-  const url = await bot.says(PAGE);
+  const url = await bot.waitForOutput(PAGE);
   expect(bot.stderr()).toContain(`"message":"ready","version":"${moveout.version}"`);
   for (const file of ['', 'page.js', 'base.css']) expect((await fetch(url + file)).status).toBe(200);
 
-  const ada = new Person(url, 'U0ADA');
-  const card = await askToMove(ada, 'payments');
-  await press(new Person(url, 'U0GRACE'), card, 'approve');
-  await cardWith(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
+  const ada = new UserDriver(url, 'U0ADA');
+  const card = await submitMoveOutForm(ada, 'payments');
+  await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
+  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
   await ada.waitForDirectMessage(({ files = [] }) => files.length === 1);
 
   bot.kill('SIGTERM');

@@ -2,18 +2,18 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
-import { type BotProcess, startBot } from '../support/bot-process.ts';
+import { createExampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
+import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
 import { CHANNEL } from '../support/scene.ts';
 import { startSlackProcess } from '../support/slack-process.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 const CLEAN = { code: 0, signal: null };
 const REFUSED = { code: 1, signal: null };
 
 /** It is gone before the folders of its test. */
-function start(env: Readonly<Record<string, string>>): BotProcess {
-  const bot = startBot(env);
+function start(env: Readonly<Record<string, string>>): WatchedProcess {
+  const bot = spawnBot(env);
   onTestFinished(async () => {
     bot.kill('SIGKILL');
     await bot.exited;
@@ -24,9 +24,9 @@ function start(env: Readonly<Record<string, string>>): BotProcess {
 it('one process works on the data, and the next one waits until it is gone', async () => {
   const slack = await startSlackProcess();
   onTestFinished(() => slack.process.kill('SIGKILL'));
-  const folder = await temporaryFolder();
+  const folder = await createTempDir();
   const inventory = join(folder, 'inventory.json');
-  await writeFile(inventory, JSON.stringify(exampleInventory()));
+  await writeFile(inventory, JSON.stringify(createExampleInventory()));
   const env = {
     SLACK_BOT_TOKEN: slack.botToken,
     SLACK_APP_TOKEN: slack.appToken,
@@ -42,12 +42,12 @@ it('one process works on the data, and the next one waits until it is gone', asy
   };
   const first = start(env);
   const url = await urlOf(first);
-  await first.says(READY);
+  await first.waitForOutput(READY);
   expect(await healthOf(url)).toBe('ok');
   expect(await (await fetch(`${url}/metrics`)).text()).toContain('moveout_call_seconds');
 
   const second = start(env);
-  await second.says(/"message":"waiting: Another process works/);
+  await second.waitForOutput(/"message":"waiting: Another process works/);
   const next = await urlOf(second);
   expect(await healthOf(next)).toBe('waiting');
   // A rollout in Kubernetes ends only when both are ready.
@@ -57,9 +57,9 @@ it('one process works on the data, and the next one waits until it is gone', asy
     for (const bot of [url, next]) expect((await fetch(`${bot}${path}`)).status).toBe(200);
   first.kill('SIGTERM');
   expect(await first.exited).toEqual(CLEAN);
-  await second.says(READY);
+  await second.waitForOutput(READY);
   second.kill('SIGKILL');
-  await start(env).says(READY);
+  await start(env).waitForOutput(READY);
 
   const other = start({ ...env, SLACK_BOT_TOKEN: `${slack.botToken}-other` });
   expect(await other.exited).toEqual(REFUSED);
@@ -68,8 +68,8 @@ it('one process works on the data, and the next one waits until it is gone', asy
 
 const READY = /"message":"ready"/;
 
-async function urlOf(bot: BotProcess): Promise<string> {
-  const line = await bot.says(/"url":"http:[^"]+/);
+async function urlOf(bot: WatchedProcess): Promise<string> {
+  const line = await bot.waitForOutput(/"url":"http:[^"]+/);
   return line.replace('"url":"', '');
 }
 

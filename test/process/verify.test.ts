@@ -3,14 +3,14 @@ import { execFile, execFileSync } from 'node:child_process';
 import { cp, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { openData } from '../../src/store/open-data.ts';
-import { openRecords } from '../../src/store/records.ts';
-import { openRequests } from '../../src/store/requests.ts';
-import { openVault } from '../../src/store/seal-secrets.ts';
-import { signedFiles } from '../../src/store/signed-files.ts';
-import { signsOfLife } from '../../src/store/signs-of-life.ts';
-import { approved, KEPT, requested } from '../support/example-request.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { openStorage } from '../../src/store/open-data.ts';
+import { openRecordStores } from '../../src/store/records.ts';
+import { openRequestStore } from '../../src/store/requests.ts';
+import { createSecretStore } from '../../src/store/seal-secrets.ts';
+import { withSignatures } from '../../src/store/signed-files.ts';
+import { createHeartbeatStore } from '../../src/store/signs-of-life.ts';
+import { buildApprovedEvent, buildRequestedEvent, TRACKED_CLUSTER } from '../support/example-request.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 function verify(cwd: string, args: readonly string[], key = ''): Promise<string> {
   // Without tokens, as on the machine of who looks at a copy.
@@ -23,16 +23,16 @@ function verify(cwd: string, args: readonly string[], key = ''): Promise<string>
 }
 
 it('signs what is older than the key, and then tells of a vote that nobody gave', async () => {
-  const folder = await temporaryFolder();
+  const folder = await createTempDir();
   const [data, key] = [join(folder, 'data'), join(folder, 'key')];
   await writeFile(key, 'k'.repeat(64));
-  const { files, lease, close } = await openData(data);
-  await lease.acquire({ waits: () => undefined, lost: () => undefined });
-  await (await openRequests(files)).open('MO-AAAAAA', requested());
-  await (await openRecords(files)).clusters.change(KEPT.id, () => KEPT);
-  await openVault(files, 'xoxb-1').seal('MO-AAAAAA', 'secret');
+  const { backend: files, lease, close } = await openStorage(data);
+  await lease.acquire({ onWaiting: () => undefined, onLost: () => undefined });
+  await (await openRequestStore(files)).open('MO-AAAAAA', buildRequestedEvent());
+  await (await openRecordStores(files)).trackedClusters.update(TRACKED_CLUSTER.id, () => TRACKED_CLUSTER);
+  await createSecretStore(files, 'xoxb-1').put('MO-AAAAAA', 'secret');
   const lastSign = '2026-12-22T22:00:00.000Z';
-  await signsOfLife(files).give(lastSign);
+  await createHeartbeatStore(files).write(lastSign);
   await close();
   const file = join(data, 'active', 'MO-AAAAAA.json');
   const isRoot = process.getuid?.() === 0;
@@ -46,9 +46,9 @@ it('signs what is older than the key, and then tells of a vote that nobody gave'
     /^0 Signed: 3 files.\n.* undamaged and signed: 1\./,
   );
   // Otherwise the next start takes the data for an old copy, and pauses what has not begun.
-  expect(await signsOfLife(signedFiles(files, 'k'.repeat(64))).last()).toBe(lastSign);
+  expect(await createHeartbeatStore(withSignatures(files, 'k'.repeat(64))).read()).toBe(lastSign);
   if (isRoot) expect((await stat(file)).uid).toBe(4_242);
   const text = await readFile(file, 'utf8');
-  await writeFile(file, text.replace('],"cursor"', `,${JSON.stringify(approved())}],"cursor"`));
+  await writeFile(file, text.replace('],"cursor"', `,${JSON.stringify(buildApprovedEvent())}],"cursor"`));
   expect(await verify(folder, [data], key)).toMatch(/^1 .*MO-AAAAAA.*MOVEOUT_KEY_FILE/);
 });

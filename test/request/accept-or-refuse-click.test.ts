@@ -1,44 +1,61 @@
 /** Each button: when it is there, who may press it, and what is refused. */
 import { describe, expect, it } from 'vitest';
-import { type Action, decide, type Refusal, seenOf } from '../../src/request/accept-or-refuse-click.ts';
-import type { EventBody, PartEvent, Places, Terms, Why } from '../../src/request/events.ts';
-import { apply, type MoveRequest } from '../../src/request/request.ts';
-import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
-import type { NotAllowed, Person } from '../../src/request/who-may.ts';
+import {
+  type ActionInput,
+  createVersionToken,
+  type Denial,
+  decideAction,
+} from '../../src/request/accept-or-refuse-click.ts';
+import type {
+  ClusterLocations,
+  EventBody,
+  MigrationEvent,
+  RequestSpec,
+  StallReason,
+} from '../../src/request/events.ts';
+import { applyEvent, type MigrationRequest } from '../../src/request/request.ts';
+import { type ActionKind, getAvailableActions } from '../../src/request/which-buttons.ts';
+import type { Actor, RoleDenial } from '../../src/request/who-may.ts';
 import {
   ADA,
-  ARRIVES,
-  at,
-  first,
+  atMinute,
+  buildClusterSpec,
+  buildRequest,
   GRACE,
-  LEAVE,
-  LEAVES,
-  moveOf,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  MOVE_OUT_OPERATION,
   PAYMENTS,
-  requestAfter,
-  TWO,
+  TAKEOVER_EVENTS,
+  TWO_MIGRATIONS,
 } from '../support/example-request.ts';
 
 const approved: EventBody = { type: 'approved' };
 const paused: EventBody = { type: 'paused' };
 const cancelled: EventBody = { type: 'closed', outcome: 'canceled' };
 const failure = { message: 'No.' };
-const stopped = (reason: Why): PartEvent => ({ type: 'stalled', reason, failure });
-const failed = (prohibitRollback: boolean, prohibitSkip?: true): PartEvent => {
+const stopped = (reason: StallReason): MigrationEvent => ({ type: 'stalled', reason, failure });
+const failed = (prohibitRollback: boolean, prohibitSkip?: true): MigrationEvent => {
   const subtasks = [{ id: 81, name: 'Delete hosts', ...(prohibitSkip && { prohibitSkip }) }];
   return { type: 'stalled', reason: 'task-failed', failure, task: { prohibitRollback, subtasks } };
 };
-const sent: PartEvent = { type: 'operation-intended', intent: LEAVE, lastTaskId: 7 };
-const leaving = LEAVES.slice(0, 2);
-const arriving = [...LEAVES, ...ARRIVES.slice(0, 2)];
-const back: PartEvent = { type: 'recovery-chosen', action: 'roll-back', locations: {}, clusters: [PAYMENTS] };
-const withOne = (...events: readonly PartEvent[]) => requestAfter([approved, ...first(...events)]);
-const withTwo = (...bodies: readonly EventBody[]) => requestAfter([approved, ...bodies], TWO);
-const alone = (...events: readonly PartEvent[]) =>
-  requestAfter([approved, ...first(...events)], { target: undefined });
+const sent: MigrationEvent = { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 };
+const leaving = MOVE_OUT_EVENTS.slice(0, 2);
+const arriving = [...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, 2)];
+const back: MigrationEvent = {
+  type: 'recovery-chosen',
+  action: 'roll-back',
+  locations: {},
+  clusters: [PAYMENTS],
+};
+const withOne = (...events: readonly MigrationEvent[]) =>
+  buildRequest([approved, ...inFirstMigration(...events)]);
+const withTwo = (...bodies: readonly EventBody[]) => buildRequest([approved, ...bodies], TWO_MIGRATIONS);
+const alone = (...events: readonly MigrationEvent[]) =>
+  buildRequest([approved, ...inFirstMigration(...events)], { target: undefined });
 
-const OFFERS: [string, MoveRequest, readonly ActionKind[], Places?][] = [
-  ['people vote', requestAfter([]), ['approve', 'reject', 'cancel']],
+const OFFERS: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?][] = [
+  ['people vote', buildRequest([]), ['approve', 'reject', 'cancel']],
   ['it is approved', withOne(), ['cancel']],
   ['a rule blocks it', withOne(stopped('blocked')), ['retry-blocked', 'cancel']],
   [
@@ -69,67 +86,80 @@ const OFFERS: [string, MoveRequest, readonly ActionKind[], Places?][] = [
     withOne(...leaving, failed(false, true)),
     ['retry', 'roll-back', 'hand-off'],
   ],
-  ['the new OCP refuses it', withOne(...LEAVES, stopped('rejected')), ['retry', 'roll-back', 'hand-off']],
+  [
+    'the new OCP refuses it',
+    withOne(...MOVE_OUT_EVENTS, stopped('rejected')),
+    ['retry', 'roll-back', 'hand-off'],
+  ],
   [
     'the take-over has failed',
     withOne(...arriving, failed(true)),
     ['retry', 'roll-back', 'skip', 'hand-off'],
   ],
-  ['it goes back', withOne(...LEAVES, stopped('rejected'), back), ['hand-off']],
+  ['it goes back', withOne(...MOVE_OUT_EVENTS, stopped('rejected'), back), ['hand-off']],
   [
     'the old one refuses, too',
-    withOne(...LEAVES, back, stopped('rejected')),
+    withOne(...MOVE_OUT_EVENTS, back, stopped('rejected')),
     ['retry', 'roll-forward', 'hand-off'],
   ],
-  ['both OCPs have it', withOne(...LEAVES, stopped('managed-twice')), ['hand-off'], { [PAYMENTS]: 'both' }],
-  ['it has arrived', withOne(...LEAVES, { type: 'ended', outcome: 'migrated' }), []],
-  ['it is in no OCP of ours', alone(...LEAVES, { type: 'ended', outcome: 'moved-out' }), []],
-  ['one of two leaves', withTwo(...first(...leaving)), ['pause', 'cancel', 'hand-off']],
+  [
+    'both OCPs have it',
+    withOne(...MOVE_OUT_EVENTS, stopped('managed-twice')),
+    ['hand-off'],
+    { [PAYMENTS]: 'both' },
+  ],
+  ['it has arrived', withOne(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }), []],
+  ['it is in no OCP of ours', alone(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'moved-out' }), []],
+  ['one of two leaves', withTwo(...inFirstMigration(...leaving)), ['pause', 'cancel', 'hand-off']],
   [
     'the first of two goes alone',
-    requestAfter([approved, ...first(...leaving)], { ...TWO, pauseAfterFirst: true }),
+    buildRequest([approved, ...inFirstMigration(...leaving)], { ...TWO_MIGRATIONS, pauseAfterFirst: true }),
     ['cancel', 'hand-off'],
   ],
-  ['the other one waits for Continue', withTwo(...first(...leaving), paused), ['cancel', 'hand-off']],
+  [
+    'the other one waits for Continue',
+    withTwo(...inFirstMigration(...leaving), paused),
+    ['cancel', 'hand-off'],
+  ],
   [
     'Continue is next',
-    withTwo(...first({ type: 'ended', outcome: 'migrated' }), paused),
+    withTwo(...inFirstMigration({ type: 'ended', outcome: 'migrated' }), paused),
     ['resume', 'cancel'],
   ],
-  ['the other one stays', withTwo(...first(...leaving), cancelled), ['hand-off']],
+  ['the other one stays', withTwo(...inFirstMigration(...leaving), cancelled), ['hand-off']],
 ];
 const KINDS = [...new Set(OFFERS.flatMap(([, , kinds]) => kinds))];
-const grace: Person = { id: GRACE, isAdmin: false };
+const grace: Actor = { id: GRACE, isAdmin: false };
 
-const on = (request: MoveRequest, kind: ActionKind, change: Partial<Action> = {}): Action => ({
+const on = (request: MigrationRequest, kind: ActionKind, change: Partial<ActionInput> = {}): ActionInput => ({
   kind,
-  versionToken: seenOf(request, kind),
+  versionToken: createVersionToken(request, kind),
   reason: 'Not tonight',
   ...change,
 });
 
 it.each(OFFERS)('%s: what can be done, and nothing else', (_, request, kinds, locations) => {
-  expect(offers(request, locations)).toEqual(kinds);
+  expect(getAvailableActions(request, locations)).toEqual(kinds);
   const now = new Map(locations && [[0, { locations, clusters: [PAYMENTS] }]]);
   for (const kind of KINDS) {
     // Grace has approved, and a second click of hers is no fault.
     const person = kind === 'approve' ? { id: 'U0LINUS', isAdmin: false } : grace;
-    const decision = decide(request, on(request, kind), person, now);
+    const decision = decideAction(request, on(request, kind), person, now);
     expect('events' in decision, kind).toBe(kinds.includes(kind));
     if (!('events' in decision)) continue;
-    const events = decision.events.map((body) => ({ ...body, actor: GRACE, at: at(60).toISOString() }));
-    expect(() => events.reduce(apply, request), kind).not.toThrow();
+    const events = decision.events.map((body) => ({ ...body, actor: GRACE, at: atMinute(60).toISOString() }));
+    expect(() => events.reduce(applyEvent, request), kind).not.toThrow();
   }
 });
 
-function refusalOf(request: MoveRequest, action: Action, person = grace): Refusal | undefined {
-  const decision = decide(request, action, person, new Map());
+function refusalOf(request: MigrationRequest, action: ActionInput, person = grace): Denial | undefined {
+  const decision = decideAction(request, action, person, new Map());
   return 'refusal' in decision ? decision.refusal : undefined;
 }
 
 describe('who may', () => {
-  const neither = (why: NotAllowed) => ({ notRequester: why, notApprover: why });
-  const PEOPLE: readonly Person[] = [
+  const neither = (why: RoleDenial) => ({ notRequester: why, notApprover: why });
+  const PEOPLE: readonly Actor[] = [
     { id: ADA, isAdmin: true, ...neither('not-full-member') },
     grace,
     { id: 'U0ONCALL', isAdmin: false, notApprover: 'not-on-allowlist' },
@@ -140,19 +170,19 @@ describe('who may', () => {
   const failedMove = withOne(...leaving, failed(false));
 
   /** The requester, an approver, one who may only request, an administrator who is elsewhere, a guest. */
-  it.each<[ActionKind, MoveRequest, (Refusal | undefined)[]]>([
+  it.each<[ActionKind, MigrationRequest, (Denial | undefined)[]]>([
     [
       'approve',
-      requestAfter([]),
+      buildRequest([]),
       ['own-request', may, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
     ],
     [
       'reject',
-      requestAfter([]),
+      buildRequest([]),
       ['own-request', may, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
     ],
-    ['cancel', requestAfter([]), [may, may, may, may, 'not-full-member']],
-    ['pause', withTwo(...first(...leaving)), [may, may, may, may, 'not-full-member']],
+    ['cancel', buildRequest([]), [may, may, may, may, 'not-full-member']],
+    ['pause', withTwo(...inFirstMigration(...leaving)), [may, may, may, may, 'not-full-member']],
     ['retry', failedMove, [may, may, may, may, 'not-full-member']],
     ['skip', failedMove, [may, may, may, may, 'not-full-member']],
     ['roll-back', failedMove, [may, may, may, may, 'not-full-member']],
@@ -165,7 +195,7 @@ describe('who may', () => {
 describe('is refused', () => {
   const failedMove = withOne(...leaving, failed(false));
   const again = withOne(...leaving, failed(false), { type: 'stall-cleared' }, failed(false));
-  const asked = requestAfter([]);
+  const asked = buildRequest([]);
 
   it.each<ActionKind>(['retry', 'skip', 'roll-back', 'hand-off'])(
     '%s, when another failure has come since',
@@ -181,19 +211,19 @@ describe('is refused', () => {
     expect(refusalOf(asked, on(asked, 'approve', { spec: asked.spec }))).toBeUndefined();
   });
 
-  const arrived: PartEvent = { type: 'ended', outcome: 'migrated' };
-  const second = (event: PartEvent): EventBody => ({ ...event, migration: 1 });
-  const THREE: Partial<Terms> = {
-    migrations: [...(TWO.migrations ?? []), [moveOf({ id: 3, name: 'search' })]],
+  const arrived: MigrationEvent = { type: 'ended', outcome: 'migrated' };
+  const second = (event: MigrationEvent): EventBody => ({ ...event, migration: 1 });
+  const THREE: Partial<RequestSpec> = {
+    migrations: [...(TWO_MIGRATIONS.migrations ?? []), [buildClusterSpec({ id: 3, name: 'search' })]],
   };
-  const row = (...events: readonly EventBody[]) => requestAfter([approved, ...events], THREE);
+  const row = (...events: readonly EventBody[]) => buildRequest([approved, ...events], THREE);
 
   /** What people saw, and what has happened when they answer. */
   it.each<[ActionKind, readonly EventBody[], readonly EventBody[]]>([
-    ['resume', [paused], [{ type: 'resumed' }, ...first(arrived), paused]],
-    ['cancel', [], first(...leaving)],
-    ['pause', first(...leaving), [...first(arrived), second(sent)]],
-    ['hand-off', first(...leaving), [...first(arrived), second(sent)]],
+    ['resume', [paused], [{ type: 'resumed' }, ...inFirstMigration(arrived), paused]],
+    ['cancel', [], inFirstMigration(...leaving)],
+    ['pause', inFirstMigration(...leaving), [...inFirstMigration(arrived), second(sent)]],
+    ['hand-off', inFirstMigration(...leaving), [...inFirstMigration(arrived), second(sent)]],
   ])('%s, when it would be about another cluster now', (kind, before, since) => {
     const [seen, now] = [row(...before), row(...before, ...since)];
     expect(refusalOf(seen, on(seen, kind))).toBeUndefined();
@@ -202,14 +232,14 @@ describe('is refused', () => {
   });
 
   it.each(['', ' '])('a rejection with %j as its reason', (reason) => {
-    const request = requestAfter([]);
+    const request = buildRequest([]);
     expect(refusalOf(request, on(request, 'reject', { reason }))).toBe('reason-missing');
   });
 
   it('a second vote of the same person', () => {
-    const request = requestAfter([approved], { requiredApprovals: 2 });
+    const request = buildRequest([approved], { requiredApprovals: 2 });
     expect(refusalOf(request, on(request, 'approve'))).toBeUndefined();
-    expect(decide(request, on(request, 'approve'), grace, new Map())).toEqual({ events: [] });
+    expect(decideAction(request, on(request, 'approve'), grace, new Map())).toEqual({ events: [] });
     expect(refusalOf(request, on(request, 'approve'), { id: 'U0LINUS', isAdmin: false })).toBeUndefined();
   });
 });
@@ -217,7 +247,7 @@ describe('is refused', () => {
 it('Skip names the steps that OCP can leave out; a decision carries where the clusters are now', () => {
   const request = withOne(...leaving, failed(false));
   const now = new Map([[0, { locations: { [PAYMENTS]: 'source' as const }, clusters: [PAYMENTS] }]]);
-  expect(decide(request, on(request, 'skip'), grace, now)).toEqual({
+  expect(decideAction(request, on(request, 'skip'), grace, now)).toEqual({
     events: [
       {
         migration: 0,

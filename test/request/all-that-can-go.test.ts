@@ -1,13 +1,17 @@
 /** "All 39 that can go": which clusters, and in which order. */
 import { expect, it } from 'vitest';
-import { firstToGo, partsOf, sortOut } from '../../src/request/all-that-can-go.ts';
+import {
+  groupWithStandbys,
+  partitionByEligibility,
+  selectFirstBatch,
+} from '../../src/request/all-that-can-go.ts';
 import type { ClusterSummary } from '../../src/request/cluster.ts';
-import type { KeptCluster } from '../../src/request/cluster-record.ts';
-import { ORDERS } from '../support/example-cluster.ts';
-import { KEPT, moveOf, requestAfter } from '../support/example-request.ts';
+import type { TrackedCluster } from '../../src/request/cluster-record.ts';
+import { ORDERS_CLUSTER } from '../support/example-cluster.ts';
+import { buildClusterSpec, buildRequest, TRACKED_CLUSTER } from '../support/example-request.ts';
 
 const named = (name: string, change: Partial<ClusterSummary> = {}): ClusterSummary => ({
-  ...ORDERS,
+  ...ORDERS_CLUSTER,
   name,
   obClusterId: 1,
   ...change,
@@ -36,7 +40,7 @@ it.each([
   ['one is between two others', [...small, 'a c'], ['c d'], 'a c d b'],
 ])('%s', (_, hosts, proxies, order) => {
   const free = ['d', 'c', 'b', 'a'].map((name) => [named(name)]);
-  expect(namesOf(firstToGo(free, leftovers(hosts, proxies)))).toBe(order);
+  expect(namesOf(selectFirstBatch(free, leftovers(hosts, proxies)))).toBe(order);
 });
 
 it('a request takes 50 clusters, and a standby goes with its primary', () => {
@@ -44,14 +48,17 @@ it('a request takes 50 clusters, and a standby goes with its primary', () => {
     const standby = named(`s${at}`, { type: 'STANDBY' });
     return [named(`p${at}`, { standbys: [standby] }), standby];
   });
-  const parts = firstToGo(sortOut([...pairs.flat(), named('a')], [], []).free, leftovers([]));
+  const parts = selectFirstBatch(
+    partitionByEligibility([...pairs.flat(), named('a')], [], []).free,
+    leftovers([]),
+  );
   expect(parts.flat()).toHaveLength(49);
   expect(namesOf(parts.slice(0, 2))).toBe('a s0+p0');
 });
 
 it('two primaries that name each other as standby go alone', () => {
   const [a, b] = [named('a', { standbys: [named('b')] }), named('b', { standbys: [named('a')] })];
-  expect(namesOf(partsOf([a, b], [a, b]))).toBe('a b');
+  expect(namesOf(groupWithStandbys([a, b], [a, b]))).toBe('a b');
 });
 
 it('what is busy is told, and clusters of open requests are left out', () => {
@@ -66,8 +73,8 @@ it('what is busy is told, and clusters of open requests are left out', () => {
     named('own'),
     named('g', { status: 'OPERATING', standbys: [standby] }),
   ];
-  const request = requestAfter([], { migrations: [[moveOf({ name: 'd', obClusterId: 1 })]] });
-  const record: KeptCluster = { ...KEPT, name: 'own', obClusterId: 1, isMetadataCluster: true };
-  const { free, busy } = sortOut(listed, [request], [record]);
+  const request = buildRequest([], { migrations: [[buildClusterSpec({ name: 'd', obClusterId: 1 })]] });
+  const record: TrackedCluster = { ...TRACKED_CLUSTER, name: 'own', obClusterId: 1, isMetadataCluster: true };
+  const { free, busy } = partitionByEligibility(listed, [request], [record]);
   expect([namesOf(free), namesOf(busy)]).toEqual(['a e', 'b own f+g']);
 });

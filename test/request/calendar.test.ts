@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { offPeakHours, parseFreeze, parseOffPeak, timezoneFault } from '../../src/request/calendar.ts';
-import { calendarOf } from '../support/calendar-of.ts';
+import {
+  listOffPeakRanges,
+  parseFreeze,
+  parseOffPeak,
+  validateTimezone,
+} from '../../src/request/calendar.ts';
+import { createTestCalendar } from '../support/calendar-of.ts';
 
 const MONDAY = Date.parse('2026-11-23T00:00Z');
 const WEEK_MS = 7 * 24 * 3_600_000;
@@ -11,7 +16,7 @@ const minute = (time: Date) => time.toISOString().slice(0, 16);
 function weekOf(text: string): string[] {
   const at = (time: Date) => `${time.toUTCString().slice(0, 3)} ${time.toISOString().slice(11, 16)}`;
   const within = { from: new Date(MONDAY - WEEK_MS), to: new Date(MONDAY + 2 * WEEK_MS) };
-  return [...offPeakHours(calendarOf(text), within)]
+  return [...listOffPeakRanges(createTestCalendar(text), within)]
     .filter(({ from }) => from.getTime() >= MONDAY && from.getTime() < MONDAY + WEEK_MS)
     .map(({ from, to }) => `${at(from)}-${at(to)}`);
 }
@@ -19,7 +24,7 @@ function weekOf(text: string): string[] {
 /** The hours that are left at that minute of 2026, or come next; all as `MM-DDThh:mm` in UTC. */
 function nextOf(hours: string, dates: string, now: string, zone = 'UTC'): string | undefined {
   const from = new Date(`2026-${now}Z`);
-  const [next] = offPeakHours(calendarOf(hours, dates, zone), {
+  const [next] = listOffPeakRanges(createTestCalendar(hours, dates, zone), {
     from,
     to: new Date(from.getTime() + YEAR_MS),
   });
@@ -112,7 +117,7 @@ describe('freeze dates', () => {
 it.each(['Asia/Shanghai', 'Europe/Berlin', 'America/Argentina/Buenos_Aires', 'UTC', 'Etc/UTC'])(
   'the time zone %s is clear',
   (zone) => {
-    expect(timezoneFault(zone)).toBeUndefined();
+    expect(validateTimezone(zone)).toBeUndefined();
   },
 );
 
@@ -121,5 +126,5 @@ it.each([
   ...['Mars/Olympus', 'Shanghai', '+08:00', 'UTC+8', 'local', '', 'Europe'],
   ...['CST', 'IST', 'EST', 'BST', 'CST6CDT', 'Etc/GMT+8'],
 ])('the time zone %j is not', (zone) => {
-  expect(timezoneFault(zone)).toContain(`"${zone}" is no clear time zone`);
+  expect(validateTimezone(zone)).toContain(`"${zone}" is no clear time zone`);
 });

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { type ClusterSummary, canMean, closeMatches, listedClusters } from '../../src/request/cluster.ts';
+import {
+  type ClusterSummary,
+  findSimilarClusters,
+  listManagedClusters,
+  matchesClusterName,
+} from '../../src/request/cluster.ts';
 
 function summary(
   ocp: string,
@@ -12,11 +17,11 @@ function summary(
 }
 
 it.each(['shop', 'SHOP', 'shop:1001', 'Shop:1001'])('%s means shop:1001', (typed) => {
-  expect(canMean(typed, { name: 'shop', obClusterId: 1001 })).toBe(true);
+  expect(matchesClusterName(typed, { name: 'shop', obClusterId: 1001 })).toBe(true);
 });
 
 it.each(['', ':1001', 'shop:', 'shop:1', 'shop:10011', 'sho'])('"%s" does not', (typed) => {
-  expect(canMean(typed, { name: 'shop', obClusterId: 1001 })).toBe(false);
+  expect(matchesClusterName(typed, { name: 'shop', obClusterId: 1001 })).toBe(false);
 });
 
 it('one that has left its OCP is not there, and an OCP that cannot be read hides no other one', () => {
@@ -25,7 +30,7 @@ it('one that has left its OCP is not there, and an OCP that cannot be read hides
     { ocp: 'dead', unreadable: 'connection refused' },
     { ocp: 'hz', clusters: [here, summary('hz', 2, 'shop', 1001, 'MOVED_OUT')] },
   ];
-  expect(listedClusters(listings)).toEqual([here]);
+  expect(listManagedClusters(listings)).toEqual([here]);
 });
 
 it.each([
@@ -36,5 +41,5 @@ it.each([
   ['payments', 'loyalty', false],
 ])('whoever types %2$s may have meant %1$s: %3$s', (name, typed, isClose) => {
   const known = [{ ocp: 'hz', clusters: [summary('hz', 1, name, 1001)] }];
-  expect(closeMatches(known, typed)).toHaveLength(isClose ? 1 : 0);
+  expect(findSimilarClusters(known, typed)).toHaveLength(isClose ? 1 : 0);
 });

@@ -1,17 +1,17 @@
 /** Each host is classified as delete, retain or unknown. */
 import { describe, expect, it } from 'vitest';
-import { type Listing, UNREPORTED_SERVICES } from '../../src/request/cluster.ts';
+import { type OcpListing, UNREPORTED_SERVICES } from '../../src/request/cluster.ts';
 import { classifyHost } from '../../src/request/host-classification.ts';
-import { moveWith } from '../../src/request/move.ts';
-import { checkRules } from '../../src/request/what-blocks-or-warns.ts';
-import { factsOf, hostWith, ORDERS } from '../support/example-cluster.ts';
+import { createClusterSpec } from '../../src/request/move.ts';
+import { runPreflight } from '../../src/request/what-blocks-or-warns.ts';
+import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../support/example-cluster.ts';
 
 const DELETE = { kind: 'delete' };
-const UNREACHABLE: Listing = { ocp: 'bj', unreadable: 'OCP bj returned 503.' };
+const UNREACHABLE: OcpListing = { ocp: 'bj', unreadable: 'OCP bj returned 503.' };
 const inUse = (ocp: string, name: string) => ({ kind: 'retain', reason: 'in-use', usedBy: [{ ocp, name }] });
-const withServer = (address: string, obClusterId: number): Listing => ({
+const withServer = (address: string, obClusterId: number): OcpListing => ({
   ocp: 'sh',
-  clusters: [{ ...ORDERS, ocp: 'sh', obClusterId, addresses: [address] }],
+  clusters: [{ ...ORDERS_CLUSTER, ocp: 'sh', obClusterId, addresses: [address] }],
 });
 
 describe('classifyHost', () => {
@@ -23,11 +23,11 @@ describe('classifyHost', () => {
     [{ type: 'NEVER_HEARD_OF', name: '' }, inUse('hz', '')],
     [UNREPORTED_SERVICES, { kind: 'unknown', unreadableOcps: ['hz'] }],
   ])('judges a host that runs %o in the source', (service, expected) => {
-    expect(classifyHost(hostWith(1, [service]), factsOf())).toMatchObject(expected);
+    expect(classifyHost(buildExampleHost(1, [service]), buildOcpFacts())).toMatchObject(expected);
   });
 
-  const guest = hostWith(1, [{ type: 'OB_CLUSTER', name: 'guest:7' }]);
-  it.each<[string, Listing[], object]>([
+  const guest = buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'guest:7' }]);
+  it.each<[string, OcpListing[], object]>([
     ['retains a host that has a server of another OCP', [withServer('10.0.0.1', 7)], inUse('sh', 'orders:7')],
     [
       "retains a host that only another OCP's host list shows in use",
@@ -47,14 +47,16 @@ describe('classifyHost', () => {
       inUse('sh', 'orders:7'),
     ],
   ])('%s', (_, listings, expected) => {
-    expect(classifyHost(hostWith(1), factsOf({}, { listings }))).toMatchObject(expected);
+    expect(classifyHost(buildExampleHost(1), buildOcpFacts({}, { listings }))).toMatchObject(expected);
   });
 
   it.each([
     ['OFFLINE', { kind: 'retain', reason: 'offline' }],
     ['ONLINE', DELETE],
   ])('judges a host that was offline in the form and is %s now', (status, expected) => {
-    expect(classifyHost({ ...hostWith(1, [], status), deleteIfOnline: true }, factsOf())).toEqual(expected);
+    expect(
+      classifyHost({ ...buildExampleHost(1, [], status), deleteIfOnline: true }, buildOcpFacts()),
+    ).toEqual(expected);
   });
 });
 
@@ -65,13 +67,13 @@ describe('the request form', () => {
     ['waits for an unknown host with a target', 'sh', [{ level: 'blocker', isUnread: true }]],
     ['only warns of an unknown host without a target', undefined, [{ level: 'warning' }]],
   ])('%s', (_, target, findings) => {
-    expect(checkRules(factsOf({}, { listings: [UNREACHABLE] }), { together, target })).toMatchObject(
+    expect(runPreflight(buildOcpFacts({}, { listings: [UNREACHABLE] }), { together, target })).toMatchObject(
       findings,
     );
   });
 
   it('treats a cluster without hosts as unreadable', () => {
-    expect(checkRules(factsOf({ hosts: [] }), { together })).toMatchObject([
+    expect(runPreflight(buildOcpFacts({ hosts: [] }), { together })).toMatchObject([
       { level: 'blocker', isUnread: true },
     ]);
   });
@@ -80,10 +82,14 @@ describe('the request form', () => {
     ['with a target', 'sh', true],
     ['without a target', undefined, undefined],
   ])('covers an unchecked offline host, and says so, only %s', (_, target, deleteIfOnline) => {
-    const move = moveWith(factsOf({ hosts: [hostWith(1), hostWith(2, [], 'OFFLINE')] }), [1], {
-      together,
-      target,
-    });
+    const move = createClusterSpec(
+      buildOcpFacts({ hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] }),
+      [1],
+      {
+        together,
+        target,
+      },
+    );
     expect(move.retainedHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
     expect(move.warnings.some((text) => text.includes('back online'))).toBe(deleteIfOnline === true);
   });

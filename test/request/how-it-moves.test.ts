@@ -1,6 +1,6 @@
 /** docs/how-it-moves.md is the table of the program, printed. `npx vitest run -u how-it-moves` prints it again. */
 import { expect, it } from 'vitest';
-import { ROWS } from '../../src/request/next-step.ts';
+import { TRANSITIONS } from '../../src/request/next-step.ts';
 
 const CALLS = {
   any: 'Always first',
@@ -27,7 +27,9 @@ This page is printed from \`src/request/next-step.ts\`. When Moveout does someth
 
 it('docs/how-it-moves.md has every row of the table', async () => {
   const parts = Object.entries(CALLS).map(([call, title]) => {
-    const rows = ROWS.filter(([of]) => of === call).map(([, sees, , { says }]) => `| ${sees} | ${says} |`);
+    const rows = TRANSITIONS.filter(([of]) => of === call).map(
+      ([, sees, , { says }]) => `| ${sees} | ${says} |`,
+    );
     return [`## ${title}`, '', '| Moveout sees | and then it |', '| --- | --- |', ...rows, ''].join('\n');
   });
   await expect([INTRO, ...parts].join('\n')).toMatchFileSnapshot('../../docs/how-it-moves.md');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keyFault } from '../../src/request/key-and-phrase.ts';
+import { validateEncryptionKey } from '../../src/request/key-and-phrase.ts';
 
 const SPECIALS = '~!@#%^&*_-+=\\|(){}[]:;,.?/';
 
@@ -13,7 +13,7 @@ describe('the encryption key', () => {
     ['every special character', `Aa${SPECIALS}`],
     ['a lone ampersand', 'Fish&Chips742'],
   ])('may have %s', (_, key) => {
-    expect(keyFault(key)).toBeUndefined();
+    expect(validateEncryptionKey(key)).toBeUndefined();
   });
 
   it.each([
@@ -28,6 +28,6 @@ describe('the encryption key', () => {
     ['two hyphens from a phone', 'Abcdefghijk1—', 'two hyphens'],
     ['an escaped ampersand', 'Fish&amp;Chips7', 'Leave out'],
   ])('may not have %s', (_, key, why) => {
-    expect(keyFault(key)).toContain(why);
+    expect(validateEncryptionKey(key)).toContain(why);
   });
 });

@@ -1,35 +1,41 @@
 /** What people see of a cluster that moves, and which hosts leave with it. */
 import { expect, it } from 'vitest';
-import { hostsOf, moveWith, newHosts } from '../../src/request/move.ts';
+import { createClusterSpec, listAddedHosts, listSpecHosts } from '../../src/request/move.ts';
 import { isSameCluster } from '../../src/request/same-cluster.ts';
-import { factsOf, hostWith, ORDERS } from '../support/example-cluster.ts';
+import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../support/example-cluster.ts';
 
 const plan = { together: ['orders:1002'] };
 
 it.each([
-  ['as chosen', factsOf(), [1, 3], { deleted: [1, 3], kept: [2], offline: [] }],
-  ['none of another cluster', factsOf(), [1, 99], { deleted: [1], kept: [2, 3], offline: [] }],
+  ['as chosen', buildOcpFacts(), [1, 3], { deleted: [1, 3], kept: [2], offline: [] }],
+  ['none of another cluster', buildOcpFacts(), [1, 99], { deleted: [1], kept: [2, 3], offline: [] }],
   [
     'none that carries something else',
-    factsOf({
-      hosts: [hostWith(1), hostWith(2, [{ type: 'OMS', name: 'oms' }]), hostWith(3, [], 'OFFLINE')],
+    buildOcpFacts({
+      hosts: [
+        buildExampleHost(1),
+        buildExampleHost(2, [{ type: 'OMS', name: 'oms' }]),
+        buildExampleHost(3, [], 'OFFLINE'),
+      ],
     }),
     [1, 2, 3],
     { deleted: [1, 3], kept: [2], offline: [3] },
   ],
 ])('the hosts that leave with it: %s', (_, facts, chosen, expected) => {
-  const move = moveWith(facts, chosen, plan);
+  const move = createClusterSpec(facts, chosen, plan);
   const ids = (hosts: readonly { readonly id: number }[]) => hosts.map(({ id }) => id);
-  const offline = hostsOf(move).filter(({ isOffline }) => isOffline);
+  const offline = listSpecHosts(move).filter(({ isOffline }) => isOffline);
   expect({ deleted: ids(move.hostsToDelete), kept: ids(move.retainedHosts), offline: ids(offline) }).toEqual(
     expected,
   );
 });
 
 it('a host that came since the approval is named', () => {
-  const move = moveWith(factsOf(), [1], plan);
-  expect(newHosts(move, ORDERS)).toEqual([]);
-  expect(newHosts(move, { ...ORDERS, hosts: [...ORDERS.hosts, hostWith(4)] })).toEqual(['orders-4']);
+  const move = createClusterSpec(buildOcpFacts(), [1], plan);
+  expect(listAddedHosts(move, ORDERS_CLUSTER)).toEqual([]);
+  expect(
+    listAddedHosts(move, { ...ORDERS_CLUSTER, hosts: [...ORDERS_CLUSTER.hosts, buildExampleHost(4)] }),
+  ).toEqual(['orders-4']);
 });
 
 it.each([
@@ -38,6 +44,6 @@ it.each([
   ['none listed', 'orders', [], undefined],
   ['another name', 'orders2', ['10.0.0.3'], false],
 ])('the same cluster, by its servers: %s', (_, name, addresses, expected) => {
-  const move = moveWith(factsOf(), [1], plan);
+  const move = createClusterSpec(buildOcpFacts(), [1], plan);
   expect(isSameCluster(move, { name, obClusterId: 1002, addresses })).toBe(expected);
 });

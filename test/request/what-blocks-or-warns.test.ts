@@ -2,30 +2,37 @@
 import { describe, expect, it } from 'vitest';
 import type { Cluster, ClusterSummary, Task } from '../../src/request/cluster.ts';
 import {
-  checkRules,
+  type ClusterFacts,
   type Finding,
-  type OcpFacts,
-  type Plan,
+  type MigrationPlan,
+  runPreflight,
 } from '../../src/request/what-blocks-or-warns.ts';
-import { factsOf, hostWith, ORDERS } from '../support/example-cluster.ts';
+import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../support/example-cluster.ts';
 
-const ALONE: Plan = { together: ['orders:1002'] };
-const INTO: Plan = { ...ALONE, target: 'sh' };
-const PAIR: Plan = { together: ['orders:1003', 'orders:1002'] };
+const ALONE: MigrationPlan = { together: ['orders:1002'] };
+const INTO: MigrationPlan = { ...ALONE, target: 'sh' };
+const PAIR: MigrationPlan = { together: ['orders:1003', 'orders:1002'] };
 const standbys = [{ name: 'orders', obClusterId: 1003 }];
-const standby: ClusterSummary = { ...ORDERS, ocp: 'sh', id: 9, obClusterId: 1003, type: 'STANDBY' };
+const standby: ClusterSummary = { ...ORDERS_CLUSTER, ocp: 'sh', id: 9, obClusterId: 1003, type: 'STANDBY' };
 const listing = (...clusters: ClusterSummary[]) => ({ listings: [{ ocp: 'sh', clusters }] });
 /** One of the same name and id, in the OCP that it goes to. */
 const namesake = (address: string, status = 'RUNNING') =>
-  listing({ ...ORDERS, ocp: 'sh', addresses: [address], status });
-const silent: Partial<OcpFacts> = { listings: [{ ocp: 'sh', unreadable: 'Silent.' }] };
-const proxy = { hosts: [hostWith(1), hostWith(2, [{ type: 'OB_PROXY', name: 'odp-pay' }])] };
-const second = { hosts: [hostWith(1, [{ type: 'OB_CLUSTER', name: 'coupons:7' }]), hostWith(2)] };
-const down = { hosts: [hostWith(1, [], 'OFFLINE')] };
-const offline = { hosts: [hostWith(1), hostWith(2, [], 'OFFLINE')] };
+  listing({ ...ORDERS_CLUSTER, ocp: 'sh', addresses: [address], status });
+const silent: Partial<ClusterFacts> = { listings: [{ ocp: 'sh', unreadable: 'Silent.' }] };
+const proxy = { hosts: [buildExampleHost(1), buildExampleHost(2, [{ type: 'OB_PROXY', name: 'odp-pay' }])] };
+const second = {
+  hosts: [buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'coupons:7' }]), buildExampleHost(2)],
+};
+const down = { hosts: [buildExampleHost(1, [], 'OFFLINE')] };
+const offline = { hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] };
 
-function found(level: Finding['level'], change: Partial<Cluster>, more: Partial<OcpFacts>, plan: Plan) {
-  return checkRules(factsOf(change, more), plan).filter((finding) => finding.level === level);
+function found(
+  level: Finding['level'],
+  change: Partial<Cluster>,
+  more: Partial<ClusterFacts>,
+  plan: MigrationPlan,
+) {
+  return runPreflight(buildOcpFacts(change, more), plan).filter((finding) => finding.level === level);
 }
 
 describe('a state', () => {
@@ -55,7 +62,7 @@ describe('a task that ended badly', () => {
   });
 });
 
-it.each<[string, Partial<Cluster>, Partial<OcpFacts>, Plan, object[]]>([
+it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[]]>([
   ['a standby until a failover', { standbys }, listing({ ...standby, type: 'PRIMARY' }), ALONE, []],
   ['no host of a RUNNING one answers', down, {}, INTO, [{ isUnread: true }]],
   ['nor of one that is down', { ...down, status: 'UNAVAILABLE' }, {}, INTO, []],
@@ -78,7 +85,7 @@ it.each<[string, Partial<Cluster>, Partial<OcpFacts>, Plan, object[]]>([
 });
 
 const noSkip = { hasMoveOutOptions: false };
-it.each<[string, Partial<Cluster>, Partial<OcpFacts>, Plan, string | undefined]>([
+it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, string | undefined]>([
   ['nothing', {}, {}, ALONE, undefined],
   ['a second cluster on a host', second, {}, ALONE, 'coupons:7'],
   ['one that goes with it', second, {}, { together: ['coupons:7', 'orders:1002'] }, undefined],

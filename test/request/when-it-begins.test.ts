@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import type { Start } from '../../src/request/events.ts';
-import { votingClosesAt } from '../../src/request/reminder-and-deadlines.ts';
-import { beginOf, beginOfNext } from '../../src/request/when-it-begins.ts';
-import { calendarOf } from '../support/calendar-of.ts';
-import { TERMS } from '../support/example-request.ts';
+import type { StartPolicy } from '../../src/request/events.ts';
+import { getApprovalDeadline } from '../../src/request/reminder-and-deadlines.ts';
+import { getNextStartTime, getStartTime } from '../../src/request/when-it-begins.ts';
+import { createTestCalendar } from '../support/calendar-of.ts';
+import { EXAMPLE_SPEC } from '../support/example-request.ts';
 
 /** Day and time in December 2026. */
 const at = (text: string) => new Date(`2026-12-${text}:00Z`);
-const startOf = (text: string): Start =>
+const startOf = (text: string): StartPolicy =>
   text === 'on-approval' || text === 'off-peak' ? { kind: text } : { kind: 'at', at: at(text).toISOString() };
 const shown = (when: Date | 'never') => (when === 'never' ? when : when.toISOString().slice(8, 16));
 
 const NIGHTS = 'Mon-Sun 22:00-05:00';
 const FREEZE = '2026-12-10..2026-12-11; 2026-12-20..2026-12-21';
-const calendar = calendarOf(NIGHTS, FREEZE);
+const calendar = createTestCalendar(NIGHTS, FREEZE);
 
 describe('a part begins', () => {
   // Approved on 1 December at 00:00. What it waits for is there since the second time, the third one is now.
@@ -53,26 +53,36 @@ describe('a part begins', () => {
     ['a chosen time after the 30 days', '31T14:00', '01T10:00', '01T10:00', 'never'],
   ])('%s (%s)', (_, start, since, now, begin) => {
     const choice = { start: startOf(start), calendar, approvedAt: at('01T00:00') };
-    expect(shown(beginOf(choice, at(since), at(now)))).toBe(begin);
+    expect(shown(getStartTime(choice, at(since), at(now)))).toBe(begin);
   });
 
   it('never in off-peak hours that are configured no more', () => {
-    const choice = { start: startOf('off-peak'), calendar: calendarOf(''), approvedAt: at('01T00:00') };
-    expect(beginOf(choice, at('01T10:00'), at('01T10:00'))).toBe('never');
+    const choice = {
+      start: startOf('off-peak'),
+      calendar: createTestCalendar(''),
+      approvedAt: at('01T00:00'),
+    };
+    expect(getStartTime(choice, at('01T10:00'), at('01T10:00'))).toBe('never');
   });
 });
 
 it.each([
-  ['other hours are set meanwhile', 'off-peak', '01T10:00', calendarOf('Mon-Sun 08:00-18:00'), '01T22:00'],
-  ['none are set any more', 'off-peak', '01T10:00', calendarOf(''), '01T22:00'],
-  ['a freeze comes', 'off-peak', '01T10:00', calendarOf(NIGHTS, '2026-12-01'), '02T00:00'],
+  [
+    'other hours are set meanwhile',
+    'off-peak',
+    '01T10:00',
+    createTestCalendar('Mon-Sun 08:00-18:00'),
+    '01T22:00',
+  ],
+  ['none are set any more', 'off-peak', '01T10:00', createTestCalendar(''), '01T22:00'],
+  ['a freeze comes', 'off-peak', '01T10:00', createTestCalendar(NIGHTS, '2026-12-01'), '02T00:00'],
   ['the clock is set back', 'on-approval', '01T02:00', calendar, '01T02:00'],
 ])('it begins when people were told, though %s', (_, start, now, settings, begin) => {
   const { timezone, offPeak = [] } = calendar;
-  const spec = { ...TERMS, start: startOf(start), hours: { timezone, offPeak } };
+  const spec = { ...EXAMPLE_SPEC, start: startOf(start), hours: { timezone, offPeak } };
   const approvedAt = at('01T10:00').toISOString();
   const request = { spec, approvals: [{ user: 'U0GRACE', at: approvedAt }], since: approvedAt };
-  expect(shown(beginOfNext(request, at(now), { calendar: settings }))).toBe(begin);
+  expect(shown(getNextStartTime(request, at(now), { calendar: settings }))).toBe(begin);
 });
 
 it.each([
@@ -81,5 +91,5 @@ it.each([
   ['05T02:00', '05T04:00'],
   ['01T12:00', '01T14:00'],
 ])('voting for a start %s closes at %s', (start, closes) => {
-  expect(shown(votingClosesAt(at('01T10:00'), startOf(start), 24 * 3_600_000))).toBe(closes);
+  expect(shown(getApprovalDeadline(at('01T10:00'), startOf(start), 24 * 3_600_000))).toBe(closes);
 });

@@ -1,25 +1,25 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { ocpThrough, onlyWithLease } from '../../src/start/open-ocps.ts';
-import { createRunWorld, stand } from '../support/run-world.ts';
+import { guardWithLease, interceptOcpCalls } from '../../src/start/open-ocps.ts';
+import { createEngineHarness, summarizeState } from '../support/run-world.ts';
 
 it('while another Moveout may be at work no OCP is asked anything; later the run goes on', async () => {
   let isOurs = true;
-  const guarded = onlyWithLease(
+  const guarded = guardWithLease(
     () => isOurs,
     (_to, _what, call) => call(),
   );
-  const world = await createRunWorld({ wrapOcp: (ocp) => ocpThrough(guarded, ocp) });
+  const world = await createEngineHarness({ wrapOcp: (ocp) => interceptOcpCalls(guarded, ocp) });
   onTestFinished(() => world.close());
-  const id = await world.ask('payments');
+  const id = await world.submitMoveOut('payments');
   await world.approve(id);
   isOurs = false;
   for (let pass = 0; pass < 20; pass += 1) {
-    const due = await world.pass(id);
-    world.wait(Math.max(0, (due ?? world.now()).getTime() - world.now().getTime()));
+    const due = await world.tick(id);
+    world.advanceClock(Math.max(0, (due ?? world.now()).getTime() - world.now().getTime()));
   }
-  expect(stand(await world.read(id))).toBe('moves');
-  expect(world.taken()).toEqual([]);
+  expect(summarizeState(await world.loadRequest(id))).toBe('moves');
+  expect(world.listAcceptedOperations()).toEqual([]);
   isOurs = true;
-  expect(stand(await world.run(id))).toBe('moved-out');
-  expect(world.taken()).toEqual(['ocp.moveOut']);
+  expect(summarizeState(await world.run(id))).toBe('moved-out');
+  expect(world.listAcceptedOperations()).toEqual(['ocp.moveOut']);
 });

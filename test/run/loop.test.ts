@@ -1,25 +1,25 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import { createLoop, type Lane, type Loop } from '../../src/run/loop.ts';
+import { createScheduler, type QueueName, type Scheduler } from '../../src/run/loop.ts';
 
 /** The passes that began, such as `next A`. */
 let begun: string[];
 /** What passes do; the others end at once, with nothing due. */
 let passes: Record<string, () => Promise<Date | undefined>>;
-let now: { clock: number; steady: number };
+let now: { clock: number; monotonicClock: number };
 let look: () => void;
-let loop: Loop;
+let loop: Scheduler;
 
 beforeEach(() => {
   [begun, passes] = [[], {}];
-  now = { clock: Date.parse('2026-11-22T20:00:30Z'), steady: 0 };
-  loop = createLoop({
-    pass: async (lane: Lane, id) => {
-      begun.push(`${lane} ${id}`);
-      return passes[`${lane} ${id}`]?.();
+  now = { clock: Date.parse('2026-11-22T20:00:30Z'), monotonicClock: 0 };
+  loop = createScheduler({
+    reconcile: async (queueName: QueueName, id) => {
+      begun.push(`${queueName} ${id}`);
+      return passes[`${queueName} ${id}`]?.();
     },
     clock: { now: () => new Date(now.clock) },
-    steady: { now: () => new Date(now.steady) },
-    beats: (beat) => {
+    monotonicClock: { now: () => new Date(now.monotonicClock) },
+    startTicker: (beat) => {
       look = beat;
       return () => undefined;
     },
@@ -29,8 +29,8 @@ beforeEach(() => {
 const count = (name: string) => begun.filter((one) => one === name).length;
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
-async function wait(ms: number, { clock = ms, steady = ms } = {}): Promise<void> {
-  now = { clock: now.clock + clock, steady: now.steady + steady };
+async function wait(ms: number, { clock = ms, monotonicClock = ms } = {}): Promise<void> {
+  now = { clock: now.clock + clock, monotonicClock: now.monotonicClock + monotonicClock };
   look();
   await settle();
 }
@@ -49,10 +49,10 @@ function held(name: string): () => Promise<unknown> {
 
 it('makes one pass after many wakes, and one more after those that came meanwhile', async () => {
   const letGo = held('next A');
-  for (let wake = 0; wake < 5; wake += 1) loop.wake('A');
+  for (let wake = 0; wake < 5; wake += 1) loop.enqueue('A');
   expect(begun).toEqual([]);
   await settle();
-  for (let wake = 0; wake < 5; wake += 1) loop.wake('A');
+  for (let wake = 0; wake < 5; wake += 1) loop.enqueue('A');
   await settle();
   expect(count('next A')).toBe(1);
   await letGo();
@@ -65,7 +65,7 @@ it('lets no request wait for another, and OCP not for Slack', async () => {
   held('next A');
   held('publish B');
   for (const id of ['A', 'B', 'B']) {
-    loop.wake(id);
+    loop.enqueue(id);
     await settle();
   }
   expect(['publish A', 'next B', 'vote B', 'publish B'].map(count)).toEqual([1, 2, 2, 1]);
@@ -76,7 +76,7 @@ it('tries again after 1, 2, 4, ... 60 seconds, and at once when woken', async ()
     // The backoff must grow although every message is different.
     throw new Error(`Attempt ${begun.length} failed.`);
   };
-  loop.publish('A');
+  loop.enqueuePublish('A');
   await settle();
   for (const seconds of [1, 2, 4, 8, 16, 32, 60, 60]) {
     const before = count('publish A');
@@ -85,7 +85,7 @@ it('tries again after 1, 2, 4, ... 60 seconds, and at once when woken', async ()
     await wait(1);
     expect(count('publish A')).toBe(before + 1);
   }
-  loop.publish('A');
+  loop.enqueuePublish('A');
   await settle();
   expect(count('publish A')).toBe(10);
 });
@@ -94,10 +94,10 @@ const DAY = 24 * 3_600_000;
 it.each([
   ['in three months', 90 * DAY, {}],
   ['though the clock is set back', 1_000, { clock: -DAY }],
-  ['though the machine slept, and its steady clock with it', 1_000, { steady: 0 }],
+  ['though the machine slept, and its steady clock with it', 1_000, { monotonicClock: 0 }],
 ])('makes the pass that is due, %s', async (_, ms, change) => {
   passes['next A'] = async () => new Date(now.clock + ms);
-  loop.wake('A');
+  loop.enqueue('A');
   await settle();
   await wait(ms - 1);
   expect(count('next A')).toBe(1);
@@ -108,16 +108,16 @@ it.each([
 it('looks every second, though the time of day is set', async () => {
   vi.useFakeTimers({ toFake: ['Date'] });
   let looks = 0;
-  const real = createLoop({
-    async pass() {
+  const real = createScheduler({
+    async reconcile() {
       looks += 1;
       return new Date();
     },
     clock: { now: () => new Date() },
-    steady: { now: () => new Date(performance.now()) },
+    monotonicClock: { now: () => new Date(performance.now()) },
   });
   try {
-    real.publish('A');
+    real.enqueuePublish('A');
     await vi.waitFor(() => expect(looks).toBe(2), 10_000);
     vi.setSystemTime(Date.now() - DAY);
     await vi.waitFor(() => expect(looks).toBe(4), 10_000);
@@ -129,11 +129,11 @@ it('looks every second, though the time of day is set', async () => {
 
 it('stops when the passes under way have ended, and begins no other', async () => {
   const letGo = held('next A');
-  loop.wake('A');
+  loop.enqueue('A');
   await settle();
   const stopped = vi.fn();
   const stopping = loop.stop().then(stopped);
-  loop.wake('C');
+  loop.enqueue('C');
   await settle();
   expect(stopped).not.toHaveBeenCalled();
   await letGo();

@@ -1,106 +1,114 @@
 /** Clusters that someone moves in the consoles while no migration of theirs is running. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DAY_MS } from '../../src/request/calendar.ts';
-import { advanceRequest } from '../../src/run/advance-request.ts';
-import { checkAllClusters, needsNow } from '../../src/run/check-needs.ts';
-import { describe } from '../../src/slack/words/card-text.ts';
-import { stayingOf } from '../../src/slack/words/how-it-ended.ts';
-import { aboutNow } from '../../src/slack/words/time.ts';
-import { moveOutByHand, takeOverByHand } from '../support/between-ocps.ts';
-import { ADA, createRunWorld, type RunWorld } from '../support/run-world.ts';
+import { reconcileRequest } from '../../src/run/advance-request.ts';
+import { checkAllClusters, listClusterFollowUps } from '../../src/run/check-needs.ts';
+import { formatRequestStatus } from '../../src/slack/words/card-text.ts';
+import { listUnmigratedClusters } from '../../src/slack/words/how-it-ended.ts';
+import { createRenderContext } from '../../src/slack/words/time.ts';
+import { moveOutManually, takeOverManually } from '../support/between-ocps.ts';
+import { ADA, createEngineHarness, type EngineHarness } from '../support/run-world.ts';
 
 const PAYMENTS = 'payments:1001';
 const NEXT_WEEK = { start: { kind: 'at', at: '2026-11-09T10:00:00.000Z' } } as const;
 
-let world: RunWorld;
+let world: EngineHarness;
 beforeEach(async () => {
-  world = await createRunWorld();
+  world = await createEngineHarness();
 });
 afterEach(() => world.close());
 
 async function moveInConsoles(): Promise<void> {
-  await moveOutByHand(world.local, PAYMENTS);
-  await takeOverByHand(world.sh);
-  await expect.poll(() => world.listed(world.sh, PAYMENTS)).toBe('RUNNING');
+  await moveOutManually(world.hz, PAYMENTS);
+  await takeOverManually(world.sh);
+  await expect.poll(() => world.fetchClusterStatus(world.sh, PAYMENTS)).toBe('RUNNING');
 }
 
 async function schedule(): Promise<string> {
-  const id = await world.askInto(['payments'], {}, NEXT_WEEK);
-  await world.pass(id);
+  const id = await world.submitApprovedMigration(['payments'], {}, NEXT_WEEK);
+  await world.tick(id);
   return id;
 }
 
 async function observeTwice(id: string): Promise<void> {
-  await world.pass(id);
-  world.wait(60_000);
-  await world.pass(id);
+  await world.tick(id);
+  world.advanceClock(60_000);
+  await world.tick(id);
 }
 
-const listFollowUps = () => needsNow(world.world()).flatMap(({ needs }) => needs.map(({ kind }) => kind));
-const describeCard = async (id: string) => describe(await world.read(id), aboutNow(world.world()));
+const listFollowUps = () =>
+  listClusterFollowUps(world.engine()).flatMap(({ followUps: needs }) => needs.map(({ kind }) => kind));
+const describeCard = async (id: string) =>
+  formatRequestStatus(await world.loadRequest(id), createRenderContext(world.engine()));
 
 it('reports the real location and the missing backups of a canceled cluster', async () => {
   const id = await schedule();
   await moveInConsoles();
-  await world.act(id, ADA, 'cancel');
-  await world.pass(id);
+  await world.click(id, ADA, 'cancel');
+  await world.tick(id);
   expect((await describeCard(id)).headline).not.toContain('stays in');
   await observeTwice(id);
   expect(listFollowUps()).toContain('backups-off');
   expect(await describeCard(id)).toMatchObject({ mark: '⚠', headline: expect.stringContaining('OCP sh') });
-  expect(stayingOf(await world.read(id), aboutNow(world.world()))).toEqual([]);
+  expect(listUnmigratedClusters(await world.loadRequest(id), createRenderContext(world.engine()))).toEqual(
+    [],
+  );
 
   // The request stays active for its morning reminders.
-  const { store } = world.world();
-  await store.saveCursor(id, { postedSeq: (await world.read(id)).seq });
-  await world.pass(id);
-  expect(await store.active()).toHaveLength(1);
+  const { requestStore: store } = world.engine();
+  await store.saveCursor(id, { postedSeq: (await world.loadRequest(id)).seq });
+  await world.tick(id);
+  expect(await store.listActive()).toHaveLength(1);
 });
 
 it('reports a cluster that was moved out while its request expired without approval', async () => {
-  const id = await world.ask('payments');
-  await moveOutByHand(world.local, PAYMENTS);
-  world.wait(DAY_MS);
+  const id = await world.submitMoveOut('payments');
+  await moveOutManually(world.hz, PAYMENTS);
+  world.advanceClock(DAY_MS);
   await observeTwice(id);
-  expect((await world.read(id)).closed?.outcome).toBe('expired');
+  expect((await world.loadRequest(id)).closed?.outcome).toBe('expired');
   expect(listFollowUps()).toEqual(['unmanaged']);
   expect((await describeCard(id)).headline).not.toContain('stays in');
 });
 
 it('reports on the latest request when an earlier one for the cluster was canceled too', async () => {
   const earlier = await schedule();
-  await world.act(earlier, ADA, 'cancel');
+  await world.click(earlier, ADA, 'cancel');
   await observeTwice(earlier);
   const id = await schedule();
   await moveInConsoles();
-  await world.act(id, ADA, 'cancel');
+  await world.click(id, ADA, 'cancel');
   await observeTwice(id);
   expect((await describeCard(id)).headline).toContain('OCP sh');
 });
 
 it('creates no follow-up for a canceled cluster that is still in its source', async () => {
   const id = await schedule();
-  await world.act(id, ADA, 'cancel');
+  await world.click(id, ADA, 'cancel');
   await observeTwice(id);
   expect(listFollowUps()).toEqual([]);
-  expect((await describeCard(id)).mark).toBe('🚫');
+  expect((await describeCard(id)).icon).toBe('🚫');
 });
 
 it('repeats an unconfirmed observation after a minute when the request is archived', async () => {
-  const id = await world.askInto(['payments']);
+  const id = await world.submitApprovedMigration(['payments']);
   const { seq } = await world.run(id);
-  const { store, jobs } = world.world();
+  const { requestStore: store, scheduler: jobs } = world.engine();
   await store.saveCursor(id, { postedSeq: seq, areRemindersDone: true });
-  await world.pass(id);
-  expect(await store.active()).toEqual([]);
+  await world.tick(id);
+  expect(await store.listActive()).toEqual([]);
 
-  await moveOutByHand(world.sh, PAYMENTS);
-  world.says<object[]>('sh.listClusters', () => [{ name: 'other', obClusterId: 1, addresses: [] }], 99);
-  const wake = vi.spyOn(jobs, 'wake');
-  await checkAllClusters(world.world());
+  await moveOutManually(world.sh, PAYMENTS);
+  world.stubResponse<object[]>(
+    'sh.listClusters',
+    () => [{ name: 'other', obClusterId: 1, addresses: [] }],
+    99,
+  );
+  const wake = vi.spyOn(jobs, 'enqueue');
+  await checkAllClusters(world.engine());
   expect(wake).toHaveBeenCalledWith(id);
-  expect(await advanceRequest(world.world(), id)).toEqual(new Date(world.now().getTime() + 60_000));
-  world.wait(60_000);
-  expect(await advanceRequest(world.world(), id)).toBeUndefined();
+  expect(await reconcileRequest(world.engine(), id)).toEqual(new Date(world.now().getTime() + 60_000));
+  world.advanceClock(60_000);
+  expect(await reconcileRequest(world.engine(), id)).toBeUndefined();
   expect(listFollowUps()).toEqual(['unmanaged']);
 });

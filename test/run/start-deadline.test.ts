@@ -1,67 +1,69 @@
 /** A migration that cannot start is retried for two hours, with one alert, however its failures are worded. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { HOUR_MS } from '../../src/request/calendar.ts';
-import { fold, hasEnded, type MoveRequest } from '../../src/request/request.ts';
-import { OcpFault } from '../../src/run/ocp-port.ts';
-import { stoppedSince } from '../../src/slack/thread/alarms.ts';
-import { threadLine } from '../../src/slack/thread/lines-and-mentions.ts';
-import { refusal } from '../support/faults.ts';
-import { ADA, createRunWorld, GRACE, type RunWorld, stand } from '../support/run-world.ts';
+import { foldRequest, hasEnded, type MigrationRequest } from '../../src/request/request.ts';
+import { OcpError } from '../../src/run/ocp-port.ts';
+import { getStallTime } from '../../src/slack/thread/alarms.ts';
+import { formatEventMessage } from '../../src/slack/thread/lines-and-mentions.ts';
+import { rejectWith } from '../support/faults.ts';
+import { ADA, createEngineHarness, type EngineHarness, GRACE, summarizeState } from '../support/run-world.ts';
 
 const MINUTE_MS = 60_000;
 
-let world: RunWorld;
+let world: EngineHarness;
 beforeEach(async () => {
-  world = await createRunWorld({ pace: { watch: 10 * MINUTE_MS, secondLook: 5 * MINUTE_MS } });
+  world = await createEngineHarness({
+    timeouts: { stalledPollMs: 10 * MINUTE_MS, retryDelayMs: 5 * MINUTE_MS },
+  });
 });
 afterEach(() => world.close());
 
 function rejectWithNewNumbers(call: string, times: number): void {
   for (let index = 0; index < times; index += 1)
-    world.faults.next(call, refusal(`Backup task ${7001 + index} is running.`));
+    world.faults.inject(call, rejectWith(`Backup task ${7001 + index} is running.`));
 }
 
 /** Each attempt at the move-out takes five minutes and is never sent. */
 function failToConnect(times: number): void {
   for (let index = 0; index < times; index += 1)
-    world.before('ocp.moveOut', () => {
-      world.wait(5 * MINUTE_MS);
-      throw new OcpFault({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 });
+    world.beforeNextCall('ocp.moveOut', () => {
+      world.advanceClock(5 * MINUTE_MS);
+      throw new OcpError({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 });
     });
 }
 
 /** The request after each of its failures, with the thread message about that failure. */
 async function listFailures(id: string) {
-  const { store, times } = world.world();
+  const { requestStore: store, schedulePolicy: times } = world.engine();
   const events = (await store.read(id))?.events ?? [];
   return events.flatMap((event, index) => {
     if (event.type !== 'operation-rejected' && event.type !== 'stalled') return [];
-    const request = fold(id, events.slice(0, index + 1));
-    const line = threadLine(event, request, { times, now: new Date(event.at) });
+    const request = foldRequest(id, events.slice(0, index + 1));
+    const line = formatEventMessage(event, request, { times, now: new Date(event.at) });
     return { request, at: event.at, line, isAlert: line?.includes(ADA) === true };
   });
 }
 
-function expectEndAfterTwoHours(request: MoveRequest, firstFailureAt = ''): void {
-  expect(stand(request)).toBe('not-migrated');
+function expectEndAfterTwoHours(request: MigrationRequest, firstFailureAt = ''): void {
+  expect(summarizeState(request)).toBe('not-migrated');
   const elapsedMs = Date.parse(request.endedAt ?? '') - Date.parse(firstFailureAt);
   expect(elapsedMs).toBeGreaterThanOrEqual(2 * HOUR_MS);
   expect(elapsedMs).toBeLessThan(2 * HOUR_MS + 15 * MINUTE_MS);
 }
 
 it('alerts once and ends after two hours when each rejection has a new task number', async () => {
-  const id = await world.askInto(['payments']);
+  const id = await world.submitApprovedMigration(['payments']);
   rejectWithNewNumbers('ocp.moveOut', 20);
   const request = await world.run(id, hasEnded);
   const failures = await listFailures(id);
   expectEndAfterTwoHours(request, failures[0]?.at);
   expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
-  expect(new Set(failures.map((failure) => stoppedSince(failure.request))).size).toBe(1);
+  expect(new Set(failures.map((failure) => getStallTime(failure.request))).size).toBe(1);
 });
 
 it('keeps the deadline when a migration is blocked, rejected and unreachable in turn', async () => {
-  const id = await world.askInto(['payments']);
-  world.faults.next('sh.checkTakeOver', refusal('It is full.'), 99);
+  const id = await world.submitApprovedMigration(['payments']);
+  world.faults.inject('sh.precheckTakeover', rejectWith('It is full.'), 99);
   await world.run(id);
   world.faults.clear();
   rejectWithNewNumbers('ocp.moveOut', 2);
@@ -77,11 +79,11 @@ it('keeps the deadline when a migration is blocked, rejected and unreachable in 
 });
 
 it('alerts again and restarts the two hours after an operator retries', async () => {
-  const id = await world.askInto(['payments']);
+  const id = await world.submitApprovedMigration(['payments']);
   rejectWithNewNumbers('ocp.moveOut', 20);
   await world.run(id);
-  world.wait(HOUR_MS);
-  expect(await world.act(id, GRACE, 'retry-blocked')).toHaveProperty('done');
+  world.advanceClock(HOUR_MS);
+  expect(await world.click(id, GRACE, 'retry-blocked')).toHaveProperty('done');
   const request = await world.run(id, hasEnded);
   const alerts = (await listFailures(id)).filter(({ isAlert }) => isAlert);
   expect(alerts).toHaveLength(2);
@@ -89,14 +91,14 @@ it('alerts again and restarts the two hours after an operator retries', async ()
 });
 
 it('waits instead of starting when the OBProxies of a cluster cannot be read', async () => {
-  const id = await world.askInto(['loyalty']);
-  world.says<object>('ocp.readCluster', (cluster) => ({ ...cluster, proxyClusters: undefined }), 99);
-  expect(stand(await world.run(id))).toBe('unreachable');
-  expect(world.taken()).toEqual([]);
+  const id = await world.submitApprovedMigration(['loyalty']);
+  world.stubResponse<object>('ocp.fetchCluster', (cluster) => ({ ...cluster, proxyClusters: undefined }), 99);
+  expect(summarizeState(await world.run(id))).toBe('unreachable');
+  expect(world.listAcceptedOperations()).toEqual([]);
 });
 
 it('mentions users once when several clusters are rejected together, and posts each reason', async () => {
-  const id = await world.askInto([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
+  const id = await world.submitApprovedMigration([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
   rejectWithNewNumbers('ocp.moveOut', 3);
   await world.run(id);
   const failures = await listFailures(id);

@@ -1,48 +1,50 @@
 /** What Moveout has learnt of a cluster or an OCP, it knows the next time: in another request, and after a restart. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { clusterKey } from '../../src/request/cluster.ts';
-import { learned } from '../../src/request/trouble-for-next-cluster.ts';
-import { checkRules } from '../../src/request/what-blocks-or-warns.ts';
-import { needsNow } from '../../src/run/check-needs.ts';
-import { readFacts } from '../../src/run/read-facts.ts';
-import { troublesAhead } from '../../src/slack/words/card-text.ts';
-import { stayingOf } from '../../src/slack/words/how-it-ended.ts';
-import { aboutNow } from '../../src/slack/words/time.ts';
-import { unanswered } from '../support/faults.ts';
-import { createRunWorld, GRACE, type RunWorld, stand } from '../support/run-world.ts';
+import { getClusterKey } from '../../src/request/cluster.ts';
+import { applyHostAdditionResult } from '../../src/request/trouble-for-next-cluster.ts';
+import { runPreflight } from '../../src/request/what-blocks-or-warns.ts';
+import { listClusterFollowUps } from '../../src/run/check-needs.ts';
+import { fetchClusterFacts } from '../../src/run/read-facts.ts';
+import { formatKnownRisks } from '../../src/slack/words/card-text.ts';
+import { listUnmigratedClusters } from '../../src/slack/words/how-it-ended.ts';
+import { createRenderContext } from '../../src/slack/words/time.ts';
+import { NO_RESPONSE } from '../support/faults.ts';
+import { createEngineHarness, type EngineHarness, GRACE, summarizeState } from '../support/run-world.ts';
 
-let world: RunWorld;
+let world: EngineHarness;
 beforeEach(async () => {
-  world = await createRunWorld();
+  world = await createEngineHarness();
 });
 afterEach(() => world.close());
 
 const PAIR = ['orders:1003', 'orders:1002'];
 
 it("OCP's own metadata cluster is blocked from then on, also after a restart", async () => {
-  const asked = await world.ask('ocp_meta');
+  const asked = await world.submitMoveOut('ocp_meta');
   await world.approve(asked);
   const request = await world.run(asked);
-  expect(stand(request)).toBe('not-migrated');
+  expect(summarizeState(request)).toBe('not-migrated');
   await world.restart();
   // Nobody is offered to ask for it again.
-  expect(stayingOf(request, aboutNow(world.world()))).toEqual([]);
-  const [hz] = world.world().ocps;
+  expect(listUnmigratedClusters(request, createRenderContext(world.engine()))).toEqual([]);
+  const [hz] = world.engine().ocps;
   const listed = await hz?.listClusters();
   const id = listed?.find(({ name }) => name === 'ocp_meta')?.id ?? 0;
-  const facts = hz && (await readFacts(world.world(), hz, id));
-  expect(facts && checkRules(facts, { together: [] }).map(({ level }) => level)).toEqual(['blocker']);
+  const facts = hz && (await fetchClusterFacts(world.engine(), hz, id));
+  expect(facts && runPreflight(facts, { together: [] }).map(({ level }) => level)).toEqual(['blocker']);
 });
 
 it('it is known, too, if its standby had left before OCP refused', async () => {
-  const primary = world.local.state().clusters.find(({ obClusterId }) => obClusterId === 1002);
+  const primary = world.hz.state().clusters.find(({ obClusterId }) => obClusterId === 1002);
   Object.assign(primary ?? {}, { metaDb: true });
-  const id = await world.askInto(PAIR);
-  expect(stand(await world.run(id))).toBe('rejected');
-  await world.act(id, GRACE, 'roll-back');
+  const id = await world.submitApprovedMigration(PAIR);
+  expect(summarizeState(await world.run(id))).toBe('rejected');
+  await world.click(id, GRACE, 'roll-back');
   const request = await world.run(id);
-  expect(stand(request)).toBe('rolled-back');
-  expect(stayingOf(request, aboutNow(world.world())).map(clusterKey)).toEqual(['orders:1003']);
+  expect(summarizeState(request)).toBe('rolled-back');
+  expect(listUnmigratedClusters(request, createRenderContext(world.engine())).map(getClusterKey)).toEqual([
+    'orders:1003',
+  ]);
 });
 
 /** Hosts that the new OCP does not know are added there, with a check of their clocks. */
@@ -54,56 +56,62 @@ function forgetHosts(name: string): void {
 
 it('an OCP that cannot compare clocks is named until it has added hosts', async () => {
   for (const name of ['payments', 'loyalty', 'billing']) forgetHosts(name);
-  await world.sh.behave({ checksClocks: true });
-  const id = await world.askInto([['payments:1001'], ['loyalty:1007']]);
-  const ahead = async () => troublesAhead(await world.read(id), aboutNow(world.world())).join();
-  expect(stand(await world.run(id))).toBe('task-failed');
+  await world.sh.setBehavior({ checksClocks: true });
+  const id = await world.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
+  const ahead = async () =>
+    formatKnownRisks(await world.loadRequest(id), createRenderContext(world.engine())).join();
+  expect(summarizeState(await world.run(id))).toBe('task-failed');
   // The card says it already.
   expect(await ahead()).toBe('');
-  await world.act(id, GRACE, 'roll-back');
-  expect(stand(await world.run(id))).toBe('Continue');
+  await world.click(id, GRACE, 'roll-back');
+  expect(summarizeState(await world.run(id))).toBe('Continue');
   await world.restart();
   expect(await ahead()).toMatch(/hosts of payments:1001.* loyalty /);
   // In other requests, too, but not if OCP sh knows the hosts already.
   const start = { kind: 'at', at: new Date(world.now().getTime() + 3_600_000).toISOString() } as const;
-  const other = await world.askInto([['analytics:1009'], ['billing:1010']], {}, { start });
-  const question = async () => troublesAhead(await world.read(other), aboutNow(world.world())).join();
+  const other = await world.submitApprovedMigration([['analytics:1009'], ['billing:1010']], {}, { start });
+  const question = async () =>
+    formatKnownRisks(await world.loadRequest(other), createRenderContext(world.engine())).join();
   expect(await question()).toMatch(/hosts of payments:1001.* billing /);
-  await world.sh.behave({ checksClocks: false });
-  await world.act(id, GRACE, 'resume');
-  expect(stand(await world.run(id))).toBe('rolled-back,migrated');
+  await world.sh.setBehavior({ checksClocks: false });
+  await world.click(id, GRACE, 'resume');
+  expect(summarizeState(await world.run(id))).toBe('rolled-back,migrated');
   expect(await question()).toBe('');
 });
 
 it('an SSH credential that an OCP refused is known until hosts were added with it', () => {
   const failure = { message: 'No.', kind: 'wrong-ssh-credential' } as const;
-  const refused = learned(undefined, 'OCP-sh', { cluster: 'fx:1', credentialId: 17, failure });
+  const refused = applyHostAdditionResult(undefined, 'OCP-sh', {
+    cluster: 'fx:1',
+    credentialId: 17,
+    failure,
+  });
   const afterSuccessWith = (credentialId: number) =>
-    learned(refused, 'OCP-sh', { cluster: 'fx:1', credentialId }).rejectedCredentials;
+    applyHostAdditionResult(refused, 'OCP-sh', { cluster: 'fx:1', credentialId }).rejectedCredentials;
   expect(afterSuccessWith(7)).toEqual({ 17: 'No.' });
   expect(afterSuccessWith(17)).toEqual({});
 });
 
 it('primary and standby change roles between approval and start: they go in the order of today', async () => {
-  const id = await world.askInto(
+  const id = await world.submitApprovedMigration(
     PAIR,
     {},
     { start: { kind: 'at', at: new Date(world.now().getTime() + 3_600_000).toISOString() } },
   );
   const [standby, primary] = PAIR.map((key) => {
-    const found = world.local.state().clusters.find((one) => clusterKey(one) === key);
+    const found = world.hz.state().clusters.find((one) => getClusterKey(one) === key);
     if (found === undefined) throw new Error(`There is no ${key}.`);
     return found;
   });
   Object.assign(standby ?? {}, { type: 'PRIMARY', standbyClusters: [{ name: 'orders', obClusterId: 1002 }] });
   Object.assign(primary ?? {}, { type: 'STANDBY', standbyClusters: [] });
-  expect(stand(await world.run(id, () => false))).toBe('migrated');
+  expect(summarizeState(await world.run(id, () => false))).toBe('migrated');
 });
 
 it('the reason names the OCP that gave it', async () => {
-  const id = await world.askInto([['payments:1001']]);
-  world.says(
-    'sh.checkTakeOver',
+  const id = await world.submitApprovedMigration([['payments:1001']]);
+  world.stubResponse(
+    'sh.precheckTakeover',
     (check: object) => ({
       ...check,
       valid: false,
@@ -116,46 +124,46 @@ it('the reason names the OCP that gave it', async () => {
 });
 
 it('an OCP that is silent before the start is named', async () => {
-  const id = await world.askInto([['payments:1001']]);
-  await world.sh.behave({ isOff: true });
+  const id = await world.submitApprovedMigration([['payments:1001']]);
+  await world.sh.setBehavior({ isOff: true });
   const { migrations } = await world.run(id);
   expect(migrations[0]?.history.stall).toMatchObject({ reason: 'unreachable', failure: { ocp: 'sh' } });
 });
 
 describe('two clusters share a host, and one has moved: the other one must follow', () => {
-  const needs = () => needsNow(world.world()).flatMap((one) => one.needs);
+  const needs = () => listClusterFollowUps(world.engine()).flatMap((one) => one.followUps);
   const neighbour = { kind: 'shared-host', neighbor: 'coupons:1008' };
 
   it('until it has', async () => {
     forgetHosts('coupons');
-    await world.run(await world.askInto(['loyalty:1007']));
+    await world.run(await world.submitApprovedMigration(['loyalty:1007']));
     expect(needs()).toContainEqual(neighbour);
-    await world.run(await world.askInto(['coupons:1008']));
+    await world.run(await world.submitApprovedMigration(['coupons:1008']));
     expect(needs()).not.toContainEqual(neighbour);
   });
 
   it('also if it was to follow in the same request, and stays', async () => {
-    const id = await world.askInto([['loyalty:1007'], ['coupons:1008']]);
+    const id = await world.submitApprovedMigration([['loyalty:1007'], ['coupons:1008']]);
     await world.run(id, ({ migrations }) => migrations[0]?.outcome !== undefined);
     expect(needs()).not.toContainEqual(neighbour);
-    await world.act(id, GRACE, 'cancel');
-    expect(stand(await world.run(id))).toBe('migrated,not-migrated');
+    await world.click(id, GRACE, 'cancel');
+    expect(summarizeState(await world.run(id))).toBe('migrated,not-migrated');
     expect(needs()).toContainEqual(neighbour);
   });
 });
 
 describe('OCP hz is switched off after the move-out, and the reason names OCP sh', () => {
   it.each([
-    ['its answer to the take-over is missing', 'outcome-unknown', unanswered, {}],
-    ['it falls silent, too', 'unreachable', unanswered, { isOff: true }],
+    ['its answer to the take-over is missing', 'outcome-unknown', NO_RESPONSE, {}],
+    ['it falls silent, too', 'unreachable', NO_RESPONSE, { isOff: true }],
   ])('%s', async (_, reason, fault, habits) => {
-    const id = await world.askInto([['payments:1001']]);
+    const id = await world.submitApprovedMigration([['payments:1001']]);
     const by = async () => {
-      await world.local.behave({ isOff: true });
-      await world.sh.behave(habits);
+      await world.hz.setBehavior({ isOff: true });
+      await world.sh.setBehavior(habits);
       if (fault.kind === 'throws') throw fault.error;
     };
-    world.faults.next('sh.takeOver', { kind: 'preceded', by });
+    world.faults.inject('sh.takeOver', { kind: 'preceded', action: by });
     const { migrations } = await world.run(id);
     expect(migrations[0]?.history.stall).toMatchObject({ reason, failure: { ocp: 'sh' } });
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readConfig, SETTINGS } from '../../src/settings/config.ts';
+import { loadConfig, SETTING_NAMES } from '../../src/settings/config.ts';
 import { ConfigError, type Environment } from '../../src/settings/environment.ts';
 
 const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1-bot-secret', SLACK_APP_TOKEN: 'xapp-1-app-secret' };
@@ -17,7 +17,7 @@ const WORKSPACE = { ...TOKENS, ...OCP, MOVEOUT_CHANNEL: 'C1' };
 /** What somebody reads who starts Moveout in this environment; empty when it starts. */
 function messageOf(env: Environment): string {
   try {
-    readConfig(env);
+    loadConfig(env);
   } catch (error) {
     if (error instanceof ConfigError) return error.message;
     throw error;
@@ -27,14 +27,14 @@ function messageOf(env: Environment): string {
 
 describe('the configuration', () => {
   it('is the local Slack when nothing is set, and an empty value counts as unset', () => {
-    const empty = Object.fromEntries(SETTINGS.map((name) => [name, ' ']));
-    expect(readConfig({})).toMatchObject({
+    const empty = Object.fromEntries(SETTING_NAMES.map((name) => [name, ' ']));
+    expect(loadConfig({})).toMatchObject({
       slack: undefined,
       ocps: [],
       approvals: 1,
       approvalTtlMs: 86_400_000,
     });
-    expect(readConfig(empty)).toEqual(readConfig({}));
+    expect(loadConfig(empty)).toEqual(loadConfig({}));
   });
 
   it.each<[Environment, object]>([
@@ -82,7 +82,7 @@ describe('the configuration', () => {
       { ocps: [{ credentialExport: { path: '/x/{clusterId}?n={clusterName}' } }] },
     ],
   ])('reads %o', (env, expected) => {
-    expect(readConfig(env)).toMatchObject(expected);
+    expect(loadConfig(env)).toMatchObject(expected);
   });
 
   it.each<[Environment, ...string[]]>([
@@ -144,7 +144,7 @@ describe('the configuration', () => {
   });
 
   it('knows every value that must be repeated nowhere', () => {
-    const { secrets } = readConfig({
+    const { secrets } = loadConfig({
       ...WORKSPACE,
       ...SH,
       OCP_NAMES: 'hz,sh',

@@ -1,14 +1,14 @@
 /** Only the requester holds the credentials, so nothing starts once their Slack account is deactivated. */
 import { WebClient } from '@slack/web-api';
 import { expect, it, onTestFinished } from 'vitest';
-import { Blocked } from '../../src/run/errors.ts';
-import { createDelivery } from '../../src/slack/thread/direct-messages.ts';
-import { ADA, createRunWorld, GRACE } from '../support/run-world.ts';
+import { PreconditionError } from '../../src/run/errors.ts';
+import { createCredentialDelivery } from '../../src/slack/thread/direct-messages.ts';
+import { ADA, createEngineHarness, GRACE } from '../support/run-world.ts';
 
 async function openRequest() {
-  const world = await createRunWorld();
+  const world = await createEngineHarness();
   onTestFinished(world.close);
-  return { world, id: await world.ask('payments') };
+  return { world, id: await world.submitMoveOut('payments') };
 }
 
 it.each([
@@ -20,21 +20,21 @@ it.each([
     const { world, id } = await openRequest();
     world.accounts.set(ADA, status);
     expect(await world.approve(id)).toMatchObject({ refusal });
-    expect(await world.eventsOf(id)).toEqual(['requested']);
-    expect(await world.act(id, GRACE, 'reject')).toHaveProperty('done');
+    expect(await world.loadEventTypes(id)).toEqual(['requested']);
+    expect(await world.click(id, GRACE, 'reject')).toHaveProperty('done');
   },
 );
 
 it('says that the requester has left Slack when the credential file cannot be delivered to them', async () => {
   const { world, id } = await openRequest();
-  const request = await world.read(id);
+  const request = await world.loadRequest(id);
   const client = new WebClient('xoxb-test', {
     fetch: async () => Response.json({ ok: false, error: 'user_disabled' }),
   });
   const file = { name: 'payments.zip', bytes: new Uint8Array() };
   const deliveries = request.spec.migrations
     .flat()
-    .map((move) => createDelivery(client).deliver(request, move, file, ''));
-  await expect(Promise.all(deliveries)).rejects.toThrow(Blocked);
+    .map((move) => createCredentialDelivery(client).deliver(request, move, file, ''));
+  await expect(Promise.all(deliveries)).rejects.toThrow(PreconditionError);
   await expect(Promise.all(deliveries)).rejects.toThrow(/requester has left Slack/);
 });

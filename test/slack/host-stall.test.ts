@@ -1,33 +1,40 @@
 /** The card of a migration that has stalled because the source may still list hosts. */
 import { expect, it } from 'vitest';
-import type { PartEvent } from '../../src/request/events.ts';
-import { questionOf } from '../../src/slack/card/button-questions.ts';
-import { card } from '../../src/slack/card/card.ts';
-import { describe } from '../../src/slack/words/card-text.ts';
-import { at, first, LEAVES, requestAfter, TIMES } from '../support/example-request.ts';
+import type { MigrationEvent } from '../../src/request/events.ts';
+import { formatConfirmation } from '../../src/slack/card/button-questions.ts';
+import { renderCard } from '../../src/slack/card/card.ts';
+import { formatRequestStatus } from '../../src/slack/words/card-text.ts';
+import {
+  atMinute,
+  buildRequest,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  UNRESTRICTED_SCHEDULE,
+} from '../support/example-request.ts';
 
-const about = { now: at(30), times: { ...TIMES, approvalTtlMs: 0 } };
-const stall: PartEvent = {
+const about = { now: atMinute(30), times: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 0 } };
+const stall: MigrationEvent = {
   type: 'stalled',
   reason: 'hosts-not-deleted',
   hosts: ['payments-a1', 'payments-b1'],
 };
-const createRequest = (event: PartEvent) => requestAfter([{ type: 'approved' }, ...first(...LEAVES, event)]);
+const createRequest = (event: MigrationEvent) =>
+  buildRequest([{ type: 'approved' }, ...inFirstMigration(...MOVE_OUT_EVENTS, event)]);
 
 it('says that hosts are to be deleted from the inventory, and the cluster is not', () => {
-  expect(describe(createRequest(stall), about).lines).toEqual([
+  expect(formatRequestStatus(createRequest(stall), about).lines).toEqual([
     'OCP hz still lists hosts `payments-a1`, `payments-b1`, so the takeover has not started. In OCP hz, open Hosts and delete these 2 hosts from the inventory. The servers keep running, and Moveout then resumes. Do not delete the cluster.',
   ]);
 });
 
 it('does not claim that the hosts are listed when the inventory is unreadable', () => {
-  const [text] = describe(createRequest({ ...stall, isInventoryUnreadable: true }), about).lines;
+  const [text] = formatRequestStatus(createRequest({ ...stall, isInventoryUnreadable: true }), about).lines;
   expect(text).toMatch(/^Moveout cannot check whether/);
   expect(text).not.toMatch(/delete/i);
 });
 
 it('offers Take Over Anyway as the only button, and not in green', () => {
-  const row = card(createRequest(stall), about).blocks.find((block) => block.type === 'actions');
+  const row = renderCard(createRequest(stall), about).blocks.find((block) => block.type === 'actions');
   expect(row?.elements.filter(({ type }) => type === 'button')).toEqual([
     {
       type: 'button',
@@ -39,7 +46,7 @@ it('offers Take Over Anyway as the only button, and not in green', () => {
 });
 
 it('confirms that two OCPs will have agents on the hosts', () => {
-  expect(questionOf('retry', createRequest(stall), about, [])).toMatch(
+  expect(formatConfirmation('retry', createRequest(stall), about, [])).toMatch(
     /payments-b1\. Two OCPs will then have agents/,
   );
 });

@@ -1,27 +1,43 @@
 /** A request that has ended says where its clusters are by now, not where it took them. */
 import { expect, it } from 'vitest';
-import type { KeptCluster } from '../../src/request/cluster-record.ts';
+import type { TrackedCluster } from '../../src/request/cluster-record.ts';
 import type { EventBody } from '../../src/request/events.ts';
-import { describe } from '../../src/slack/words/card-text.ts';
-import { at, KEPT, moveOf, requestAfter, TIMES } from '../support/example-request.ts';
+import { formatRequestStatus } from '../../src/slack/words/card-text.ts';
+import {
+  atMinute,
+  buildClusterSpec,
+  buildRequest,
+  TRACKED_CLUSTER,
+  UNRESTRICTED_SCHEDULE,
+} from '../support/example-request.ts';
 
 const NAMES = ['payments', 'loyalty', 'orders'];
 
-function headline(count: number, changes: Readonly<Record<string, Partial<KeptCluster>>>): string {
+function headline(count: number, changes: Readonly<Record<string, Partial<TrackedCluster>>>): string {
   const ended = NAMES.slice(0, count).map(
     (_, migration): EventBody => ({ migration, type: 'ended', outcome: 'migrated' }),
   );
-  const migrations = NAMES.slice(0, count).map((name, id) => [moveOf({ id, name })]);
-  const request = requestAfter([{ type: 'approved' }, ...ended], { migrations });
+  const migrations = NAMES.slice(0, count).map((name, id) => [buildClusterSpec({ id, name })]);
+  const request = buildRequest([{ type: 'approved' }, ...ended], { migrations });
   const checked = NAMES.map((name) => ({
-    needs: [],
-    kept: { ...KEPT, id: `CL-${name}`, name, locations: { hz: false, sh: true }, ...changes[name] },
+    followUps: [],
+    cluster: {
+      ...TRACKED_CLUSTER,
+      id: `CL-${name}`,
+      name,
+      locations: { hz: false, sh: true },
+      ...changes[name],
+    },
   }));
-  const said = describe(request, { now: at(9), times: TIMES, checked });
+  const said = formatRequestStatus(request, {
+    now: atMinute(9),
+    times: UNRESTRICTED_SCHEDULE,
+    checkedClusters: checked,
+  });
   return [said.headline, ...said.lines].join(' ');
 }
 
-it.each<[string, number, Readonly<Record<string, Partial<KeptCluster>>>, RegExp]>([
+it.each<[string, number, Readonly<Record<string, Partial<TrackedCluster>>>, RegExp]>([
   ['nothing else has happened', 3, {}, /^3 clusters are in OCP sh\.$/],
   [
     'a later request has moved one',

@@ -1,29 +1,44 @@
 /** What the thread says at nine in the morning, and until when. */
 import { expect, it } from 'vitest';
-import type { KeptCluster } from '../../src/request/cluster-record.ts';
-import { type Need, needsOf } from '../../src/request/needs.ts';
-import type { CheckedCluster } from '../../src/run/check-needs.ts';
-import { morningAfter } from '../../src/slack/thread/needs-each-morning.ts';
-import { ADA, first, GRACE, KEPT, LEAVES, requestAfter, TIMES } from '../support/example-request.ts';
+import type { TrackedCluster } from '../../src/request/cluster-record.ts';
+import { deriveFollowUps, type FollowUp } from '../../src/request/needs.ts';
+import type { ClusterFollowUps } from '../../src/run/check-needs.ts';
+import { getDailyReminder } from '../../src/slack/thread/needs-each-morning.ts';
+import {
+  ADA,
+  buildRequest,
+  GRACE,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  TRACKED_CLUSTER,
+  UNRESTRICTED_SCHEDULE,
+} from '../support/example-request.ts';
 
-const REQUEST = requestAfter([
+const REQUEST = buildRequest([
   { type: 'approved' },
-  ...first(...LEAVES, { type: 'ended', outcome: 'moved-out' }),
+  ...inFirstMigration(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'moved-out' }),
 ]);
-const LEFT: KeptCluster = { ...KEPT, locations: { hz: false }, leftAt: REQUEST.endedAt };
-const ALONE: Need = { kind: 'unmanaged' };
+const LEFT: TrackedCluster = { ...TRACKED_CLUSTER, locations: { hz: false }, leftAt: REQUEST.endedAt };
+const ALONE: FollowUp = { kind: 'unmanaged' };
 
 /** `days` after the end, at a quarter past nine. */
 function said(
   days: number,
-  change: Partial<KeptCluster> | undefined,
-  needs: readonly Need[] = [],
+  change: Partial<TrackedCluster> | undefined,
+  needs: readonly FollowUp[] = [],
   isUnconfirmed = false,
 ) {
   const now = new Date(`2026-11-${String(2 + days).padStart(2, '0')}T09:15:00Z`);
-  const checked: CheckedCluster[] =
-    change === undefined ? [] : [{ kept: { ...LEFT, ...change }, needs, at: now, isUnconfirmed }];
-  return morningAfter(REQUEST, REQUEST.endedAt ?? '', { now, times: TIMES, checked }, ['U0ADMIN']);
+  const checked: ClusterFollowUps[] =
+    change === undefined
+      ? []
+      : [{ cluster: { ...LEFT, ...change }, followUps: needs, observedAt: now, isUnconfirmed }];
+  return getDailyReminder(
+    REQUEST,
+    REQUEST.endedAt ?? '',
+    { now, times: UNRESTRICTED_SCHEDULE, checkedClusters: checked },
+    ['U0ADMIN'],
+  );
 }
 
 it.each<[string, ReturnType<typeof said>, unknown]>([
@@ -50,5 +65,5 @@ it.each<[string, ReturnType<typeof said>, unknown]>([
 });
 
 it('the record of the example needs an OCP', () => {
-  expect(needsOf(LEFT, { ocps: [], isCertain: true, backups: new Map() })).toEqual([ALONE]);
+  expect(deriveFollowUps(LEFT, { ocps: [], isCertain: true, backups: new Map() })).toEqual([ALONE]);
 });

@@ -1,7 +1,7 @@
 /** Who somebody is, by what Slack answers. What it leaves out is not known, and that is no yes. */
 import { WebClient } from '@slack/web-api';
 import { expect, it } from 'vitest';
-import { createPeople } from '../../src/slack/people/read-people.ts';
+import { createUserDirectory } from '../../src/slack/people/read-people.ts';
 
 const MEMBER = {
   id: 'U0GRACE',
@@ -28,7 +28,7 @@ function peopleBy(answers: Answers) {
     fetch: async (url) => Response.json({ ok: true, ...all()[String(url).split('/').at(-1) ?? ''] }),
   });
   const approvers = { people: [], groups: ['S0DBA'] };
-  return createPeople(client, {
+  return createUserDirectory(client, {
     channel: 'C0ONCALL',
     identity: Promise.resolve({ teamId: 'T0TEAM' }),
     approvers,
@@ -47,15 +47,15 @@ it.each<[string, Answers, string | undefined]>([
   ['no members in the answer', { 'conversations.members': { members: undefined } }, 'unknown'],
   ['no people in the group', { 'usergroups.users.list': { users: undefined } }, 'unknown'],
 ])('%s', async (_, answers, expected) => {
-  expect(await peopleBy(answers).whyNot('U0GRACE', 'approver')).toBe(expected);
+  expect(await peopleBy(answers).checkRole('U0GRACE', 'approver')).toBe(expected);
 });
 
 it('who has just left the channel may not approve any more', async () => {
   const answers: Record<string, object> = {};
   const people = peopleBy(answers);
-  expect(await people.whyNot('U0GRACE', 'approver')).toBeUndefined();
+  expect(await people.checkRole('U0GRACE', 'approver')).toBeUndefined();
   answers['conversations.members'] = { members: [] };
-  await expect.poll(() => people.whyNot('U0GRACE', 'approver'), { timeout: 3_000 }).toBe('not-in-channel');
+  await expect.poll(() => people.checkRole('U0GRACE', 'approver'), { timeout: 3_000 }).toBe('not-in-channel');
 });
 
 it.each<[string, object]>([
@@ -64,5 +64,5 @@ it.each<[string, object]>([
   ['unknown', without('deleted')],
   ['unknown', { ok: false, error: 'internal_error' }],
 ])('reports an account as %s when Slack responds with %j', async (status, response) => {
-  expect(await peopleBy({ 'users.info': response }).readAccountStatus('U0GRACE')).toBe(status);
+  expect(await peopleBy({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
 });

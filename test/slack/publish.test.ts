@@ -1,19 +1,19 @@
 /** What is posted in the thread of a request. */
 import { afterEach, expect, it } from 'vitest';
-import { StoreFault } from '../../src/run/errors.ts';
-import type { Bot } from '../../src/slack/bot.ts';
-import { createPublish } from '../../src/slack/thread/publish.ts';
-import { moveOutByHand } from '../support/between-ocps.ts';
-import { ADA, createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
+import { StorageError } from '../../src/run/errors.ts';
+import type { SlackContext } from '../../src/slack/bot.ts';
+import { createPublisher } from '../../src/slack/thread/publish.ts';
+import { moveOutManually } from '../support/between-ocps.ts';
+import { ADA, createEngineHarness, type EngineHarness, GRACE } from '../support/run-world.ts';
 
-let run: RunWorld;
+let run: EngineHarness;
 afterEach(() => run.close());
 
 /** Gives the texts of the posted messages, and how many of them go before those of other requests. */
-function publisher(world: Partial<Bot['world']> = {}) {
+function publisher(world: Partial<SlackContext['engine']> = {}) {
   const posted: string[] = [];
   const urgent: string[] = [];
-  const queue: Parameters<typeof createPublish>[1] = {
+  const queue: Parameters<typeof createPublisher>[1] = {
     post: async (_, message, _thread, isUrgent) => {
       const { text } = message();
       if (isUrgent?.()) urgent.push(text);
@@ -22,30 +22,30 @@ function publisher(world: Partial<Bot['world']> = {}) {
     edit: async () => ({ ok: true }),
     stop: () => undefined,
   };
-  const bot = { world: { ...run.world(), ...world }, channel: 'C0ONCALL' } as unknown as Bot;
-  return { publish: createPublish(bot, queue), posted, urgent };
+  const bot = { engine: { ...run.engine(), ...world }, channel: 'C0ONCALL' } as unknown as SlackContext;
+  return { publish: createPublisher(bot, queue), posted, urgent };
 }
 
 it('what a full disk did not take is saved later: else the request is never archived', async () => {
-  run = await createRunWorld();
-  const id = await run.ask('payments');
+  run = await createEngineHarness();
+  const id = await run.submitMoveOut('payments');
   let isFull = true;
-  const { store } = run.world();
+  const { requestStore: store } = run.engine();
   const saveCursor: typeof store.saveCursor = async (...cursor) => {
-    if (isFull) throw new StoreFault('The disk is full.');
+    if (isFull) throw new StorageError('The disk is full.');
     return store.saveCursor(...cursor);
   };
-  const { publish, urgent } = publisher({ store: { ...store, saveCursor } });
+  const { publish, urgent } = publisher({ requestStore: { ...store, saveCursor } });
   await publish(id);
   isFull = false;
   await publish(id);
-  expect((await store.cursor(id)).postedSeq).toBe(1);
+  expect((await store.loadCursor(id)).postedSeq).toBe(1);
   expect(urgent).toEqual([]);
 });
 
 it('what a request says while it stands still goes before the news of others', async () => {
-  run = await createRunWorld();
-  const id = await run.askInto([['logistics:1005'], ['payments:1001']]);
+  run = await createEngineHarness();
+  const id = await run.submitApprovedMigration([['logistics:1005'], ['payments:1001']]);
   await run.run(id);
   const { publish, posted, urgent } = publisher();
   await publish(id);
@@ -54,11 +54,11 @@ it('what a request says while it stands still goes before the news of others', a
 });
 
 it('once the cluster that stood still is finished by hand, its request waits like others', async () => {
-  run = await createRunWorld();
-  const id = await run.askInto([['logistics:1005'], ['payments:1001']]);
+  run = await createEngineHarness();
+  const id = await run.submitApprovedMigration([['logistics:1005'], ['payments:1001']]);
   await run.run(id);
-  await run.act(id, GRACE, 'hand-off');
-  await run.act(id, GRACE, 'resume');
+  await run.click(id, GRACE, 'hand-off');
+  await run.click(id, GRACE, 'resume');
   const { publish, posted, urgent } = publisher();
   await publish(id);
   expect(posted.length).toBeGreaterThan(0);
@@ -66,29 +66,33 @@ it('once the cluster that stood still is finished by hand, its request waits lik
 });
 
 it('alerts the operators once when the card cannot be rendered', async () => {
-  run = await createRunWorld();
-  const id = await run.askInto(['payments']);
+  run = await createEngineHarness();
+  const id = await run.submitApprovedMigration(['payments']);
   const all = () => {
     throw new TypeError('injected bug');
   };
-  const { publish, posted } = publisher({ ocpRecords: { ...run.world().ocpRecords, all } });
+  const { publish, posted } = publisher({ ocpRecords: { ...run.engine().ocpRecords, list: all } });
   await expect(publish(id)).rejects.toThrow(TypeError);
   await expect(publish(id)).rejects.toThrow(TypeError);
   expect(posted).toEqual([expect.stringMatching(new RegExp(`<@${GRACE}>.*internal error`))]);
 });
 
 it('confirms where a canceled cluster is before it posts the closing message', async () => {
-  run = await createRunWorld();
-  const id = await run.askInto(['payments'], {}, { start: { kind: 'at', at: '2026-11-09T10:00:00.000Z' } });
-  await run.pass(id);
+  run = await createEngineHarness();
+  const id = await run.submitApprovedMigration(
+    ['payments'],
+    {},
+    { start: { kind: 'at', at: '2026-11-09T10:00:00.000Z' } },
+  );
+  await run.tick(id);
   const { publish, posted } = publisher();
   await publish(id);
-  await moveOutByHand(run.local, 'payments:1001');
-  await run.act(id, ADA, 'cancel');
+  await moveOutManually(run.hz, 'payments:1001');
+  await run.click(id, ADA, 'cancel');
   posted.length = 0;
   expect(await publish(id)).toBeInstanceOf(Date);
   expect(posted).toEqual([]);
-  run.wait(60_000);
+  run.advanceClock(60_000);
   await publish(id);
   expect(posted).toEqual([expect.stringContaining('No OCP watches payments')]);
   expect(posted.join()).not.toMatch(/stays in|Backups are on/);

@@ -1,7 +1,7 @@
 /** Messages whose answer was lost are probably there; those that Slack refused for now come later. */
 import { LogLevel, WebClient } from '@slack/web-api';
 import { expect, it, onTestFinished } from 'vitest';
-import { createQueue } from '../../src/slack/connection/queue.ts';
+import { createMessageQueue } from '../../src/slack/connection/queue.ts';
 
 const message = () => ({ text: 'Can you approve?', blocks: [] });
 
@@ -17,7 +17,7 @@ function queueOf(minuteMs: number, first: () => Response) {
       return sent.length === 1 ? first() : Response.json({ ok: true, ts: '1.2' });
     },
   });
-  return { sent, ...createQueue(client, minuteMs) };
+  return { sent, ...createMessageQueue(client, minuteMs) };
 }
 
 it.each([

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Form } from '../../src/slack/form/form.ts';
-import { START_FIELD } from '../../src/slack/form/start-field.ts';
+import type { FormModel } from '../../src/slack/form/form.ts';
+import { START_TIME_FIELD } from '../../src/slack/form/start-field.ts';
 import type { ViewState } from '../../src/slack/form/view-state.ts';
-import { calendarOf } from '../support/calendar-of.ts';
+import { createTestCalendar } from '../support/calendar-of.ts';
 
-const times = { calendar: calendarOf('Mon-Sun 22:00-05:00', '2026-12-10'), approvalTtlMs: 0 };
-const form = { times, now: new Date('2026-12-01T12:00:00Z') } as Form;
+const times = { calendar: createTestCalendar('Mon-Sun 22:00-05:00', '2026-12-10'), approvalTtlMs: 0 };
+const form = { times, now: new Date('2026-12-01T12:00:00Z') } as FormModel;
 
 function canStart(at: string, within = form): boolean {
   const text = { type: 'plain_text', text: 'At a date and time' } as const;
@@ -13,8 +13,8 @@ function canStart(at: string, within = form): boolean {
     start: { a: { type: 'static_select', selected_option: { text, value: 'at' } } },
     'start-at': { a: { type: 'datetimepicker', selected_date_time: Date.parse(at) / 1_000 } },
   };
-  const filled = { ...within, typed: START_FIELD.read?.(state, within) } as Form;
-  return START_FIELD.fault?.(state, filled) === undefined;
+  const filled = { ...within, values: START_TIME_FIELD.parse?.(state, within) } as FormModel;
+  return START_TIME_FIELD.validate?.(state, filled) === undefined;
 }
 
 it.each([
@@ -33,7 +33,7 @@ it.each([
   ['2026-12-05T23:45:00Z', true],
   ['2026-12-06T23:45:00Z', false],
 ])('with whole weekends off-peak a start at %s can be chosen: %s', (at, canBe) => {
-  const calendar = calendarOf('Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00');
+  const calendar = createTestCalendar('Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00');
   expect(canStart(at, { ...form, times: { ...times, calendar } })).toBe(canBe);
 });
 
@@ -43,6 +43,6 @@ it.each([
   ['2026-12-02T04:45:00Z', 'from Wednesday 22:00 UTC'],
 ])('at %s off-peak hours are %s', (now, wanted) => {
   const typed = { start: { kind: 'off-peak' } };
-  const [field] = START_FIELD.blocks({ ...form, now: new Date(now), typed } as Form);
+  const [field] = START_TIME_FIELD.render({ ...form, now: new Date(now), values: typed } as FormModel);
   expect(JSON.stringify(field)).toContain(`off-peak hours, ${wanted}"`);
 });

@@ -1,63 +1,76 @@
 /** `/moveout status hz` never says Yes wrongly: who believes it deletes an OCP. */
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../src/request/cluster.ts';
-import type { KeptCluster } from '../../src/request/cluster-record.ts';
-import type { Terms } from '../../src/request/events.ts';
-import type { Leftovers } from '../../src/request/switch-off.ts';
+import type { TrackedCluster } from '../../src/request/cluster-record.ts';
+import type { RequestSpec } from '../../src/request/events.ts';
+import type { OcpResources } from '../../src/request/switch-off.ts';
 import { createDurationHistory } from '../../src/run/duration-history.ts';
 import { createFollowUpCache } from '../../src/run/follow-up-cache.ts';
-import type { Ocp } from '../../src/run/ocp-port.ts';
+import type { OcpClient } from '../../src/run/ocp-port.ts';
 import { createRuntimeStateStore } from '../../src/run/runtime-state.ts';
-import type { Bot } from '../../src/slack/bot.ts';
-import { answerSwitchOff } from '../../src/slack/commands/status-of-ocp.ts';
-import type { Message } from '../../src/slack/words/elements.ts';
-import { ORDERS } from '../support/example-cluster.ts';
-import { KEPT, requestAfter, TIMES } from '../support/example-request.ts';
+import type { SlackContext } from '../../src/slack/bot.ts';
+import { handleOcpStatusCommand } from '../../src/slack/commands/status-of-ocp.ts';
+import type { MessageContent } from '../../src/slack/words/elements.ts';
+import { ORDERS_CLUSTER } from '../support/example-cluster.ts';
+import { buildRequest, TRACKED_CLUSTER, UNRESTRICTED_SCHEDULE } from '../support/example-request.ts';
 
-interface Left extends Partial<Leftovers> {
+interface Left extends Partial<OcpResources> {
   readonly clusters?: readonly ClusterSummary[];
   /** An open request. */
-  readonly spec?: Partial<Terms>;
-  readonly kept?: Partial<KeptCluster>;
+  readonly spec?: Partial<RequestSpec>;
+  readonly kept?: Partial<TrackedCluster>;
   /** What OCP sh has. */
   readonly moved?: readonly ClusterSummary[];
 }
 
-async function answerTo({ clusters = [], spec, kept, moved = [], ...leftovers }: Left): Promise<Message> {
-  const ocp: Partial<Ocp> = {
+async function answerTo({
+  clusters = [],
+  spec,
+  kept,
+  moved = [],
+  ...leftovers
+}: Left): Promise<MessageContent> {
+  const ocp: Partial<OcpClient> = {
     name: 'hz',
     listClusters: async () => clusters,
-    leftovers: async () => ({ proxies: [], arbitration: [], hosts: [], ...leftovers }),
+    fetchResources: async () => ({ proxies: [], arbitration: [], hosts: [], ...leftovers }),
   };
-  const open = spec === undefined ? [] : [{ request: requestAfter([], spec) }];
-  const away = { ...KEPT, addresses: [], locations: { hz: false } };
+  const open = spec === undefined ? [] : [{ request: buildRequest([], spec) }];
+  const away = { ...TRACKED_CLUSTER, addresses: [], locations: { hz: false } };
   const world = {
     ocps: [{ name: 'sh', listClusters: async () => moved }],
-    store: { active: async () => open },
+    requestStore: { listActive: async () => open },
     clock: { now: () => new Date() },
-    checked: createFollowUpCache(),
-    seen: createRuntimeStateStore(),
+    followUpCache: createFollowUpCache(),
+    runtimeStates: createRuntimeStateStore(),
     internalErrors: { isBlocking: () => false },
-    pastMoves: createDurationHistory(),
-    times: TIMES,
-    clusters: { all: () => (kept === undefined ? [] : [{ ...away, ...kept }]) },
-    ocpRecords: { all: () => [] },
+    durationHistory: createDurationHistory(),
+    schedulePolicy: UNRESTRICTED_SCHEDULE,
+    clusters: { list: () => (kept === undefined ? [] : [{ ...away, ...kept }]) },
+    ocpRecords: { list: () => [] },
   };
-  return answerSwitchOff({ world, cardLink: async () => undefined } as unknown as Bot, ocp as Ocp);
+  return handleOcpStatusCommand(
+    { engine: world, fetchCardLink: async () => undefined } as unknown as SlackContext,
+    ocp as OcpClient,
+  );
 }
 
 const carries = (type: string) => ({
   hosts: [{ name: 'a1', address: '10.0.0.1', services: [{ type, name: 'shop:7' }] }],
 });
 
-const OWN = { ...ORDERS, id: 'CL-1', isMetadataCluster: true, locations: { hz: true } } as const;
+const OWN = { ...ORDERS_CLUSTER, id: 'CL-1', isMetadataCluster: true, locations: { hz: true } } as const;
 
 it.each<[string, Left, RegExp]>([
   ['nothing', {}, /Yes:/],
-  ['one cluster, which may be its own', { clusters: [ORDERS] }, /orders:1002.*Yes, if/],
-  ['one cluster, which it has refused to let go', { clusters: [ORDERS], kept: OWN }, /Yes: only orders:1002/],
-  ['two clusters', { clusters: [ORDERS, { ...ORDERS, obClusterId: 9 }] }, /Not yet/],
-  ['the record of one that left', { clusters: [{ ...ORDERS, status: 'MOVED_OUT' }] }, /Yes:/],
+  ['one cluster, which may be its own', { clusters: [ORDERS_CLUSTER] }, /orders:1002.*Yes, if/],
+  [
+    'one cluster, which it has refused to let go',
+    { clusters: [ORDERS_CLUSTER], kept: OWN },
+    /Yes: only orders:1002/,
+  ],
+  ['two clusters', { clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, obClusterId: 9 }] }, /Not yet/],
+  ['the record of one that left', { clusters: [{ ...ORDERS_CLUSTER, status: 'MOVED_OUT' }] }, /Yes:/],
   ['an OBProxy', { proxies: [{ name: 'odp', serves: [] }] }, /Not yet/],
   ['a cluster that our user does not see', carries('OB_CLUSTER'), /Not yet/],
   ['an OBProxy that our user does not see', carries('OB_PROXY'), /Not yet/],
@@ -73,7 +86,7 @@ it.each<[string, Left, RegExp]>([
 });
 
 it.each<[string, Left]>([
-  ['another OCP', { moved: [{ ...ORDERS, ocp: 'sh', addresses: ['10.0.0.1'] }] }],
+  ['another OCP', { moved: [{ ...ORDERS_CLUSTER, ocp: 'sh', addresses: ['10.0.0.1'] }] }],
   ['no OCP yet', { kept: { name: 'orders', obClusterId: 1002, addresses: ['10.0.0.1'] } }],
 ])('a host that was down when its cluster moved still belongs to it, in %s', async (_, left) => {
   const hosts = [{ name: 'orders-a1', address: '10.0.0.1', services: [] }];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dayText, elapsed } from '../../src/slack/words/time.ts';
+import { formatDayAndTime, formatElapsed } from '../../src/slack/words/time.ts';
 
 it.each([
   ['today', '2026-12-22T22:00Z', 'UTC', '2026-12-22T10:00Z', 'Tuesday 22:00 UTC'],
@@ -32,12 +32,14 @@ it.each([
   ['in winter', '2026-12-22T22:00Z', 'Europe/London', '2026-12-22T10:00Z', 'Tuesday 22:00 UTC'],
   ['half an hour apart', '2026-12-22T10:00Z', 'Asia/Kolkata', '2026-12-22T10:00Z', 'Tuesday 15:30 UTC+5:30'],
 ])('%s', (_, when, timezone, now, text) => {
-  expect(dayText(when, { now: new Date(now), times: { calendar: { timezone, freeze: [] } } })).toBe(text);
+  expect(formatDayAndTime(when, { now: new Date(now), times: { calendar: { timezone, freeze: [] } } })).toBe(
+    text,
+  );
 });
 
 it.each([
   [929, '1s'],
   [200_100, '3m 20s'],
 ])('%d ms are %s', (ms, text) => {
-  expect(elapsed(new Date(0), new Date(ms))).toBe(text);
+  expect(formatElapsed(new Date(0), new Date(ms))).toBe(text);
 });

@@ -1,38 +1,43 @@
 /** The first line of a card says who watches the database, and never more than is known. */
 import { expect, it } from 'vitest';
-import type { PartEvent, Places } from '../../src/request/events.ts';
-import { describe } from '../../src/slack/words/card-text.ts';
+import type { ClusterLocations, MigrationEvent } from '../../src/request/events.ts';
+import { formatRequestStatus } from '../../src/slack/words/card-text.ts';
 import {
-  ARRIVE,
-  at,
-  first,
-  LEAVE,
-  LEAVES,
+  atMinute,
+  buildRequest,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  MOVE_OUT_OPERATION,
   PAYMENTS,
-  requestAfter,
-  TIMES,
+  TAKEOVER_OPERATION,
+  UNRESTRICTED_SCHEDULE,
 } from '../support/example-request.ts';
 
 const UNWATCHED = /no OCP watches/i;
-const taken: readonly PartEvent[] = [
-  ...LEAVES,
-  { type: 'operation-intended', intent: ARRIVE, lastTaskId: 0 },
+const taken: readonly MigrationEvent[] = [
+  ...MOVE_OUT_EVENTS,
+  { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
   { type: 'operation-accepted', taskId: 9 },
 ];
-const silent: PartEvent = { type: 'stalled', reason: 'unreachable' };
-const refused: PartEvent = { type: 'operation-rejected', failure: { message: 'No.' } };
-const movedAway: PartEvent = {
+const silent: MigrationEvent = { type: 'stalled', reason: 'unreachable' };
+const refused: MigrationEvent = { type: 'operation-rejected', failure: { message: 'No.' } };
+const movedAway: MigrationEvent = {
   type: 'stalled',
   reason: 'moved-externally',
   locations: { [PAYMENTS]: 'none' },
 };
 
-function headline(events: readonly PartEvent[], locations: Places = {}): string {
-  const about = { now: at(20), times: TIMES, seen: () => ({ locations, unclear: ['sh'] }) };
-  return describe(requestAfter([{ type: 'approved' }, ...first(...events)]), about).headline;
+function headline(events: readonly MigrationEvent[], locations: ClusterLocations = {}): string {
+  const about = {
+    now: atMinute(20),
+    times: UNRESTRICTED_SCHEDULE,
+    getRuntime: () => ({ locations, inconclusiveOcps: ['sh'] }),
+  };
+  return formatRequestStatus(buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)]), about)
+    .headline;
 }
 
-it.each<[string, readonly PartEvent[], Places, boolean]>([
+it.each<[string, readonly MigrationEvent[], ClusterLocations, boolean]>([
   ['the new OCP has refused it', [...taken, refused], {}, true],
   [
     'its take-over has succeeded, and the new OCP does not show it',
@@ -42,13 +47,13 @@ it.each<[string, readonly PartEvent[], Places, boolean]>([
   ],
   ['somebody took it away before its night, and may have deleted it', [movedAway], {}, false],
   ['a third OCP has it', [...taken, refused], { [PAYMENTS]: 'other' }, false],
-])('%s', (_, events, places, isUnwatched) => {
-  expect(UNWATCHED.test(headline(events, places))).toBe(isUnwatched);
+])('%s', (_, events, places, isUnmanaged) => {
+  expect(UNWATCHED.test(headline(events, places))).toBe(isUnmanaged);
 });
 
 it('Finish by Hand is no end: people read which task has failed', () => {
-  const failed: readonly PartEvent[] = [
-    { type: 'operation-intended', intent: LEAVE, lastTaskId: 7 },
+  const failed: readonly MigrationEvent[] = [
+    { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
     { type: 'operation-accepted', taskId: 1003 },
     { type: 'stalled', reason: 'task-failed' },
     { type: 'ended', outcome: 'handed-off' },

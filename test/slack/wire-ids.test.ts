@@ -1,10 +1,10 @@
 /** Pins the IDs and values that cards and forms posted by 1.0.0 send back. */
 import { expect, it } from 'vitest';
-import { actionId, cardValue, parseCardValue } from '../../src/slack/card/button-labels.ts';
+import { encodeButtonValue, parseButtonValue, toCardActionId } from '../../src/slack/card/button-labels.ts';
 import { type CardAction, parseStartKind, START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
-import { requestAfter } from '../support/example-request.ts';
+import { buildRequest } from '../support/example-request.ts';
 
-const request = requestAfter([{ type: 'approved' }]);
+const request = buildRequest([{ type: 'approved' }]);
 
 it.each<[CardAction, string, string, string]>([
   ['approve', 'card.approve', 'approve', ''],
@@ -26,13 +26,13 @@ it.each<[CardAction, string, string, string]>([
 ])('keeps the action ID and value of %s', (action, wireActionId, wireName, versionToken) => {
   const value = `${wireName}|${request.id}|${versionToken}`;
 
-  expect(actionId(action)).toBe(wireActionId);
-  expect(cardValue(request, action)).toBe(value);
-  expect(parseCardValue(value)).toEqual({ action, id: request.id, versionToken });
+  expect(toCardActionId(action)).toBe(wireActionId);
+  expect(encodeButtonValue(request, action)).toBe(value);
+  expect(parseButtonValue(value)).toEqual({ action, id: request.id, versionToken });
 });
 
 it.each(['roll-back', 'constructor', ''])('ignores a button value with the action "%s"', (name) => {
-  expect(parseCardValue(`${name}|${request.id}|w0`)).toBeUndefined();
+  expect(parseButtonValue(`${name}|${request.id}|w0`)).toBeUndefined();
 });
 
 it.each([

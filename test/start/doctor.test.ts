@@ -1,15 +1,22 @@
 /** What doctor warns of, though it works. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { readConfig } from '../../src/settings/config.ts';
-import { checkupsOf } from '../../src/start/doctor.ts';
+import { loadConfig } from '../../src/settings/config.ts';
+import { createDiagnosticChecks } from '../../src/start/doctor.ts';
 
 afterEach(() => vi.useRealTimers());
 
 const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: 'C1' };
 
 function checkupsWith(more: object) {
-  const parts = { channel: 'C1', clients: {}, files: {}, opened: { ocps: [] }, connections: {}, ...more };
-  return checkupsOf(parts as unknown as Parameters<typeof checkupsOf>[0]);
+  const parts = {
+    channel: 'C1',
+    clients: {},
+    backend: {},
+    ocpConnections: { ocps: [] },
+    socketMonitor: {},
+    ...more,
+  };
+  return createDiagnosticChecks(parts as unknown as Parameters<typeof createDiagnosticChecks>[0]);
 }
 
 it.each([
@@ -21,9 +28,9 @@ it.each([
   ['MOVEOUT_DATABASE_URL', 'mysql://u:p@127.0.0.1:2881/moveout', false],
 ])('%s %s sends in clear to another machine: %s', async (setting, url, isWarned) => {
   const hz = { OCP_HZ_URL: 'https://hz', OCP_HZ_USERNAME: 'mover', OCP_HZ_PASSWORD: 'hidden' };
-  const config = readConfig({ ...TOKENS, OCP_NAMES: 'hz', ...hz, [setting]: url });
-  const warnings = checkupsWith({ config }).filter(({ about }) => about.startsWith('Address'));
-  expect(await Promise.all(warnings.map(({ look }) => look()))).toHaveLength(Number(isWarned));
+  const config = loadConfig({ ...TOKENS, OCP_NAMES: 'hz', ...hz, [setting]: url });
+  const warnings = checkupsWith({ config }).filter(({ name: about }) => about.startsWith('Address'));
+  expect(await Promise.all(warnings.map(({ run: look }) => look()))).toHaveLength(Number(isWarned));
 });
 
 it('an OCP that is slow to try a take-over hides nothing that was read of it', async () => {
@@ -31,12 +38,12 @@ it('an OCP that is slow to try a take-over hides nothing that was read of it', a
   const ocp = {
     name: 'hz',
     listClusters: async () => [],
-    hostChoices: async () => ({ known: [], credentials: [], types: [] }),
-    checkTakeOver: () => new Promise(() => undefined),
+    fetchHostOptions: async () => ({ known: [], credentials: [], types: [] }),
+    precheckTakeover: () => new Promise(() => undefined),
   };
-  const config = readConfig({});
-  const checkups = checkupsWith({ config, opened: { ocps: [ocp, ocp] } });
-  const hint = checkups.at(-1)?.look();
+  const config = loadConfig({});
+  const diagnosticChecks = checkupsWith({ config, ocpConnections: { ocps: [ocp, ocp] } });
+  const hint = diagnosticChecks.at(-1)?.run();
   // Doctor waits no longer.
   await vi.advanceTimersByTimeAsync(7_900);
   expect(await Promise.race([hint, 'late'])).toContain('It lists no cluster');

@@ -2,19 +2,19 @@
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { passwordCommand } from '../../src/start/run-password-command.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { createPasswordCommand } from '../../src/start/run-password-command.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
 const PAY = { name: 'pay', obClusterId: 7 };
 
 async function programOf(script: string, patienceMs = 60_000) {
-  const folder = await temporaryFolder();
+  const folder = await createTempDir();
   const program = join(folder, 'password');
   await writeFile(program, `#!/bin/sh\ncd "${folder}"\n${script}\n`);
   await chmod(program, 0o700);
-  return { folder, read: passwordCommand(program, patienceMs) };
+  return { folder, read: createPasswordCommand(program, patienceMs) };
 }
 
 async function run(script: string, patienceMs?: number) {

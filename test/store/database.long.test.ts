@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { StoreFault } from '../../src/run/errors.ts';
-import { openData } from '../../src/store/open-data.ts';
-import { openRequests } from '../../src/store/requests.ts';
-import { openDatabaseProxy } from '../support/database-proxy.ts';
+import { StorageError } from '../../src/run/errors.ts';
+import { openStorage } from '../../src/store/open-data.ts';
+import { openRequestStore } from '../../src/store/requests.ts';
+import { startDatabaseProxy } from '../support/database-proxy.ts';
 import { type DatabaseServer, MARIADB, MYSQL, OCEANBASE, startDatabase } from '../support/database-server.ts';
-import { appendTo, cancelled, requested } from '../support/example-request.ts';
-import { testData, testKilledProcesses } from './data-contract.ts';
+import { appendToRequest, buildCanceledEvent, buildRequestedEvent } from '../support/example-request.ts';
+import { defineLeaseFailoverTest, describeStorageContract } from './data-contract.ts';
 
 describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (engine) => {
   if (!engine.isInstalled) return it.skip(`it is not installed here`);
@@ -15,41 +15,43 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (engine) => {
   });
   afterAll(() => server.stop());
 
-  testData('a database', () => server.newDatabase());
-  testKilledProcesses(() => server.newDatabase());
+  describeStorageContract('a database', () => server.createDatabase());
+  defineLeaseFailoverTest(() => server.createDatabase());
 
   /** A request is open, and the way to the database can fail. */
   async function behindProxy() {
-    const proxy = await openDatabaseProxy(await server.newDatabase());
+    const proxy = await startDatabaseProxy(await server.createDatabase());
     onTestFinished(proxy.stop);
     // Not renewed meanwhile: that would wait for the commit, too.
-    const { files, lease, close } = await openData(proxy.url, { seconds: 600 });
+    const { backend: files, lease, close } = await openStorage(proxy.url, { seconds: 600 });
     onTestFinished(close);
-    await lease.acquire({ waits: () => undefined, lost: () => undefined });
-    const store = await openRequests(files);
-    await store.open('MO-AAAAAA', requested());
+    await lease.acquire({ onWaiting: () => undefined, onLost: () => undefined });
+    const store = await openRequestStore(files);
+    await store.open('MO-AAAAAA', buildRequestedEvent());
     return { proxy, store };
   }
 
   it.each(['late', 'answer lost', 'deadlock'] as const)('a commit that is made counts: %s', async (fault) => {
     const { proxy, store } = await behindProxy();
-    proxy.next(fault);
-    expect(await appendTo(store, 'MO-AAAAAA', [cancelled()])).toHaveProperty('appended');
+    proxy.failNextCommit(fault);
+    expect(await appendToRequest(store, 'MO-AAAAAA', [buildCanceledEvent()])).toHaveProperty('appended');
     expect((await store.read('MO-AAAAAA'))?.request.seq).toBe(2);
   });
 
   it('a commit that never arrives does not count', async () => {
     const { proxy, store } = await behindProxy();
-    proxy.next('lost');
-    await expect(appendTo(store, 'MO-AAAAAA', [cancelled()])).rejects.toBeInstanceOf(StoreFault);
+    proxy.failNextCommit('lost');
+    await expect(appendToRequest(store, 'MO-AAAAAA', [buildCanceledEvent()])).rejects.toBeInstanceOf(
+      StorageError,
+    );
     expect((await store.read('MO-AAAAAA'))?.request.seq).toBe(1);
   });
 
   it.runIf(engine === MYSQL)('says when it wants TLS, and does not wait for it', async () => {
     await server.query("create user moveout identified by 'of-the-test'");
-    const url = (await server.newDatabase()).replace('root', 'moveout:of-the-test');
-    const news = { waits: () => undefined, lost: () => undefined };
-    const { lease, close } = await openData(url);
+    const url = (await server.createDatabase()).replace('root', 'moveout:of-the-test');
+    const news = { onWaiting: () => undefined, onLost: () => undefined };
+    const { lease, close } = await openStorage(url);
     onTestFinished(close);
     await expect(lease.acquire(news)).rejects.toThrow('TLS');
     // From now on this server refuses everybody without TLS, so this test is the last one.

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { temporaryFolder } from '../support/temporary-folder.ts';
-import { testKilledProcesses } from './data-contract.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
+import { defineLeaseFailoverTest } from './data-contract.ts';
 
-testKilledProcesses(async () => join(await temporaryFolder(), 'data'));
+defineLeaseFailoverTest(async () => join(await createTempDir(), 'data'));

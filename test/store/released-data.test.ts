@@ -4,11 +4,11 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { upcastClusterRecord, upcastOcpRecord, upcastRequestRecord } from '../../src/store/upcast/v1.ts';
-import { memoryFiles } from '../support/memory-files.ts';
-import { createRunWorld, stand } from '../support/run-world.ts';
-import { contentOf, copyReleasedData, RELEASED } from './released-data.ts';
+import { createMemoryBackend } from '../support/memory-files.ts';
+import { createEngineHarness, summarizeState } from '../support/run-world.ts';
+import { copyReleasedData, loadStorageSnapshot, RELEASE_FIXTURES_DIR } from './released-data.ts';
 
-const copyOf = (version: string) => copyReleasedData(version, memoryFiles());
+const copyOf = (version: string) => copyReleasedData(version, createMemoryBackend());
 
 /** The part of a release's snapshot that is written in the vocabulary of its format. */
 interface Snapshot {
@@ -40,23 +40,25 @@ function upcastSnapshot(snapshot: Snapshot): object {
   };
 }
 
-const versions = readdirSync(RELEASED).filter((name) => !name.endsWith('.json'));
+const versions = readdirSync(RELEASE_FIXTURES_DIR).filter((name) => !name.endsWith('.json'));
 
 describe.each(versions)('data of %s', (version) => {
   it('are all there', async () => {
-    const snapshot: Snapshot = JSON.parse(await readFile(join(RELEASED, `${version}.json`), 'utf8'));
+    const snapshot: Snapshot = JSON.parse(
+      await readFile(join(RELEASE_FIXTURES_DIR, `${version}.json`), 'utf8'),
+    );
     const expected = version === '1.0.0' ? upcastSnapshot(snapshot) : snapshot;
-    expect(await contentOf(await copyOf(version))).toMatchObject(expected);
+    expect(await loadStorageSnapshot(await copyOf(version))).toMatchObject(expected);
   });
 
   it('a request that waited for its approval moves its cluster', async () => {
-    const world = await createRunWorld({ files: await copyOf(version) });
-    const [open] = (await world.world().store.active()).filter(
-      ({ request }) => stand(request) === 'approval',
+    const world = await createEngineHarness({ files: await copyOf(version) });
+    const [open] = (await world.engine().requestStore.listActive()).filter(
+      ({ request }) => summarizeState(request) === 'approval',
     );
     const id = open?.request.id ?? '';
     await world.approve(id);
-    expect(stand(await world.run(id))).toBe('moved-out');
+    expect(summarizeState(await world.run(id))).toBe('moved-out');
     await world.close();
   });
 });

@@ -2,18 +2,18 @@
 import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Files } from '../../src/store/files.ts';
-import { openRecords } from '../../src/store/records.ts';
-import { openRequests } from '../../src/store/requests.ts';
-import { openVault } from '../../src/store/seal-secrets.ts';
-import { signsOfLife } from '../../src/store/signs-of-life.ts';
-import { stand } from '../support/run-world.ts';
+import type { StorageBackend } from '../../src/store/files.ts';
+import { openRecordStores } from '../../src/store/records.ts';
+import { openRequestStore } from '../../src/store/requests.ts';
+import { createSecretStore } from '../../src/store/seal-secrets.ts';
+import { createHeartbeatStore } from '../../src/store/signs-of-life.ts';
+import { summarizeState } from '../support/run-world.ts';
 
-export const RELEASED = join(import.meta.dirname, 'released');
+export const RELEASE_FIXTURES_DIR = join(import.meta.dirname, 'released');
 
 /** Copies the data of a release, so that the fixture stays as that release wrote it. */
-export async function copyReleasedData(version: string, files: Files): Promise<Files> {
-  const folder = join(RELEASED, version);
+export async function copyReleasedData(version: string, files: StorageBackend): Promise<StorageBackend> {
+  const folder = join(RELEASE_FIXTURES_DIR, version);
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true }))
     if (entry.isFile()) {
       const path = join(entry.parentPath, entry.name);
@@ -23,26 +23,31 @@ export async function copyReleasedData(version: string, files: Files): Promise<F
 }
 
 /** All of it, as plain JSON. */
-export async function contentOf(files: Files): Promise<unknown> {
+export async function loadStorageSnapshot(files: StorageBackend): Promise<unknown> {
   const faults: string[] = [];
   const leftOut = ({ message }: Error) => faults.push(message);
-  const store = await openRequests(files, leftOut);
-  const { clusters, ocpRecords } = await openRecords(files, leftOut);
-  const vault = openVault(files, 'xoxb-test');
-  const stored = [...(await store.active()), ...(await store.ended(99))];
+  const store = await openRequestStore(files, leftOut);
+  const { trackedClusters: clusters, ocpRecords } = await openRecordStores(files, leftOut);
+  const secretStore = createSecretStore(files, 'xoxb-test');
+  const stored = [...(await store.listActive()), ...(await store.listEnded(99))];
   const ids = [...new Set(stored.map(({ request }) => request.id))].sort();
   const requests = ids.map(async (id) => {
     const request = (await store.read(id))?.request;
-    return { id, stand: request && stand(request), spec: request?.spec, cursor: await store.cursor(id) };
+    return {
+      id,
+      stand: request && summarizeState(request),
+      spec: request?.spec,
+      cursor: await store.loadCursor(id),
+    };
   });
-  const secrets = (await vault.sealed()).map(async (id) => [id, await vault.unseal(id)] as const);
+  const secrets = (await secretStore.listIds()).map(async (id) => [id, await secretStore.get(id)] as const);
   const content = {
     faults,
     requests: await Promise.all(requests),
-    clusters: clusters.all(),
-    ocps: ocpRecords.all(),
+    clusters: clusters.list(),
+    ocps: ocpRecords.list(),
     secrets: Object.fromEntries(await Promise.all(secrets)),
-    alive: await signsOfLife(files).last(),
+    alive: await createHeartbeatStore(files).read(),
   };
   return JSON.parse(JSON.stringify(content));
 }

@@ -2,41 +2,46 @@
 import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { MoveRequest } from '../../src/request/request.ts';
-import { NotKnown, StoreFault } from '../../src/run/errors.ts';
-import { checked } from '../../src/store/files.ts';
-import { folderFiles } from '../../src/store/folder.ts';
-import { openRequests, verifyRequests } from '../../src/store/requests.ts';
-import { appendTo, approved, cancelled, requested } from '../support/example-request.ts';
-import { createFaults, type Fault, lies } from '../support/faults.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import type { MigrationRequest } from '../../src/request/request.ts';
+import { StorageError, WriteOutcomeUnknownError } from '../../src/run/errors.ts';
+import { withWriteVerification } from '../../src/store/files.ts';
+import { createFilesystemBackend } from '../../src/store/folder.ts';
+import { openRequestStore, verifyRequests } from '../../src/store/requests.ts';
+import {
+  appendToRequest,
+  buildApprovedEvent,
+  buildCanceledEvent,
+  buildRequestedEvent,
+} from '../support/example-request.ts';
+import { alterResponse, createFaultInjector, type InjectedFault } from '../support/faults.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 const [A, B, C] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC'] as const;
-const full: Fault = { kind: 'throws', error: new StoreFault('The disk is full.') };
-const silent = { kind: 'throws', error: new StoreFault('The disk does not answer.') } as const;
+const full: InjectedFault = { kind: 'throws', error: new StorageError('The disk is full.') };
+const silent = { kind: 'throws', error: new StorageError('The disk does not answer.') } as const;
 /** As when the disk fails right after a file was put in its place, or right before. */
 const [made, notMade] = [
-  lies(() => {
-    throw new NotKnown(silent.error);
+  alterResponse(() => {
+    throw new WriteOutcomeUnknownError(silent.error);
   }),
-  { kind: 'throws', error: new NotKnown(silent.error) },
+  { kind: 'throws', error: new WriteOutcomeUnknownError(silent.error) },
 ] as const;
 
 async function emptyFolder() {
-  const folder = await temporaryFolder();
-  const faults = createFaults();
-  const plain = folderFiles(folder, () => true);
-  return { folder, files: checked(faults.around('files', plain)), faults };
+  const folder = await createTempDir();
+  const faults = createFaultInjector();
+  const plain = createFilesystemBackend(folder, () => true);
+  return { folder, files: withWriteVerification(faults.wrap('files', plain)), faults };
 }
 
 /** Request A is open, and B archived. */
 async function example() {
   const { folder, ...others } = await emptyFolder();
-  const store = await openRequests(others.files);
-  await store.open(A, requested());
-  await appendTo(store, A, [approved()]);
-  await store.open(B, requested({ name: 'cl2' }));
-  await appendTo(store, B, [cancelled()]);
+  const store = await openRequestStore(others.files);
+  await store.open(A, buildRequestedEvent());
+  await appendToRequest(store, A, [buildApprovedEvent()]);
+  await store.open(B, buildRequestedEvent({ name: 'cl2' }));
+  await appendToRequest(store, B, [buildCanceledEvent()]);
   await store.archive(B);
   const [archived = ''] = await readdir(join(folder, 'archive'));
   return {
@@ -51,35 +56,37 @@ describe('a request', () => {
   it('is a file of its own, and all there after a restart', async () => {
     const { files, active } = await example();
     expect(JSON.parse(await readFile(active, 'utf8'))).toMatchObject({ id: A, cursor: { postedSeq: 0 } });
-    const store = await openRequests(files);
+    const store = await openRequestStore(files);
     expect(await store.read(A)).toMatchObject({
       request: { seq: 2, approvals: [{}] },
       events: [{ type: 'requested' }, { type: 'approved' }],
     });
     expect((await store.read(B))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
-    expect((await store.ended(1, 'CL2')).map(({ request }) => request.id)).toEqual([B]);
+    expect((await store.listEnded(1, 'CL2')).map(({ request }) => request.id)).toEqual([B]);
   });
 
   it('is as it was when the disk refuses, and its cluster is free when it was never opened', async () => {
     const { files, faults } = await example();
-    const store = await openRequests(files);
-    faults.next('files.write', full, 3);
-    await expect(appendTo(store, A, [cancelled()])).rejects.toThrow('full');
+    const store = await openRequestStore(files);
+    faults.inject('files.write', full, 3);
+    await expect(appendToRequest(store, A, [buildCanceledEvent()])).rejects.toThrow('full');
     await expect(store.saveCursor(A, { postedSeq: 1 })).rejects.toThrow('full');
-    await expect(store.open(C, requested({ name: 'cl3' }))).rejects.toThrow('full');
-    expect([(await store.read(A))?.request.seq, await store.cursor(A)]).toEqual([2, { postedSeq: 0 }]);
-    expect(await appendTo(store, A, [cancelled()])).toHaveProperty('appended');
-    expect(await store.open(B.replace('B', 'D'), requested({ name: 'cl3' }))).toHaveProperty('opened');
+    await expect(store.open(C, buildRequestedEvent({ name: 'cl3' }))).rejects.toThrow('full');
+    expect([(await store.read(A))?.request.seq, await store.loadCursor(A)]).toEqual([2, { postedSeq: 0 }]);
+    expect(await appendToRequest(store, A, [buildCanceledEvent()])).toHaveProperty('appended');
+    expect(await store.open(B.replace('B', 'D'), buildRequestedEvent({ name: 'cl3' }))).toHaveProperty(
+      'opened',
+    );
   });
 
   it('has what was written, though the answer never came', async () => {
     const { files, faults } = await example();
-    const store = await openRequests(files);
-    faults.next('files.write', made, 2);
-    expect(await appendTo(store, A, [cancelled()])).toHaveProperty('appended');
-    expect(await store.open(C, requested({ name: 'cl3' }))).toHaveProperty('opened');
-    faults.next('files.write', notMade);
-    await expect(appendTo(store, C, [cancelled()])).rejects.toThrow('does not answer');
+    const store = await openRequestStore(files);
+    faults.inject('files.write', made, 2);
+    expect(await appendToRequest(store, A, [buildCanceledEvent()])).toHaveProperty('appended');
+    expect(await store.open(C, buildRequestedEvent({ name: 'cl3' }))).toHaveProperty('opened');
+    faults.inject('files.write', notMade);
+    await expect(appendToRequest(store, C, [buildCanceledEvent()])).rejects.toThrow('does not answer');
     expect((await store.read(C))?.request.seq).toBe(1);
   });
 
@@ -88,34 +95,39 @@ describe('a request', () => {
     ['was not', notMade, 2],
   ])('is not known while it cannot be read, and then what %s written counts', async (_, fault, seq) => {
     const { files, faults } = await example();
-    const store = await openRequests(files);
-    const known = (await store.read(A))?.request as MoveRequest;
+    const store = await openRequestStore(files);
+    const known = (await store.read(A))?.request as MigrationRequest;
     // Once before the write, then behind it.
-    faults.next('files.read', { kind: 'preceded', by: async () => faults.next('files.read', silent, 2) });
-    faults.next('files.write', fault);
-    await expect(store.append(known, [cancelled()])).rejects.toBeInstanceOf(NotKnown);
-    await expect(store.read(A)).rejects.toBeInstanceOf(NotKnown);
+    faults.inject('files.read', {
+      kind: 'preceded',
+      action: async () => faults.inject('files.read', silent, 2),
+    });
+    faults.inject('files.write', fault);
+    await expect(store.append(known, [buildCanceledEvent()])).rejects.toBeInstanceOf(
+      WriteOutcomeUnknownError,
+    );
+    await expect(store.read(A)).rejects.toBeInstanceOf(WriteOutcomeUnknownError);
     expect((await store.read(A))?.request.seq).toBe(seq);
   });
 
   it('is changed only as it is known: another one with as many events is none', async () => {
     const { files } = await example();
-    const store = await openRequests(files);
-    const known = (await store.read(A))?.request as MoveRequest;
+    const store = await openRequestStore(files);
+    const known = (await store.read(A))?.request as MigrationRequest;
     const other = { ...known, spec: { ...known.spec, reason: 'Another one' } };
-    expect(await store.append(other, [cancelled()])).toHaveProperty('conflict');
-    expect(await store.append(known, [cancelled()])).toHaveProperty('appended');
+    expect(await store.append(other, [buildCanceledEvent()])).toHaveProperty('conflict');
+    expect(await store.append(known, [buildCanceledEvent()])).toHaveProperty('appended');
   });
 
   it('that is archived is not worked on again, though a crash or a backup left its active file', async () => {
     const { files, active } = await example();
     const copy = await readFile(active);
-    const store = await openRequests(files);
-    await appendTo(store, A, [cancelled()]);
+    const store = await openRequestStore(files);
+    await appendToRequest(store, A, [buildCanceledEvent()]);
     await store.archive(A);
     await writeFile(active, copy);
-    const again = await openRequests(files);
-    expect(await again.active()).toEqual([]);
+    const again = await openRequestStore(files);
+    expect(await again.listActive()).toEqual([]);
     expect((await again.read(A))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
   });
 });
@@ -139,16 +151,16 @@ describe('a damaged request', () => {
   ])('that %s is left out and named, and the others go on', async (_case, damage, says) => {
     const { files, active, archived } = await example();
     expect(await verifyRequests(files)).toEqual({ requests: 2, faults: [] });
-    const store = await openRequests(files);
-    await store.open(C, requested({ name: 'cl3' }));
-    await appendTo(store, C, [cancelled()]);
+    const store = await openRequestStore(files);
+    await store.open(C, buildRequestedEvent({ name: 'cl3' }));
+    await appendToRequest(store, C, [buildCanceledEvent()]);
     for (const path of [active, archived]) await writeFile(path, damage(await readFile(path, 'utf8')));
     const leftOut: string[] = [];
-    const again = await openRequests(files, ({ message }) => leftOut.push(message));
-    expect((await again.active()).map(({ request }) => request.id)).toEqual([C]);
+    const again = await openRequestStore(files, ({ message }) => leftOut.push(message));
+    expect((await again.listActive()).map(({ request }) => request.id)).toEqual([C]);
     expect(leftOut).toEqual([expect.stringContaining(says)]);
     expect(leftOut[0]).toContain(active);
-    expect((await again.ended(9)).map(({ request }) => request.id)).toEqual([C]);
+    expect((await again.listEnded(9)).map(({ request }) => request.id)).toEqual([C]);
     const { requests, faults } = await verifyRequests(files);
     expect([requests, ...faults]).toEqual([1, leftOut[0], expect.stringContaining(says)]);
     expect(faults[1]).toContain(archived);
@@ -157,10 +169,10 @@ describe('a damaged request', () => {
   it('keeps its id, its clusters and its file', async () => {
     const { files, active } = await example();
     await writeFile(active, 'torn');
-    const store = await openRequests(files);
+    const store = await openRequestStore(files);
     await expect(store.read(A)).rejects.toThrow('does not parse');
-    await expect(store.open(A, requested())).rejects.toThrow('does not parse');
-    await expect(store.open(C, requested())).rejects.toBeInstanceOf(StoreFault);
+    await expect(store.open(A, buildRequestedEvent())).rejects.toThrow('does not parse');
+    await expect(store.open(C, buildRequestedEvent())).rejects.toBeInstanceOf(StorageError);
     expect(await readFile(active, 'utf8')).toBe('torn');
   });
 
@@ -168,7 +180,7 @@ describe('a damaged request', () => {
     const { files, folder, archived } = await example();
     await copyFile(archived, join(folder, 'active', `${B}.json`));
     await writeFile(archived, 'torn');
-    const store = await openRequests(files);
+    const store = await openRequestStore(files);
     await store.archive(B);
     expect((await verifyRequests(files)).faults).toEqual([]);
   });
@@ -176,12 +188,12 @@ describe('a damaged request', () => {
 
 it('the last ended come first, as many as asked for', async () => {
   const { files } = await emptyFolder();
-  const store = await openRequests(files);
+  const store = await openRequestStore(files);
   for (const [id, minute] of Object.entries({ [A]: '03', [B]: '01', [C]: '02' })) {
-    await store.open(id, requested({ name: id.toLowerCase() }));
-    await appendTo(store, id, [{ ...cancelled(), at: `2026-11-02T11:${minute}:00.000Z` }]);
+    await store.open(id, buildRequestedEvent({ name: id.toLowerCase() }));
+    await appendToRequest(store, id, [{ ...buildCanceledEvent(), at: `2026-11-02T11:${minute}:00.000Z` }]);
     if (id !== C) await store.archive(id);
   }
-  expect((await store.ended(2)).map(({ request }) => request.id)).toEqual([A, C]);
-  expect((await store.ended(9)).map(({ request }) => request.id)).toEqual([A, C, B]);
+  expect((await store.listEnded(2)).map(({ request }) => request.id)).toEqual([A, C]);
+  expect((await store.listEnded(9)).map(({ request }) => request.id)).toEqual([A, C, B]);
 });

@@ -1,18 +1,18 @@
 import { copyFile, readFile, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { folderFiles } from '../../src/store/folder.ts';
-import { openVault, resealUnder } from '../../src/store/seal-secrets.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { createFilesystemBackend } from '../../src/store/folder.ts';
+import { createSecretStore, reencryptSecrets } from '../../src/store/seal-secrets.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 const [A, B, KEY, TOKEN] = ['MO-AAAAAA', 'MO-BBBBBB', 'Correct-Horse-42', 'xoxb-1-example'] as const;
 
-const filesIn = (folder: string) => folderFiles(folder, () => true);
-const vaultIn = (folder: string, secret: string) => openVault(filesIn(folder), secret);
+const filesIn = (folder: string) => createFilesystemBackend(folder, () => true);
+const vaultIn = (folder: string, secret: string) => createSecretStore(filesIn(folder), secret);
 
 async function withSealed() {
-  const folder = await temporaryFolder();
-  await vaultIn(folder, TOKEN).seal(A, KEY);
+  const folder = await createTempDir();
+  await vaultIn(folder, TOKEN).put(A, KEY);
   return { folder, file: join(folder, 'sealed', A) };
 }
 
@@ -22,8 +22,8 @@ it('opens a key after a restart with the same bot token; the file has no trace o
   expect(sealed.includes(KEY)).toBe(false);
   expect((await stat(file)).mode & 0o777).toBe(0o600);
   const again = vaultIn(folder, TOKEN);
-  expect(await again.unseal(A)).toBe(KEY);
-  await again.seal(A, KEY);
+  expect(await again.get(A)).toBe(KEY);
+  await again.put(A, KEY);
   expect(await readFile(file)).not.toEqual(sealed);
 });
 
@@ -35,21 +35,21 @@ it.each<[string, string, (file: string) => Promise<void>]>([
 ])('has lost a key %s, and starts all the same', async (_case, token, harm) => {
   const { folder, file } = await withSealed();
   await harm(file);
-  const vault = vaultIn(folder, token);
-  expect(await vault.unseal(A)).toBeUndefined();
-  await vault.seal(A, KEY);
-  expect(await vault.unseal(A)).toBe(KEY);
+  const secretStore = vaultIn(folder, token);
+  expect(await secretStore.get(A)).toBeUndefined();
+  await secretStore.put(A, KEY);
+  expect(await secretStore.get(A)).toBe(KEY);
 });
 
 it('does not open the file of another request', async () => {
   const { folder, file } = await withSealed();
   await copyFile(file, join(folder, 'sealed', B));
-  expect(await vaultIn(folder, TOKEN).unseal(B)).toBeUndefined();
+  expect(await vaultIn(folder, TOKEN).get(B)).toBeUndefined();
 });
 
 it('what the bot token has sealed can be sealed under a key, and then the token opens nothing', async () => {
   const { folder } = await withSealed();
-  await resealUnder(filesIn(folder), 'the key', TOKEN);
-  expect(await vaultIn(folder, 'the key').unseal(A)).toBe(KEY);
-  expect(await vaultIn(folder, TOKEN).unseal(A)).toBeUndefined();
+  await reencryptSecrets(filesIn(folder), 'the key', TOKEN);
+  expect(await vaultIn(folder, 'the key').get(A)).toBe(KEY);
+  expect(await vaultIn(folder, TOKEN).get(A)).toBeUndefined();
 });

@@ -2,44 +2,52 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { openData } from '../../src/store/open-data.ts';
-import { openRecords } from '../../src/store/records.ts';
-import { openRequests, verifyRequests } from '../../src/store/requests.ts';
-import { signedFiles } from '../../src/store/signed-files.ts';
-import { signsOfLife } from '../../src/store/signs-of-life.ts';
-import { appendTo, approved, KEPT, requested } from '../support/example-request.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { openStorage } from '../../src/store/open-data.ts';
+import { openRecordStores } from '../../src/store/records.ts';
+import { openRequestStore, verifyRequests } from '../../src/store/requests.ts';
+import { withSignatures } from '../../src/store/signed-files.ts';
+import { createHeartbeatStore } from '../../src/store/signs-of-life.ts';
+import {
+  appendToRequest,
+  buildApprovedEvent,
+  buildRequestedEvent,
+  TRACKED_CLUSTER,
+} from '../support/example-request.ts';
+import { createTempDir } from '../support/temporary-folder.ts';
 
 const [A, B] = ['MO-AAAAAA', 'MO-BBBBBB'] as const;
 const KEY = 'a'.repeat(32);
 
 /** The data as Moveout opens them with its key; the one before has ended. */
 async function opened(folder: string) {
-  const { files: unsigned, lease, close } = await openData(folder);
-  const files = signedFiles(unsigned, KEY);
+  const { backend: unsigned, lease, close } = await openStorage(folder);
+  const files = withSignatures(unsigned, KEY);
   onTestFinished(close);
-  await lease.acquire({ waits: () => undefined, lost: () => undefined });
+  await lease.acquire({ onWaiting: () => undefined, onLost: () => undefined });
   const leftOut: string[] = [];
   const tell = ({ message }: Error) => leftOut.push(message);
-  const [store, { clusters }] = [await openRequests(files, tell), await openRecords(files, tell)];
+  const [store, { trackedClusters: clusters }] = [
+    await openRequestStore(files, tell),
+    await openRecordStores(files, tell),
+  ];
   return { files, store, clusters, leftOut, close };
 }
 
 /** Request A waits for its approval, and a cluster is kept. */
 async function example() {
-  const folder = await temporaryFolder();
+  const folder = await createTempDir();
   const { store, clusters, close } = await opened(folder);
-  await store.open(A, requested());
-  await clusters.change(KEPT.id, () => KEPT);
+  await store.open(A, buildRequestedEvent());
+  await clusters.update(TRACKED_CLUSTER.id, () => TRACKED_CLUSTER);
   await close();
   return {
     folder,
     path: join(folder, 'active', `${A}.json`),
-    kept: join(folder, 'clusters', `${KEPT.id}.json`),
+    kept: join(folder, 'clusters', `${TRACKED_CLUSTER.id}.json`),
   };
 }
 
-const VOTE = JSON.stringify(approved());
+const VOTE = JSON.stringify(buildApprovedEvent());
 
 it.each<[string, (text: string) => string]>([
   ['a vote is added', (text) => text.replace('],"cursor"', `,${VOTE}],"cursor"`)],
@@ -51,9 +59,9 @@ it.each<[string, (text: string) => string]>([
   await writeFile(path, forge(text));
   expect(await readFile(path, 'utf8')).not.toBe(text);
   const { store, leftOut, files } = await opened(folder);
-  expect(await store.active()).toEqual([]);
+  expect(await store.listActive()).toEqual([]);
   expect(leftOut).toEqual([expect.stringMatching(/AAAAAA.*MOVEOUT_KEY_FILE/)]);
-  await expect(appendTo(store, A, [approved()])).rejects.toThrow('MOVEOUT_KEY_FILE');
+  await expect(appendToRequest(store, A, [buildApprovedEvent()])).rejects.toThrow('MOVEOUT_KEY_FILE');
   expect(await verifyRequests(files)).toEqual({ requests: 0, faults: leftOut });
 });
 
@@ -62,7 +70,7 @@ it('a request in the place of another one does not count', async () => {
   const text = await readFile(path, 'utf8');
   await writeFile(join(folder, 'active', `${B}.json`), text.replaceAll(A, B));
   const { store } = await opened(folder);
-  expect((await store.active()).map(({ request }) => request.id)).toEqual([A]);
+  expect((await store.listActive()).map(({ request }) => request.id)).toEqual([A]);
 });
 
 it('a request that is not signed does not count, whatever its file is called, and verify names it', async () => {
@@ -80,18 +88,18 @@ it('what is kept of a cluster does not count when somebody else has written it, 
   const text = await readFile(kept, 'utf8');
   await writeFile(kept, text.replace('"payments"', '"cart"'));
   const { clusters, leftOut, files } = await opened(folder);
-  expect(clusters.all()).toEqual([]);
+  expect(clusters.list()).toEqual([]);
   expect(leftOut).toEqual([expect.stringMatching(/CL-000000000001.*MOVEOUT_KEY_FILE/)]);
   expect((await verifyRequests(files)).faults).toEqual(leftOut);
 });
 
 it('a sign of life does not count when somebody else has written it', async () => {
-  const folder = await temporaryFolder();
-  const signs = signsOfLife((await opened(folder)).files);
+  const folder = await createTempDir();
+  const heartbeatStore = createHeartbeatStore((await opened(folder)).files);
   const [yesterday, now] = ['2026-11-02T10:00:00.000Z', '2026-11-03T10:00:00.000Z'];
-  await signs.give(yesterday);
-  expect(await signs.last()).toBe(yesterday);
+  await heartbeatStore.write(yesterday);
+  expect(await heartbeatStore.read()).toBe(yesterday);
   const path = join(folder, 'alive.json');
   await writeFile(path, (await readFile(path, 'utf8')).replace(yesterday, now));
-  expect(await signs.last()).toBeUndefined();
+  expect(await heartbeatStore.read()).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /** Lists every event type, field and literal of format 1, because the 1.0.0 fixture contains only some of them. */
 import { describe, expect, it } from 'vitest';
-import { clusterRecordSchema } from '../../src/request/cluster-record.ts';
+import { trackedClusterSchema } from '../../src/request/cluster-record.ts';
 import { eventSchema } from '../../src/request/events.ts';
 import { ocpRecordSchema } from '../../src/request/trouble-for-next-cluster.ts';
 import { upcastClusterRecord, upcastOcpRecord, upcastRequestRecord } from '../../src/store/upcast/v1.ts';
@@ -295,7 +295,7 @@ it('converts a tracked cluster', () => {
     elsewhere: { ocp: 'bj', by: 'U0ADA' },
   };
 
-  expect(clusterRecordSchema.parse(upcastClusterRecord(v1))).toEqual({
+  expect(trackedClusterSchema.parse(upcastClusterRecord(v1))).toEqual({
     ...unchanged,
     isMigrating: true,
     strategies: [{ ...strategy, rejection: 'No.', isFromEarlierMigration: true }],

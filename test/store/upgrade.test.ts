@@ -1,15 +1,15 @@
 /** Upgrades from the data that 1.0.0 wrote, in the middle of a migration. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { act } from '../../src/run/carry-out-click.ts';
-import { parseCardValue } from '../../src/slack/card/button-labels.ts';
-import type { Files } from '../../src/store/files.ts';
-import { openRecords } from '../../src/store/records.ts';
-import { openRequests, verifyRequests } from '../../src/store/requests.ts';
-import { signAll, signedFiles } from '../../src/store/signed-files.ts';
-import { signsOfLife } from '../../src/store/signs-of-life.ts';
-import { refused } from '../support/faults.ts';
-import { memoryFiles } from '../support/memory-files.ts';
-import { ADA, createRunWorld, stand } from '../support/run-world.ts';
+import { handleAction } from '../../src/run/carry-out-click.ts';
+import { parseButtonValue } from '../../src/slack/card/button-labels.ts';
+import type { StorageBackend } from '../../src/store/files.ts';
+import { openRecordStores } from '../../src/store/records.ts';
+import { openRequestStore, verifyRequests } from '../../src/store/requests.ts';
+import { signAllRecords, withSignatures } from '../../src/store/signed-files.ts';
+import { createHeartbeatStore } from '../../src/store/signs-of-life.ts';
+import { REJECTED } from '../support/faults.ts';
+import { createMemoryBackend } from '../support/memory-files.ts';
+import { ADA, createEngineHarness, summarizeState } from '../support/run-world.ts';
 import { copyReleasedData } from './released-data.ts';
 
 const KEY = 'a'.repeat(32);
@@ -18,23 +18,23 @@ const STALLED = 'MO-ELGM0B';
 const STALLED_PATH = `active/${STALLED}.json`;
 const RETRY_BUTTON_VALUE = 'retry|MO-ELGM0B|h21';
 
-const createV1Data = () => copyReleasedData('1.0.0', memoryFiles());
-const readText = async (files: Files, path: string) => String(await files.read(path));
-const readJson = async (files: Files, path: string) => JSON.parse(await readText(files, path));
+const createV1Data = () => copyReleasedData('1.0.0', createMemoryBackend());
+const readText = async (files: StorageBackend, path: string) => String(await files.read(path));
+const readJson = async (files: StorageBackend, path: string) => JSON.parse(await readText(files, path));
 
 /** Brings the simulated OCPs to the state in which the fixture was written, then swaps in its data. */
 async function startFromV1Data(key: string | undefined) {
-  const backend = memoryFiles();
-  const files = signedFiles(backend, key);
-  const harness = await createRunWorld({ files });
+  const backend = createMemoryBackend();
+  const files = withSignatures(backend, key);
+  const harness = await createEngineHarness({ files });
   onTestFinished(harness.close);
-  harness.before('sh.takeOver', () => harness.faults.next('sh.takeOver', refused));
-  await harness.run(await harness.askInto(['orders:1003', 'orders:1002']));
+  harness.beforeNextCall('sh.takeOver', () => harness.faults.inject('sh.takeOver', REJECTED));
+  await harness.run(await harness.submitApprovedMigration(['orders:1003', 'orders:1002']));
 
   for (const folder of ['active', 'clusters', 'ocps', 'sealed'])
-    for (const name of await backend.names(folder)) await backend.remove(`${folder}/${name}`);
+    for (const name of await backend.list(folder)) await backend.remove(`${folder}/${name}`);
   await copyReleasedData('1.0.0', backend);
-  if (key !== undefined) await signAll(backend, key);
+  if (key !== undefined) await signAllRecords(backend, key);
   await harness.restart();
   return { harness, files };
 }
@@ -45,17 +45,19 @@ it.each([
 ])('finishes a migration that 1.0.0 started, from %s data', async (_, key) => {
   const { harness, files } = await startFromV1Data(key);
   expect(await readJson(files, STALLED_PATH)).not.toHaveProperty('format');
-  expect(stand(await harness.read(STALLED))).toBe('rejected');
-  const operationsBefore = harness.taken().length;
-  const { action, versionToken = '' } = parseCardValue(RETRY_BUTTON_VALUE) ?? {};
+  expect(summarizeState(await harness.loadRequest(STALLED))).toBe('rejected');
+  const operationsBefore = harness.listAcceptedOperations().length;
+  const { action, versionToken = '' } = parseButtonValue(RETRY_BUTTON_VALUE) ?? {};
   expect(action).toBe('retry');
 
-  expect(await act(harness.world(), STALLED, ADA, { kind: 'retry', versionToken })).toHaveProperty('done');
+  expect(await handleAction(harness.engine(), STALLED, ADA, { kind: 'retry', versionToken })).toHaveProperty(
+    'done',
+  );
 
   expect(await readJson(files, STALLED_PATH)).toMatchObject({ format: 2 });
-  expect(stand(await harness.run(STALLED))).toBe('migrated');
-  expect(harness.taken().slice(operationsBefore)).toEqual(['sh.takeOver']);
-  expect(await harness.listed(harness.sh, 'orders:1003')).toBe('RUNNING');
+  expect(summarizeState(await harness.run(STALLED))).toBe('migrated');
+  expect(harness.listAcceptedOperations().slice(operationsBefore)).toEqual(['sh.takeOver']);
+  expect(await harness.fetchClusterStatus(harness.sh, 'orders:1003')).toBe('RUNNING');
   expect(await readJson(files, 'clusters/CL-e8c36935d439.json')).toMatchObject({ format: 2, source: 'hz' });
   // Records that did not change stay in format 1, next to the new ones.
   expect(await readJson(files, 'active/MO-TYBKHQ.json')).not.toHaveProperty('format');
@@ -65,9 +67,9 @@ it.each([
 describe('the format of a record', () => {
   it('is covered by the signature', async () => {
     const backend = await createV1Data();
-    await signAll(backend, KEY);
-    const files = signedFiles(backend, KEY);
-    await (await openRequests(files)).saveCursor(STALLED, { postedSeq: 1 });
+    await signAllRecords(backend, KEY);
+    const files = withSignatures(backend, KEY);
+    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
 
     await backend.write(STALLED_PATH, (await readText(backend, STALLED_PATH)).replace('"format":2,', ''));
 
@@ -76,7 +78,7 @@ describe('the format of a record', () => {
 
   it('makes the record unreadable if it is unknown', async () => {
     const files = await createV1Data();
-    await (await openRequests(files)).saveCursor(STALLED, { postedSeq: 1 });
+    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
 
     await files.write(STALLED_PATH, JSON.stringify({ ...(await readJson(files, STALLED_PATH)), format: 3 }));
 
@@ -87,8 +89,8 @@ describe('the format of a record', () => {
     const files = await createV1Data();
     const at = '2026-11-03T10:00:00.000Z';
 
-    await (await openRecords(files)).ocpRecords.change('OCP-sh', (record) => record && { ...record });
-    await signsOfLife(files).give(at);
+    await (await openRecordStores(files)).ocpRecords.update('OCP-sh', (record) => record && { ...record });
+    await createHeartbeatStore(files).write(at);
 
     expect(await readJson(files, 'ocps/OCP-sh.json')).toEqual({
       format: 2,
@@ -105,7 +107,7 @@ describe('the version file', () => {
     const backend = await createV1Data();
     await (version === undefined ? backend.remove('version') : backend.write('version', version));
     const written: string[] = [];
-    const write: Files['write'] = (path, content) => {
+    const write: StorageBackend['write'] = (path, content) => {
       written.push(path);
       return backend.write(path, content);
     };
@@ -119,7 +121,7 @@ describe('the version file', () => {
   ])('is 2 before the leader writes a record, starting from %s', async (version, expected) => {
     const { files, written } = await createSpiedData(version);
 
-    await (await openRequests(files)).saveCursor(STALLED, { postedSeq: 1 });
+    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
 
     expect(written).toEqual(expected);
     expect(await readText(files, 'version')).toBe('2');
@@ -138,7 +140,7 @@ describe('the version file', () => {
   it('is not written when the data is signed', async () => {
     const { files, written } = await createSpiedData('1');
 
-    await signAll(files, KEY);
+    await signAllRecords(files, KEY);
 
     expect(written).not.toContain('version');
   });
@@ -146,7 +148,7 @@ describe('the version file', () => {
   it('stops the leader and the check if it is newer', async () => {
     const { files, written } = await createSpiedData('3');
 
-    await expect(openRequests(files)).rejects.toThrow('A newer Moveout');
+    await expect(openRequestStore(files)).rejects.toThrow('A newer Moveout');
     await expect(verifyRequests(files)).rejects.toThrow('A newer Moveout');
     expect(written).toEqual([]);
   });

@@ -4,24 +4,24 @@
  */
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { folderFiles } from '../../src/store/folder.ts';
-import { signsOfLife } from '../../src/store/signs-of-life.ts';
-import { refused } from '../support/faults.ts';
-import { createRunWorld, GRACE, type RunWorld } from '../support/run-world.ts';
-import { contentOf, RELEASED } from './released-data.ts';
+import { createFilesystemBackend } from '../../src/store/folder.ts';
+import { createHeartbeatStore } from '../../src/store/signs-of-life.ts';
+import { REJECTED } from '../support/faults.ts';
+import { createEngineHarness, type EngineHarness, GRACE } from '../support/run-world.ts';
+import { loadStorageSnapshot, RELEASE_FIXTURES_DIR } from './released-data.ts';
 
 /** One request in each state that people may leave it in when they stop Moveout. */
-async function ask(world: RunWorld): Promise<void> {
+async function seedRequests(world: EngineHarness): Promise<void> {
   const tonight = new Date(world.now().getTime() + 12 * 3_600_000).toISOString();
-  await world.ask('payments');
-  await world.askInto(['billing:1010'], {}, { start: { kind: 'at', at: tonight } });
-  const rejected = await world.ask('logistics');
-  await world.act(rejected, GRACE, 'reject');
+  await world.submitMoveOut('payments');
+  await world.submitApprovedMigration(['billing:1010'], {}, { start: { kind: 'at', at: tonight } });
+  const rejected = await world.submitMoveOut('logistics');
+  await world.click(rejected, GRACE, 'reject');
   await world.run(rejected);
-  const own = await world.ask('ocp_meta');
+  const own = await world.submitMoveOut('ocp_meta');
   await world.approve(own);
   await world.run(own);
-  const { store } = world.world();
+  const { requestStore: store } = world.engine();
   await store.saveCursor(own, {
     postedSeq: 4,
     card: { channel: 'C0ONCALL', ts: '1.1' },
@@ -31,23 +31,23 @@ async function ask(world: RunWorld): Promise<void> {
     areRemindersDone: true,
   });
   await store.archive(own);
-  await world.run(await world.askInto(['loyalty:1007']));
+  await world.run(await world.submitApprovedMigration(['loyalty:1007']));
   // It stands still between two OCPs, which has shown something of the new one.
-  world.before('sh.takeOver', () => world.faults.next('sh.takeOver', refused));
-  const between = await world.askInto(['orders:1003', 'orders:1002']);
+  world.beforeNextCall('sh.takeOver', () => world.faults.inject('sh.takeOver', REJECTED));
+  const between = await world.submitApprovedMigration(['orders:1003', 'orders:1002']);
   await world.run(between);
 }
 
-const folder = join(RELEASED, process.argv[2] ?? 'unnamed');
+const folder = join(RELEASE_FIXTURES_DIR, process.argv[2] ?? 'unnamed');
 await rm(folder, { recursive: true, force: true });
-const files = folderFiles(folder, () => true);
-const world = await createRunWorld({ files });
-await ask(world);
-await world.world().ocpRecords.change('OCP-sh', () => ({
+const files = createFilesystemBackend(folder, () => true);
+const world = await createEngineHarness({ files });
+await seedRequests(world);
+await world.engine().ocpRecords.update('OCP-sh', () => ({
   id: 'OCP-sh',
   clockCheckFailedFor: 'loans:1003',
   rejectedCredentials: { 17: 'OCP sh refused it.' },
 }));
-await signsOfLife(files).give(world.now().toISOString());
-await writeFile(`${folder}.json`, `${JSON.stringify(await contentOf(files), undefined, 2)}\n`);
+await createHeartbeatStore(files).write(world.now().toISOString());
+await writeFile(`${folder}.json`, `${JSON.stringify(await loadStorageSnapshot(files), undefined, 2)}\n`);
 await world.close();

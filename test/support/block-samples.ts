@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import type { JsonObject } from '../../src/simulators/slack/page/protocol.ts';
 
 /** The folder where scenes leave what they sent; nothing is kept when it is unset. */
-export const SAMPLES_FOLDER = 'MOVEOUT_BLOCK_SAMPLES';
+export const SAMPLES_DIR_VARIABLE = 'MOVEOUT_BLOCK_SAMPLES';
 
-export async function keepSamples(sent: readonly JsonObject[]): Promise<void> {
-  const folder = process.env[SAMPLES_FOLDER];
+export async function saveBlockSamples(sent: readonly JsonObject[]): Promise<void> {
+  const folder = process.env[SAMPLES_DIR_VARIABLE];
   if (folder === undefined) return;
   const samples = sent.flatMap(({ view, blocks }): JsonObject[] =>
     view ? [{ view }] : blocks ? [{ message: { blocks } }] : [],

@@ -1,9 +1,9 @@
 /** Moveout as people start it: `node dist/main.js` in a process of its own. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { type Patience, waitUntil } from './wait-until.ts';
+import { type WaitOptions, waitUntil } from './wait-until.ts';
 
-export interface BotProcess {
+export interface WatchedProcess {
   readonly pid: number;
   /** Everything that was written so far. */
   stdout(): string;
@@ -11,27 +11,27 @@ export interface BotProcess {
   /** Resolves when it has ended; the code is null when a signal ended it. */
   readonly exited: Promise<{ readonly code: number | null; readonly signal: NodeJS.Signals | null }>;
   /** Waits for a text on either stream; throws with everything that was written when it ends before. */
-  says(wanted: RegExp, patience?: Patience): Promise<string>;
+  waitForOutput(wanted: RegExp, patience?: WaitOptions): Promise<string>;
   kill(signal: NodeJS.Signals): void;
 }
 
-interface StartOptions {
+interface SpawnBotOptions {
   /** The folder with `dist/`. */
   readonly cwd?: string;
   readonly program?: string;
 }
 
 /** `env` is the whole environment but PATH: nothing of the one who tests is taken over. */
-export function startBot(
+export function spawnBot(
   env: Readonly<Record<string, string>>,
-  { cwd = '.', program = 'main.js' }: StartOptions = {},
-): BotProcess {
-  return watched(
+  { cwd = '.', program = 'main.js' }: SpawnBotOptions = {},
+): WatchedProcess {
+  return watchProcess(
     spawn(process.execPath, [`dist/${program}`], { cwd, env: { PATH: process.env.PATH, ...env } }),
   );
 }
 
-export function watched(child: ChildProcess): BotProcess {
+export function watchProcess(child: ChildProcess): WatchedProcess {
   let stdout = '';
   let stderr = '';
   child.stdout?.setEncoding('utf8').on('data', (text: string) => (stdout += text));
@@ -46,7 +46,7 @@ export function watched(child: ChildProcess): BotProcess {
     stdout: () => stdout,
     stderr: () => stderr,
     exited,
-    says: async (wanted, patience = { timeoutMs: 15_000 }) => {
+    waitForOutput: async (wanted, patience = { timeoutMs: 15_000 }) => {
       const all = () => `${stdout}\n${stderr}`;
       const found = await waitUntil(
         () => wanted.exec(all())?.[0] ?? (ended ? 'ended' : undefined),

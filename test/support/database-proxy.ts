@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 
-const FAULTS = {
+const COMMIT_FAULTS = {
   /** It arrives after its sender has given up. */
   async late(commit: Buffer, client: Socket, server: Socket) {
     await once(client, 'close');
@@ -18,14 +18,14 @@ const FAULTS = {
   async lost() {},
   /** The database wants the transaction again. */
   async deadlock(_commit: Buffer, client: Socket) {
-    client.write(errorPacket(1213, '40001'));
+    client.write(buildErrorPacket(1213, '40001'));
     await once(client, 'close');
   },
 } as const;
 
-type CommitFault = keyof typeof FAULTS;
+type CommitFault = keyof typeof COMMIT_FAULTS;
 
-export async function openDatabaseProxy(url: string) {
+export async function startDatabaseProxy(url: string) {
   const { hostname, port } = new URL(url);
   const planned: CommitFault[] = [];
   const proxy = createServer((client) => {
@@ -37,7 +37,7 @@ export async function openDatabaseProxy(url: string) {
     async function meet(fault: CommitFault, commit: Buffer): Promise<void> {
       client.off('close', hangUp);
       server.unpipe(client);
-      await FAULTS[fault](commit, client, server);
+      await COMMIT_FAULTS[fault](commit, client, server);
       hangUp();
     }
     server.on('error', hangUp).on('close', hangUp).pipe(client);
@@ -54,12 +54,12 @@ export async function openDatabaseProxy(url: string) {
   return {
     url: url.replace(`:${port}/`, `:${address.port}/`),
     /** The next commit meets it. */
-    next: (fault: CommitFault) => void planned.push(fault),
+    failNextCommit: (fault: CommitFault) => void planned.push(fault),
     stop: () => void proxy.close(),
   };
 }
 
-function errorPacket(code: number, state: string): Buffer {
+function buildErrorPacket(code: number, state: string): Buffer {
   const body = Buffer.from(`\xff\0\0#${state}again`, 'latin1');
   body.writeUInt16LE(code, 1);
   return Buffer.concat([Buffer.from([body.length, 0, 0, 1]), body]);

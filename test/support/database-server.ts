@@ -7,61 +7,65 @@ import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { createConnection } from 'mysql2/promise';
-import { type BotProcess, watched } from './bot-process.ts';
-import { freePort } from './free-port.ts';
+import { type WatchedProcess, watchProcess } from './bot-process.ts';
+import { findFreePort } from './free-port.ts';
 import { waitUntil } from './wait-until.ts';
 
-interface Engine {
+interface DatabaseEngine {
   readonly name: string;
   readonly isInstalled: boolean;
   /** Makes an empty folder ready. */
   prepare(folder: string): Promise<void>;
-  start(folder: string, port: number): BotProcess;
+  start(folder: string, port: number): WatchedProcess;
 }
 
 /** Debian's package has the server there, which is not on everybody's path. */
 const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin` };
 
 /** As micromamba installs it. */
-const MYSQLD = resolve('.mysql/bin/mysqld');
+const MYSQLD_PATH = resolve('.mysql/bin/mysqld');
 
-export const MYSQL: Engine = {
+export const MYSQL: DatabaseEngine = {
   name: 'MySQL',
-  isInstalled: existsSync(MYSQLD),
+  isInstalled: existsSync(MYSQLD_PATH),
   async prepare(folder) {
-    await promisify(execFile)(MYSQLD, [...serverArgs(folder), '--initialize-insecure']);
+    await promisify(execFile)(MYSQLD_PATH, [...buildServerArgs(folder), '--initialize-insecure']);
   },
   start(folder, port) {
-    return watched(spawn(MYSQLD, [...serverArgs(folder), ...networkArgs(folder, port), '--mysqlx=OFF']));
+    return watchProcess(
+      spawn(MYSQLD_PATH, [...buildServerArgs(folder), ...buildNetworkArgs(folder, port), '--mysqlx=OFF']),
+    );
   },
 };
 
-export const MARIADB: Engine = {
+export const MARIADB: DatabaseEngine = {
   name: 'MariaDB',
   isInstalled: spawnSync('mariadbd', ['--version'], { env }).status === 0,
   async prepare(folder) {
-    const args = [...serverArgs(folder), '--auth-root-authentication-method=normal'];
+    const args = [...buildServerArgs(folder), '--auth-root-authentication-method=normal'];
     await promisify(execFile)('mariadb-install-db', args, { env });
   },
   start(folder, port) {
-    return watched(spawn('mariadbd', [...serverArgs(folder), ...networkArgs(folder, port)], { env }));
+    return watchProcess(
+      spawn('mariadbd', [...buildServerArgs(folder), ...buildNetworkArgs(folder, port)], { env }),
+    );
   },
 };
 
-function serverArgs(folder: string): string[] {
+function buildServerArgs(folder: string): string[] {
   return ['--no-defaults', `--datadir=${join(folder, 'data')}`, `--user=${userInfo().username}`];
 }
 
-function networkArgs(folder: string, port: number): string[] {
+function buildNetworkArgs(folder: string, port: number): string[] {
   return [`--port=${port}`, '--bind-address=127.0.0.1', `--socket=${join(folder, 'db.sock')}`];
 }
 
 /** Seekdb: OceanBase's engine on one machine, out of a Python package. */
-const SEEKDB = resolve('.seekdb/pylibseekdb');
+const SEEKDB_DIR = resolve('.seekdb/pylibseekdb');
 
-export const OCEANBASE: Engine = {
+export const OCEANBASE: DatabaseEngine = {
   name: 'OceanBase',
-  isInstalled: existsSync(join(SEEKDB, 'seekdb')),
+  isInstalled: existsSync(join(SEEKDB_DIR, 'seekdb')),
   async prepare(folder) {
     for (const name of ['etc', 'log', 'run', 'store']) await mkdir(join(folder, name));
   },
@@ -75,13 +79,13 @@ export const OCEANBASE: Engine = {
       'WARN',
       ...sizes.flatMap((one) => ['--parameter', one]),
     ];
-    const libraries = { LD_LIBRARY_PATH: `${SEEKDB}:${SEEKDB}.libs` };
-    return watched(spawn(join(SEEKDB, 'seekdb'), args, { env: { ...env, ...libraries } }));
+    const libraries = { LD_LIBRARY_PATH: `${SEEKDB_DIR}:${SEEKDB_DIR}.libs` };
+    return watchProcess(spawn(join(SEEKDB_DIR, 'seekdb'), args, { env: { ...env, ...libraries } }));
   },
 };
 
 /** A company may have set these for everybody. */
-const ODD_DEFAULTS = [
+const UNUSUAL_GLOBAL_SETTINGS = [
   "autocommit = 0, global sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES'",
   'transaction isolation level serializable',
   'sql_safe_updates = 1',
@@ -89,9 +93,9 @@ const ODD_DEFAULTS = [
 
 export type DatabaseServer = Awaited<ReturnType<typeof startDatabase>>;
 
-export async function startDatabase(engine: Engine) {
+export async function startDatabase(engine: DatabaseEngine) {
   const folder = await mkdtemp(join(tmpdir(), 'moveout-database-'));
-  const port = await freePort();
+  const port = await findFreePort();
   await engine.prepare(folder);
   const root = { host: '127.0.0.1', port, user: 'root' };
 
@@ -99,7 +103,7 @@ export async function startDatabase(engine: Engine) {
     const connection = await createConnection(root);
     await connection.query(sql).finally(() => connection.destroy());
   }
-  async function start(): Promise<BotProcess> {
+  async function start(): Promise<WatchedProcess> {
     // A kill leaves it.
     await rm(join(folder, 'run', 'seekdb.pid'), { force: true });
     const server = engine.start(folder, port);
@@ -111,7 +115,7 @@ export async function startDatabase(engine: Engine) {
     await waitUntil(isReady, () => `${engine.name} does not start:\n${server.stderr()}`, {
       timeoutMs: 60_000,
     });
-    for (const one of ODD_DEFAULTS) await query(`set global ${one}`);
+    for (const one of UNUSUAL_GLOBAL_SETTINGS) await query(`set global ${one}`);
     return server;
   }
   let server = await start();
@@ -120,13 +124,13 @@ export async function startDatabase(engine: Engine) {
     folder,
     query,
     /** The URL of a new, empty database. */
-    async newDatabase(): Promise<string> {
+    async createDatabase(): Promise<string> {
       databases += 1;
       await query(`create database moveout${databases}`);
       return `mysql://root@127.0.0.1:${port}/moveout${databases}`;
     },
     /** It dies, and is back after some time. */
-    async loseFor(ms: number): Promise<void> {
+    async crashAndRestart(ms: number): Promise<void> {
       server.kill('SIGKILL');
       await server.exited;
       await pause(ms);

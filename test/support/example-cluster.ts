@@ -1,11 +1,11 @@
 /** What an OCP says of a cluster with three hosts, and of one in another OCP. */
 import type { Cluster, Host, Service } from '../../src/request/cluster.ts';
-import type { OcpFacts } from '../../src/request/what-blocks-or-warns.ts';
+import type { ClusterFacts } from '../../src/request/what-blocks-or-warns.ts';
 
-const own: Service = { type: 'OB_CLUSTER', name: 'orders:1002' };
+const ORDERS_SERVICE: Service = { type: 'OB_CLUSTER', name: 'orders:1002' };
 
 /** `orders-1`, `orders-2`, ...; with what else OCP runs on it. */
-export function hostWith(id: number, services: readonly Service[] = [], status = 'ONLINE'): Host {
+export function buildExampleHost(id: number, services: readonly Service[] = [], status = 'ONLINE'): Host {
   const name = `orders-${id}`;
   return {
     id,
@@ -15,11 +15,11 @@ export function hostWith(id: number, services: readonly Service[] = [], status =
     sqlPort: 2881,
     sshPort: 22,
     status,
-    services: [own, ...services],
+    services: [ORDERS_SERVICE, ...services],
   };
 }
 
-export const ORDERS: Cluster = {
+export const ORDERS_CLUSTER: Cluster = {
   ocp: 'hz',
   id: 1,
   name: 'orders',
@@ -30,11 +30,11 @@ export const ORDERS: Cluster = {
   addresses: [],
   zones: ['zone1'],
   proxyClusters: [],
-  hosts: [hostWith(1), hostWith(2), hostWith(3)],
+  hosts: [buildExampleHost(1), buildExampleHost(2), buildExampleHost(3)],
 };
 
-export function factsOf(change: Partial<Cluster> = {}, more: Partial<OcpFacts> = {}): OcpFacts {
-  const cluster = { ...ORDERS, ...change };
+export function buildOcpFacts(change: Partial<Cluster> = {}, more: Partial<ClusterFacts> = {}): ClusterFacts {
+  const cluster = { ...ORDERS_CLUSTER, ...change };
   const listings = [{ ocp: 'hz', clusters: [cluster] }];
   return { cluster, listings, hasMoveOutOptions: true, unreadBackups: [], ...more };
 }

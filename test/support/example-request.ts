@@ -1,18 +1,25 @@
 /** Requests as they stand after any events, without a run. */
 
-import type { KeptCluster } from '../../src/request/cluster-record.ts';
-import type { EventBody, Move, PartEvent, RequestEvent, Step, Terms } from '../../src/request/events.ts';
-import { fold, type MoveRequest } from '../../src/request/request.ts';
-import type { Store } from '../../src/run/ports/storage.ts';
+import type { TrackedCluster } from '../../src/request/cluster-record.ts';
+import type {
+  ClusterSpec,
+  EventBody,
+  MigrationEvent,
+  Operation,
+  RequestEvent,
+  RequestSpec,
+} from '../../src/request/events.ts';
+import { foldRequest, type MigrationRequest } from '../../src/request/request.ts';
+import type { RequestStore } from '../../src/run/ports/storage.ts';
 
 export const ADA = 'U0ADA';
 export const GRACE = 'U0GRACE';
 export const PAYMENTS = 'payments:1001';
 
-const BEGIN = Date.parse('2026-11-02T10:00:00Z');
-export const at = (minutes: number): Date => new Date(BEGIN + minutes * 60_000);
+const START_TIME_MS = Date.parse('2026-11-02T10:00:00Z');
+export const atMinute = (minutes: number): Date => new Date(START_TIME_MS + minutes * 60_000);
 
-export function moveOf(change: Partial<Move> = {}): Move {
+export function buildClusterSpec(change: Partial<ClusterSpec> = {}): ClusterSpec {
   return {
     id: 1,
     name: 'payments',
@@ -28,7 +35,7 @@ export function moveOf(change: Partial<Move> = {}): Move {
   };
 }
 
-export const TERMS: Terms = {
+export const EXAMPLE_SPEC: RequestSpec = {
   requester: ADA,
   reason: 'Change 4812',
   approvers: [GRACE],
@@ -36,13 +43,15 @@ export const TERMS: Terms = {
   start: { kind: 'on-approval' },
   source: 'hz',
   target: 'sh',
-  migrations: [[moveOf()]],
+  migrations: [[buildClusterSpec()]],
   excluded: [],
 };
-export const TWO: Partial<Terms> = { migrations: [[moveOf()], [moveOf({ id: 2, name: 'loyalty' })]] };
+export const TWO_MIGRATIONS: Partial<RequestSpec> = {
+  migrations: [[buildClusterSpec()], [buildClusterSpec({ id: 2, name: 'loyalty' })]],
+};
 
 /** What Moveout keeps of that cluster. */
-export const KEPT: KeptCluster = {
+export const TRACKED_CLUSTER: TrackedCluster = {
   id: 'CL-000000000001',
   name: 'payments',
   obClusterId: 1001,
@@ -53,55 +62,58 @@ export const KEPT: KeptCluster = {
   locations: {},
 };
 /** In UTC, at any hour. */
-export const TIMES = { calendar: { timezone: 'UTC', freeze: [] } };
+export const UNRESTRICTED_SCHEDULE = { calendar: { timezone: 'UTC', freeze: [] } };
 
-export const LEAVE: Step = { kind: 'move-out', cluster: PAYMENTS, ocp: 'source' };
-export const ARRIVE: Step = { kind: 'takeover', cluster: PAYMENTS, ocp: 'target' };
+export const MOVE_OUT_OPERATION: Operation = { kind: 'move-out', cluster: PAYMENTS, ocp: 'source' };
+export const TAKEOVER_OPERATION: Operation = { kind: 'takeover', cluster: PAYMENTS, ocp: 'target' };
 
-export const LEAVES: readonly PartEvent[] = [
-  { type: 'operation-intended', intent: LEAVE, lastTaskId: 7 },
+export const MOVE_OUT_EVENTS: readonly MigrationEvent[] = [
+  { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
   { type: 'operation-accepted', taskId: 8 },
   { type: 'operation-succeeded' },
   { type: 'operation-confirmed' },
 ];
-export const ARRIVES: readonly PartEvent[] = [
-  { type: 'operation-intended', intent: ARRIVE, lastTaskId: 0 },
+export const TAKEOVER_EVENTS: readonly MigrationEvent[] = [
+  { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
   { type: 'operation-accepted', taskId: 9 },
   { type: 'operation-succeeded' },
   { type: 'operation-confirmed' },
 ];
 
-export const first = (...events: readonly PartEvent[]): EventBody[] =>
+export const inFirstMigration = (...events: readonly MigrationEvent[]): EventBody[] =>
   events.map((event) => ({ ...event, migration: 0 }));
 
 /** Each event is a minute after the one before it; Grace does what people do. */
-export function eventsAfter(bodies: readonly EventBody[], change: Partial<Terms> = {}): RequestEvent[] {
-  const requested: EventBody = { type: 'requested', spec: { ...TERMS, ...change } };
+export function buildEventLog(
+  bodies: readonly EventBody[],
+  change: Partial<RequestSpec> = {},
+): RequestEvent[] {
+  const requested: EventBody = { type: 'requested', spec: { ...EXAMPLE_SPEC, ...change } };
   return [requested, ...bodies].map((body, minutes) => ({
     ...body,
     actor: minutes === 0 ? ADA : 'migration' in body && body.type !== 'recovery-chosen' ? 'moveout' : GRACE,
-    at: at(minutes).toISOString(),
+    at: atMinute(minutes).toISOString(),
   }));
 }
 
-export function requestAfter(bodies: readonly EventBody[], change?: Partial<Terms>): MoveRequest {
-  return fold('MO-7K3F2A', eventsAfter(bodies, change));
+export function buildRequest(bodies: readonly EventBody[], change?: Partial<RequestSpec>): MigrationRequest {
+  return foldRequest('MO-7K3F2A', buildEventLog(bodies, change));
 }
 
-export function requested(move: Partial<Move> = {}): RequestEvent {
-  const spec = { ...TERMS, migrations: [[moveOf(move)]] };
-  return { type: 'requested', at: at(0).toISOString(), actor: ADA, spec };
+export function buildRequestedEvent(move: Partial<ClusterSpec> = {}): RequestEvent {
+  const spec = { ...EXAMPLE_SPEC, migrations: [[buildClusterSpec(move)]] };
+  return { type: 'requested', at: atMinute(0).toISOString(), actor: ADA, spec };
 }
 
-export function approved(): RequestEvent {
-  return { type: 'approved', at: at(1).toISOString(), actor: GRACE };
+export function buildApprovedEvent(): RequestEvent {
+  return { type: 'approved', at: atMinute(1).toISOString(), actor: GRACE };
 }
 
-export function cancelled(): RequestEvent {
-  return { type: 'closed', outcome: 'canceled', at: at(2).toISOString(), actor: ADA };
+export function buildCanceledEvent(): RequestEvent {
+  return { type: 'closed', outcome: 'canceled', at: atMinute(2).toISOString(), actor: ADA };
 }
 
-export async function appendTo(store: Store, id: string, events: readonly RequestEvent[]) {
+export async function appendToRequest(store: RequestStore, id: string, events: readonly RequestEvent[]) {
   const { request } = (await store.read(id)) ?? {};
   if (request === undefined) throw new Error(`There is no request ${id}.`);
   return store.append(request, events);

@@ -1,7 +1,7 @@
 import { filterObjects } from '../../src/simulators/slack/page/json.ts';
 import type { JsonObject } from '../../src/simulators/slack/page/protocol.ts';
 import { listElements } from '../../src/simulators/slack/page/state-values.ts';
-import { words } from './flatten-blocks.ts';
+import { getVisibleText } from './flatten-blocks.ts';
 
 /** By the visible text, or by its accessible name where several read alike. Throws with the buttons that there are. */
 export function findButton(
@@ -13,14 +13,14 @@ export function findButton(
     for (const { element } of listElements(block)) {
       const found = { blockId: String(block.block_id), actionId: String(element.action_id) };
       if (element.type === 'button') {
-        labels.push(words(element.text));
-        if (words(element.text) === label || element.accessibility_label === label)
+        labels.push(getVisibleText(element.text));
+        if (getVisibleText(element.text) === label || element.accessibility_label === label)
           return { ...found, state: {} };
       }
       if (element.type !== 'overflow' && element.type !== 'static_select') continue;
-      const option = filterObjects(element.options).find(({ text }) => words(text) === label);
+      const option = filterObjects(element.options).find(({ text }) => getVisibleText(text) === label);
       if (option) return { ...found, state: { state: { selected_option: option } } };
-      labels.push(...filterObjects(element.options).map(({ text }) => words(text)));
+      labels.push(...filterObjects(element.options).map(({ text }) => getVisibleText(text)));
     }
   }
   throw new Error(`There is no button "${label}". There are: ${labels.join(', ') || 'none'}.`);

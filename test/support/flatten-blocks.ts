@@ -10,93 +10,103 @@ export function flattenBlocks(blocks: readonly JsonObject[]): string {
 }
 
 /** What a person reads of a message: its blocks, else its text, and the names of its files. */
-export function messageText({ blocks = [], text, files = [] }: MessageSnapshot): string {
-  const body = blocks.length > 0 ? flattenBlocks(blocks) : plain(text);
+export function getMessageText({ blocks = [], text, files = [] }: MessageSnapshot): string {
+  const body = blocks.length > 0 ? flattenBlocks(blocks) : stripMrkdwn(text);
   return [body, ...files.map(({ name }) => `(file: ${name})`)].filter((line) => line !== '').join('\n');
 }
 
-export function words(text: Json | undefined): string {
+export function getVisibleText(text: Json | undefined): string {
   if (!isObject(text) || typeof text.text !== 'string') return '';
-  return text.type === 'mrkdwn' ? plain(text.text) : unescaped(text.text);
+  return text.type === 'mrkdwn' ? stripMrkdwn(text.text) : unescapeEntities(text.text);
 }
 
 function flattenBlock(block: JsonObject): string {
   switch (String(block.type)) {
     case 'section':
-      return lines(words(block.text), element(block.accessory));
+      return joinLines(getVisibleText(block.text), flattenElement(block.accessory));
     case 'context':
-      return filterObjects(block.elements).map(words).join(' ');
+      return filterObjects(block.elements).map(getVisibleText).join(' ');
     case 'actions':
-      return filterObjects(block.elements).map(element).join(' ');
+      return filterObjects(block.elements).map(flattenElement).join(' ');
     case 'input':
-      return lines(words(block.label), element(block.element), words(block.hint));
+      return joinLines(
+        getVisibleText(block.label),
+        flattenElement(block.element),
+        getVisibleText(block.hint),
+      );
     default:
-      return words(block.text);
+      return getVisibleText(block.text);
   }
 }
 
-function element(given: Json | undefined): string {
+function flattenElement(given: Json | undefined): string {
   if (!isObject(given)) return '';
   switch (String(given.type)) {
     case 'button':
-      return `[${words(given.text)}]`;
+      return `[${getVisibleText(given.text)}]`;
     case 'overflow':
       return filterObjects(given.options)
-        .map((option) => `[… ${words(option.text)}]`)
+        .map((option) => `[… ${getVisibleText(option.text)}]`)
         .join(' ');
     case 'checkboxes':
     case 'radio_buttons':
-      return lines(...filterObjects(given.options).map((option) => choice(given, option)));
+      return joinLines(...filterObjects(given.options).map((option) => flattenOption(given, option)));
     default:
-      return lines(words(given.placeholder), String(given.initial_value ?? ''), menuOptions(given));
+      return joinLines(
+        getVisibleText(given.placeholder),
+        String(given.initial_value ?? ''),
+        flattenMenuOptions(given),
+      );
   }
 }
 
-function menuOptions(given: JsonObject): string {
+function flattenMenuOptions(given: JsonObject): string {
   const groups = filterObjects(given.option_groups);
-  return lines(
-    ...filterObjects(given.options).map((option) => choice(given, option)),
+  return joinLines(
+    ...filterObjects(given.options).map((option) => flattenOption(given, option)),
     ...groups.flatMap((group) => [
-      words(group.label),
-      ...filterObjects(group.options).map((option) => choice(given, option)),
+      getVisibleText(group.label),
+      ...filterObjects(group.options).map((option) => flattenOption(given, option)),
     ]),
   );
 }
 
-function choice(given: JsonObject, option: JsonObject): string {
+function flattenOption(given: JsonObject, option: JsonObject): string {
   const chosen = [...filterObjects(given.initial_options), ...filterObjects([given.initial_option ?? null])];
   const mark = chosen.some(({ value }) => value === option.value) ? '[x]' : '[ ]';
-  return [`${mark} ${words(option.text)}`, words(option.description)].filter(Boolean).join(' — ');
+  return [`${mark} ${getVisibleText(option.text)}`, getVisibleText(option.description)]
+    .filter(Boolean)
+    .join(' — ');
 }
 
-function lines(...parts: readonly string[]): string {
+function joinLines(...parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join('\n');
 }
 
 /** mrkdwn without its marks: links as their text, dates as their fallback, mentions as `@U…` and `#C…`. */
-export function plain(mrkdwn: string): string {
+export function stripMrkdwn(mrkdwn: string): string {
   const linked = mrkdwn
     .replace(/<!date\^[^|>]*\|([^>]*)>/g, '$1')
     .replace(/<([@#])([A-Z0-9]+)(?:\|[^>]*)?>/g, '$1$2')
     .replace(/<!([a-z]+)(?:\|[^>]*)?>/g, '@$1')
     .replace(/<((?:https?|mailto):[^|>]*)\|([^>]*)>/g, '$2')
     .replace(/<((?:https?|mailto):[^|>]*)>/g, '$1');
-  return unescaped(unmarked(linked));
+  return unescapeEntities(stripFormatting(linked));
 }
 
-function unmarked(text: string): string {
+function stripFormatting(text: string): string {
   return text
     .split(/(`[^`\n]+`)/)
-    .map((part) => (/^`[^`\n]+`$/.test(part) ? part.slice(1, -1) : withoutMarks(part)))
+    .map((part) => (/^`[^`\n]+`$/.test(part) ? part.slice(1, -1) : stripEmphasis(part)))
     .join('');
 }
 
 /** Takes off one pair of marks after the other, since they may stand inside each other. */
-function withoutMarks(text: string): string {
+function stripEmphasis(text: string): string {
   const next = text.replace(/(^|[^\w*_~])([*_~])(\S(?:[^\n]*?\S)?)\2(?![\w*_~])/g, '$1$3');
-  return next === text ? text : withoutMarks(next);
+  return next === text ? text : stripEmphasis(next);
 }
 
-function unescaped(text: string): string {
+function unescapeEntities(text: string): string {
   return text.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&');
 }

@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 
 export type ProxyMode = 'let' | 'refuse' | 'hang up' | 'wait';
 
-export async function openProxy(first: ProxyMode) {
+export async function startHttpProxy(first: ProxyMode) {
   let does = first;
   const tunnels: string[] = [];
   const sockets = new Set<Socket>();
@@ -19,7 +19,7 @@ export async function openProxy(first: ProxyMode) {
     socket.on('close', () => sockets.delete(socket));
     if (does === 'hang up') return socket.destroy();
     if (does === 'refuse') return socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
-    const through = () => letThrough(request.url ?? '', socket);
+    const through = () => openTunnel(request.url ?? '', socket);
     return does === 'wait' ? waiting.push(through) : through();
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -29,11 +29,11 @@ export async function openProxy(first: ProxyMode) {
     /** What was asked for, as `host:port`. */
     tunnels,
     /** Lets through those who still wait. */
-    letWaiting: () => {
+    releasePendingTunnels: () => {
       for (const through of waiting) through();
     },
     /** From now on, and for those who are through already. */
-    change(mode: ProxyMode): void {
+    setMode(mode: ProxyMode): void {
       does = mode;
       if (mode !== 'let') cut();
     },
@@ -44,7 +44,7 @@ export async function openProxy(first: ProxyMode) {
   };
 }
 
-function letThrough(target: string, socket: Socket): void {
+function openTunnel(target: string, socket: Socket): void {
   const [host = '', port = ''] = target.split(':');
   const onward = connect(Number(port), host, () => {
     socket.write('HTTP/1.1 200 OK\r\n\r\n');

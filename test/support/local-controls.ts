@@ -4,34 +4,34 @@ import type {
   LoggedSlackCall,
   SlackApiFault,
 } from '../../src/simulators/slack/page/protocol.ts';
-import { LocalHttp } from './local-http.ts';
+import { ControlApiClient } from './local-http.ts';
 
 /** What a test can do to a local Slack that no person in it can. */
-export class LocalControls {
-  readonly #http: LocalHttp;
+export class SlackSimulatorControls {
+  readonly #http: ControlApiClient;
 
   /** `baseUrl` is the page's address. */
   constructor(baseUrl: string) {
-    this.#http = new LocalHttp(baseUrl);
+    this.#http = new ControlApiClient(baseUrl);
   }
 
   /** Every call of the bot, oldest first. */
-  async calls(): Promise<readonly LoggedSlackCall[]> {
-    return (await this.#http.get<{ calls: readonly LoggedSlackCall[] }>('log')).calls;
+  async listCalls(): Promise<readonly LoggedSlackCall[]> {
+    return (await this.#http.get<{ listCalls: readonly LoggedSlackCall[] }>('log')).listCalls;
   }
 
   /** What the bot acknowledged with, oldest first: field errors, views, options. */
-  async acks(): Promise<readonly JsonObject[]> {
-    return (await this.#http.get<{ acks: readonly JsonObject[] }>('log')).acks;
+  async listAcks(): Promise<readonly JsonObject[]> {
+    return (await this.#http.get<{ listAcks: readonly JsonObject[] }>('log')).listAcks;
   }
 
   /** The calls that were refused, as `method: error (messages)`. */
-  async refusals(): Promise<string[]> {
-    const refused = (await this.calls()).filter(({ ok }) => !ok);
+  async listRejectedCalls(): Promise<string[]> {
+    const refused = (await this.listCalls()).filter(({ ok }) => !ok);
     return refused.map(({ method, error, messages = [] }) => [`${method}: ${error}`, ...messages].join(' '));
   }
 
-  async fault(fault: SlackApiFault): Promise<void> {
+  async injectFault(fault: SlackApiFault): Promise<void> {
     await this.#http.post('faults', fault);
   }
 

@@ -1,5 +1,5 @@
 /** The calls of the page, made by a test. */
-export class LocalHttp {
+export class ControlApiClient {
   readonly #base: string;
 
   /** `base` is the page's address. */

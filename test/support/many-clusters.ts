@@ -1,7 +1,7 @@
 import type { Inventory } from '../../src/simulators/ocp/inventory.ts';
 
 /** An OCP with these clusters, each on three hosts; all have the number 1, and one password. */
-export function inventoryOf(names: readonly string[]): Inventory {
+export function buildInventory(names: readonly string[]): Inventory {
   const zones = [1, 2, 3];
   const address = (at: number, zone: number) => `10.30.${at}.${zone}`;
   return {

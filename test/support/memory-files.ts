@@ -1,10 +1,10 @@
-import type { Files } from '../../src/store/files.ts';
+import type { StorageBackend } from '../../src/store/files.ts';
 
 /** Files that outlive a process, but not the test. Disks are tested in test/store. */
-export function memoryFiles(): Files {
+export function createMemoryBackend(): StorageBackend {
   const files = new Map<string, Buffer>();
   return {
-    place: 'memory',
+    location: 'memory',
     read: async (path) => files.get(path),
     async write(path, content) {
       files.set(path, Buffer.from(content));
@@ -12,7 +12,7 @@ export function memoryFiles(): Files {
     async remove(path) {
       files.delete(path);
     },
-    async names(folder) {
+    async list(folder) {
       const paths = [...files.keys()].filter((path) => path.startsWith(`${folder}/`));
       return paths.map((path) => path.slice(folder.length + 1)).sort();
     },

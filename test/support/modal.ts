@@ -14,35 +14,35 @@ import {
   toElementState,
 } from '../../src/simulators/slack/page/state-values.ts';
 import { findButton } from './find-button.ts';
-import { flattenBlocks, words } from './flatten-blocks.ts';
-import type { LocalHttp } from './local-http.ts';
-import { type Patience, waitUntil } from './wait-until.ts';
+import { flattenBlocks, getVisibleText } from './flatten-blocks.ts';
+import type { ControlApiClient } from './local-http.ts';
+import { type WaitOptions, waitUntil } from './wait-until.ts';
 
-interface ModalParts {
-  readonly http: LocalHttp;
+interface ModalDriverOptions {
+  readonly http: ControlApiClient;
   readonly user: string;
   readonly view: ViewSnapshot;
   /** The same view as it is now; nothing when it is closed. */
-  readonly reread: () => Promise<ViewSnapshot | undefined>;
+  readonly fetchView: () => Promise<ViewSnapshot | undefined>;
 }
 
-type Text = string | RegExp;
+type TextMatcher = string | RegExp;
 
-const CHOOSERS = ['radio_buttons', 'static_select'];
-const LISTS = ['checkboxes', 'multi_static_select'];
+const SINGLE_SELECT_TYPES = ['radio_buttons', 'static_select'];
+const MULTI_SELECT_TYPES = ['checkboxes', 'multi_static_select'];
 
 /** A modal as the person in front of it has it: what it shows, and what was filled in so far. */
-export class Modal {
-  readonly #parts: ModalParts;
+export class ModalDriver {
+  readonly #parts: ModalDriverOptions;
   #view: ViewSnapshot;
   #values: StateValues;
   /** Field errors of the last submission, by the label of the field. */
   errors: { readonly [label: string]: string } = {};
 
-  constructor(parts: ModalParts) {
+  constructor(parts: ModalDriverOptions) {
     this.#parts = parts;
     this.#view = parts.view;
-    this.#values = valuesFor(parts.view, {});
+    this.#values = mergeStateValues(parts.view, {});
   }
 
   get view(): ViewSnapshot {
@@ -55,10 +55,10 @@ export class Modal {
   }
 
   /** Takes over what the view shows now. A value stays where block_id and action_id both stay the same. */
-  show(view: ViewSnapshot): this {
+  setView(view: ViewSnapshot): this {
     if (view.hash === this.#view.hash) return this;
     this.#view = view;
-    this.#values = valuesFor(view, this.#values);
+    this.#values = mergeStateValues(view, this.#values);
     return this;
   }
 
@@ -71,13 +71,13 @@ export class Modal {
 
   /** Reads it again; false when it is closed. */
   async refresh(): Promise<boolean> {
-    const view = await this.#parts.reread();
-    if (view) this.show(view);
+    const view = await this.#parts.fetchView();
+    if (view) this.setView(view);
     return view !== undefined;
   }
 
   /** Waits until its text fits. */
-  waitFor(pattern: RegExp, patience?: Patience): Promise<this> {
+  waitForText(pattern: RegExp, patience?: WaitOptions): Promise<this> {
     return waitUntil(
       async () => ((await this.refresh()) && pattern.test(this.text()) ? this : undefined),
       () => `The modal never showed ${pattern}. It shows:\n${this.text()}`,
@@ -86,46 +86,49 @@ export class Modal {
   }
 
   /** Types into the field with this label, in place of what was there. */
-  async type(label: Text, text: string): Promise<UserActionResult | undefined> {
+  async type(label: TextMatcher, text: string): Promise<UserActionResult | undefined> {
     await this.refresh();
     const field = this.#find(label, ({ element }) => element.type === 'plain_text_input');
     return this.#fill(field, { value: text });
   }
 
   /** Chooses people in a list of them, by their ids. */
-  async choosePeople(label: Text, people: readonly string[]): Promise<UserActionResult | undefined> {
+  async selectUsers(label: TextMatcher, people: readonly string[]): Promise<UserActionResult | undefined> {
     await this.refresh();
     const field = this.#find(label, ({ element }) => element.type === 'multi_users_select');
     return this.#fill(field, { selected_users: [...people] });
   }
 
-  async chooseTime(label: Text, time: Date): Promise<UserActionResult | undefined> {
+  async selectTime(label: TextMatcher, time: Date): Promise<UserActionResult | undefined> {
     await this.refresh();
     const field = this.#find(label, ({ element }) => element.type === 'datetimepicker');
     return this.#fill(field, { selected_date_time: Math.floor(time.getTime() / 1_000) });
   }
 
   /** Ticks a checkbox or adds an option of a multi-select, by its visible text. */
-  check(option: Text): Promise<UserActionResult | undefined> {
+  check(option: TextMatcher): Promise<UserActionResult | undefined> {
     return this.#toggle(option, true);
   }
 
   /** Clears a checkbox or takes an option out of a multi-select. */
-  uncheck(option: Text): Promise<UserActionResult | undefined> {
+  uncheck(option: TextMatcher): Promise<UserActionResult | undefined> {
     return this.#toggle(option, false);
   }
 
   /** The visible texts of all that is ticked or chosen in lists. */
-  checked(): string[] {
+  listChecked(): string[] {
     return this.#elements().flatMap((field) =>
-      filterObjects(this.#stateOf(field).selected_options).map(({ text }) => words(text)),
+      filterObjects(this.#stateOf(field).selected_options).map(({ text }) => getVisibleText(text)),
     );
   }
 
   /** Chooses in radio buttons or a menu. */
-  async select(option: Text, { label }: { label?: Text } = {}): Promise<UserActionResult | undefined> {
+  async select(
+    option: TextMatcher,
+    { label }: { label?: TextMatcher } = {},
+  ): Promise<UserActionResult | undefined> {
     await this.refresh();
-    const { field, chosen } = this.#offering(option, CHOOSERS, label);
+    const { field, chosen } = this.#offering(option, SINGLE_SELECT_TYPES, label);
     return this.#fill(field, { selected_option: chosen });
   }
 
@@ -153,9 +156,9 @@ export class Modal {
     return this.#post('close', { view_id: this.#view.id });
   }
 
-  async #toggle(option: Text, on: boolean): Promise<UserActionResult | undefined> {
+  async #toggle(option: TextMatcher, on: boolean): Promise<UserActionResult | undefined> {
     await this.refresh();
-    const { field, chosen } = this.#offering(option, LISTS);
+    const { field, chosen } = this.#offering(option, MULTI_SELECT_TYPES);
     const others = filterObjects(this.#stateOf(field).selected_options).filter(
       ({ value }) => value !== chosen.value,
     );
@@ -163,11 +166,13 @@ export class Modal {
   }
 
   /** The field of such a type that has this option. */
-  #offering(option: Text, types: readonly string[], label: Text = /(?:)/) {
+  #offering(option: TextMatcher, types: readonly string[], label: TextMatcher = /(?:)/) {
     const among = ({ element }: StatefulElement) =>
       types.includes(String(element.type))
         ? listOptions(element).find(({ text, description }) =>
-            [words(text), `${words(text)} — ${words(description)}`].some((shown) => matches(shown, option)),
+            [getVisibleText(text), `${getVisibleText(text)} — ${getVisibleText(description)}`].some((shown) =>
+              matchesText(shown, option),
+            ),
           )
         : undefined;
     const field = this.#find(label, (each) => among(each) !== undefined, `"${option}"`);
@@ -191,8 +196,10 @@ export class Modal {
     return this.#values[blockId]?.[actionId] ?? getInitialState(element);
   }
 
-  #find(label: Text, fitting: (field: StatefulElement) => boolean, what = 'field'): StatefulElement {
-    const found = this.#elements().filter((field) => matches(labelOf(field.block), label) && fitting(field));
+  #find(label: TextMatcher, fitting: (field: StatefulElement) => boolean, what = 'field'): StatefulElement {
+    const found = this.#elements().filter(
+      (field) => matchesText(getBlockLabel(field.block), label) && fitting(field),
+    );
     const [first, second] = found;
     if (first && !second) return first;
     const problem = first ? `several of ${what} at ${label}; say which by label` : `no ${what} at ${label}`;
@@ -201,7 +208,7 @@ export class Modal {
 
   #labelOf(blockId: string): string {
     const block = this.#view.blocks.find(({ block_id: id }) => id === blockId);
-    return block ? labelOf(block) : blockId;
+    return block ? getBlockLabel(block) : blockId;
   }
 
   #at({ blockId, actionId }: Pick<StatefulElement, 'blockId' | 'actionId'>): object {
@@ -214,7 +221,7 @@ export class Modal {
   }
 }
 
-function valuesFor({ blocks }: ViewSnapshot, known: StateValues): StateValues {
+function mergeStateValues({ blocks }: ViewSnapshot, known: StateValues): StateValues {
   const values: { [block: string]: { [action: string]: JsonObject } } = {};
   for (const { blockId, actionId, element } of listStatefulElements(blocks)) {
     const state = known[blockId]?.[actionId] ?? getInitialState(element);
@@ -223,10 +230,10 @@ function valuesFor({ blocks }: ViewSnapshot, known: StateValues): StateValues {
   return values;
 }
 
-function labelOf(block: JsonObject): string {
-  return words(block.label) || words(block.text);
+function getBlockLabel(block: JsonObject): string {
+  return getVisibleText(block.label) || getVisibleText(block.text);
 }
 
-function matches(text: string, wanted: Text): boolean {
+function matchesText(text: string, wanted: TextMatcher): boolean {
   return wanted instanceof RegExp ? wanted.test(text) : text === wanted;
 }

@@ -2,24 +2,24 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { LIMITS } from '../../src/ocp/api.ts';
+import { DEFAULT_HTTP_LIMITS } from '../../src/ocp/api.ts';
 import type { OcpConnection } from '../../src/ocp/connection.ts';
-import { openHttpOcp } from '../../src/ocp/http-ocp.ts';
-import type { BackEnd } from '../../src/simulators/ocp/back-end.ts';
-import type { LocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
-import { openLocalOcps } from '../../src/simulators/ocp/local-ocps.ts';
+import { createOcpClient } from '../../src/ocp/http-ocp.ts';
+import type { OcpBackend } from '../../src/simulators/ocp/back-end.ts';
+import type { OcpSimulator } from '../../src/simulators/ocp/local-ocp.ts';
+import { openOcpSimulators } from '../../src/simulators/ocp/local-ocps.ts';
 import { startOcpServer } from '../../src/simulators/ocp/server/server.ts';
 
-const EXPORT = '/api/v2/profiles/me/credentials/export?clusterId={clusterId}';
+const EXPORT_PATH_TEMPLATE = '/api/v2/profiles/me/credentials/export?clusterId={clusterId}';
 const clock = { now: () => new Date() };
-const silent = () => undefined;
-const log = { debug: silent, info: silent, warn: silent, error: silent };
+const noop = () => undefined;
+const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'pass:word of the test server' };
 const accessKey = { id: 'AKTEST', secret: 'SK-of-the-test-server' };
 
-export async function openInProcess() {
+export async function openInProcessOcps() {
   const folder = await mkdtemp(join(tmpdir(), 'moveout-ocps-'));
-  const both = await openLocalOcps({ folder, inventory: undefined, ocpPaceMs: 0, clock, log });
+  const both = await openOcpSimulators({ folder, inventory: undefined, ocpPaceMs: 0, clock, log });
   return {
     both,
     async stop() {
@@ -31,10 +31,10 @@ export async function openInProcess() {
 }
 
 /** `hz` is asked with an access key, `sh` as a user. */
-export async function openOverHttp() {
-  const { both, stop } = await openInProcess();
-  const hz = await served(both.hz, { kind: 'access key', ...accessKey });
-  const sh = await served(both.sh, { kind: 'user', ...user });
+export async function openOcpsOverHttp() {
+  const { both, stop } = await openInProcessOcps();
+  const hz = await serveAndConnect(both.hz, { kind: 'access key', ...accessKey });
+  const sh = await serveAndConnect(both.sh, { kind: 'user', ...user });
   return {
     hz: hz.ocp,
     sh: sh.ocp,
@@ -47,16 +47,20 @@ export async function openOverHttp() {
   };
 }
 
-async function served(local: LocalOcp, login: OcpConnection['login']) {
+async function serveAndConnect(local: OcpSimulator, login: OcpConnection['login']) {
   const logins = { accessKey, user };
   const server = await startOcpServer({ local, logins, host: '127.0.0.1', port: 0 });
   const connection: OcpConnection = {
     name: local.ocp.name,
     url: new URL(server.url),
     login,
-    credentialExport: { path: EXPORT },
+    credentialExport: { path: EXPORT_PATH_TEMPLATE },
   };
-  const client = openHttpOcp(connection, { steady: clock, limits: { ...LIMITS, pageSize: 4 }, seen: silent });
+  const client = createOcpClient(connection, {
+    monotonicClock: clock,
+    limits: { ...DEFAULT_HTTP_LIMITS, pageSize: 4 },
+    onCall: noop,
+  });
   return {
     ocp: client.ocp,
     async stop() {
@@ -67,7 +71,7 @@ async function served(local: LocalOcp, login: OcpConnection['login']) {
 }
 
 /** Puts a local OCP behind HTTP; `settings` are those with which Moveout reaches it. */
-export async function serveOcp(local: BackEnd, login: typeof user) {
+export async function serveOcp(local: OcpBackend, login: typeof user) {
   const server = await startOcpServer({ local, logins: { user: login }, host: '127.0.0.1', port: 0 });
   const name = `OCP_${local.name.toUpperCase()}`;
   return {
@@ -76,7 +80,7 @@ export async function serveOcp(local: BackEnd, login: typeof user) {
       [`${name}_URL`]: server.url,
       [`${name}_USERNAME`]: login.username,
       [`${name}_PASSWORD`]: login.password,
-      [`${name}_CREDENTIAL_EXPORT`]: EXPORT,
+      [`${name}_CREDENTIAL_EXPORT`]: EXPORT_PATH_TEMPLATE,
     },
   };
 }

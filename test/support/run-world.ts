@@ -1,62 +1,67 @@
 /** Everything that a run works with but Slack: the real store, two local OCPs, and a clock that the test moves. */
 import { Memory } from 'lowdb';
-import { createLog } from '../../src/monitoring/log.ts';
-import { seenOf } from '../../src/request/accept-or-refuse-click.ts';
-import { clusterKey, isOffline } from '../../src/request/cluster.ts';
-import type { Terms } from '../../src/request/events.ts';
-import { moveWith } from '../../src/request/move.ts';
-import { nextPart } from '../../src/request/next-part-and-pause.ts';
-import { BrokenHistory, hasEnded, type MoveRequest, partOnItsWay } from '../../src/request/request.ts';
+import { createLogger } from '../../src/monitoring/log.ts';
+import { createVersionToken } from '../../src/request/accept-or-refuse-click.ts';
+import { getClusterKey, isOffline } from '../../src/request/cluster.ts';
+import type { RequestSpec } from '../../src/request/events.ts';
+import { createClusterSpec } from '../../src/request/move.ts';
+import { selectNextMigration } from '../../src/request/next-part-and-pause.ts';
+import {
+  findActiveMigrationIndex,
+  hasEnded,
+  InvalidHistoryError,
+  type MigrationRequest,
+} from '../../src/request/request.ts';
 import type { ActionKind } from '../../src/request/which-buttons.ts';
-import type { AccountStatus, NotAllowed, Role } from '../../src/request/who-may.ts';
-import { advanceHeldUp, advanceNext } from '../../src/run/advance.ts';
-import { advanceRequest } from '../../src/run/advance-request.ts';
-import { type Acted, act, silentBehind } from '../../src/run/carry-out-click.ts';
+import type { AccountStatus, RoleDenial, UserRole } from '../../src/request/who-may.ts';
+import { reconcileBlockedMigrations, reconcileNextMigration } from '../../src/run/advance.ts';
+import { reconcileRequest } from '../../src/run/advance-request.ts';
+import { type ActionResult, findUnreachableOcps, handleAction } from '../../src/run/carry-out-click.ts';
 import { createDurationHistory } from '../../src/run/duration-history.ts';
-import { StoreFault } from '../../src/run/errors.ts';
+import { StorageError } from '../../src/run/errors.ts';
 import { createFollowUpCache } from '../../src/run/follow-up-cache.ts';
 import { createInternalErrors } from '../../src/run/internal-errors.ts';
-import { addSecrets, type Secrets } from '../../src/run/keep-and-delete-secrets.ts';
-import { ocpNamed } from '../../src/run/ocp-lookup.ts';
-import type { Ocp } from '../../src/run/ocp-port.ts';
-import { openRequest } from '../../src/run/open-request.ts';
-import type { Delivery } from '../../src/run/ports/slack.ts';
-import { readFacts } from '../../src/run/read-facts.ts';
+import { addSecrets, type RequestSecrets } from '../../src/run/keep-and-delete-secrets.ts';
+import { getOcpByName } from '../../src/run/ocp-lookup.ts';
+import type { OcpClient } from '../../src/run/ocp-port.ts';
+import { submitRequest } from '../../src/run/open-request.ts';
+import type { CredentialDelivery } from '../../src/run/ports/slack.ts';
+import { fetchClusterFacts } from '../../src/run/read-facts.ts';
 import { createRuntimeStateStore } from '../../src/run/runtime-state.ts';
-import { PACE, type Pace } from '../../src/run/waiting-times.ts';
-import type { World } from '../../src/run/world.ts';
-import { exampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
+import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/run/waiting-times.ts';
+import type { EngineContext } from '../../src/run/world.ts';
+import { createExampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/inventory.ts';
-import { type LocalOcp, openLocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
-import { hostsOnly } from '../../src/simulators/ocp/local-ocps.ts';
-import type { Files } from '../../src/store/files.ts';
-import { openRecords } from '../../src/store/records.ts';
-import { openRequests } from '../../src/store/requests.ts';
-import { openVault } from '../../src/store/seal-secrets.ts';
-import { Crash, createFaults, lies } from './faults.ts';
-import { memoryFiles } from './memory-files.ts';
+import { type OcpSimulator, openOcpSimulator } from '../../src/simulators/ocp/local-ocp.ts';
+import { toIdleHostInventory } from '../../src/simulators/ocp/local-ocps.ts';
+import type { StorageBackend } from '../../src/store/files.ts';
+import { openRecordStores } from '../../src/store/records.ts';
+import { openRequestStore } from '../../src/store/requests.ts';
+import { createSecretStore } from '../../src/store/seal-secrets.ts';
+import { alterResponse, createFaultInjector, SimulatedCrash } from './faults.ts';
+import { createMemoryBackend } from './memory-files.ts';
 
 export const ADA = 'U0ADA';
 export const GRACE = 'U0GRACE';
 export const LINUS = 'U0LINUS';
-const KEY = 'Correct-Horse-7-Battery';
-const BEGIN = '2026-11-02T10:00:00.000Z';
+const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
+const START_TIME = '2026-11-02T10:00:00.000Z';
 /** Nothing of what is tested here happens between two looks. */
-const RARE_LOOKS = { follow: 15_000, secondLook: 15_000, watch: 60_000 };
+const SLOW_POLLING = { taskPollMs: 15_000, retryDelayMs: 15_000, stalledPollMs: 60_000 };
 /** A run that needs more passes than this goes round in circles. */
-const MAX_PASSES = 900;
+const MAX_TICKS = 900;
 
-const LANES = [
-  ['vote', advanceRequest],
-  ['next', advanceNext],
-  ['held up', advanceHeldUp],
+const QUEUES = [
+  ['vote', reconcileRequest],
+  ['next', reconcileNextMigration],
+  ['held up', reconcileBlockedMigrations],
 ] as const;
 
 /** Where a request stands, in a word: how its parts ended, why one stands still, or what it waits for. */
-export function stand(request: MoveRequest): string {
+export function summarizeState(request: MigrationRequest): string {
   if (hasEnded(request)) return request.migrations.map(({ outcome }) => outcome).join();
-  const halted = request.migrations[partOnItsWay(request) ?? -1]?.stallReason;
-  const next = nextPart(request);
+  const halted = request.migrations[findActiveMigrationIndex(request) ?? -1]?.stallReason;
+  const next = selectNextMigration(request);
   if (next === 'people')
     return (
       halted ?? request.migrations.find(({ stallReason }) => stallReason !== undefined)?.stallReason ?? next
@@ -65,117 +70,125 @@ export function stand(request: MoveRequest): string {
 }
 
 /** Nothing goes on before a person decides. */
-export function isStill(request: MoveRequest): boolean {
-  return typeof nextPart(request) !== 'number';
+export function isWaitingForUser(request: MigrationRequest): boolean {
+  return typeof selectNextMigration(request) !== 'number';
 }
 
-export type RunWorld = Awaited<ReturnType<typeof createRunWorld>>;
+export type EngineHarness = Awaited<ReturnType<typeof createEngineHarness>>;
 
 /** The calls of OCP `hz`, which has the clusters, are noted as `ocp.…`, those of the new one as `sh.…`. */
-export async function createRunWorld({
+export async function createEngineHarness({
   calendar = { timezone: 'UTC', freeze: [] },
-  wrapOcp = (ocp: Ocp) => ocp,
+  wrapOcp = (ocp: OcpClient) => ocp,
   readPassword,
-  third,
-  pace,
-  inventory = exampleInventory(),
-  files = memoryFiles(),
+  thirdOcpName: third,
+  timeouts,
+  inventory = createExampleInventory(),
+  files = createMemoryBackend(),
 }: {
-  readonly calendar?: World['times']['calendar'];
-  readonly readPassword?: World['readPassword'];
-  readonly wrapOcp?: (ocp: Ocp) => Ocp;
+  readonly calendar?: EngineContext['schedulePolicy']['calendar'];
+  readonly readPassword?: EngineContext['readPassword'];
+  readonly wrapOcp?: (ocp: OcpClient) => OcpClient;
   /** Name of one more OCP, which no request is about. */
-  readonly third?: string;
-  readonly pace?: Partial<Pace>;
+  readonly thirdOcpName?: string;
+  readonly timeouts?: Partial<Timeouts>;
   /** What OCP `hz` begins with. */
   readonly inventory?: Inventory;
   /** The data. */
-  readonly files?: Files;
+  readonly files?: StorageBackend;
 } = {}) {
-  let now = new Date(BEGIN);
+  let now = new Date(START_TIME);
   const clock = { now: () => now };
   /** While Moveout runs, its last sign of life is always new, however far a test moves the clock. */
   let downSince: string | undefined;
-  const faults = createFaults();
-  const openOcp = (name: string, own: Inventory, others: () => readonly LocalOcp[]) =>
-    openLocalOcp({
+  const faults = createFaultInjector();
+  const openOcp = (name: string, own: Inventory, others: () => readonly OcpSimulator[]) =>
+    openOcpSimulator({
       name,
       file: name,
       adapter: new Memory(),
-      paceMs: 0,
+      subtaskDurationMs: 0,
       clock,
-      others,
+      getPeers: others,
       inventory: async () => own,
-      onFault: (error) => {
+      onWriteError: (error) => {
         throw error;
       },
     });
-  const local: LocalOcp = await openOcp('hz', inventory, () => [sh]);
-  const sh: LocalOcp = await openOcp('sh', hostsOnly(inventory), () => [local]);
-  const openThird = (name: string) => openOcp(name, hostsOnly(inventory), () => [local, sh]);
+  const local: OcpSimulator = await openOcp('hz', inventory, () => [sh]);
+  const sh: OcpSimulator = await openOcp('sh', toIdleHostInventory(inventory), () => [local]);
+  const openThird = (name: string) => openOcp(name, toIdleHostInventory(inventory), () => [local, sh]);
   const other = third === undefined ? undefined : await openThird(third);
   /** By `<person> as <role>`. */
-  const notAllowed = new Map<string, NotAllowed>();
+  const notAllowed = new Map<string, RoleDenial>();
   /** By user ID. Everyone else is active. */
   const accounts = new Map<string, AccountStatus>();
   const delivered: string[] = [];
   /** The parsed log lines, in order. */
   const logged: Record<string, unknown>[] = [];
-  const log = createLog('info', (line) => logged.push(JSON.parse(line)));
+  const log = createLogger('info', (line) => logged.push(JSON.parse(line)));
   let faultsInARow = 0;
   /** Something was recorded, so there may be more to do at once. */
   let isWoken = false;
 
   /** The local OCP encrypts in a thread, which takes longer than all the rest of a run. */
-  const exportCredentials: Ocp['exportCredentials'] = async (cluster) => ({
-    name: clusterKey(cluster),
+  const exportCredentials: OcpClient['exportCredentials'] = async (cluster) => ({
+    name: getClusterKey(cluster),
     bytes: Buffer.from('encrypted'),
   });
 
-  async function open(): Promise<World> {
-    const { clusters, ocpRecords } = await openRecords(files);
+  async function open(): Promise<EngineContext> {
+    const { trackedClusters: clusters, ocpRecords } = await openRecordStores(files);
     return {
       log,
-      internalErrors: createInternalErrors({ log, steady: clock, jobs: { publish: () => undefined } }),
-      store: faults.around('store', await openRequests(files), ['open', 'append', 'archive']),
-      vault: faults.around('vault', openVault(files, 'xoxb-test')),
-      signs: { last: async () => downSince ?? now.toISOString(), give: async () => (downSince = undefined) },
-      clusters: faults.around('clusters', clusters, ['change']),
-      ocpRecords: faults.around('ocpRecords', ocpRecords, ['change']),
-      checked: createFollowUpCache(),
-      pastMoves: createDurationHistory(),
-      ocps: [
-        faults.around('ocp', wrapOcp({ ...local.ocp, exportCredentials })),
-        faults.around('sh', wrapOcp({ ...sh.ocp, exportCredentials })),
-        ...(other ? [faults.around(other.ocp.name, wrapOcp(other.ocp))] : []),
-      ],
-      people: {
-        whyNot: async (person: string, role: Role) => notAllowed.get(`${person} as ${role}`),
-        peopleIn: async (ids) => ids,
-        readAccountStatus: async (user) => accounts.get(user) ?? 'active',
-      },
-      delivery: faults.around('delivery', {
-        deliver: async (...[, , { name }]: Parameters<Delivery['deliver']>) => void delivered.push(name),
+      internalErrors: createInternalErrors({
+        log,
+        monotonicClock: clock,
+        scheduler: { enqueuePublish: () => undefined },
       }),
-      jobs: {
-        wake: () => {
+      requestStore: faults.wrap('store', await openRequestStore(files), ['open', 'append', 'archive']),
+      secretStore: faults.wrap('vault', createSecretStore(files, 'xoxb-test')),
+      heartbeatStore: {
+        read: async () => downSince ?? now.toISOString(),
+        write: async () => (downSince = undefined),
+      },
+      trackedClusters: faults.wrap('clusters', clusters, ['update']),
+      ocpRecords: faults.wrap('ocpRecords', ocpRecords, ['update']),
+      followUpCache: createFollowUpCache(),
+      durationHistory: createDurationHistory(),
+      ocps: [
+        faults.wrap('ocp', wrapOcp({ ...local.ocp, exportCredentials })),
+        faults.wrap('sh', wrapOcp({ ...sh.ocp, exportCredentials })),
+        ...(other ? [faults.wrap(other.ocp.name, wrapOcp(other.ocp))] : []),
+      ],
+      users: {
+        checkRole: async (person: string, role: UserRole) => notAllowed.get(`${person} as ${role}`),
+        expandGroups: async (ids) => ids,
+        fetchAccountStatus: async (user) => accounts.get(user) ?? 'active',
+      },
+      delivery: faults.wrap('delivery', {
+        deliver: async (...[, , { name }]: Parameters<CredentialDelivery['deliver']>) =>
+          void delivered.push(name),
+      }),
+      scheduler: {
+        enqueue: () => {
           isWoken = true;
         },
-        publish: () => undefined,
+        enqueuePublish: () => undefined,
       },
       clock,
-      steady: clock,
-      pace: { ...PACE, ...RARE_LOOKS, ...pace },
-      times: { calendar, approvalTtlMs: 24 * 3_600_000 },
+      monotonicClock: clock,
+      timeouts: { ...DEFAULT_TIMEOUTS, ...SLOW_POLLING, ...timeouts },
+      schedulePolicy: { calendar, approvalTtlMs: 24 * 3_600_000 },
       admins: [],
       readPassword,
-      seen: createRuntimeStateStore(),
+      runtimeStates: createRuntimeStateStore(),
     };
   }
   let world = await open();
 
-  async function read(id: string): Promise<MoveRequest> {
-    const stored = await world.store.read(id);
+  async function read(id: string): Promise<MigrationRequest> {
+    const stored = await world.requestStore.read(id);
     if (stored === undefined) throw new Error(`There is no request ${id}.`);
     return stored.request;
   }
@@ -184,17 +197,17 @@ export async function createRunWorld({
   async function pass(id: string): Promise<Date | undefined> {
     isWoken = false;
     try {
-      const due = await faults.alive(async () => {
+      const due = await faults.runUntilCrash(async () => {
         const looks = [];
-        for (const [lane, advance] of LANES)
-          looks.push(await world.internalErrors.track(lane, id, () => advance(world, id)));
+        for (const [queueName, advance] of QUEUES)
+          looks.push(await world.internalErrors.track(queueName, id, () => advance(world, id)));
         return looks.filter((look) => look !== undefined).toSorted((a, b) => a.getTime() - b.getTime())[0];
       });
       faultsInARow = 0;
       return due;
     } catch (error) {
-      if (error instanceof BrokenHistory) throw error;
-      if (error instanceof Crash) world = await open();
+      if (error instanceof InvalidHistoryError) throw error;
+      if (error instanceof SimulatedCrash) world = await open();
       faultsInARow += 1;
       return new Date(now.getTime() + Math.min(500 * 2 ** faultsInARow, 60_000));
     } finally {
@@ -205,10 +218,10 @@ export async function createRunWorld({
   /** Undefined when the process dies meanwhile, or the disk refuses it. */
   async function alive<T>(work: () => Promise<T>): Promise<T | undefined> {
     try {
-      return await faults.alive(work);
+      return await faults.runUntilCrash(work);
     } catch (error) {
-      if (error instanceof Crash) world = await open();
-      else if (!(error instanceof StoreFault)) throw error;
+      if (error instanceof SimulatedCrash) world = await open();
+      else if (!(error instanceof StorageError)) throw error;
       return undefined;
     }
   }
@@ -219,12 +232,12 @@ export async function createRunWorld({
     person: string,
     kind: ActionKind,
     silent?: readonly string[],
-  ): Promise<Acted | undefined> {
-    const stored = await world.store.read(id);
-    const versionToken = stored === undefined ? '' : seenOf(stored.request, kind);
+  ): Promise<ActionResult | undefined> {
+    const stored = await world.requestStore.read(id);
+    const versionToken = stored === undefined ? '' : createVersionToken(stored.request, kind);
     return alive(async () => {
-      const read = silent ?? (stored && (await silentBehind(world, stored.request, kind)));
-      return act(world, id, person, { kind, versionToken, reason: 'No', unreachableOcps: read });
+      const read = silent ?? (stored && (await findUnreachableOcps(world, stored.request, kind)));
+      return handleAction(world, id, person, { kind, versionToken, reason: 'No', unreachableOcps: read });
     });
   }
 
@@ -233,15 +246,15 @@ export async function createRunWorld({
     names: readonly string[],
     target?: string,
     from = 'hz',
-  ): Promise<Terms['migrations'][number]> {
+  ): Promise<RequestSpec['migrations'][number]> {
     const listed = await (from === 'hz' ? local : sh).ocp.listClusters();
     const moves = names.map(async (name) => {
-      const cluster = listed.find((one) => clusterKey(one).startsWith(name));
-      const facts = cluster && (await readFacts(world, ocpNamed(world, cluster.ocp), cluster.id));
+      const cluster = listed.find((one) => getClusterKey(one).startsWith(name));
+      const facts = cluster && (await fetchClusterFacts(world, getOcpByName(world, cluster.ocp), cluster.id));
       if (facts === undefined) throw new Error(`There is no cluster ${name}.`);
       // As in the form, an offline host starts unchecked.
       const hosts = facts.cluster.hosts.filter((host) => !isOffline(host)).map(({ id }) => id);
-      const move = moveWith(facts, hosts, { together: names, target });
+      const move = createClusterSpec(facts, hosts, { together: names, target });
       const known = (target === 'hz' ? local : sh).state().hosts.map((host) => host.innerIpAddress);
       const isNew = facts.cluster.hosts.some(({ address }) => !known.includes(address));
       return target !== undefined && isNew ? { ...move, addsHosts: true as const } : move;
@@ -249,9 +262,9 @@ export async function createRunWorld({
     return Promise.all(moves);
   }
 
-  async function openFor(spec: Terms, secrets: Secrets): Promise<string> {
-    const viewId = `V${spec.migrations.flat().map(clusterKey).join()}${now.getTime()}`;
-    const result = await openRequest(world, { viewId, spec, secrets });
+  async function openFor(spec: RequestSpec, secrets: RequestSecrets): Promise<string> {
+    const viewId = `V${spec.migrations.flat().map(getClusterKey).join()}${now.getTime()}`;
+    const result = await submitRequest(world, { viewId, spec, secrets });
     if ('busy' in result) throw new Error(`${result.busy.request.id} is open.`);
     return result.opened.request.id;
   }
@@ -264,39 +277,39 @@ export async function createRunWorld({
     start: { kind: 'on-approval' },
     source: 'hz',
     excluded: [],
-  } satisfies Omit<Terms, 'migrations'>;
+  } satisfies Omit<RequestSpec, 'migrations'>;
 
   return {
     faults,
-    local,
+    hz: local,
     sh,
-    other,
-    notAllowed,
+    thirdOcp: other,
+    denials: notAllowed,
     accounts,
-    delivered,
-    logged,
-    read,
-    pass,
-    world: () => world,
+    deliveredFiles: delivered,
+    logEntries: logged,
+    loadRequest: read,
+    tick: pass,
+    engine: () => world,
     now: () => now,
-    wait: (ms: number) => {
+    advanceClock: (ms: number) => {
       now = new Date(now.getTime() + ms);
     },
     /** Moveout does not run for so long, or somebody sets the clock. */
-    beAway(ms: number): void {
+    simulateDowntime(ms: number): void {
       downSince = now.toISOString();
       now = new Date(now.getTime() + ms);
     },
     /** Asks for a move-out of a cluster of the example, and gives its request's id. */
-    async ask(name: string, change: Partial<Terms> = {}): Promise<string> {
-      const spec: Terms = { ...common, migrations: [await partOf([name])], ...change };
-      return openFor(spec, spec.exportedInConsole === true ? {} : { key: KEY });
+    async submitMoveOut(name: string, change: Partial<RequestSpec> = {}): Promise<string> {
+      const spec: RequestSpec = { ...common, migrations: [await partOf([name])], ...change };
+      return openFor(spec, spec.exportedInConsole === true ? {} : { key: ENCRYPTION_KEY });
     },
     /** As {@link ask}, into OCP `sh`, and approved already; in the order in which they leave, one part or several. */
-    async askInto(
+    async submitApprovedMigration(
       names: readonly string[] | readonly (readonly string[])[],
-      secrets: Secrets = {},
-      change: Partial<Terms> = {},
+      secrets: RequestSecrets = {},
+      change: Partial<RequestSpec> = {},
     ): Promise<string> {
       const isOne = (part: string | readonly string[]) => typeof part === 'string';
       const rows = names.some(isOne)
@@ -304,53 +317,57 @@ export async function createRunWorld({
         : (names as readonly (readonly string[])[]);
       const { target = 'sh', source } = change;
       const migrations = await Promise.all(rows.map((row) => partOf(row, target, source)));
-      const spec: Terms = { ...common, migrations, target, ...change };
+      const spec: RequestSpec = { ...common, migrations, target, ...change };
       const id = await openFor(spec, {
-        key: KEY,
-        ...answersFor(spec.migrations.flat().map(clusterKey)),
+        key: ENCRYPTION_KEY,
+        ...buildTakeoverSecrets(spec.migrations.flat().map(getClusterKey)),
         ...secrets,
       });
       await click(id, GRACE, 'approve');
       return id;
     },
-    act: click,
+    click: click,
     /** What was in memory is gone. */
     async restart() {
       world = await open();
     },
     /** What the modal behind Retry does first. */
-    async answer(id: string, change: Secrets = {}): Promise<void> {
+    async provideSecrets(id: string, change: RequestSecrets = {}): Promise<void> {
       const { spec } = await read(id);
-      const answers = answersFor(spec.migrations.flat().map(clusterKey));
-      await alive(() => addSecrets(world.vault, id, { ...answers, ...change }));
+      const answers = buildTakeoverSecrets(spec.migrations.flat().map(getClusterKey));
+      await alive(() => addSecrets(world.secretStore, id, { ...answers, ...change }));
     },
     /** The secrets of a request. What is sealed for a cluster stays as long as it may need it. */
-    sealedFor: async (id: string) => (await world.vault.sealed()).filter((one) => one === id),
+    listSecretIds: async (id: string) => (await world.secretStore.listIds()).filter((one) => one === id),
     /** How often OCP did what it was asked. */
-    times: (call: string) => faults.calls.filter(({ name, done }) => name === call && done === true).length,
+    countCalls: (call: string) =>
+      faults.calls.filter(({ name, succeeded: done }) => name === call && done === true).length,
     /** The moves that an OCP took, in order: `ocp.moveOut` and `sh.takeOver`, each once for every time. */
-    taken: () =>
+    listAcceptedOperations: () =>
       faults.calls
-        .filter(({ name, done }) => done === true && /moveOut$|takeOver$/.test(name))
+        .filter(({ name, succeeded: done }) => done === true && /moveOut$|takeOver$/.test(name))
         .map(({ name }) => name),
     /** How an OCP lists a cluster now. */
-    listed: async (ocp: LocalOcp, key: string) =>
-      (await ocp.ocp.listClusters()).find((one) => clusterKey(one) === key)?.status,
-    async eventsOf(id: string): Promise<readonly string[]> {
-      return ((await world.store.read(id))?.events ?? []).map(({ type }) => type);
+    fetchClusterStatus: async (ocp: OcpSimulator, key: string) =>
+      (await ocp.ocp.listClusters()).find((one) => getClusterKey(one) === key)?.status,
+    async loadEventTypes(id: string): Promise<readonly string[]> {
+      return ((await world.requestStore.read(id))?.events ?? []).map(({ type }) => type);
     },
     /** What happens right before the next call of that name. */
-    before(call: string, by: () => unknown): void {
-      faults.next(call, { kind: 'preceded', by: async () => by() });
+    beforeNextCall(call: string, by: () => unknown): void {
+      faults.inject(call, { kind: 'preceded', action: async () => by() });
     },
     /** What the next calls of that name answer, so many times. */
-    says<T>(call: string, answer: (truth: T) => T, times = 1): void {
-      faults.next(call, lies(answer), times);
+    stubResponse<T>(call: string, answer: (truth: T) => T, times = 1): void {
+      faults.inject(call, alterResponse(answer), times);
     },
     approve: (id: string, person = GRACE) => click(id, person, 'approve'),
     /** Passes and waits until it is as `until` says (only people can go on, unless told), or has ended. */
-    async run(id: string, until: (request: MoveRequest) => boolean = isStill): Promise<MoveRequest> {
-      for (let count = 0; count < MAX_PASSES; count += 1) {
+    async run(
+      id: string,
+      until: (request: MigrationRequest) => boolean = isWaitingForUser,
+    ): Promise<MigrationRequest> {
+      for (let count = 0; count < MAX_TICKS; count += 1) {
         const next = await pass(id);
         const request = await read(id);
         if (hasEnded(request)) await pass(id);
@@ -366,12 +383,12 @@ export async function createRunWorld({
   };
 }
 
-const ANSWER = { credentialId: 7, hostTypeId: 1 };
+const HOST_ACCESS = { credentialId: 7, hostTypeId: 1 };
 
 /** All that OCP `sh` needs for a cluster of the example. */
-function answersFor(names: readonly string[]): Secrets {
+function buildTakeoverSecrets(names: readonly string[]): RequestSecrets {
   return {
     passwords: Object.fromEntries(names.map((key) => [key, 'example-sys'])),
-    hosts: { hz: ANSWER, sh: ANSWER },
+    hosts: { hz: HOST_ACCESS, sh: HOST_ACCESS },
   };
 }

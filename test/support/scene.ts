@@ -2,90 +2,90 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createLog } from '../../src/monitoring/log.ts';
-import { DAY_MS, lastMorning } from '../../src/request/calendar.ts';
-import { reasonOf } from '../../src/request/sentence.ts';
-import type { Ocp } from '../../src/run/ocp-port.ts';
-import { PACE, type Pace } from '../../src/run/waiting-times.ts';
-import { readConfig } from '../../src/settings/config.ts';
-import { type ConsoleAction, consoleActions } from '../../src/simulators/ocp/console-actions.ts';
-import type { LocalOcp } from '../../src/simulators/ocp/local-ocp.ts';
-import { openLocalOcps } from '../../src/simulators/ocp/local-ocps.ts';
+import { createLogger } from '../../src/monitoring/log.ts';
+import { DAY_MS, getLastMorning } from '../../src/request/calendar.ts';
+import { formatError } from '../../src/request/sentence.ts';
+import type { OcpClient } from '../../src/run/ocp-port.ts';
+import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/run/waiting-times.ts';
+import { loadConfig } from '../../src/settings/config.ts';
+import { type ConsoleAction, listConsoleActions } from '../../src/simulators/ocp/console-actions.ts';
+import type { OcpSimulator } from '../../src/simulators/ocp/local-ocp.ts';
+import { openOcpSimulators } from '../../src/simulators/ocp/local-ocps.ts';
 import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/slack/local-slack.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
-import { type Stop, startMoveout, stopAll } from '../../src/start/moveout.ts';
+import { runShutdownHooks, type ShutdownHook, startMoveout } from '../../src/start/moveout.ts';
 import { openOcps } from '../../src/start/open-ocps.ts';
-import { keepSamples } from './block-samples.ts';
-import { cardWith } from './cards.ts';
-import { createFaults } from './faults.ts';
-import { messageText } from './flatten-blocks.ts';
-import { LocalControls } from './local-controls.ts';
-import type { Modal } from './modal.ts';
-import { Person } from './person.ts';
+import { saveBlockSamples } from './block-samples.ts';
+import { waitForCardAction } from './cards.ts';
+import { createFaultInjector } from './faults.ts';
+import { getMessageText } from './flatten-blocks.ts';
+import { SlackSimulatorControls } from './local-controls.ts';
+import type { ModalDriver } from './modal.ts';
+import { UserDriver } from './person.ts';
 import { waitUntil } from './wait-until.ts';
 
-export const KEY = 'Correct-Horse-7-Battery';
+export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
 export const CHANNEL = 'C0ONCALL';
-const QUICK = {
-  ...PACE,
-  follow: 20,
-  watch: 100,
-  secondLook: 50,
-  patience: 2_000,
-  surprise: 1_000,
-  between: 2_000,
-  shown: 500,
-  steered: 200,
-  card: 1_000,
-  health: 50,
+const FAST_TIMEOUTS = {
+  ...DEFAULT_TIMEOUTS,
+  taskPollMs: 20,
+  stalledPollMs: 100,
+  retryDelayMs: 50,
+  stallAfterMs: 2_000,
+  debounceMs: 1_000,
+  unmanagedStallAfterMs: 2_000,
+  warnAfterMs: 500,
+  recoveryGraceMs: 200,
+  cardRefreshMs: 1_000,
+  healthCacheMs: 50,
 };
 
-export interface SceneOptions {
+export interface AppHarnessOptions {
   /** Settings beside the defaults, such as `MOVEOUT_APPROVALS`. */
   readonly env?: Readonly<Record<string, string>>;
   /** What an OCP does otherwise all the time. */
-  readonly wrapOcp?: (ocp: Ocp) => Ocp;
+  readonly wrapOcp?: (ocp: OcpClient) => OcpClient;
   /** OCPs beside the local one. */
-  readonly otherOcps?: readonly Ocp[];
+  readonly otherOcps?: readonly OcpClient[];
   /** node-cron says when it is nine in the morning, and not the test. */
-  readonly cron?: true;
+  readonly useRealCron?: true;
   /** Times that are not to be shortened as usual. */
-  readonly pace?: Partial<Pace>;
+  readonly timeouts?: Partial<Timeouts>;
   /** The bot reaches Slack only through this HTTP proxy. */
   readonly proxy?: URL;
 }
 
-export type Scene = Awaited<ReturnType<typeof openScene>>;
+export type AppHarness = Awaited<ReturnType<typeof startAppHarness>>;
 
 /** `stop` ends everything; `restart` ends the bot and starts it on the same data. */
-export async function openScene({
+export async function startAppHarness({
   env = {},
   wrapOcp = (ocp) => ocp,
   otherOcps = [],
-  cron,
-  pace,
+  useRealCron: cron,
+  timeouts,
   proxy,
-}: SceneOptions = {}) {
+}: AppHarnessOptions = {}) {
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   const { botToken, appToken, apiUrl } = slack;
   const dataDir = await mkdtemp(join(tmpdir(), 'moveout-test-'));
   const lines: string[] = [];
   const ends: string[] = [];
-  const config = readConfig(env);
-  const log = createLog('debug', (line) => lines.push(line), config.secrets);
-  const faults = createFaults();
-  let ocp: LocalOcp | undefined;
+  const config = loadConfig(env);
+  const log = createLogger('debug', (line) => lines.push(line), config.secrets);
+  const faults = createFaultInjector();
+  let ocp: OcpSimulator | undefined;
   function ocpState() {
     if (ocp === undefined) throw new Error('This scene has no local OCP.');
     return ocp.state();
   }
-  let consoles: () => readonly ConsoleAction[] = () => [];
+  let consoleActions: () => readonly ConsoleAction[] = () => [];
   let aheadMs = 0;
   const clock = { now: () => new Date(Date.now() + aheadMs) };
   let checkClusters: () => unknown = () => undefined;
 
-  const stops: Stop[] = [];
-  const stop = () => stopAll(stops, log);
+  const stops: ShutdownHook[] = [];
+  const stop = () => runShutdownHooks(stops, log);
   const hours = (look: () => unknown) => {
     checkClusters = look;
     return () => undefined;
@@ -93,33 +93,33 @@ export async function openScene({
   async function start(channel = CHANNEL) {
     await startMoveout({
       config,
-      stops,
+      shutdownHooks: stops,
       slack: { botToken, appToken, apiUrl, ...(proxy && { proxy: { url: proxy.href, except: undefined } }) },
       channel,
-      data: dataDir,
+      storageLocation: dataDir,
       log,
-      pace: { ...QUICK, ...pace },
-      slackMinuteMs: 300,
+      timeouts: { ...FAST_TIMEOUTS, ...timeouts },
+      slackRateLimitWindowMs: 300,
       clock,
-      ...(!cron && { hours }),
-      beats(look) {
+      ...(!cron && { scheduleHourly: hours }),
+      startTicker(look) {
         const timer = setInterval(look, 10);
         return () => clearInterval(timer);
       },
-      ends: (error) => ends.push(reasonOf(error)),
+      onFatalError: (error) => ends.push(formatError(error)),
       async openOcps(_config, _log, folder) {
         if (config.ocps.length > 0) {
           const opened = await openOcps(config, log, folder, clock);
-          consoles = opened.byHand ?? consoles;
+          consoleActions = opened.listConsoleActions ?? consoleActions;
           return opened;
         }
-        const { hz, sh } = await openLocalOcps({ ...config, folder, ocpPaceMs: 5, clock, log });
+        const { hz, sh } = await openOcpSimulators({ ...config, folder, ocpPaceMs: 5, clock, log });
         ocp = hz;
-        consoles = () => consoleActions([hz, sh]);
+        consoleActions = () => listConsoleActions([hz, sh]);
         hz.start();
         sh.start();
         return {
-          ocps: [...[hz.ocp, sh.ocp].map(wrapOcp), ...otherOcps].map((one) => faults.around(one.name, one)),
+          ocps: [...[hz.ocp, sh.ocp].map(wrapOcp), ...otherOcps].map((one) => faults.wrap(one.name, one)),
           stop: async () => {
             await hz.stop();
             await sh.stop();
@@ -133,9 +133,9 @@ export async function openScene({
   }
 
   await start();
-  const controls = new LocalControls(slack.url);
+  const controls = new SlackSimulatorControls(slack.url);
   return {
-    ...peopleOf(slack),
+    ...createUserDrivers(slack),
     /** Between the bot and the local OCPs: notes their calls, and lets them fail. */
     faults,
     controls,
@@ -144,25 +144,25 @@ export async function openScene({
     /** Everything that was logged. */
     log: () => lines.join(''),
     /** Why the bot ended by itself. */
-    ends,
+    fatalErrors: ends,
     /** It is nine in the morning of the next day. */
-    async nextMorning(): Promise<void> {
+    async advanceToNextMorning(): Promise<void> {
       const next = new Date(clock.now().getTime() + DAY_MS);
-      aheadMs = lastMorning(next, config.calendar.timezone).getTime() - Date.now();
+      aheadMs = getLastMorning(next, config.calendar.timezone).getTime() - Date.now();
       // The bot has worked all night, with a sign of life every minute.
       await writeFile(join(dataDir, 'alive.json'), JSON.stringify({ id: 'alive', at: clock.now() }));
       await checkClusters();
     },
     /** Does all that there is to do in the consoles of the local OCPs, or what is named; gives what it was. */
-    async workInConsoles(named = /./): Promise<readonly string[]> {
-      const todo = consoles().filter(({ label }) => named.test(label));
+    async runConsoleActions(named = /./): Promise<readonly string[]> {
+      const todo = consoleActions().filter(({ label }) => named.test(label));
       for (const { run } of todo) await run();
       return todo.map(({ label }) => label);
     },
     /** What OCP `hz` has stored. */
-    ocpState,
+    getOcpState: ocpState,
     /** The hosts of a cluster that OCP `hz` still has, by name. */
-    hostsOf: (cluster: string) =>
+    listHostNames: (cluster: string) =>
       ocpState().hosts.flatMap(({ name }) => (name.startsWith(`${cluster}-`) ? [name] : [])),
     /** Of OCP `hz`, as the next one. */
     listClusters: async () => (await ocp?.ocp.listClusters()) ?? [],
@@ -174,106 +174,121 @@ export async function openScene({
     },
     async stop() {
       await stop();
-      await keepSamples([...(await controls.calls()).map(({ args }) => args), ...(await controls.acks())]);
+      await saveBlockSamples([
+        ...(await controls.listCalls()).map(({ args }) => args),
+        ...(await controls.listAcks()),
+      ]);
       await slack.stop();
       await rm(dataDir, { recursive: true, force: true });
     },
   };
 }
 
-function peopleOf({ url }: SlackSimulator) {
+function createUserDrivers({ url }: SlackSimulator) {
   return {
-    ada: new Person(url, 'U0ADA'),
-    grace: new Person(url, 'U0GRACE'),
-    linus: new Person(url, 'U0LINUS'),
-    guest: new Person(url, 'U0GUEST'),
+    ada: new UserDriver(url, 'U0ADA'),
+    grace: new UserDriver(url, 'U0GRACE'),
+    linus: new UserDriver(url, 'U0LINUS'),
+    guest: new UserDriver(url, 'U0GUEST'),
     /** A full member who is not in the channel. */
-    olga: new Person(url, 'U0OUTSIDE'),
+    olga: new UserDriver(url, 'U0OUTSIDE'),
   };
 }
 
-export async function openMoveOut(person: Person, cluster: string, channel = CHANNEL): Promise<Modal> {
-  await person.command(`/moveout ${cluster}`, channel);
+export async function openMoveOutForm(
+  person: UserDriver,
+  cluster: string,
+  channel = CHANNEL,
+): Promise<ModalDriver> {
+  await person.runCommand(`/moveout ${cluster}`, channel);
   // Without its fields where OCP sh cannot take the cluster.
-  return alone(await person.waitForView(/take it over myself|Type move out/));
+  return selectNoTarget(await person.waitForView(/take it over myself|Type move out/));
 }
 
 /** Chooses clusters by the beginnings of their names; gives the modal, which becomes their form. */
-export async function choose(person: Person, ...clusters: readonly string[]): Promise<Modal> {
-  await person.command('/moveout');
+export async function selectClusters(
+  person: UserDriver,
+  ...clusters: readonly string[]
+): Promise<ModalDriver> {
+  await person.runCommand('/moveout');
   const picker = await person.waitForView(/\[Next\]/);
   for (const cluster of clusters) await picker.check(new RegExp(`^${cluster}`));
   await picker.submit();
   return picker;
 }
 
-export async function alone(form: Modal): Promise<Modal> {
+export async function selectNoTarget(form: ModalDriver): Promise<ModalDriver> {
   if (!/take it over myself/.test(form.text())) return form;
   await form.select('I take it over myself', { label: 'To' });
-  return form.waitFor(/\[x\] I take it over myself/);
+  return form.waitForText(/\[x\] I take it over myself/);
 }
 
-export async function fillIn(
-  form: Modal,
-  { ask = ['U0GRACE'], reason = 'It moves to the new OCP', key = KEY, phrase = 'move out' } = {},
+export async function fillRequestForm(
+  form: ModalDriver,
+  { ask = ['U0GRACE'], reason = 'It moves to the new OCP', key = ENCRYPTION_KEY, phrase = 'move out' } = {},
 ): Promise<void> {
   if (/Encryption key/.test(form.text())) await form.type(/Encryption key/, key);
   await form.type('Reason', reason);
-  await form.choosePeople(/^Ask/, ask);
-  await form.type(PHRASE, phrase);
+  await form.selectUsers(/^Ask/, ask);
+  await form.type(CONFIRMATION_LABEL, phrase);
 }
 
-const PHRASE = /Type move out/;
-const PROXYRO = /Password of proxyro@sys/;
-const EXPORTED = /I exported the credentials/;
-const ROOT = /^Password of root@sys$/;
+const CONFIRMATION_LABEL = /Type move out/;
+const PROXYRO_PASSWORD_LABEL = /Password of proxyro@sys/;
+const EXPORTED_LABEL = /I exported the credentials/;
+const ROOT_PASSWORD_LABEL = /^Password of root@sys$/;
 
 /** Asks for a move-out and gives its card; `ask` are the ids of those who are asked. */
-export async function askToMove(
-  person: Person,
+export async function submitMoveOutForm(
+  person: UserDriver,
   cluster: string,
-  filled: Parameters<typeof fillIn>[1] = {},
+  filled: Parameters<typeof fillRequestForm>[1] = {},
 ): Promise<MessageSnapshot> {
-  const form = await openMoveOut(person, cluster);
-  await fillIn(form, filled);
+  const form = await openMoveOutForm(person, cluster);
+  await fillRequestForm(form, filled);
   await form.submit();
   if (Object.keys(form.errors).length > 0)
     throw new Error(`The form was refused: ${JSON.stringify(form.errors)}`);
-  return cardWith(person, 'approve', cluster);
+  return waitForCardAction(person, 'approve', cluster);
 }
 
-type IntoSh = Parameters<typeof fillIn>[1] &
+type MigrationFormInput = Parameters<typeof fillRequestForm>[1] &
   Partial<Readonly<Record<'password' | 'credential' | 'proxyro', string>>>;
 
 /** Fills in the open form to the end; OCP sh stands in "To". */
-export async function askIntoSh(
-  person: Person,
-  { password = 'example-sys', credential = 'ops-ssh', proxyro = 'example-sys', ...filled }: IntoSh = {},
-): Promise<Modal> {
-  const form = await person.waitForView(PHRASE);
+export async function submitMigrationForm(
+  person: UserDriver,
+  {
+    password = 'example-sys',
+    credential = 'ops-ssh',
+    proxyro = 'example-sys',
+    ...filled
+  }: MigrationFormInput = {},
+): Promise<ModalDriver> {
+  const form = await person.waitForView(CONFIRMATION_LABEL);
   // Of the clusters of the example a program knows it.
-  if (/root@sys/.test(form.text())) await form.type(ROOT, password);
+  if (/root@sys/.test(form.text())) await form.type(ROOT_PASSWORD_LABEL, password);
   if (/Applications reach/.test(form.text())) await form.select('directly');
-  if (PROXYRO.test(form.text())) await form.type(PROXYRO, proxyro);
+  if (PROXYRO_PASSWORD_LABEL.test(form.text())) await form.type(PROXYRO_PASSWORD_LABEL, proxyro);
   if (/SSH credential/.test(form.text())) await form.select(credential);
-  if (EXPORTED.test(form.text())) await form.check(EXPORTED);
-  await fillIn(form, filled);
+  if (EXPORTED_LABEL.test(form.text())) await form.check(EXPORTED_LABEL);
+  await fillRequestForm(form, filled);
   await form.submit();
   return form;
 }
 
 /** What the bot tells this person alone when something is done. */
-export async function toldPrivately(
-  person: Person,
+export async function captureEphemeralReply(
+  person: UserDriver,
   act: () => Promise<unknown>,
   channel = CHANNEL,
 ): Promise<string> {
-  const before = (await person.messages(channel)).filter(({ ephemeral }) => ephemeral === true).length;
+  const before = (await person.fetchMessages(channel)).filter(({ ephemeral }) => ephemeral === true).length;
   await act();
   return waitUntil(
     async () => {
-      const told = (await person.messages(channel)).filter(({ ephemeral }) => ephemeral === true);
-      return told.length > before ? told.slice(before).map(messageText).join('\n') : undefined;
+      const told = (await person.fetchMessages(channel)).filter(({ ephemeral }) => ephemeral === true);
+      return told.length > before ? told.slice(before).map(getMessageText).join('\n') : undefined;
     },
     () => `${person.id} was told nothing.`,
   );

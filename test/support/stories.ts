@@ -1,120 +1,146 @@
 /** Random stories of a request: people click, OCPs and the disk fail, the process dies, time goes by. */
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { clusterKey } from '../../src/request/cluster.ts';
-import type { RequestPart } from '../../src/request/part-history.ts';
-import { hasEnded, type MoveRequest } from '../../src/request/request.ts';
-import { type ActionKind, offers } from '../../src/request/which-buttons.ts';
-import type { Acted } from '../../src/run/carry-out-click.ts';
-import { StoreFault } from '../../src/run/errors.ts';
-import { answerLost, delayed, type Fault, refused, throttled, unanswered } from './faults.ts';
-import { ADA, createRunWorld, GRACE, LINUS, type RunWorld } from './run-world.ts';
+import { getClusterKey } from '../../src/request/cluster.ts';
+import type { Migration } from '../../src/request/part-history.ts';
+import { hasEnded, type MigrationRequest } from '../../src/request/request.ts';
+import { type ActionKind, getAvailableActions } from '../../src/request/which-buttons.ts';
+import type { ActionResult } from '../../src/run/carry-out-click.ts';
+import { StorageError } from '../../src/run/errors.ts';
+import { DELAYED, type InjectedFault, NO_RESPONSE, REJECTED, RESPONSE_LOST, THROTTLED } from './faults.ts';
+import { ADA, createEngineHarness, type EngineHarness, GRACE, LINUS } from './run-world.ts';
 
-const FAULTS: Readonly<Record<string, Fault>> = {
-  unanswered,
-  answerLost,
-  delayed,
-  refused,
-  throttled,
+const FAULTS_BY_NAME: Readonly<Record<string, InjectedFault>> = {
+  unanswered: NO_RESPONSE,
+  answerLost: RESPONSE_LOST,
+  delayed: DELAYED,
+  refused: REJECTED,
+  throttled: THROTTLED,
 };
 /** These can leave a cluster half-way. */
-const MOVES = ['ocp.moveOut', 'sh.takeOver', 'sh.takeOver', 'ocp.takeOver'];
-const CALLS = [
+const OPERATION_CALLS = ['ocp.moveOut', 'sh.takeOver', 'sh.takeOver', 'ocp.takeOver'];
+const OTHER_CALLS = [
   'listClusters',
-  'readCluster',
-  'tasksOf',
-  'readTask',
-  'checkTakeOver',
+  'fetchCluster',
+  'listTasks',
+  'fetchTask',
+  'precheckTakeover',
   'retryTask',
   'rollBackTask',
 ];
 
-type Deed = (world: RunWorld, id: string) => unknown;
-function deed(name: string, act: Deed): Deed {
+type ScenarioStep = (world: EngineHarness, id: string) => unknown;
+function defineStep(name: string, act: ScenarioStep): ScenarioStep {
   return Object.assign(act, { [fc.toStringMethod]: () => name });
 }
 
 /** What the card asks for before a click is done. */
-async function click(
-  world: RunWorld,
+async function confirmAndClick(
+  world: EngineHarness,
   id: string,
   person: string,
   kind: ActionKind,
-): Promise<Acted | undefined> {
+): Promise<ActionResult | undefined> {
   // Back and On ask whether the other OCP was stopped; otherwise a late call has arrived by now.
-  await world.faults.arrive(() => kind === 'roll-back' || kind === 'roll-forward');
-  const { spec } = await world.read(id);
-  if (spec.target !== undefined) await world.answer(id);
-  return world.act(id, person, kind);
+  await world.faults.deliverDelayedCalls(() => kind === 'roll-back' || kind === 'roll-forward');
+  const { spec } = await world.loadRequest(id);
+  if (spec.target !== undefined) await world.provideSecrets(id);
+  return world.click(id, person, kind);
 }
 
-const clicks = fc.tuple(fc.constantFrom(ADA, GRACE, LINUS), fc.nat(9)).map(([who, number]) =>
-  deed(`${who} clicks button ${number}`, async (world, id) => {
-    const buttons = offers(await world.read(id));
+const clickArbitrary = fc.tuple(fc.constantFrom(ADA, GRACE, LINUS), fc.nat(9)).map(([who, number]) =>
+  defineStep(`${who} clicks button ${number}`, async (world, id) => {
+    const buttons = getAvailableActions(await world.loadRequest(id));
     const kind = buttons[number % buttons.length];
-    if (kind !== undefined) await click(world, id, who, kind);
+    if (kind !== undefined) await confirmAndClick(world, id, who, kind);
   }),
 );
-const faultAt = (calls: readonly string[]) =>
+const createFaultArbitrary = (calls: readonly string[]) =>
   fc
-    .tuple(fc.constantFrom(...calls), fc.constantFrom(...Object.keys(FAULTS)), fc.constantFrom(1, 2, 200))
+    .tuple(
+      fc.constantFrom(...calls),
+      fc.constantFrom(...Object.keys(FAULTS_BY_NAME)),
+      fc.constantFrom(1, 2, 200),
+    )
     .map(([call, fault, times]) =>
-      deed(`${call} ${fault} x${times}`, (world) => world.faults.next(call, FAULTS[fault] ?? refused, times)),
+      defineStep(`${call} ${fault} x${times}`, (world) =>
+        world.faults.inject(call, FAULTS_BY_NAME[fault] ?? REJECTED, times),
+      ),
     );
-const troubles = faultAt(MOVES);
-const faults = faultAt(CALLS.flatMap((call) => [`ocp.${call}`, `sh.${call}`]));
-const diskFaults = fc.constant(
-  deed('disk full', (world) =>
-    world.faults.next('store.append', { kind: 'throws', error: new StoreFault('The disk is full.') }),
+const operationFaultArbitrary = createFaultArbitrary(OPERATION_CALLS);
+const otherFaultArbitrary = createFaultArbitrary(
+  OTHER_CALLS.flatMap((call) => [`ocp.${call}`, `sh.${call}`]),
+);
+const diskFullArbitrary = fc.constant(
+  defineStep('disk full', (world) =>
+    world.faults.inject('store.append', { kind: 'throws', error: new StorageError('The disk is full.') }),
   ),
 );
-const crashes = fc
+const crashArbitrary = fc
   .tuple(fc.integer({ min: 1, max: 40 }), fc.constantFrom('before', 'after'))
-  .map(([call, when]) => deed(`crash ${when} call ${call}`, (world) => world.faults.crashAt(call, when)));
-const hosts = fc
+  .map(([call, when]) =>
+    defineStep(`crash ${when} call ${call}`, (world) => world.faults.scheduleCrash(call, when)),
+  );
+const hostFailureArbitrary = fc
   .constantFrom('ocp.moveOut', 'sh.takeOver')
   .map((call) =>
-    deed(`a host goes down at ${call}`, (world) => world.before(call, () => setHosts(world, 'OFFLINE', 1))),
+    defineStep(`a host goes down at ${call}`, (world) =>
+      world.beforeNextCall(call, () => setHostStatuses(world, 'OFFLINE', 1)),
+    ),
   );
 /** A second node, or a cache: for less than a minute its list is that of before. */
-const oldLists = fc.constantFrom('ocp', 'sh').map((name) =>
-  deed(`${name} shows an old list`, async (world) => {
-    const { ocp } = name === 'ocp' ? world.local : world.sh;
+const staleListArbitrary = fc.constantFrom('ocp', 'sh').map((name) =>
+  defineStep(`${name} shows an old list`, async (world) => {
+    const { ocp } = name === 'ocp' ? world.hz : world.sh;
     const [list, since] = [await ocp.listClusters(), world.now().getTime()];
     const isOld = () => world.now().getTime() - since < 50_000;
-    world.says(`${name}.listClusters`, (now) => (isOld() ? list : now), 200);
+    world.stubResponse(`${name}.listClusters`, (now) => (isOld() ? list : now), 200);
   }),
 );
-const times = fc
+const delayArbitrary = fc
   .constantFrom(1, 6, 60, 25 * 60)
-  .map((minutes) => deed(`${minutes} min`, (world) => world.wait(minutes * 60_000)));
-const passes = fc.constant(deed('pass', (world, id) => world.pass(id)));
-const run = deed('run', (world, id) => world.run(id));
-const often = fc.oneof(clicks, clicks, fc.constant(run));
-const deeds = fc
+  .map((minutes) => defineStep(`${minutes} min`, (world) => world.advanceClock(minutes * 60_000)));
+const tickArbitrary = fc.constant(defineStep('pass', (world, id) => world.tick(id)));
+const runStep = defineStep('run', (world, id) => world.run(id));
+const commonStepArbitrary = fc.oneof(clickArbitrary, clickArbitrary, fc.constant(runStep));
+const scenarioArbitrary = fc
   .tuple(
-    fc.array(fc.oneof(troubles, hosts), { minLength: 1, maxLength: 3 }),
-    fc.array(fc.oneof(often, often, troubles, hosts, faults, oldLists, diskFaults, crashes, times, passes), {
-      minLength: 3,
-      maxLength: 14,
-    }),
+    fc.array(fc.oneof(operationFaultArbitrary, hostFailureArbitrary), { minLength: 1, maxLength: 3 }),
+    fc.array(
+      fc.oneof(
+        commonStepArbitrary,
+        commonStepArbitrary,
+        operationFaultArbitrary,
+        hostFailureArbitrary,
+        otherFaultArbitrary,
+        staleListArbitrary,
+        diskFullArbitrary,
+        crashArbitrary,
+        delayArbitrary,
+        tickArbitrary,
+      ),
+      {
+        minLength: 3,
+        maxLength: 14,
+      },
+    ),
   )
-  .map(([begins, goesOn]) => [...begins, run, ...goesOn]);
+  .map(([begins, goesOn]) => [...begins, runStep, ...goesOn]);
 
 /** What is asked for: the parts, and whether OCP sh takes them over. */
-const ASKED: Readonly<Record<string, (world: RunWorld) => Promise<string>>> = {
+const REQUEST_SETUPS: Readonly<Record<string, (world: EngineHarness) => Promise<string>>> = {
   'one alone': async (world) => {
-    const id = await world.ask('payments');
+    const id = await world.submitMoveOut('payments');
     await world.approve(id);
     return id;
   },
-  'one into sh': (world) => world.askInto(['payments:1001']),
-  'a pair into sh': (world) => world.askInto(['orders:1003', 'orders:1002']),
-  'two parts into sh': (world) => world.askInto([['payments:1001'], ['loyalty:1007']]),
+  'one into sh': (world) => world.submitApprovedMigration(['payments:1001']),
+  'a pair into sh': (world) => world.submitApprovedMigration(['orders:1003', 'orders:1002']),
+  'two parts into sh': (world) => world.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]),
 };
 
-async function setHosts(world: RunWorld, status: string, count: number): Promise<void> {
-  for (const ocp of [world.local, world.sh]) {
+async function setHostStatuses(world: EngineHarness, status: string, count: number): Promise<void> {
+  for (const ocp of [world.hz, world.sh]) {
     const own = ocp.state().hosts.filter(({ name }) => /^(payments|orders)/.test(name));
     const isThere = (id: number) => ocp.state().hosts.some((host) => host.id === id);
     for (const { id } of own.slice(0, count))
@@ -125,52 +151,64 @@ async function setHosts(world: RunWorld, status: string, count: number): Promise
   }
 }
 
-const REMEDIES: readonly ActionKind[] = ['approve', 'retry', 'resume', 'retry-blocked', 'roll-forward'];
+const RECOVERY_ACTIONS: readonly ActionKind[] = [
+  'approve',
+  'retry',
+  'resume',
+  'retry-blocked',
+  'roll-forward',
+];
 
 /** All is well again, and people press what the card offers them first. */
-async function comeToAnEnd(world: RunWorld, id: string): Promise<MoveRequest> {
+async function driveToCompletion(world: EngineHarness, id: string): Promise<MigrationRequest> {
   world.faults.clear();
-  await world.faults.arrive();
-  await setHosts(world, 'ONLINE', 99);
+  await world.faults.deliverDelayedCalls();
+  await setHostStatuses(world, 'ONLINE', 99);
   for (let round = 0; round < 12; round += 1) {
     const request = await world.run(id);
     if (hasEnded(request)) return request;
-    const offered = offers(request);
-    const remedy = REMEDIES.find((kind) => offered.includes(kind));
-    const acted = remedy && (await click(world, id, GRACE, remedy));
+    const offered = getAvailableActions(request);
+    const remedy = RECOVERY_ACTIONS.find((kind) => offered.includes(kind));
+    const acted = remedy && (await confirmAndClick(world, id, GRACE, remedy));
     // Moveout looks once more, or the list tells by itself.
-    if (acted === undefined || 'refusal' in acted) world.wait(60_000);
+    if (acted === undefined || 'denial' in acted) world.advanceClock(60_000);
   }
-  throw new Error(`It never ends: ${JSON.stringify(await world.read(id))}`);
+  throw new Error(`It never ends: ${JSON.stringify(await world.loadRequest(id))}`);
 }
 
-async function keepsItsPromises(world: RunWorld, request: MoveRequest): Promise<void> {
-  for (const part of request.migrations) await isWhereItSays(world, part);
-  await isSentOnce(world, request);
-  await world.pass(request.id);
-  expect(await world.sealedFor(request.id), 'its secrets are forgotten').toEqual([]);
+async function assertInvariants(world: EngineHarness, request: MigrationRequest): Promise<void> {
+  for (const part of request.migrations) await assertLocationMatchesOutcome(world, part);
+  await assertOperationsSentOnce(world, request);
+  await world.tick(request.id);
+  expect(await world.listSecretIds(request.id), 'its secrets are forgotten').toEqual([]);
 }
 
-const THERE = {
+const EXPECTED_PRESENCE = {
   migrated: [false, true],
   'rolled-back': [true, false],
   'not-migrated': [true, false],
   'moved-out': [false, false],
 };
 
-async function isWhereItSays(world: RunWorld, { outcome, clusters }: RequestPart): Promise<void> {
+async function assertLocationMatchesOutcome(
+  world: EngineHarness,
+  { outcome, clusters }: Migration,
+): Promise<void> {
   for (const key of clusters) {
-    const listed = [await world.listed(world.local, key), await world.listed(world.sh, key)];
+    const listed = [
+      await world.fetchClusterStatus(world.hz, key),
+      await world.fetchClusterStatus(world.sh, key),
+    ];
     const isThere = listed.map((status) => status !== undefined && status !== 'MOVED_OUT');
     if (outcome === 'handed-off') expect(isThere, `${key} is not in both`).not.toEqual([true, true]);
-    else expect(isThere, `${key}: ${outcome}`).toEqual(THERE[outcome ?? 'not-migrated']);
+    else expect(isThere, `${key}: ${outcome}`).toEqual(EXPECTED_PRESENCE[outcome ?? 'not-migrated']);
   }
 }
 
 /** After its credentials, and again only when OCP has refused it or a person has decided. */
-async function isSentOnce(world: RunWorld, request: MoveRequest): Promise<void> {
-  const events = (await world.world().store.read(request.id))?.events ?? [];
-  for (const key of request.spec.migrations.flat().map(clusterKey)) {
+async function assertOperationsSentOnce(world: EngineHarness, request: MigrationRequest): Promise<void> {
+  const events = (await world.engine().requestStore.read(request.id))?.events ?? [];
+  for (const key of request.spec.migrations.flat().map(getClusterKey)) {
     const own = events.flatMap((event, at) => {
       const isOwn = event.type === 'operation-intended' && event.intent.cluster === key;
       return isOwn ? [{ at, step: JSON.stringify(event.intent) }] : [];
@@ -191,19 +229,23 @@ async function isSentOnce(world: RunWorld, request: MoveRequest): Promise<void> 
 }
 
 /** Whatever happens, the promises of Moveout hold, and the request comes to an end. */
-export async function tryStories(options: fc.Parameters<[string, Deed[]]>): Promise<void> {
+export async function checkRandomScenarios(options: fc.Parameters<[string, ScenarioStep[]]>): Promise<void> {
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...Object.keys(ASKED)), deeds, async (asked, story) => {
-      const world = await createRunWorld();
-      try {
-        const id = await ASKED[asked]?.(world);
-        if (id === undefined) return;
-        for (const act of story) await act(world, id);
-        await keepsItsPromises(world, await comeToAnEnd(world, id));
-      } finally {
-        await world.close();
-      }
-    }),
+    fc.asyncProperty(
+      fc.constantFrom(...Object.keys(REQUEST_SETUPS)),
+      scenarioArbitrary,
+      async (asked, story) => {
+        const world = await createEngineHarness();
+        try {
+          const id = await REQUEST_SETUPS[asked]?.(world);
+          if (id === undefined) return;
+          for (const act of story) await act(world, id);
+          await assertInvariants(world, await driveToCompletion(world, id));
+        } finally {
+          await world.close();
+        }
+      },
+    ),
     options,
   );
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-export async function temporaryFolder(): Promise<string> {
+export async function createTempDir(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'moveout-test-'));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
   return folder;

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** How long to wait at most, in milliseconds. */
-export interface Patience {
+export interface WaitOptions {
   readonly timeoutMs?: number;
 }
 
@@ -9,7 +9,7 @@ export interface Patience {
 export async function waitUntil<Found>(
   look: () => Promise<Found | undefined> | Found | undefined,
   explain: () => Promise<string> | string,
-  { timeoutMs = 20_000 }: Patience = {},
+  { timeoutMs = 20_000 }: WaitOptions = {},
 ): Promise<Found> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {

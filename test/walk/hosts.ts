@@ -1,11 +1,11 @@
 /** The model checker's hosts. Each cluster has one, which the real classification judges. */
 import { listRemainingHosts } from '../../src/request/approved-hosts.ts';
-import type { InventoryHost, Listing } from '../../src/request/cluster.ts';
-import type { Side } from '../../src/request/events.ts';
-import { omitUnreadableOutsiders } from '../../src/request/host-classification.ts';
+import type { InventoryHost, OcpListing } from '../../src/request/cluster.ts';
+import type { OcpRole } from '../../src/request/events.ts';
+import { omitUnreadableThirdOcps } from '../../src/request/host-classification.ts';
 import type { RemainingHost } from '../../src/request/host-deletion.ts';
-import { mayHaveLeft, type Part } from '../../src/request/part.ts';
-import { moveOf } from '../support/example-request.ts';
+import { type MigrationState, mayHaveLeftSource } from '../../src/request/part.ts';
+import { buildClusterSpec } from '../support/example-request.ts';
 
 /** What may happen to the hosts; each number is how often. */
 export interface HostFaults {
@@ -68,14 +68,14 @@ export function withoutHosts(model: HostModel, clusters: readonly string[]): Hos
  * The takeover invariant: whether the source has an online host that nothing else uses and nobody has overridden.
  * A source that was seen without the host need not respond, so Moveout cannot know if it is added again.
  */
-export function mustBeDeleted(model: HostModel, cluster: string, silent?: Side): boolean {
+export function mustBeDeleted(model: HostModel, cluster: string, silent?: OcpRole): boolean {
   const host = model.listed[cluster];
   if (host === undefined || model.overridden.includes(cluster)) return false;
   if (host.isReadded && !isInventoryReadable(model, silent)) return false;
   return !host.isOffline && host.sharedWith === undefined;
 }
 
-const isInventoryReadable = (model: HostModel, silent?: Side) =>
+const isInventoryReadable = (model: HostModel, silent?: OcpRole) =>
   model.unreadable !== 'inventory' && silent !== 'source';
 
 /**
@@ -103,7 +103,12 @@ export function withReported(model: HostModel, observed: readonly RemainingHost[
 }
 
 /** Classifies a cluster's host from what the OCPs report. The host is deleted only if it is online. */
-export function observeHost(model: HostModel, cluster: string, part: Part, silent?: Side): RemainingHost[] {
+export function observeHost(
+  model: HostModel,
+  cluster: string,
+  part: MigrationState,
+  silent?: OcpRole,
+): RemainingHost[] {
   const ref = {
     id: 1,
     name: getHostName(cluster),
@@ -112,7 +117,7 @@ export function observeHost(model: HostModel, cluster: string, part: Part, silen
     sqlPort: 2881,
     sshPort: 22,
   };
-  const move = moveOf({
+  const move = buildClusterSpec({
     name: cluster,
     hostsToDelete: [],
     retainedHosts: [{ ...ref, deleteIfOnline: true }],
@@ -123,13 +128,13 @@ export function observeHost(model: HostModel, cluster: string, part: Part, silen
     const services = host.sharedWith === ocp ? [{ type: 'OB_CLUSTER', name: 'guest:1' }] : [];
     return [{ ...ref, status: host.isOffline ? 'OFFLINE' : 'ONLINE', services }];
   };
-  const third: Listing =
+  const third: OcpListing =
     model.unreadable === 'third'
       ? { ocp: 'third', unreadable: 'It is down.' }
       : { ocp: 'third', clusters: [], hosts: listIn('third') };
   const facts = {
     cluster: { ...move, ocp: 'source' },
-    listings: mayHaveLeft(part) ? omitUnreadableOutsiders([third], 'target') : [third],
+    listings: mayHaveLeftSource(part) ? omitUnreadableThirdOcps([third], 'target') : [third],
   };
   const inventory = isInventoryReadable(model, silent) ? listIn('source') : undefined;
   const remaining = listRemainingHosts({ ...part, clusterSpecs: [move] }, move, inventory, facts);
@@ -137,7 +142,7 @@ export function observeHost(model: HostModel, cluster: string, part: Part, silen
 }
 
 /** Everything that can happen to the hosts next. `released` are the clusters that the source no longer manages. */
-export function* changeHosts(
+export function* generateHostTransitions(
   model: HostModel,
   released: readonly string[],
 ): Generator<readonly [string, HostModel]> {

@@ -1,18 +1,23 @@
-import type { Move } from '../../request/events.ts';
-import type { MoveRequest } from '../../request/request.ts';
-import type { AccountStatus, NotAllowed, Role } from '../../request/who-may.ts';
+import type { ClusterSpec } from '../../request/events.ts';
+import type { MigrationRequest } from '../../request/request.ts';
+import type { AccountStatus, RoleDenial, UserRole } from '../../request/who-may.ts';
 import type { CredentialFile } from '../ocp-port.ts';
 
-export interface People {
+export interface UserDirectory {
   /** Why somebody may not; undefined for who may. Never throws: `unknown` when Slack does not say. */
-  whyNot(person: string, role: Role): Promise<NotAllowed | undefined>;
+  checkRole(person: string, role: UserRole): Promise<RoleDenial | undefined>;
   /** Whether a user's account still exists. Never throws. */
-  readAccountStatus(user: string): Promise<AccountStatus>;
+  fetchAccountStatus(user: string): Promise<AccountStatus>;
   /** The people behind ids of people and user groups. A group that cannot be read is left out. */
-  peopleIn(ids: readonly string[]): Promise<readonly string[]>;
+  expandGroups(ids: readonly string[]): Promise<readonly string[]>;
 }
 
-export interface Delivery {
+export interface CredentialDelivery {
   /** Throws {@link Blocked} when Slack refuses for good. The file may come twice. */
-  deliver(request: MoveRequest, move: Move, file: CredentialFile, howToOpen: string): Promise<void>;
+  deliver(
+    request: MigrationRequest,
+    move: ClusterSpec,
+    file: CredentialFile,
+    howToOpen: string,
+  ): Promise<void>;
 }

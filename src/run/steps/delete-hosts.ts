@@ -1,61 +1,65 @@
 /** Reads the hosts of clusters that have moved out, and asks the source to delete them. The state machine decides when. */
 import { listApprovedHosts, listRemainingHosts } from '../../request/approved-hosts.ts';
-import { type InventoryHost, isOffline, type Listing } from '../../request/cluster.ts';
+import { type InventoryHost, isOffline, type OcpListing } from '../../request/cluster.ts';
 import type { Failure } from '../../request/failure.ts';
-import { omitUnreadableOutsiders } from '../../request/host-classification.ts';
+import { omitUnreadableThirdOcps } from '../../request/host-classification.ts';
 import {
   type HostObservation,
   isBlockingHost,
   type RemainingHost,
   toDeletionRequests,
 } from '../../request/host-deletion.ts';
-import { listClustersForHostCheck, type Part } from '../../request/part.ts';
-import { moveIn } from '../../request/request.ts';
-import { failureOf } from '../failure-mapping.ts';
-import type { Looked } from '../look-at-all-ocps.ts';
-import { patienceWith } from '../look-at-one-ocp.ts';
-import { ocpAt } from '../ocp-lookup.ts';
-import { OcpFault } from '../ocp-port.ts';
+import { listClustersForHostCheck, type MigrationState } from '../../request/part.ts';
+import { getClusterSpec } from '../../request/request.ts';
+import { toFailure } from '../failure-mapping.ts';
+import type { DetailedObservation } from '../look-at-all-ocps.ts';
+import { getProbeTimeoutMs } from '../look-at-one-ocp.ts';
+import { getOcpByRole } from '../ocp-lookup.ts';
+import { OcpError } from '../ocp-port.ts';
 import { fetchListingWithHosts } from '../read-facts.ts';
-import { isOver, sinceWhen } from '../time.ts';
-import type { Job, StepResult } from '../world.ts';
+import { hasElapsed, trackCondition } from '../time.ts';
+import type { StepContext, StepResult } from '../world.ts';
 
 /** `failure` says why the source's inventory could not be read. */
 export type ObservedHosts = HostObservation & { readonly failure?: Failure | undefined };
 
 /** Reads the hosts that may still delay the migration; `undefined` if no cluster is waiting for its hosts. */
-export async function observeHosts(job: Job, seen: Looked): Promise<ObservedHosts | undefined> {
-  const { world, request, part, last } = job;
+export async function observeHosts(
+  context: StepContext,
+  seen: DetailedObservation,
+): Promise<ObservedHosts | undefined> {
+  const { engine: world, request, migration: part, runtime: last } = context;
   const clusters = listClustersForHostCheck(part);
   if (clusters.length === 0) return undefined;
-  const moves = clusters.map((key) => moveIn(part, key));
+  const moves = clusters.map((key) => getClusterSpec(part, key));
   if (moves.flatMap(listApprovedHosts).length === 0) return { remaining: [], isOverdue: false };
 
-  const { hosts, failure } = await fetchInventory(job, seen);
-  const classify = (listings: readonly Listing[]) =>
+  const { hosts, failure } = await fetchInventory(context, seen);
+  const classify = (listings: readonly OcpListing[]) =>
     moves.flatMap((move) =>
       listRemainingHosts(part, move, hosts, { cluster: { ...move, ocp: request.spec.source }, listings }),
     );
   // The other OCPs are read only if, going by the source alone, a host would be deleted.
   const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
-  const remaining = classify(needsOtherOcps ? await fetchOtherListings(job) : []);
+  const remaining = classify(needsOtherOcps ? await fetchOtherListings(context) : []);
 
   // Each deletion request gets the full ten minutes.
   const waitKey = JSON.stringify([clusters, part.hostDeletion.requests.length]);
-  last.hostWait = remaining.some(isBlockingHost) ? sinceWhen(world, waitKey, last.hostWait) : undefined;
-  const isOverdue = last.hostWait !== undefined && isOver(world, last.hostWait.since, world.pace.hosts);
+  last.hostWait = remaining.some(isBlockingHost) ? trackCondition(world, waitKey, last.hostWait) : undefined;
+  const isOverdue =
+    last.hostWait !== undefined && hasElapsed(world, last.hostWait.since, world.timeouts.hostDeletionMs);
   return { remaining, isOverdue, failure };
 }
 
 async function fetchInventory(
-  { world, request, part }: Job,
-  seen: Looked,
+  { engine: world, request, migration: part }: StepContext,
+  seen: DetailedObservation,
 ): Promise<{ readonly hosts?: readonly InventoryHost[]; readonly failure?: Failure }> {
-  const source = ocpAt(world, request, 'source');
+  const source = getOcpByRole(world, request, 'source');
   const unreadable = (message: string) => ({ failure: { message, ocp: source.name } });
   // Hosts are deleted only while the source confirms that it has released their cluster.
-  if (seen.unclear?.includes(source.name))
-    return unreadable(seen.fault ?? `OCP ${source.name} is unreachable.`);
+  if (seen.inconclusiveOcps?.includes(source.name))
+    return unreadable(seen.explanation ?? `OCP ${source.name} is unreachable.`);
   try {
     const hosts = await source.listHosts();
     if (seen.isSourceEmpty && hosts.some((host) => !isOffline(host) && runsMovedOutCluster(host, part)))
@@ -66,30 +70,30 @@ async function fetchInventory(
     if (hosts.length > 0 || isEmptyInventoryExpected(part)) return { hosts };
     return unreadable(`OCP ${source.name} returned an empty host list.`);
   } catch (error) {
-    return { failure: failureOf(error) };
+    return { failure: toFailure(error) };
   }
 }
 
 /** Ignores clusters whose hosts were seen gone: their hosts must first be recorded as reappeared. */
-function runsMovedOutCluster({ services }: InventoryHost, part: Part): boolean {
+function runsMovedOutCluster({ services }: InventoryHost, part: MigrationState): boolean {
   const { cleared } = part.hostDeletion;
   const clusters = listClustersForHostCheck(part).filter((key) => cleared[key] !== 'confirmed');
   return services.some(({ type, name }) => type === 'OB_CLUSTER' && clusters.includes(name));
 }
 
-function isEmptyInventoryExpected(part: Part): boolean {
+function isEmptyInventoryExpected(part: MigrationState): boolean {
   const { mayInventoryBeEmpty = false, requests } = part.hostDeletion;
   const isRequested = (key: string) => requests.some(({ cluster }) => cluster === key);
   return mayInventoryBeEmpty && listClustersForHostCheck(part).every(isRequested);
 }
 
-async function fetchOtherListings(job: Job): Promise<Listing[]> {
-  const { source, target } = job.request.spec;
-  const others = job.world.ocps.filter(({ name }) => name !== source);
+async function fetchOtherListings(context: StepContext): Promise<OcpListing[]> {
+  const { source, target } = context.request.spec;
+  const others = context.engine.ocps.filter(({ name }) => name !== source);
   const listings = await Promise.all(
-    others.map((ocp) => fetchListingWithHosts(ocp, patienceWith(job, ocp.name))),
+    others.map((ocp) => fetchListingWithHosts(ocp, getProbeTimeoutMs(context, ocp.name))),
   );
-  return omitUnreadableOutsiders(listings, target);
+  return omitUnreadableThirdOcps(listings, target);
 }
 
 /**
@@ -101,13 +105,16 @@ async function fetchOtherListings(job: Job): Promise<Listing[]> {
  *
  * @throws OcpFault if the request was not sent.
  */
-export async function requestHostDeletion(job: Job, hosts: readonly RemainingHost[]): Promise<StepResult> {
+export async function requestHostDeletion(
+  context: StepContext,
+  hosts: readonly RemainingHost[],
+): Promise<StepResult> {
   const requested = { type: 'host-deletion-requested', hosts: toDeletionRequests(hosts) } as const;
   try {
-    await ocpAt(job.world, job.request, 'source').deleteHosts(hosts.map(({ id }) => id));
+    await getOcpByRole(context.engine, context.request, 'source').deleteHosts(hosts.map(({ id }) => id));
     return { events: [requested] };
   } catch (error) {
-    if (!(error instanceof OcpFault) || error.nextTryMs !== undefined) throw error;
+    if (!(error instanceof OcpError) || error.nextTryMs !== undefined) throw error;
     // If the response was lost, the next read of the inventory shows the outcome.
     return { events: [error.unanswered ? requested : { ...requested, rejection: error.failure }] };
   }

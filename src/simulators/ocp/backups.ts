@@ -1,59 +1,72 @@
 /** The backup strategies of the local OCP. */
-import { backupSettings } from '../../ocp/backup-strategy.ts';
-import { clusterKey } from '../../request/cluster.ts';
-import { isAbout, tenantsOf } from './clusters.ts';
-import { folder, strategy } from './example-backups.ts';
-import type { ClusterRecord } from './records.ts';
-import { refusal } from './refusal.ts';
-import type { OcpState, StoredBackup } from './state.ts';
+import { backupSettingsSchema } from '../../ocp/backup-strategy.ts';
+import { getClusterKey } from '../../request/cluster.ts';
+import { belongsToCluster, listClusterTenants } from './clusters.ts';
+import { createBackupStrategy, createFileStorage } from './example-backups.ts';
+import type { SimulatedCluster } from './records.ts';
+import { createOcpRejection } from './refusal.ts';
+import type { OcpSimulatorState, StoredBackup } from './state.ts';
 
 /** The cluster's, unless a tenant is named. */
-export function backupOf(
-  { backups }: OcpState,
-  cluster: ClusterRecord,
+export function findBackup(
+  { backups }: OcpSimulatorState,
+  cluster: SimulatedCluster,
   tenant?: string,
 ): StoredBackup | undefined {
-  return backups.find((backup) => isAbout(cluster, backup) && (backup.tenantName ?? undefined) === tenant);
+  return backups.find(
+    (backup) => belongsToCluster(cluster, backup) && (backup.tenantName ?? undefined) === tenant,
+  );
 }
 
 /** Throws OcpFault when OCP refuses. Nothing can be written in folders under `/unmounted/`. */
-export function withBackup(
-  state: OcpState,
-  cluster: ClusterRecord,
+export function withBackupStrategy(
+  state: OcpSimulatorState,
+  cluster: SimulatedCluster,
   tenantName: string | undefined,
   settings: unknown,
-): OcpState {
-  if (backupOf(state, cluster, tenantName) !== undefined)
-    throw refusal('hasBackup', `${tenantName ?? clusterKey(cluster)} has a backup strategy already.`);
-  const { data } = backupSettings.safeParse(settings);
-  if (data === undefined) throw refusal('illegalArgument', 'A part of the backup strategy is missing.');
+): OcpSimulatorState {
+  if (findBackup(state, cluster, tenantName) !== undefined)
+    throw createOcpRejection(
+      'hasBackup',
+      `${tenantName ?? getClusterKey(cluster)} has a backup strategy already.`,
+    );
+  const { data } = backupSettingsSchema.safeParse(settings);
+  if (data === undefined)
+    throw createOcpRejection('illegalArgument', 'A part of the backup strategy is missing.');
   const { storageUrl } = data.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
   if (storageUrl.startsWith('/unmounted/'))
-    throw refusal('storageUnreachable', `The hosts of ${clusterKey(cluster)} cannot reach ${storageUrl}.`);
+    throw createOcpRejection(
+      'storageUnreachable',
+      `The hosts of ${getClusterKey(cluster)} cannot reach ${storageUrl}.`,
+    );
   const { name: clusterName, obClusterId } = cluster;
   return { ...state, backups: [...state.backups, { clusterName, obClusterId, tenantName, ...data }] };
 }
 
-type Owner = Pick<StoredBackup, 'clusterName' | 'obClusterId' | 'tenantName'>;
+type BackupOwner = Pick<StoredBackup, 'clusterName' | 'obClusterId' | 'tenantName'>;
 
 /** The tenants that this OCP has taken over, and does not back up yet. */
-export function dueTenants(state: OcpState): readonly Owner[] {
+export function listTenantsWithoutBackup(state: OcpSimulatorState): readonly BackupOwner[] {
   const taken = state.clusters.filter(({ isTakenOver, status }) => isTakenOver && status === 'RUNNING');
   return taken.flatMap((cluster) =>
-    tenantsOf(cluster)
-      .filter(({ name }) => name !== 'sys' && backupOf(state, cluster, name)?.newestBackup == null)
+    listClusterTenants(cluster)
+      .filter(({ name }) => name !== 'sys' && findBackup(state, cluster, name)?.newestBackup == null)
       .map(({ name }) => ({ clusterName: cluster.name, obClusterId: cluster.obClusterId, tenantName: name })),
   );
 }
 
 /** Somebody sets up the backups of these tenants in the console, and presses Back Up Now. */
-export function withBackups(state: OcpState, owners: readonly Owner[], newestBackup: string): OcpState {
+export function withCompletedBackups(
+  state: OcpSimulatorState,
+  owners: readonly BackupOwner[],
+  newestBackup: string,
+): OcpSimulatorState {
   const added = owners.map((owner) => ({
-    ...strategy(owner, folder(`/obbackup/${owner.tenantName}`)),
+    ...createBackupStrategy(owner, createFileStorage(`/obbackup/${owner.tenantName}`)),
     newestBackup,
   }));
-  const idOf = ({ clusterName, obClusterId, tenantName }: Owner) =>
+  const idOf = ({ clusterName, obClusterId, tenantName }: BackupOwner) =>
     `${clusterName}:${obClusterId} ${tenantName}`;
-  const isNew = (one: Owner) => added.some((two) => idOf(one) === idOf(two));
+  const isNew = (one: BackupOwner) => added.some((two) => idOf(one) === idOf(two));
   return { ...state, backups: [...state.backups.filter((one) => !isNew(one)), ...added] };
 }

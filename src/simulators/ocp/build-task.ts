@@ -1,20 +1,20 @@
-import type { HostRecord } from './records.ts';
-import { type Change, type OcpState, storedTask, withNewTask } from './state.ts';
+import type { SimulatedHost } from './records.ts';
+import { type OcpSimulatorState, storedTaskSchema, type TaskChange, withNewTask } from './state.ts';
 
 interface TaskPlan extends Readonly<Record<string, unknown>> {
   readonly name: string;
   readonly clusterId: number;
   readonly prohibitRollback?: boolean;
   /** Each awaits the one before it. With `hosts` it is a subtask for each of them, and these run in parallel. */
-  readonly steps: readonly { readonly name: string; readonly hosts?: readonly HostRecord[] }[];
+  readonly steps: readonly { readonly name: string; readonly hosts?: readonly SimulatedHost[] }[];
 }
 
 /** Begins a task `now`, as OCP writes times. */
-export function withTaskOf(
-  state: OcpState,
+export function createTask(
+  state: OcpSimulatorState,
   { name, clusterId, steps, prohibitRollback = false, ...order }: TaskPlan,
   now: string,
-): Change {
+): TaskChange {
   let id = state.lastSubtaskId;
   const stages = steps
     .map((step) => (step.hosts ?? [undefined]).map((host) => ({ id: ++id, name: step.name, host })))
@@ -38,6 +38,6 @@ export function withTaskOf(
     prohibitRollback,
     subtasks,
   };
-  const task = storedTask.parse({ ...order, record });
+  const task = storedTaskSchema.parse({ ...order, record });
   return [withNewTask(state, task), task.record];
 }

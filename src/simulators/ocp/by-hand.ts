@@ -1,32 +1,33 @@
 /** What people do to an OCP, its hosts and its console, and Moveout does not. */
 import { isOffline } from '../../request/cluster.ts';
 import type { Clock } from '../../run/ports/runtime.ts';
-import { dueTenants, withBackups } from './backups.ts';
-import { withoutRecord } from './move-out-steps.ts';
-import { type Habits, type OcpState, withHost } from './state.ts';
-import type { OcpStore } from './store.ts';
+import { listTenantsWithoutBackup, withCompletedBackups } from './backups.ts';
+import { withoutClusterRecord } from './move-out-steps.ts';
+import { type OcpSimulatorState, type SimulatorBehavior, withHost } from './state.ts';
+import type { OcpStateStore } from './store.ts';
 
-export function byHand({ update }: OcpStore, clock: Clock) {
-  const change = (next: (own: OcpState) => OcpState) => update((own) => [next(own), undefined]);
+export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
+  const change = (next: (own: OcpSimulatorState) => OcpSimulatorState) =>
+    update((own) => [next(own), undefined]);
   return {
-    change,
+    updateState: change,
     /** Lets a host go down (`OFFLINE`) or come back (`ONLINE`). */
     setHostStatus: (hostId: number, status: string) =>
       change((own) => withHost(own, hostId, { status, goesDown: undefined })),
     /** Every host that is down. */
-    bringBack: () =>
+    bringHostsOnline: () =>
       change((own) => ({
         ...own,
         hosts: own.hosts.map((host) => (isOffline(host) ? { ...host, status: 'ONLINE' } : host)),
       })),
     /** The clusters in this state run: somebody starts them, or the operations on them come to their end. */
-    letRun: (status: 'STOPPED' | 'OPERATING') =>
+    markClustersRunning: (status: 'STOPPED' | 'OPERATING') =>
       change((own) => ({
         ...own,
         clusters: own.clusters.map((one) => (one.status === status ? { ...one, status: 'RUNNING' } : one)),
       })),
     /** Hosts get the IDC that their cluster says. */
-    correctPlaces: (places: Places) =>
+    correctHostIdcs: (places: IdcByAddress) =>
       change((own) => ({
         ...own,
         hosts: own.hosts.map((host) => ({
@@ -36,25 +37,28 @@ export function byHand({ update }: OcpStore, clock: Clock) {
       })),
     moveProxiesOut: () => change(withoutProxies),
     /** By default those of all tenants that have none. */
-    setUpBackups: (owners?: ReturnType<typeof dueTenants>) =>
-      change((own) => withBackups(own, owners ?? dueTenants(own), clock.now().toISOString())),
+    setUpBackups: (owners?: ReturnType<typeof listTenantsWithoutBackup>) =>
+      change((own) =>
+        withCompletedBackups(own, owners ?? listTenantsWithoutBackup(own), clock.now().toISOString()),
+      ),
     /** Of a cluster that was moved out, or whose task was given up. */
-    deleteRecord: (clusterId: number) => change((own) => withoutRecord(own, clusterId)),
+    deleteClusterRecord: (clusterId: number) => change((own) => withoutClusterRecord(own, clusterId)),
     /** Changes what this OCP does as real ones were seen to. */
-    behave: (habits: Partial<Habits>) => change((own) => ({ ...own, habits: { ...own.habits, ...habits } })),
+    setBehavior: (habits: Partial<SimulatorBehavior>) =>
+      change((own) => ({ ...own, habits: { ...own.habits, ...habits } })),
   };
 }
 
 /** The IDCs of servers by their addresses. */
-type Places = ReadonlyMap<string, unknown>;
+type IdcByAddress = ReadonlyMap<string, unknown>;
 
 /** Where clusters say that their servers are. */
-export function placesIn(clusters: OcpState['clusters']): Places {
+export function mapIdcsByAddress(clusters: OcpSimulatorState['clusters']): IdcByAddress {
   const zones = clusters.flatMap((cluster) => cluster.zones);
   return new Map(zones.flatMap(({ servers, idcName }) => servers.map(({ ip }) => [ip, idcName] as const)));
 }
 
-function withoutProxies(state: OcpState): OcpState {
+function withoutProxies(state: OcpSimulatorState): OcpSimulatorState {
   return {
     ...state,
     proxyClusters: [],

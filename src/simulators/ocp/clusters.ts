@@ -1,48 +1,49 @@
 /** What the local OCP knows of a cluster. */
 import { toCluster } from '../../ocp/clusters.ts';
-import { clusterKey, isMovedOut } from '../../request/cluster.ts';
-import type { ClusterRecord, CredentialRecord } from './records.ts';
-import { refusal } from './refusal.ts';
-import type { OcpState, RunningCluster } from './state.ts';
+import { getClusterKey, isMovedOut } from '../../request/cluster.ts';
+import type { SimulatedCluster, SimulatedCredential } from './records.ts';
+import { createOcpRejection } from './refusal.ts';
+import type { OcpSimulatorState, RunningCluster } from './state.ts';
 
-export function findRecord(state: OcpState, id: number): ClusterRecord {
+export function requireSimulatedCluster(state: OcpSimulatorState, id: number): SimulatedCluster {
   const record = state.clusters.find((cluster) => cluster.id === id);
-  if (record === undefined) throw refusal('clusterNotFound', `This OCP lists no cluster with the id ${id}.`);
+  if (record === undefined)
+    throw createOcpRejection('clusterNotFound', `This OCP lists no cluster with the id ${id}.`);
   return record;
 }
 
 /** A take-over that was given up leaves its record in the list. */
-export function isLeftBehind({ tasks }: OcpState, { id, status }: ClusterRecord): boolean {
+export function isAbortedTakeover({ tasks }: OcpSimulatorState, { id, status }: SimulatedCluster): boolean {
   const last = tasks.findLast(({ record }) => record.clusterId === id);
   return status === 'TAKINGOVER' && last?.record.status === 'ABORTED';
 }
 
 /** Of its sys tenant and of its user tenants. */
-export function credentialsOf(
-  { credentials }: OcpState,
-  cluster: ClusterRecord,
-): readonly CredentialRecord[] {
-  return credentials.filter((credential) => isAbout(cluster, credential));
+export function listClusterCredentials(
+  { credentials }: OcpSimulatorState,
+  cluster: SimulatedCluster,
+): readonly SimulatedCredential[] {
+  return credentials.filter((credential) => belongsToCluster(cluster, credential));
 }
 
 /** A credential or a backup strategy names the cluster that it is for. */
-export function isAbout(
-  cluster: Pick<ClusterRecord, 'name' | 'obClusterId'>,
-  { clusterName: name, obClusterId }: Pick<CredentialRecord, 'clusterName' | 'obClusterId'>,
+export function belongsToCluster(
+  cluster: Pick<SimulatedCluster, 'name' | 'obClusterId'>,
+  { clusterName: name, obClusterId }: Pick<SimulatedCredential, 'clusterName' | 'obClusterId'>,
 ): boolean {
-  return clusterKey({ name, obClusterId }) === clusterKey(cluster);
+  return getClusterKey({ name, obClusterId }) === getClusterKey(cluster);
 }
 
-export function tenantsOf({ tenants }: ClusterRecord): NonNullable<ClusterRecord['tenants']> {
+export function listClusterTenants({ tenants }: SimulatedCluster): NonNullable<SimulatedCluster['tenants']> {
   return tenants ?? [];
 }
 
 /** What another OCP would find there. */
-export function asItRuns(state: OcpState, cluster: ClusterRecord): RunningCluster {
+export function toRunningCluster(state: OcpSimulatorState, cluster: SimulatedCluster): RunningCluster {
   const own = new Set(toCluster('', cluster, state).hosts.map(({ id }) => id));
-  const sys = credentialsOf(state, cluster).find(({ tenantName }) => tenantName === 'sys');
+  const sys = listClusterCredentials(state, cluster).find(({ tenantName }) => tenantName === 'sys');
   const primary = state.clusters.find(({ standbyClusters }) =>
-    standbyClusters?.some((standby) => isSameCluster(standby, cluster)),
+    standbyClusters?.some((standby) => matchesStandbyRecord(standby, cluster)),
   );
   return {
     cluster,
@@ -53,22 +54,28 @@ export function asItRuns(state: OcpState, cluster: ClusterRecord): RunningCluste
 }
 
 /** Two OCPs may each have a cluster of that name and number. */
-export function isSameDatabase(a: ClusterRecord, b: ClusterRecord): boolean {
+export function isSameDatabase(a: SimulatedCluster, b: SimulatedCluster): boolean {
   const addresses = a.zones.flatMap(({ servers }) => servers.map(({ ip }) => ip));
   const isShared = b.zones.some(({ servers }) => servers.some(({ ip }) => addresses.includes(ip)));
-  return isShared && clusterKey(a) === clusterKey(b);
+  return isShared && getClusterKey(a) === getClusterKey(b);
 }
 
 /** The standbys of a cluster that this OCP still manages. */
-export function managedStandbys(state: OcpState, cluster: ClusterRecord): readonly ClusterRecord[] {
+export function listManagedStandbys(
+  state: OcpSimulatorState,
+  cluster: SimulatedCluster,
+): readonly SimulatedCluster[] {
   return state.clusters.filter(
     (other) =>
-      !isMovedOut(other) && cluster.standbyClusters?.some((standby) => isSameCluster(standby, other)),
+      !isMovedOut(other) && cluster.standbyClusters?.some((standby) => matchesStandbyRecord(standby, other)),
   );
 }
 
-type StandbyRecord = NonNullable<ClusterRecord['standbyClusters']>[number];
+type StandbyRecord = NonNullable<SimulatedCluster['standbyClusters']>[number];
 
-export function isSameCluster({ id, name, obClusterId }: StandbyRecord, cluster: ClusterRecord): boolean {
+export function matchesStandbyRecord(
+  { id, name, obClusterId }: StandbyRecord,
+  cluster: SimulatedCluster,
+): boolean {
   return name == null ? id === cluster.id : name === cluster.name && obClusterId === cluster.obClusterId;
 }

@@ -1,25 +1,37 @@
 /** The backup strategies of the example: on a file system, in a cloud whose keys are masked, and where no host can write. */
 import type { StoredBackup } from './state.ts';
 
-type Storage = Readonly<Record<string, unknown>>;
+type BackupStorageInfo = Readonly<Record<string, unknown>>;
 
 export const EXAMPLE_BACKUPS: readonly StoredBackup[] = [
-  strategy({ clusterName: 'payments', obClusterId: 1001 }, folder('/obbackup/payments')),
-  strategy({ clusterName: 'billing', obClusterId: 1010 }, folder('/obbackup/billing')),
-  strategy(
-    { clusterName: 'billing', obClusterId: 1010, tenantName: 'invoices' },
-    folder('/obbackup/invoices'),
+  createBackupStrategy(
+    { clusterName: 'payments', obClusterId: 1001 },
+    createFileStorage('/obbackup/payments'),
   ),
-  strategy({ clusterName: 'billing', obClusterId: 1010, tenantName: 'ledger' }, bucket('ledger-backup')),
-  strategy({ clusterName: 'orders', obClusterId: 1002, tenantName: 'orders' }, folder('/obbackup/orders')),
-  strategy({ clusterName: 'loyalty', obClusterId: 1007, tenantName: 'points' }, folder('/unmounted/points')),
+  createBackupStrategy({ clusterName: 'billing', obClusterId: 1010 }, createFileStorage('/obbackup/billing')),
+  createBackupStrategy(
+    { clusterName: 'billing', obClusterId: 1010, tenantName: 'invoices' },
+    createFileStorage('/obbackup/invoices'),
+  ),
+  createBackupStrategy(
+    { clusterName: 'billing', obClusterId: 1010, tenantName: 'ledger' },
+    createS3Storage('ledger-backup'),
+  ),
+  createBackupStrategy(
+    { clusterName: 'orders', obClusterId: 1002, tenantName: 'orders' },
+    createFileStorage('/obbackup/orders'),
+  ),
+  createBackupStrategy(
+    { clusterName: 'loyalty', obClusterId: 1007, tenantName: 'points' },
+    createFileStorage('/unmounted/points'),
+  ),
 ];
 
-export function folder(storageUrl: string): Storage {
+export function createFileStorage(storageUrl: string): BackupStorageInfo {
   return { backupStorageType: 'BACKUP_STORAGE_FILE', storageUrl };
 }
 
-function bucket(storageUrl: string): Storage {
+function createS3Storage(storageUrl: string): BackupStorageInfo {
   const s3AccessKey = {
     endpoint: 's3.eu-central-1.amazonaws.com',
     region: 'eu-central-1',
@@ -29,7 +41,10 @@ function bucket(storageUrl: string): Storage {
   return { backupStorageType: 'BACKUP_STORAGE_S3', storageUrl, s3AccessKey };
 }
 
-export function strategy(owner: StoredBackup, obBackupStorageBaseInfo: Storage): StoredBackup {
+export function createBackupStrategy(
+  owner: StoredBackup,
+  obBackupStorageBaseInfo: BackupStorageInfo,
+): StoredBackup {
   return {
     ...owner,
     newestBackup: '2026-01-06T02:41:00Z',

@@ -1,9 +1,9 @@
 /** The inventory of a local OCP that was given none: the clusters of an invented shop, one for each thing worth trying. */
 import { EXAMPLE_BACKUPS } from './example-backups.ts';
 import type { Inventory } from './inventory.ts';
-import type { ClusterRecord, CredentialRecord, HostRecord } from './records.ts';
+import type { SimulatedCluster, SimulatedCredential, SimulatedHost } from './records.ts';
 
-interface Sketch {
+interface ClusterTemplate {
   readonly name: string;
   readonly obClusterId: number;
   readonly type?: string;
@@ -16,18 +16,18 @@ interface Sketch {
   /** The `name:obClusterId` of its standbys. */
   readonly standbys?: readonly string[];
   /** What hosts carry beside the cluster, by their place among its hosts. */
-  readonly alsoOn?: Readonly<Record<number, { readonly type: string; readonly name: string }>>;
+  readonly extraServices?: Readonly<Record<number, { readonly type: string; readonly name: string }>>;
   /** The place of a host that goes down when a task first works on it. */
-  readonly goesDown?: number;
+  readonly failingHostIndex?: number;
   /** The IDC of its second host, where that is not what the cluster says: no other OCP takes it over so. */
-  readonly hostIdc?: string;
+  readonly mismatchedIdc?: string;
   /** Where its servers answer; 2881 if absent. */
   readonly sqlPort?: number;
   /** Runs a server on a host of another cluster: its own first host is that one. */
-  readonly sharesHostOf?: string;
+  readonly sharesHostWith?: string;
 }
 
-const CLUSTERS: readonly Sketch[] = [
+const CLUSTER_TEMPLATES: readonly ClusterTemplate[] = [
   { name: 'payments', obClusterId: 1001, tenants: ['checkout', 'ledger'] },
   {
     name: 'orders',
@@ -42,21 +42,21 @@ const CLUSTERS: readonly Sketch[] = [
     status: 'STOPPED',
     obVersion: '4.2.1.8',
     tenants: ['history'],
-    alsoOn: {
+    extraServices: {
       0: { type: 'OMS', name: 'oms_nightly' },
       2: { type: 'OB_PROXY', name: 'obproxy_history' },
     },
   },
-  { name: 'logistics', obClusterId: 1005, tenants: ['fleet', 'routes'], goesDown: 2 },
+  { name: 'logistics', obClusterId: 1005, tenants: ['fleet', 'routes'], failingHostIndex: 2 },
   { name: 'search', obClusterId: 1006, status: 'OPERATING', tenants: ['catalog'] },
   { name: 'loyalty', obClusterId: 1007, tenants: ['points'] },
   {
     name: 'coupons',
     obClusterId: 1008,
     tenants: ['vouchers'],
-    sharesHostOf: 'loyalty:1007',
+    sharesHostWith: 'loyalty:1007',
     sqlPort: 3881,
-    hostIdc: 'fra9',
+    mismatchedIdc: 'fra9',
   },
   { name: 'analytics', obClusterId: 1009, zoneSizes: [22, 21, 21], tenants: ['reports', 'events', 'models'] },
   { name: 'ocp_meta', obClusterId: 1, metaDb: true, tenants: ['ocp_meta', 'ocp_monitor'] },
@@ -68,41 +68,48 @@ const PROXY_CLUSTERS = [
   { id: 1, name: 'obproxy_orders', obLinks: [{ clusterName: 'orders', obClusterId: 1002 }] },
   { id: 2, name: 'obproxy_history', obLinks: [{ clusterName: 'archive_2024', obClusterId: 1004 }] },
 ];
-const AGENT = { type: 'OCP_AGENT', name: 'ocp_agent' };
-const PROXY_HOST: HostRecord = {
+const AGENT_SERVICE = { type: 'OCP_AGENT', name: 'ocp_agent' };
+const PROXY_HOST: SimulatedHost = {
   id: 3900,
   name: 'obproxy-1',
   innerIpAddress: '10.20.99.11',
   sshPort: 22,
   status: 'ONLINE',
-  services: [{ type: 'OB_PROXY', name: 'obproxy_orders' }, AGENT],
+  services: [{ type: 'OB_PROXY', name: 'obproxy_orders' }, AGENT_SERVICE],
 };
 
 /** A fresh copy of the example inventory. */
-export function exampleInventory(): Inventory {
-  const clusters: ClusterRecord[] = [];
-  const hosts: HostRecord[] = [structuredClone(PROXY_HOST)];
-  for (const [index, sketch] of CLUSTERS.entries()) {
-    const zones = hostsByZone(sketch, index);
-    const shared = hosts.find((host) => host.services.some(({ name }) => name === sketch.sharesHostOf));
+export function createExampleInventory(): Inventory {
+  const clusters: SimulatedCluster[] = [];
+  const hosts: SimulatedHost[] = [structuredClone(PROXY_HOST)];
+  for (const [index, sketch] of CLUSTER_TEMPLATES.entries()) {
+    const zones = buildHostsByZone(sketch, index);
+    const shared = hosts.find((host) => host.services.some(({ name }) => name === sketch.sharesHostWith));
     if (shared !== undefined) {
-      shared.services.push(serviceOf(sketch));
+      shared.services.push(toClusterService(sketch));
       zones[0] = [shared];
     }
     hosts.push(...zones.flat().filter((host) => host !== shared));
-    clusters.push(clusterOn(zones, sketch, index));
+    clusters.push(buildCluster(zones, sketch, index));
   }
   return {
     clusters,
     hosts,
-    credentials: CLUSTERS.flatMap(credentials),
+    credentials: CLUSTER_TEMPLATES.flatMap(buildCredentials),
     proxyClusters: PROXY_CLUSTERS,
     backups: [...EXAMPLE_BACKUPS],
   };
 }
 
-function hostsByZone(sketch: Sketch, index: number): HostRecord[][] {
-  const { name, type, alsoOn, goesDown, hostIdc, zoneSizes = [1, 1, 1] } = sketch;
+function buildHostsByZone(sketch: ClusterTemplate, index: number): SimulatedHost[][] {
+  const {
+    name,
+    type,
+    extraServices: alsoOn,
+    failingHostIndex: goesDown,
+    mismatchedIdc: hostIdc,
+    zoneSizes = [1, 1, 1],
+  } = sketch;
   // Two clusters of one name still need different host names.
   const prefix = `${name.replace('_', '-')}${type === 'STANDBY' ? '-dr' : ''}`;
   let next = 0;
@@ -118,17 +125,21 @@ function hostsByZone(sketch: Sketch, index: number): HostRecord[][] {
         idcName: (place === 1 ? hostIdc : undefined) ?? `fra${zone + 1}`,
         status: 'ONLINE',
         goesDown: place === goesDown,
-        services: [serviceOf(sketch), AGENT, ...(extra ? [extra] : [])],
+        services: [toClusterService(sketch), AGENT_SERVICE, ...(extra ? [extra] : [])],
       };
     }),
   );
 }
 
-function serviceOf({ name, obClusterId }: Sketch) {
+function toClusterService({ name, obClusterId }: ClusterTemplate) {
   return { type: 'OB_CLUSTER', name: `${name}:${obClusterId}` };
 }
 
-function clusterOn(zones: readonly HostRecord[][], sketch: Sketch, index: number): ClusterRecord {
+function buildCluster(
+  zones: readonly SimulatedHost[][],
+  sketch: ClusterTemplate,
+  index: number,
+): SimulatedCluster {
   const { name, obClusterId, type = 'PRIMARY', status = 'RUNNING', obVersion = '4.2.5.3', metaDb } = sketch;
   return {
     id: index + 2,
@@ -148,14 +159,14 @@ function clusterOn(zones: readonly HostRecord[][], sketch: Sketch, index: number
       idcName: `fra${zone + 1}`,
       servers: hosts.map(({ innerIpAddress: ip }) => ({ ip, sqlPort: sketch.sqlPort ?? 2881 })),
     })),
-    standbyClusters: CLUSTERS.filter((other) => sketch.standbys?.includes(serviceOf(other).name)).map(
-      (other) => ({ name: other.name, obClusterId: other.obClusterId }),
-    ),
+    standbyClusters: CLUSTER_TEMPLATES.filter((other) =>
+      sketch.standbys?.includes(toClusterService(other).name),
+    ).map((other) => ({ name: other.name, obClusterId: other.obClusterId })),
   };
 }
 
 /** The passwords are as invented as the shop. */
-function credentials({ name, obClusterId, tenants }: Sketch): CredentialRecord[] {
+function buildCredentials({ name, obClusterId, tenants }: ClusterTemplate): SimulatedCredential[] {
   return ['sys', ...tenants].map((tenantName) => ({
     targetType: 'OB',
     clusterName: name,

@@ -1,26 +1,31 @@
 /** The inventory with which a local OCP begins: the file that MOVEOUT_INVENTORY names. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { jsonOf } from '../../ocp/answer-or-refusal.ts';
+import { tryParseJson } from '../../ocp/answer-or-refusal.ts';
 import { SetupError } from '../../run/errors.ts';
-import { clusterRecord, credentialRecord, hostRecord, proxyClusterRecord } from './records.ts';
-import { runningCluster, storedBackup } from './state.ts';
+import {
+  simulatedClusterSchema,
+  simulatedCredentialSchema,
+  simulatedHostSchema,
+  simulatedProxyClusterSchema,
+} from './records.ts';
+import { runningClusterSchema, storedBackupSchema } from './state.ts';
 
-const inventory = z.looseObject({
-  clusters: z.array(clusterRecord),
-  hosts: z.array(hostRecord).default([]),
-  credentials: z.array(credentialRecord).default([]),
-  proxyClusters: z.array(proxyClusterRecord).optional(),
-  backups: z.array(storedBackup).optional(),
+const inventorySchema = z.looseObject({
+  clusters: z.array(simulatedClusterSchema),
+  hosts: z.array(simulatedHostSchema).default([]),
+  credentials: z.array(simulatedCredentialSchema).default([]),
+  proxyClusters: z.array(simulatedProxyClusterSchema).optional(),
+  backups: z.array(storedBackupSchema).optional(),
   /** Clusters that this OCP does not manage and can take over. */
-  unmanaged: z.array(runningCluster).optional(),
+  unmanaged: z.array(runningClusterSchema).optional(),
 });
 /** The clusters, hosts and credentials of an OCP, in the shapes of its records. */
-export type Inventory = z.infer<typeof inventory>;
+export type Inventory = z.infer<typeof inventorySchema>;
 
 /** Throws an error that names every mistake and its place, and never a value, which may be a password. */
-export async function readInventory(file: string): Promise<Inventory> {
-  const { data, error } = inventory.safeParse(jsonOf(await readFile(file)));
+export async function loadInventory(file: string): Promise<Inventory> {
+  const { data, error } = inventorySchema.safeParse(tryParseJson(await readFile(file)));
   if (data !== undefined) return data;
   throw new SetupError(`MOVEOUT_INVENTORY: ${file} is no inventory.\n${z.prettifyError(error)}`);
 }

@@ -1,57 +1,62 @@
 /** An OCP inside this process. Moveout talks to it as to a real one, but for the network. */
 
-import type { OcpCall, OcpConnection } from '../../ocp/connection.ts';
-import { openHttpOcp } from '../../ocp/http-ocp.ts';
-import { signedQuery } from '../../ocp/signature.ts';
+import type { OcpConnection, OcpHttpRequest } from '../../ocp/connection.ts';
+import { createOcpClient } from '../../ocp/http-ocp.ts';
+import { toCanonicalQuery } from '../../ocp/signature.ts';
 import type { Transport } from '../../ocp/transport.ts';
-import { type Ocp, OcpFault } from '../../run/ocp-port.ts';
-import { type BackEnd, type BackEndOptions, openBackEnd } from './back-end.ts';
-import { EXPORT, HOW_TO_OPEN } from './credential-file.ts';
-import type { Written } from './server/reply.ts';
-import { answer } from './server/routes.ts';
+import { type OcpClient, OcpError } from '../../run/ocp-port.ts';
+import { type OcpBackend, type OcpBackendOptions, openOcpBackend } from './back-end.ts';
+import { CREDENTIAL_EXPORT_PATH, DECRYPTION_INSTRUCTIONS } from './credential-file.ts';
+import type { SerializedResponse } from './server/reply.ts';
+import { routeOcpRequest } from './server/routes.ts';
 
-export type LocalOcp = BackEnd & { readonly ocp: Ocp };
+export type OcpSimulator = OcpBackend & { readonly ocp: OcpClient };
 
-export interface LocalOcpOptions extends BackEndOptions, Pick<Ocp, 'notice'> {
+export interface OcpSimulatorOptions extends OcpBackendOptions, Pick<OcpClient, 'notice'> {
   /** People export the credentials themselves, as with a real OCP whose call is not known. */
   readonly isExportedInConsole?: boolean;
 }
 
 /** Throws when the stored state or the inventory cannot be read. */
-export async function openLocalOcp(options: LocalOcpOptions): Promise<LocalOcp> {
+export async function openOcpSimulator(options: OcpSimulatorOptions): Promise<OcpSimulator> {
   const { notice, isExportedInConsole } = options;
-  const backEnd = await openBackEnd(options);
+  const backEnd = await openOcpBackend(options);
   const connection: OcpConnection = {
     name: backEnd.name,
     url: new URL('http://local'),
     login: { kind: 'user', username: 'admin', password: '' },
-    credentialExport: isExportedInConsole ? 'console' : { path: `${EXPORT}?clusterId={clusterId}` },
+    credentialExport: isExportedInConsole
+      ? 'console'
+      : { path: `${CREDENTIAL_EXPORT_PATH}?clusterId={clusterId}` },
   };
-  const { ocp } = openHttpOcp(connection, { steady: options.clock, transport: transportTo(backEnd) });
+  const { ocp } = createOcpClient(connection, {
+    monotonicClock: options.clock,
+    transport: createInProcessTransport(backEnd),
+  });
   // It is asked so quickly that nothing needs to be kept.
   const { recent: _recent, ...fresh } = ocp;
-  return { ...backEnd, ocp: { ...fresh, notice, howToOpenCredentials: HOW_TO_OPEN } };
+  return { ...backEnd, ocp: { ...fresh, notice, importInstructions: DECRYPTION_INSTRUCTIONS } };
 }
 
 /** `elsewhere` may answer in its place. */
-export function transportTo(
-  local: BackEnd,
-  elsewhere: (call: OcpCall) => Promise<Written | undefined> = async () => undefined,
+export function createInProcessTransport(
+  local: OcpBackend,
+  elsewhere: (call: OcpHttpRequest) => Promise<SerializedResponse | undefined> = async () => undefined,
 ): Transport {
   return {
     async send(call) {
       const { method, path, query = {}, body = {} } = call;
       if (local.state().habits.isOff)
-        throw new OcpFault(
+        throw new OcpError(
           { message: `OCP ${local.name} does not answer.`, ocp: local.name },
           { unanswered: true },
         );
       const exchange = {
         local,
-        query: new URLSearchParams(signedQuery(query)),
+        query: new URLSearchParams(toCanonicalQuery(query)),
         body,
       };
-      const answered = (await elsewhere(call)) ?? (await answer(method, path, exchange));
+      const answered = (await elsewhere(call)) ?? (await routeOcpRequest(method, path, exchange));
       return {
         status: answered.status,
         body: Buffer.from(answered.body),

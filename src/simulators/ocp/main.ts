@@ -1,9 +1,9 @@
 /** Serves the two local OCPs over HTTP, and prints the settings with which Moveout reaches them. */
 import { mkdir } from 'node:fs/promises';
-import { createLog, toStderr } from '../../monitoring/log.ts';
-import { settingOf } from '../../ocp/connection.ts';
-import { EXPORT } from './credential-file.ts';
-import { openLocalOcps } from './local-ocps.ts';
+import { createLogger, writeToStderr } from '../../monitoring/log.ts';
+import { getOcpSettingName } from '../../ocp/connection.ts';
+import { CREDENTIAL_EXPORT_PATH } from './credential-file.ts';
+import { openOcpSimulators } from './local-ocps.ts';
 import { readOcpServerConfig } from './server/ocp-server-config.ts';
 import { startOcpServer } from './server/server.ts';
 
@@ -12,12 +12,12 @@ async function main(): Promise<void> {
   const { OCP_USERNAME: username, OCP_PASSWORD: password, OCP_DATA_DIR: folder, OCP_PORT: port } = config;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => process.exit(0));
   if (folder !== undefined) await mkdir(folder, { recursive: true });
-  const { hz, sh } = await openLocalOcps({
+  const { hz, sh } = await openOcpSimulators({
     folder,
     inventory: config.MOVEOUT_INVENTORY,
     ocpPaceMs: config.MOVEOUT_OCP_PACE_MS,
     clock: { now: () => new Date() },
-    log: createLog('info', toStderr),
+    log: createLogger('info', writeToStderr),
   });
   const settings = ['OCP_NAMES=hz,sh'];
   for (const [at, local] of [hz, sh].entries()) {
@@ -33,9 +33,10 @@ async function main(): Promise<void> {
       URL: url,
       USERNAME: username,
       PASSWORD: password,
-      CREDENTIAL_EXPORT: `${EXPORT}?clusterId={clusterId}`,
+      CREDENTIAL_EXPORT: `${CREDENTIAL_EXPORT_PATH}?clusterId={clusterId}`,
     };
-    for (const [name, value] of Object.entries(own)) settings.push(`${settingOf(local.name, name)}=${value}`);
+    for (const [name, value] of Object.entries(own))
+      settings.push(`${getOcpSettingName(local.name, name)}=${value}`);
   }
   process.stdout.write(`${settings.join('\n')}\n`);
 }

@@ -2,61 +2,63 @@
 import { z } from 'zod';
 import * as read from '../../ocp/records.ts';
 
-const text = z.string().min(1);
+const nonEmptyString = z.string().min(1);
 const id = z.int();
 
-const serverRecord = z.looseObject(read.serverRecord.shape);
-export const zonedServerRecord = serverRecord.extend({ zoneName: text });
+const simulatedServerSchema = z.looseObject(read.apiServerSchema.shape);
+export const zonedServerSchema = simulatedServerSchema.extend({ zoneName: nonEmptyString });
 
-export const tenantRecord = z.looseObject(read.tenantRecord.shape);
+export const simulatedTenantSchema = z.looseObject(read.apiTenantSchema.shape);
 
-export const clusterRecord = z.looseObject({
-  ...read.clusterRecord.shape,
-  zones: z.array(z.looseObject({ name: text, servers: z.array(serverRecord).default([]) })).default([]),
-  tenants: z.array(tenantRecord).nullish(),
+export const simulatedClusterSchema = z.looseObject({
+  ...read.apiClusterSchema.shape,
+  zones: z
+    .array(z.looseObject({ name: nonEmptyString, servers: z.array(simulatedServerSchema).default([]) }))
+    .default([]),
+  tenants: z.array(simulatedTenantSchema).nullish(),
   /** Ours, not OCP's: true on OCP's own metadata cluster. */
   metaDb: z.boolean().nullish(),
 });
-export type ClusterRecord = z.infer<typeof clusterRecord>;
+export type SimulatedCluster = z.infer<typeof simulatedClusterSchema>;
 
-export const hostRecord = z.looseObject({
-  ...read.hostRecord.shape,
-  services: z.array(z.looseObject(read.serviceRecord.shape)),
+export const simulatedHostSchema = z.looseObject({
+  ...read.apiHostSchema.shape,
+  services: z.array(z.looseObject(read.apiServiceSchema.shape)),
   /** Ours, not OCP's: the host goes OFFLINE when a task first works on it. */
   goesDown: z.boolean().nullish(),
 });
-export type HostRecord = z.infer<typeof hostRecord>;
+export type SimulatedHost = z.infer<typeof simulatedHostSchema>;
 
-export const credentialRecord = z.looseObject({
+export const simulatedCredentialSchema = z.looseObject({
   /** `OB`, `OB_PROXY` or `HOST`. */
-  targetType: text,
-  clusterName: text,
+  targetType: nonEmptyString,
+  clusterName: nonEmptyString,
   obClusterId: id,
-  tenantName: text,
-  username: text,
+  tenantName: nonEmptyString,
+  username: nonEmptyString,
   password: z.string(),
 });
-export type CredentialRecord = z.infer<typeof credentialRecord>;
+export type SimulatedCredential = z.infer<typeof simulatedCredentialSchema>;
 
 /** Something that was changed in the console, or by a call. */
-export const auditRecord = z.looseObject({
+export const simulatedAuditEventSchema = z.looseObject({
   id,
-  operationEvent: text,
-  requestUrl: text,
+  operationEvent: nonEmptyString,
+  requestUrl: nonEmptyString,
   eventInfo: z.string(),
 });
 
-export const proxyClusterRecord = z.looseObject({ ...read.proxyClusterRecord.shape, id });
+export const simulatedProxyClusterSchema = z.looseObject({ ...read.apiProxyClusterSchema.shape, id });
 
-const subtaskRecord = z.looseObject({
-  ...read.subtaskRecord.shape,
+const simulatedSubtaskSchema = z.looseObject({
+  ...read.apiSubtaskSchema.shape,
   downstreams: z.array(id).default([]),
   tags: z.array(z.looseObject({ hostId: id.nullish(), svrIp: z.string().nullish() })).nullish(),
 });
-export type SubtaskRecord = z.infer<typeof subtaskRecord>;
+export type SimulatedSubtask = z.infer<typeof simulatedSubtaskSchema>;
 
-export const taskRecord = z.looseObject({
-  ...read.taskRecord.shape,
-  subtasks: z.array(subtaskRecord).default([]),
+export const simulatedTaskSchema = z.looseObject({
+  ...read.apiTaskSchema.shape,
+  subtasks: z.array(simulatedSubtaskSchema).default([]),
 });
-export type TaskRecord = z.infer<typeof taskRecord>;
+export type SimulatedTask = z.infer<typeof simulatedTaskSchema>;

@@ -1,7 +1,7 @@
-import { OcpFault } from '../../run/ocp-port.ts';
+import { OcpError } from '../../run/ocp-port.ts';
 
 /** OCP's error table. The HTTP status is not documented. */
-const REFUSALS = {
+const OCP_ERRORS = {
   illegalArgument: { code: 'COM10001', status: 400 },
   notFound: { code: 'COM10002', status: 404 },
   notLoggedIn: { code: 'IAM10000', status: 401 },
@@ -25,18 +25,18 @@ const REFUSALS = {
   noBackup: { code: 'BAK21006', status: 404 },
   storageUnreachable: { code: 'BAK30008', status: 400 },
 } as const;
-export type RefusalKind = keyof typeof REFUSALS;
+export type OcpErrorName = keyof typeof OCP_ERRORS;
 
 /** OCP refused, and nothing was done. `message` is a sentence for people. */
-export function refusal(kind: RefusalKind, message: string): OcpFault {
-  return new OcpFault({ message, code: REFUSALS[kind].code }, { unanswered: false });
+export function createOcpRejection(kind: OcpErrorName, message: string): OcpError {
+  return new OcpError({ message, code: OCP_ERRORS[kind].code }, { unanswered: false });
 }
 
-export function httpStatusOf({ failure: { code } }: OcpFault): number {
-  return Object.values(REFUSALS).find((one) => one.code === code)?.status ?? 500;
+export function getHttpStatus({ failure: { code } }: OcpError): number {
+  return Object.values(OCP_ERRORS).find((one) => one.code === code)?.status ?? 500;
 }
 
 /** ISO 8601 with an offset, as OCP writes it: `2026-01-02T03:04:05.678+00:00`. */
-export function wireTime(moment: Date): string {
+export function formatOcpTime(moment: Date): string {
   return moment.toISOString().replace('Z', '+00:00');
 }

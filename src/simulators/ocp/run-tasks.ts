@@ -1,40 +1,43 @@
 /** Runs the tasks of the local OCP in this process: each subtask takes its pace, then its work and its end are stored as one. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Clock } from '../../run/ports/runtime.ts';
-import { wireTime } from './refusal.ts';
-import type { OcpState } from './state.ts';
-import type { OcpStore } from './store.ts';
-import { type Beat, beat, perform } from './subtasks.ts';
+import { formatOcpTime } from './refusal.ts';
+import type { OcpSimulatorState } from './state.ts';
+import type { OcpStateStore } from './store.ts';
+import { runSubtask, type TaskTickResult, tickTask } from './subtasks.ts';
 
 /** After a failed write the engine tries again after so many milliseconds. */
-const AGAIN_MS = 1_000;
+const WRITE_RETRY_DELAY_MS = 1_000;
 
 /** `paceMs` is how long a subtask takes; `onFault` hears of writes that failed, which are tried again until they succeed. */
-export function createTaskEngine(options: {
-  readonly store: OcpStore;
+export function createTaskRunner(options: {
+  readonly store: OcpStateStore;
   readonly clock: Clock;
-  readonly paceMs: number;
-  readonly onFault: (error: unknown) => void;
+  readonly subtaskDurationMs: number;
+  readonly onWriteError: (error: unknown) => void;
 }) {
-  const { store, clock, paceMs, onFault } = options;
+  const { store, clock, subtaskDurationMs: paceMs, onWriteError: onFault } = options;
   const stopping = new AbortController();
   const working = new Set<Promise<void>>();
-  let interrupted = runningIn(store.state());
+  let interrupted = listRunningTasks(store.state());
 
   /** Ends early when the engine is stopped. */
   async function waited(ms: number): Promise<void> {
     if (ms > 0) await pause(ms, undefined, { signal: stopping.signal }).catch(() => undefined);
   }
 
-  async function apply(taskId: number, change: (state: OcpState, now: string) => Beat): Promise<void> {
+  async function apply(
+    taskId: number,
+    change: (state: OcpSimulatorState, now: string) => TaskTickResult,
+  ): Promise<void> {
     while (!stopping.signal.aborted) {
       try {
-        const started = await store.update((state) => change(state, wireTime(clock.now())));
+        const started = await store.update((state) => change(state, formatOcpTime(clock.now())));
         for (const subtaskId of started) begin(taskId, subtaskId);
         return;
       } catch (error) {
         onFault(error);
-        await waited(AGAIN_MS);
+        await waited(WRITE_RETRY_DELAY_MS);
       }
     }
   }
@@ -45,16 +48,18 @@ export function createTaskEngine(options: {
   }
 
   function begin(taskId: number, subtaskId: number): void {
-    track(waited(paceMs).then(() => apply(taskId, (state, now) => perform(state, taskId, subtaskId, now))));
+    track(
+      waited(paceMs).then(() => apply(taskId, (state, now) => runSubtask(state, taskId, subtaskId, now))),
+    );
   }
 
   function wake(taskId: number): void {
-    track(apply(taskId, (state, now) => beat(state, taskId, now)));
+    track(apply(taskId, (state, now) => tickTask(state, taskId, now)));
   }
 
   return {
     /** Goes on with a task that may run: a new one, or one that was retried, skipped or rolled back. */
-    wake,
+    enqueue: wake,
     /** Goes on with every task that was running when the state was opened. Safe to repeat. */
     resume() {
       for (const { taskId, subtaskIds } of interrupted) {
@@ -71,7 +76,9 @@ export function createTaskEngine(options: {
   };
 }
 
-function runningIn(state: OcpState): readonly { taskId: number; subtaskIds: readonly number[] }[] {
+function listRunningTasks(
+  state: OcpSimulatorState,
+): readonly { taskId: number; subtaskIds: readonly number[] }[] {
   return state.tasks
     .filter(({ record }) => record.status === 'RUNNING')
     .map(({ record }) => ({

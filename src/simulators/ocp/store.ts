@@ -2,12 +2,12 @@
 import type { Adapter } from 'lowdb';
 import PQueue from 'p-queue';
 import { z } from 'zod';
-import { jsonOf } from '../../ocp/answer-or-refusal.ts';
+import { tryParseJson } from '../../ocp/answer-or-refusal.ts';
 import { SetupError } from '../../run/errors.ts';
 import type { Inventory } from './inventory.ts';
-import { type OcpState, ocpState, STATE_VERSION } from './state.ts';
+import { type OcpSimulatorState, ocpSimulatorStateSchema, STATE_VERSION } from './state.ts';
 
-export interface StoreOptions {
+export interface OcpStateStoreOptions {
   /** The name of the stored state, for errors. */
   readonly file: string;
   /** `write` must resolve only when it is safe. */
@@ -16,18 +16,18 @@ export interface StoreOptions {
   readonly inventory: () => Promise<Inventory>;
 }
 
-export type OcpStore = Awaited<ReturnType<typeof openOcpStore>>;
+export type OcpStateStore = Awaited<ReturnType<typeof openOcpStateStore>>;
 
 /** Throws when the stored state or the inventory cannot be read. */
-export async function openOcpStore({ file, adapter, inventory }: StoreOptions) {
+export async function openOcpStateStore({ file, adapter, inventory }: OcpStateStoreOptions) {
   const stored = await adapter.read();
-  let state = parsed(file, stored ?? { ...(await inventory()), version: STATE_VERSION });
+  let state = parseState(file, stored ?? { ...(await inventory()), version: STATE_VERSION });
   if (stored === null) await adapter.write(state);
   const queue = new PQueue({ concurrency: 1 });
   return {
     state: () => state,
     /** Applies a change to the newest state; resolves when that is on disk. A change that throws changes nothing. */
-    update: <T>(change: (state: OcpState) => readonly [OcpState, T]): Promise<T> =>
+    update: <T>(change: (state: OcpSimulatorState) => readonly [OcpSimulatorState, T]): Promise<T> =>
       queue.add(async () => {
         const [next, result] = change(state);
         if (next !== state) await adapter.write(next);
@@ -37,9 +37,11 @@ export async function openOcpStore({ file, adapter, inventory }: StoreOptions) {
   };
 }
 
-function parsed(file: string, stored: unknown): OcpState {
+function parseState(file: string, stored: unknown): OcpSimulatorState {
   // Without nulls, as an OCP's own answers are read.
-  const { data, error } = ocpState.safeParse(jsonOf(Buffer.from(JSON.stringify(stored))));
+  const { data, error } = ocpSimulatorStateSchema.safeParse(
+    tryParseJson(Buffer.from(JSON.stringify(stored))),
+  );
   if (data !== undefined) return data;
   throw new SetupError(
     `${file} is not a state of the local OCP. Move it away to begin with the inventory again.\n${z.prettifyError(error)}`,

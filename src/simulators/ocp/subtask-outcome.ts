@@ -1,36 +1,37 @@
 import { isOffline } from '../../request/cluster.ts';
-import type { HostRecord, SubtaskRecord } from './records.ts';
-import { type OcpState, type StoredTask, withHost } from './state.ts';
+import type { SimulatedHost, SimulatedSubtask } from './records.ts';
+import { type OcpSimulatorState, type StoredTask, withHost } from './state.ts';
 
 /** The end of one run. `line` is for the log: it says why it failed. */
-export interface Outcome {
-  readonly state: OcpState;
+export interface SubtaskResult {
+  readonly state: OcpSimulatorState;
   readonly ok: boolean;
-  readonly line: string;
+  readonly logLine: string;
 }
 
 /** Where a subtask runs. */
-export interface Place {
-  readonly state: OcpState;
+export interface SubtaskContext {
+  readonly state: OcpSimulatorState;
   readonly task: StoredTask;
-  readonly subtask: SubtaskRecord;
+  readonly subtask: SimulatedSubtask;
 }
 
 /** May be repeated: a subtask that ran when the process died is run again. */
-export type Action = (at: Place) => Outcome;
+export type SubtaskHandler = (at: SubtaskContext) => SubtaskResult;
 
-export function done(state: OcpState, line: string): Outcome {
-  return { state, ok: true, line: `INFO ${line}` };
+export function succeedSubtask(state: OcpSimulatorState, line: string): SubtaskResult {
+  return { state, ok: true, logLine: `INFO ${line}` };
 }
 
-export function failed(state: OcpState, line: string): Outcome {
-  return { state, ok: false, line: `ERROR ${line}` };
+export function failSubtask(state: OcpSimulatorState, line: string): SubtaskResult {
+  return { state, ok: false, logLine: `ERROR ${line}` };
 }
 
 /** Tries to work on a host. */
-export function reach(state: OcpState, host: HostRecord): Outcome {
+export function contactHost(state: OcpSimulatorState, host: SimulatedHost): SubtaskResult {
   const { habits } = state;
-  if (!isOffline(host) && host.goesDown !== true && !habits.losesHost) return done(state, 'the host answers');
+  if (!isOffline(host) && host.goesDown !== true && !habits.losesHost)
+    return succeedSubtask(state, 'the host answers');
   const next = withHost(state, host.id, { status: 'OFFLINE', goesDown: undefined });
-  return failed({ ...next, habits: { ...habits, losesHost: false } }, `${host.name} does not answer`);
+  return failSubtask({ ...next, habits: { ...habits, losesHost: false } }, `${host.name} does not answer`);
 }

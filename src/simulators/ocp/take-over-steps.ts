@@ -1,65 +1,83 @@
 /** What each subtask of a take-over does to the records of the local OCP, and how a rollback undoes it. */
-import { clusterKey } from '../../request/cluster.ts';
+import { getClusterKey } from '../../request/cluster.ts';
 import { isSameDatabase } from './clusters.ts';
-import type { HostRecord } from './records.ts';
-import { hostAt, withCluster, withHost } from './state.ts';
-import { type Action, done, failed, type Outcome, type Place, reach } from './subtask-outcome.ts';
+import type { SimulatedHost } from './records.ts';
+import { findHostByAddress, withCluster, withHost } from './state.ts';
+import {
+  contactHost,
+  failSubtask,
+  type SubtaskContext,
+  type SubtaskHandler,
+  type SubtaskResult,
+  succeedSubtask,
+} from './subtask-outcome.ts';
 
 /** By the name of the subtask. */
-export const TAKE_OVER_RUNS: Readonly<Record<string, Action>> = {
+export const TAKEOVER_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Pre check for create host': ({ state }) =>
-    state.habits.checksClocks ? failed(state, 'Execute clock diff failed') : done(state, 'the clocks agree'),
-  'Prepare take over cluster': ({ state }) => done(state, 'the cluster is TAKINGOVER'),
+    state.habits.checksClocks
+      ? failSubtask(state, 'Execute clock diff failed')
+      : succeedSubtask(state, 'the clocks agree'),
+  'Prepare take over cluster': ({ state }) => succeedSubtask(state, 'the cluster is TAKINGOVER'),
   'Refresh ocp agent config': takeOverHost,
-  'Update OB cluster status': finish,
+  'Update OB cluster status': completeTakeover,
 };
 
-export const TAKE_OVER_UNDOES: Readonly<Record<string, Action>> = {
+export const TAKEOVER_ROLLBACK_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Prepare take over cluster': ({ state, task }) =>
-    done(
+    succeedSubtask(
       { ...state, clusters: state.clusters.filter(({ id }) => id !== task.record.clusterId) },
       'OCP no longer knows the cluster',
     ),
-  'Refresh ocp agent config': letHostGo,
+  'Refresh ocp agent config': releaseHost,
 };
 
 /** A host that is unknown here gets a record. */
-function takeOverHost(place: Place): Outcome {
+function takeOverHost(place: SubtaskContext): SubtaskResult {
   const { state, task } = place;
-  const address = addressOf(place);
-  const service = { type: 'OB_CLUSTER', name: clusterKey(task.subject.cluster) };
-  const known = hostAt(state, address);
+  const address = getSubtaskAddress(place);
+  const service = { type: 'OB_CLUSTER', name: getClusterKey(task.subject.cluster) };
+  const known = findHostByAddress(state, address);
   if (known !== undefined) {
-    const reached = reach(state, known);
+    const reached = contactHost(state, known);
     if (!reached.ok) return reached;
-    const services = [...withoutService(known, service.name), service];
-    return done(withHost(state, known.id, { status: 'ONLINE', services }), `host ${known.name} is known`);
+    const services = [...listOtherServices(known, service.name), service];
+    return succeedSubtask(
+      withHost(state, known.id, { status: 'ONLINE', services }),
+      `host ${known.name} is known`,
+    );
   }
   const id = state.lastAddedId + 1;
   const added = task.subject.hosts
     .filter(({ innerIpAddress }) => innerIpAddress === address)
     .map((host) => ({ ...host, id, status: 'ONLINE', services: [service] }));
-  return done({ ...state, hosts: [...state.hosts, ...added], lastAddedId: id }, `host ${address} is added`);
+  return succeedSubtask(
+    { ...state, hosts: [...state.hosts, ...added], lastAddedId: id },
+    `host ${address} is added`,
+  );
 }
 
-function letHostGo(place: Place): Outcome {
+function releaseHost(place: SubtaskContext): SubtaskResult {
   const { state, task } = place;
-  const host = hostAt(state, addressOf(place));
-  if (host === undefined) return done(state, 'nothing to undo');
-  const services = withoutService(host, clusterKey(task.subject.cluster));
-  return done(withHost(state, host.id, { services }), 'the host carries nothing of the cluster any more');
+  const host = findHostByAddress(state, getSubtaskAddress(place));
+  if (host === undefined) return succeedSubtask(state, 'nothing to undo');
+  const services = listOtherServices(host, getClusterKey(task.subject.cluster));
+  return succeedSubtask(
+    withHost(state, host.id, { services }),
+    'the host carries nothing of the cluster any more',
+  );
 }
 
-function addressOf({ subtask }: Place): string {
+function getSubtaskAddress({ subtask }: SubtaskContext): string {
   return subtask.tags?.[0]?.svrIp ?? '';
 }
 
-function withoutService({ services }: HostRecord, name: string): HostRecord['services'] {
+function listOtherServices({ services }: SimulatedHost, name: string): SimulatedHost['services'] {
   return services.filter((service) => service.name !== name);
 }
 
 /** From here on the cluster is this OCP's, which keeps the password that it was given. */
-function finish({ state, task }: Place): Outcome {
+function completeTakeover({ state, task }: SubtaskContext): SubtaskResult {
   const { cluster, primary, rootSysPassword: password } = task.subject;
   const { name, obClusterId } = cluster;
   const sys = {
@@ -71,14 +89,14 @@ function finish({ state, task }: Place): Outcome {
     password,
   };
   const clusters = state.clusters.map((one) =>
-    primary !== undefined && clusterKey(one) === clusterKey(primary)
+    primary !== undefined && getClusterKey(one) === getClusterKey(primary)
       ? { ...one, standbyClusters: [...(one.standbyClusters ?? []), { name, obClusterId }] }
       : one,
   );
   const unmanaged = state.unmanaged.filter((other) => !isSameDatabase(other.cluster, cluster));
   const next = { ...state, clusters, unmanaged, credentials: [...state.credentials, sys] };
-  return done(
+  return succeedSubtask(
     withCluster(next, task.record.clusterId ?? 0, { status: 'RUNNING' }),
-    `${clusterKey(cluster)} is RUNNING`,
+    `${getClusterKey(cluster)} is RUNNING`,
   );
 }

@@ -8,73 +8,89 @@
  *   rollback is a SUCCESSFUL task with the operation ROLLBACK.
  * - Abort ends a RUNNING or FAILED task for good.
  */
-import type { SubtaskRecord, TaskRecord } from './records.ts';
-import { refusal } from './refusal.ts';
+import type { SimulatedSubtask, SimulatedTask } from './records.ts';
+import { createOcpRejection } from './refusal.ts';
 
 /** So many subtasks run at once. */
-const AT_ONCE = 10;
+const MAX_CONCURRENT_SUBTASKS = 10;
 
 /** The task with all its failed subtasks to be run again. Throws OcpFault when OCP refuses that. */
-export function retried(task: TaskRecord): TaskRecord {
-  return resumed(task, task.operation === 'ROLLBACK' ? 'ROLLBACK' : 'RETRY');
+export function applyRetry(task: SimulatedTask): SimulatedTask {
+  return resumeTask(task, task.operation === 'ROLLBACK' ? 'ROLLBACK' : 'RETRY');
 }
 
 /** The task going backwards. Throws OcpFault when OCP refuses that. */
-export function rolledBack(task: TaskRecord): TaskRecord {
-  const next = resumed(task, 'ROLLBACK');
+export function applyRollback(task: SimulatedTask): SimulatedTask {
+  const next = resumeTask(task, 'ROLLBACK');
   if (task.operation === 'ROLLBACK')
-    throw refusal('taskStateInvalid', `Task ${task.id} is a rollback; it can be retried.`);
-  if (task.prohibitRollback) throw refusal('rollbackProhibited', `Task ${task.id} cannot be rolled back.`);
+    throw createOcpRejection('taskStateInvalid', `Task ${task.id} is a rollback; it can be retried.`);
+  if (task.prohibitRollback)
+    throw createOcpRejection('rollbackProhibited', `Task ${task.id} cannot be rolled back.`);
   return next;
 }
 
 /** The task with one failed subtask passed over. Throws OcpFault when OCP refuses that. */
-export function skipped(task: TaskRecord, subtaskId: number): TaskRecord {
-  const { status } = subtaskOf(task, subtaskId);
+export function applySkip(task: SimulatedTask, subtaskId: number): SimulatedTask {
+  const { status } = requireSubtask(task, subtaskId);
   if (status !== 'FAILED')
-    throw refusal('taskStateInvalid', `Subtask ${subtaskId} is ${status}; only a failed one can be skipped.`);
+    throw createOcpRejection(
+      'taskStateInvalid',
+      `Subtask ${subtaskId} is ${status}; only a failed one can be skipped.`,
+    );
   const passed = task.operation === 'ROLLBACK' ? 'PENDING' : 'DISREGARDED';
   return { ...withSubtask(task, subtaskId, { status: passed, operation: 'SKIP' }), status: 'RUNNING' };
 }
 
 /** The task given up as it is, at `now` (as OCP writes times). Throws OcpFault when OCP refuses that. */
-export function aborted(task: TaskRecord, now: string): TaskRecord {
+export function applyAbort(task: SimulatedTask, now: string): SimulatedTask {
   if (task.status !== 'RUNNING' && task.status !== 'FAILED')
-    throw refusal('taskStateInvalid', `Task ${task.id} is ${task.status}; it cannot be aborted.`);
+    throw createOcpRejection('taskStateInvalid', `Task ${task.id} is ${task.status}; it cannot be aborted.`);
   const subtasks = task.subtasks.map((subtask) =>
     isActive(subtask) ? { ...subtask, status: 'ABORTED', finishTime: now } : subtask,
   );
   return { ...task, subtasks, status: 'ABORTED', finishTime: now };
 }
 
-function subtaskOf(task: TaskRecord, subtaskId: number): SubtaskRecord {
+function requireSubtask(task: SimulatedTask, subtaskId: number): SimulatedSubtask {
   const subtask = task.subtasks.find(({ id }) => id === subtaskId);
-  if (subtask === undefined) throw refusal('notFound', `Task ${task.id} has no subtask ${subtaskId}.`);
+  if (subtask === undefined)
+    throw createOcpRejection('notFound', `Task ${task.id} has no subtask ${subtaskId}.`);
   return subtask;
 }
 
 /** The task after one of its running subtasks came to its end at `now` (as OCP writes times). */
-export function finished(task: TaskRecord, subtaskId: number, ok: boolean, now: string): TaskRecord {
+export function finishSubtask(
+  task: SimulatedTask,
+  subtaskId: number,
+  ok: boolean,
+  now: string,
+): SimulatedTask {
   const done = task.operation === 'ROLLBACK' ? 'PENDING' : 'SUCCESSFUL';
   return withSubtask(task, subtaskId, { status: ok ? done : 'FAILED', finishTime: now });
 }
 
 /** The task one beat further: what may run is started, and when nothing runs the task ends. `started` are those that now run. */
-export function advanced(task: TaskRecord, now: string): { task: TaskRecord; started: readonly number[] } {
+export function startRunnableSubtasks(
+  task: SimulatedTask,
+  now: string,
+): { task: SimulatedTask; started: readonly number[] } {
   if (task.status !== 'RUNNING') return { task, started: [] };
   const running = task.subtasks.filter(({ status }) => status === 'RUNNING').length;
-  const started = mayRun(task).slice(0, AT_ONCE - running);
+  const started = listRunnableSubtaskIds(task).slice(0, MAX_CONCURRENT_SUBTASKS - running);
   const subtasks = task.subtasks.map((subtask) =>
-    started.includes(subtask.id) ? begun(subtask, task, now) : subtask,
+    started.includes(subtask.id) ? startSubtask(subtask, task, now) : subtask,
   );
   if (subtasks.some(isActive)) return { task: { ...task, subtasks }, started };
   const status = subtasks.some((subtask) => subtask.status === 'FAILED') ? 'FAILED' : 'SUCCESSFUL';
   return { task: { ...task, subtasks, status, finishTime: now }, started };
 }
 
-function resumed(task: TaskRecord, operation: string): TaskRecord {
+function resumeTask(task: SimulatedTask, operation: string): SimulatedTask {
   if (task.status !== 'FAILED')
-    throw refusal('taskStateInvalid', `Task ${task.id} is ${task.status}; it must have failed for that.`);
+    throw createOcpRejection(
+      'taskStateInvalid',
+      `Task ${task.id} is ${task.status}; it must have failed for that.`,
+    );
   const subtasks = task.subtasks.map((subtask) =>
     subtask.status === 'FAILED' ? { ...subtask, status: 'READY', operation } : subtask,
   );
@@ -82,11 +98,11 @@ function resumed(task: TaskRecord, operation: string): TaskRecord {
 }
 
 /** The subtasks for which nothing has to be awaited any more. */
-function mayRun({ subtasks, operation }: TaskRecord): readonly number[] {
+function listRunnableSubtaskIds({ subtasks, operation }: SimulatedTask): readonly number[] {
   const idsIn = (...states: readonly string[]) =>
     new Set(subtasks.filter(({ status }) => states.includes(status)).map(({ id }) => id));
   const [over, pending] = [idsIn('SUCCESSFUL', 'DISREGARDED'), idsIn('PENDING')];
-  const isDue = ({ id, upstreams, downstreams }: SubtaskRecord) =>
+  const isDue = ({ id, upstreams, downstreams }: SimulatedSubtask) =>
     operation === 'ROLLBACK'
       ? over.has(id) && downstreams.every((one) => pending.has(one))
       : pending.has(id) && upstreams.every((one) => over.has(one));
@@ -94,18 +110,22 @@ function mayRun({ subtasks, operation }: TaskRecord): readonly number[] {
 }
 
 /** The start time is that of the first run, as OCP reckons durations. */
-function begun(subtask: SubtaskRecord, task: TaskRecord, now: string): SubtaskRecord {
+function startSubtask(subtask: SimulatedSubtask, task: SimulatedTask, now: string): SimulatedSubtask {
   const runTime = subtask.runTime + 1;
   const startTime = subtask.startTime ?? now;
   const operation = task.operation === 'ROLLBACK' ? 'ROLLBACK' : subtask.operation;
   return { ...subtask, status: 'RUNNING', operation, runTime, startTime, finishTime: undefined };
 }
 
-function isActive({ status }: SubtaskRecord): boolean {
+function isActive({ status }: SimulatedSubtask): boolean {
   return status === 'READY' || status === 'RUNNING';
 }
 
-function withSubtask(task: TaskRecord, subtaskId: number, patch: Partial<SubtaskRecord>): TaskRecord {
+function withSubtask(
+  task: SimulatedTask,
+  subtaskId: number,
+  patch: Partial<SimulatedSubtask>,
+): SimulatedTask {
   const subtasks = task.subtasks.map((subtask) =>
     subtask.id === subtaskId ? { ...subtask, ...patch } : subtask,
   );

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { isForUs } from '../../loopback-guard.ts';
+import { isTrustedRequest } from '../../loopback-guard.ts';
 import { parseAppManifest } from './app-manifest.ts';
 import { handleRequest, parseUrl } from './http/routes.ts';
 import { exampleWorkspace, type WorkspaceSeed } from './workspace-seed.ts';
@@ -106,7 +106,7 @@ function handleUpgrade(
 ): void {
   stream.on('error', () => stream.destroy());
   const url = parseUrl(request.url);
-  if (!url?.pathname.startsWith('/link') || !isForUs(request)) {
+  if (!url?.pathname.startsWith('/link') || !isTrustedRequest(request)) {
     stream.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
     return;
   }

@@ -1,40 +1,48 @@
 /** The texts behind the buttons Details and Summary. */
-import { hostName } from '../../request/cluster.ts';
-import type { Move } from '../../request/events.ts';
-import type { RequestPart } from '../../request/part-history.ts';
-import type { MoveRequest } from '../../request/request.ts';
-import { FIRST_ALONE } from '../words/card-text.ts';
-import { counted } from '../words/elements.ts';
-import { begunAt, DECISIONS, isAtGoal, leftOutLines, placeText } from '../words/how-it-ended.ts';
-import { leftToDo } from '../words/left-to-do.ts';
-import { code, escapeText, person, present } from '../words/mrkdwn.ts';
-import { clusterCode, ocpName, partName, routeText } from '../words/names.ts';
-import { type About, dayText, elapsed } from '../words/time.ts';
-import { reasonText } from '../words/why-it-stopped.ts';
+import { formatHostName } from '../../request/cluster.ts';
+import type { ClusterSpec } from '../../request/events.ts';
+import type { Migration } from '../../request/part-history.ts';
+import type { MigrationRequest } from '../../request/request.ts';
+import { CANARY_NOTICE } from '../words/card-text.ts';
+import { pluralize } from '../words/elements.ts';
+import {
+  formatCurrentLocation,
+  formatExcludedClusters,
+  getRequestStartTime,
+  isAtDestination,
+  RECOVERY_ACTION_VERBS,
+} from '../words/how-it-ended.ts';
+import { formatChecklistItems } from '../words/left-to-do.ts';
+import { compact, escapeText, formatCode, formatMention } from '../words/mrkdwn.ts';
+import { formatClusterKey, formatMigrationName, formatOcpName, formatRoute } from '../words/names.ts';
+import { formatDayAndTime, formatElapsed, type RenderContext } from '../words/time.ts';
+import { formatStallReason } from '../words/why-it-stopped.ts';
 
 /** Dates have a year here: change tickets are read much later. */
-const dateText = (when: string, about: About) => dayText(when, about, 'yyyy-MM-dd HH:mm');
+const formatFullDate = (when: string, about: RenderContext) =>
+  formatDayAndTime(when, about, 'yyyy-MM-dd HH:mm');
 
-export function detailLines(request: MoveRequest, about: About): string[] {
+export function formatDetails(request: MigrationRequest, about: RenderContext): string[] {
   const { spec } = request;
-  return present([
-    `*As it was asked for: ${routeText(spec)}*`,
-    ...spec.migrations.flat().flatMap((move) => moveLines(move, ocpName(spec.source))),
-    spec.pauseAfterFirst && FIRST_ALONE,
+  return compact([
+    `*As it was asked for: ${formatRoute(spec)}*`,
+    ...spec.migrations.flat().flatMap((move) => formatClusterDetails(move, formatOcpName(spec.source))),
+    spec.pauseAfterFirst && CANARY_NOTICE,
     spec.exportedInConsole && 'The requester exported the credentials in the OCP console.',
     spec.keepClusterInfo &&
-      `${ocpName(spec.source)} keeps the address of each cluster, so that OBProxies find it.`,
-    ...peopleLines(request, about),
+      `${formatOcpName(spec.source)} keeps the address of each cluster, so that OBProxies find it.`,
+    ...formatApprovalHistory(request, about),
   ]);
 }
 
-function moveLines(move: Move, ocp: string): string[] {
+function formatClusterDetails(move: ClusterSpec, ocp: string): string[] {
   const { type, status, obVersion = '', hostsToDelete, retainedHosts, warnings } = move;
   const all = [...hostsToDelete, ...retainedHosts];
-  const hosts = (label: string, list: Move['retainedHosts']) =>
-    list.length > 0 && `${label}: ${list.map((host) => code(hostName(host, all), 90)).join(', ')}`;
-  return present([
-    `*${clusterCode(move)}* · ${escapeText(`${type} · ${status} · OceanBase ${obVersion}`, 100)}`,
+  const hosts = (label: string, list: ClusterSpec['retainedHosts']) =>
+    list.length > 0 &&
+    `${label}: ${list.map((host) => formatCode(formatHostName(host, all), 90)).join(', ')}`;
+  return compact([
+    `*${formatClusterKey(move)}* · ${escapeText(`${type} · ${status} · OceanBase ${obVersion}`, 100)}`,
     hosts(`Hosts that leave ${ocp} with it`, hostsToDelete),
     hosts(
       `Hosts that stay in ${ocp}`,
@@ -52,49 +60,53 @@ function moveLines(move: Move, ocp: string): string[] {
   ]);
 }
 
-export function summaryLines(request: MoveRequest, about: About): string[] {
+export function formatSummary(request: MigrationRequest, about: RenderContext): string[] {
   const { id, spec, migrations, endedAt } = request;
-  const begun = begunAt(request);
-  const toDo = leftToDo(request, about);
+  const begun = getRequestStartTime(request);
+  const toDo = formatChecklistItems(request, about);
   const isDone =
     endedAt !== undefined &&
-    migrations.every((part) => part.outcome !== 'handed-off' || isAtGoal(request, part, about));
-  const ended = endedAt === undefined ? '' : `, ended ${dateText(endedAt, about)}`;
-  return present([
-    `${id}: ${counted(spec.migrations.flat().length, 'cluster')} ${routeText(spec)}`,
-    ...peopleLines(request, about),
-    begun !== undefined && `Begun ${dateText(begun, about)}${ended}`,
+    migrations.every((part) => part.outcome !== 'handed-off' || isAtDestination(request, part, about));
+  const ended = endedAt === undefined ? '' : `, ended ${formatFullDate(endedAt, about)}`;
+  return compact([
+    `${id}: ${pluralize(spec.migrations.flat().length, 'cluster')} ${formatRoute(spec)}`,
+    ...formatApprovalHistory(request, about),
+    begun !== undefined && `Begun ${formatFullDate(begun, about)}${ended}`,
     ...migrations.flatMap((part) => [
-      `• ${partName(spec, part.clusterSpecs)} ${stateText(request, part, about)}${timesText(part, about)}`,
+      `• ${formatMigrationName(spec, part.clusterSpecs)} ${formatMigrationState(request, part, about)}${formatMigrationTimes(part, about)}`,
       ...part.history.decisions.map(
-        ({ by, at, action }) => `  ${person(by)} ${DECISIONS[action]} the move, ${dateText(at, about)}`,
+        ({ by, at, action }) =>
+          `  ${formatMention(by)} ${RECOVERY_ACTION_VERBS[action]} the move, ${formatFullDate(at, about)}`,
       ),
     ]),
-    ...leftOutLines(spec).map((text) => `• ${text}`),
+    ...formatExcludedClusters(spec).map((text) => `• ${text}`),
     toDo.length > 0 && 'Left to do:',
     ...toDo.map((text) => `• ${text}`),
     isDone && toDo.length === 0 && 'Nothing is left to do.',
   ]);
 }
 
-function stateText(request: MoveRequest, part: RequestPart, about: About): string {
-  if (part.outcome !== undefined) return placeText(request, part, about);
-  if (part.stallReason !== undefined) return `has stopped. ${reasonText(request, part)}`;
+function formatMigrationState(request: MigrationRequest, part: Migration, about: RenderContext): string {
+  if (part.outcome !== undefined) return formatCurrentLocation(request, part, about);
+  if (part.stallReason !== undefined) return `has stopped. ${formatStallReason(request, part)}`;
   return part.history.startedAt === undefined ? 'waits' : 'moves';
 }
 
-function timesText({ outcome, history }: RequestPart, about: About): string {
+function formatMigrationTimes({ outcome, history }: Migration, about: RenderContext): string {
   const { startedAt, endedAt, movedOutAt } = history;
   if (startedAt === undefined || endedAt === undefined) return '';
   const isWatched = movedOutAt !== undefined && (outcome === 'migrated' || outcome === 'rolled-back');
-  const alone = isWatched ? `; no OCP watched it for ${elapsed(movedOutAt, endedAt)}` : '';
-  return ` (${dateText(startedAt, about)}, after ${elapsed(startedAt, endedAt)}${alone})`;
+  const alone = isWatched ? `; no OCP watched it for ${formatElapsed(movedOutAt, endedAt)}` : '';
+  return ` (${formatFullDate(startedAt, about)}, after ${formatElapsed(startedAt, endedAt)}${alone})`;
 }
 
-function peopleLines({ spec, approvals, requestedAt }: MoveRequest, about: About): string[] {
+function formatApprovalHistory(
+  { spec, approvals, requestedAt }: MigrationRequest,
+  about: RenderContext,
+): string[] {
   return [
     `Reason: ${escapeText(spec.reason, 1_500)}`,
-    `Asked by ${person(spec.requester)}, ${dateText(requestedAt, about)}`,
-    ...approvals.map((one) => `Approved by ${person(one.user)}, ${dateText(one.at, about)}`),
+    `Asked by ${formatMention(spec.requester)}, ${formatFullDate(requestedAt, about)}`,
+    ...approvals.map((one) => `Approved by ${formatMention(one.user)}, ${formatFullDate(one.at, about)}`),
   ];
 }

@@ -1,242 +1,315 @@
 /** Clicks on a card: what each button does, and what is asked behind it. */
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
-import { aboutRequest } from '../../monitoring/log.ts';
-import type { Action, Refusal } from '../../request/accept-or-refuse-click.ts';
-import { clusterKey } from '../../request/cluster.ts';
-import type { Move } from '../../request/events.ts';
-import { isReady } from '../../request/part.ts';
-import { isPausedAfterGap, type MoveRequest, movingPart } from '../../request/request.ts';
-import { askedFirst } from '../../request/what-retry-asks-again.ts';
+import { withRequestId } from '../../monitoring/log.ts';
+import type { ActionInput, Denial } from '../../request/accept-or-refuse-click.ts';
+import { getClusterKey } from '../../request/cluster.ts';
+import type { ClusterSpec } from '../../request/events.ts';
+import { isReadyToStart } from '../../request/part.ts';
+import { findActiveMigration, isPausedAfterDowntime, type MigrationRequest } from '../../request/request.ts';
+import { findTakeoverNeedingInput } from '../../request/what-retry-asks-again.ts';
 import type { ActionKind } from '../../request/which-buttons.ts';
-import { whyNot } from '../../request/who-may.ts';
+import { checkPermission } from '../../request/who-may.ts';
 import {
-  act,
-  asksOcps,
   checkRequester,
-  personOf,
-  readClicked,
-  silentBehind,
+  fetchActor,
+  findUnreachableOcps,
+  handleAction,
+  needsOcpCheck,
+  requireRequest,
 } from '../../run/carry-out-click.ts';
-import { knownSecrets, mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
-import { ocpAt } from '../../run/ocp-lookup.ts';
-import { OcpFault } from '../../run/ocp-port.ts';
-import { questionsFor, readTakeOver, type TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
-import type { Bot } from '../bot.ts';
-import { tellPrivately } from '../connection/clients.ts';
-import { reportError } from '../errors.ts';
-import { checkAnswers, errorsAt } from '../form/check-passwords.ts';
-import { typedOf } from '../form/form.ts';
-import { openForm } from '../form/open.ts';
-import { answerView, type Head, openModal, questionView, refusing } from '../form/open-views.ts';
-import { answersIn, CREDENTIAL, credentialFault, takeOverBlocks } from '../form/take-over-fields.ts';
-import { typedText, type ViewState } from '../form/view-state.ts';
-import type { Outcome, Shown } from '../modal-sessions.ts';
-import { authorizeViewer } from '../people/who-may-view.ts';
-import { lines, link, section, textField } from '../words/elements.ts';
-import { stayingOf } from '../words/how-it-ended.ts';
-import { channel, escapeText } from '../words/mrkdwn.ts';
-import { openNeeds } from '../words/needs.ts';
-import { aboutNow } from '../words/time.ts';
-import { refusalText } from '../words/why-refused.ts';
+import { loadRequestSecrets, mergeSecrets, type RequestSecrets } from '../../run/keep-and-delete-secrets.ts';
+import { getOcpByRole } from '../../run/ocp-lookup.ts';
+import { OcpError } from '../../run/ocp-port.ts';
 import {
-  actionId,
-  CARD_ACTIONS,
-  type CardValue,
+  deriveTakeoverPrompts,
+  fetchTakeoverRequirements,
+  type TakeoverPrompts,
+} from '../../run/which-passwords-to-ask.ts';
+import type { SlackContext } from '../bot.ts';
+import { sendPrivateMessage } from '../connection/clients.ts';
+import { reportError } from '../errors.ts';
+import { checkCredentials, toPasswordFieldErrors } from '../form/check-passwords.ts';
+import { toFormValues } from '../form/form.ts';
+import { openForm } from '../form/open.ts';
+import {
+  buildErrorAction,
+  handleModalSubmission,
+  type ModalHeader,
+  openModal,
+  renderConfirmationModal,
+} from '../form/open-views.ts';
+import {
+  CREDENTIAL_BLOCK_ID,
+  parseTakeoverSecrets,
+  renderTakeoverFields,
+  validateCredential,
+} from '../form/take-over-fields.ts';
+import { getTextValue, type ViewState } from '../form/view-state.ts';
+import type { ModalResponse, RenderedModal } from '../modal-sessions.ts';
+import { authorizeViewer } from '../people/who-may-view.ts';
+import { buildSection, buildSections, buildTextInput, formatLink } from '../words/elements.ts';
+import { listUnmigratedClusters } from '../words/how-it-ended.ts';
+import { escapeText, formatChannel } from '../words/mrkdwn.ts';
+import { listOpenFollowUps } from '../words/needs.ts';
+import { createRenderContext } from '../words/time.ts';
+import { formatDenial } from '../words/why-refused.ts';
+import {
+  CARD_ACTION_PATTERN,
+  type CardButtonValue,
+  formatButtonLabel,
+  formatShortButtonLabel,
   isDecision,
-  labelOf,
-  parseCardValue,
-  shortLabelOf,
+  parseButtonValue,
+  toCardActionId,
 } from './button-labels.ts';
-import { questionOf } from './button-questions.ts';
-import { termsLines } from './card.ts';
-import { detailLines, summaryLines } from './details-and-summary.ts';
-import { askAbout, registerNeeds } from './need-buttons.ts';
-import { taskLines } from './view-task.ts';
+import { formatConfirmation } from './button-questions.ts';
+import { formatSpecLines } from './card.ts';
+import { formatDetails, formatSummary } from './details-and-summary.ts';
+import { registerFollowUpListeners, renderDismissalModal } from './need-buttons.ts';
+import { fetchTaskLines } from './view-task.ts';
 
-const REASON = 'reason';
+const REASON_BLOCK_ID = 'reason';
 
-type Click = BlockAction<ButtonAction | OverflowAction>;
+type CardClick = BlockAction<ButtonAction | OverflowAction>;
 
-export function registerCard(app: App, bot: Bot): void {
-  app.action<Click>({ type: 'block_actions', action_id: CARD_ACTIONS }, async ({ ack, body, action }) => {
-    await ack();
-    const value = parseCardValue(action.type === 'overflow' ? action.selected_option.value : action.value);
-    // No card of ours is in a modal.
-    if (value === undefined || body.view !== undefined) return;
-    await aboutRequest(value.id, async () => {
-      const { request } = await readClicked(bot.world, value.id);
-      if (!(await isOldCard(bot, body, value.id))) await clicked(bot, body, request, value);
-    });
+export function registerCardListeners(app: App, bot: SlackContext): void {
+  app.action<CardClick>(
+    { type: 'block_actions', action_id: CARD_ACTION_PATTERN },
+    async ({ ack, body, action }) => {
+      await ack();
+      const value = parseButtonValue(
+        action.type === 'overflow' ? action.selected_option.value : action.value,
+      );
+      // No card of ours is in a modal.
+      if (value === undefined || body.view !== undefined) return;
+      await withRequestId(value.id, async () => {
+        const { request } = await requireRequest(bot.engine, value.id);
+        if (!(await redirectStaleCard(bot, body, value.id))) await handleCardClick(bot, body, request, value);
+      });
+    },
+  );
+
+  app.view<ViewSubmitAction>(CARD_ACTION_PATTERN, async ({ ack, body, view }) => {
+    const asked = bot.modalSessions.get(view.id);
+    if (asked === undefined || !('onSubmit' in asked)) return ack(buildErrorAction(view));
+    await handleModalSubmission(bot, { ack, body, view }, asked.onSubmit);
   });
 
-  app.view<ViewSubmitAction>(CARD_ACTIONS, async ({ ack, body, view }) => {
-    const asked = bot.openViews.get(view.id);
-    if (asked === undefined || !('answer' in asked)) return ack(refusing(view));
-    await answerView(bot, { ack, body, view }, asked.answer);
-  });
-
-  registerNeeds(app, bot);
+  registerFollowUpListeners(app, bot);
 }
 
-async function clicked(bot: Bot, click: Click, request: MoveRequest, value: CardValue): Promise<void> {
+async function handleCardClick(
+  bot: SlackContext,
+  click: CardClick,
+  request: MigrationRequest,
+  value: CardButtonValue,
+): Promise<void> {
   const { action, id, versionToken } = value;
   const { user, trigger_id: triggerId } = click;
   const person = user.id;
-  const about = aboutNow(bot.world);
+  const about = createRenderContext(bot.engine);
   if (action === 'request-again') {
     const { spec } = request;
     const target = {
       ocp: spec.source,
-      clusters: stayingOf(request, about).map(clusterKey),
+      clusters: listUnmigratedClusters(request, about).map(getClusterKey),
       withStandbys: true,
     };
-    return openForm(bot, triggerId, { person, target, typed: typedOf(spec, about.now) });
+    return openForm(bot, triggerId, {
+      userId: person,
+      selection: target,
+      values: toFormValues(spec, about.now),
+    });
   }
   const head = {
-    title: labelOf(action, request, about),
-    submit: shortLabelOf(action, request, about),
-    callbackId: actionId(action),
+    title: formatButtonLabel(action, request, about),
+    submit: formatShortButtonLabel(action, request, about),
+    callbackId: toCardActionId(action),
   };
   if (!isDecision(action))
     return openModal(bot, triggerId, head, async () => {
       const because =
         request.spec.requester === person ? undefined : await authorizeViewer(bot, person, action);
       if (because !== undefined) return [because];
-      if (action === 'task') return taskLines(bot, request, about);
-      if (action === 'summary') return summaryLines(request, about);
-      if (action === 'details') return detailLines(request, about);
-      const alone = openNeeds(request, about).filter(({ need }) => need.kind === 'unmanaged');
-      const ids = alone.map(({ kept }) => kept.id);
-      return askAbout(bot, person, ids);
+      if (action === 'task') return fetchTaskLines(bot, request, about);
+      if (action === 'summary') return formatSummary(request, about);
+      if (action === 'details') return formatDetails(request, about);
+      const alone = listOpenFollowUps(request, about).filter(
+        ({ followUp: need }) => need.kind === 'unmanaged',
+      );
+      const ids = alone.map(({ cluster: kept }) => kept.id);
+      return renderDismissalModal(bot, person, ids);
     });
-  const decision = { person, id, kind: action, versionToken };
+  const decision = { userId: person, id, kind: action, versionToken };
   if (!needsConfirmation(request, action)) {
     const refusal = await recordDecision(bot, decision);
-    return refusal && tell(bot, click, refusal.text);
+    return refusal && replyPrivately(bot, click, refusal.text);
   }
-  const opening = asksOcps(request, action) ? 'Asking the OCPs …' : undefined;
-  return openModal(bot, triggerId, { ...head, opening }, () => ask(bot, request, { head, decision }));
+  const opening = needsOcpCheck(request, action) ? 'Asking the OCPs …' : undefined;
+  return openModal(bot, triggerId, { ...head, loadingText: opening }, () =>
+    prepareConfirmation(bot, request, { header: head, decision }),
+  );
 }
 
 /** Whether a modal opens before the action is taken. An action with no risk and no input needs none. */
-function needsConfirmation(request: MoveRequest, kind: ActionKind): boolean {
-  if (kind === 'resume') return isPausedAfterGap(request) || request.migrations.some(isReady);
+function needsConfirmation(request: MigrationRequest, kind: ActionKind): boolean {
+  if (kind === 'resume') return isPausedAfterDowntime(request) || request.migrations.some(isReadyToStart);
   if (kind !== 'retry' && kind !== 'retry-blocked') return true;
-  const mayRepeatOperation = kind === 'retry' && movingPart(request)?.stallReason === 'outcome-unknown';
-  return mayRepeatOperation || asksOcps(request, kind) || askedFirst(kind, request) !== undefined;
+  const mayRepeatOperation =
+    kind === 'retry' && findActiveMigration(request)?.stallReason === 'outcome-unknown';
+  return (
+    mayRepeatOperation ||
+    needsOcpCheck(request, kind) ||
+    findTakeoverNeedingInput(kind, request) !== undefined
+  );
 }
 
 /** After a crash, or in another channel, a card may be there twice: the wrong one becomes a link to the right one. */
-async function isOldCard(bot: Bot, click: Click, id: string): Promise<boolean> {
+async function redirectStaleCard(bot: SlackContext, click: CardClick, id: string): Promise<boolean> {
   const { message, channel } = click;
-  const { card } = await bot.world.store.cursor(id);
+  const { card } = await bot.engine.requestStore.loadCursor(id);
   const ts = message?.ts;
   // A card that only one person sees has no `ts`. One that is newer than ours was posted a moment ago, and is not saved yet.
   if (ts === undefined || card === undefined || ts >= card.ts) return false;
-  const text = `This one is old. See ${link(await bot.cardLink(id), `the card of ${id}`)}.`;
+  const text = `This one is old. See ${formatLink(await bot.fetchCardLink(id), `the card of ${id}`)}.`;
   await bot.clients.interactive.chat
-    .update({ channel: channel?.id ?? '', ts, text, blocks: [section(text)] })
+    .update({ channel: channel?.id ?? '', ts, text, blocks: [buildSection(text)] })
     // A workspace may forbid edits.
     .catch((error: unknown) => {
       reportError(bot, 'card update', error, { request: id });
-      return tell(bot, click, text);
+      return replyPrivately(bot, click, text);
     });
   return true;
 }
 
-function tell({ clients }: Pick<Bot, 'clients'>, { user, channel }: Click, text: string): Promise<void> {
-  return tellPrivately(clients, { person: user.id, channel: channel?.id }, text);
+function replyPrivately(
+  { clients }: Pick<SlackContext, 'clients'>,
+  { user, channel }: CardClick,
+  text: string,
+): Promise<void> {
+  return sendPrivateMessage(clients, { userId: user.id, channel: channel?.id }, text);
 }
 
-type Decision = Action & Readonly<{ id: string; person: string }>;
+type CardDecision = ActionInput & Readonly<{ id: string; userId: string }>;
 
-interface Asked {
-  readonly head: Head;
-  readonly decision: Decision;
+interface PendingConfirmation {
+  readonly header: ModalHeader;
+  readonly decision: CardDecision;
   readonly text?: string;
   /** What an OCP needs before it takes these clusters over. */
-  readonly questions?: TakeOverQuestions;
-  readonly moves?: readonly Move[];
+  readonly prompts?: TakeoverPrompts;
+  readonly clusters?: readonly ClusterSpec[];
   /** What was typed before, and was right. */
-  readonly answers?: Secrets;
+  readonly enteredSecrets?: RequestSecrets;
 }
 
 /** The question, or why this person is not asked. Throws when the OCP that needs something does not answer. */
-async function ask(bot: Bot, request: MoveRequest, { decision: click, ...about }: Asked) {
-  const { world } = bot;
-  const { kind, person } = click;
+async function prepareConfirmation(
+  bot: SlackContext,
+  request: MigrationRequest,
+  { decision: click, ...about }: PendingConfirmation,
+) {
+  const { engine: world } = bot;
+  const { kind, userId: person } = click;
   const refusal =
-    whyNot(request.spec.requester, kind, await personOf(world, person)) ??
+    checkPermission(request.spec.requester, kind, await fetchActor(world, person)) ??
     (await checkRequester(world, request, kind));
-  if (refusal !== undefined) return [refused(bot, click, refusal, request)];
-  const unreachableOcps = asksOcps(request, kind) ? await silentBehind(world, request, kind) : undefined;
-  const text = questionOf(kind, request, aboutNow(world), unreachableOcps);
+  if (refusal !== undefined) return [reportDenial(bot, click, refusal, request)];
+  const unreachableOcps = needsOcpCheck(request, kind)
+    ? await findUnreachableOcps(world, request, kind)
+    : undefined;
+  const text = formatConfirmation(kind, request, createRenderContext(world), unreachableOcps);
   // The decision carries what the person reads now. If that has changed before the submission, Moveout refuses it.
   const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
   const asked = { ...about, decision, text };
-  const needed = askedFirst(kind, request);
-  if (needed === undefined) return viewOf(bot, asked);
+  const needed = findTakeoverNeedingInput(kind, request);
+  if (needed === undefined) return renderConfirmation(bot, asked);
   const { side, clusterSpecs } = needed;
-  const known = { proxied: request.spec.proxied ?? [], areRead: world.readPassword !== undefined };
-  const takeOver = await readTakeOver(ocpAt(world, request, side), clusterSpecs, known);
-  const questions = questionsFor(takeOver, await knownSecrets(world.vault, request.id), true);
-  return viewOf(bot, { ...asked, questions, moves: clusterSpecs });
+  const known = {
+    proxied: request.spec.proxied ?? [],
+    arePasswordsProvided: world.readPassword !== undefined,
+  };
+  const takeOver = await fetchTakeoverRequirements(getOcpByRole(world, request, side), clusterSpecs, known);
+  const questions = deriveTakeoverPrompts(
+    takeOver,
+    await loadRequestSecrets(world.secretStore, request.id),
+    true,
+  );
+  return renderConfirmation(bot, { ...asked, prompts: questions, clusters: clusterSpecs });
 }
 
-function viewOf(bot: Bot, asked: Asked): Shown {
-  const { head, decision, text = '', questions } = asked;
-  const why = textField({ id: REASON, label: 'Why?', multiline: true, max_length: 500 });
+function renderConfirmation(bot: SlackContext, asked: PendingConfirmation): RenderedModal {
+  const { header: head, decision, text = '', prompts: questions } = asked;
+  const why = buildTextInput({ id: REASON_BLOCK_ID, label: 'Why?', multiline: true, max_length: 500 });
   const blocks = [
-    ...(text === '' ? [] : [section(escapeText(text))]),
-    ...lines(decision.spec ? termsLines(decision.spec) : [], { blocks: 10 }),
+    ...(text === '' ? [] : [buildSection(escapeText(text))]),
+    ...buildSections(decision.spec ? formatSpecLines(decision.spec) : [], { maxBlocks: 10 }),
     ...(decision.kind === 'reject' ? [why] : []),
-    ...takeOverBlocks(questions, true),
+    ...renderTakeoverFields(questions, true),
   ];
   const answer = (state: ViewState) =>
-    aboutRequest(decision.id, async () => {
-      const answers = mergeSecrets(asked.answers ?? {}, answersIn(questions, state));
-      const wrong = await whatIsWrong(bot, state, { ...asked, answers });
+    withRequestId(decision.id, async () => {
+      const answers = mergeSecrets(asked.enteredSecrets ?? {}, parseTakeoverSecrets(questions, state));
+      const wrong = await validateConfirmation(bot, state, { ...asked, enteredSecrets: answers });
       return (
-        wrong ?? recordDecision(bot, { ...decision, reason: typedText(state, REASON) }, questions && answers)
+        wrong ??
+        recordDecision(
+          bot,
+          { ...decision, reason: getTextValue(state, REASON_BLOCK_ID) },
+          questions && answers,
+        )
       );
     });
-  return questionView(head, blocks, { person: decision.person, answer });
+  return renderConfirmationModal(head, blocks, { userId: decision.userId, onSubmit: answer });
 }
 
 /** Asks the OCP whether the typed answers are right. If it does not answer, the run will find out. */
-async function whatIsWrong(bot: Bot, state: ViewState, asked: Asked): Promise<Outcome | undefined> {
-  const { questions, moves = [], answers = {}, decision } = asked;
+async function validateConfirmation(
+  bot: SlackContext,
+  state: ViewState,
+  asked: PendingConfirmation,
+): Promise<ModalResponse | undefined> {
+  const { prompts: questions, clusters: moves = [], enteredSecrets: answers = {}, decision } = asked;
   if (questions === undefined) return undefined;
-  const fault = credentialFault(questions, state);
-  if (fault !== undefined) return { text: fault, errors: { [CREDENTIAL]: fault } };
+  const fault = validateCredential(questions, state);
+  if (fault !== undefined) return { text: fault, errors: { [CREDENTIAL_BLOCK_ID]: fault } };
   const isTyped = (key: string) =>
     answers.passwords?.[key] !== undefined || answers.proxyro?.[key] !== undefined;
-  const migrations = [moves.filter((move) => isTyped(clusterKey(move)))];
-  const secrets = mergeSecrets(await knownSecrets(bot.world.vault, decision.id), answers);
-  const given = { person: decision.person, ocp: questions.ocp, migrations, secrets };
-  const checked = await checkAnswers(bot, given).catch((error: unknown) => {
+  const migrations = [moves.filter((move) => isTyped(getClusterKey(move)))];
+  const secrets = mergeSecrets(await loadRequestSecrets(bot.engine.secretStore, decision.id), answers);
+  const given = { userId: decision.userId, ocp: questions.ocp, migrations, secrets };
+  const checked = await checkCredentials(bot, given).catch((error: unknown) => {
     // The answers are checked again before the takeover, so an unreachable OCP does not block the decision.
-    if (!(error instanceof OcpFault)) throw error;
+    if (!(error instanceof OcpError)) throw error;
   });
-  const [first] = checked?.wrong ?? [];
+  const [first] = checked?.wrongPasswords ?? [];
   if (checked === undefined || first === undefined) return undefined;
-  const { wrong, right } = checked;
-  const next = questionsFor(questions, right, true);
+  const { wrongPasswords: wrong, verifiedSecrets: right } = checked;
+  const next = deriveTakeoverPrompts(questions, right, true);
   return {
-    ...viewOf(bot, { ...asked, text: first.why, questions: next, answers: right }),
-    text: escapeText(first.why),
-    errors: errorsAt(questions, next, wrong),
+    ...renderConfirmation(bot, { ...asked, text: first.reason, prompts: next, enteredSecrets: right }),
+    text: escapeText(first.reason),
+    errors: toPasswordFieldErrors(questions, next, wrong),
   };
 }
 
 /** Gives the refusal, if there is one. `answers`: what an OCP needs for it. */
-async function recordDecision(bot: Bot, decision: Decision, answers?: Secrets): Promise<Outcome | undefined> {
-  const acted = await act(bot.world, decision.id, decision.person, decision, answers);
+async function recordDecision(
+  bot: SlackContext,
+  decision: CardDecision,
+  answers?: RequestSecrets,
+): Promise<ModalResponse | undefined> {
+  const acted = await handleAction(bot.engine, decision.id, decision.userId, decision, answers);
   if ('done' in acted) return undefined;
-  return { text: refused(bot, decision, acted.refusal, acted.request) };
+  return { text: reportDenial(bot, decision, acted.denial, acted.request) };
 }
 
-function refused(bot: Bot, { kind: what, id, person }: Decision, refusal: Refusal, request: MoveRequest) {
+function reportDenial(
+  bot: SlackContext,
+  { kind: what, id, userId: person }: CardDecision,
+  refusal: Denial,
+  request: MigrationRequest,
+) {
   bot.log.warn('refused', { request: id, person, what, why: refusal });
-  return refusalText(refusal, request, channel(bot.channel));
+  return formatDenial(refusal, request, formatChannel(bot.channel));
 }

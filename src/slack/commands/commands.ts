@@ -1,57 +1,69 @@
 /** The slash command `/moveout`: the words that people can type after it, with the answers to `help` and `doctor`. */
 import type { App } from '@slack/bolt';
 import pTimeout from 'p-timeout';
-import { REQUEST_ID } from '../../request/events.ts';
+import { REQUEST_ID_PATTERN } from '../../request/events.ts';
 import { ACTION_KINDS } from '../../request/which-buttons.ts';
 import { CheckFailedError, SlackError } from '../../run/errors.ts';
-import type { Bot, Checkup } from '../bot.ts';
+import type { DiagnosticCheck, SlackContext } from '../bot.ts';
 import { reportError } from '../errors.ts';
 import { openForm } from '../form/open.ts';
-import { authorizeViewer, whyNotView } from '../people/who-may-view.ts';
-import { type Message, message } from '../words/elements.ts';
+import { authorizeViewer, checkViewAccess } from '../people/who-may-view.ts';
+import { buildMessage, type MessageContent } from '../words/elements.ts';
 import { escapeText } from '../words/mrkdwn.ts';
-import { answerHistory, answerList, answerStatus } from './list-status-history.ts';
+import { handleHistoryCommand, handleListCommand, handleStatusCommand } from './list-status-history.ts';
 
-interface Command {
-  readonly word: string;
-  readonly about?: string;
+interface Subcommand {
+  readonly name: string;
+  readonly usage?: string;
   readonly help: string;
-  answer(bot: Bot, typed: string, person: string): Promise<Message> | Message;
+  handle(bot: SlackContext, typed: string, person: string): Promise<MessageContent> | MessageContent;
   /** Also for members of the workspace who are not in the channel. */
-  readonly isForAll?: true;
+  readonly isOpenToWorkspace?: true;
 }
 
-export const COMMANDS: readonly Command[] = [
-  { word: 'list', about: '[part of a name]', help: 'the clusters of every OCP', answer: answerList },
+export const SUBCOMMANDS: readonly Subcommand[] = [
+  { name: 'list', usage: '[part of a name]', help: 'the clusters of every OCP', handle: handleListCommand },
   {
-    word: 'status',
-    about: '[cluster, request or OCP]',
+    name: 'status',
+    usage: '[cluster, request or OCP]',
     help: 'what waits and runs now; can an OCP be switched off?',
-    answer: answerStatus,
+    handle: handleStatusCommand,
   },
-  { word: 'history', about: '[cluster]', help: 'the last move-outs', answer: answerHistory },
-  { word: 'doctor', help: 'is everything set up as it should be?', answer: answerDoctor, isForAll: true },
-  { word: 'help', help: 'this text', answer: () => helpMessage(), isForAll: true },
+  { name: 'history', usage: '[cluster]', help: 'the last move-outs', handle: handleHistoryCommand },
+  {
+    name: 'doctor',
+    help: 'is everything set up as it should be?',
+    handle: handleDoctorCommand,
+    isOpenToWorkspace: true,
+  },
+  { name: 'help', help: 'this text', handle: () => renderHelp(), isOpenToWorkspace: true },
 ];
 
-function helpMessage(): Message {
-  const commands = COMMANDS.map(
-    ({ word, about = '', help }) => `\`/moveout ${`${word} ${about}`.trim()}\` ${help}`,
+function renderHelp(): MessageContent {
+  const commands = SUBCOMMANDS.map(
+    ({ name: word, usage: about = '', help }) => `\`/moveout ${`${word} ${about}`.trim()}\` ${help}`,
   );
   const first = '`/moveout [cluster]` asks for a move-out';
-  return message('Move an OceanBase cluster out of OCP, with approval.', [first, ...commands]);
+  return buildMessage('Move an OceanBase cluster out of OCP, with approval.', [first, ...commands]);
 }
 
-export function registerCommands(app: App, bot: Bot): void {
+export function registerCommands(app: App, bot: SlackContext): void {
   // Any name: some teams rename the command in their Slack manifest.
   app.command(/^\//, async ({ command, ack, respond }) => {
     await ack();
     const person = command.user_id;
     // No name is longer, and an answer may repeat it.
-    const { asked, about } = meant(command.text.trim().slice(0, 300).split(/\s+/));
-    if (asked === undefined) return openForm(bot, command.trigger_id, { person, target: about });
-    const because = await authorizeViewer(bot, person, asked.word, asked.isForAll ? 'member' : 'viewer');
-    const answer = because === undefined ? await asked.answer(bot, about, person) : message(because);
+    const { subcommand: asked, argument: about } = parseCommand(
+      command.text.trim().slice(0, 300).split(/\s+/),
+    );
+    if (asked === undefined) return openForm(bot, command.trigger_id, { userId: person, selection: about });
+    const because = await authorizeViewer(
+      bot,
+      person,
+      asked.name,
+      asked.isOpenToWorkspace ? 'member' : 'viewer',
+    );
+    const answer = because === undefined ? await asked.handle(bot, about, person) : buildMessage(because);
     await respond({ ...answer, response_type: 'ephemeral' }).catch((cause: unknown) => {
       throw new SlackError('The response to a command could not be sent.', { cause });
     });
@@ -59,23 +71,26 @@ export function registerCommands(app: App, bot: Bot): void {
 }
 
 /** The command that was typed, and what stands behind it; without a command it names a cluster to move out. */
-function meant(words: readonly string[]): { readonly asked?: Command; readonly about: string } {
+function parseCommand(words: readonly string[]): {
+  readonly subcommand?: Subcommand;
+  readonly argument: string;
+} {
   const [first = '', ...rest] = words;
-  const asked = COMMANDS.find(({ word }) => word === first.toLowerCase());
-  if (asked !== undefined) return { asked, about: rest.join(' ') };
-  if (REQUEST_ID.test(first.toUpperCase())) return meant(['status', first]);
+  const asked = SUBCOMMANDS.find(({ name: word }) => word === first.toLowerCase());
+  if (asked !== undefined) return { subcommand: asked, argument: rest.join(' ') };
+  if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
   // `cancel payments` and the like show the card, which has the buttons.
   const isButton = ACTION_KINDS.some((kind) => kind === first.toLowerCase());
-  return isButton && rest.length > 0 ? meant(['status', ...rest]) : { about: words.join(' ') };
+  return isButton && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
 }
 
 /** What is wrong first, then how much else is fine. */
-async function answerDoctor(bot: Bot, _: string, person: string): Promise<Message> {
-  const isMember = (await whyNotView(bot, person)) === undefined;
-  const checkups = bot.checkups.filter(({ isForMembers }) => isMember || !isForMembers);
+async function handleDoctorCommand(bot: SlackContext, _: string, person: string): Promise<MessageContent> {
+  const isMember = (await checkViewAccess(bot, person)) === undefined;
+  const diagnosticChecks = bot.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
   const wrong: string[] = [];
   const hints: string[] = [];
-  const examine = async ({ about, look }: Checkup) => {
+  const examine = async ({ name: about, run: look }: DiagnosticCheck) => {
     try {
       const hint = await pTimeout(look(), {
         milliseconds: 8_000,
@@ -86,8 +101,8 @@ async function answerDoctor(bot: Bot, _: string, person: string): Promise<Messag
       wrong.push(`❌ *${about}*: ${escapeText(reportError(bot, 'doctor', error), 2_000)}`);
     }
   };
-  await Promise.all(checkups.map(examine));
-  const well = checkups.length - wrong.length;
+  await Promise.all(diagnosticChecks.map(examine));
+  const well = diagnosticChecks.length - wrong.length;
   const lead = wrong.length === 0 ? '✓ All' : `❌ ${wrong.length} to mend, the other`;
-  return message(`${lead} ${well} checks are fine.`, [...wrong, ...hints]);
+  return buildMessage(`${lead} ${well} checks are fine.`, [...wrong, ...hints]);
 }

@@ -1,100 +1,126 @@
 /** The answers to `/moveout list`, `status` and `history`. */
 import pTimeout from 'p-timeout';
-import { type ClusterSummary, canMean, clusterKey, isMovedOut, type Listing } from '../../request/cluster.ts';
-import { REQUEST_ID } from '../../request/events.ts';
-import type { MoveRequest } from '../../request/request.ts';
-import { checkOpenNeeds } from '../../run/check-needs.ts';
-import { COMMAND_MS, readListings } from '../../run/read-facts.ts';
-import { type Bot, openRequestsOf } from '../bot.ts';
-import { card } from '../card/card.ts';
-import { summaryLines } from '../card/details-and-summary.ts';
-import { needBlocks } from '../card/need-buttons.ts';
+import {
+  type ClusterSummary,
+  getClusterKey,
+  isMovedOut,
+  matchesClusterName,
+  type OcpListing,
+} from '../../request/cluster.ts';
+import { REQUEST_ID_PATTERN } from '../../request/events.ts';
+import type { MigrationRequest } from '../../request/request.ts';
+import { checkOpenFollowUps } from '../../run/check-needs.ts';
+import { COMMAND_TIMEOUT_MS, fetchListings } from '../../run/read-facts.ts';
+import { loadOpenRequests, type SlackContext } from '../bot.ts';
+import { renderCard } from '../card/card.ts';
+import { formatSummary } from '../card/details-and-summary.ts';
+import { renderFollowUps } from '../card/need-buttons.ts';
 import { reportError } from '../errors.ts';
-import { aboutName } from '../form/open.ts';
-import { stoppedSince } from '../thread/alarms.ts';
-import { counted, link, type Message, message, section } from '../words/elements.ts';
+import { explainUnmatchedName } from '../form/open.ts';
+import { getStallTime } from '../thread/alarms.ts';
+import { buildMessage, buildSection, formatLink, type MessageContent, pluralize } from '../words/elements.ts';
 import { escapeText } from '../words/mrkdwn.ts';
-import { clusterCode, ocpName } from '../words/names.ts';
-import { aboutNow } from '../words/time.ts';
-import { lineAbout, statusLines } from './request-lines.ts';
-import { answerSwitchOff } from './status-of-ocp.ts';
+import { formatClusterKey, formatOcpName } from '../words/names.ts';
+import { createRenderContext } from '../words/time.ts';
+import { formatRequestLine, formatStatusLines } from './request-lines.ts';
+import { handleOcpStatusCommand } from './status-of-ocp.ts';
 
-export async function answerList(bot: Bot, about: string): Promise<Message> {
-  const listings = await readListings(bot.world, COMMAND_MS);
-  const texts = listings.flatMap((listing) => linesOf(listing, about.toLowerCase()));
-  if (about !== '' && texts.length === 0) return unknown(bot, about, listings);
-  const { text, blocks } = message('Clusters', texts);
-  return { text, blocks: [...(about === '' ? needBlocks(aboutNow(bot.world)) : []), ...blocks] };
+export async function handleListCommand(bot: SlackContext, about: string): Promise<MessageContent> {
+  const listings = await fetchListings(bot.engine, COMMAND_TIMEOUT_MS);
+  const texts = listings.flatMap((listing) => formatOcpListing(listing, about.toLowerCase()));
+  if (about !== '' && texts.length === 0) return renderNoMatch(bot, about, listings);
+  const { text, blocks } = buildMessage('Clusters', texts);
+  return {
+    text,
+    blocks: [...(about === '' ? renderFollowUps(createRenderContext(bot.engine)) : []), ...blocks],
+  };
 }
 
 /** RUNNING and PRIMARY go without saying. */
-function linesOf(listing: Listing, wanted: string): string[] {
+function formatOcpListing(listing: OcpListing, wanted: string): string[] {
   if ('unreadable' in listing) return [`⚠ ${escapeText(listing.unreadable, 500)}`];
   const isWell = ({ status }: ClusterSummary) => Number(status === 'RUNNING');
   const clusters = listing.clusters
-    .filter((one) => !isMovedOut(one) && `${one.ocp} ${clusterKey(one)}`.toLowerCase().includes(wanted))
+    .filter((one) => !isMovedOut(one) && `${one.ocp} ${getClusterKey(one)}`.toLowerCase().includes(wanted))
     .sort((a, b) => isWell(a) - isWell(b) || a.name.localeCompare(b.name, 'en', { numeric: true }));
   const texts = clusters.map((one) => {
     const status = isWell(one) ? '' : ` · ${escapeText(one.status, 40)}`;
-    return `${status && '⚠ '}${clusterCode(one)}${status}${one.type === 'PRIMARY' ? '' : ` · ${one.type}`}`;
+    return `${status && '⚠ '}${formatClusterKey(one)}${status}${one.type === 'PRIMARY' ? '' : ` · ${one.type}`}`;
   });
-  return texts.length === 0 ? [] : [`*${ocpName(listing.ocp)}*`, ...texts];
+  return texts.length === 0 ? [] : [`*${formatOcpName(listing.ocp)}*`, ...texts];
 }
 
 /** What clusters need, and the open requests. With the name of a cluster or request: its card, which only this person sees. */
-export async function answerStatus(bot: Bot, about: string): Promise<Message> {
+export async function handleStatusCommand(bot: SlackContext, about: string): Promise<MessageContent> {
   // If an OCP is slow, the answer says when it was seen last.
-  const look = checkOpenNeeds(bot.world).catch((error: unknown) =>
+  const look = checkOpenFollowUps(bot.engine).catch((error: unknown) =>
     reportError(bot, 'follow-up check', error),
   );
-  await pTimeout(look, { milliseconds: COMMAND_MS, message: false });
-  const open = await openRequestsOf(bot);
-  const now = aboutNow(bot.world);
+  await pTimeout(look, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
+  const open = await loadOpenRequests(bot);
+  const now = createRenderContext(bot.engine);
   if (about === '') {
-    const { text, blocks } = message(counted(open.length, 'open request'), await statusLines(bot, open));
-    const needs = needBlocks(now);
+    const { text, blocks } = buildMessage(
+      pluralize(open.length, 'open request'),
+      await formatStatusLines(bot, open),
+    );
+    const needs = renderFollowUps(now);
     // Requests that have stopped come first.
-    return { text, blocks: open.some(stoppedSince) ? [...blocks, ...needs] : [...needs, ...blocks] };
+    return { text, blocks: open.some(getStallTime) ? [...blocks, ...needs] : [...needs, ...blocks] };
   }
   const typed = about.toLowerCase().replace(/^ocp /, '');
   // In practice people may leave out that it is a copy.
-  const ocp = bot.world.ocps.find(({ name }) => [typed, `practice-${typed}`].includes(name));
+  const ocp = bot.engine.ocps.find(({ name }) => [typed, `practice-${typed}`].includes(name));
   if (ocp !== undefined)
-    return answerSwitchOff(bot, ocp).catch((error: unknown) =>
-      message(`⚠ ${escapeText(reportError(bot, 'status command', error), 800)}`),
+    return handleOcpStatusCommand(bot, ocp).catch((error: unknown) =>
+      buildMessage(`⚠ ${escapeText(reportError(bot, 'status command', error), 800)}`),
     );
-  const named = await readNamed(bot, about);
+  const named = await loadRequestById(bot, about);
   const found = named
     ? [named]
-    : open.filter((one) => one.spec.migrations.flat().some((move) => canMean(about, move)));
-  if (found.length > 1) return message('Which one?', await statusLines(bot, found));
+    : open.filter((one) => one.spec.migrations.flat().some((move) => matchesClusterName(about, move)));
+  if (found.length > 1) return buildMessage('Which one?', await formatStatusLines(bot, found));
   const [request] = found;
   if (request !== undefined) {
-    const own = card(request, { ...now, isPrivate: true });
-    const inChannel = section(link(await bot.cardLink(request.id), 'Its card in the channel'));
+    const own = renderCard(request, { ...now, isPrivate: true });
+    const inChannel = buildSection(
+      formatLink(await bot.fetchCardLink(request.id), 'Its card in the channel'),
+    );
     return { text: own.text, blocks: [...own.blocks, inChannel] };
   }
-  const { text, blocks } = await unknown(bot, about, await readListings(bot.world, COMMAND_MS));
-  const own = now.checked.filter(({ kept }) => canMean(about, kept));
-  return { text, blocks: [...blocks, ...needBlocks(now, own)] };
+  const { text, blocks } = await renderNoMatch(
+    bot,
+    about,
+    await fetchListings(bot.engine, COMMAND_TIMEOUT_MS),
+  );
+  const own = now.checkedClusters.filter(({ cluster: kept }) => matchesClusterName(about, kept));
+  return { text, blocks: [...blocks, ...renderFollowUps(now, own)] };
 }
 
-async function readNamed({ world }: Pick<Bot, 'world'>, about: string): Promise<MoveRequest | undefined> {
+async function loadRequestById(
+  { engine: world }: Pick<SlackContext, 'engine'>,
+  about: string,
+): Promise<MigrationRequest | undefined> {
   const id = about.toUpperCase();
-  return REQUEST_ID.test(id) ? (await world.store.read(id))?.request : undefined;
+  return REQUEST_ID_PATTERN.test(id) ? (await world.requestStore.read(id))?.request : undefined;
 }
 
-async function unknown(bot: Bot, about: string, listings: readonly Listing[]): Promise<Message> {
-  const { text, close } = await aboutName(bot, about, listings);
-  const names = close.slice(0, 3).map(clusterCode).join(' or ');
-  return message(names === '' ? text : `${text} Did you mean ${names}?`);
+async function renderNoMatch(
+  bot: SlackContext,
+  about: string,
+  listings: readonly OcpListing[],
+): Promise<MessageContent> {
+  const { text, suggestions: close } = await explainUnmatchedName(bot, about, listings);
+  const names = close.slice(0, 3).map(formatClusterKey).join(' or ');
+  return buildMessage(names === '' ? text : `${text} Did you mean ${names}?`);
 }
 
-export async function answerHistory(bot: Bot, about: string): Promise<Message> {
-  const named = await readNamed(bot, about);
-  if (named !== undefined) return message('Summary', summaryLines(named, aboutNow(bot.world)));
-  const ended = await bot.world.store.ended(20, about === '' ? undefined : about);
-  if (ended.length === 0 && about !== '') return answerStatus(bot, about);
-  const texts = await Promise.all(ended.map(({ request }) => lineAbout(bot, request, about)));
-  return message(counted(ended.length, 'ended request'), texts);
+export async function handleHistoryCommand(bot: SlackContext, about: string): Promise<MessageContent> {
+  const named = await loadRequestById(bot, about);
+  if (named !== undefined)
+    return buildMessage('Summary', formatSummary(named, createRenderContext(bot.engine)));
+  const ended = await bot.engine.requestStore.listEnded(20, about === '' ? undefined : about);
+  if (ended.length === 0 && about !== '') return handleStatusCommand(bot, about);
+  const texts = await Promise.all(ended.map(({ request }) => formatRequestLine(bot, request, about)));
+  return buildMessage(pluralize(ended.length, 'ended request'), texts);
 }

@@ -1,41 +1,44 @@
 /** A request in a list: one line with the link to its card. */
-import { canMean } from '../../request/cluster.ts';
-import type { MoveRequest } from '../../request/request.ts';
-import type { Bot } from '../bot.ts';
-import { describe } from '../words/card-text.ts';
-import { link } from '../words/elements.ts';
-import { markOf, placeText } from '../words/how-it-ended.ts';
-import { person } from '../words/mrkdwn.ts';
-import { partName } from '../words/names.ts';
-import { aboutNow, dayText } from '../words/time.ts';
+import { matchesClusterName } from '../../request/cluster.ts';
+import type { MigrationRequest } from '../../request/request.ts';
+import type { SlackContext } from '../bot.ts';
+import { formatRequestStatus } from '../words/card-text.ts';
+import { formatLink } from '../words/elements.ts';
+import { formatCurrentLocation, getOutcomeIcon } from '../words/how-it-ended.ts';
+import { formatMention } from '../words/mrkdwn.ts';
+import { formatMigrationName } from '../words/names.ts';
+import { createRenderContext, formatDayAndTime } from '../words/time.ts';
 
 /** One line about a request: its state, and a link to its card. With `cluster`: the end of that cluster's move, if it has ended. */
-export async function lineAbout(bot: Bot, request: MoveRequest, cluster?: string) {
+export async function formatRequestLine(bot: SlackContext, request: MigrationRequest, cluster?: string) {
   const { spec, id, endedAt, migrations } = request;
-  const about = aboutNow(bot.world);
-  const { mark, headline } = describe(request, about);
+  const about = createRenderContext(bot.engine);
+  const { icon: mark, headline } = formatRequestStatus(request, about);
   const own = migrations.find(
     ({ outcome, clusterSpecs }) =>
-      outcome !== undefined && cluster && clusterSpecs.some((move) => canMean(cluster, move)),
+      outcome !== undefined && cluster && clusterSpecs.some((move) => matchesClusterName(cluster, move)),
   );
   const text =
     own &&
-    `${markOf(request, own, about)} ${partName(spec, own.clusterSpecs)} ${placeText(request, own, about)}`;
+    `${getOutcomeIcon(request, own, about)} ${formatMigrationName(spec, own.clusterSpecs)} ${formatCurrentLocation(request, own, about)}`;
   return [
     (text ?? `${mark} ${headline}`).replace(/\.$/, ''),
-    `asked by ${person(spec.requester)}`,
-    ...(endedAt === undefined ? [] : [dayText(endedAt, about)]),
-    link(await bot.cardLink(id), id),
+    `asked by ${formatMention(spec.requester)}`,
+    ...(endedAt === undefined ? [] : [formatDayAndTime(endedAt, about)]),
+    formatLink(await bot.fetchCardLink(id), id),
   ].join(' · ');
 }
 
 /** The lines of the card for what runs or has stopped, and a line each for what waits. */
-export async function statusLines(bot: Bot, open: readonly MoveRequest[]): Promise<string[]> {
+export async function formatStatusLines(
+  bot: SlackContext,
+  open: readonly MigrationRequest[],
+): Promise<string[]> {
   // Without the needs: `answerStatus` shows them separately, with their buttons.
-  const about = { ...aboutNow(bot.world), checked: [] };
+  const about = { ...createRenderContext(bot.engine), checkedClusters: [] };
   const texts = open.map(async (request) => {
-    const { lines: why, more } = describe(request, about);
-    return [await lineAbout(bot, request), ...(request.isApproved ? [...why, ...more] : [])];
+    const { lines: why, details: more } = formatRequestStatus(request, about);
+    return [await formatRequestLine(bot, request), ...(request.isApproved ? [...why, ...more] : [])];
   });
   return (await Promise.all(texts)).flat();
 }

@@ -1,72 +1,77 @@
 /** How Slack's payloads reach Moveout: Bolt in Socket Mode. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { App, type Context, SocketModeReceiver } from '@slack/bolt';
-import type { Log } from '../../monitoring/log.ts';
-import { reasonOf } from '../../request/sentence.ts';
-import type { Bot } from '../bot.ts';
+import type { Logger } from '../../monitoring/log.ts';
+import { formatError } from '../../request/sentence.ts';
+import type { SlackContext } from '../bot.ts';
 import { reportError } from '../errors.ts';
-import { faultText } from '../words/why-refused.ts';
-import { watchConnections } from './another-program.ts';
+import { formatActionError } from '../words/why-refused.ts';
+import { createSocketMonitor } from './another-program.ts';
 import {
-  type ClientAccess,
-  clientOptions,
-  dispatcherOf,
-  isTokenFault,
-  refusedToken,
-  type signIn,
-  tellPrivately,
+  createClientOptions,
+  createInvalidTokenError,
+  createProxyDispatcher,
+  type fetchBotIdentity,
+  isTokenError,
+  type SlackClientConfig,
+  sendPrivateMessage,
   wrapSlackError,
 } from './clients.ts';
 
-export type Connections = ReturnType<typeof watchConnections>;
+export type SocketMonitor = ReturnType<typeof createSocketMonitor>;
 
-interface Access extends ClientAccess {
-  readonly log: Log;
-  readonly identity: ReturnType<typeof signIn>;
+interface BoltAppOptions extends SlackClientConfig {
+  readonly log: Logger;
+  readonly identity: ReturnType<typeof fetchBotIdentity>;
 }
 
-const NO_SOCKET = 'the WebSocket to Slack failed: the network must let wss-primary.slack.com through';
+const SOCKET_FAILED_MESSAGE =
+  'the WebSocket to Slack failed: the network must let wss-primary.slack.com through';
 /** Slack may be out of reach for hours: a reconnect never gives up. */
-const RECONNECT = { forever: true, factor: 1.3, maxTimeout: 30_000 };
+const RECONNECT_POLICY = { forever: true, factor: 1.3, maxTimeout: 30_000 };
 
 /** The start of the app rejects with a sentence that names the setting that is wrong. */
-export function createApp(access: Access) {
+export function createBoltApp(access: BoltAppOptions) {
   const { logger, botToken, identity } = access;
   const receiver = createReceiver(access);
   const app = new App({
     receiver,
     logger,
-    clientOptions: clientOptions(access),
+    clientOptions: createClientOptions(access),
     extendedErrorHandler: true,
     convoStore: false,
     // Known already, so Bolt need not ask while somebody waits.
     authorize: async () => ({ ...(await identity), botToken }),
   });
-  return { app, connections: watchConnections(receiver.client) };
+  return { app, socketMonitor: createSocketMonitor(receiver.client) };
 }
 
-function createReceiver(access: Access): SocketModeReceiver {
-  const dispatcher = dispatcherOf(access.proxy);
+function createReceiver(access: BoltAppOptions): SocketModeReceiver {
+  const dispatcher = createProxyDispatcher(access.proxy);
   const receiver = new SocketModeReceiver({
     appToken: access.appToken,
     logger: access.logger,
     ...(dispatcher && { dispatcher }),
     installerOptions: {
-      clientOptions: { ...clientOptions(access), retryConfig: RECONNECT, rejectRateLimitedCalls: false },
+      clientOptions: {
+        ...createClientOptions(access),
+        retryConfig: RECONNECT_POLICY,
+        rejectRateLimitedCalls: false,
+      },
     },
   });
-  receiver.client.on('error', () => access.log.warn(NO_SOCKET));
-  neverGiveUp(receiver.client, access.log);
+  receiver.client.on('error', () => access.log.warn(SOCKET_FAILED_MESSAGE));
+  retryReconnectForever(receiver.client, access.log);
   const start = receiver.start.bind(receiver);
   receiver.start = () =>
     start().catch((error: unknown) => {
-      throw refusedToken('SLACK_APP_TOKEN', error);
+      throw createInvalidTokenError('SLACK_APP_TOKEN', error);
     });
   return receiver;
 }
 
 /** Slack may refuse one reconnect and take the next. Without this the first refusal would end the process. */
-function neverGiveUp(client: SocketModeReceiver['client'], log: Log): void {
+function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger): void {
   const connect = client.start.bind(client);
   let isWanted = false;
   client.on('connected', () => (isWanted = true));
@@ -77,21 +82,23 @@ function neverGiveUp(client: SocketModeReceiver['client'], log: Log): void {
         return await connect();
       } catch (error) {
         if (!isWanted) throw error;
-        log.warn('Slack refused a connection, will be tried again', { error: reasonOf(error) });
+        log.warn('Slack refused a connection, will be tried again', { error: formatError(error) });
         await pause(10_000, undefined, { ref: false });
       }
     }
   };
 }
 
-export function reportFaults(app: App, bot: Bot): void {
+export function registerErrorHandler(app: App, bot: SlackContext): void {
   app.error(async ({ error, context }: { error: Error; context: Context }) => {
     const thrown = 'original' in error ? error.original : error;
     const person = context.userId;
     reportError(bot, 'listener', thrown, { person });
-    if (person === undefined || isTokenFault(error)) return;
-    await tellPrivately(bot.clients, { person }, faultText(wrapSlackError(thrown))).catch((failed: unknown) =>
-      reportError(bot, 'error notification', failed, { person }),
-    );
+    if (person === undefined || isTokenError(error)) return;
+    await sendPrivateMessage(
+      bot.clients,
+      { userId: person },
+      formatActionError(wrapSlackError(thrown)),
+    ).catch((failed: unknown) => reportError(bot, 'error notification', failed, { person }));
   });
 }

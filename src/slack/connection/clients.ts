@@ -1,6 +1,6 @@
 /** The clients for Slack's Web API, and what its errors mean. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { type Logger, LogLevel } from '@slack/logger';
+import { type Logger as BoltLogger, LogLevel } from '@slack/logger';
 import type { ModalView } from '@slack/types';
 import {
   WebAPIHTTPError,
@@ -11,8 +11,8 @@ import {
   type WebClientOptions,
 } from '@slack/web-api';
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
-import type { Log } from '../../monitoring/log.ts';
-import { deepest, reasonOf } from '../../request/sentence.ts';
+import type { Logger } from '../../monitoring/log.ts';
+import { findRootCause, formatError } from '../../request/sentence.ts';
 import { getErrorCode, SetupError, SlackError } from '../../run/errors.ts';
 
 export interface SlackClients {
@@ -22,7 +22,7 @@ export interface SlackClients {
   readonly background: WebClient;
 }
 
-export interface SlackAccess {
+export interface SlackConnectionConfig {
   readonly botToken: string;
   readonly appToken: string;
   /** Another server that speaks Slack's Web API; unset for Slack itself. */
@@ -31,20 +31,20 @@ export interface SlackAccess {
   readonly proxy?: { readonly url: string; readonly except: string | undefined } | undefined;
 }
 
-export type ClientAccess = SlackAccess & { readonly logger: Logger };
+export type SlackClientConfig = SlackConnectionConfig & { readonly logger: BoltLogger };
 
 /** Makes a call, such as `chat.postMessage` to `slack` or `listClusters` to `hz`. It may refuse: another Moveout may be at work. */
-export type Caller = <T>(to: string, what: string, call: () => Promise<T>) => Promise<T>;
+export type CallInterceptor = <T>(to: string, what: string, call: () => Promise<T>) => Promise<T>;
 
 /** After this time Moveout acknowledges without the result: Slack waits only three seconds. */
-export const QUICK_MS = 2_300;
+export const ACK_DEADLINE_MS = 2_300;
 
 /** Sends every call through `make`: all methods of the SDK's client end in `apiCall`. */
-export class SlackClient extends WebClient {
-  readonly #make: Caller;
+export class InterceptedWebClient extends WebClient {
+  readonly #make: CallInterceptor;
 
-  constructor(access: ClientAccess, make: Caller, timeout?: number) {
-    super(access.botToken, clientOptions(access, timeout));
+  constructor(access: SlackClientConfig, make: CallInterceptor, timeout?: number) {
+    super(access.botToken, createClientOptions(access, timeout));
     this.#make = make;
   }
 
@@ -60,7 +60,7 @@ function rethrowAsRequestError(error: unknown): never {
   throw isTransportError ? new WebAPIRequestError(error) : error;
 }
 
-export function dispatcherOf(proxy: SlackAccess['proxy']): Dispatcher | undefined {
+export function createProxyDispatcher(proxy: SlackConnectionConfig['proxy']): Dispatcher | undefined {
   if (proxy === undefined) return undefined;
   const { url: httpProxy, except: noProxy = '' } = proxy;
   // A handshake that a proxy never answers is tried again soon.
@@ -68,12 +68,12 @@ export function dispatcherOf(proxy: SlackAccess['proxy']): Dispatcher | undefine
 }
 
 /** A new object for each client: Bolt and the SDK write into the one they get. */
-export function clientOptions(
-  { apiUrl = 'https://slack.com/api/', logger, proxy }: ClientAccess,
+export function createClientOptions(
+  { apiUrl = 'https://slack.com/api/', logger, proxy }: SlackClientConfig,
   timeout = 5_000,
 ): WebClientOptions {
   // Typed as `object`: Node's own fetch takes the dispatcher, but its types are from another version of undici.
-  const viaProxy: object = { dispatcher: dispatcherOf(proxy) };
+  const viaProxy: object = { dispatcher: createProxyDispatcher(proxy) };
   return {
     logger,
     timeout,
@@ -88,21 +88,21 @@ export function clientOptions(
 /** Shows a view in an open modal; false when the person has closed it meanwhile. */
 export async function updateView({ interactive }: SlackClients, viewId: string, view: ModalView) {
   const shown = await interactive.views.update({ view_id: viewId, view }).catch((error: unknown) => {
-    if (platformError(error) !== 'not_found') throw error;
+    if (getPlatformErrorCode(error) !== 'not_found') throw error;
   });
   return shown !== undefined;
 }
 
 /** An ephemeral message where the person is, or a direct message where Slack refuses that. */
-export async function tellPrivately(
+export async function sendPrivateMessage(
   { interactive }: SlackClients,
-  { person: user, channel }: { readonly person: string; readonly channel?: string | undefined },
+  { userId: user, channel }: { readonly userId: string; readonly channel?: string | undefined },
   text: string,
 ): Promise<void> {
   if (channel !== undefined) {
     const shown = await interactive.chat.postEphemeral({ channel, user, text }).catch((error: unknown) => {
       // If Slack rejects the ephemeral message, the direct message below replaces it.
-      if (platformError(error) === undefined) throw error;
+      if (getPlatformErrorCode(error) === undefined) throw error;
     });
     if (shown !== undefined) return;
   }
@@ -111,9 +111,9 @@ export async function tellPrivately(
 }
 
 /** Drops the debug lines of Bolt and the SDK: they hold whole payloads, with the encryption key. */
-export function createBoltLogger(log: Log): Logger {
+export function createBoltLogger(log: Logger): BoltLogger {
   const nothing = () => undefined;
-  const line = (parts: unknown[]) => parts.map(words).join(' ');
+  const line = (parts: unknown[]) => parts.map(formatLogArgument).join(' ');
   return {
     debug: nothing,
     info: nothing,
@@ -126,17 +126,17 @@ export function createBoltLogger(log: Log): Logger {
 }
 
 /** Logs only the message of an error: its other properties may hold a payload. */
-function words(part: unknown): string {
+function formatLogArgument(part: unknown): string {
   if (part instanceof Error) return part.message;
   return typeof part === 'string' ? part : typeof part;
 }
 
 /** Slack's own name of a refusal (`not_in_channel`, `message_not_found`, ...); undefined for any other fault. */
-export function platformError(error: unknown): string | undefined {
+export function getPlatformErrorCode(error: unknown): string | undefined {
   return error instanceof WebAPIPlatformError ? error.data.error : undefined;
 }
 
-export function retryAfter(error: unknown): number | undefined {
+export function getRetryAfterSeconds(error: unknown): number | undefined {
   return error instanceof WebAPIRateLimitedError ? error.retryAfter : undefined;
 }
 
@@ -150,45 +150,55 @@ export function wrapSlackError(error: unknown): unknown {
 }
 
 /** The codes of errors that occur before a connection exists. */
-const NEVER_SENT = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
+const CONNECT_ERROR_CODES = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
 
-export function isAnswerLost(error: unknown): boolean {
+export function isResponseLost(error: unknown): boolean {
   const isSilent = error instanceof WebAPIRequestError || error instanceof WebAPIHTTPError;
-  return isSilent && !NEVER_SENT.includes(getErrorCode(deepest(error)));
+  return isSilent && !CONNECT_ERROR_CODES.includes(getErrorCode(findRootCause(error)));
 }
 
-const PASSING = ['internal_error', 'fatal_error', 'service_unavailable', 'request_timeout', 'ratelimited'];
+const TRANSIENT_ERROR_CODES = [
+  'internal_error',
+  'fatal_error',
+  'service_unavailable',
+  'request_timeout',
+  'ratelimited',
+];
 
 /** About the token, and not about the call. */
-const OF_THE_TOKEN = /_token_|^(token_|account_inactive|invalid_auth|not_authed|access_denied|team_access_)/;
+const TOKEN_ERROR_PATTERN =
+  /_token_|^(token_|account_inactive|invalid_auth|not_authed|access_denied|team_access_)/;
 
-export function isTokenFault(error: unknown): boolean {
-  return OF_THE_TOKEN.test(platformError(error) ?? '');
+export function isTokenError(error: unknown): boolean {
+  return TOKEN_ERROR_PATTERN.test(getPlatformErrorCode(error) ?? '');
 }
 
 /** Whether Slack refused this call for good, so that trying it again as it is will not help. */
-export function isSlackRefusal(error: unknown): boolean {
-  const name = platformError(error);
-  return name !== undefined && !PASSING.includes(name) && !isTokenFault(error);
+export function isPermanentSlackError(error: unknown): boolean {
+  const name = getPlatformErrorCode(error);
+  return name !== undefined && !TRANSIENT_ERROR_CODES.includes(name) && !isTokenError(error);
 }
 
 /** Asks Slack who the bot token belongs to, until it answers. Throws when Slack refuses the token. */
-export async function signIn(client: WebClient, log: Log, signal: AbortSignal) {
+export async function fetchBotIdentity(client: WebClient, log: Logger, signal: AbortSignal) {
   for (let count = 0; ; count += 1) {
     try {
       const { team_id: teamId = '', bot_id: botId = '', user_id: botUserId = '' } = await client.auth.test();
       return { teamId, botId, botUserId };
     } catch (error) {
-      if (isTokenFault(error)) throw refusedToken('SLACK_BOT_TOKEN', error);
+      if (isTokenError(error)) throw createInvalidTokenError('SLACK_BOT_TOKEN', error);
       const message = 'Slack does not answer yet. Check the network, HTTPS_PROXY and SLACK_API_URL';
-      if (count === 0) log.warn(message, { error: reasonOf(error) });
+      if (count === 0) log.warn(message, { error: formatError(error) });
     }
     await pause(5_000, undefined, { signal });
   }
 }
 
-export function refusedToken(setting: 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN', error: unknown): Error {
-  const why = `Slack does not take this token (${platformError(error) ?? reasonOf(error)})`;
+export function createInvalidTokenError(
+  setting: 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN',
+  error: unknown,
+): Error {
+  const why = `Slack does not take this token (${getPlatformErrorCode(error) ?? formatError(error)})`;
   return new SetupError(
     `${setting}: ${why}. Copy it again from the app at api.slack.com/apps, and start again.`,
   );

@@ -2,33 +2,33 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { WebClient } from '@slack/web-api';
 import { SlackError } from '../../run/errors.ts';
-import type { Message } from '../words/elements.ts';
-import { isAnswerLost, retryAfter } from './clients.ts';
+import type { MessageContent } from '../words/elements.ts';
+import { getRetryAfterSeconds, isResponseLost } from './clients.ts';
 
 /** Below Slack's 60 and 50, since Slack measures when they arrive. */
 const POSTS_PER_MINUTE = 55;
 const EDITS_PER_MINUTE = 45;
 
-export type SlackQueue = ReturnType<typeof createQueue>;
+export type MessageQueue = ReturnType<typeof createMessageQueue>;
 
 /** Read at each turn, since a request may stop while its message waits. What is urgent goes before everything else. */
-type IsUrgent = () => boolean;
+type UrgencyCheck = () => boolean;
 
-interface Edited {
+interface EditTarget {
   readonly channel: string;
   readonly ts: string;
-  readonly isUrgent?: IsUrgent;
+  readonly isUrgent?: UrgencyCheck;
 }
 
 /** For messages that answer no click. Each one is built when its turn comes, so it is up to date. `minuteMs`: shorter in tests. */
-export function createQueue(client: WebClient, minuteMs = 60_000) {
+export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
   const stopped = new AbortController();
   const { signal } = stopped;
   // All cards and their threads are in one channel.
-  const sendPost = paced(minuteMs / POSTS_PER_MINUTE, signal, minuteMs);
-  const sendEdit = paced(minuteMs / EDITS_PER_MINUTE, signal);
+  const sendPost = createRateLimiter(minuteMs / POSTS_PER_MINUTE, signal, minuteMs);
+  const sendEdit = createRateLimiter(minuteMs / EDITS_PER_MINUTE, signal);
   return {
-    post: (channel: string, message: () => Message, thread?: string, isUrgent?: IsUrgent) =>
+    post: (channel: string, message: () => MessageContent, thread?: string, isUrgent?: UrgencyCheck) =>
       sendPost(async () => {
         const quiet = { unfurl_links: false, unfurl_media: false };
         const place = thread === undefined ? { channel } : { channel, thread_ts: thread };
@@ -36,15 +36,15 @@ export function createQueue(client: WebClient, minuteMs = 60_000) {
         if (ts === undefined) throw new SlackError('Slack did not say where it put the message.');
         return ts;
       }, isUrgent),
-    edit: ({ isUrgent, ...at }: Edited, message: () => Message) =>
+    edit: ({ isUrgent, ...at }: EditTarget, message: () => MessageContent) =>
       sendEdit(() => client.chat.update({ ...at, ...message() }), isUrgent),
     stop: () => stopped.abort(),
   };
 }
 
 /** One call at a time, and one in `ms` milliseconds. Not with p-queue: its limit goes wrong when the clock is set. */
-function paced(ms: number, signal: AbortSignal, lostMs = ms) {
-  const waiting: { readonly isUrgent: IsUrgent; send(): Promise<void> }[] = [];
+function createRateLimiter(ms: number, signal: AbortSignal, lostMs = ms) {
+  const waiting: { readonly isUrgent: UrgencyCheck; send(): Promise<void> }[] = [];
   let turn: Promise<unknown> = Promise.resolve();
   let freeAt = 0;
   const untilFree = () =>
@@ -61,8 +61,8 @@ function paced(ms: number, signal: AbortSignal, lostMs = ms) {
       return await call();
     } catch (error) {
       // Slack has probably done it, and the caller will try again. This wait keeps the same message from appearing many times.
-      if (isAnswerLost(error)) freeAt = performance.now() + lostMs;
-      const seconds = retryAfter(error);
+      if (isResponseLost(error)) freeAt = performance.now() + lostMs;
+      const seconds = getRetryAfterSeconds(error);
       if (seconds === undefined) throw error;
       freeAt = performance.now() + seconds * 1_000;
       return sent(call);
@@ -75,7 +75,7 @@ function paced(ms: number, signal: AbortSignal, lostMs = ms) {
     const [next] = waiting.splice(Math.max(0, urgent), 1);
     await next?.send();
   }
-  return <T>(call: () => Promise<T>, isUrgent: IsUrgent = () => false) =>
+  return <T>(call: () => Promise<T>, isUrgent: UrgencyCheck = () => false) =>
     new Promise<T>((resolve, reject) => {
       waiting.push({ isUrgent, send: () => sent(call).then(resolve, reject) });
       turn = turn.then(sendNext);

@@ -1,44 +1,49 @@
 /** Who should approve. Slack's list of people cannot be narrowed, so those who cannot approve are refused here. */
-import { whyNot } from '../../request/who-may.ts';
-import { personOf } from '../../run/carry-out-click.ts';
-import type { Bot } from '../bot.ts';
+import { checkPermission } from '../../request/who-may.ts';
+import { fetchActor } from '../../run/carry-out-click.ts';
+import type { SlackContext } from '../bot.ts';
 import { reportError } from '../errors.ts';
-import { nameOf } from '../people/read-people.ts';
-import { field } from '../words/elements.ts';
-import type { Form, FormField } from './form.ts';
-import { elementOf } from './view-state.ts';
+import { fetchUserName } from '../people/read-people.ts';
+import { buildInput } from '../words/elements.ts';
+import type { FormField, FormModel } from './form.ts';
+import { getElementState } from './view-state.ts';
 
-export const ASK = 'ask';
+export const APPROVERS_BLOCK_ID = 'ask';
 
-export const ASK_FIELD: FormField = {
-  id: ASK,
-  blocks: ({ typed, approverGroups, approvals }) => {
+export const APPROVERS_FIELD: FormField = {
+  id: APPROVERS_BLOCK_ID,
+  render: ({ values: typed, approverGroups, requiredApprovals: approvals }) => {
     const people = (typed.approvers ?? []).filter((id) => !id.startsWith('S'));
     const label = approvals === 1 ? 'Ask' : `Ask (${approvals} must approve)`;
     const placeholder = { type: 'plain_text' as const, text: 'Who should approve?' };
-    const select = { type: 'multi_users_select' as const, action_id: ASK, placeholder };
+    const select = { type: 'multi_users_select' as const, action_id: APPROVERS_BLOCK_ID, placeholder };
     const chosen = people.length === 0 ? {} : { initial_users: people };
-    return [field({ id: ASK, label, optional: approverGroups.length > 0 }, { ...select, ...chosen })];
+    return [
+      buildInput(
+        { id: APPROVERS_BLOCK_ID, label, optional: approverGroups.length > 0 },
+        { ...select, ...chosen },
+      ),
+    ];
   },
-  read: (state, { approverGroups }) => {
-    const people = elementOf(state, ASK)?.selected_users ?? [];
+  parse: (state, { approverGroups }) => {
+    const people = getElementState(state, APPROVERS_BLOCK_ID)?.selected_users ?? [];
     return { approvers: people.length === 0 ? [...approverGroups] : people };
   },
 };
 
 /** A sentence; undefined if everybody who was chosen can approve, and enough people of a group. */
-export async function askFault(bot: Bot, form: Form): Promise<string | undefined> {
-  const { world, clients } = bot;
-  const { person, typed, approvals } = form;
+export async function validateApprovers(bot: SlackContext, form: FormModel): Promise<string | undefined> {
+  const { engine: world, clients } = bot;
+  const { userId: person, values: typed, requiredApprovals: approvals } = form;
   const { approvers = [] } = typed;
-  const asked = await world.people.peopleIn(approvers);
+  const asked = await world.users.expandGroups(approvers);
   const refusals = await Promise.all(
-    asked.map(async (id) => whyNot(person, 'approve', await personOf(world, id))),
+    asked.map(async (id) => checkPermission(person, 'approve', await fetchActor(world, id))),
   );
   const able = asked.filter((_, at) => refusals[at] === undefined);
   const unable = approvers.find((id) => asked.includes(id) && !able.includes(id));
   if (unable !== undefined) {
-    const name = await nameOf(clients.interactive, unable).catch((error: unknown) => {
+    const name = await fetchUserName(clients.interactive, unable).catch((error: unknown) => {
       reportError(bot, 'user lookup', error);
       return 'One of them';
     });

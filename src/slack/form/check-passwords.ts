@@ -1,65 +1,75 @@
 /** Has the new OCP check the typed passwords and the SSH credential before anybody approves, and stops people who guess. */
 import PQueue from 'p-queue';
-import { clusterKey } from '../../request/cluster.ts';
-import type { Move, Terms } from '../../request/events.ts';
-import { WRONG_ANSWERS } from '../../request/failure.ts';
-import { enumerate } from '../../request/sentence.ts';
-import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
-import type { Secrets } from '../../run/keep-and-delete-secrets.ts';
-import { ocpNamed } from '../../run/ocp-lookup.ts';
-import { withReadPasswords } from '../../run/passwords-from-program.ts';
-import { checkTakeOver } from '../../run/precheck.ts';
-import type { Account, TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
-import type { Bot } from '../bot.ts';
+import { getClusterKey } from '../../request/cluster.ts';
+import type { ClusterSpec, RequestSpec } from '../../request/events.ts';
+import { SECRET_FIELD_BY_FAILURE } from '../../request/failure.ts';
+import { formatList } from '../../request/sentence.ts';
+import { findOcpRecord } from '../../request/trouble-for-next-cluster.ts';
+import type { RequestSecrets } from '../../run/keep-and-delete-secrets.ts';
+import { getOcpByName } from '../../run/ocp-lookup.ts';
+import { fetchProvidedPasswords } from '../../run/passwords-from-program.ts';
+import { runPrecheck } from '../../run/precheck.ts';
+import type { PasswordField, TakeoverPrompts } from '../../run/which-passwords-to-ask.ts';
+import type { SlackContext } from '../bot.ts';
 import { MAX_WRONG_PASSWORDS } from '../password-attempts.ts';
-import { passwordField } from './take-over-fields.ts';
+import { getPasswordBlockId } from './take-over-fields.ts';
 
 /** `ocp` takes the clusters over. If `terms` are there, MOVEOUT_PASSWORD_COMMAND gives the passwords, provided that it is set. */
-type Answers = Pick<Terms, 'migrations'> &
-  Readonly<{ person: string; ocp: string; secrets: Secrets; spec?: Terms }>;
+type CredentialCheckInput = Pick<RequestSpec, 'migrations'> &
+  Readonly<{ userId: string; ocp: string; secrets: RequestSecrets; spec?: RequestSpec }>;
 
 /** An accepted move carries the warnings that this check has added. */
-type Verdict = { readonly kind: 'accepted'; readonly move: Move } | Rejection;
+type ClusterVerdict = { readonly kind: 'accepted'; readonly cluster: ClusterSpec } | ClusterRejection;
 
-interface Rejection {
+interface ClusterRejection {
   readonly kind: 'rejected';
-  readonly move: Move;
+  readonly cluster: ClusterSpec;
   /** Why the OCP cannot take it; a sentence. */
-  readonly why: string;
+  readonly reason: string;
   /** The password that is wrong. */
-  readonly account?: Account | undefined;
+  readonly account?: PasswordField | undefined;
 }
 
 /** Asks the OCP whether the answers are right; throws if it is silent. `secrets`: also those from the program. `right`: not to be typed again. */
-export async function checkAnswers(bot: Pick<Bot, 'world' | 'log' | 'wrongPasswords'>, answers: Answers) {
-  const { person, migrations, spec } = answers;
-  const to = ocpNamed(bot.world, answers.ocp);
-  const known = recordOfOcp(bot.world.ocpRecords.all(), to.name);
-  const { readPassword } = bot.world;
+export async function checkCredentials(
+  bot: Pick<SlackContext, 'engine' | 'log' | 'passwordAttempts'>,
+  answers: CredentialCheckInput,
+) {
+  const { userId: person, migrations, spec } = answers;
+  const to = getOcpByName(bot.engine, answers.ocp);
+  const known = findOcpRecord(bot.engine.ocpRecords.list(), to.name);
+  const { readPassword } = bot.engine;
   const read =
-    spec && readPassword && (await withReadPasswords(readPassword, spec, migrations.flat(), answers.secrets));
+    spec &&
+    readPassword &&
+    (await fetchProvidedPasswords(readPassword, spec, migrations.flat(), answers.secrets));
   const secrets = read?.secrets ?? answers.secrets;
-  const isStopped = read === undefined && bot.wrongPasswords.isBlocked(person);
+  const isStopped = read === undefined && bot.passwordAttempts.isBlocked(person);
   if (isStopped) bot.log.warn('refused', { person, what: 'submit form', why: 'too many wrong passwords' });
-  const verdictOn = async (move: Move, together: number): Promise<Verdict> => {
-    if (isStopped) return { kind: 'rejected', move, why: TOO_MANY_WRONG, account: 'passwords' };
-    const missing = read?.missing[clusterKey(move)];
+  const verdictOn = async (move: ClusterSpec, together: number): Promise<ClusterVerdict> => {
+    if (isStopped) return { kind: 'rejected', cluster: move, reason: LOCKOUT_MESSAGE, account: 'passwords' };
+    const missing = read?.missing[getClusterKey(move)];
     // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
     const stage = { kind: 'before-move-out', clusterCount: together } as const;
-    const check = missing ?? (await checkTakeOver(to, move, secrets, stage));
+    const check = missing ?? (await runPrecheck(to, move, secrets, stage));
     if ('cannot' in check) {
       const { kind, message: why } = check.cannot;
-      const answer = read || kind === undefined ? undefined : WRONG_ANSWERS[kind];
-      return { kind: 'rejected', move, why, account: answer === 'hosts' ? undefined : answer };
+      const answer = read || kind === undefined ? undefined : SECRET_FIELD_BY_FAILURE[kind];
+      return {
+        kind: 'rejected',
+        cluster: move,
+        reason: why,
+        account: answer === 'hosts' ? undefined : answer,
+      };
     }
     const { conflicts = [], newHosts } = check;
-    const lost = `Applications that log in by ${enumerate(conflicts)} lose the database: OCP ${to.name} has that service name already.`;
+    const lost = `Applications that log in by ${formatList(conflicts)} lose the database: OCP ${to.name} has that service name already.`;
     const refusal = newHosts && known?.rejectedCredentials[newHosts.credentialId];
     const warnings = [
       ...(conflicts.length > 0 ? [lost] : []),
       ...(refusal ? [`${refusal} Mend that SSH credential first, or this move stops half-way, too.`] : []),
     ];
-    return { kind: 'accepted', move: { ...move, warnings: [...move.warnings, ...warnings] } };
+    return { kind: 'accepted', cluster: { ...move, warnings: [...move.warnings, ...warnings] } };
   };
   const queue = new PQueue({ concurrency: 4 });
   const checked = await Promise.all(
@@ -69,50 +79,54 @@ export async function checkAnswers(bot: Pick<Bot, 'world' | 'log' | 'wrongPasswo
   const wrong = bad.filter(({ account }) => account !== undefined);
   const accepted = checked
     .flat()
-    .flatMap(({ kind, move }) => (kind === 'accepted' ? [clusterKey(move)] : []));
+    .flatMap(({ kind, cluster: move }) => (kind === 'accepted' ? [getClusterKey(move)] : []));
   // A password that is right for another cluster is no guess.
-  const isGuess = ({ move, account = 'passwords' }: Rejection) => {
+  const isGuess = ({ cluster: move, account = 'passwords' }: ClusterRejection) => {
     const passwords = secrets[account] ?? {};
-    return !accepted.some((key) => passwords[key] === passwords[clusterKey(move)]);
+    return !accepted.some((key) => passwords[key] === passwords[getClusterKey(move)]);
   };
   if (wrong.some(isGuess) && !isStopped) {
-    bot.wrongPasswords.recordFailure(person);
+    bot.passwordAttempts.recordFailure(person);
     bot.log.warn('a wrong password of root@sys', { person });
   }
   return {
     secrets,
-    wrong,
-    right: rightOnes(answers.secrets, wrong),
-    parts: checked.map((part) => part.map(({ move }) => move)),
-    refused: bad.filter(({ account }) => account === undefined),
+    wrongPasswords: wrong,
+    verifiedSecrets: omitWrongPasswords(answers.secrets, wrong),
+    migrations: checked.map((part) => part.map(({ cluster: move }) => move)),
+    rejections: bad.filter(({ account }) => account === undefined),
   };
 }
 
-export type Checked = Awaited<ReturnType<typeof checkAnswers>>;
+export type CredentialCheckResult = Awaited<ReturnType<typeof checkCredentials>>;
 
-function rightOnes({ key: _, ...secrets }: Secrets, wrong: readonly Rejection[]): Secrets {
-  let right: Secrets = secrets;
-  for (const { move, account = 'passwords' } of wrong) {
-    const { [clusterKey(move)]: _, ...others } = right[account] ?? {};
+function omitWrongPasswords(
+  { key: _, ...secrets }: RequestSecrets,
+  wrong: readonly ClusterRejection[],
+): RequestSecrets {
+  let right: RequestSecrets = secrets;
+  for (const { cluster: move, account = 'passwords' } of wrong) {
+    const { [getClusterKey(move)]: _, ...others } = right[account] ?? {};
     right = { ...right, [account]: others };
   }
   return right;
 }
 
 /** The errors at the fields that the modal already shows. Undefined if it needs other fields. */
-export function errorsAt(
-  shown: TakeOverQuestions | undefined,
-  next: TakeOverQuestions | undefined,
-  wrong: readonly Rejection[],
+export function toPasswordFieldErrors(
+  shown: TakeoverPrompts | undefined,
+  next: TakeoverPrompts | undefined,
+  wrong: readonly ClusterRejection[],
 ): Record<string, string> | undefined {
-  const fields = shown?.passwords.map(passwordField) ?? [];
+  const fields = shown?.passwords.map(getPasswordBlockId) ?? [];
   const errors = (next?.passwords ?? []).flatMap((asked) => {
     const first = wrong.find(
-      ({ account, move }) => account === asked.account && asked.clusters.includes(clusterKey(move)),
+      ({ account, cluster: move }) =>
+        account === asked.account && asked.clusters.includes(getClusterKey(move)),
     );
-    return first === undefined ? [] : [[passwordField(asked), first.why] as const];
+    return first === undefined ? [] : [[getPasswordBlockId(asked), first.reason] as const];
   });
   return errors.every(([field]) => fields.includes(field)) ? Object.fromEntries(errors) : undefined;
 }
 
-const TOO_MANY_WRONG = `Those were ${MAX_WRONG_PASSWORDS} wrong passwords. Try again in 15 minutes, or ask a colleague.`;
+const LOCKOUT_MESSAGE = `Those were ${MAX_WRONG_PASSWORDS} wrong passwords. Try again in 15 minutes, or ask a colleague.`;

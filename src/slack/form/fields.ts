@@ -1,117 +1,142 @@
 /** The fields of the form Move Out Cluster: what each one shows, reads and refuses. */
 
-import { keyFault, phraseFault } from '../../request/key-and-phrase.ts';
-import { mergeSecrets, type Secrets } from '../../run/keep-and-delete-secrets.ts';
-import { section, textField, tick } from '../words/elements.ts';
-import { ASK_FIELD } from './ask-field.ts';
-import { type Form, type FormField, isPausedAfterFirst, questionsOf } from './form.ts';
-import { HOSTS, hostBlocks, hostsFault, keptHosts } from './hosts-field.ts';
+import { validateConfirmationPhrase, validateEncryptionKey } from '../../request/key-and-phrase.ts';
+import { mergeSecrets, type RequestSecrets } from '../../run/keep-and-delete-secrets.ts';
+import { buildCheckbox, buildSection, buildTextInput } from '../words/elements.ts';
+import { APPROVERS_FIELD } from './ask-field.ts';
+import { type FormField, type FormModel, getFormTakeoverPrompts, hasCanary } from './form.ts';
+import { HOSTS_BLOCK_ID, parseRetainedHosts, renderHostsField, validateHosts } from './hosts-field.ts';
 import { OBPROXY_FIELD } from './obproxy-field.ts';
-import { START, START_FIELD } from './start-field.ts';
-import { answersIn, CREDENTIAL, credentialFault, REACHED, takeOverBlocks } from './take-over-fields.ts';
-import { TO, TO_FIELD } from './to-field.ts';
-import { chosenValue, tickedValues, typedText, type ViewState } from './view-state.ts';
+import { START_BLOCK_ID, START_TIME_FIELD } from './start-field.ts';
+import {
+  CONNECTION_MODE_BLOCK_ID,
+  CREDENTIAL_BLOCK_ID,
+  parseTakeoverSecrets,
+  renderTakeoverFields,
+  validateCredential,
+} from './take-over-fields.ts';
+import { TARGET_OCP_BLOCK_ID, TARGET_OCP_FIELD } from './to-field.ts';
+import { getSelectedValue, getSelectedValues, getTextValue, type ViewState } from './view-state.ts';
 
-const EXPORTED = 'exported';
-const KEY = 'key';
-const REASON = 'reason';
-const FIRST = 'first';
-export const PHRASE = 'phrase';
+const EXPORTED_BLOCK_ID = 'exported';
+const KEY_BLOCK_ID = 'key';
+const REASON_BLOCK_ID = 'reason';
+const CANARY_BLOCK_ID = 'first';
+export const PHRASE_BLOCK_ID = 'phrase';
 
-const FIELDS: readonly FormField[] = [
-  TO_FIELD,
+const FORM_FIELDS: readonly FormField[] = [
+  TARGET_OCP_FIELD,
   // Shown by takeOverBlocks, between the passwords.
-  { id: REACHED, blocks: () => [], read: (state) => ({ reached: chosenValue(state, REACHED) }) },
   {
-    id: CREDENTIAL,
-    blocks: (form) => takeOverBlocks(questionsOf(form)),
-    fault: (state, form) => credentialFault(questionsOf(form), state),
+    id: CONNECTION_MODE_BLOCK_ID,
+    render: () => [],
+    parse: (state) => ({ connectionMode: getSelectedValue(state, CONNECTION_MODE_BLOCK_ID) }),
   },
   {
-    id: HOSTS,
-    blocks: hostBlocks,
-    read: (state, form) => ({ retainedHosts: keptHosts(state, form) }),
-    fault: hostsFault,
+    id: CREDENTIAL_BLOCK_ID,
+    render: (form) => renderTakeoverFields(getFormTakeoverPrompts(form)),
+    validate: (state, form) => validateCredential(getFormTakeoverPrompts(form), state),
+  },
+  {
+    id: HOSTS_BLOCK_ID,
+    render: renderHostsField,
+    parse: (state, form) => ({ retainedHosts: parseRetainedHosts(state, form) }),
+    validate: validateHosts,
   },
   OBPROXY_FIELD,
   {
-    id: EXPORTED,
-    isShown: ({ ocp }) => ocp.exportInConsole !== undefined,
-    blocks: ({ ocp }) => [
-      section(ocp.exportInConsole ?? ''),
-      tick(
-        { id: EXPORTED, label: 'Credentials' },
+    id: EXPORTED_BLOCK_ID,
+    isVisible: ({ ocp }) => ocp.manualExportInstructions !== undefined,
+    render: ({ ocp }) => [
+      buildSection(ocp.manualExportInstructions ?? ''),
+      buildCheckbox(
+        { id: EXPORTED_BLOCK_ID, label: 'Credentials' },
         'I exported the credentials and stored the file and its key',
       ),
     ],
   },
   {
-    id: KEY,
-    isShown: ({ ocp }) => ocp.exportInConsole === undefined,
-    blocks: () => [
-      textField({
-        id: KEY,
+    id: KEY_BLOCK_ID,
+    isVisible: ({ ocp }) => ocp.manualExportInstructions === undefined,
+    render: () => [
+      buildTextInput({
+        id: KEY_BLOCK_ID,
         label: 'Encryption key for the credential file',
         hint: 'Make one up and store it: nobody can recover it. 12 to 32 characters, three of: digits, upper case, lower case, signs.',
       }),
     ],
-    fault: (state) => keyFault(typedText(state, KEY)),
+    validate: (state) => validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID)),
   },
   {
-    id: REASON,
-    blocks: ({ typed }) => [textField({ id: REASON, label: 'Reason', max_length: 500, typed: typed.reason })],
-    read: (state) => ({ reason: typedText(state, REASON).trim() }),
-    fault: (state, form) => {
-      const reason = typedText(state, REASON);
-      const { key = '', passwords = {}, proxyro = {} } = typedSecrets(state, form);
+    id: REASON_BLOCK_ID,
+    render: ({ values: typed }) => [
+      buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', max_length: 500, initialValue: typed.reason }),
+    ],
+    parse: (state) => ({ reason: getTextValue(state, REASON_BLOCK_ID).trim() }),
+    validate: (state, form) => {
+      const reason = getTextValue(state, REASON_BLOCK_ID);
+      const { key = '', passwords = {}, proxyro = {} } = parseFormSecrets(state, form);
       const secrets = [key, ...Object.values(passwords), ...Object.values(proxyro)];
       if (secrets.some((secret) => secret !== '' && reason.includes(secret)))
         return 'The reason must not contain the key or a password.';
       return reason.trim() === '' ? 'Say why, for those who approve.' : undefined;
     },
   },
-  ASK_FIELD,
-  START_FIELD,
+  APPROVERS_FIELD,
+  START_TIME_FIELD,
   {
-    id: FIRST,
-    isShown: ({ migrations }) => migrations.length > 1,
-    blocks: (form) => {
+    id: CANARY_BLOCK_ID,
+    isVisible: ({ migrations }) => migrations.length > 1,
+    render: (form) => {
       const text = 'Wait after the first one until somebody has looked';
-      return [tick({ id: FIRST, label: 'First cluster', optional: true }, text, isPausedAfterFirst(form))];
+      return [
+        buildCheckbox({ id: CANARY_BLOCK_ID, label: 'First cluster', optional: true }, text, hasCanary(form)),
+      ];
     },
-    read: (state) => ({ pauseAfterFirst: tickedValues(state, FIRST).length > 0 }),
+    parse: (state) => ({ pauseAfterFirst: getSelectedValues(state, CANARY_BLOCK_ID).length > 0 }),
   },
   {
-    id: PHRASE,
-    blocks: () => [textField({ id: PHRASE, label: 'Type move out to confirm' })],
-    fault: (state) => phraseFault(typedText(state, PHRASE)),
+    id: PHRASE_BLOCK_ID,
+    render: () => [buildTextInput({ id: PHRASE_BLOCK_ID, label: 'Type move out to confirm' })],
+    validate: (state) => validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID)),
   },
 ];
 
 /** If the chosen OCP cannot take the clusters, people can only choose another one. */
-export function shownFields(form: Form): readonly FormField[] {
-  return FIELDS.filter(({ id, isShown }) =>
-    form.refusal === undefined ? (isShown?.(form) ?? true) : id === TO,
+export function listVisibleFields(form: FormModel): readonly FormField[] {
+  return FORM_FIELDS.filter(({ id, isVisible: isShown }) =>
+    form.targetError === undefined ? (isShown?.(form) ?? true) : id === TARGET_OCP_BLOCK_ID,
   );
 }
 
 /** Choices that bring other fields. */
-export const CHOICES: readonly string[] = [TO, START, REACHED];
+export const DYNAMIC_FIELD_IDS: readonly string[] = [
+  TARGET_OCP_BLOCK_ID,
+  START_BLOCK_ID,
+  CONNECTION_MODE_BLOCK_ID,
+];
 
-export function filledIn(form: Form, state: ViewState, ids: readonly string[] = Object.keys(state)): Form {
-  const fields = FIELDS.filter(({ id }) => ids.includes(id) && id in state);
-  let { typed } = form;
-  for (const { read } of fields) typed = { ...typed, ...read?.(state, form) };
-  return { ...form, typed };
+export function applyViewState(
+  form: FormModel,
+  state: ViewState,
+  ids: readonly string[] = Object.keys(state),
+): FormModel {
+  const fields = FORM_FIELDS.filter(({ id }) => ids.includes(id) && id in state);
+  let { values: typed } = form;
+  for (const { parse: read } of fields) typed = { ...typed, ...read?.(state, form) };
+  return { ...form, values: typed };
 }
 
-export function typedSecrets(state: ViewState, form: Form): Secrets {
-  const answers = mergeSecrets(form.answers ?? {}, answersIn(questionsOf(form), state));
-  return { ...answers, key: typedText(state, KEY) };
+export function parseFormSecrets(state: ViewState, form: FormModel): RequestSecrets {
+  const answers = mergeSecrets(
+    form.enteredSecrets ?? {},
+    parseTakeoverSecrets(getFormTakeoverPrompts(form), state),
+  );
+  return { ...answers, key: getTextValue(state, KEY_BLOCK_ID) };
 }
 
-export function faultsIn(state: ViewState, form: Form): Record<string, string> {
-  const faults = shownFields(form).flatMap(({ id, fault }) => {
+export function validateFields(state: ViewState, form: FormModel): Record<string, string> {
+  const faults = listVisibleFields(form).flatMap(({ id, validate: fault }) => {
     const text = fault?.(state, form);
     return text === undefined ? [] : [[id, text] as const];
   });

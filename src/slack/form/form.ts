@@ -2,123 +2,128 @@
 
 import type { KnownBlock } from '@slack/types';
 import { z } from 'zod';
-import { clusterKey, type Host, isOffline, sortedHosts } from '../../request/cluster.ts';
-import type { LeftOut, Start, Terms } from '../../request/events.ts';
-import { MAX_WITHOUT_PAUSE } from '../../request/first-cluster-alone.ts';
-import { moveWith, staying } from '../../request/move.ts';
-import { claimOn, holdsAnyOf } from '../../request/one-request-per-cluster.ts';
-import { fold, type MoveRequest } from '../../request/request.ts';
+import { getClusterKey, type Host, isOffline, sortHosts } from '../../request/cluster.ts';
+import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../request/events.ts';
+import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../request/first-cluster-alone.ts';
+import { createClusterSpec, toExcludedClusters } from '../../request/move.ts';
+import { holdsAnyLock, toLockKey } from '../../request/one-request-per-cluster.ts';
+import { foldRequest, type MigrationRequest } from '../../request/request.ts';
 import {
-  checkRules,
+  type ClusterFacts,
   type Finding,
-  namedIn,
-  type OcpFacts,
-  type Plan,
+  type MigrationPlan,
+  prefixClusterKey,
+  runPreflight,
 } from '../../request/what-blocks-or-warns.ts';
-import type { Secrets } from '../../run/keep-and-delete-secrets.ts';
-import type { Ocp } from '../../run/ocp-port.ts';
-import { questionsFor, type TakeOver, type TakeOverQuestions } from '../../run/which-passwords-to-ask.ts';
-import type { Times } from '../../run/world.ts';
-import type { About } from '../words/time.ts';
+import type { RequestSecrets } from '../../run/keep-and-delete-secrets.ts';
+import type { OcpClient } from '../../run/ocp-port.ts';
+import {
+  deriveTakeoverPrompts,
+  type TakeoverPrompts,
+  type TakeoverRequirements,
+} from '../../run/which-passwords-to-ask.ts';
+import type { SchedulePolicy } from '../../run/world.ts';
+import type { RenderContext } from '../words/time.ts';
 import type { ViewState } from './view-state.ts';
 
-const clusterTarget = z.object({
+const clusterSelectionSchema = z.object({
   ocp: z.string(),
   /** `name:obClusterId` of each, in the order in which they go: ids change when an OCP takes a cluster over again. Absent: all that can go. */
   clusters: z.array(z.string()).optional(),
   withStandbys: z.boolean().optional(),
 });
-export type ClusterTarget = Readonly<z.infer<typeof clusterTarget>>;
+export type ClusterSelection = Readonly<z.infer<typeof clusterSelectionSchema>>;
 /** Clusters, or a name as a person typed it. If the name is empty, Moveout asks which cluster. */
-export type Target = ClusterTarget | string;
+export type FormSelection = ClusterSelection | string;
 
-export function targetValue(target: Target): string {
+export function encodeSelection(target: FormSelection): string {
   return JSON.stringify(target);
 }
 
-export function parseTarget(value = '""'): Target {
-  return z.union([clusterTarget, z.string()]).parse(JSON.parse(value));
+export function parseSelection(value = '""'): FormSelection {
+  return z.union([clusterSelectionSchema, z.string()]).parse(JSON.parse(value));
 }
 
 /** What stands in the fields, but for keys and passwords. */
-export interface Typed extends Partial<Pick<Terms, 'reason' | 'approvers' | 'start' | 'keepClusterInfo'>> {
+export interface FormValues
+  extends Partial<Pick<RequestSpec, 'reason' | 'approvers' | 'start' | 'keepClusterInfo'>> {
   readonly pauseAfterFirst?: boolean;
-  /** The OCP that takes the clusters over, or {@link MYSELF}. */
+  /** The OCP that takes the clusters over, or {@link MANUAL_TAKEOVER}. */
   readonly target?: string | undefined;
   /** How applications reach them, where it was asked. */
-  readonly reached?: string | undefined;
+  readonly connectionMode?: string | undefined;
   readonly retainedHosts?: readonly string[];
 }
 
-export interface Filling {
-  readonly person: string;
-  readonly target: Target;
-  readonly typed?: Typed | undefined;
+export interface FormDraft {
+  readonly userId: string;
+  readonly selection: FormSelection;
+  readonly values?: FormValues | undefined;
 }
 
-export const MYSELF = '-';
+export const MANUAL_TAKEOVER = '-';
 
 /** What was read of the clusters. */
-export interface ReadClusters {
+export interface LoadedClusters {
   /** In the order in which they go; a primary behind its standbys. */
-  readonly migrations: readonly (readonly OcpFacts[])[];
+  readonly migrations: readonly (readonly ClusterFacts[])[];
   /** Chosen with them, and not able to go. */
-  readonly excluded: readonly LeftOut[];
+  readonly excluded: readonly ExcludedCluster[];
 }
 
-export interface Form extends Filling, ReadClusters, About {
-  readonly target: ClusterTarget;
-  readonly typed: Typed & { readonly start: Start };
-  readonly ocp: Pick<Ocp, 'name' | 'exportInConsole' | 'notice'>;
+export interface FormModel extends FormDraft, LoadedClusters, RenderContext {
+  readonly selection: ClusterSelection;
+  readonly values: FormValues & { readonly start: StartPolicy };
+  readonly ocp: Pick<OcpClient, 'name' | 'manualExportInstructions' | 'notice'>;
   /** Before it was asked which of them the chosen OCP can take. */
-  readonly read: ReadClusters;
-  readonly times: Times;
-  readonly approvals: number;
+  readonly loadedClusters: LoadedClusters;
+  readonly times: SchedulePolicy;
+  readonly requiredApprovals: number;
   readonly approverGroups: readonly string[];
-  readonly newOcps: readonly string[];
+  readonly targetOcpNames: readonly string[];
   /** What the chosen OCP needs; absent while it cannot take them, or does not answer. */
-  readonly questions?: TakeOver | undefined;
+  readonly takeoverRequirements?: TakeoverRequirements | undefined;
   /** What was typed before, and was right. In memory only, and never the encryption key. */
-  readonly answers?: Secrets | undefined;
+  readonly enteredSecrets?: RequestSecrets | undefined;
   /** Why the chosen OCP cannot take them; a sentence. */
-  readonly refusal?: string | undefined;
+  readonly targetError?: string | undefined;
 }
 
-export function questionsOf({
-  questions,
+export function getFormTakeoverPrompts({
+  takeoverRequirements: questions,
   migrations,
-  typed,
-  answers = {},
-}: Form): TakeOverQuestions | undefined {
+  values: typed,
+  enteredSecrets: answers = {},
+}: FormModel): TakeoverPrompts | undefined {
   if (questions === undefined) return undefined;
-  const clusters = migrations.flat().map(({ cluster }) => clusterKey(cluster));
+  const clusters = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
   const unlinked = questions.unlinked.filter((key) => clusters.includes(key));
   const linked = questions.proxied.filter((key) => clusters.includes(key));
-  const proxied = typed.reached === 'proxy' ? [...linked, ...unlinked] : linked;
-  return questionsFor({ ...questions, clusters, proxied, unlinked }, answers);
+  const proxied = typed.connectionMode === 'proxy' ? [...linked, ...unlinked] : linked;
+  return deriveTakeoverPrompts({ ...questions, clusters, proxied, unlinked }, answers);
 }
 
 export interface FormField {
   readonly id: string;
-  isShown?(form: Form): boolean;
-  blocks(form: Form): readonly KnownBlock[];
-  read?(state: ViewState, form: Form): Typed;
+  isVisible?(form: FormModel): boolean;
+  render(form: FormModel): readonly KnownBlock[];
+  parse?(state: ViewState, form: FormModel): FormValues;
   /** What is wrong with the field, as a sentence. `form` already has what `read` returned. */
-  fault?(state: ViewState, form: Form): string | undefined;
+  validate?(state: ViewState, form: FormModel): string | undefined;
 }
 
 /** `whyOf`: why a part stays; undefined if it can go. */
-export function withoutParts<T extends ReadClusters>(
+export function excludeMigrations<T extends LoadedClusters>(
   from: T,
-  whyOf: (part: readonly OcpFacts[]) => string | undefined,
+  whyOf: (part: readonly ClusterFacts[]) => string | undefined,
 ): T {
-  const clustersOf = (part: readonly OcpFacts[]) => part.map(({ cluster }) => cluster);
-  const stay = from.migrations.flatMap((part) => staying(clustersOf(part), whyOf(part)));
+  const clustersOf = (part: readonly ClusterFacts[]) => part.map(({ cluster }) => cluster);
+  const stay = from.migrations.flatMap((part) => toExcludedClusters(clustersOf(part), whyOf(part)));
   const migrations = from.migrations.filter((part) => whyOf(part) === undefined);
   return { ...from, migrations, excluded: [...from.excluded, ...stay] };
 }
 
-export function typedOf(spec: Terms, now: Date): Typed {
+export function toFormValues(spec: RequestSpec, now: Date): FormValues {
   const { reason, approvers, start, keepClusterInfo, pauseAfterFirst = false, migrations, target } = spec;
   const retainedHosts = migrations.flat().flatMap((move) => move.retainedHosts.map(({ address }) => address));
   const isAhead = start.kind === 'at' && new Date(start.at) > now;
@@ -126,7 +131,7 @@ export function typedOf(spec: Terms, now: Date): Typed {
     reason,
     approvers,
     retainedHosts,
-    target: target ?? MYSELF,
+    target: target ?? MANUAL_TAKEOVER,
     keepClusterInfo,
     pauseAfterFirst,
     ...(isAhead && { start }),
@@ -134,42 +139,51 @@ export function typedOf(spec: Terms, now: Date): Typed {
 }
 
 /** `parts`: all of the request. */
-function planOf(part: readonly OcpFacts[], target?: string, parts: Form['migrations'] = [part]): Plan {
-  const keys = (all: readonly OcpFacts[]) => all.map(({ cluster }) => clusterKey(cluster));
+function toPreflightPlan(
+  part: readonly ClusterFacts[],
+  target?: string,
+  parts: FormModel['migrations'] = [part],
+): MigrationPlan {
+  const keys = (all: readonly ClusterFacts[]) => all.map(({ cluster }) => getClusterKey(cluster));
   return { together: keys(part), others: keys(parts.flat()), target };
 }
 
 /** The rules that keep this part in its OCP now. */
-export function blocksOf(part: readonly OcpFacts[], to?: string): Finding[] {
-  const plan = planOf(part, to);
+export function listBlockers(part: readonly ClusterFacts[], to?: string): Finding[] {
+  const plan = toPreflightPlan(part, to);
   return part.flatMap((facts) =>
-    checkRules(facts, plan)
+    runPreflight(facts, plan)
       .filter(({ level }) => level === 'blocker')
-      .map((one) => ({ ...one, text: namedIn(part, facts.cluster, one.text) })),
+      .map((one) => ({ ...one, text: prefixClusterKey(part, facts.cluster, one.text) })),
   );
 }
 
-export function allHosts({ migrations }: Form): Host[] {
-  return migrations.flat().flatMap(({ cluster }) => sortedHosts(cluster));
+export function listFormHosts({ migrations }: FormModel): Host[] {
+  return migrations.flat().flatMap(({ cluster }) => sortHosts(cluster));
 }
 
 /** Into another OCP only offline hosts stay. */
-export function isKept({ questions, typed }: Form, host: Host): boolean {
+export function isHostRetained(
+  { takeoverRequirements: questions, values: typed }: FormModel,
+  host: Host,
+): boolean {
   const isLeftOut = typed.retainedHosts?.includes(host.address) ?? isOffline(host);
   return isLeftOut && (questions === undefined || isOffline(host));
 }
 
 /** Whether the others wait after the first one. By default only if there are many. */
-export function isPausedAfterFirst({ migrations, typed }: Form): boolean {
-  return migrations.length > 1 && (typed.pauseAfterFirst ?? migrations.flat().length > MAX_WITHOUT_PAUSE);
+export function hasCanary({ migrations, values: typed }: FormModel): boolean {
+  return (
+    migrations.length > 1 && (typed.pauseAfterFirst ?? migrations.flat().length > MAX_CLUSTERS_WITHOUT_CANARY)
+  );
 }
 
-export function termsOf(form: Form): Terms {
-  const { person: requester, typed, approvals: requiredApprovals, migrations, excluded, ocp } = form;
+export function toRequestSpec(form: FormModel): RequestSpec {
+  const { userId: requester, values: typed, requiredApprovals, migrations, excluded, ocp } = form;
   const { reason = '', approvers = [], start, keepClusterInfo } = typed;
   const { timezone, offPeak = [] } = form.times.calendar;
-  const questions = questionsOf(form);
-  const leaving = allHosts(form).filter((host) => !isKept(form, host));
+  const questions = getFormTakeoverPrompts(form);
+  const leaving = listFormHosts(form).filter((host) => !isHostRetained(form, host));
   const hostIds = leaving.map(({ id }) => id);
   return {
     requester,
@@ -180,12 +194,12 @@ export function termsOf(form: Form): Terms {
     source: ocp.name,
     excluded: [...excluded],
     keepClusterInfo,
-    ...(ocp.exportInConsole !== undefined && { exportedInConsole: true }),
-    ...(isPausedAfterFirst(form) && { pauseAfterFirst: true }),
+    ...(ocp.manualExportInstructions !== undefined && { exportedInConsole: true }),
+    ...(hasCanary(form) && { pauseAfterFirst: true }),
     hours: { timezone, offPeak },
     migrations: migrations.map((part) =>
       part.map((facts) => {
-        const move = moveWith(facts, hostIds, planOf(part, questions?.ocp, migrations));
+        const move = createClusterSpec(facts, hostIds, toPreflightPlan(part, questions?.ocp, migrations));
         const isNew = ({ address }: Host) => questions?.newHosts.includes(address);
         return facts.cluster.hosts.some(isNew) ? { ...move, addsHosts: true } : move;
       }),
@@ -195,14 +209,18 @@ export function termsOf(form: Form): Terms {
 }
 
 /** As if it were sent now. */
-export function requestOf(form: Form): MoveRequest {
-  const spec = termsOf(form);
+export function toPreviewRequest(form: FormModel): MigrationRequest {
+  const spec = toRequestSpec(form);
   const at = form.now.toISOString();
-  return fold('', [{ type: 'requested', at, actor: spec.requester, spec }]);
+  return foldRequest('', [{ type: 'requested', at, actor: spec.requester, spec }]);
 }
 
 /** The request that has one of the clusters, or brings another one of its name and number. */
-export function openRequestFor(requests: readonly MoveRequest[], part: readonly OcpFacts[], ocp: string) {
-  const claims = part.map(({ cluster }) => claimOn(cluster, ocp));
-  return requests.find((request) => holdsAnyOf(request, claims));
+export function findConflictingRequest(
+  requests: readonly MigrationRequest[],
+  part: readonly ClusterFacts[],
+  ocp: string,
+) {
+  const claims = part.map(({ cluster }) => toLockKey(cluster, ocp));
+  return requests.find((request) => holdsAnyLock(request, claims));
 }

@@ -1,80 +1,109 @@
 /** Listens to the form: picking clusters, choices that bring other fields, Check Again, and the submission. */
 import type { App, BlockAction, ButtonAction, ViewClosedAction, ViewSubmitAction } from '@slack/bolt';
-import type { Bot } from '../bot.ts';
-import { CHOICES, filledIn } from './fields.ts';
-import { type Filling, type Form, MYSELF, parseTarget } from './form.ts';
-import { fillForm, loadingView, openForm } from './open.ts';
-import { answerView, FORGOTTEN, refusing, showIn } from './open-views.ts';
+import type { SlackContext } from '../bot.ts';
+import { applyViewState, DYNAMIC_FIELD_IDS } from './fields.ts';
+import { type FormDraft, type FormModel, MANUAL_TAKEOVER, parseSelection } from './form.ts';
+import { openForm, populateForm, renderLoadingView } from './open.ts';
+import {
+  buildErrorAction,
+  handleModalSubmission,
+  SESSION_EXPIRED_MESSAGE,
+  updateModal,
+} from './open-views.ts';
 import { submitForm } from './submit-or-come-back.ts';
-import { TO } from './to-field.ts';
-import { AGAIN, chosenClusters, FORM, formView, OPEN, PICK, sentenceView } from './view.ts';
+import { TARGET_OCP_BLOCK_ID } from './to-field.ts';
+import {
+  CHECK_AGAIN_ACTION_ID,
+  FORM_CALLBACK_ID,
+  OPEN_FORM_ACTION_ID,
+  PICKER_ID,
+  parsePickedClusters,
+  renderForm,
+  renderNoticeModal,
+} from './view.ts';
 
-const NOT_YET = 'The form is being made for that choice. Look, and press Ask for Approval again.';
+const FORM_LOADING_MESSAGE =
+  'The form is being made for that choice. Look, and press Ask for Approval again.';
 
-export function registerForm(app: App, bot: Bot): void {
+export function registerFormListeners(app: App, bot: SlackContext): void {
   /** The form in a modal, or its `Filling` until it is made. Undefined if Moveout does not remember the modal: then it shows no form there. */
-  const formIn = (viewId: string): Form | Filling | undefined => {
-    const open = bot.openViews.get(viewId);
-    return open && 'answer' in open ? undefined : open;
+  const formIn = (viewId: string): FormModel | FormDraft | undefined => {
+    const open = bot.modalSessions.get(viewId);
+    return open && 'onSubmit' in open ? undefined : open;
   };
 
-  app.action<BlockAction<ButtonAction>>(new RegExp(`^${OPEN}`), async ({ ack, body, action }) => {
-    await ack();
-    const { view } = body;
-    if (view === undefined || view.type === 'home')
-      return openForm(bot, body.trigger_id, { person: body.user.id, target: parseTarget(action.value) });
-    const open = formIn(view.id);
-    await showIn(bot, view.id, open ? { view: loadingView() } : sentenceView(FORGOTTEN));
-    if (open === undefined) return;
-    const target = action.action_id === AGAIN ? open.target : parseTarget(action.value);
-    await fillForm(bot, view.id, { ...open, target });
-  });
+  app.action<BlockAction<ButtonAction>>(
+    new RegExp(`^${OPEN_FORM_ACTION_ID}`),
+    async ({ ack, body, action }) => {
+      await ack();
+      const { view } = body;
+      if (view === undefined || view.type === 'home')
+        return openForm(bot, body.trigger_id, {
+          userId: body.user.id,
+          selection: parseSelection(action.value),
+        });
+      const open = formIn(view.id);
+      await updateModal(
+        bot,
+        view.id,
+        open ? { view: renderLoadingView() } : renderNoticeModal(SESSION_EXPIRED_MESSAGE),
+      );
+      if (open === undefined) return;
+      const target =
+        action.action_id === CHECK_AGAIN_ACTION_ID ? open.selection : parseSelection(action.value);
+      await populateForm(bot, view.id, { ...open, selection: target });
+    },
+  );
 
-  app.view<ViewSubmitAction>(PICK, async ({ ack, view }) => {
+  app.view<ViewSubmitAction>(PICKER_ID, async ({ ack, view }) => {
     const open = formIn(view.id);
-    if (open === undefined) return ack(refusing(view));
-    const target = chosenClusters(view.state.values);
-    if ('fault' in target) return ack({ response_action: 'errors', errors: { [PICK]: target.fault } });
-    await ack({ response_action: 'update', view: loadingView() });
-    await fillForm(bot, view.id, { ...open, target });
+    if (open === undefined) return ack(buildErrorAction(view));
+    const target = parsePickedClusters(view.state.values);
+    if ('error' in target) return ack({ response_action: 'errors', errors: { [PICKER_ID]: target.error } });
+    await ack({ response_action: 'update', view: renderLoadingView() });
+    await populateForm(bot, view.id, { ...open, selection: target });
   });
 
   // What was typed stays in the fields, since they keep their ids.
-  for (const actionId of CHOICES)
+  for (const actionId of DYNAMIC_FIELD_IDS)
     app.action<BlockAction>(actionId, async ({ ack, body: { view } }) => {
       await ack();
       if (view === undefined) return;
       const open = formIn(view.id);
-      if (open === undefined) return void (await showIn(bot, view.id, sentenceView(FORGOTTEN)));
+      if (open === undefined)
+        return void (await updateModal(bot, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
       // The form is still being made. When it is submitted, Moveout reads this choice.
       if (!('migrations' in open)) return;
-      const form = filledIn(open, view.state.values, CHOICES);
-      if (actionId === TO) return fillForm(bot, view.id, form, form.read);
-      await showIn(bot, view.id, formView(form));
+      const form = applyViewState(open, view.state.values, DYNAMIC_FIELD_IDS);
+      if (actionId === TARGET_OCP_BLOCK_ID) return populateForm(bot, view.id, form, form.loadedClusters);
+      await updateModal(bot, view.id, renderForm(form));
     });
 
   app.view<ViewClosedAction>({ callback_id: /(?:)/, type: 'view_closed' }, async ({ ack, view }) => {
     await ack();
-    bot.openViews.delete(view.id);
+    bot.modalSessions.delete(view.id);
   });
 
-  app.view<ViewSubmitAction>(FORM, async ({ ack, body, view }) => {
+  app.view<ViewSubmitAction>(FORM_CALLBACK_ID, async ({ ack, body, view }) => {
     const shown = formIn(view.id);
-    if (shown === undefined) return ack(refusing(view));
-    if (!('migrations' in shown)) return ack(refusing(view, NOT_YET));
-    const chosen = filledIn(shown, view.state.values, CHOICES);
-    if (!isMadeFor(shown, chosen)) {
-      await ack(refusing(view, shown.refusal ?? NOT_YET));
-      return fillForm(bot, view.id, chosen);
+    if (shown === undefined) return ack(buildErrorAction(view));
+    if (!('migrations' in shown)) return ack(buildErrorAction(view, FORM_LOADING_MESSAGE));
+    const chosen = applyViewState(shown, view.state.values, DYNAMIC_FIELD_IDS);
+    if (!isRenderedWithChoices(shown, chosen)) {
+      await ack(buildErrorAction(view, shown.targetError ?? FORM_LOADING_MESSAGE));
+      return populateForm(bot, view.id, chosen);
     }
-    await answerView(bot, { ack, body, view }, (state) =>
-      submitForm(bot, view.id, filledIn(shown, state), state),
+    await handleModalSubmission(bot, { ack, body, view }, (state) =>
+      submitForm(bot, view.id, applyViewState(shown, state), state),
     );
   });
 }
 
-function isMadeFor({ typed, questions }: Form, { typed: { target, reached, start } }: Form): boolean {
-  const isAnswered = questions !== undefined || target === undefined || target === MYSELF;
-  const isReached = (reached === 'proxy') === (typed.reached === 'proxy');
+function isRenderedWithChoices(
+  { values: typed, takeoverRequirements: questions }: FormModel,
+  { values: { target, connectionMode: reached, start } }: FormModel,
+): boolean {
+  const isAnswered = questions !== undefined || target === undefined || target === MANUAL_TAKEOVER;
+  const isReached = (reached === 'proxy') === (typed.connectionMode === 'proxy');
   return isAnswered && target === typed.target && isReached && start.kind === typed.start.kind;
 }

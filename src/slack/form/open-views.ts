@@ -2,113 +2,125 @@
 import type { SlackViewMiddlewareArgs, ViewOutput, ViewResponseAction, ViewSubmitAction } from '@slack/bolt';
 import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
-import type { Bot } from '../bot.ts';
-import { QUICK_MS, tellPrivately, updateView, wrapSlackError } from '../connection/clients.ts';
+import type { SlackContext } from '../bot.ts';
+import { ACK_DEADLINE_MS, sendPrivateMessage, updateView, wrapSlackError } from '../connection/clients.ts';
 import { reportError } from '../errors.ts';
-import type { Outcome, Question, Shown } from '../modal-sessions.ts';
-import { lines, modal } from '../words/elements.ts';
-import { channel, escapeText } from '../words/mrkdwn.ts';
-import { faultText } from '../words/why-refused.ts';
+import type { ConfirmationSession, ModalResponse, RenderedModal } from '../modal-sessions.ts';
+import { buildModal, buildSections } from '../words/elements.ts';
+import { escapeText, formatChannel } from '../words/mrkdwn.ts';
+import { formatActionError } from '../words/why-refused.ts';
 
-export const FORGOTTEN =
+export const SESSION_EXPIRED_MESSAGE =
   'Moveout was restarted, or this has been open for an hour. Close it, and open it again.';
 
-const NOT_YOURS = 'Moveout has asked another person here.';
+const WRONG_USER_MESSAGE = 'Moveout has asked another person here.';
 
-export interface Head {
+export interface ModalHeader {
   readonly title: string;
   readonly callbackId: string;
   /** What its button says; else its title. */
   readonly submit?: string;
   /** What it says until it is filled. */
-  readonly opening?: string | undefined;
+  readonly loadingText?: string | undefined;
 }
 
-function saying({ title, callbackId }: Head, ...texts: readonly string[]): ModalView {
-  return modal({ title, callbackId, blocks: lines(texts, { blocks: 40 }) });
+function renderTextModal({ title, callbackId }: ModalHeader, ...texts: readonly string[]): ModalView {
+  return buildModal({ title, callbackId, blocks: buildSections(texts, { maxBlocks: 40 }) });
 }
 
 /** Opens the modal at once, since Slack's trigger expires after three seconds. Then shows what `make` gives: a view, or texts in mrkdwn. */
 export async function openModal(
-  bot: Bot,
+  bot: SlackContext,
   triggerId: string,
-  head: Head,
-  make: () => Promise<Shown | readonly string[]>,
+  head: ModalHeader,
+  make: () => Promise<RenderedModal | readonly string[]>,
 ): Promise<void> {
-  const opening = { trigger_id: triggerId, view: saying(head, head.opening ?? 'One moment …') };
+  const opening = { trigger_id: triggerId, view: renderTextModal(head, head.loadingText ?? 'One moment …') };
   const { view } = await bot.clients.interactive.views.open(opening);
   if (view?.id === undefined) return;
   const made = await make().catch((error: unknown) => [escapeText(reportError(bot, 'modal', error))]);
-  await showIn(bot, view.id, 'view' in made ? made : { view: saying(head, ...made) });
+  await updateModal(bot, view.id, 'view' in made ? made : { view: renderTextModal(head, ...made) });
 }
 
 /** False if the person has closed the modal. */
-export function showIn(
-  bot: Pick<Bot, 'clients' | 'openViews'>,
+export function updateModal(
+  bot: Pick<SlackContext, 'clients' | 'modalSessions'>,
   viewId: string,
-  { view, open }: Shown,
+  { view, session: open }: RenderedModal,
 ): Promise<boolean> {
   // First, since people may be quick.
-  if (open !== undefined) bot.openViews.set(viewId, open);
+  if (open !== undefined) bot.modalSessions.set(viewId, open);
   return updateView(bot.clients, viewId, view);
 }
 
 /** Moveout keeps `asked` itself. So a program with our bot token can change what the modal says, but not what it does. */
-export function questionView(head: Head, blocks: KnownBlock[], open: Question): Shown {
+export function renderConfirmationModal(
+  head: ModalHeader,
+  blocks: KnownBlock[],
+  open: ConfirmationSession,
+): RenderedModal {
   const { title, submit = title, callbackId } = head;
-  return { view: modal({ title, submit, callbackId, close: 'Not Now', isKept: true, blocks }), open };
+  return {
+    view: buildModal({ title, submit, callbackId, close: 'Not Now', notifyOnClose: true, blocks }),
+    session: open,
+  };
 }
 
 /** At the last field, right above the button: what was typed stays, and can be copied. */
-function faultIn({ blocks }: ViewOutput, text: string): Outcome {
+function toErrorResponse({ blocks }: ViewOutput, text: string): ModalResponse {
   const field = blocks.findLast(({ type }) => type === 'input')?.block_id;
   return { text, errors: field === undefined ? undefined : { [field]: text } };
 }
 
-function viewFor({ title, callback_id: callbackId }: ViewOutput, { text, view }: Outcome): ModalView {
-  return view ?? saying({ title: title.text, callbackId }, text);
+function renderResponseView(
+  { title, callback_id: callbackId }: ViewOutput,
+  { text, view }: ModalResponse,
+): ModalView {
+  return view ?? renderTextModal({ title: title.text, callbackId }, text);
 }
 
-function responseTo(view: ViewOutput, outcome: Outcome): ViewResponseAction {
+function toResponseAction(view: ViewOutput, outcome: ModalResponse): ViewResponseAction {
   if (outcome.errors) return { response_action: 'errors', errors: { ...outcome.errors } };
-  return { response_action: 'update', view: viewFor(view, outcome) };
+  return { response_action: 'update', view: renderResponseView(view, outcome) };
 }
 
 /** By default the answer to a modal that nobody knows any more. */
-export function refusing(view: ViewOutput, text = FORGOTTEN): ViewResponseAction {
-  return responseTo(view, faultIn(view, text));
+export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAGE): ViewResponseAction {
+  return toResponseAction(view, toErrorResponse(view, text));
 }
 
-type Submission = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
+type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
 
-export async function answerView(
-  bot: Bot,
-  { ack, body, view }: Submission,
-  answer: Question['answer'],
+export async function handleModalSubmission(
+  bot: SlackContext,
+  { ack, body, view }: ViewSubmissionArgs,
+  answer: ConfirmationSession['onSubmit'],
 ): Promise<void> {
   const person = body.user.id;
-  if (bot.openViews.get(view.id)?.person !== person) {
+  if (bot.modalSessions.get(view.id)?.userId !== person) {
     bot.log.warn('refused', { person, what: 'submit form', why: 'not their form' });
-    return ack(refusing(view, NOT_YOURS));
+    return ack(buildErrorAction(view, WRONG_USER_MESSAGE));
   }
-  const work = async (): Promise<Outcome | undefined> => {
+  const work = async (): Promise<ModalResponse | undefined> => {
     try {
       const outcome = await answer(view.state.values);
-      if (outcome?.open !== undefined) bot.openViews.set(view.id, outcome.open);
+      if (outcome?.session !== undefined) bot.modalSessions.set(view.id, outcome.session);
       return outcome;
     } catch (error) {
       reportError(bot, 'submission', error, { person });
-      return faultIn(view, faultText(wrapSlackError(error)));
+      return toErrorResponse(view, formatActionError(wrapSlackError(error)));
     }
   };
   const worked = work();
-  const late: Outcome = { text: 'One moment …' };
-  const quick = await pTimeout(worked, { milliseconds: QUICK_MS, fallback: () => late });
-  await (quick === undefined ? ack() : ack(responseTo(view, quick)));
+  const late: ModalResponse = { text: 'One moment …' };
+  const quick = await pTimeout(worked, { milliseconds: ACK_DEADLINE_MS, fallback: () => late });
+  await (quick === undefined ? ack() : ack(toResponseAction(view, quick)));
   const outcome = await worked;
-  const done = { text: `✓ Saved: see ${channel(bot.channel)}.` };
-  const isOpen = quick !== late || (await updateView(bot.clients, view.id, viewFor(view, outcome ?? done)));
-  if (!isOpen || !(outcome?.errors || outcome?.view)) bot.openViews.delete(view.id);
+  const done = { text: `✓ Saved: see ${formatChannel(bot.channel)}.` };
+  const isOpen =
+    quick !== late || (await updateView(bot.clients, view.id, renderResponseView(view, outcome ?? done)));
+  if (!isOpen || !(outcome?.errors || outcome?.view)) bot.modalSessions.delete(view.id);
   // A person who has closed the modal believes that it worked.
-  if (!isOpen && outcome) await tellPrivately(bot.clients, { person, channel: bot.channel }, outcome.text);
+  if (!isOpen && outcome)
+    await sendPrivateMessage(bot.clients, { userId: person, channel: bot.channel }, outcome.text);
 }

@@ -4,18 +4,18 @@ import type { ViewOutput, ViewStateValue } from '@slack/bolt';
 /** By block id, then by action id; each block of ours has one element. */
 export type ViewState = ViewOutput['state']['values'];
 
-export function elementOf(state: ViewState, block: string): ViewStateValue | undefined {
+export function getElementState(state: ViewState, block: string): ViewStateValue | undefined {
   return Object.values(state[block] ?? {})[0];
 }
 
-export function typedText(state: ViewState, block: string): string {
-  return elementOf(state, block)?.value ?? '';
+export function getTextValue(state: ViewState, block: string): string {
+  return getElementState(state, block)?.value ?? '';
 }
 
-export function chosenValue(state: ViewState, block: string): string | undefined {
-  return elementOf(state, block)?.selected_option?.value;
+export function getSelectedValue(state: ViewState, block: string): string | undefined {
+  return getElementState(state, block)?.selected_option?.value;
 }
 
-export function tickedValues(state: ViewState, block: string): string[] {
-  return (elementOf(state, block)?.selected_options ?? []).map(({ value }) => value);
+export function getSelectedValues(state: ViewState, block: string): string[] {
+  return (getElementState(state, block)?.selected_options ?? []).map(({ value }) => value);
 }

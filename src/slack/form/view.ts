@@ -1,180 +1,230 @@
 /** The modals of the form Move Out Cluster: the form itself, the choice of clusters, and a sentence if there is no form. */
 import type { Button, KnownBlock } from '@slack/types';
-import { MAX_TOGETHER } from '../../request/all-that-can-go.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../request/all-that-can-go.ts';
 import {
   type Cluster,
   type ClusterIdentity,
   type ClusterSummary,
-  clusterKey,
+  getClusterKey,
 } from '../../request/cluster.ts';
-import type { Terms } from '../../request/events.ts';
-import { setClocks } from '../../request/stop-reasons.ts';
-import type { TakeOver } from '../../run/which-passwords-to-ask.ts';
-import { warningLines } from '../card/card.ts';
-import type { Shown } from '../modal-sessions.ts';
-import { troublesAhead } from '../words/card-text.ts';
+import type { RequestSpec } from '../../request/events.ts';
+import { formatClockCheckAdvice } from '../../request/stop-reasons.ts';
+import type { TakeoverRequirements } from '../../run/which-passwords-to-ask.ts';
+import { formatPreflightWarnings } from '../card/card.ts';
+import type { RenderedModal } from '../modal-sessions.ts';
+import { formatKnownRisks } from '../words/card-text.ts';
 import {
-  button,
-  buttonRow,
-  context,
-  counted,
-  field,
-  lines,
-  modal,
-  option,
-  paged,
-  section,
+  buildButton,
+  buildButtonRow,
+  buildContextBlock,
+  buildInput,
+  buildModal,
+  buildOption,
+  buildSection,
+  buildSections,
+  buildSelectOptions,
+  pluralize,
 } from '../words/elements.ts';
-import { leftOutLines } from '../words/how-it-ended.ts';
-import { escapeText, present } from '../words/mrkdwn.ts';
-import { clusterCode, namesOf, ocpName, partName, shortName } from '../words/names.ts';
-import { durationText } from '../words/time.ts';
-import { shownFields } from './fields.ts';
-import { type ClusterTarget, type Form, parseTarget, requestOf, targetValue } from './form.ts';
-import { tickedValues, type ViewState } from './view-state.ts';
+import { formatExcludedClusters } from '../words/how-it-ended.ts';
+import { compact, escapeText } from '../words/mrkdwn.ts';
+import {
+  formatClusterKey,
+  formatClusterName,
+  formatClusterNames,
+  formatMigrationName,
+  formatOcpName,
+} from '../words/names.ts';
+import { formatEstimatedDuration } from '../words/time.ts';
+import { listVisibleFields } from './fields.ts';
+import {
+  type ClusterSelection,
+  encodeSelection,
+  type FormModel,
+  parseSelection,
+  toPreviewRequest,
+} from './form.ts';
+import { getSelectedValues, type ViewState } from './view-state.ts';
 
-export const FORM = 'form';
+export const FORM_CALLBACK_ID = 'form';
 /** Opens the form of the clusters in its value, or reads them again. */
-export const OPEN = 'form.open';
+export const OPEN_FORM_ACTION_ID = 'form.open';
 
 /** `wrong`: why the form comes back; a sentence. */
-export function formView(form: Form, wrong?: string): Shown {
-  const { questions, ocp, refusal } = form;
-  const request = requestOf(form);
-  const duration = durationText(request, form);
-  const first = present([
-    ...verdict(form),
+export function renderForm(form: FormModel, wrong?: string): RenderedModal {
+  const { takeoverRequirements: questions, ocp, targetError: refusal } = form;
+  const request = toPreviewRequest(form);
+  const duration = formatEstimatedDuration(request, form);
+  const first = compact([
+    ...formatFormHeader(form),
     duration && `If it is approved now, it takes ${duration}.`,
-    ...warningLines(request.spec),
-    ...(questions?.isEmpty ? newOcpLines(questions) : []),
-    ...troublesAhead(request, form).map((text) => `⚠ ${text}`),
+    ...formatPreflightWarnings(request.spec),
+    ...(questions?.isOcpEmpty ? formatEmptyTargetWarnings(questions) : []),
+    ...formatKnownRisks(request, form).map((text) => `⚠ ${text}`),
   ]);
   const blocks: KnownBlock[] = [
-    ...lines(first, { blocks: 20 }),
-    ...shownFields(form).flatMap((field) => field.blocks(form)),
-    ...(ocp.notice === undefined ? [] : [context(escapeText(ocp.notice, 1_000))]),
-    ...lines(lastLines(form, request.spec, wrong), { blocks: 5 }),
+    ...buildSections(first, { maxBlocks: 20 }),
+    ...listVisibleFields(form).flatMap((field) => field.render(form)),
+    ...(ocp.notice === undefined ? [] : [buildContextBlock(escapeText(ocp.notice, 1_000))]),
+    ...buildSections(formatFormFooter(form, request.spec, wrong), { maxBlocks: 5 }),
   ];
   const buttons = { submit: refusal === undefined ? 'Ask for Approval' : 'Check Again', close: 'Cancel' };
-  return { view: modal({ callbackId: FORM, blocks, ...buttons, isKept: true }), open: form };
+  return {
+    view: buildModal({ callbackId: FORM_CALLBACK_ID, blocks, ...buttons, notifyOnClose: true }),
+    session: form,
+  };
 }
 
 /** What people must set up once in a new OCP. */
-function newOcpLines({ ocp, newHosts }: TakeOver): string[] {
-  const to = ocpName(ocp);
-  const clocks = `⚠ ${to} compares the clocks of new hosts by ping. Does your network block ping? ${setClocks(to)} first.`;
+function formatEmptyTargetWarnings({ ocp, newHosts }: TakeoverRequirements): string[] {
+  const to = formatOcpName(ocp);
+  const clocks = `⚠ ${to} compares the clocks of new hosts by ping. Does your network block ping? ${formatClockCheckAdvice(to)} first.`;
   return [
     `⚠ ${to} is new: set up its alert channels first (${to}, Alert Center), or nobody hears of alarms.`,
     ...(newHosts.length > 0 ? [clocks] : []),
   ];
 }
 
-const FILL_IN = 'Fill in what is empty, and press Ask for Approval.';
-const MEND = 'When that is mended, press Check Again. Or choose something else under To.';
+const FILL_IN_HINT = 'Fill in what is empty, and press Ask for Approval.';
+const CHECK_AGAIN_HINT = 'When that is mended, press Check Again. Or choose something else under To.';
 
 /** Right above the button, where people look when the form comes back. */
-function lastLines({ refusal, migrations }: Form, spec: Terms, wrong?: string): string[] {
+function formatFormFooter(
+  { targetError: refusal, migrations }: FormModel,
+  spec: RequestSpec,
+  wrong?: string,
+): string[] {
   if (refusal !== undefined) return [];
-  const again = wrong === undefined ? [] : [`🚫 *${escapeText(wrong, 1_000)}*`, FILL_IN];
-  const stay = leftOutLines(spec);
-  const [first = '', ...others] = migrations.flat().map(({ cluster }) => clusterCode(cluster));
+  const again = wrong === undefined ? [] : [`🚫 *${escapeText(wrong, 1_000)}*`, FILL_IN_HINT];
+  const stay = formatExcludedClusters(spec);
+  const [first = '', ...others] = migrations.flat().map(({ cluster }) => formatClusterKey(cluster));
   const question = `Ask for ${others.length === 0 ? first : `the other ${others.length + 1}`}?`;
   return [...again, ...stay.slice(0, -1), ...stay.slice(-1).map((last) => `${last} ${question}`)];
 }
 
-function verdict({ migrations, refusal, ocp, excluded, typed }: Form): string[] {
+function formatFormHeader({
+  migrations,
+  targetError: refusal,
+  ocp,
+  excluded,
+  values: typed,
+}: FormModel): string[] {
   const spec = { migrations: migrations.map((part) => part.map(({ cluster }) => cluster)), excluded };
   const all = spec.migrations.flat();
-  const names = spec.migrations.map((part) => partName(spec, part));
+  const names = spec.migrations.map((part) => formatMigrationName(spec, part));
   const isRow = migrations.length > 1;
   const factsOf = ({ type, status, obVersion, hosts, ...cluster }: Cluster) =>
-    present([
-      all.length > 1 && shortName(spec, cluster),
+    compact([
+      all.length > 1 && formatClusterName(spec, cluster),
       escapeText(`${type} · ${status}`, 40),
       obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
-      counted(hosts.length, 'host'),
+      pluralize(hosts.length, 'host'),
     ]).join(' · ');
   // The reason is right above the button, which may be out of sight.
   const stay =
     excluded.length === 0 || refusal !== undefined
       ? []
-      : [`Not ${namesOf(spec, excluded)}: see the end of this form.`];
+      : [`Not ${formatClusterNames(spec, excluded)}: see the end of this form.`];
   const below = [...(isRow ? [names.join(' · ')] : all.map(factsOf)), ...stay];
   const what = isRow ? `${all.length} clusters` : names.join();
   if (refusal !== undefined) {
-    const lead = `🚫 *${what} cannot move to ${ocpName(typed.target)} now.*`;
-    return [`${lead} ${escapeText(refusal, 1_000)}`, MEND, ...below];
+    const lead = `🚫 *${what} cannot move to ${formatOcpName(typed.target)} now.*`;
+    return [`${lead} ${escapeText(refusal, 1_000)}`, CHECK_AGAIN_HINT, ...below];
   }
   const keep = isRow ? 'The databases keep running.' : 'The database keeps running.';
   const runs = all.every(({ status }) => status === 'RUNNING') ? ` ${keep}` : '';
-  return [`✓ *${what} can move out of ${ocpName(ocp.name)} now.*${runs}`, ...below];
+  return [`✓ *${what} can move out of ${formatOcpName(ocp.name)} now.*${runs}`, ...below];
 }
 
 /** The standbys that must go first: with their primary, or alone. */
-export function standbyButtons(target: ClusterTarget, standbys: readonly ClusterIdentity[]): Button[] {
+export function renderStandbyButtons(
+  target: ClusterSelection,
+  standbys: readonly ClusterIdentity[],
+): Button[] {
   const alone = standbys.slice(0, 3).map((standby, at) => {
-    const value = targetValue({ ocp: standby.ocp, clusters: [clusterKey(standby)] });
-    return button(`Move Out ${clusterKey(standby)}`, `${OPEN}.${at}`, value);
+    const value = encodeSelection({ ocp: standby.ocp, clusters: [getClusterKey(standby)] });
+    return buildButton(`Move Out ${getClusterKey(standby)}`, `${OPEN_FORM_ACTION_ID}.${at}`, value);
   });
   const canGoTogether = !target.withStandbys && standbys.some(({ ocp }) => ocp === target.ocp);
   const label = standbys.length === 1 ? 'Move Both' : 'Move All';
-  const together = button(label, `${OPEN}.both`, targetValue({ ...target, withStandbys: true }));
+  const together = buildButton(
+    label,
+    `${OPEN_FORM_ACTION_ID}.both`,
+    encodeSelection({ ...target, withStandbys: true }),
+  );
   return canGoTogether ? [together, ...alone] : alone;
 }
 
 /** Reads the clusters of its modal again. A button has no room for 50 names. */
-export const AGAIN = `${OPEN}.again`;
+export const CHECK_AGAIN_ACTION_ID = `${OPEN_FORM_ACTION_ID}.again`;
 
 /** Shown instead of the form. `text` is mrkdwn; `helps`: buttons beside Check Again, which is there only with them. */
-export function sentenceView(text: string, helps?: readonly Button[]): Shown {
-  const row = helps === undefined ? [] : buttonRow([...helps, button('Check Again', AGAIN, 'again')]);
-  return { view: modal({ callbackId: FORM, blocks: [...lines(text.split('\n'), { blocks: 5 }), ...row] }) };
+export function renderNoticeModal(text: string, helps?: readonly Button[]): RenderedModal {
+  const row =
+    helps === undefined
+      ? []
+      : buildButtonRow([...helps, buildButton('Check Again', CHECK_AGAIN_ACTION_ID, 'again')]);
+  return {
+    view: buildModal({
+      callbackId: FORM_CALLBACK_ID,
+      blocks: [...buildSections(text.split('\n'), { maxBlocks: 5 }), ...row],
+    }),
+  };
 }
 
 /** Opens the form for all clusters that can go. Which ones is decided when it is pressed. */
-export function allButton(ocp: string, count: number): Button {
+export function renderSelectAllButton(ocp: string, count: number): Button {
   const all = count === 1 ? 'The one that can go' : `All ${count} that can go`;
-  const label = count > MAX_TOGETHER ? `The next ${MAX_TOGETHER} of ${count}` : all;
-  return button(label, `${OPEN}.all`, targetValue({ ocp, withStandbys: true }));
+  const label = count > MAX_CLUSTERS_PER_REQUEST ? `The next ${MAX_CLUSTERS_PER_REQUEST} of ${count}` : all;
+  return buildButton(label, `${OPEN_FORM_ACTION_ID}.all`, encodeSelection({ ocp, withStandbys: true }));
 }
 
-export const PICK = 'form.pick';
+export const PICKER_ID = 'form.pick';
 /** Slack allows 250 kB in a view. If there are more clusters, people type the name. */
-const MAX_PICKED = 1_000;
+const MAX_PICKER_OPTIONS = 1_000;
 
 /** `counts`: how many clusters of each OCP can go. */
-export function pickerView(
+export function renderClusterPicker(
   clusters: readonly ClusterSummary[],
   lead: string,
   counts: ReadonlyMap<string, number> = new Map(),
-): Shown {
+): RenderedModal {
   const options = clusters
-    .toSorted((a, b) => clusterKey(a).localeCompare(clusterKey(b), 'en', { numeric: true }))
-    .slice(0, MAX_PICKED)
+    .toSorted((a, b) => getClusterKey(a).localeCompare(getClusterKey(b), 'en', { numeric: true }))
+    .slice(0, MAX_PICKER_OPTIONS)
     .map((one) =>
-      option(clusterKey(one), targetValue({ ocp: one.ocp, clusters: [clusterKey(one)] }), aboutCluster(one)),
+      buildOption(
+        getClusterKey(one),
+        encodeSelection({ ocp: one.ocp, clusters: [getClusterKey(one)] }),
+        formatClusterDescription(one),
+      ),
     );
   const hint =
     'Several move one after another, in the order in which you choose them. Standbys move with their primary.';
-  const asked = { id: PICK, label: `Clusters of one OCP, up to ${MAX_TOGETHER}`, hint };
-  const list = { type: 'multi_static_select' as const, max_selected_items: MAX_TOGETHER, ...paged(options) };
+  const asked = { id: PICKER_ID, label: `Clusters of one OCP, up to ${MAX_CLUSTERS_PER_REQUEST}`, hint };
+  const list = {
+    type: 'multi_static_select' as const,
+    max_selected_items: MAX_CLUSTERS_PER_REQUEST,
+    ...buildSelectOptions(options),
+  };
   const all = [...counts].flatMap(([ocp, count]) =>
-    count > 1 ? [{ ...section(`Of ${ocpName(ocp)}:`), accessory: allButton(ocp, count) }] : [],
+    count > 1
+      ? [{ ...buildSection(`Of ${formatOcpName(ocp)}:`), accessory: renderSelectAllButton(ocp, count) }]
+      : [],
   );
-  const blocks = [section(lead), ...all, field(asked, { ...list, action_id: PICK })];
-  return { view: modal({ callbackId: PICK, submit: 'Next', close: 'Cancel', blocks }) };
+  const blocks = [buildSection(lead), ...all, buildInput(asked, { ...list, action_id: PICKER_ID })];
+  return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
 }
 
 /** The clusters that were chosen, or what is wrong with the choice. That Slack gives them in the order of the choice is not documented. */
-export function chosenClusters(state: ViewState): ClusterTarget | { readonly fault: string } {
-  const chosen = tickedValues(state, PICK)
-    .map(parseTarget)
+export function parsePickedClusters(state: ViewState): ClusterSelection | { readonly error: string } {
+  const chosen = getSelectedValues(state, PICKER_ID)
+    .map(parseSelection)
     .filter((one) => typeof one !== 'string');
   const [ocp = '', ...others] = new Set(chosen.map((one) => one.ocp));
-  if (ocp === '' || others.length > 0) return { fault: 'Choose clusters of one OCP.' };
+  if (ocp === '' || others.length > 0) return { error: 'Choose clusters of one OCP.' };
   return { ocp, clusters: chosen.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
 }
 
-function aboutCluster({ ocp, status, type }: ClusterSummary): string {
+function formatClusterDescription({ ocp, status, type }: ClusterSummary): string {
   return `OCP ${ocp}${status === 'RUNNING' ? '' : ` · ${status}`}${type === 'STANDBY' ? ' · STANDBY' : ''}`;
 }

@@ -1,50 +1,56 @@
 /** The App Home: what waits for you, what runs, your requests. People approve on the card alone. */
 import type { App } from '@slack/bolt';
 import type { KnownBlock } from '@slack/types';
-import type { MoveRequest } from '../../request/request.ts';
+import type { MigrationRequest } from '../../request/request.ts';
 import { hasApproved } from '../../request/vote.ts';
-import { type Bot, openRequestsOf } from '../bot.ts';
-import { needBlocks } from '../card/need-buttons.ts';
-import { lineAbout } from '../commands/request-lines.ts';
-import { targetValue } from '../form/form.ts';
-import { OPEN } from '../form/view.ts';
-import { whyNotView } from '../people/who-may-view.ts';
-import { button, buttonRow, lines, section } from '../words/elements.ts';
-import { aboutNow } from '../words/time.ts';
+import { loadOpenRequests, type SlackContext } from '../bot.ts';
+import { renderFollowUps } from '../card/need-buttons.ts';
+import { formatRequestLine } from '../commands/request-lines.ts';
+import { encodeSelection } from '../form/form.ts';
+import { OPEN_FORM_ACTION_ID } from '../form/view.ts';
+import { checkViewAccess } from '../people/who-may-view.ts';
+import { buildButton, buildButtonRow, buildSection, buildSections } from '../words/elements.ts';
+import { createRenderContext } from '../words/time.ts';
 
-export function registerHome(app: App, bot: Bot): void {
+export function registerHomeListener(app: App, bot: SlackContext): void {
   app.event('app_home_opened', async ({ event: { tab, user } }) => {
     if (tab !== 'home') return;
-    const blocks = await homeBlocks(bot, user);
+    const blocks = await renderHome(bot, user);
     await bot.clients.interactive.views.publish({ user_id: user, view: { type: 'home', blocks } });
   });
 }
 
-async function homeBlocks(bot: Bot, person: string): Promise<KnownBlock[]> {
-  const { store, people } = bot.world;
-  const first = buttonRow([
-    button('Move Out a Cluster', `${OPEN}.home`, targetValue(''), { style: 'primary' }),
+async function renderHome(bot: SlackContext, person: string): Promise<KnownBlock[]> {
+  const { requestStore: store, users: people } = bot.engine;
+  const first = buildButtonRow([
+    buildButton('Move Out a Cluster', `${OPEN_FORM_ACTION_ID}.home`, encodeSelection(''), {
+      style: 'primary',
+    }),
   ]);
-  const because = await whyNotView(bot, person);
-  if (because !== undefined) return [...first, section(because)];
-  const open = await openRequestsOf(bot);
-  const mayApprove = (await people.whyNot(person, 'approver')) === undefined;
-  const isOwn = ({ spec }: MoveRequest) => spec.requester === person;
-  const waitsForMe = (request: MoveRequest) =>
+  const because = await checkViewAccess(bot, person);
+  if (because !== undefined) return [...first, buildSection(because)];
+  const open = await loadOpenRequests(bot);
+  const mayApprove = (await people.checkRole(person, 'approver')) === undefined;
+  const isOwn = ({ spec }: MigrationRequest) => spec.requester === person;
+  const waitsForMe = (request: MigrationRequest) =>
     !request.isApproved && mayApprove && !isOwn(request) && !hasApproved(request, person);
   const others = open.filter((request) => !waitsForMe(request));
-  const ended = (await store.ended(100)).map(({ request }) => request);
+  const ended = (await store.listEnded(100)).map(({ request }) => request);
   return [
     ...first,
-    ...needBlocks(aboutNow(bot.world)),
-    ...(await part(bot, 'Waits for you', open.filter(waitsForMe))),
-    ...(await part(bot, 'Open', others)),
-    ...(await part(bot, 'Your last requests', ended.filter(isOwn).slice(0, 5))),
+    ...renderFollowUps(createRenderContext(bot.engine)),
+    ...(await renderRequestSection(bot, 'Waits for you', open.filter(waitsForMe))),
+    ...(await renderRequestSection(bot, 'Open', others)),
+    ...(await renderRequestSection(bot, 'Your last requests', ended.filter(isOwn).slice(0, 5))),
   ];
 }
 
-async function part(bot: Bot, title: string, requests: readonly MoveRequest[]): Promise<KnownBlock[]> {
+async function renderRequestSection(
+  bot: SlackContext,
+  title: string,
+  requests: readonly MigrationRequest[],
+): Promise<KnownBlock[]> {
   if (requests.length === 0) return [];
-  const texts = await Promise.all(requests.slice(0, 30).map((request) => lineAbout(bot, request)));
-  return lines([`*${title}*`, ...texts], { blocks: 5 });
+  const texts = await Promise.all(requests.slice(0, 30).map((request) => formatRequestLine(bot, request)));
+  return buildSections([`*${title}*`, ...texts], { maxBlocks: 5 });
 }

@@ -1,31 +1,31 @@
 /** What Slack says of people. Who may do what is decided in request/who-may.ts. */
 import type { UsersInfoResponse, WebClient } from '@slack/web-api';
 import { z } from 'zod';
-import { type Role, type Roster, whyNotInRole } from '../../request/who-may.ts';
-import { cachedBy } from '../../run/cache.ts';
+import { type Allowlist, checkRoleMembership, type UserRole } from '../../request/who-may.ts';
+import { cacheByKey } from '../../run/cache.ts';
 import { SlackError } from '../../run/errors.ts';
-import type { People } from '../../run/ports/slack.ts';
-import { platformError, wrapSlackError } from '../connection/clients.ts';
+import type { UserDirectory } from '../../run/ports/slack.ts';
+import { getPlatformErrorCode, wrapSlackError } from '../connection/clients.ts';
 
-export interface PeopleSettings {
+export interface UserDirectoryOptions {
   readonly channel: string;
   readonly identity: Promise<{ readonly teamId: string }>;
   /** Everybody in the channel where there is no list. */
-  readonly requesters?: Roster | undefined;
-  readonly approvers?: Roster | undefined;
+  readonly requesters?: Allowlist | undefined;
+  readonly approvers?: Allowlist | undefined;
   /** Receives the error of a lookup whose result is therefore unknown. */
   onError?(error: unknown): void;
 }
 
 /** One click asks several times. Older answers do not count: somebody who has just left must not approve. */
-const KEPT_MS = 1_000;
+const CACHE_TTL_MS = 1_000;
 
-export function createPeople(client: WebClient, settings: PeopleSettings): People {
-  const members = cachedBy(KEPT_MS, (channel) => readMembers(client, channel));
-  const users = cachedBy(KEPT_MS, async (id) => (await client.users.info({ user: id })).user);
-  const group = cachedBy(KEPT_MS, (id) => readGroup(client, id));
-  const whyNot = (person: string, role: Role) =>
-    whyNotInRole(person, role, role === 'requester' ? settings.requesters : settings.approvers, {
+export function createUserDirectory(client: WebClient, settings: UserDirectoryOptions): UserDirectory {
+  const members = cacheByKey(CACHE_TTL_MS, (channel) => fetchChannelMembers(client, channel));
+  const users = cacheByKey(CACHE_TTL_MS, async (id) => (await client.users.info({ user: id })).user);
+  const group = cacheByKey(CACHE_TTL_MS, (id) => fetchGroupMembers(client, id));
+  const checkRole = (person: string, role: UserRole) =>
+    checkRoleMembership(person, role, role === 'requester' ? settings.requesters : settings.approvers, {
       isInChannel: async () => (await members(settings.channel)).includes(person),
       isFullMember: async () => isFullMember(await users(person), await settings.identity),
       isInGroup: async (id) => (await group(id)).includes(person),
@@ -42,13 +42,13 @@ export function createPeople(client: WebClient, settings: PeopleSettings): Peopl
       return fallback;
     };
   return {
-    whyNot: (person, role) => whyNot(person, role).catch(reportAndReturn('unknown' as const)),
-    async readAccountStatus(user) {
+    checkRole: (person, role) => checkRole(person, role).catch(reportAndReturn('unknown' as const)),
+    async fetchAccountStatus(user) {
       const account = await users(user).catch(reportAndReturn(undefined));
       if (account?.deleted === undefined) return 'unknown';
       return account.deleted ? 'deactivated' : 'active';
     },
-    async peopleIn(ids) {
+    async expandGroups(ids) {
       const people = await Promise.all(
         ids.map((id) => (id.startsWith('S') ? group(id).catch(reportAndReturn([])) : [id])),
       );
@@ -79,7 +79,7 @@ function isFullMember(account: UsersInfoResponse['user'], { teamId }: { readonly
   return !isOther && teams.includes(teamId);
 }
 
-async function readMembers(client: WebClient, channel: string): Promise<readonly string[]> {
+async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
   const members: string[] = [];
   for await (const page of client.paginate('conversations.members', { channel, limit: 1_000 }))
     members.push(...z.object({ members: idsSchema }).parse(page).members);
@@ -87,17 +87,17 @@ async function readMembers(client: WebClient, channel: string): Promise<readonly
 }
 
 /** A group that is disabled or does not exist counts as empty. */
-async function readGroup(client: WebClient, usergroup: string): Promise<readonly string[]> {
+async function fetchGroupMembers(client: WebClient, usergroup: string): Promise<readonly string[]> {
   try {
     return idsSchema.parse((await client.usergroups.users.list({ usergroup })).users);
   } catch (error) {
-    if (platformError(error) === 'no_such_subteam') return [];
+    if (getPlatformErrorCode(error) === 'no_such_subteam') return [];
     throw error;
   }
 }
 
 /** For texts in which Slack shows no mentions, such as an error at a field. */
-export async function nameOf(client: WebClient, person: string): Promise<string> {
+export async function fetchUserName(client: WebClient, person: string): Promise<string> {
   const { user } = await client.users.info({ user: person });
   return user?.profile?.real_name ?? person;
 }

@@ -1,36 +1,40 @@
 /** Who may see lists, status and View Task, and who may run doctor and help. */
 
-import type { Bot } from '../bot.ts';
-import { channel } from '../words/mrkdwn.ts';
-import { notAllowedText } from '../words/why-refused.ts';
+import type { SlackContext } from '../bot.ts';
+import { formatChannel } from '../words/mrkdwn.ts';
+import { formatAccessDenied } from '../words/why-refused.ts';
 
 type ViewerRole = 'viewer' | 'member';
 
 /** Why somebody may not look; a sentence. Administrators and people with an open request always may. */
-export async function whyNotView(bot: Pick<Bot, 'world' | 'channel'>, person: string) {
-  const denial = await findDenial(bot, person, 'viewer');
-  return denial && notAllowedText(denial, channel(bot.channel));
+export async function checkViewAccess(bot: Pick<SlackContext, 'engine' | 'channel'>, person: string) {
+  const denial = await findViewDenial(bot, person, 'viewer');
+  return denial && formatAccessDenied(denial, formatChannel(bot.channel));
 }
 
 /** Checks a command or click that only reads. A denial is logged, and its message is returned. */
 export async function authorizeViewer(
-  bot: Pick<Bot, 'world' | 'channel' | 'log'>,
+  bot: Pick<SlackContext, 'engine' | 'channel' | 'log'>,
   person: string,
   what: string,
   role: ViewerRole = 'viewer',
 ) {
-  const denial = await findDenial(bot, person, role);
+  const denial = await findViewDenial(bot, person, role);
   if (denial === undefined) return undefined;
   bot.log.warn('refused', { person, what, why: denial });
-  return notAllowedText(denial, channel(bot.channel));
+  return formatAccessDenied(denial, formatChannel(bot.channel));
 }
 
-async function findDenial({ world }: Pick<Bot, 'world'>, person: string, role: ViewerRole) {
+async function findViewDenial(
+  { engine: world }: Pick<SlackContext, 'engine'>,
+  person: string,
+  role: ViewerRole,
+) {
   if (world.admins.includes(person)) return undefined;
-  const because = await world.people.whyNot(person, role);
+  const because = await world.users.checkRole(person, role);
   // `doctor` must also work when Slack does not say who this is: it finds out why.
   if (because === undefined || (role === 'member' && because === 'unknown')) return undefined;
-  const active = await world.store.active();
+  const active = await world.requestStore.listActive();
   const isRequester = active.some(({ request }) => request.spec.requester === person);
   return isRequester ? undefined : because;
 }

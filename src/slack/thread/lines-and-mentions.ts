@@ -1,64 +1,78 @@
 /** The lines in the thread of a request: one for each event that people should read, and whom it mentions. */
 import { hasLeftDuring } from '../../request/cluster-record.ts';
-import type { RequestEvent, StampedPart, StampedVote } from '../../request/events.ts';
-import { hasMoved, isWaiting, mayHaveLeft } from '../../request/part.ts';
-import type { RequestPart } from '../../request/part-history.ts';
-import { hasEnded, type MoveRequest } from '../../request/request.ts';
-import { enumerateNames } from '../../request/sentence.ts';
-import { hasApproved, missingApprovals } from '../../request/vote.ts';
-import { describe, heldText, pausedText } from '../words/card-text.ts';
-import { counted } from '../words/elements.ts';
-import { begunAt, DECISIONS } from '../words/how-it-ended.ts';
-import { leftToDo } from '../words/left-to-do.ts';
-import { person } from '../words/mrkdwn.ts';
-import { formatHostNames, ocpName, partName } from '../words/names.ts';
-import { checkedOf, sharedNeeds } from '../words/needs.ts';
-import { type About, dayText, elapsed } from '../words/time.ts';
-import { reasonText } from '../words/why-it-stopped.ts';
+import type { RequestEvent, StoredLifecycleEvent, StoredMigrationEvent } from '../../request/events.ts';
+import { hasSucceeded, isPending, mayHaveLeftSource } from '../../request/part.ts';
+import type { Migration } from '../../request/part-history.ts';
+import { hasEnded, type MigrationRequest } from '../../request/request.ts';
+import { formatSortedList } from '../../request/sentence.ts';
+import { countMissingApprovals, hasApproved } from '../../request/vote.ts';
+import { formatBlockedMigration, formatPause, formatRequestStatus } from '../words/card-text.ts';
+import { pluralize } from '../words/elements.ts';
+import { getRequestStartTime, RECOVERY_ACTION_VERBS } from '../words/how-it-ended.ts';
+import { formatChecklistItems } from '../words/left-to-do.ts';
+import { formatMention } from '../words/mrkdwn.ts';
+import { formatHostNames, formatMigrationName, formatOcpName } from '../words/names.ts';
+import { formatFollowUpSummary, listRequestClusters } from '../words/needs.ts';
+import { formatDayAndTime, formatElapsed, type RenderContext } from '../words/time.ts';
+import { formatStallReason } from '../words/why-it-stopped.ts';
 
 /** The line about an event, in mrkdwn; `request` is as it stood right after it. */
-export function threadLine(event: RequestEvent, request: MoveRequest, about: About): string | undefined {
+export function formatEventMessage(
+  event: RequestEvent,
+  request: MigrationRequest,
+  about: RenderContext,
+): string | undefined {
   // The event that ends the request gets the closing message instead of a line of its own.
-  if (hasEnded(request) && request.endedAt === event.at) return endMessage(request, about);
-  return 'migration' in event ? partLine(event, request, about) : voteLine(event, request, about);
+  if (hasEnded(request) && request.endedAt === event.at) return formatClosingMessage(request, about);
+  return 'migration' in event
+    ? formatMigrationEvent(event, request, about)
+    : formatRequestEvent(event, request, about);
 }
 
-function voteLine(event: StampedVote, request: MoveRequest, about: About): string {
+function formatRequestEvent(
+  event: StoredLifecycleEvent,
+  request: MigrationRequest,
+  about: RenderContext,
+): string {
   const { spec } = request;
-  const actor = person(event.actor);
+  const actor = formatMention(event.actor);
   switch (event.type) {
     case 'requested':
     case 'reminded':
-      return `${mentions(spec.approvers.filter((id) => !hasApproved(request, id)))}, can you approve?`;
+      return `${formatMentions(spec.approvers.filter((id) => !hasApproved(request, id)))}, can you approve?`;
     case 'approved': {
-      const missing = missingApprovals(request);
-      return `👍 ${actor} approved.${missing > 0 ? ` ${counted(missing, 'more approval')} needed.` : ''}`;
+      const missing = countMissingApprovals(request);
+      return `👍 ${actor} approved.${missing > 0 ? ` ${pluralize(missing, 'more approval')} needed.` : ''}`;
     }
     case 'closed':
-      return `${actor} keeps the others in ${ocpName(spec.source)}.`;
+      return `${actor} keeps the others in ${formatOcpName(spec.source)}.`;
     case 'paused':
       // Only a person's pause was intended.
-      return `⏸ ${event.actor === 'moveout' ? `${whoDecides(request)} ` : ''}${pausedText(request, about)}`;
+      return `⏸ ${event.actor === 'moveout' ? `${formatOperatorMentions(request)} ` : ''}${formatPause(request, about)}`;
     case 'resumed':
       return `▶ ${actor} continues.`;
   }
 }
 
 /** Undefined for events that need no line: the progress message shows them. */
-function partLine(event: StampedPart, request: MoveRequest, about: About): string | undefined {
+function formatMigrationEvent(
+  event: StoredMigrationEvent,
+  request: MigrationRequest,
+  about: RenderContext,
+): string | undefined {
   const { spec, migrations } = request;
   const part = migrations[event.migration];
   if (part === undefined) return undefined;
   const { type } = event;
-  const name = partName(spec, part.clusterSpecs);
-  if (type === 'scheduled' && migrations.some(hasMoved)) return nightIsOver(request, about);
-  if (type === 'scheduled') return `🕙 ${name} moves on ${dayText(event.until, about)}.`;
+  const name = formatMigrationName(spec, part.clusterSpecs);
+  if (type === 'scheduled' && migrations.some(hasSucceeded)) return formatOffPeakEnded(request, about);
+  if (type === 'scheduled') return `🕙 ${name} moves on ${formatDayAndTime(event.until, about)}.`;
   if (type === 'started' && event.remainingHosts?.length)
     return formatRetainedHosts({ hosts: event.remainingHosts, reason: { code: 'in-use' } }, spec.source);
   if (type === 'hosts-retained') return formatRetainedHosts(event, spec.source);
   if (type === 'recovery-chosen') {
-    const what = DECISIONS[part.history.decisions.at(-1)?.action ?? event.action];
-    return `${person(event.actor)} ${what} the move of ${name}.`;
+    const what = RECOVERY_ACTION_VERBS[part.history.decisions.at(-1)?.action ?? event.action];
+    return `${formatMention(event.actor)} ${what} the move of ${name}.`;
   }
   if (type === 'ended') {
     // An arrival mentions nobody, unless the others wait: the list of what is left to do shows what it needs.
@@ -66,20 +80,22 @@ function partLine(event: StampedPart, request: MoveRequest, about: About): strin
       part.outcome === 'rolled-back' ||
       part.outcome === 'handed-off' ||
       request.paused?.migration === event.migration;
-    return isNews ? `⏸ ${whoDecides(request)} ${pausedText(request, about, part)}` : undefined;
+    return isNews ? `⏸ ${formatOperatorMentions(request)} ${formatPause(request, about, part)}` : undefined;
   }
-  if (part.stallReason === undefined || !isStop(event)) return undefined;
+  if (part.stallReason === undefined || !isStallEvent(event)) return undefined;
   // OCP's own cluster: its part ends right after this event.
   if (part.history.stall?.failure?.kind === 'metadata-cluster') return undefined;
   // An automatic retry has failed too. The card and the reminders show the latest reason.
   if (part.history.stall?.isRepeat) return undefined;
   // `stoppedText` repeats the card, whose headline may be about another part. So a part that has not left gets its own text.
-  if (mayHaveLeft(part)) return stoppedText(request, about);
-  const text = heldText(request, part, about);
+  if (mayHaveLeftSource(part)) return formatStallAlert(request, about);
+  const text = formatBlockedMigration(request, part, about);
   const alerted = listRecentlyBlocked(request, part);
-  if (alerted.length === 0) return `❌ ${whoDecides(request)} ${name} ${text}`;
+  if (alerted.length === 0) return `❌ ${formatOperatorMentions(request)} ${name} ${text}`;
   // Users have just been mentioned. A line that would only repeat an earlier one is left out.
-  const isDuplicate = alerted.some((other) => reasonText(request, other) === reasonText(request, part));
+  const isDuplicate = alerted.some(
+    (other) => formatStallReason(request, other) === formatStallReason(request, part),
+  );
   return isDuplicate ? undefined : `❌ ${name} ${text}`;
 }
 
@@ -87,7 +103,7 @@ function partLine(event: StampedPart, request: MoveRequest, about: About): strin
 const SHARED_ALERT_MS = 5 * 60_000;
 
 /** The other migrations that failed to start just before this one, with the same type of failure. */
-function listRecentlyBlocked({ migrations }: MoveRequest, part: RequestPart): readonly RequestPart[] {
+function listRecentlyBlocked({ migrations }: MigrationRequest, part: Migration): readonly Migration[] {
   const { stall } = part.history;
   if (stall === undefined) return [];
   return migrations.filter((other) => {
@@ -95,7 +111,7 @@ function listRecentlyBlocked({ migrations }: MoveRequest, part: RequestPart): re
     if (
       other === part ||
       earlier === undefined ||
-      !isWaiting(other) ||
+      !isPending(other) ||
       other.stallReason !== part.stallReason
     )
       return false;
@@ -104,50 +120,70 @@ function listRecentlyBlocked({ migrations }: MoveRequest, part: RequestPart): re
   });
 }
 
-type Retention = Pick<Extract<StampedPart, { type: 'hosts-retained' }>, 'hosts' | 'reason'>;
+type RetainedHostsNotice = Pick<
+  Extract<StoredMigrationEvent, { type: 'hosts-retained' }>,
+  'hosts' | 'reason'
+>;
 
-function formatRetainedHosts({ hosts, reason }: Retention, source: string): string {
-  const staying = `Staying in ${ocpName(source)}'s inventory: ${formatHostNames(hosts)}.`;
+function formatRetainedHosts({ hosts, reason }: RetainedHostsNotice, source: string): string {
+  const staying = `Staying in ${formatOcpName(source)}'s inventory: ${formatHostNames(hosts)}.`;
   if (reason.code === 'in-use') return `${staying} Hosts that now run another service are not deleted.`;
-  const ocps = enumerateNames(reason.unreadableOcps.map(ocpName));
+  const ocps = formatSortedList(reason.unreadableOcps.map(formatOcpName));
   return `${staying} Moveout could not check in ${ocps} whether other services use these hosts.`;
 }
 
-const isStop = ({ type }: RequestEvent) =>
+const isStallEvent = ({ type }: RequestEvent) =>
   ['operation-rejected', 'stalled', 'operation-rolled-back'].includes(type);
 
 /** The others wait for the next night. */
-function nightIsOver(request: MoveRequest, about: About): string {
-  const { mark, headline, more } = describe(request, about);
-  return [`${mark} ${whoDecides(request)} ${headline}`, ...more].join('\n');
+function formatOffPeakEnded(request: MigrationRequest, about: RenderContext): string {
+  const { icon: mark, headline, details: more } = formatRequestStatus(request, about);
+  return [`${mark} ${formatOperatorMentions(request)} ${headline}`, ...more].join('\n');
 }
 
-export function stoppedText(request: MoveRequest, about: About, others: readonly string[] = []): string {
-  const { mark, headline, lines } = describe(request, about);
-  return [`${mark} ${whoDecides(request, others)} ${headline}`, ...lines].join('\n');
+export function formatStallAlert(
+  request: MigrationRequest,
+  about: RenderContext,
+  others: readonly string[] = [],
+): string {
+  const { icon: mark, headline, lines } = formatRequestStatus(request, about);
+  return [`${mark} ${formatOperatorMentions(request, others)} ${headline}`, ...lines].join('\n');
 }
 
-const mentions = (ids: readonly string[]) => ids.map(person).join(' ');
+const formatMentions = (ids: readonly string[]) => ids.map(formatMention).join(' ');
 
-export function whoDecides({ spec, approvals }: MoveRequest, others: readonly string[] = []): string {
-  return mentions([...new Set([spec.requester, ...approvals.map((one) => one.user), ...others])]);
+export function formatOperatorMentions(
+  { spec, approvals }: MigrationRequest,
+  others: readonly string[] = [],
+): string {
+  return formatMentions([...new Set([spec.requester, ...approvals.map((one) => one.user), ...others])]);
 }
 
-function endMessage(request: MoveRequest, about: About): string {
+function formatClosingMessage(request: MigrationRequest, about: RenderContext): string {
   const { migrations, endedAt = '' } = request;
-  const { mark, headline, lines } = describe(request, about);
-  const begun = migrations.some(hasMoved) ? begunAt(request) : undefined;
-  const took = begun === undefined ? [] : [`It took ${elapsed(begun, endedAt)}.`];
-  const own = checkedOf(request, about).filter(({ kept }) => kept.strategies.length > 0);
+  const { icon: mark, headline, lines } = formatRequestStatus(request, about);
+  const begun = migrations.some(hasSucceeded) ? getRequestStartTime(request) : undefined;
+  const took = begun === undefined ? [] : [`It took ${formatElapsed(begun, endedAt)}.`];
+  const own = listRequestClusters(request, about).filter(({ cluster: kept }) => kept.strategies.length > 0);
   // Backups are checked only for clusters that have left their source.
   const isBackedUp =
-    own.some(({ kept }) => hasLeftDuring(request, kept)) &&
-    own.every(({ needs, ocp, isUnconfirmed }) => needs.length === 0 && ocp !== undefined && !isUnconfirmed);
+    own.some(({ cluster: kept }) => hasLeftDuring(request, kept)) &&
+    own.every(
+      ({ followUps: needs, ocp, isUnconfirmed }) => needs.length === 0 && ocp !== undefined && !isUnconfirmed,
+    );
   return [
-    [mark, whoDecides(request), headline, ...took, ...(isBackedUp ? ['Backups are on.'] : [])].join(' '),
-    ...leftToDo(request, about, migrations.length === 1 ? undefined : sharedNeeds(request, about)).map(
-      (text) => `• ${text}`,
-    ),
+    [
+      mark,
+      formatOperatorMentions(request),
+      headline,
+      ...took,
+      ...(isBackedUp ? ['Backups are on.'] : []),
+    ].join(' '),
+    ...formatChecklistItems(
+      request,
+      about,
+      migrations.length === 1 ? undefined : formatFollowUpSummary(request, about),
+    ).map((text) => `• ${text}`),
     ...lines,
   ].join('\n');
 }

@@ -1,42 +1,50 @@
 /** Makes Slack follow the events of a request: its card, the progress, and a line for each event that matters. */
 
 import { HOUR_MS } from '../../request/calendar.ts';
-import { fold, hasEnded, type MoveRequest, partOnItsWay } from '../../request/request.ts';
+import {
+  findActiveMigrationIndex,
+  foldRequest,
+  hasEnded,
+  type MigrationRequest,
+} from '../../request/request.ts';
 import { canHaveFollowUps, checkLocations } from '../../run/check-needs.ts';
-import { OperationalError, StoreFault } from '../../run/errors.ts';
+import { OperationalError, StorageError } from '../../run/errors.ts';
 import type { Cursor, StoredRequest } from '../../run/ports/storage.ts';
-import { later } from '../../run/time.ts';
-import { warningsOf } from '../../run/warnings.ts';
-import type { Bot } from '../bot.ts';
-import { card } from '../card/card.ts';
-import { isSlackRefusal, platformError, wrapSlackError } from '../connection/clients.ts';
-import type { SlackQueue } from '../connection/queue.ts';
+import { getTimeAfter } from '../../run/time.ts';
+import { deriveWarnings } from '../../run/warnings.ts';
+import type { SlackContext } from '../bot.ts';
+import { renderCard } from '../card/card.ts';
+import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../connection/clients.ts';
+import type { MessageQueue } from '../connection/queue.ts';
 import { reportError } from '../errors.ts';
-import { lines, type Message } from '../words/elements.ts';
-import { begunAt } from '../words/how-it-ended.ts';
-import { toDoText } from '../words/left-to-do.ts';
-import { cut } from '../words/mrkdwn.ts';
-import { partName, routeText } from '../words/names.ts';
-import { aboutNow } from '../words/time.ts';
-import { alarmsOf, stoppedSince } from './alarms.ts';
-import { tellDirectly } from './direct-messages.ts';
-import { threadLine, whoDecides } from './lines-and-mentions.ts';
-import { morningAfter } from './needs-each-morning.ts';
-import { shownPart, stepLines } from './progress.ts';
+import { buildSections, type MessageContent } from '../words/elements.ts';
+import { getRequestStartTime } from '../words/how-it-ended.ts';
+import { formatChecklist } from '../words/left-to-do.ts';
+import { truncate } from '../words/mrkdwn.ts';
+import { formatMigrationName, formatRoute } from '../words/names.ts';
+import { createRenderContext } from '../words/time.ts';
+import { getStallTime, listDueAlerts } from './alarms.ts';
+import { notifyByDirectMessage } from './direct-messages.ts';
+import { formatEventMessage, formatOperatorMentions } from './lines-and-mentions.ts';
+import { getDailyReminder } from './needs-each-morning.ts';
+import { formatProgress, getDisplayedMigrationIndex } from './progress.ts';
 
 /** Slack allows some 50 edits a minute in a workspace, and cards and other requests need some, too. */
-const PROGRESS_EVERY_MS = 3_000;
+const PROGRESS_INTERVAL_MS = 3_000;
 
 /** After this long, the closing message is posted even if a location is still unconfirmed. */
 const MAX_CONFIRMATION_MS = 10 * 60_000;
 
-type Place = NonNullable<Cursor['card']>;
+type MessageRef = NonNullable<Cursor['card']>;
 
-const noChannel = ({ id }: MoveRequest) => `${id} no channel`;
+const getChannelAlertKey = ({ id }: MigrationRequest) => `${id} no channel`;
 
 /** `publish` updates Slack for one request, and resolves to the time of its next call. After a crash a message may come twice; none is missing. */
-export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Promise<Date | undefined> {
-  const { world } = bot;
+export function createPublisher(
+  bot: SlackContext,
+  queue: MessageQueue,
+): (id: string) => Promise<Date | undefined> {
+  const { engine: world } = bot;
   /** What each message shows, by its ts. Moveout skips an edit that changes nothing, but only up to `until`: somebody may have deleted it. */
   const shown = new Map<string, { readonly text: string; readonly until: number }>();
   /** Cursors that could not be saved yet. Without them Moveout would post the same lines again and again while the disk is full. */
@@ -45,16 +53,18 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
 
   async function cursorOf(id: string): Promise<Cursor> {
     const known = unsaved.get(id);
-    return known === undefined ? world.store.cursor(id) : save(id, known);
+    return known === undefined ? world.requestStore.loadCursor(id) : save(id, known);
   }
   /** It may have stopped since this pass began. */
-  const isUrgent = (request: MoveRequest) => () =>
-    stoppedSince(request) !== undefined ||
-    warningsOf(world, request).length > 0 ||
+  const isUrgent = (request: MigrationRequest) => () =>
+    getStallTime(request) !== undefined ||
+    deriveWarnings(world, request).length > 0 ||
     request.migrations.some(
-      ({ outcome }, at) => outcome === undefined && world.seen.get(request.id, at).stallReason !== undefined,
+      ({ outcome }, at) =>
+        outcome === undefined && world.runtimeStates.get(request.id, at).stallReason !== undefined,
     );
-  const alarms = (request: MoveRequest) => alarmsOf(request, aboutNow(world), postedAt, world.admins);
+  const alarms = (request: MigrationRequest) =>
+    listDueAlerts(request, createRenderContext(world), postedAt, world.admins);
 
   return (id) =>
     publish(id).catch((error: unknown) => {
@@ -62,32 +72,34 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     });
 
   async function publish(id: string): Promise<Date | undefined> {
-    const stored = await world.store.read(id);
+    const stored = await world.requestStore.read(id);
     if (stored === undefined) return undefined;
     const { request } = stored;
     try {
-      if (await isLocationUnconfirmed(stored)) return later(world, world.pace.surprise);
+      if (await isLocationUnconfirmed(stored)) return getTimeAfter(world, world.timeouts.debounceMs);
       await follow(stored);
-      postedAt.delete(noChannel(request));
+      postedAt.delete(getChannelAlertKey(request));
     } catch (error) {
-      if (isSlackRefusal(error)) await sendDirectly(stored, error);
+      if (isPermanentSlackError(error)) await sendDirectly(stored, error);
       if (!(wrapSlackError(error) instanceof OperationalError)) await alertInternalError(request);
       throw error;
     }
     if (hasEnded(request)) return undefined;
-    const isMoving = partOnItsWay(request) !== undefined;
-    return later(
+    const isMoving = findActiveMigrationIndex(request) !== undefined;
+    return getTimeAfter(
       world,
-      isMoving ? PROGRESS_EVERY_MS * Math.max(1, world.seen.countRequests()) : world.pace.card,
+      isMoving
+        ? PROGRESS_INTERVAL_MS * Math.max(1, world.runtimeStates.countRequests())
+        : world.timeouts.cardRefreshMs,
     );
   }
 
   /** Posts a fixed text once an hour, because a card that cannot be rendered would hide an unmanaged cluster. */
-  async function alertInternalError(request: MoveRequest): Promise<void> {
+  async function alertInternalError(request: MigrationRequest): Promise<void> {
     const key = `${request.id} publisher error`;
     const now = world.clock.now();
     if (Math.abs(now.getTime() - (postedAt.get(key)?.getTime() ?? 0)) < HOUR_MS) return;
-    const text = `⚠ ${whoDecides(request, world.admins)} Moveout cannot update ${request.id} because of an internal error, so its card may be out of date. Check its clusters in OCP, and ask Moveout's administrator to check the log.`;
+    const text = `⚠ ${formatOperatorMentions(request, world.admins)} Moveout cannot update ${request.id} because of an internal error, so its card may be out of date. Check its clusters in OCP, and ask Moveout's administrator to check the log.`;
     try {
       const { card: place } = await cursorOf(request.id);
       await queue.post(
@@ -140,11 +152,11 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     for (const ts of [place.ts, cursor.progressTs ?? '', cursor.checklistTs ?? '']) shown.delete(ts);
   }
 
-  async function sayMorning(request: MoveRequest, cursor: Cursor, place: Place): Promise<void> {
+  async function sayMorning(request: MigrationRequest, cursor: Cursor, place: MessageRef): Promise<void> {
     const { reminderCheckedAt = request.endedAt, areRemindersDone } = cursor;
     if (areRemindersDone || reminderCheckedAt === undefined || !canHaveFollowUps(world, request)) return;
-    const about = aboutNow(world);
-    const morning = morningAfter(request, reminderCheckedAt, about, world.admins);
+    const about = createRenderContext(world);
+    const morning = getDailyReminder(request, reminderCheckedAt, about, world.admins);
     if (morning === undefined) return;
     if (morning.text !== undefined) await say(request, morning.text, place);
     await save(request.id, {
@@ -156,22 +168,26 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
 
   /** `lost`: the message is gone. `fixed`: the workspace forbids edits after some minutes, so news needs another message. */
   async function edited(
-    request: MoveRequest,
-    { channel, ts }: Place,
-    make: () => Message,
+    request: MigrationRequest,
+    { channel, ts }: MessageRef,
+    make: () => MessageContent,
   ): Promise<'shown' | 'lost' | 'fixed'> {
-    const { steady, pace } = world;
+    const { monotonicClock, timeouts } = world;
     const known = shown.get(ts);
-    if (known?.text === JSON.stringify(make()) && steady.now().getTime() < known.until) return 'shown';
+    if (known?.text === JSON.stringify(make()) && monotonicClock.now().getTime() < known.until)
+      return 'shown';
     try {
       await queue.edit({ channel, ts, isUrgent: isUrgent(request) }, () => {
         const message = make();
-        shown.set(ts, { text: JSON.stringify(message), until: steady.now().getTime() + pace.card });
+        shown.set(ts, {
+          text: JSON.stringify(message),
+          until: monotonicClock.now().getTime() + timeouts.cardRefreshMs,
+        });
         return message;
       });
       return 'shown';
     } catch (error) {
-      const why = platformError(error) ?? '';
+      const why = getPlatformErrorCode(error) ?? '';
       if (why === 'edit_window_closed' || why === 'cant_update_message') return 'fixed';
       shown.delete(ts);
       if (why === 'message_not_found') return 'lost';
@@ -182,7 +198,7 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   async function showCard(stored: StoredRequest, cursor: Cursor): Promise<Cursor> {
     const { request } = stored;
     const notice = world.ocps.find((ocp) => ocp.notice)?.notice;
-    const make = () => card(request, { ...aboutNow(world), notice });
+    const make = () => renderCard(request, { ...createRenderContext(world), notice });
     const { channel } = bot;
     // MOVEOUT_CHANNEL may be another one now.
     const isHere = cursor.card?.channel === channel;
@@ -205,16 +221,17 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   }
 
   /** Replies that are edited as things change: the steps of the part that moves, and what is left to do. */
-  function editedReplies(request: MoveRequest) {
+  function editedReplies(request: MigrationRequest) {
     const { spec, migrations } = request;
-    const at = shownPart(request);
-    const title = `${partName(spec, migrations[at]?.clusterSpecs ?? [])} moves ${routeText(spec)}`;
-    const toDo = () => toDoText(request, aboutNow(world));
+    const at = getDisplayedMigrationIndex(request);
+    const title = `${formatMigrationName(spec, migrations[at]?.clusterSpecs ?? [])} moves ${formatRoute(spec)}`;
+    const toDo = () => formatChecklist(request, createRenderContext(world));
     return [
       {
         key: 'progressTs',
-        isDue: !hasEnded(request) && begunAt(request) !== undefined,
-        text: () => [title, ...stepLines(request, at, world.seen.get(request.id, at))].join('\n'),
+        isDue: !hasEnded(request) && getRequestStartTime(request) !== undefined,
+        text: () =>
+          [title, ...formatProgress(request, at, world.runtimeStates.get(request.id, at))].join('\n'),
       },
       {
         key: 'checklistTs',
@@ -224,18 +241,21 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     ] as const;
   }
 
-  function replyOf(text: string): Message {
-    return { text: cut(text, 3_000), blocks: lines(text.split('\n'), { blocks: 40 }) };
+  function replyOf(text: string): MessageContent {
+    return { text: truncate(text, 3_000), blocks: buildSections(text.split('\n'), { maxBlocks: 40 }) };
   }
 
-  function say(request: MoveRequest, text: string, { channel, ts }: Place): Promise<string> {
+  function say(request: MigrationRequest, text: string, { channel, ts }: MessageRef): Promise<string> {
     return queue.post(channel, () => replyOf(text), ts, isUrgent(request));
   }
 
   function linesOf({ request: { id }, events }: StoredRequest, postedSeq: number) {
     return events.slice(postedSeq).map((event, index) => {
       const seq = postedSeq + index + 1;
-      return { seq, text: threadLine(event, fold(id, events.slice(0, seq)), aboutNow(world)) };
+      return {
+        seq,
+        text: formatEventMessage(event, foldRequest(id, events.slice(0, seq)), createRenderContext(world)),
+      };
     });
   }
 
@@ -246,10 +266,10 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
     const news = linesOf(stored, cursor.postedSeq).flatMap(({ text }) => text ?? []);
     const lasting = alarms(request);
     // Tell them once even without news: they cannot press a button in the channel.
-    const isNew = !postedAt.has(noChannel(request)) && !hasEnded(request);
+    const isNew = !postedAt.has(getChannelAlertKey(request)) && !hasEnded(request);
     if (news.length + lasting.length === 0 && !isNew) return;
-    await tellDirectly(bot, request, [...news, ...lasting.map(({ text }) => text)], refusal);
-    for (const key of [noChannel(request), ...lasting.map((one) => one.key)])
+    await notifyByDirectMessage(bot, request, [...news, ...lasting.map(({ text }) => text)], refusal);
+    for (const key of [getChannelAlertKey(request), ...lasting.map((one) => one.key)])
       postedAt.set(key, world.clock.now());
     await save(request.id, { ...cursor, postedSeq: request.seq });
   }
@@ -257,11 +277,11 @@ export function createPublish(bot: Bot, queue: SlackQueue): (id: string) => Prom
   async function save(id: string, cursor: Cursor): Promise<Cursor> {
     unsaved.set(id, cursor);
     try {
-      await world.store.saveCursor(id, cursor);
+      await world.requestStore.saveCursor(id, cursor);
       unsaved.delete(id);
     } catch (error) {
       // The cursor stays in `unsaved`, and the health check reports the storage.
-      if (!(error instanceof StoreFault)) throw error;
+      if (!(error instanceof StorageError)) throw error;
     }
     return cursor;
   }

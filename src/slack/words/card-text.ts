@@ -1,218 +1,283 @@
 /** The lines of the card: how a request stands, where its clusters are, and what is at risk. Thread and lists use them, too. */
-import type { Move } from '../../request/events.ts';
-import { isWrongAnswer } from '../../request/failure.ts';
-import { goesAlone } from '../../request/first-cluster-alone.ts';
-import { nextPart } from '../../request/next-part-and-pause.ts';
-import { hasMoved, isBetween, isReady, isWaiting } from '../../request/part.ts';
-import type { RequestPart } from '../../request/part-history.ts';
-import { MAX_DELAY_MS } from '../../request/reminder-and-deadlines.ts';
-import { hasEnded, type MoveRequest, movingPart } from '../../request/request.ts';
-import { afterColon } from '../../request/sentence.ts';
-import { clockRisk, WARNINGS } from '../../request/stop-reasons.ts';
-import { recordOfOcp } from '../../request/trouble-for-next-cluster.ts';
-import { beginOfNext } from '../../request/when-it-begins.ts';
-import { heldUp } from '../../request/which-buttons.ts';
-import type { Warning } from '../../run/warnings.ts';
-import { countText, describeEnd, isAtGoal, placeText, together } from './how-it-ended.ts';
-import { escapeText, person, present } from './mrkdwn.ts';
-import { hostsAlong, namesOf, ocpName, ocpNameAt, partName, routeText } from './names.ts';
-import { sharedNeeds } from './needs.ts';
-import { type About, dayText, endTimeText, hourText, nightText, planNow } from './time.ts';
-import { describeStop, helpsText, reasonText, unwatchedNow, unwatchedText } from './why-it-stopped.ts';
+import type { ClusterSpec } from '../../request/events.ts';
+import { isCredentialFailure } from '../../request/failure.ts';
+import { isCanaryPending } from '../../request/first-cluster-alone.ts';
+import { selectNextMigration } from '../../request/next-part-and-pause.ts';
+import { hasSucceeded, hasUnmanagedCluster, isPending, isReadyToStart } from '../../request/part.ts';
+import type { Migration } from '../../request/part-history.ts';
+import { MAX_START_DELAY_MS } from '../../request/reminder-and-deadlines.ts';
+import { findActiveMigration, hasEnded, type MigrationRequest } from '../../request/request.ts';
+import { lowercaseFirstWord } from '../../request/sentence.ts';
+import { formatClockWarning, WARNING_MESSAGES } from '../../request/stop-reasons.ts';
+import { findOcpRecord } from '../../request/trouble-for-next-cluster.ts';
+import { getNextStartTime } from '../../request/when-it-begins.ts';
+import { listBlockedIndexes } from '../../request/which-buttons.ts';
+import type { MigrationWarning } from '../../run/warnings.ts';
+import {
+  formatCurrentLocation,
+  formatGroupedLines,
+  formatMigratedCount,
+  formatRequestOutcome,
+  isAtDestination,
+} from './how-it-ended.ts';
+import { compact, escapeText, formatMention } from './mrkdwn.ts';
+import {
+  formatClusterNames,
+  formatHostCount,
+  formatMigrationName,
+  formatOcpByRole,
+  formatOcpName,
+  formatRoute,
+} from './names.ts';
+import { formatFollowUpSummary } from './needs.ts';
+import {
+  estimateRequestSchedule,
+  formatDayAndTime,
+  formatEstimatedEnd,
+  formatNight,
+  formatTime,
+  type RenderContext,
+} from './time.ts';
+import {
+  formatStall,
+  formatStallReason,
+  formatStallRemedy,
+  formatUnmanaged,
+  listUnmanagedClusters,
+} from './why-it-stopped.ts';
 
 /** Texts of one line. The headline tells everything that matters by itself; `lines`: why, and what to do; `more`: where the clusters are, and what is at risk. */
-export function describe(request: MoveRequest, about: About) {
+export function formatRequestStatus(request: MigrationRequest, about: RenderContext) {
   const { spec, migrations, isApproved } = request;
-  const { mark, texts } = stateOf(request, about);
-  const held = heldUp(request).flatMap((at) => migrations[at] ?? []);
-  const heldTexts = together(spec, held, (part) => heldText(request, part, about));
+  const { icon: mark, texts } = formatCurrentState(request, about);
+  const held = listBlockedIndexes(request).flatMap((at) => migrations[at] ?? []);
+  const heldTexts = formatGroupedLines(spec, held, (part) => formatBlockedMigration(request, part, about));
   const [headline = '', ...lines] = [...texts, ...heldTexts];
   const isRow = migrations.length > 1 && isApproved && !hasEnded(request);
   const risks = [
-    ...troublesAhead(request, about),
-    ...lastingWarnings(request, about).map((one) => warningText(request, one, about)),
-    ...sharedNeeds(request, about),
+    ...formatKnownRisks(request, about),
+    ...listPersistentWarnings(request, about).map((one) => formatWarning(request, one, about)),
+    ...formatFollowUpSummary(request, about),
   ];
-  const more = [...(isRow ? rowLines(request, about) : []), ...risks.map((text) => `⚠ ${text}`)];
+  const more = [...(isRow ? formatSequenceLines(request, about) : []), ...risks.map((text) => `⚠ ${text}`)];
   const hasInternalError = about.warnings?.(request).some(({ kind }) => kind === 'internal-error');
-  return { mark: hasInternalError && mark === '▶' ? '⚠' : mark, headline, lines, more };
+  return { icon: hasInternalError && mark === '▶' ? '⚠' : mark, headline, lines, details: more };
 }
 
 /** Where the clusters of a request are, and why some are not where it should take them. */
-function rowLines(request: MoveRequest, about: About): string[] {
+function formatSequenceLines(request: MigrationRequest, about: RenderContext): string[] {
   const { spec, migrations } = request;
-  const hasMovedAgain = (part: RequestPart) => hasMoved(part) && !isAtGoal(request, part, about);
-  const others = migrations.filter((part) => staysWithReason(part) || hasMovedAgain(part));
-  return present([
-    whereLine(request, about),
-    goesAlone(request) && migrations.some(isWaiting) && FIRST_ALONE,
-    ...together(spec, others, (part) => placeText(request, part, about)),
+  const hasMovedAgain = (part: Migration) => hasSucceeded(part) && !isAtDestination(request, part, about);
+  const others = migrations.filter((part) => isAbandonedWithReason(part) || hasMovedAgain(part));
+  return compact([
+    formatOverviewLine(request, about),
+    isCanaryPending(request) && migrations.some(isPending) && CANARY_NOTICE,
+    ...formatGroupedLines(spec, others, (part) => formatCurrentLocation(request, part, about)),
   ]);
 }
 
 /** An OCP does not answer. The headline of the card says so at once; the thread mentions people only if that lasts. */
-const isSilence = ({ kind }: Warning) => kind === 'unmanaged' || kind === 'ocp-unreachable';
+const isUnreachableWarning = ({ kind }: MigrationWarning) =>
+  kind === 'unmanaged' || kind === 'ocp-unreachable';
 
 /** The part stays in its OCP because it could not begin, not because a person has decided that. */
-const staysWithReason = ({ outcome, history }: RequestPart) =>
+const isAbandonedWithReason = ({ outcome, history }: Migration) =>
   outcome === 'not-migrated' && history.reason !== undefined;
 
-export function lastingWarnings(request: MoveRequest, { warnings }: About): readonly Warning[] {
-  return warnings?.(request).filter((one) => !isSilence(one)) ?? [];
+export function listPersistentWarnings(
+  request: MigrationRequest,
+  { warnings }: RenderContext,
+): readonly MigrationWarning[] {
+  return warnings?.(request).filter((one) => !isUnreachableWarning(one)) ?? [];
 }
 
-function stateOf(request: MoveRequest, about: About): { readonly mark: string; readonly texts: string[] } {
-  if (hasEnded(request)) return describeEnd(request, about);
-  const next = nextPart(request);
-  const part = movingPart(request);
-  if (next === 'approval') return { mark: '⏳', texts: [questionText(request)] };
-  if (part?.stallReason !== undefined) return describeStop(request, part, about);
-  if (next === 'Continue') return { mark: '⏸', texts: [pausedText(request, about)] };
+function formatCurrentState(
+  request: MigrationRequest,
+  about: RenderContext,
+): { readonly icon: string; readonly texts: string[] } {
+  if (hasEnded(request)) return formatRequestOutcome(request, about);
+  const next = selectNextMigration(request);
+  const part = findActiveMigration(request);
+  if (next === 'approval') return { icon: '⏳', texts: [formatApprovalQuestion(request)] };
+  if (part?.stallReason !== undefined) return formatStall(request, part, about);
+  if (next === 'Continue') return { icon: '⏸', texts: [formatPause(request, about)] };
   // No text here: `describe` adds one for each part that could not begin.
-  if (next === 'people') return { mark: '❌', texts: [] };
-  const silence = about.warnings?.(request).find(isSilence);
-  if (silence !== undefined) return { mark: '⚠', texts: [warningText(request, silence, about)] };
+  if (next === 'people') return { icon: '❌', texts: [] };
+  const silence = about.warnings?.(request).find(isUnreachableWarning);
+  if (silence !== undefined) return { icon: '⚠', texts: [formatWarning(request, silence, about)] };
   if (part?.destination === 'source') {
-    const [name, ocp] = [partName(request.spec, part.clusterSpecs), ocpName(request.spec.source)];
+    const [name, ocp] = [
+      formatMigrationName(request.spec, part.clusterSpecs),
+      formatOcpName(request.spec.source),
+    ];
     const isOut = part.history.movedOutAt !== undefined;
     const text = isOut ? `${name} moves back to ${ocp}` : `${ocp} undoes the move of ${name}`;
-    return { mark: '▶', texts: [text] };
+    return { icon: '▶', texts: [text] };
   }
-  const begin = part === undefined ? beginOfNext(request, about.now, about.times) : 'never';
-  if (begin === 'never' || begin <= about.now) return { mark: '▶', texts: [movesText(request)] };
+  const begin = part === undefined ? getNextStartTime(request, about.now, about.times) : 'never';
+  if (begin === 'never' || begin <= about.now)
+    return { icon: '▶', texts: [formatMigrationHeadline(request)] };
   const lead = request.migrations.some(({ outcome }) => outcome !== undefined) ? ', the next one' : '';
-  return { mark: '🕙', texts: [movesText(request, `${lead} on ${dayText(begin, about)}`)] };
+  return {
+    icon: '🕙',
+    texts: [formatMigrationHeadline(request, `${lead} on ${formatDayAndTime(begin, about)}`)],
+  };
 }
 
 /** `The database prices runs, but no OCP has watched it since 13:48: OCP sh does not answer. Moveout tries again.` */
-export function warningText(request: MoveRequest, { kind, part: at, why }: Warning, about: About): string {
+export function formatWarning(
+  request: MigrationRequest,
+  { kind, migrationIndex: at, detail: why }: MigrationWarning,
+  about: RenderContext,
+): string {
   const { spec, migrations } = request;
   const part = migrations[at];
-  const ocp = ocpNameAt(
+  const ocp = formatOcpByRole(
     spec,
     part === undefined || part.operation.kind === 'none' ? 'target' : part.operation.intent.ocp,
   );
-  const text = WARNINGS[kind].says({ ocp, host: '', why: escapeText(why, 800) });
+  const text = WARNING_MESSAGES[kind].says({ ocp, host: '', why: escapeText(why, 800) });
   if (part === undefined) return text;
   const isUnmanaged =
-    kind === 'internal-error' && isBetween(part) && unwatchedNow(request, part, about).length > 0;
+    kind === 'internal-error' &&
+    hasUnmanagedCluster(part) &&
+    listUnmanagedClusters(request, part, about).length > 0;
   if (kind !== 'unmanaged' && !isUnmanaged) return text;
-  const since = hourText(part.history.movedOutAt ?? about.now, about);
-  return `${unwatchedText(request, part, about, 'has watched')} since ${since}: ${text}`;
+  const since = formatTime(part.history.movedOutAt ?? about.now, about);
+  return `${formatUnmanaged(request, part, about, 'has watched')} since ${since}: ${text}`;
 }
 
-function questionText({ spec }: MoveRequest): string {
+function formatApprovalQuestion({ spec }: MigrationRequest): string {
   const [only = [], ...others] = spec.migrations;
   const all = spec.migrations.flat();
-  const many = `${all.length} clusters, ${hostsAlong(all)},`;
-  return `Move ${others.length > 0 ? many : partName(spec, only)} ${routeText(spec)}?`;
+  const many = `${all.length} clusters, ${formatHostCount(all)},`;
+  return `Move ${others.length > 0 ? many : formatMigrationName(spec, only)} ${formatRoute(spec)}?`;
 }
 
-export function movesText({ spec }: MoveRequest, when = ''): string {
+export function formatMigrationHeadline({ spec }: MigrationRequest, when = ''): string {
   const [only = [], ...others] = spec.migrations;
   const isOne = others.length === 0;
-  const who = isOne ? `${partName(spec, only)} moves` : `${spec.migrations.flat().length} clusters move`;
-  return `${who} ${routeText(spec)}${when}`;
+  const who = isOne
+    ? `${formatMigrationName(spec, only)} moves`
+    : `${spec.migrations.flat().length} clusters move`;
+  return `${who} ${formatRoute(spec)}${when}`;
 }
 
 /** What the next cluster would meet in the new OCP, as others have. */
-export function troublesAhead(request: MoveRequest, { ocpRecords = [] }: About): string[] {
+export function formatKnownRisks(request: MigrationRequest, { ocpRecords = [] }: RenderContext): string[] {
   const { spec, migrations } = request;
   const next = migrations.find(
-    (part) => isWaiting(part) && part.clusterSpecs.some(({ addsHosts }) => addsHosts),
+    (part) => isPending(part) && part.clusterSpecs.some(({ addsHosts }) => addsHosts),
   );
-  const failedFor = recordOfOcp(ocpRecords, spec.target)?.clockCheckFailedFor;
-  const stopped = movingPart(request);
+  const failedFor = findOcpRecord(ocpRecords, spec.target)?.clockCheckFailedFor;
+  const stopped = findActiveMigration(request);
   // The card says already why that one has stopped.
   const isSaid = stopped?.stallReason !== undefined && stopped.history.stall?.failure?.kind === 'clock-skew';
   if (next === undefined || failedFor === undefined || isSaid) return [];
-  return [escapeText(clockRisk(ocpName(spec.target), failedFor, partName(spec, next.clusterSpecs)), 600)];
+  return [
+    escapeText(
+      formatClockWarning(formatOcpName(spec.target), failedFor, formatMigrationName(spec, next.clusterSpecs)),
+      600,
+    ),
+  ];
 }
 
-export function waitingOf({ migrations }: MoveRequest): readonly Move[] {
-  return migrations.filter(isWaiting).flatMap(({ clusterSpecs }) => clusterSpecs);
+export function listWaitingClusters({ migrations }: MigrationRequest): readonly ClusterSpec[] {
+  return migrations.filter(isPending).flatMap(({ clusterSpecs }) => clusterSpecs);
 }
 
-export const FIRST_ALONE = 'After the first one the others wait until somebody presses Continue.';
+export const CANARY_NOTICE = 'After the first one the others wait until somebody presses Continue.';
 
 /** `39 clusters wait`; empty if none does. */
-function waitText(request: MoveRequest): string {
-  const waiting = waitingOf(request);
+function formatWaitingClusters(request: MigrationRequest): string {
+  const waiting = listWaitingClusters(request);
   if (waiting.length === 0) return '';
-  return `${namesOf(request.spec, waiting)} ${waiting.length === 1 ? 'waits' : 'wait'}`;
+  return `${formatClusterNames(request.spec, waiting)} ${waiting.length === 1 ? 'waits' : 'wait'}`;
 }
 
-export function othersWait(request: MoveRequest): string {
-  const wait = waitText(request);
+export function formatWaitingNotice(request: MigrationRequest): string {
+  const wait = formatWaitingClusters(request);
   return wait && `${wait} until somebody presses Continue.`;
 }
 
 /** `last`: the part after which the others wait, if that is the reason. */
-export function pausedText(
-  request: MoveRequest,
-  about: About,
+export function formatPause(
+  request: MigrationRequest,
+  about: RenderContext,
   last = request.migrations[request.paused?.migration ?? -1],
 ): string {
-  if (last === undefined) return `${whyPaused(request, about)} ${othersWait(request)}`.trim();
-  const end = `${partName(request.spec, last.clusterSpecs)} ${placeText(request, last, about)}`;
+  if (last === undefined)
+    return `${formatPauseReason(request, about)} ${formatWaitingNotice(request)}`.trim();
+  const end = `${formatMigrationName(request.spec, last.clusterSpecs)} ${formatCurrentLocation(request, last, about)}`;
   // The first one has gone alone.
-  if (hasMoved(last)) return `${end} Look at it, then press Continue: ${waitText(request)}.`;
-  return `${end} ${othersWait(request)}`.trim();
+  if (hasSucceeded(last)) return `${end} Look at it, then press Continue: ${formatWaitingClusters(request)}.`;
+  return `${end} ${formatWaitingNotice(request)}`.trim();
 }
 
-function whyPaused({ paused }: MoveRequest, about: About): string {
+function formatPauseReason({ paused }: MigrationRequest, about: RenderContext): string {
   const { by = '', at = '', downSince } = paused ?? {};
-  if (by !== 'moveout') return `${person(by)} has paused the move.`;
-  const when = downSince && ` from ${hourText(downSince, about)} to ${hourText(at, about)}`;
+  if (by !== 'moveout') return `${formatMention(by)} has paused the move.`;
+  const when = downSince && ` from ${formatTime(downSince, about)} to ${formatTime(at, about)}`;
   return `Paused: Moveout was away${when ?? ''}, or its data are an old copy.`;
 }
 
 /** `stays in OCP hz for now: another task works on it there.` The other parts go on. */
-export function heldText(request: MoveRequest, part: RequestPart, about: About): string {
+export function formatBlockedMigration(
+  request: MigrationRequest,
+  part: Migration,
+  about: RenderContext,
+): string {
   const { spec } = request;
   const { stall } = part.history;
-  const why = afterColon(reasonText(request, part));
-  const until = new Date(Date.parse(stall?.at ?? '') + MAX_DELAY_MS);
+  const why = lowercaseFirstWord(formatStallReason(request, part));
+  const until = new Date(Date.parse(stall?.at ?? '') + MAX_START_DELAY_MS);
   // Waiting rarely fixes a wrong password or SSH credential, so the card points to Retry, which asks for another one.
-  const isLeftToPeople = part.stallReason === 'unreachable' || isWrongAnswer(stall?.failure);
+  const isLeftToPeople = part.stallReason === 'unreachable' || isCredentialFailure(stall?.failure);
   const next = isLeftToPeople
-    ? `${helpsText(request, part)}.`
-    : `Moveout tries again until ${hourText(until, about)}.`;
-  return `stays in ${ocpName(spec.source)} for now: ${why} ${next}`;
+    ? `${formatStallRemedy(request, part)}.`
+    : `Moveout tries again until ${formatTime(until, about)}.`;
+  return `stays in ${formatOcpName(spec.source)} for now: ${why} ${next}`;
 }
 
 /** `11 of 40 are in OCP sh · Now: loans, since 02:31 · Tonight: 7 more · Done on Thursday about 01:20`. View Task has the names of those that have arrived. */
-function whereLine(request: MoveRequest, about: About): string {
+function formatOverviewLine(request: MigrationRequest, about: RenderContext): string {
   const { spec, migrations } = request;
-  const now = movingPart(request);
-  const named = (label: string, isMeant: (part: RequestPart) => boolean) => {
+  const now = findActiveMigration(request);
+  const named = (label: string, isMeant: (part: Migration) => boolean) => {
     const moves = migrations.filter(isMeant).flatMap((part) => part.clusterSpecs);
-    return moves.length > 0 && `${label}: ${namesOf(spec, moves)}`;
+    return moves.length > 0 && `${label}: ${formatClusterNames(spec, moves)}`;
   };
-  const since = hourText(now?.history.startedAt ?? about.now, about);
-  const isBehind = ({ outcome }: RequestPart) => outcome === 'not-migrated' || outcome === 'rolled-back';
+  const since = formatTime(now?.history.startedAt ?? about.now, about);
+  const isBehind = ({ outcome }: Migration) => outcome === 'not-migrated' || outcome === 'rolled-back';
   // Those that have stopped, or stay for a reason, have a line of their own.
-  return present([
-    countText(request, about),
-    now !== undefined && !now.stallReason && `Now: ${partName(spec, now.clusterSpecs)}, since ${since}`,
-    named('By hand', (part) => part.outcome === 'handed-off' && !isAtGoal(request, part, about)),
-    named(`Stays in ${ocpName(spec.source)}`, (part) => isBehind(part) && !staysWithReason(part)),
-    ...laterTexts(request, about, (label) => named(label, isReady)),
+  return compact([
+    formatMigratedCount(request, about),
+    now !== undefined &&
+      !now.stallReason &&
+      `Now: ${formatMigrationName(spec, now.clusterSpecs)}, since ${since}`,
+    named('By hand', (part) => part.outcome === 'handed-off' && !isAtDestination(request, part, about)),
+    named(`Stays in ${formatOcpName(spec.source)}`, (part) => isBehind(part) && !isAbandonedWithReason(part)),
+    ...formatUpcoming(request, about, (label) => named(label, isReadyToStart)),
   ]).join(' · ');
 }
 
 /** What follows, and when all is done. `waiting`: the names of those that wait, behind a label. */
-function laterTexts(request: MoveRequest, about: About, waiting: (label: string) => string | false) {
+function formatUpcoming(
+  request: MigrationRequest,
+  about: RenderContext,
+  waiting: (label: string) => string | false,
+) {
   const { isPaused } = request;
-  const now = movingPart(request);
+  const now = findActiveMigration(request);
   const isTrouble = now?.destination === 'source' || (about.warnings?.(request) ?? []).length > 0;
-  const isHeld = isPaused || goesAlone(request) || isTrouble || typeof nextPart(request) !== 'number';
-  const plan = planNow(request, about);
+  const isHeld =
+    isPaused || isCanaryPending(request) || isTrouble || typeof selectNextMigration(request) !== 'number';
+  const plan = estimateRequestSchedule(request, about);
   const [night, ...others] = plan?.nights ?? [];
-  const end = plan && `Done ${endTimeText(plan.end, about)}${isHeld ? ' at the earliest' : ''}`;
+  const end = plan && `Done ${formatEstimatedEnd(plan.end, about)}${isHeld ? ' at the earliest' : ''}`;
   // Another line says who waits.
-  if (goesAlone(request) || (isPaused && now === undefined)) return [end];
+  if (isCanaryPending(request) || (isPaused && now === undefined)) return [end];
   if (isHeld || night === undefined || others.length === 0) return [waiting(isHeld ? 'Waits' : 'Then'), end];
   const more = night.clusters - (now?.clusterSpecs.length ?? 0);
-  return [more > 0 && `${nightText(night.begin, about)}: ${more} more`, end];
+  return [more > 0 && `${formatNight(night.begin, about)}: ${more} more`, end];
 }

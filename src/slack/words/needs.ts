@@ -1,19 +1,27 @@
 /** What clusters need after a move, in words: for the card, the thread, lists and App Home. */
 import { parseBackupScope } from '../../request/backup-scope.ts';
-import { clusterKey } from '../../request/cluster.ts';
-import type { KeptCluster, KeptStrategy } from '../../request/cluster-record.ts';
-import type { Need } from '../../request/needs.ts';
-import type { RequestPart } from '../../request/part-history.ts';
-import type { MoveRequest } from '../../request/request.ts';
-import type { CheckedCluster } from '../../run/check-needs.ts';
-import { escapeText, person } from './mrkdwn.ts';
-import { type Among, clusterCode, MAX_NAMES, ocpName, shortName } from './names.ts';
-import { type About, hourText } from './time.ts';
+import { getClusterKey } from '../../request/cluster.ts';
+import type { TrackedCluster, TrackedStrategy } from '../../request/cluster-record.ts';
+import type { FollowUp } from '../../request/needs.ts';
+import type { Migration } from '../../request/part-history.ts';
+import type { MigrationRequest } from '../../request/request.ts';
+import type { ClusterFollowUps } from '../../run/check-needs.ts';
+import { escapeText, formatMention } from './mrkdwn.ts';
+import {
+  formatClusterKey,
+  formatClusterName,
+  formatOcpName,
+  MAX_LISTED_NAMES,
+  type NamingScope,
+} from './names.ts';
+import { formatTime, type RenderContext } from './time.ts';
 
-type Broken = Exclude<Need['kind'], 'first-backup'>;
+type UrgentFollowUpKind = Exclude<FollowUp['kind'], 'first-backup'>;
 
 /** A sentence for each kind of need, the most urgent one first. `names`: the clusters that have it; `place`: where to set up their backups. */
-const SAYS: Readonly<Record<Broken, (names: string, ocps: string, place: string) => string>> = {
+const FOLLOW_UP_TEXTS: Readonly<
+  Record<UrgentFollowUpKind, (names: string, ocps: string, place: string) => string>
+> = {
   unmanaged: (names) =>
     `No OCP watches ${names}: alarms and backups are off. Press Take Over in the new OCP.`,
   'managed-twice': (names, ocps) =>
@@ -26,112 +34,137 @@ const SAYS: Readonly<Record<Broken, (names: string, ocps: string, place: string)
     `It is not known whether backups are on: ${names}. Look there: ${place}.`,
 };
 
-export type Lack = CheckedCluster & { readonly need: Need };
+export type OpenFollowUp = ClusterFollowUps & { readonly followUp: FollowUp };
 
-export function lacksOf(all: readonly CheckedCluster[]): readonly Lack[] {
-  return all.flatMap((checked) => checked.needs.map((need) => ({ ...checked, need })));
+export function flattenFollowUps(all: readonly ClusterFollowUps[]): readonly OpenFollowUp[] {
+  return all.flatMap((checked) => checked.followUps.map((need) => ({ ...checked, followUp: need })));
 }
 
 /** The clusters that this request has moved last. */
-export function checkedOf({ id }: MoveRequest, { checked = [] }: About): readonly CheckedCluster[] {
-  return checked.filter(({ kept }) => kept.request === id);
+export function listRequestClusters(
+  { id }: MigrationRequest,
+  { checkedClusters: checked = [] }: RenderContext,
+): readonly ClusterFollowUps[] {
+  return checked.filter(({ cluster: kept }) => kept.request === id);
 }
 
-export function openNeeds(request: MoveRequest, about: About, part?: RequestPart): readonly Lack[] {
-  const isMeant = ({ kept }: CheckedCluster) =>
-    part === undefined || part.clusters.includes(clusterKey(kept));
-  return lacksOf(checkedOf(request, about).filter(isMeant));
+export function listOpenFollowUps(
+  request: MigrationRequest,
+  about: RenderContext,
+  part?: Migration,
+): readonly OpenFollowUp[] {
+  const isMeant = ({ cluster: kept }: ClusterFollowUps) =>
+    part === undefined || part.clusters.includes(getClusterKey(kept));
+  return flattenFollowUps(listRequestClusters(request, about).filter(isMeant));
 }
 
 /** Names up to `most` clusters. */
-function needText(kind: Broken, all: readonly Lack[], among: Among, about: About, most: number): string[] {
-  const own = all.filter(({ need }) => need.kind === kind);
+function formatFollowUpKind(
+  kind: UrgentFollowUpKind,
+  all: readonly OpenFollowUp[],
+  among: NamingScope,
+  about: RenderContext,
+  most: number,
+): string[] {
+  const own = all.filter(({ followUp: need }) => need.kind === kind);
   if (own.length === 0) return [];
   const hidden = own.length - most;
-  const names = own.map(({ kept, need }) => {
-    if (need.kind === 'handoff-task-failed') return byHandText(kept, shortName(among, kept));
+  const names = own.map(({ cluster: kept, followUp: need }) => {
+    if (need.kind === 'handoff-task-failed') return formatHandOff(kept, formatClusterName(among, kept));
     if (need.kind === 'shared-host')
-      return `${escapeText(need.neighbor)} (shares it with ${shortName(among, kept)})`;
-    const since = kind === 'unmanaged' && kept.leftAt ? ` (since ${hourText(kept.leftAt, about)})` : '';
-    return withTenant(shortName(among, kept), tenantWith(need)) + since;
+      return `${escapeText(need.neighbor)} (shares it with ${formatClusterName(among, kept)})`;
+    const since = kind === 'unmanaged' && kept.leftAt ? ` (since ${formatTime(kept.leftAt, about)})` : '';
+    return formatWithTenant(formatClusterName(among, kept), getFollowUpTenant(need)) + since;
   });
-  const shown = ocpsOf(own);
+  const shown = formatFollowUpOcps(own);
   const shownNames = [...names.slice(0, most), ...(hidden > 0 ? [`${hidden} more`] : [])].join(', ');
-  const [tenant, ...others] = own.map(({ need }) => tenantWith(need));
+  const [tenant, ...others] = own.map(({ followUp: need }) => getFollowUpTenant(need));
   const below =
     tenant && parseBackupScope(tenant).kind === 'tenant' && others.length === 0
       ? ` > ${escapeText(tenant, 80)}`
       : '';
-  return [SAYS[kind](shownNames, shown, `${shown}, Backup & Recovery${below}`)];
+  return [FOLLOW_UP_TEXTS[kind](shownNames, shown, `${shown}, Backup & Recovery${below}`)];
 }
 
-function ocpsOf(all: readonly Lack[]): string {
-  const ocps = all.flatMap(({ kept, ocp, need }) => {
+function formatFollowUpOcps(all: readonly OpenFollowUp[]): string {
+  const ocps = all.flatMap(({ cluster: kept, ocp, followUp: need }) => {
     if (need.kind === 'shared-host') return kept.source;
     return need.kind === 'managed-twice' ? need.ocps : (ocp ?? []);
   });
-  return [...new Set(ocps)].map(ocpName).join(' and ') || 'each OCP';
+  return [...new Set(ocps)].map(formatOcpName).join(' and ') || 'each OCP';
 }
 
-const firstBackups = (all: readonly Lack[]) => all.filter(({ need }) => need.kind === 'first-backup');
+const filterFirstBackups = (all: readonly OpenFollowUp[]) =>
+  all.filter(({ followUp: need }) => need.kind === 'first-backup');
 
 /** What to press in the console, and a line for each tenant. */
-export function firstBackupText(all: readonly Lack[], among: Among): string[] {
-  const own = firstBackups(all);
+export function formatFirstBackups(all: readonly OpenFollowUp[], among: NamingScope): string[] {
+  const own = filterFirstBackups(all);
   if (own.length === 0) return [];
   const which = own.length === 1 ? 'this tenant' : `each of these ${own.length} tenants`;
-  const press = `Backups run only after a first one. In ${ocpsOf(own)}, Backup & Recovery, press Back Up Now for ${which}:`;
-  const names = own.map(({ kept, need }) => `◦ ${withTenant(shortName(among, kept), tenantWith(need))}`);
+  const press = `Backups run only after a first one. In ${formatFollowUpOcps(own)}, Backup & Recovery, press Back Up Now for ${which}:`;
+  const names = own.map(
+    ({ cluster: kept, followUp: need }) =>
+      `◦ ${formatWithTenant(formatClusterName(among, kept), getFollowUpTenant(need))}`,
+  );
   return [[press, ...names].join('\n')];
 }
 
 /** `Grace finishes the move of billing by hand: task 1001 in OCP hz has failed` */
-function byHandText({ handoff, source }: KeptCluster, name: string): string {
+function formatHandOff({ handoff, source }: TrackedCluster, name: string): string {
   const { by = '', task } = handoff ?? {};
-  const why = task === undefined ? '' : `: task ${task} in ${ocpName(source)} has failed`;
-  return `${person(by)} finishes the move of ${name} by hand${why}`;
+  const why = task === undefined ? '' : `: task ${task} in ${formatOcpName(source)} has failed`;
+  return `${formatMention(by)} finishes the move of ${name} by hand${why}`;
 }
 
-const KINDS = Object.keys(SAYS) as Broken[];
+const URGENT_FOLLOW_UP_KINDS = Object.keys(FOLLOW_UP_TEXTS) as UrgentFollowUpKind[];
 
 /** For the card: a line for each kind of need. */
-export function sharedNeeds(request: MoveRequest, about: About): string[] {
-  const lacks = openNeeds(request, about);
-  const count = firstBackups(lacks).length;
+export function formatFollowUpSummary(request: MigrationRequest, about: RenderContext): string[] {
+  const lacks = listOpenFollowUps(request, about);
+  const count = filterFirstBackups(lacks).length;
   const need = count === 1 ? 'tenant needs' : 'tenants need';
   return [
-    ...KINDS.flatMap((kind) => needText(kind, lacks, request.spec, about, MAX_NAMES)),
+    ...URGENT_FOLLOW_UP_KINDS.flatMap((kind) =>
+      formatFollowUpKind(kind, lacks, request.spec, about, MAX_LISTED_NAMES),
+    ),
     ...(count === 0 ? [] : [`${count} ${need} a first backup: the thread says which.`]),
   ];
 }
 
 /** With every name, and with what the clusters had, to set it up again. */
-export function needsToMeet(request: MoveRequest, about: About): string[] {
+export function formatFollowUpDetails(request: MigrationRequest, about: RenderContext): string[] {
   const { spec } = request;
-  const lacks = openNeeds(request, about);
-  const had = lacks.flatMap(({ kept, need }) => {
+  const lacks = listOpenFollowUps(request, about);
+  const had = lacks.flatMap(({ cluster: kept, followUp: need }) => {
     const own = 'strategy' in need && need.kind !== 'first-backup' ? [need.strategy] : [];
     const lost = need.kind === 'unmanaged' ? kept.strategies : own;
-    return lost.map((one) => hadText(one, withTenant(shortName(spec, kept), one.tenant)));
+    return lost.map((one) =>
+      formatPreviousStrategy(one, formatWithTenant(formatClusterName(spec, kept), one.tenant)),
+    );
   });
-  const broken = KINDS.flatMap((kind) => needText(kind, lacks, spec, about, lacks.length));
-  return [...broken, ...had, ...firstBackupText(lacks, spec)];
+  const broken = URGENT_FOLLOW_UP_KINDS.flatMap((kind) =>
+    formatFollowUpKind(kind, lacks, spec, about, lacks.length),
+  );
+  return [...broken, ...had, ...formatFirstBackups(lacks, spec)];
 }
 
 /** A line for each need but first backups. */
-export function needRows(lacks: readonly Lack[], among: Among, about: About) {
+export function formatFollowUpRows(lacks: readonly OpenFollowUp[], among: NamingScope, about: RenderContext) {
   return lacks.flatMap((lack) => {
-    const { kind } = lack.need;
-    return kind === 'first-backup' ? [] : { lack, text: needText(kind, [lack], among, about, 1).join() };
+    const { kind } = lack.followUp;
+    return kind === 'first-backup'
+      ? []
+      : { item: lack, text: formatFollowUpKind(kind, [lack], among, about, 1).join() };
   });
 }
 
-function tenantWith(need: Need): string | undefined {
+function getFollowUpTenant(need: FollowUp): string | undefined {
   return 'strategy' in need ? need.strategy.tenant : undefined;
 }
 
 /** `loyalty (tenant points)`, or `shop (every tenant)` if OCP does not tell the tenants one by one. */
-export function withTenant(name: string, tenant = ''): string {
+export function formatWithTenant(name: string, tenant = ''): string {
   const { kind } = parseBackupScope(tenant);
   return kind === 'cluster'
     ? name
@@ -139,14 +172,14 @@ export function withTenant(name: string, tenant = ''): string {
 }
 
 /** `It had these backups: full on Tuesday, 02:15.`, and why an OCP did not take that. */
-export function hadText(
-  { summary = 'what you wrote down', rejection = '' }: KeptStrategy,
+export function formatPreviousStrategy(
+  { summary = 'what you wrote down', rejection = '' }: TrackedStrategy,
   who = 'It',
 ): string {
   return `${who} had these backups: ${escapeText(summary, 400)}. ${escapeText(rejection, 300)}`.trim();
 }
 
-export function elsewhereText(kept: KeptCluster): string {
+export function formatManagedElsewhere(kept: TrackedCluster): string {
   const { ocp = '', by = '' } = kept.externalOcp ?? {};
-  return `${clusterCode(kept)} is in ${escapeText(ocp, 100)}, says ${person(by)}`;
+  return `${formatClusterKey(kept)} is in ${escapeText(ocp, 100)}, says ${formatMention(by)}`;
 }

@@ -1,49 +1,60 @@
-/** Times and durations as people read them, and {@link About}: what all texts about a request are made from. */
+/** Times and durations as people read them, and {@link RenderContext}: what all texts about a request are made from. */
 import { DateTime } from 'luxon';
 import prettyMilliseconds from 'pretty-ms';
 import { HOUR_MS } from '../../request/calendar.ts';
-import { nightsOf, type PastMove, pastMovesOf, usualMs } from '../../request/how-long.ts';
-import type { MoveRequest } from '../../request/request.ts';
+import {
+  estimateSchedule,
+  getMedianDurationMs,
+  listPastMigrations,
+  type PastMigration,
+} from '../../request/how-long.ts';
+import type { MigrationRequest } from '../../request/request.ts';
 import type { OcpRecord } from '../../request/trouble-for-next-cluster.ts';
-import { type CheckedCluster, needsNow } from '../../run/check-needs.ts';
-import type { PartSeen } from '../../run/runtime-state.ts';
+import { type ClusterFollowUps, listClusterFollowUps } from '../../run/check-needs.ts';
+import type { RuntimeState } from '../../run/runtime-state.ts';
 import type { Clocks } from '../../run/time.ts';
-import { type Warning, warningsOf } from '../../run/warnings.ts';
-import type { EngineCaches, Times, World } from '../../run/world.ts';
+import { deriveWarnings, type MigrationWarning } from '../../run/warnings.ts';
+import type { EngineCaches, EngineContext, SchedulePolicy } from '../../run/world.ts';
 
-export interface About {
+export interface RenderContext {
   readonly now: Date;
-  readonly times: Pick<Times, 'calendar'>;
-  readonly seen?: (request: MoveRequest, part: number) => PartSeen;
-  readonly warnings?: (request: MoveRequest) => readonly Warning[];
+  readonly times: Pick<SchedulePolicy, 'calendar'>;
+  readonly getRuntime?: (request: MigrationRequest, part: number) => RuntimeState;
+  readonly warnings?: (request: MigrationRequest) => readonly MigrationWarning[];
   /** The clusters of which Moveout keeps a record, with what they need now. */
-  readonly checked?: readonly CheckedCluster[];
+  readonly checkedClusters?: readonly ClusterFollowUps[];
   readonly ocpRecords?: readonly OcpRecord[];
   /** Of ended requests, the oldest first. */
-  readonly past?: readonly PastMove[];
+  readonly pastMigrations?: readonly PastMigration[];
 }
 
-export function aboutNow(
-  world: EngineCaches & Clocks & Pick<World, 'clusters' | 'ocpRecords' | 'times' | 'pace' | 'internalErrors'>,
+export function createRenderContext(
+  world: EngineCaches &
+    Clocks &
+    Pick<EngineContext, 'trackedClusters' | 'ocpRecords' | 'schedulePolicy' | 'timeouts' | 'internalErrors'>,
 ) {
-  const seen = (request: MoveRequest, part: number) => world.seen.get(request.id, part);
-  const warnings = (request: MoveRequest) => warningsOf(world, request);
-  const { clock, times, ocpRecords, pastMoves } = world;
+  const seen = (request: MigrationRequest, part: number) => world.runtimeStates.get(request.id, part);
+  const warnings = (request: MigrationRequest) => deriveWarnings(world, request);
+  const { clock, schedulePolicy: times, ocpRecords, durationHistory } = world;
   return {
     now: clock.now(),
     times,
-    seen,
+    getRuntime: seen,
     warnings,
-    checked: needsNow(world),
-    ocpRecords: ocpRecords.all(),
-    past: pastMoves.list(),
+    checkedClusters: listClusterFollowUps(world),
+    ocpRecords: ocpRecords.list(),
+    pastMigrations: durationHistory.list(),
   };
 }
 
-export const NOT_OFF_PEAK = '⚠ It may start outside of off-peak hours.';
+export const OUTSIDE_OFF_PEAK_WARNING = '⚠ It may start outside of off-peak hours.';
 
 /** `Tuesday 22:00 UTC+8`, and with the date when it is more than six days away. */
-export function dayText(when: Date | string, { now, times }: About, format?: string): string {
+export function formatDayAndTime(
+  when: Date | string,
+  { now, times }: RenderContext,
+  format?: string,
+): string {
   const zone = times.calendar.timezone;
   const time = DateTime.fromJSDate(new Date(when), { zone });
   const daysAway = Math.abs(time.diff(DateTime.fromJSDate(now, { zone }), 'days').days);
@@ -53,49 +64,52 @@ export function dayText(when: Date | string, { now, times }: About, format?: str
 }
 
 /** `02:41 UTC+8`, for what is less than twelve hours away; else with its day. */
-export function hourText(when: Date | string, about: About): string {
-  return dayText(when, about, isWithinHalfDay(when, about) ? 'HH:mm' : undefined);
+export function formatTime(when: Date | string, about: RenderContext): string {
+  return formatDayAndTime(when, about, isWithinHalfDay(when, about) ? 'HH:mm' : undefined);
 }
 
-function isWithinHalfDay(when: Date | string, { now }: About): boolean {
+function isWithinHalfDay(when: Date | string, { now }: RenderContext): boolean {
   return Math.abs(now.getTime() - new Date(when).getTime()) < 12 * HOUR_MS;
 }
 
 /** The time between two moments in at most two units, such as `3m 20s`. At least a second. */
-export function elapsed(from: Date | string, to: Date | string): string {
+export function formatElapsed(from: Date | string, to: Date | string): string {
   const ms = new Date(to).getTime() - new Date(from).getTime();
   return prettyMilliseconds(Math.max(1_000, ms || 0), { unitCount: 2, secondsDecimalDigits: 0 });
 }
 
 /** Times are estimates. So a card is not edited every minute. */
-const STEP_MS = 5 * 60_000;
+const ESTIMATE_STEP_MS = 5 * 60_000;
 
-const rounded = (ms: number) => Math.ceil(ms / STEP_MS) * STEP_MS;
+const roundUpEstimate = (ms: number) => Math.ceil(ms / ESTIMATE_STEP_MS) * ESTIMATE_STEP_MS;
 
 /** Undefined before a cluster has moved between these OCPs. */
-export function planNow(request: MoveRequest, { past = [], now, times }: About) {
-  const ms = usualMs(request.spec, [...past, ...pastMovesOf(request)]);
-  return ms === undefined ? undefined : nightsOf(request, ms, now, times);
+export function estimateRequestSchedule(
+  request: MigrationRequest,
+  { pastMigrations: past = [], now, times }: RenderContext,
+) {
+  const ms = getMedianDurationMs(request.spec, [...past, ...listPastMigrations(request)]);
+  return ms === undefined ? undefined : estimateSchedule(request, ms, now, times);
 }
 
 /** `about 03:10`, or `on Thursday about 01:20`. */
-export function endTimeText(end: Date, about: About): string {
-  const roundedEnd = new Date(rounded(end.getTime()));
-  const time = hourText(roundedEnd, about);
+export function formatEstimatedEnd(end: Date, about: RenderContext): string {
+  const roundedEnd = new Date(roundUpEstimate(end.getTime()));
+  const time = formatTime(roundedEnd, about);
   return isWithinHalfDay(roundedEnd, about) ? `about ${time}` : `on ${time.replace(/(?=\d\d:)/, 'about ')}`;
 }
 
 /** It never says "tonight" of another day. */
-export function nightText(begin: Date, about: About): string {
+export function formatNight(begin: Date, about: RenderContext): string {
   return isWithinHalfDay(begin, about) ? 'Tonight' : 'Next night';
 }
 
 /** `about 3 hours, 2 nights: done on Thursday about 01:20`, if it is approved now. Undefined for one cluster, and while nobody knows. */
-export function durationText(request: MoveRequest, about: About): string | undefined {
-  const plan = request.migrations.length === 1 ? undefined : planNow(request, about);
+export function formatEstimatedDuration(request: MigrationRequest, about: RenderContext): string | undefined {
+  const plan = request.migrations.length === 1 ? undefined : estimateRequestSchedule(request, about);
   if (plan === undefined) return undefined;
   const hours = Math.round(plan.ms / HOUR_MS);
-  const long = hours < 2 ? prettyMilliseconds(rounded(plan.ms), { verbose: true }) : `${hours} hours`;
+  const long = hours < 2 ? prettyMilliseconds(roundUpEstimate(plan.ms), { verbose: true }) : `${hours} hours`;
   const nights = plan.nights.length === 1 ? '' : `, ${plan.nights.length} nights`;
-  return `about ${long}${nights}: done ${endTimeText(plan.end, about)}`;
+  return `about ${long}${nights}: done ${formatEstimatedEnd(plan.end, about)}`;
 }

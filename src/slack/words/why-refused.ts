@@ -1,11 +1,11 @@
 /** What people read when Moveout refuses a click or a form, or when that fails. */
-import type { Refusal } from '../../request/accept-or-refuse-click.ts';
-import type { MoveRequest } from '../../request/request.ts';
-import type { NotAllowed } from '../../request/who-may.ts';
-import { NotKnown, OperationalError, StoreFault } from '../../run/errors.ts';
-import { person } from './mrkdwn.ts';
+import type { Denial } from '../../request/accept-or-refuse-click.ts';
+import type { MigrationRequest } from '../../request/request.ts';
+import type { RoleDenial } from '../../request/who-may.ts';
+import { OperationalError, StorageError, WriteOutcomeUnknownError } from '../../run/errors.ts';
+import { formatMention } from './mrkdwn.ts';
 
-const notAllowedTexts = (channel: string): Readonly<Record<NotAllowed, string>> => ({
+const getAccessDeniedTexts = (channel: string): Readonly<Record<RoleDenial, string>> => ({
   'not-full-member': 'Only full members of this workspace can do that.',
   'not-in-channel': `Only members of ${channel} can do that.`,
   'not-on-allowlist': 'You are not on the list of those who may do that. Ask who runs Moveout.',
@@ -13,13 +13,13 @@ const notAllowedTexts = (channel: string): Readonly<Record<NotAllowed, string>> 
 });
 
 /** `channel`: a link to the channel of all cards. */
-export function notAllowedText(because: NotAllowed, channel: string): string {
-  return notAllowedTexts(channel)[because];
+export function formatAccessDenied(because: RoleDenial, channel: string): string {
+  return getAccessDeniedTexts(channel)[because];
 }
 
-export function refusalText(refusal: Refusal, request: MoveRequest, channel: string): string {
-  const texts: Readonly<Record<Refusal, string>> = {
-    ...notAllowedTexts(channel),
+export function formatDenial(refusal: Denial, request: MigrationRequest, channel: string): string {
+  const texts: Readonly<Record<Denial, string>> = {
+    ...getAccessDeniedTexts(channel),
     'own-request': 'This is your own request. Somebody else must approve it.',
     'observation-unconfirmed':
       'An OCP has just changed what it says of it. Moveout looks once more: try again in a minute.',
@@ -28,27 +28,28 @@ export function refusalText(refusal: Refusal, request: MoveRequest, channel: str
     'requester-unknown': 'Slack did not confirm that the requester is still active. Try again in a minute.',
     'stale-card': `Something else has happened since. Look at the card again, or type \`/moveout status ${request.id}\`.`,
     'reason-missing': 'Say why, so that the requester knows what to change.',
-    'action-unavailable': tooLateText(request),
+    'action-unavailable': formatActionUnavailable(request),
   };
   return texts[refusal];
 }
 
-function tooLateText({ approvals, isApproved, migrations }: MoveRequest): string {
+function formatActionUnavailable({ approvals, isApproved, migrations }: MigrationRequest): string {
   const last = approvals.at(-1)?.user;
   return isApproved &&
     last !== undefined &&
     migrations.every(({ history }) => history.startedAt === undefined)
-    ? `${person(last)} approved it a moment ago.`
+    ? `${formatMention(last)} approved it a moment ago.`
     : 'That is not possible any more. The card shows where it stands.';
 }
 
 /** Shown instead of the message of an unexpected error. */
-export const INTERNAL_ERROR = 'Moveout hit an internal error. Ask its administrator to check the log.';
+export const INTERNAL_ERROR_MESSAGE =
+  'Moveout hit an internal error. Ask its administrator to check the log.';
 
 /** For a click or a form that has failed. After `NotKnown` it may have been saved, so the text does not deny that. */
-export function faultText(error: unknown): string {
-  if (error instanceof StoreFault) return `Nothing was saved: ${error.message} Try again.`;
-  const failed = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR;
-  const lead = error instanceof NotKnown ? error.message : failed;
+export function formatActionError(error: unknown): string {
+  if (error instanceof StorageError) return `Nothing was saved: ${error.message} Try again.`;
+  const failed = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR_MESSAGE;
+  const lead = error instanceof WriteOutcomeUnknownError ? error.message : failed;
   return `${lead} \`/moveout status\` shows what was saved.`;
 }

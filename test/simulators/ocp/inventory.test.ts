@@ -2,8 +2,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { readInventory } from '../../../src/simulators/ocp/inventory.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { loadInventory } from '../../../src/simulators/ocp/inventory.ts';
+import { createTempDir } from '../../support/temporary-folder.ts';
 
 it.each([
   [
@@ -14,9 +14,9 @@ it.each([
   ['no file', undefined, /ENOENT/],
   ['a file that breaks off', '{"credentials":[{"password":"4711"', /expected object/],
 ])('An inventory is refused with %s, and no value is told', async (_what, content, says) => {
-  const file = join(await temporaryFolder(), 'inventory.json');
+  const file = join(await createTempDir(), 'inventory.json');
   if (content !== undefined) await writeFile(file, content);
-  const fault = await readInventory(file).catch((error: unknown) => String(error));
+  const fault = await loadInventory(file).catch((error: unknown) => String(error));
   expect(fault).toMatch(says);
   expect(fault).toContain(file);
   expect(fault).not.toContain('4711');

@@ -8,7 +8,7 @@ const harness = await startSlackHarness({ now: () => now });
 afterAll(() => harness.stop());
 
 async function listModalTitles(): Promise<string[]> {
-  return (await harness.ada.workspace()).views.map(({ title }) => title);
+  return (await harness.ada.fetchWorkspace()).views.map(({ title }) => title);
 }
 
 it('accepts a trigger ID only once and only within three seconds', async () => {

@@ -60,8 +60,8 @@ it('includes every field in a submission, with null or [] for empty ones', async
 it('reports an error to the user when the bot times out or is disconnected', async () => {
   const { ada, bot, stop } = await startSlackHarness({ ackMs: 300 });
   bot.ackPayload = undefined;
-  expect(await ada.command('/moveout')).toEqual({ ok: false, error: 'operation_timeout' });
+  expect(await ada.runCommand('/moveout')).toEqual({ ok: false, error: 'operation_timeout' });
   await bot.close();
-  expect(await ada.command('/moveout')).toEqual({ ok: false, error: 'dispatch_failed' });
+  expect(await ada.runCommand('/moveout')).toEqual({ ok: false, error: 'dispatch_failed' });
   await stop();
 });

@@ -20,7 +20,7 @@ afterAll(() => harness.stop());
 const ONCALL = { channel: 'C0ONCALL' };
 /** The timestamps of a message from the bot and of one from Ada. */
 const botMessageTs = String((await harness.call('chat.postMessage', { ...ONCALL, text: 'from the bot' })).ts);
-await harness.ada.post('C0ONCALL', 'from Ada');
+await harness.ada.postMessage('C0ONCALL', 'from Ada');
 const userMessageTs = (await harness.ada.waitForMessage('C0ONCALL', /^from Ada$/)).ts;
 
 it.each<readonly [method: string, args: JsonObject, error: string]>([
@@ -39,7 +39,12 @@ it.each<readonly [method: string, args: JsonObject, error: string]>([
     JSON.stringify(args).replace('BOT_MESSAGE_TS', botMessageTs).replace('USER_MESSAGE_TS', userMessageTs),
   ) as JsonObject;
   expect(await harness.call(method, resolved)).toMatchObject({ ok: false, error });
-  expect((await harness.controls.calls()).at(-1)).toMatchObject({ method, ok: false, error, args: resolved });
+  expect((await harness.controls.listCalls()).at(-1)).toMatchObject({
+    method,
+    ok: false,
+    error,
+    args: resolved,
+  });
 });
 
 it.each([

@@ -8,8 +8,8 @@ import {
   startSlackSimulator,
 } from '../../../src/simulators/slack/local-slack.ts';
 import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
-import { LocalControls } from '../../support/local-controls.ts';
-import { Person } from '../../support/person.ts';
+import { SlackSimulatorControls } from '../../support/local-controls.ts';
+import { UserDriver } from '../../support/person.ts';
 import { waitUntil } from '../../support/wait-until.ts';
 
 export const MANIFEST = readFileSync('manifest.yml', 'utf8');
@@ -84,11 +84,11 @@ export type SlackSimulatorHarness = Awaited<ReturnType<typeof startSlackHarness>
 export async function startSlackHarness(options: Partial<SlackSimulatorOptions> = {}) {
   const slack = await startSlackSimulator({ manifest: MANIFEST, ...options });
   const bot = await RawSocketClient.connect(slack);
-  const ada = new Person(slack.url, 'U0ADA');
+  const ada = new UserDriver(slack.url, 'U0ADA');
   const call = (method: string, args?: JsonObject): Promise<JsonObject> => callApi(slack, method, args);
   /** Obtains a fresh trigger ID, which can open one modal. */
   const createTrigger = async (): Promise<string> => {
-    await ada.command('/moveout');
+    await ada.runCommand('/moveout');
     return String((await bot.waitForPayload()).trigger_id);
   };
   return {
@@ -97,7 +97,7 @@ export async function startSlackHarness(options: Partial<SlackSimulatorOptions> 
     ada,
     call,
     createTrigger,
-    controls: new LocalControls(slack.url),
+    controls: new SlackSimulatorControls(slack.url),
     async openModal(view: JsonObject): Promise<JsonObject> {
       return call('views.open', { trigger_id: await createTrigger(), view });
     },

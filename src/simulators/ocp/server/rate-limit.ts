@@ -2,7 +2,7 @@
 const WINDOW_MS = 10_000;
 
 /** Counts a call; gives the seconds until the next window when it is one too many. */
-export function createRateLimit(limit = Number.POSITIVE_INFINITY): (path: string) => number | undefined {
+export function createRateLimiter(limit = Number.POSITIVE_INFINITY): (path: string) => number | undefined {
   let calls = new Map<string, number>();
   let end = 0;
   return (path) => {

@@ -2,18 +2,18 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { isForUs } from '../../../loopback-guard.ts';
-import { jsonOf } from '../../../ocp/answer-or-refusal.ts';
-import type { BackEnd } from '../back-end.ts';
-import { refusal } from '../refusal.ts';
-import { isLoggedIn, type Logins } from './login.ts';
-import { createRateLimit } from './rate-limit.ts';
-import { type Written, writtenFault } from './reply.ts';
-import { answer } from './routes.ts';
+import { isTrustedRequest } from '../../../loopback-guard.ts';
+import { tryParseJson } from '../../../ocp/answer-or-refusal.ts';
+import type { OcpBackend } from '../back-end.ts';
+import { createOcpRejection } from '../refusal.ts';
+import { type AcceptedCredentials, isAuthenticated } from './login.ts';
+import { createRateLimiter } from './rate-limit.ts';
+import { type SerializedResponse, serializeOcpError } from './reply.ts';
+import { routeOcpRequest } from './routes.ts';
 
 export interface OcpServerOptions {
-  readonly local: BackEnd;
-  readonly logins: Logins;
+  readonly local: OcpBackend;
+  readonly logins: AcceptedCredentials;
   /** An address of this machine. */
   readonly host: string;
   /** 0 takes any free one. */
@@ -24,10 +24,11 @@ export interface OcpServerOptions {
 
 /** Rejects when the port cannot be had. */
 export async function startOcpServer(options: OcpServerOptions) {
-  const waitS = createRateLimit(options.rateLimit);
+  const waitS = createRateLimiter(options.rateLimit);
   const server = createServer((request, response) => {
     const seconds = waitS(request.url?.split('?')[0] ?? '');
-    const answered = seconds === undefined ? answerTo(request, options) : tooMany(seconds);
+    const answered =
+      seconds === undefined ? handleRequest(request, options) : createRateLimitResponse(seconds);
     Promise.resolve(answered).then(
       ({ status, headers, body }) => response.writeHead(status, headers).end(body),
       // Nobody knows what a disk holds that has refused.
@@ -49,22 +50,28 @@ export async function startOcpServer(options: OcpServerOptions) {
   };
 }
 
-function tooMany(seconds: number): Written {
+function createRateLimitResponse(seconds: number): SerializedResponse {
   const body = { successful: false, error: { code: 0, message: 'Too many requests.' } };
   return { status: 429, headers: { 'RateLimit-Reset': String(seconds) }, body: JSON.stringify(body) };
 }
 
-async function answerTo(
+async function handleRequest(
   request: IncomingMessage,
   { local, logins, host }: OcpServerOptions,
-): Promise<Written> {
+): Promise<SerializedResponse> {
   const isLocalOnly = /^(127\.|::1$|localhost$)/.test(host);
-  if (isLocalOnly && !isForUs(request))
+  if (isLocalOnly && !isTrustedRequest(request))
     return { status: 403, headers: {}, body: 'This server answers on loopback only.' };
   const { method = 'GET', url: pathAndQuery = '/', headers } = request;
   const body = await buffer(request);
-  if (!isLoggedIn({ method, pathAndQuery, headers, body }, logins))
-    return writtenFault(refusal('notLoggedIn', 'Bad user name, password, access key or signature.'));
+  if (!isAuthenticated({ method, pathAndQuery, headers, body }, logins))
+    return serializeOcpError(
+      createOcpRejection('notLoggedIn', 'Bad user name, password, access key or signature.'),
+    );
   const [path = '', search = ''] = pathAndQuery.split(/\?(.*)/s);
-  return answer(method, path, { local, query: new URLSearchParams(search), body: jsonOf(body) });
+  return routeOcpRequest(method, path, {
+    local,
+    query: new URLSearchParams(search),
+    body: tryParseJson(body),
+  });
 }

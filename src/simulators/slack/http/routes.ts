@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { isForUs } from '../../../loopback-guard.ts';
+import { isTrustedRequest } from '../../../loopback-guard.ts';
 import { serveControlApi } from '../local-api/serve-local.ts';
 import { serveUpload } from '../web-api/files.ts';
 import { serveApi } from '../web-api/serve-api.ts';
@@ -32,7 +32,7 @@ function route(exchange: SlackHttpExchange): Promise<void> | void {
   const url = parseUrl(request.url);
   if (!url) return sendError(response, 400, 'Malformed URL.');
   const [, prefix, name = ''] = API_PATH.exec(url.pathname) ?? [];
-  if (!isForUs(request)) {
+  if (!isTrustedRequest(request)) {
     return sendError(response, 403, 'This server accepts only loopback requests.');
   }
   if (prefix) {
