@@ -6,7 +6,7 @@ const SHARED = { isolate: false, pool: 'threads', testTimeout: 90_000, hookTimeo
 
 export default defineConfig({
   test: {
-    reporters: ['default', './test/reporter.ts'],
+    reporters: ['default', './test/tools/reporter.ts'],
     // Many tests wait for a process, a socket or a timer, so three workers are worth more than one a core.
     maxWorkers: 3,
     projects: [

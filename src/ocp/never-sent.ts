@@ -1,7 +1,7 @@
 /** A call that was never sent is not a lost answer: Moveout makes it again. Only errors while connecting count. */
-import { OcpError } from '../run/ocp-port.ts';
-import type { OcpConnection } from './connection.ts';
-import { formatUnreachableMessage } from './fault-kind.ts';
+import { OcpError } from '../ports/ocp-client.ts';
+import { formatUnreachableMessage } from './errors.ts';
+import type { OcpConnection } from './http/connection.ts';
 
 /** OCP got nothing of a call: there was no address, no connection or no TLS, or a proxy refused. `cause` says which. */
 export class RequestNotSentError extends Error {

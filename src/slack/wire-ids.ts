@@ -3,8 +3,9 @@
  *
  * Cards that were posted before an upgrade still carry these IDs, so they must never change.
  */
-import type { StartPolicy } from '../request/events.ts';
-import type { ActionKind } from '../request/which-buttons.ts';
+
+import type { ActionKind } from '../domain/actions/available-actions.ts';
+import type { StartPolicy } from '../domain/request/events.ts';
 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
 export type CardAction = ActionKind | 'task' | 'details' | 'summary' | 'request-again' | 'mark-taken-over';

@@ -1,13 +1,13 @@
 /** Two approvals from a list, and a start that everybody reads before it comes. */
 import { afterAll, expect, it } from 'vitest';
+import { fillRequestForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
 import {
   clickCardAction,
   listCardActions,
   waitForCardAction,
   waitForConfirmation,
-} from '../support/cards.ts';
-import { getMessageText } from '../support/flatten-blocks.ts';
-import { fillRequestForm, openMoveOutForm, startAppHarness } from '../support/scene.ts';
+} from '../support/slack/card-driver.ts';
+import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const hourIn = (hours: number) => `${String((new Date().getUTCHours() + hours) % 24).padStart(2, '0')}:00`;
 const NIGHT = hourIn(6);

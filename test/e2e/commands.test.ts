@@ -2,14 +2,14 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { clickCardAction, waitForCardAction } from '../support/cards.ts';
-import { flattenBlocks, getMessageText } from '../support/flatten-blocks.ts';
 import {
   captureEphemeralReply,
   openMoveOutForm,
   startAppHarness,
   submitMoveOutForm,
-} from '../support/scene.ts';
+} from '../support/app-harness.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { flattenBlocks, getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const scene = await startAppHarness();
 afterAll(() => scene.stop());

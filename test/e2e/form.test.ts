@@ -3,21 +3,21 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Memory } from 'lowdb';
 import { afterAll, expect, it } from 'vitest';
-import type { Cluster } from '../../src/request/cluster.ts';
-import type { OcpClient } from '../../src/run/ocp-port.ts';
-import { createExampleInventory } from '../../src/simulators/ocp/example-inventory.ts';
-import type { Inventory } from '../../src/simulators/ocp/inventory.ts';
-import { openOcpSimulator } from '../../src/simulators/ocp/local-ocp.ts';
-import { clickCardAction, waitForCardAction } from '../support/cards.ts';
-import { alterResponse, NO_RESPONSE } from '../support/faults.ts';
-import { getMessageText } from '../support/flatten-blocks.ts';
+import type { Cluster } from '../../src/domain/cluster/cluster.ts';
+import type { OcpClient } from '../../src/ports/ocp-client.ts';
+import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
+import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
+import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import {
   fillRequestForm,
   openMoveOutForm,
   selectClusters,
   startAppHarness,
   submitMigrationForm,
-} from '../support/scene.ts';
+} from '../support/app-harness.ts';
+import { alterResponse, NO_RESPONSE } from '../support/fault-injector.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 /** `huge:2000` has 300 hosts in 12 zones. */
 function withHuge({ clusters, hosts, ...others }: Inventory): Inventory {

@@ -1,6 +1,6 @@
 /** A bug behind a command or a modal is logged with its stack, and users see only that there was an internal error. */
 import { expect, it, onTestFinished } from 'vitest';
-import { startAppHarness } from '../support/scene.ts';
+import { startAppHarness } from '../support/app-harness.ts';
 
 it.each([
   ['a command', '/moveout list'],

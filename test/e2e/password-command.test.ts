@@ -1,19 +1,21 @@
 /** MOVEOUT_PASSWORD_COMMAND: nobody types a password into Slack. */
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { TRANSITIONS } from '../../src/request/next-step.ts';
-import { clickCardAction } from '../support/cards.ts';
-import { getMessageText } from '../support/flatten-blocks.ts';
-import type { ModalDriver } from '../support/modal.ts';
+import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
 import {
   CHANNEL,
   fillRequestForm,
   openMoveOutForm,
   selectClusters,
   startAppHarness,
-} from '../support/scene.ts';
+} from '../support/app-harness.ts';
+import { clickCardAction } from '../support/slack/card-driver.ts';
+import { getMessageText } from '../support/slack/flatten-blocks.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
-const scene = await startAppHarness({ env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/e2e/password.sh') } });
+const scene = await startAppHarness({
+  env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/fixtures/password.sh') },
+});
 afterAll(() => scene.stop());
 const { ada, grace } = scene;
 

@@ -1,3 +1,3 @@
-import { definePracticeRunTest } from '../support/practice-night.ts';
+import { definePracticeRunTest } from '../support/practice-suite.ts';
 
 definePracticeRunTest(3);

@@ -2,17 +2,17 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { OcpError } from '../../src/run/ocp-port.ts';
-import type { OcpBackend } from '../../src/simulators/ocp/back-end.ts';
-import { clickCardAction, waitForCardAction } from '../support/cards.ts';
-import { openInProcessOcps, serveOcp } from '../support/open-ocps.ts';
+import { OcpError } from '../../src/ports/ocp-client.ts';
+import type { OcpBackend } from '../../src/simulators/ocp/backend.ts';
 import {
   CHANNEL,
   fillRequestForm,
   openMoveOutForm,
   startAppHarness,
   submitMigrationForm,
-} from '../support/scene.ts';
+} from '../support/app-harness.ts';
+import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 /** The middle of each is searched for, so no other spelling of the rest hides it. */
 const KEY = 'a&\\B9-Zebra77-Quartz';

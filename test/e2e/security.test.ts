@@ -2,16 +2,21 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { callApi, RawSocketClient } from '../simulators/slack/trial.ts';
+import { callApi, RawSocketClient } from '../simulators/slack/harness.ts';
+import {
+  CHANNEL,
+  captureEphemeralReply,
+  startAppHarness,
+  submitMoveOutForm,
+} from '../support/app-harness.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
   listCardActions,
   waitForConfirmation,
-} from '../support/cards.ts';
-import { CHANNEL, captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/scene.ts';
+} from '../support/slack/card-driver.ts';
 
-const scene = await startAppHarness({ env: { MOVEOUT_KEY_FILE: 'test/e2e/data-key.txt' } });
+const scene = await startAppHarness({ env: { MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' } });
 afterAll(() => scene.stop());
 const { ada, grace, guest, faults, slack, dataDir } = scene;
 const card = await submitMoveOutForm(ada, 'payments');

@@ -1,11 +1,7 @@
 /** The form asks for all that the new OCP needs, and nobody is asked to approve what it cannot take. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { PrecheckResult } from '../../src/run/ocp-port.ts';
-import { clickCardAction, waitForCardAction } from '../support/cards.ts';
-import { alterResponse, NO_RESPONSE, rejectWith } from '../support/faults.ts';
-import { getMessageText } from '../support/flatten-blocks.ts';
-import type { ModalDriver } from '../support/modal.ts';
+import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
 import {
   captureEphemeralReply,
   ENCRYPTION_KEY,
@@ -14,7 +10,11 @@ import {
   selectNoTarget,
   startAppHarness,
   submitMigrationForm,
-} from '../support/scene.ts';
+} from '../support/app-harness.ts';
+import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { getMessageText } from '../support/slack/flatten-blocks.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const scene = await startAppHarness();
 afterAll(() => scene.stop());

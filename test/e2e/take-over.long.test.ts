@@ -1,17 +1,17 @@
 /** Into another OCP, and each way on when that one refuses. */
 import { afterAll, expect, it } from 'vitest';
-import type { PrecheckResult } from '../../src/run/ocp-port.ts';
-import type { MessageSnapshot } from '../../src/simulators/slack/page/protocol.ts';
+import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
+import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
+import { captureEphemeralReply, startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
+import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
+import { findFreePort } from '../support/free-port.ts';
 import {
   clickCardAction,
   listCardActions,
   waitForCardAction,
   waitForConfirmation,
-} from '../support/cards.ts';
-import { alterResponse, NO_RESPONSE, rejectWith } from '../support/faults.ts';
-import { getMessageText } from '../support/flatten-blocks.ts';
-import { findFreePort } from '../support/free-port.ts';
-import { captureEphemeralReply, startAppHarness, submitMigrationForm } from '../support/scene.ts';
+} from '../support/slack/card-driver.ts';
+import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const port = await findFreePort();
 const scene = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: String(port) } });

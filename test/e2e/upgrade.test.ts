@@ -2,10 +2,10 @@
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { callApi } from '../simulators/slack/trial.ts';
-import { RELEASE_FIXTURES_DIR } from '../store/released-data.ts';
-import { waitForCardAction, waitForConfirmation } from '../support/cards.ts';
-import { CHANNEL, startAppHarness } from '../support/scene.ts';
+import { RELEASE_FIXTURES_DIR } from '../fixtures/released-data.ts';
+import { callApi } from '../simulators/slack/harness.ts';
+import { CHANNEL, startAppHarness } from '../support/app-harness.ts';
+import { waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
 
 it('accepts a click on a card that 1.0.0 posted', async () => {
   const scene = await startAppHarness();

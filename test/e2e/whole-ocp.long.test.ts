@@ -3,12 +3,17 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import type { OcpClient } from '../../src/run/ocp-port.ts';
-import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/cards.ts';
-import { getMessageText } from '../support/flatten-blocks.ts';
-import { buildInventory } from '../support/many-clusters.ts';
-import type { ModalDriver } from '../support/modal.ts';
-import { selectClusters, selectNoTarget, startAppHarness, submitMigrationForm } from '../support/scene.ts';
+import type { OcpClient } from '../../src/ports/ocp-client.ts';
+import { buildInventory } from '../fixtures/many-clusters.ts';
+import {
+  selectClusters,
+  selectNoTarget,
+  startAppHarness,
+  submitMigrationForm,
+} from '../support/app-harness.ts';
+import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
+import { getMessageText } from '../support/slack/flatten-blocks.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const PASSWORD = /^Password of root@sys/m;
 const names = Array.from({ length: 53 }, (_, at) => `${`${at}`.padStart(2, '0')}-${'x'.repeat(57)}`);

@@ -1,8 +1,8 @@
 /** Slack behind a proxy that goes away: runs are followed, the bot starts without Slack, and nothing is missing in the end. */
 import { afterAll, expect, it } from 'vitest';
-import { clickCardAction, waitForCardAction } from '../support/cards.ts';
+import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { startHttpProxy } from '../support/http-proxy.ts';
-import { startAppHarness, submitMoveOutForm } from '../support/scene.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const proxy = await startHttpProxy('let');
 const scene = await startAppHarness({ proxy: proxy.url });

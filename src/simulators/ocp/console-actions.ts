@@ -1,10 +1,10 @@
 /** What people do in the consoles of local OCPs and to their hosts, as buttons: a trial needs it beside Slack. */
-import { isOffline } from '../../request/cluster.ts';
-import type { OcpBackend } from './back-end.ts';
-import { listTenantsWithoutBackup } from './backups.ts';
-import { mapIdcsByAddress } from './by-hand.ts';
-import { isAbortedTakeover } from './clusters.ts';
-import type { SimulatorBehavior } from './state.ts';
+import { isOffline } from '../../domain/cluster/cluster.ts';
+import type { OcpBackend } from './backend.ts';
+import { listTenantsWithoutBackup } from './operations/backups.ts';
+import { isAbortedTakeover } from './operations/clusters.ts';
+import { mapIdcsByAddress } from './operator-actions.ts';
+import type { SimulatorBehavior } from './state/state.ts';
 
 export interface ConsoleAction {
   readonly label: string;

@@ -1,10 +1,10 @@
 /** Serves the two local OCPs over HTTP, and prints the settings with which Moveout reaches them. */
 import { mkdir } from 'node:fs/promises';
-import { createLogger, writeToStderr } from '../../monitoring/log.ts';
-import { getOcpSettingName } from '../../ocp/connection.ts';
-import { CREDENTIAL_EXPORT_PATH } from './credential-file.ts';
-import { openOcpSimulators } from './local-ocps.ts';
-import { readOcpServerConfig } from './server/ocp-server-config.ts';
+import { createLogger, writeToStderr } from '../../observability/logger.ts';
+import { getOcpSettingName } from '../../ocp/http/connection.ts';
+import { openOcpSimulators } from './factory.ts';
+import { CREDENTIAL_EXPORT_PATH } from './operations/credentials.ts';
+import { readOcpServerConfig } from './server/config.ts';
 import { startOcpServer } from './server/server.ts';
 
 async function main(): Promise<void> {

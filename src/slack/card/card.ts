@@ -1,19 +1,17 @@
 /** The bot's message about a request: a question while it waits, then one line, and what is at risk. */
 import type { ActionsBlock } from '@slack/types';
-import type { ClusterSpec, RequestSpec } from '../../request/events.ts';
-import { listLinkedProxies } from '../../request/obproxies.ts';
-import { isStalledOnHosts } from '../../request/part.ts';
-import type { Migration } from '../../request/part-history.ts';
-import { getApprovalDeadline } from '../../request/reminder-and-deadlines.ts';
-import { findActiveMigrationIndex, hasEnded, type MigrationRequest } from '../../request/request.ts';
-import { formatSortedList } from '../../request/sentence.ts';
-import { getStallMessage } from '../../request/stop-reasons.ts';
-import { countMissingApprovals } from '../../request/vote.ts';
-import { mayMissOffPeak } from '../../request/when-it-begins.ts';
-import { type ActionKind, getAvailableActions } from '../../request/which-buttons.ts';
-import type { EngineContext } from '../../run/world.ts';
-import type { CardAction } from '../wire-ids.ts';
-import { formatRequestStatus } from '../words/card-text.ts';
+import { type ActionKind, getAvailableActions } from '../../domain/actions/available-actions.ts';
+import { listLinkedProxies } from '../../domain/cluster/obproxies.ts';
+import type { Migration } from '../../domain/migration/history.ts';
+import { isStalledOnHosts } from '../../domain/migration/migration.ts';
+import { getStallMessage } from '../../domain/migration/stall-reasons.ts';
+import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
+import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
+import { findActiveMigrationIndex, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
+import { countMissingApprovals } from '../../domain/request/vote.ts';
+import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
+import type { EngineContext } from '../../engine/context.ts';
+import { formatSortedList } from '../../lib/text.ts';
 import {
   buildButton,
   buildContextBlock,
@@ -21,24 +19,22 @@ import {
   type MessageContent,
   buildSections as packed,
   pluralize,
-} from '../words/elements.ts';
-import {
-  formatExcludedClusters,
-  getRequestStartTime,
-  listUnmigratedClusters,
-} from '../words/how-it-ended.ts';
-import { compact, escapeText, formatMention } from '../words/mrkdwn.ts';
+} from '../blocks/builders.ts';
+import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { listOpenFollowUps } from '../follow-up/messages.ts';
 import {
   formatClusterKey,
   formatClusterNames,
   formatHostCount,
   formatMigrationName,
   MAX_LISTED_NAMES,
-} from '../words/names.ts';
-import { listOpenFollowUps } from '../words/needs.ts';
-import { formatDayAndTime, OUTSIDE_OFF_PEAK_WARNING, type RenderContext } from '../words/time.ts';
-import { encodeButtonValue, formatButtonLabel, toCardActionId } from './button-labels.ts';
-import { formatStartTime } from './button-questions.ts';
+} from '../messages/names.ts';
+import { formatExcludedClusters, getRequestStartTime, listUnmigratedClusters } from '../messages/outcome.ts';
+import { formatRequestStatus } from '../messages/status.ts';
+import { formatDayAndTime, OUTSIDE_OFF_PEAK_WARNING, type RenderContext } from '../messages/time.ts';
+import type { CardAction } from '../wire-ids.ts';
+import { encodeButtonValue, formatButtonLabel, toCardActionId } from './buttons.ts';
+import { formatStartTime } from './confirmations.ts';
 
 interface CardContext extends RenderContext {
   readonly times: EngineContext['schedulePolicy'];
@@ -160,7 +156,7 @@ const MAX_MENU_ITEMS = 5;
 /** Left out, in this order, where there are more. */
 const LOW_PRIORITY_ACTIONS: readonly CardAction[] = ['details', 'pause', 'skip'];
 
-/** What is possible: request/which-buttons.ts. People vote in the channel alone, where they see what was said. */
+/** What is possible: domain/actions/available-actions.ts. People vote in the channel alone, where they see what was said. */
 function renderCardButtons(request: MigrationRequest, about: CardContext): ActionsBlock {
   const { migrations } = request;
   const at = findActiveMigrationIndex(request) ?? -1;

@@ -1,14 +1,18 @@
 /** Clicks on a card: what each button does, and what is asked behind it. */
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
-import { withRequestId } from '../../monitoring/log.ts';
-import type { ActionInput, Denial } from '../../request/accept-or-refuse-click.ts';
-import { getClusterKey } from '../../request/cluster.ts';
-import type { ClusterSpec } from '../../request/events.ts';
-import { isReadyToStart } from '../../request/part.ts';
-import { findActiveMigration, isPausedAfterDowntime, type MigrationRequest } from '../../request/request.ts';
-import { findTakeoverNeedingInput } from '../../request/what-retry-asks-again.ts';
-import type { ActionKind } from '../../request/which-buttons.ts';
-import { checkPermission } from '../../request/who-may.ts';
+import type { ActionKind } from '../../domain/actions/available-actions.ts';
+import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
+import { checkPermission } from '../../domain/actions/permissions.ts';
+import { findTakeoverNeedingInput } from '../../domain/actions/what-retry-asks-again.ts';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { isReadyToStart } from '../../domain/migration/migration.ts';
+import type { ClusterSpec } from '../../domain/request/events.ts';
+import {
+  findActiveMigration,
+  isPausedAfterDowntime,
+  type MigrationRequest,
+} from '../../domain/request/request.ts';
+import { getOcpByRole } from '../../engine/ocp-lookup.ts';
 import {
   checkRequester,
   fetchActor,
@@ -16,43 +20,48 @@ import {
   handleAction,
   needsOcpCheck,
   requireRequest,
-} from '../../run/carry-out-click.ts';
-import { loadRequestSecrets, mergeSecrets, type RequestSecrets } from '../../run/keep-and-delete-secrets.ts';
-import { getOcpByRole } from '../../run/ocp-lookup.ts';
-import { OcpError } from '../../run/ocp-port.ts';
+} from '../../engine/request/action-handler.ts';
+import {
+  loadRequestSecrets,
+  mergeSecrets,
+  type RequestSecrets,
+} from '../../engine/secrets/request-secrets.ts';
 import {
   deriveTakeoverPrompts,
   fetchTakeoverRequirements,
   type TakeoverPrompts,
-} from '../../run/which-passwords-to-ask.ts';
-import type { SlackContext } from '../bot.ts';
-import { sendPrivateMessage } from '../connection/clients.ts';
-import { reportError } from '../errors.ts';
-import { checkCredentials, toPasswordFieldErrors } from '../form/check-passwords.ts';
-import { toFormValues } from '../form/form.ts';
-import { openForm } from '../form/open.ts';
+} from '../../engine/takeover/required-inputs.ts';
+import { withRequestId } from '../../observability/logger.ts';
+import { OcpError } from '../../ports/ocp-client.ts';
+import { buildSection, buildSections, buildTextInput, formatLink } from '../blocks/builders.ts';
+import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
+import { sendPrivateMessage } from '../client/web-client.ts';
+import type { SlackContext } from '../context.ts';
+import { reportError } from '../error-reporter.ts';
+import { registerFollowUpListeners, renderDismissalModal } from '../follow-up/listeners.ts';
+import { listOpenFollowUps } from '../follow-up/messages.ts';
+import {
+  CREDENTIAL_BLOCK_ID,
+  parseTakeoverSecrets,
+  renderTakeoverFields,
+  validateCredential,
+} from '../form/fields/takeover.ts';
+import { openForm } from '../form/loader.ts';
+import { toFormValues } from '../form/model.ts';
+import { checkCredentials, toPasswordFieldErrors } from '../form/password-check.ts';
+import { formatDenial } from '../messages/errors.ts';
+import { listUnmigratedClusters } from '../messages/outcome.ts';
+import { createRenderContext } from '../messages/time.ts';
 import {
   buildErrorAction,
   handleModalSubmission,
   type ModalHeader,
   openModal,
   renderConfirmationModal,
-} from '../form/open-views.ts';
-import {
-  CREDENTIAL_BLOCK_ID,
-  parseTakeoverSecrets,
-  renderTakeoverFields,
-  validateCredential,
-} from '../form/take-over-fields.ts';
-import { getTextValue, type ViewState } from '../form/view-state.ts';
-import type { ModalResponse, RenderedModal } from '../modal-sessions.ts';
-import { authorizeViewer } from '../people/who-may-view.ts';
-import { buildSection, buildSections, buildTextInput, formatLink } from '../words/elements.ts';
-import { listUnmigratedClusters } from '../words/how-it-ended.ts';
-import { escapeText, formatChannel } from '../words/mrkdwn.ts';
-import { listOpenFollowUps } from '../words/needs.ts';
-import { createRenderContext } from '../words/time.ts';
-import { formatDenial } from '../words/why-refused.ts';
+} from '../modals/lifecycle.ts';
+import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
+import { getTextValue, type ViewState } from '../modals/view-state.ts';
+import { authorizeViewer } from '../users/view-access.ts';
 import {
   CARD_ACTION_PATTERN,
   type CardButtonValue,
@@ -61,12 +70,11 @@ import {
   isDecision,
   parseButtonValue,
   toCardActionId,
-} from './button-labels.ts';
-import { formatConfirmation } from './button-questions.ts';
+} from './buttons.ts';
 import { formatSpecLines } from './card.ts';
-import { formatDetails, formatSummary } from './details-and-summary.ts';
-import { registerFollowUpListeners, renderDismissalModal } from './need-buttons.ts';
-import { fetchTaskLines } from './view-task.ts';
+import { formatConfirmation } from './confirmations.ts';
+import { formatDetails, formatSummary } from './details-modal.ts';
+import { fetchTaskLines } from './task-modal.ts';
 
 const REASON_BLOCK_ID = 'reason';
 

@@ -1,17 +1,17 @@
 /** Listens to the form: picking clusters, choices that bring other fields, Check Again, and the submission. */
 import type { App, BlockAction, ButtonAction, ViewClosedAction, ViewSubmitAction } from '@slack/bolt';
-import type { SlackContext } from '../bot.ts';
-import { applyViewState, DYNAMIC_FIELD_IDS } from './fields.ts';
-import { type FormDraft, type FormModel, MANUAL_TAKEOVER, parseSelection } from './form.ts';
-import { openForm, populateForm, renderLoadingView } from './open.ts';
+import type { SlackContext } from '../context.ts';
 import {
   buildErrorAction,
   handleModalSubmission,
   SESSION_EXPIRED_MESSAGE,
   updateModal,
-} from './open-views.ts';
-import { submitForm } from './submit-or-come-back.ts';
-import { TARGET_OCP_BLOCK_ID } from './to-field.ts';
+} from '../modals/lifecycle.ts';
+import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';
+import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
+import { openForm, populateForm, renderLoadingView } from './loader.ts';
+import { type FormDraft, type FormModel, MANUAL_TAKEOVER, parseSelection } from './model.ts';
+import { submitForm } from './submission.ts';
 import {
   CHECK_AGAIN_ACTION_ID,
   FORM_CALLBACK_ID,

@@ -1,18 +1,15 @@
 /** The modals of the form Move Out Cluster: the form itself, the choice of clusters, and a sentence if there is no form. */
 import type { Button, KnownBlock } from '@slack/types';
-import { MAX_CLUSTERS_PER_REQUEST } from '../../request/all-that-can-go.ts';
 import {
   type Cluster,
   type ClusterIdentity,
   type ClusterSummary,
   getClusterKey,
-} from '../../request/cluster.ts';
-import type { RequestSpec } from '../../request/events.ts';
-import { formatClockCheckAdvice } from '../../request/stop-reasons.ts';
-import type { TakeoverRequirements } from '../../run/which-passwords-to-ask.ts';
-import { formatPreflightWarnings } from '../card/card.ts';
-import type { RenderedModal } from '../modal-sessions.ts';
-import { formatKnownRisks } from '../words/card-text.ts';
+} from '../../domain/cluster/cluster.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
+import { formatClockCheckAdvice } from '../../domain/migration/stall-reasons.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
+import type { TakeoverRequirements } from '../../engine/takeover/required-inputs.ts';
 import {
   buildButton,
   buildButtonRow,
@@ -24,26 +21,29 @@ import {
   buildSections,
   buildSelectOptions,
   pluralize,
-} from '../words/elements.ts';
-import { formatExcludedClusters } from '../words/how-it-ended.ts';
-import { compact, escapeText } from '../words/mrkdwn.ts';
+} from '../blocks/builders.ts';
+import { compact, escapeText } from '../blocks/mrkdwn.ts';
+import { formatPreflightWarnings } from '../card/card.ts';
 import {
   formatClusterKey,
   formatClusterName,
   formatClusterNames,
   formatMigrationName,
   formatOcpName,
-} from '../words/names.ts';
-import { formatEstimatedDuration } from '../words/time.ts';
-import { listVisibleFields } from './fields.ts';
+} from '../messages/names.ts';
+import { formatExcludedClusters } from '../messages/outcome.ts';
+import { formatKnownRisks } from '../messages/status.ts';
+import { formatEstimatedDuration } from '../messages/time.ts';
+import type { RenderedModal } from '../modals/modal-sessions.ts';
+import { getSelectedValues, type ViewState } from '../modals/view-state.ts';
+import { listVisibleFields } from './fields/fields.ts';
 import {
   type ClusterSelection,
   encodeSelection,
   type FormModel,
   parseSelection,
   toPreviewRequest,
-} from './form.ts';
-import { getSelectedValues, type ViewState } from './view-state.ts';
+} from './model.ts';
 
 export const FORM_CALLBACK_ID = 'form';
 /** Opens the form of the clusters in its value, or reads them again. */

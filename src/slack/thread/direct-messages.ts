@@ -1,19 +1,19 @@
 /** Direct messages: the credential files, and the news of a request while Slack refuses messages in the channel. */
 import type { WebClient } from '@slack/web-api';
-import type { MigrationRequest } from '../../request/request.ts';
-import { PreconditionError, SlackError } from '../../run/errors.ts';
-import type { CredentialDelivery } from '../../run/ports/slack.ts';
-import type { SlackContext } from '../bot.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { PreconditionError, SlackError } from '../../ports/errors.ts';
+import type { CredentialDelivery } from '../../ports/slack.ts';
+import { formatChannel } from '../blocks/mrkdwn.ts';
 import {
   getPlatformErrorCode,
   getRetryAfterSeconds,
   isPermanentSlackError,
   sendPrivateMessage,
   wrapSlackError,
-} from '../connection/clients.ts';
-import { reportError } from '../errors.ts';
-import { formatChannel } from '../words/mrkdwn.ts';
-import { formatClusterKey, formatClusterNames, formatOcpName } from '../words/names.ts';
+} from '../client/web-client.ts';
+import type { SlackContext } from '../context.ts';
+import { reportError } from '../error-reporter.ts';
+import { formatClusterKey, formatClusterNames, formatOcpName } from '../messages/names.ts';
 
 /** To the requester, to administrators, to those who were asked and to those who have approved. Throws when nobody got it. */
 export async function notifyByDirectMessage(

@@ -1,14 +1,19 @@
 /** The message in the thread that shows the steps of a move. Moveout edits it as the move continues. */
-import { listApprovedHosts } from '../../request/approved-hosts.ts';
-import type { Task } from '../../request/cluster.ts';
-import { getUniqueHostName } from '../../request/move.ts';
-import { hasSucceeded, isStalledOnHosts, mayHaveLeftSource } from '../../request/part.ts';
-import type { Migration } from '../../request/part-history.ts';
-import { findActiveMigrationIndex, getClusterSpec, type MigrationRequest } from '../../request/request.ts';
-import { formatSortedList } from '../../request/sentence.ts';
-import type { RuntimeState } from '../../run/runtime-state.ts';
-import { compact, escapeText, formatMention } from '../words/mrkdwn.ts';
-import { formatOcpName } from '../words/names.ts';
+
+import type { Task } from '../../domain/cluster/cluster.ts';
+import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
+import { listApprovedHosts } from '../../domain/hosts/approved-hosts.ts';
+import type { Migration } from '../../domain/migration/history.ts';
+import { hasSucceeded, isStalledOnHosts, mayHaveLeftSource } from '../../domain/migration/migration.ts';
+import {
+  findActiveMigrationIndex,
+  getClusterSpec,
+  type MigrationRequest,
+} from '../../domain/request/request.ts';
+import type { RuntimeState } from '../../engine/runtime-state.ts';
+import { formatSortedList } from '../../lib/text.ts';
+import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { formatOcpName } from '../messages/names.ts';
 
 /** The part that is on its way; else the last one that has begun. */
 export function getDisplayedMigrationIndex(request: MigrationRequest): number {

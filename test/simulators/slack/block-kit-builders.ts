@@ -1,4 +1,4 @@
-import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
+import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.ts';
 
 export function many<Item>(count: number, make: (index: number) => Item): Item[] {
   return Array.from({ length: count }, (_, index) => make(index));

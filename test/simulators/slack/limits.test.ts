@@ -3,7 +3,7 @@
  * UI.
  */
 import { afterAll, expect, it } from 'vitest';
-import type { Json, JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
+import type { Json, JsonObject } from '../../../src/simulators/slack/shared/protocol.ts';
 import {
   actions,
   button,
@@ -16,7 +16,7 @@ import {
   plain,
   textInput,
 } from './block-kit-builders.ts';
-import { startSlackHarness } from './trial.ts';
+import { startSlackHarness } from './harness.ts';
 
 const harness = await startSlackHarness();
 afterAll(() => harness.stop());

@@ -5,7 +5,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { startSlackHarness } from './trial.ts';
+import { startSlackHarness } from './harness.ts';
 
 const tempDir = await mkdtemp(join(tmpdir(), 'slack-simulator-page-'));
 const pageDir = join(tempDir, 'page');

@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
-import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
+import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.ts';
 import { actions, button, input, modal, plain, textInput } from './block-kit-builders.ts';
-import { startSlackHarness } from './trial.ts';
+import { startSlackHarness } from './harness.ts';
 
 let now = Date.now();
 const harness = await startSlackHarness({ now: () => now });

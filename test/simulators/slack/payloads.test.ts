@@ -1,8 +1,8 @@
 /** The payloads that the bot receives must match those recorded from the real Slack. */
 import { afterAll, expect, it } from 'vitest';
-import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
+import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.ts';
 import { actions, button, choices, input, modal, option, plain, textInput } from './block-kit-builders.ts';
-import { startSlackHarness } from './trial.ts';
+import { startSlackHarness } from './harness.ts';
 
 const harness = await startSlackHarness();
 afterAll(() => harness.stop());

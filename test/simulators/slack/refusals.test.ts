@@ -1,9 +1,9 @@
 /** The Web API must reject invalid calls with the same error codes as Slack. */
 import { afterAll, expect, it } from 'vitest';
-import { startSlackSimulator } from '../../../src/simulators/slack/local-slack.ts';
-import type { JsonObject } from '../../../src/simulators/slack/page/protocol.ts';
+import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.ts';
+import { startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace } from '../../../src/simulators/slack/workspace-seed.ts';
-import { callApi, MANIFEST, startSlackHarness } from './trial.ts';
+import { callApi, MANIFEST, startSlackHarness } from './harness.ts';
 
 const seed = {
   ...exampleWorkspace,

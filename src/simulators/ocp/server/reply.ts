@@ -1,6 +1,6 @@
 /** Answers as OCP writes them: in its envelope, with a page of a list, or as they are. */
-import type { OcpError } from '../../../run/ocp-port.ts';
-import { createOcpRejection, getHttpStatus } from '../refusal.ts';
+import type { OcpError } from '../../../ports/ocp-client.ts';
+import { createOcpRejection, getHttpStatus } from '../errors.ts';
 
 /** Data for OCP's envelope; a `list`, of which the page that was asked for is cut out; or an answer without an envelope. */
 export type RouteResult =

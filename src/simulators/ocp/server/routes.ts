@@ -1,22 +1,22 @@
 /** The calls of OCP's API that Moveout makes. */
 import { z } from 'zod';
-import { OcpError } from '../../../run/ocp-port.ts';
-import type { OcpBackend } from '../back-end.ts';
-import { findBackup, withBackupStrategy } from '../backups.ts';
-import { listClusterTenants, requireSimulatedCluster } from '../clusters.ts';
-import { CREDENTIAL_EXPORT_PATH } from '../credential-file.ts';
-import { startMoveOutTask } from '../move-out.ts';
-import type { SimulatedTask } from '../records.ts';
-import { createOcpRejection } from '../refusal.ts';
-import { findHostByAddress, type OcpSimulatorState, type TaskChange } from '../state.ts';
-import { applyTaskAction, requireTask } from '../steer-task.ts';
+import { OcpError } from '../../../ports/ocp-client.ts';
+import type { OcpBackend } from '../backend.ts';
+import { createOcpRejection } from '../errors.ts';
+import { findBackup, withBackupStrategy } from '../operations/backups.ts';
+import { listClusterTenants, requireSimulatedCluster } from '../operations/clusters.ts';
+import { CREDENTIAL_EXPORT_PATH } from '../operations/credentials.ts';
+import { startMoveOutTask } from '../operations/move-out.ts';
 import {
   type SimulatedTakeoverContext,
   SSH_CREDENTIALS,
   simulatePrecheck,
   startTakeoverTask,
-} from '../take-over.ts';
-import { applyAbort, applyRetry, applyRollback, applySkip } from '../task-states.ts';
+} from '../operations/takeover.ts';
+import type { SimulatedTask } from '../state/schemas.ts';
+import { findHostByAddress, type OcpSimulatorState, type TaskChange } from '../state/state.ts';
+import { applyTaskAction, requireTask } from '../tasks/steer-task.ts';
+import { applyAbort, applyRetry, applyRollback, applySkip } from '../tasks/task-states.ts';
 import { type RouteResult, type SerializedResponse, serializeOcpError, serializeResult } from './reply.ts';
 
 /** A request whose login was checked. */

@@ -2,11 +2,11 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { isTrustedRequest } from '../../../loopback-guard.ts';
-import { tryParseJson } from '../../../ocp/answer-or-refusal.ts';
-import type { OcpBackend } from '../back-end.ts';
-import { createOcpRejection } from '../refusal.ts';
-import { type AcceptedCredentials, isAuthenticated } from './login.ts';
+import { isTrustedRequest } from '../../../lib/loopback-guard.ts';
+import { tryParseJson } from '../../../ocp/http/response.ts';
+import type { OcpBackend } from '../backend.ts';
+import { createOcpRejection } from '../errors.ts';
+import { type AcceptedCredentials, isAuthenticated } from './auth.ts';
 import { createRateLimiter } from './rate-limit.ts';
 import { type SerializedResponse, serializeOcpError } from './reply.ts';
 import { routeOcpRequest } from './routes.ts';

@@ -1,9 +1,9 @@
 /** Schemas for views and for the block types that Moveout uses. */
 import { z } from 'zod';
 import { LIMITS } from '../limits.ts';
-import { filterObjects } from '../page/json.ts';
-import type { JsonObject } from '../page/protocol.ts';
-import { listElements } from '../page/state-values.ts';
+import { filterObjects } from '../shared/json.ts';
+import type { JsonObject } from '../shared/protocol.ts';
+import { listElements } from '../shared/state-values.ts';
 import { elementSchema, id, list, plainText, text, textObject, typedObject } from './elements.ts';
 
 function blockSchema(type: string, required: z.ZodRawShape, optional: z.ZodRawShape = {}) {

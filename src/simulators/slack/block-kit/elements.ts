@@ -5,8 +5,8 @@
  */
 import { z } from 'zod';
 import { countCodePoints, LIMITS } from '../limits.ts';
-import type { JsonObject } from '../page/protocol.ts';
-import { listOptions } from '../page/state-values.ts';
+import type { JsonObject } from '../shared/protocol.ts';
+import { listOptions } from '../shared/state-values.ts';
 
 /** The error that Slack reports before "unsupported type" when no element schema matches. */
 export const NO_MATCH_ERROR = 'failed to match all allowed schemas';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { SlackApiError } from '../errors.ts';
 import { LIMITS } from '../limits.ts';
-import { filterObjects, isObject, parseJson } from '../page/json.ts';
-import type { Json, JsonObject } from '../page/protocol.ts';
-import { listElements } from '../page/state-values.ts';
-import { SlackApiError } from '../refusal.ts';
+import { filterObjects, isObject, parseJson } from '../shared/json.ts';
+import type { Json, JsonObject } from '../shared/protocol.ts';
+import { listElements } from '../shared/state-values.ts';
 import { generateId } from '../state/ids.ts';
 import { messageBlocksSchema, VIEW_SCHEMAS } from './blocks.ts';
 import { NO_MATCH_ERROR } from './elements.ts';

@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { isTrustedRequest } from '../../../loopback-guard.ts';
-import { serveControlApi } from '../local-api/serve-local.ts';
+import { isTrustedRequest } from '../../../lib/loopback-guard.ts';
+import { serveControlApi } from '../control-api/router.ts';
 import { serveUpload } from '../web-api/files.ts';
 import { serveApi } from '../web-api/serve-api.ts';
 import { serveResponseUrl } from '../web-api/serve-response-url.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 import { servePage } from './page.ts';
 import { sendError } from './reply.ts';
 

@@ -1,17 +1,17 @@
-import { toActionResult } from '../delivery/ack.ts';
-import { filterObjects, omitUndefined } from '../page/json.ts';
+import { filterObjects, omitUndefined } from '../shared/json.ts';
 import type {
   ClickRequest,
   JsonObject,
   SimulatedChannel,
   StateValues,
   UserActionResult,
-} from '../page/protocol.ts';
-import { buildStateValues, listElements, toElementState } from '../page/state-values.ts';
+} from '../shared/protocol.ts';
+import { buildStateValues, listElements, toElementState } from '../shared/state-values.ts';
+import { toActionResult } from '../socket-mode/ack.ts';
 import { canSee } from '../state/channels.ts';
 import type { SimulatedMessage } from '../state/messages.ts';
-import type { SimulatedUser } from '../state/people.ts';
-import type { Workspace } from '../world.ts';
+import type { SimulatedUser } from '../state/users.ts';
+import type { Workspace } from '../workspace.ts';
 import { buildBasePayload, buildMessageFields, buildViewFields, issueResponseUrl } from './payload.ts';
 
 const ELEMENT_GONE: UserActionResult = { ok: false, error: 'This is not there any more.' };

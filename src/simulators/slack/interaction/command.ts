@@ -1,7 +1,7 @@
-import { toActionResult } from '../delivery/ack.ts';
-import type { JsonObject, SimulatedChannel, UserActionResult } from '../page/protocol.ts';
-import type { SimulatedUser } from '../state/people.ts';
-import type { Workspace } from '../world.ts';
+import type { JsonObject, SimulatedChannel, UserActionResult } from '../shared/protocol.ts';
+import { toActionResult } from '../socket-mode/ack.ts';
+import type { SimulatedUser } from '../state/users.ts';
+import type { Workspace } from '../workspace.ts';
 import { getPayloadChannelName, issueResponseUrl } from './payload.ts';
 
 /** Simulates a user sending a slash command in a channel that they belong to. */

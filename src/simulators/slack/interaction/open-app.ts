@@ -1,9 +1,9 @@
-import type { JsonObject, UserActionResult } from '../page/protocol.ts';
+import type { JsonObject, UserActionResult } from '../shared/protocol.ts';
 import { generateId } from '../state/ids.ts';
-import type { SimulatedUser } from '../state/people.ts';
+import type { SimulatedUser } from '../state/users.ts';
 import { openDirectMessage } from '../web-api/access.ts';
 import { toApiView } from '../web-api/api-objects.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 
 const HOME_OPENED = 'app_home_opened';
 

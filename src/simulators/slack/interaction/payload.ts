@@ -1,10 +1,10 @@
-import type { JsonObject, SimulatedChannel } from '../page/protocol.ts';
+import type { JsonObject, SimulatedChannel } from '../shared/protocol.ts';
+import type { ResponseUrlTarget } from '../state/expiring-tokens.ts';
 import type { SimulatedMessage } from '../state/messages.ts';
-import type { ResponseUrlTarget } from '../state/passes.ts';
-import type { SimulatedUser } from '../state/people.ts';
+import type { SimulatedUser } from '../state/users.ts';
 import type { StoredView } from '../state/views.ts';
 import { toApiMessage, toApiView } from '../web-api/api-objects.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 
 /** Builds the fields that all interactive payloads share. */
 export function buildBasePayload(workspace: Workspace, type: string, user: SimulatedUser): JsonObject {

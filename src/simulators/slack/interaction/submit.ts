@@ -1,14 +1,14 @@
 import { parseView } from '../block-kit/read-blocks.ts';
-import { toActionResult } from '../delivery/ack.ts';
+import { SlackApiError } from '../errors.ts';
 import { countCodePoints } from '../limits.ts';
-import { filterObjects, isObject } from '../page/json.ts';
-import type { JsonObject, StateValues, UserActionResult, ViewSubmitResult } from '../page/protocol.ts';
-import { buildStateValues, isEmptyState, listStatefulElements } from '../page/state-values.ts';
-import { SlackApiError } from '../refusal.ts';
-import type { SimulatedUser } from '../state/people.ts';
+import { filterObjects, isObject } from '../shared/json.ts';
+import type { JsonObject, StateValues, UserActionResult, ViewSubmitResult } from '../shared/protocol.ts';
+import { buildStateValues, isEmptyState, listStatefulElements } from '../shared/state-values.ts';
+import { toActionResult } from '../socket-mode/ack.ts';
+import type { SimulatedUser } from '../state/users.ts';
 import type { StoredView } from '../state/views.ts';
 import { toApiView } from '../web-api/api-objects.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 import { buildBasePayload } from './payload.ts';
 
 /** The error that Slack's client shows when the bot's response is invalid. */

@@ -1,7 +1,7 @@
-import type { SimulatedChannel } from '../page/protocol.ts';
+import type { SimulatedChannel } from '../shared/protocol.ts';
 import type { ChannelSeed } from '../workspace-seed.ts';
 import { generateId } from './ids.ts';
-import type { SimulatedUser } from './people.ts';
+import type { SimulatedUser } from './users.ts';
 
 /** The channels and direct messages of the workspace. */
 export class ChannelStore {

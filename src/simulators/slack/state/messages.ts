@@ -1,4 +1,4 @@
-import type { JsonObject } from '../page/protocol.ts';
+import type { JsonObject } from '../shared/protocol.ts';
 import type { TimestampGenerator } from './ids.ts';
 
 /** A message as the simulator stores it. */

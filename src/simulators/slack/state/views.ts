@@ -1,4 +1,4 @@
-import type { JsonObject, StateValues } from '../page/protocol.ts';
+import type { JsonObject, StateValues } from '../shared/protocol.ts';
 import { generateId, type TimestampGenerator } from './ids.ts';
 
 /** A user's open modal or Home tab. */

@@ -1,6 +1,6 @@
-import type { SimulatedChannel } from '../page/protocol.ts';
-import { SlackApiError } from '../refusal.ts';
-import type { Workspace } from '../world.ts';
+import { SlackApiError } from '../errors.ts';
+import type { SimulatedChannel } from '../shared/protocol.ts';
+import type { Workspace } from '../workspace.ts';
 
 const READ_SCOPES = { channel: 'channels:read', private: 'groups:read', im: 'im:read' } as const;
 

@@ -1,10 +1,10 @@
-import { omitUndefined } from '../page/json.ts';
-import type { Json, JsonObject, SimulatedChannel, StateValues } from '../page/protocol.ts';
+import { omitUndefined } from '../shared/json.ts';
+import type { Json, JsonObject, SimulatedChannel, StateValues } from '../shared/protocol.ts';
 import type { UploadedFile } from '../state/files.ts';
 import type { SimulatedMessage } from '../state/messages.ts';
-import type { SimulatedUser } from '../state/people.ts';
+import type { SimulatedUser } from '../state/users.ts';
 import type { StoredView } from '../state/views.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 
 /** Deep-copies state values or blocks as plain JSON. */
 function cloneJson(value: StateValues | readonly JsonObject[]): Json {

@@ -1,5 +1,5 @@
-import type { JsonObject, LoggedSlackCall } from '../page/protocol.ts';
-import { SlackApiError } from '../refusal.ts';
+import { SlackApiError } from '../errors.ts';
+import type { JsonObject, LoggedSlackCall } from '../shared/protocol.ts';
 
 /** The oldest entries are dropped beyond this limit. */
 const MAX_ENTRIES = 20_000;

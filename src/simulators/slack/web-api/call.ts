@@ -1,9 +1,9 @@
 import { parseMessageBlocks } from '../block-kit/read-blocks.ts';
-import { isObject, parseJson } from '../page/json.ts';
-import type { Json, JsonObject } from '../page/protocol.ts';
-import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import { SlackApiError, type WebApiResult } from '../errors.ts';
+import { isObject, parseJson } from '../shared/json.ts';
+import type { Json, JsonObject } from '../shared/protocol.ts';
 import type { MessageChange } from '../state/messages.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 
 /** The arguments that are JSON-encoded when they are sent as form fields. */
 const JSON_ARGS = new Set(['blocks', 'view', 'files']);

@@ -1,7 +1,7 @@
+import { SlackApiError, type WebApiResult } from '../errors.ts';
 import { LIMITS } from '../limits.ts';
-import { SlackApiError, type WebApiResult } from '../refusal.ts';
 import type { MessageDraft, SimulatedMessage } from '../state/messages.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 import { findVisibleChannel, findWritableChannel } from './access.ts';
 import { toApiMessage } from './api-objects.ts';
 import {

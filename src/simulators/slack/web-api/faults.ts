@@ -1,4 +1,4 @@
-import type { SlackApiFault } from '../page/protocol.ts';
+import type { SlackApiFault } from '../shared/protocol.ts';
 
 /** The injected faults that are waiting for a call to their method. */
 export class SlackFaultQueue {

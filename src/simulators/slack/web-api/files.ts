@@ -1,13 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { parseMessageBlocks } from '../block-kit/read-blocks.ts';
+import { SlackApiError, type WebApiResult } from '../errors.ts';
 import { sendError, sendResponse } from '../http/reply.ts';
 import { LIMITS } from '../limits.ts';
-import { asString, filterObjects } from '../page/json.ts';
-import type { JsonObject, SimulatedChannel } from '../page/protocol.ts';
-import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import { asString, filterObjects } from '../shared/json.ts';
+import type { JsonObject, SimulatedChannel } from '../shared/protocol.ts';
 import type { UploadedFile } from '../state/files.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 import { findWritableChannel } from './access.ts';
 import { toApiFile } from './api-objects.ts';
 import { defineBotMethod, resolveThread, type WebApiCall, type WebApiMethods } from './call.ts';

@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { SlackApiError, type WebApiResult } from '../errors.ts';
 import { sendJson } from '../http/reply.ts';
-import { SlackApiError, type WebApiResult } from '../refusal.ts';
-import type { Workspace } from '../world.ts';
+import type { Workspace } from '../workspace.ts';
 import { checkScopes } from './access.ts';
 import { parseArgs, type WebApiArgs, type WebApiMethod, type WebApiMethods } from './call.ts';
 import { chatMethods } from './chat.ts';

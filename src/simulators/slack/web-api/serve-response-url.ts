@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { SlackApiError } from '../errors.ts';
 import { sendError, sendJson, sendResponse } from '../http/reply.ts';
-import { isObject, parseJson } from '../page/json.ts';
-import type { JsonObject } from '../page/protocol.ts';
-import { SlackApiError } from '../refusal.ts';
-import type { Workspace } from '../world.ts';
+import { isObject, parseJson } from '../shared/json.ts';
+import type { JsonObject } from '../shared/protocol.ts';
+import type { Workspace } from '../workspace.ts';
 import { isBlank, parseMessageContent, WebApiArgs } from './call.ts';
 import { runWithFaults } from './with-fault.ts';
 

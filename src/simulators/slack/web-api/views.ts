@@ -1,7 +1,7 @@
 import { parseView } from '../block-kit/read-blocks.ts';
-import { filterObjects } from '../page/json.ts';
-import { buildStateValues } from '../page/state-values.ts';
-import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import { SlackApiError, type WebApiResult } from '../errors.ts';
+import { filterObjects } from '../shared/json.ts';
+import { buildStateValues } from '../shared/state-values.ts';
 import { toApiView } from './api-objects.ts';
 import { defineBotMethod, type WebApiCall, type WebApiMethods } from './call.ts';
 

@@ -1,9 +1,9 @@
 import type { ServerResponse } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { SlackApiError } from '../errors.ts';
 import { sendJson } from '../http/reply.ts';
-import type { JsonObject } from '../page/protocol.ts';
-import { SlackApiError } from '../refusal.ts';
-import type { Workspace } from '../world.ts';
+import type { JsonObject } from '../shared/protocol.ts';
+import type { Workspace } from '../workspace.ts';
 
 /** A call that an injected fault can affect. */
 export interface InterceptedCall {

@@ -1,4 +1,4 @@
-import { SlackApiError, type WebApiResult } from '../refusal.ts';
+import { SlackApiError, type WebApiResult } from '../errors.ts';
 import { findReadableChannel, openDirectMessage } from './access.ts';
 import { toApiChannel, toApiUser } from './api-objects.ts';
 import { defineBotMethod, type WebApiCall, type WebApiMethods } from './call.ts';

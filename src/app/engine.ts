@@ -1,0 +1,111 @@
+import type { Config } from '../config/config.ts';
+import type { EngineContext, EngineServices, EngineStorage } from '../engine/context.ts';
+import { createDurationHistory } from '../engine/duration-history.ts';
+import { createFollowUpCache } from '../engine/follow-up/follow-up-cache.ts';
+import { checkAllClusters } from '../engine/follow-up/follow-up-checker.ts';
+import type { InternalErrors } from '../engine/internal-errors.ts';
+import {
+  reconcileBlockedMigrations,
+  reconcileNextMigration,
+} from '../engine/migration/migration-reconciler.ts';
+import { HEARTBEAT_INTERVAL_MS, pauseAfterDowntime } from '../engine/request/downtime-guard.ts';
+import { reconcileRequest } from '../engine/request/request-reconciler.ts';
+import { createRuntimeStateStore } from '../engine/runtime-state.ts';
+import type { Scheduler } from '../engine/scheduler.ts';
+import { createScheduler, type SchedulerOptions } from '../engine/scheduler.ts';
+import type { Timeouts } from '../engine/timeouts.ts';
+import { type Logger, withRequestId } from '../observability/logger.ts';
+import type { Clock } from '../ports/runtime.ts';
+import { createPasswordCommand } from '../secrets/password-command.ts';
+import type { CallInterceptor } from '../slack/client/web-client.ts';
+import { interceptOcpCalls, type OcpClientPool, systemMonotonicClock } from './ocp-factory.ts';
+
+const RECONCILERS = {
+  vote: reconcileRequest,
+  next: reconcileNextMigration,
+  'held up': reconcileBlockedMigrations,
+};
+
+/** The inputs of {@link createEngine}. */
+export interface EngineOptions {
+  readonly config: Config;
+  readonly stores: EngineStorage;
+  readonly ocpConnections: Pick<OcpClientPool, 'ocps' | 'readPassword'>;
+  /** Wraps OCP calls so that only the leader makes them. */
+  readonly callAsLeader: CallInterceptor;
+  readonly slackPorts: Pick<EngineServices, 'users' | 'delivery'>;
+  /** Updates a request's Slack messages, and returns when to update them next. */
+  publish(requestId: string): Promise<Date | undefined>;
+  readonly log: Logger;
+  readonly internalErrors: InternalErrors;
+  readonly clock: Clock;
+  readonly timeouts: Timeouts;
+  /** Replaces the scheduler's timer in tests. */
+  readonly ticker?: SchedulerOptions['startTicker'];
+}
+
+/** Creates the engine's context and its scheduler. Nothing is reconciled until a request is enqueued. */
+export function createEngine(options: EngineOptions): { engine: EngineContext; scheduler: Scheduler } {
+  const { config, ocpConnections, log, internalErrors, clock } = options;
+  const reconcile: SchedulerOptions['reconcile'] = (queueName, id) =>
+    internalErrors.track(queueName, id, () =>
+      queueName === 'publish' ? options.publish(id) : RECONCILERS[queueName](engine, id),
+    );
+  const scheduler = createScheduler({
+    reconcile: (queueName, id) => withRequestId(id, () => reconcile(queueName, id)),
+    clock,
+    monotonicClock: systemMonotonicClock,
+    startTicker: options.ticker,
+  });
+  const engine: EngineContext = {
+    ...options.stores,
+    ...options.slackPorts,
+    log,
+    internalErrors,
+    ocps: ocpConnections.ocps.map((ocp) => interceptOcpCalls(options.callAsLeader, ocp)),
+    scheduler: scheduler,
+    clock,
+    monotonicClock: systemMonotonicClock,
+    timeouts: options.timeouts,
+    schedulePolicy: config,
+    readPassword:
+      config.passwordCommand === undefined
+        ? ocpConnections.readPassword
+        : createPasswordCommand(config.passwordCommand),
+    admins: config.admins,
+    logTransition: (fields) => log.info('next step', fields),
+    runtimeStates: createRuntimeStateStore(),
+    followUpCache: createFollowUpCache(),
+    durationHistory: createDurationHistory(),
+  };
+  return { engine, scheduler };
+}
+
+/**
+ * Pauses requests if Moveout was down for too long, and then writes heartbeats periodically.
+ * Call it before any request is enqueued. If the check fails, each migration repeats it before it starts.
+ *
+ * @returns A function that stops the heartbeats.
+ */
+export async function startHeartbeat(engine: EngineContext): Promise<() => void> {
+  const beat = () =>
+    pauseAfterDowntime(engine).catch((error: unknown) => engine.internalErrors.report('heartbeat', error));
+  await beat();
+  const timer = setInterval(() => void beat(), HEARTBEAT_INTERVAL_MS).unref();
+  return () => clearInterval(timer);
+}
+
+/** Checks the follow-ups of all tracked clusters. Errors are reported, not thrown. */
+export function refreshFollowUps(engine: EngineContext): Promise<void> {
+  return checkAllClusters(engine).catch((error: unknown) =>
+    engine.internalErrors.report('follow-up check', error),
+  );
+}
+
+/** Fills the caches, so that the first cards show follow-ups and estimates. Errors are reported, not thrown. */
+export async function warmCaches(engine: EngineContext): Promise<void> {
+  const history = engine.durationHistory
+    .load(engine.requestStore)
+    .catch((error: unknown) => engine.internalErrors.report('history', error));
+  await Promise.all([refreshFollowUps(engine), history]);
+}

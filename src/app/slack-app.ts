@@ -1,0 +1,185 @@
+/** Assembles the Slack app: its API clients, listeners and publisher. */
+import pTimeout from 'p-timeout';
+import type { Config } from '../config/config.ts';
+import type { EngineContext, EngineServices } from '../engine/context.ts';
+import type { InternalErrors } from '../engine/internal-errors.ts';
+import { cacheByKey } from '../lib/cache.ts';
+import type { Logger } from '../observability/logger.ts';
+import type { SocketMonitor } from '../slack/app.ts';
+import { createBoltApp, registerErrorHandler } from '../slack/app.ts';
+import { registerHomeListener } from '../slack/app-home.ts';
+import { registerCardListeners } from '../slack/card/listeners.ts';
+import { createMessageQueue } from '../slack/client/rate-limiter.ts';
+import type { CallInterceptor, SlackClientConfig, SlackClients } from '../slack/client/web-client.ts';
+import {
+  createBoltLogger,
+  fetchBotIdentity,
+  InterceptedWebClient,
+  type SlackConnectionConfig,
+} from '../slack/client/web-client.ts';
+import { registerCommands } from '../slack/commands/router.ts';
+import type { SlackContext } from '../slack/context.ts';
+import { reportError } from '../slack/error-reporter.ts';
+import { registerFormListeners } from '../slack/form/listeners.ts';
+import { createPasswordAttemptLimiter } from '../slack/form/password-attempts.ts';
+import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
+import { createCredentialDelivery } from '../slack/thread/direct-messages.ts';
+import { createPublisher } from '../slack/thread/publisher.ts';
+import { createUserDirectory } from '../slack/users/user-directory.ts';
+import type { StorageBackend } from '../storage/backends/backend.ts';
+import { createDiagnosticChecks } from './doctor.ts';
+import type { OcpClientPool } from './ocp-factory.ts';
+
+const BACKGROUND_TIMEOUT_MS = 20_000;
+
+/** The inputs of {@link createSlackApi}. */
+export interface SlackApiOptions {
+  readonly config: Config;
+  readonly access: SlackConnectionConfig;
+  readonly channel: string;
+  /** Wraps calls to record their metrics. */
+  readonly callTimed: CallInterceptor;
+  /** Wraps calls so that only the leader makes them. */
+  readonly callAsLeader: CallInterceptor;
+  readonly log: Logger;
+  readonly internalErrors: InternalErrors;
+}
+
+/** The Slack Web API clients, which the engine and the Slack app share. */
+export interface SlackApi {
+  readonly access: SlackClientConfig;
+  readonly clients: SlackClients;
+  /** Resolves once the bot has signed in, and rejects if Slack refuses its token. */
+  readonly identity: ReturnType<typeof fetchBotIdentity>;
+  /** Aborted when Moveout stops, which also cancels a pending sign-in. */
+  readonly shutdown: AbortController;
+  /** The engine's ports that Slack implements. */
+  readonly ports: Pick<EngineServices, 'users' | 'delivery'>;
+}
+
+/** Creates the Web API clients, and starts signing in without waiting for the result. */
+export function createSlackApi(options: SlackApiOptions): SlackApi {
+  const { config, channel, log, internalErrors } = options;
+  const access = { ...options.access, logger: createBoltLogger(log) };
+  const clients = {
+    // This client works without the lease, so that a waiting user can be told why nothing was saved.
+    interactive: new InterceptedWebClient(access, options.callTimed),
+    background: new InterceptedWebClient(access, options.callAsLeader, BACKGROUND_TIMEOUT_MS),
+  };
+  const shutdown = new AbortController();
+  const identity = fetchBotIdentity(clients.interactive, log, shutdown.signal);
+  // Errors are handled where `identity` is awaited. Until then, an unhandled rejection would end the process.
+  identity.catch(() => undefined);
+  const onError = (error: unknown) => internalErrors.report('user lookup', error);
+  const ports = {
+    users: createUserDirectory(clients.interactive, { ...config, channel, identity, onError }),
+    delivery: createCredentialDelivery(clients.background),
+  };
+  return { access, clients, identity, shutdown, ports };
+}
+
+/** The inputs of {@link createSlackApp}. */
+export interface SlackAppOptions {
+  readonly config: Config;
+  readonly api: SlackApi;
+  readonly channel: string;
+  readonly engine: EngineContext;
+  /** Checked by `/moveout doctor`. */
+  readonly backend: StorageBackend;
+  /** Checked by `/moveout doctor`. */
+  readonly ocpConnections: OcpClientPool;
+  readonly log: Logger;
+  /** Shortens the rate limit window in tests. */
+  readonly rateLimitWindowMs?: number | undefined;
+}
+
+/** The Slack app with all listeners registered. */
+export interface SlackApp {
+  readonly context: SlackContext;
+  readonly socketMonitor: SocketMonitor;
+  /** Updates a request's Slack messages, and returns when to update them next. */
+  publish(requestId: string): Promise<Date | undefined>;
+  /**
+   * Connects to Slack. After `waitMs` without a response it resolves anyway and keeps trying.
+   * A refused token rejects the promise, or is passed to `onFatalError` if it has already resolved.
+   */
+  connect(waitMs: number, onFatalError: (error: unknown) => void): Promise<void>;
+  disconnect(): Promise<void>;
+  /** Stops the queue of outgoing messages. */
+  stopQueue(): unknown;
+}
+
+/** Creates the Slack app. It receives no events until it is connected. */
+export function createSlackApp(options: SlackAppOptions): SlackApp {
+  const { config, channel, engine, backend: files, log } = options;
+  const { access, clients, identity, shutdown } = options.api;
+  const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
+  const { app, socketMonitor: connections } = createBoltApp({ ...access, log, identity });
+  const context: SlackContext = {
+    // Views may show OCP responses that are up to two seconds old.
+    engine: { ...engine, ocps: engine.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) },
+    clients,
+    log,
+    channel,
+    requiredApprovals: config.approvals,
+    approvers: config.approvers,
+    diagnosticChecks: createDiagnosticChecks({
+      clients,
+      channel,
+      backend: files,
+      ocpConnections: options.ocpConnections,
+      socketMonitor: connections,
+      config,
+    }),
+    modalSessions: createModalSessionStore(),
+    passwordAttempts: createPasswordAttemptLimiter(),
+    fetchCardLink: createCardLinkFetcher(engine, clients),
+  };
+  const publish = createPublisher(context, queue);
+  registerCommands(app, context);
+  registerFormListeners(app, context);
+  registerCardListeners(app, context);
+  registerHomeListener(app, context);
+  registerErrorHandler(app, context);
+
+  return {
+    context,
+    socketMonitor: connections,
+    publish,
+    async connect(waitMs, onFatalError) {
+      // Practice mode must not intercept the clicks meant for a production instance.
+      const connection = identity
+        .then(() => app.start())
+        .then(() => (config.isPractice ? connections.assertSoleInstance() : undefined));
+      let isStarted = false;
+      connection.catch((error: unknown) => {
+        if (isStarted && !shutdown.signal.aborted) onFatalError(error);
+      });
+      await pTimeout(connection, { milliseconds: waitMs, message: false });
+      isStarted = true;
+    },
+    async disconnect() {
+      // From here on, a connection error is no longer fatal.
+      shutdown.abort();
+      await app.stop();
+    },
+    stopQueue: queue.stop,
+  };
+}
+
+function createCardLinkFetcher(
+  engine: EngineContext,
+  { interactive }: SlackClients,
+): SlackContext['fetchCardLink'] {
+  // The cache key includes the card's own channel, because MOVEOUT_CHANNEL may have changed.
+  const fetchPermalink = cacheByKey(Number.POSITIVE_INFINITY, async (key) => {
+    const [channel = '', message_ts = ''] = key.split(' ');
+    return (await interactive.chat.getPermalink({ channel, message_ts })).permalink;
+  });
+  return async (requestId) => {
+    const { card } = await engine.requestStore.loadCursor(requestId);
+    const skipLink = (error: unknown) =>
+      void reportError({ engine: engine }, 'card link', error, { request: requestId });
+    return card && fetchPermalink(`${card.channel} ${card.ts}`).catch(skipLink);
+  };
+}

@@ -1,0 +1,67 @@
+import type { Config } from '../config/config.ts';
+import type { EngineStorage } from '../engine/context.ts';
+import { type Logger, writeAuditLog } from '../observability/logger.ts';
+import { SetupError } from '../ports/errors.ts';
+import { createSecretStore } from '../secrets/secret-store.ts';
+import type { StorageBackend } from '../storage/backends/backend.ts';
+import { withSignatures } from '../storage/backends/signing.ts';
+import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
+import { openRecordStores } from '../storage/record-store.ts';
+import { openRequestStore } from '../storage/request-store.ts';
+import type { StorageHandle } from '../storage/storage.ts';
+import { openStorage } from '../storage/storage.ts';
+
+/** A storage backend that can be read, but not written until its lease is acquired. */
+export interface StorageConnection extends Pick<StorageHandle, 'lease' | 'close'> {
+  /** Signs and verifies records if a key is configured. */
+  readonly backend: StorageBackend;
+  /** The secret from which the encryption key is derived. */
+  readonly secret: string;
+}
+
+/** The stores of the leader. */
+export interface LoadedStorage {
+  readonly stores: EngineStorage;
+  /** A message for each damaged file that was skipped. The health check reports them until the next start. */
+  readonly damagedFiles: ReadonlySet<string>;
+}
+
+/**
+ * Connects to the storage backend without acquiring the lease.
+ *
+ * @param location A directory or a database URL.
+ * @param key The configured key. Without one, records are unsigned and the bot token protects the secrets.
+ */
+export async function connectStorage(
+  location: string,
+  key: Config['key'],
+  botToken: string,
+): Promise<StorageConnection> {
+  const secret = key ?? botToken;
+  const { backend: files, lease, close } = await openStorage(location, { secret });
+  return { backend: withSignatures(files, key), lease, close, secret };
+}
+
+/** Waits until this process holds the lease, and then loads the stores. */
+export async function createStorage(
+  { backend: files, lease, secret }: StorageConnection,
+  log: Logger,
+  onLeaseLost: (error: SetupError) => void,
+): Promise<LoadedStorage> {
+  await lease.acquire({
+    onWaiting: (why) => log.info(`waiting: ${why}`, { data: files.location }),
+    onLost: () => onLeaseLost(new SetupError('Another one works on its data now.')),
+  });
+  const damaged = new Set<string>();
+  const reportDamaged = ({ message }: Error) => {
+    if (!damaged.has(message)) log.error('a file is left out', { why: message });
+    damaged.add(message);
+  };
+  const stores = {
+    requestStore: await openRequestStore(files, reportDamaged, (...stored) => writeAuditLog(log, ...stored)),
+    ...(await openRecordStores(files, reportDamaged)),
+    secretStore: createSecretStore(files, secret),
+    heartbeatStore: createHeartbeatStore(files),
+  };
+  return { stores, damagedFiles: damaged };
+}

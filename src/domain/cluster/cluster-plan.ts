@@ -1,0 +1,62 @@
+/** Builds the move of a cluster as people approve it: its hosts, its state and the warnings. */
+
+import { classifyHost } from '../hosts/classification.ts';
+import type { ClusterSpec, ExcludedCluster, HostRef } from '../request/events.ts';
+import { type Cluster, formatHostName, isOffline, type NamedHost, sortHosts } from './cluster.ts';
+import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
+
+/** Builds the spec for one cluster. Of the checked hosts, only those classified as `delete` are deleted. */
+export function createClusterSpec(
+  facts: ClusterFacts,
+  deleteHostIds: readonly number[],
+  plan: MigrationPlan,
+): ClusterSpec {
+  const { cluster } = facts;
+  const { id, name, obClusterId, type, status, obVersion, proxyClusters } = cluster;
+  const hosts = sortHosts(cluster).map((host) => ({ ...host, isOffline: isOffline(host) || undefined }));
+  const deletable = hosts.filter((host) => classifyHost(host, facts).kind === 'delete');
+  const chosen = deletable.filter((host) => deleteHostIds.includes(host.id));
+  const markRetained = (host: (typeof hosts)[number]): HostRef => {
+    if (classifyHost(host, facts).kind === 'unknown') return { ...host, isUseUnknown: true };
+    const isDeletedIfOnline = plan.target !== undefined && isOffline(host) && deletable.includes(host);
+    return isDeletedIfOnline ? { ...host, deleteIfOnline: true } : host;
+  };
+  return {
+    id,
+    name,
+    obClusterId,
+    type,
+    status,
+    obVersion,
+    proxyClusters,
+    hostsToDelete: chosen,
+    retainedHosts: hosts.filter((host) => !chosen.includes(host)).map(markRetained),
+    warnings: runPreflight(facts, plan).flatMap(({ level, text }) => (level === 'warning' ? [text] : [])),
+  };
+}
+
+export function listSpecHosts({ retainedHosts, hostsToDelete }: ClusterSpec): readonly HostRef[] {
+  return [...retainedHosts, ...hostsToDelete];
+}
+
+/** A name that no other host of the part has. Events name hosts so. */
+export function getUniqueHostName(
+  { clusterSpecs }: { readonly clusterSpecs: readonly ClusterSpec[] },
+  host: NamedHost,
+): string {
+  return formatHostName(host, clusterSpecs.flatMap(listSpecHosts));
+}
+
+/** Names of the hosts that were added since the approval. */
+export function listAddedHosts(move: ClusterSpec, { hosts }: Cluster): readonly string[] {
+  const known = listSpecHosts(move).map(({ address }) => address);
+  return hosts.filter(({ address }) => !known.includes(address)).map((host) => formatHostName(host, hosts));
+}
+
+export function toExcludedClusters(
+  clusters: readonly Omit<ExcludedCluster, 'reason'>[],
+  reason: string | undefined,
+): ExcludedCluster[] {
+  if (reason === undefined) return [];
+  return clusters.map(({ id, name, obClusterId }) => ({ id, name, obClusterId, reason }));
+}

@@ -1,0 +1,230 @@
+/** The rules before a cluster leaves OCP, from the OCP documentation, "Migrate a cluster". */
+
+import { formatList, formatSortedList } from '../../lib/text.ts';
+import { classifyHost } from '../hosts/classification.ts';
+import {
+  type Cluster,
+  type ClusterIdentity,
+  formatHostName,
+  getClusterKey,
+  hasStableStatus,
+  isOffline,
+  listManagedClusters,
+  listOtherServices,
+  type OcpListing,
+  type Task,
+} from './cluster.ts';
+
+export interface ClusterFacts {
+  readonly cluster: Cluster;
+  /** The task that runs on it or has failed. Read only if the cluster is not at rest. */
+  readonly task?: Task | undefined;
+  /** Of every OCP that is configured: a standby may be in any of them. */
+  readonly listings: readonly OcpListing[];
+  readonly hasMoveOutOptions: boolean;
+  /** It holds the data of its OCP: {@link isOcpsOwn}. */
+  readonly isMetadataCluster?: boolean;
+  /** Whose backup strategies OCP does not report: names of tenants, or for example `the cluster`. */
+  readonly unreadBackups: readonly string[];
+  /** Its tenants that are the standby of a tenant in another cluster. */
+  readonly followers?: readonly string[] | undefined;
+}
+
+/** One sentence for people; names from outside are not escaped in it. */
+export interface Finding {
+  readonly level: 'blocker' | 'warning';
+  readonly text: string;
+  readonly standby?: ClusterIdentity | undefined;
+  /** Perhaps true only because an OCP cannot be read now. */
+  readonly isUnread?: true;
+  /** The OCP that could not be read, if it is not the source. */
+  readonly unreadableOcp?: string;
+}
+
+/** Where it goes, and with which clusters (by their keys). */
+export interface MigrationPlan {
+  readonly together: readonly string[];
+  /** The others of the same request. */
+  readonly others?: readonly string[];
+  readonly target?: string | undefined;
+}
+
+export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[] {
+  if (facts.isMetadataCluster) return [createBlocker(formatMetadataClusterMessage(facts.cluster.ocp))];
+  return [
+    ...checkClusterStatus(facts),
+    ...checkStandbys(facts, plan),
+    ...(plan.target === undefined
+      ? []
+      : [...checkColocatedProxies(facts.cluster), ...checkNameConflict(facts, plan.target)]),
+    ...checkSharedHosts(facts.cluster, plan),
+    ...checkHostsAreKnown(facts, plan),
+    ...checkOfflineHosts(facts, plan),
+    ...checkUnmigratedSettings(facts),
+  ];
+}
+
+/** Puts the cluster before the text if several go together. */
+export function prefixClusterKey(together: readonly unknown[], cluster: Cluster, text: string): string {
+  return together.length === 1 ? text : `${getClusterKey(cluster)}: ${text}`;
+}
+
+const createBlocker = (text: string, more: Partial<Finding> = {}): Finding => ({
+  level: 'blocker',
+  text,
+  ...more,
+});
+const createWarning = (text: string): Finding => ({ level: 'warning', text });
+
+/** OCP then refuses every further move-out, since it moves only RUNNING, STOPPED and UNAVAILABLE clusters. */
+export const ABORTED_MOVE_OUT_MESSAGE =
+  'Somebody has aborted its move-out there, and OCP still lists it as MOVINGOUT.';
+
+/** OCP refuses to let its metadata cluster go. */
+export function formatMetadataClusterMessage(ocp: string): string {
+  return `It holds the data of OCP ${ocp} itself, and must stay there.`;
+}
+
+function checkClusterStatus({ cluster, task }: ClusterFacts): Finding[] {
+  const { status, ocp } = cluster;
+  if (hasStableStatus(cluster)) return [];
+  if (status === 'MOVINGOUT' && task?.state === 'aborted')
+    return [createBlocker(`${ABORTED_MOVE_OUT_MESSAGE} Ask OceanBase's support.`)];
+  if (task?.state === 'failed')
+    return [createBlocker(`Its task ${task.id} has failed there. End that first: OCP ${ocp}, Task Center.`)];
+  if (status === 'OPERATING') return [createBlocker('Another task works on it there.')];
+  return [createBlocker(`It is ${status} there. Only a RUNNING, STOPPED or UNAVAILABLE cluster can move.`)];
+}
+
+function checkStandbys({ cluster, listings }: ClusterFacts, { together }: MigrationPlan): Finding[] {
+  const standbys = cluster.standbys.map(getClusterKey).filter((key) => !together.includes(key));
+  if (cluster.type === 'STANDBY' || standbys.length === 0) return [];
+  const there = listManagedClusters(listings).filter(
+    // After a failover two may name each other.
+    (listed) => standbys.includes(getClusterKey(listed)) && listed.type !== 'PRIMARY',
+  );
+  const unread = listings.flatMap((listing) => ('unreadable' in listing ? [listing] : []));
+  const names = formatSortedList(standbys);
+  return [
+    ...there.map((standby) =>
+      createBlocker(`Its standby ${getClusterKey(standby)} in OCP ${standby.ocp} must move first.`, {
+        standby,
+      }),
+    ),
+    ...unread.map(({ ocp, unreadable: why }) =>
+      createBlocker(`OCP ${ocp} may still have its standby ${names}, and cannot be read: ${why}`, {
+        isUnread: true,
+      }),
+    ),
+  ];
+}
+
+function listColocatedServices(cluster: Cluster, type: 'OB_PROXY' | 'OB_CLUSTER'): readonly string[] {
+  const services = cluster.hosts.flatMap((host) => listOtherServices(host, cluster));
+  return [...new Set(services.filter((one) => one.type === type).map(({ name }) => name))];
+}
+
+/** OBProxy out, cluster out, cluster in, OBProxy in: else two OCPs manage one host. */
+function checkColocatedProxies(cluster: Cluster): Finding[] {
+  return listColocatedServices(cluster, 'OB_PROXY').map((name) =>
+    createBlocker(
+      `The OBProxy ${name} is on its hosts. Move it out first: OCP ${cluster.ocp}, OBProxy > ${name} > More > Migrate Cluster.`,
+    ),
+  );
+}
+
+/** An OCP takes one cluster of a name and id. */
+function checkNameConflict({ cluster, listings }: ClusterFacts, to: string): Finding[] {
+  const own = cluster.hosts.map(({ address }) => address);
+  const other = listManagedClusters(listings).find(
+    (one) =>
+      one.ocp === to &&
+      getClusterKey(one) === getClusterKey(cluster) &&
+      !one.addresses.some((address) => own.includes(address)),
+  );
+  return other === undefined ? [] : [createBlocker(`OCP ${to} already has a ${getClusterKey(cluster)}.`)];
+}
+
+function checkSharedHosts(cluster: Cluster, { together, others = [] }: MigrationPlan): Finding[] {
+  return listColocatedServices(cluster, 'OB_CLUSTER')
+    .filter((name) => !together.includes(name) && !others.includes(name))
+    .map((name) => createWarning(`${name} is on one of its hosts, too. Move it in the same night.`));
+}
+
+/** With a target, every host must be either deleted or retained, so the migration waits for an unknown one. */
+function checkHostsAreKnown(facts: ClusterFacts, { target }: MigrationPlan): Finding[] {
+  const { cluster, listings } = facts;
+  const wait = (text: string) => createBlocker(text, { isUnread: true });
+  if (cluster.hosts.length === 0) return [wait(`OCP ${cluster.ocp} reports no hosts for this cluster.`)];
+  if (target === undefined) return warnOfUnknownHosts(facts);
+  const unreadableOcps = cluster.hosts.flatMap((host) => {
+    const disposition = classifyHost(host, facts);
+    return disposition.kind === 'unknown' ? disposition.unreadableOcps : [];
+  });
+  return [...new Set(unreadableOcps)].map((ocp) => {
+    const listing = listings.find((candidate) => candidate.ocp === ocp);
+    if (ocp === cluster.ocp || listing === undefined || 'clusters' in listing)
+      return wait(`OCP ${ocp} does not report which services run on the cluster's hosts.`);
+    const text =
+      ocp === target
+        ? listing.unreadable
+        : `Moveout cannot check whether OCP ${ocp} uses the cluster's hosts. ${listing.unreadable} If OCP ${ocp} was decommissioned, remove it from OCP_NAMES.`;
+    return { ...wait(text), unreadableOcp: ocp };
+  });
+}
+
+/** Without a target, unknown hosts are retained. The warning gives approvers the reason. */
+function warnOfUnknownHosts(facts: ClusterFacts): Finding[] {
+  const { ocp: source, hosts } = facts.cluster;
+  const unknown = hosts.flatMap((host) => {
+    const disposition = classifyHost(host, facts);
+    return disposition.kind === 'unknown' ? [{ host, ocps: disposition.unreadableOcps }] : [];
+  });
+  if (unknown.length === 0) return [];
+  const names = formatSortedList(unknown.map(({ host }) => formatHostName(host, hosts)));
+  const unreadable = formatList([...new Set(unknown.flatMap(({ ocps }) => ocps))].map((ocp) => `OCP ${ocp}`));
+  return [
+    createWarning(
+      `Staying in OCP ${source}'s inventory: ${names}. Moveout could not check in ${unreadable} whether other services use these hosts.`,
+    ),
+  ];
+}
+
+function checkOfflineHosts(facts: ClusterFacts, { target }: MigrationPlan): Finding[] {
+  const {
+    cluster: { ocp, hosts, status },
+    hasMoveOutOptions,
+  } = facts;
+  const offline = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
+  if (offline.length === 0) return [];
+  const text = `OCP ${ocp} reaches none of its hosts, and says that it runs. Is that OCP being upgraded?`;
+  if (offline.length === hosts.length && status === 'RUNNING')
+    return [createBlocker(text, { isUnread: true })];
+  const [are, them] = offline.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const cannotSkip = hasMoveOutOptions ? '' : `, or the task of OCP ${ocp} fails`;
+  const deletable = hosts
+    .filter((host) => target !== undefined && isOffline(host) && classifyHost(host, facts).kind === 'delete')
+    .map((host) => formatHostName(host, hosts));
+  const deletion = `A host that is back online before the takeover is deleted from OCP ${ocp}'s inventory, and its server keeps running: ${formatSortedList(deletable)}.`;
+  return [
+    createWarning(`${formatSortedList(offline)} ${are} down: start ${them} first${cannotSkip}.`),
+    ...(deletable.length > 0 ? [createWarning(deletion)] : []),
+  ];
+}
+
+function checkUnmigratedSettings({ cluster, unreadBackups, followers = [] }: ClusterFacts): Finding[] {
+  const { ocp, type, hasArbitration } = cluster;
+  const backups = `Write down how ${formatList(unreadBackups)} is backed up: OCP ${ocp} does not tell it, and forgets it.`;
+  return [
+    ...(hasArbitration
+      ? [createWarning('Its arbitration service must be in the new OCP before it: Arbitration Service.')]
+      : []),
+    // In a standby cluster every tenant is a standby, so that needs no warning.
+    ...(type === 'STANDBY' ? [] : followers).map((tenant) =>
+      createWarning(
+        `Its tenant ${tenant} is the standby of one in another cluster. OCP ${ocp} forgets that: set it up again in the new one.`,
+      ),
+    ),
+    ...(unreadBackups.length === 0 ? [] : [{ ...createWarning(backups), isUnread: true as const }]),
+  ];
+}

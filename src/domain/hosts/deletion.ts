@@ -1,0 +1,102 @@
+/** The progress of deleting hosts from the source OCP, which the state machine consults before each takeover. */
+
+import type { Failure } from '../migration/failure.ts';
+import type { DeletionRequest, MigrationEvent } from '../request/events.ts';
+import type { HostDisposition } from './classification.ts';
+
+/**
+ * Why a cluster's hosts no longer delay its takeover. Unless it is `overridden`, the source is read again before each attempt.
+ * - `provisional`: an offline host is left. It may come back, so that read must succeed.
+ * - `confirmed`: a read showed them gone. If the next read fails, that result stands: the source may be decommissioned.
+ * - `overridden`: an operator has accepted that hosts may remain.
+ */
+export type Clearance = 'provisional' | 'confirmed' | 'overridden';
+
+/** What the events of a migration say about its hosts. Hosts are named as `hostNameIn` names them. */
+export interface HostDeletion {
+  /** Hosts that were approved for deletion, but stay in the source. */
+  readonly retained: readonly string[];
+  /** The deletions that the source was asked for, with a move-out or separately. */
+  readonly requests: readonly DeletionRequest[];
+  /** Why the source rejected the last separate deletion. */
+  readonly rejection?: Failure | undefined;
+  /** The clusters whose hosts no longer delay the takeover. */
+  readonly cleared: Readonly<Record<string, Clearance>>;
+  /** Whether the cluster that moved out last had the source's only hosts, so that an empty inventory is plausible. */
+  readonly mayInventoryBeEmpty?: true | undefined;
+}
+
+/** The state before the first move-out. */
+export const NO_HOST_DELETION: HostDeletion = { retained: [], requests: [], cleared: {} };
+
+/** A host that was approved for deletion, and that the source still lists or may list. */
+export interface RemainingHost {
+  /** `name:obClusterId`. */
+  readonly cluster: string;
+  readonly name: string;
+  /** The source's ID for the host. */
+  readonly id: number;
+  /** `unknown` if the source's inventory could not be read. */
+  readonly status: 'online' | 'offline' | 'unknown';
+  readonly disposition: HostDisposition;
+}
+
+/** A fresh read of the hosts of clusters that have moved out. */
+export interface HostObservation {
+  readonly remaining: readonly RemainingHost[];
+  /** Whether hosts have delayed the migration for ten minutes. */
+  readonly isOverdue: boolean;
+}
+
+/** Whether a host delays the takeover: it is not retained, and it is not known to be offline. */
+export function isBlockingHost({ status, disposition }: RemainingHost): boolean {
+  return status !== 'offline' && disposition.kind !== 'retain';
+}
+
+/** Whether Moveout must ask the source to delete a host. It asks once, and once more if the host was offline then. */
+export function needsDeletionRequest(host: RemainingHost, { requests }: HostDeletion): boolean {
+  const isCovered = ({ name, isOffline }: DeletionRequest) =>
+    name === host.name && (!isOffline || host.status === 'offline');
+  return host.disposition.kind === 'delete' && !requests.some(isCovered);
+}
+
+/** Describes hosts as an event stores them when their deletion is requested. */
+export function toDeletionRequests(hosts: readonly RemainingHost[]): DeletionRequest[] {
+  return hosts.map(({ cluster, name, status }) => ({
+    cluster,
+    name,
+    ...(status === 'offline' && { isOffline: true }),
+  }));
+}
+
+/** Records that the hosts of these clusters no longer delay the takeover. */
+export function clearClusters(
+  deletion: HostDeletion,
+  clusters: readonly string[],
+  clearance: Clearance,
+): HostDeletion {
+  const cleared = { ...deletion.cleared, ...Object.fromEntries(clusters.map((key) => [key, clearance])) };
+  return { ...deletion, cleared, rejection: undefined };
+}
+
+/** Makes the hosts of these clusters delay the takeover again, until a read shows that they are gone. */
+export function revokeClearance(deletion: HostDeletion, clusters: readonly string[]): HostDeletion {
+  const cleared = Object.entries(deletion.cleared).filter(([key]) => !clusters.includes(key));
+  return { ...deletion, cleared: Object.fromEntries(cleared) };
+}
+
+/** Starts over for clusters that move out again after a rollback. */
+export function resetClusters(deletion: HostDeletion, clusters: readonly string[]): HostDeletion {
+  const requests = deletion.requests.filter(({ cluster }) => !clusters.includes(cluster));
+  return { ...revokeClearance(deletion, clusters), requests, rejection: undefined };
+}
+
+/** Records a separate deletion. The result has to be confirmed, so the affected clusters are no longer cleared. */
+export function addDeletionRequests(
+  deletion: HostDeletion,
+  { hosts, rejection }: Omit<Extract<MigrationEvent, { type: 'host-deletion-requested' }>, 'type'>,
+): HostDeletion {
+  const clusters = hosts.map(({ cluster }) => cluster);
+  const requests = [...deletion.requests, ...hosts];
+  return { ...revokeClearance(deletion, clusters), requests, rejection };
+}

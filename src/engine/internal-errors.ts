@@ -1,0 +1,91 @@
+/** Logs internal errors, and remembers them for the health check and the cards. */
+import { describeError, OperationalError } from '../ports/errors.ts';
+import { RequestNotBuiltError } from '../ports/ocp-client.ts';
+import type { Clock, LogFields, Logger, SchedulerPort } from '../ports/runtime.ts';
+import type { QueueName } from './scheduler.ts';
+
+/** Twice the longest backoff of the scheduler, so that an error that persists is always recent. */
+const RECENT_WINDOW_MS = 2 * 60_000;
+/** An error that has not occurred for this long is logged like a new one. */
+const DEDUPLICATION_WINDOW_MS = 10 * 60_000;
+
+/** The internal errors of this process. */
+export interface InternalErrors {
+  /**
+   * Logs an error that the caller does not rethrow: an internal error with its stack, an operational one as a warning.
+   * Of its repetitions, only the 2nd, 4th, 8th and so on are logged.
+   */
+  report(operation: string, error: unknown, fields?: LogFields): void;
+  /** Runs one reconciliation of a request, and reports and rethrows its error. */
+  track<T>(queueName: QueueName, requestId: string, reconcile: () => Promise<T>): Promise<T>;
+  /** Whether the latest attempt to reconcile the request ended with an internal error. */
+  isBlocking(requestId: string): boolean;
+  /** Whether any internal error occurred in the last two minutes. */
+  isRecent(): boolean;
+}
+
+interface InternalErrorsOptions {
+  readonly log: Logger;
+  readonly monotonicClock: Clock;
+  readonly scheduler: Pick<SchedulerPort, 'enqueuePublish'>;
+}
+
+/** Creates the {@link InternalErrors} of a process. They are kept in memory only. */
+export function createInternalErrors({
+  log,
+  monotonicClock,
+  scheduler: jobs,
+}: InternalErrorsOptions): InternalErrors {
+  const occurrences = new Map<string, { readonly times: number; readonly lastMs: number }>();
+  const blockedLanes = new Map<string, Set<QueueName>>();
+  let lastInternalMs = Number.NEGATIVE_INFINITY;
+
+  function countOccurrence(key: string, nowMs: number): number {
+    for (const [other, { lastMs }] of occurrences)
+      if (nowMs - lastMs > DEDUPLICATION_WINDOW_MS) occurrences.delete(other);
+    const times = (occurrences.get(key)?.times ?? 0) + 1;
+    occurrences.set(key, { times, lastMs: nowMs });
+    return times;
+  }
+
+  function report(operation: string, error: unknown, fields: LogFields = {}): void {
+    const nowMs = monotonicClock.now().getTime();
+    const isInternal = !(error instanceof OperationalError) || error instanceof RequestNotBuiltError;
+    if (isInternal) lastInternalMs = nowMs;
+    const { stack, ...details } = describeError(error);
+    // Two bugs can have the same code, so the place that threw tells them apart.
+    const topFrame = isInternal ? /^\s+at .*/m.exec(stack)?.[0] : undefined;
+    const times = countOccurrence([operation, fields.request, details.code, topFrame].join(), nowMs);
+    if (!Number.isInteger(Math.log2(times))) return;
+    if (isInternal) log.error('internal error', { operation, ...fields, ...details, times, stack });
+    else log.warn(`${operation} failed`, { ...fields, ...details, times });
+  }
+
+  function setBlocked(requestId: string, queueName: QueueName, isBlocked: boolean): void {
+    const lanes = blockedLanes.get(requestId) ?? new Set();
+    // The publisher cannot show its own error on the card. It posts an alert instead.
+    if (queueName === 'publish' || lanes.has(queueName) === isBlocked) return;
+    if (isBlocked) lanes.add(queueName);
+    else lanes.delete(queueName);
+    if (lanes.size > 0) blockedLanes.set(requestId, lanes);
+    else blockedLanes.delete(requestId);
+    jobs.enqueuePublish(requestId);
+  }
+
+  return {
+    report,
+    async track(queueName, requestId, reconcile) {
+      try {
+        const result = await reconcile();
+        setBlocked(requestId, queueName, false);
+        return result;
+      } catch (error) {
+        report(queueName, error, { request: requestId });
+        setBlocked(requestId, queueName, !(error instanceof OperationalError));
+        throw error;
+      }
+    },
+    isBlocking: (requestId) => blockedLanes.has(requestId),
+    isRecent: () => monotonicClock.now().getTime() - lastInternalMs < RECENT_WINDOW_MS,
+  };
+}

@@ -1,0 +1,122 @@
+/** Reads the hosts of clusters that have moved out, and asks the source to delete them. The state machine decides when. */
+
+import { type InventoryHost, isOffline, type OcpListing } from '../../../domain/cluster/cluster.ts';
+import { listApprovedHosts, listRemainingHosts } from '../../../domain/hosts/approved-hosts.ts';
+import { omitUnreadableThirdOcps } from '../../../domain/hosts/classification.ts';
+import {
+  type HostObservation,
+  isBlockingHost,
+  type RemainingHost,
+  toDeletionRequests,
+} from '../../../domain/hosts/deletion.ts';
+import type { Failure } from '../../../domain/migration/failure.ts';
+import { listClustersForHostCheck, type MigrationState } from '../../../domain/migration/migration.ts';
+import { getClusterSpec } from '../../../domain/request/request.ts';
+import { OcpError } from '../../../ports/ocp-client.ts';
+import type { StepContext, StepResult } from '../../context.ts';
+import { toFailure } from '../../failure-mapping.ts';
+import { fetchListingWithHosts } from '../../observation/cluster-facts.ts';
+import type { DetailedObservation } from '../../observation/observer.ts';
+import { getProbeTimeoutMs } from '../../observation/ocp-probe.ts';
+import { getOcpByRole } from '../../ocp-lookup.ts';
+import { hasElapsed, trackCondition } from '../../time.ts';
+
+/** `failure` says why the source's inventory could not be read. */
+export type ObservedHosts = HostObservation & { readonly failure?: Failure | undefined };
+
+/** Reads the hosts that may still delay the migration; `undefined` if no cluster is waiting for its hosts. */
+export async function observeHosts(
+  context: StepContext,
+  seen: DetailedObservation,
+): Promise<ObservedHosts | undefined> {
+  const { engine: world, request, migration: part, runtime: last } = context;
+  const clusters = listClustersForHostCheck(part);
+  if (clusters.length === 0) return undefined;
+  const moves = clusters.map((key) => getClusterSpec(part, key));
+  if (moves.flatMap(listApprovedHosts).length === 0) return { remaining: [], isOverdue: false };
+
+  const { hosts, failure } = await fetchInventory(context, seen);
+  const classify = (listings: readonly OcpListing[]) =>
+    moves.flatMap((move) =>
+      listRemainingHosts(part, move, hosts, { cluster: { ...move, ocp: request.spec.source }, listings }),
+    );
+  // The other OCPs are read only if, going by the source alone, a host would be deleted.
+  const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
+  const remaining = classify(needsOtherOcps ? await fetchOtherListings(context) : []);
+
+  // Each deletion request gets the full ten minutes.
+  const waitKey = JSON.stringify([clusters, part.hostDeletion.requests.length]);
+  last.hostWait = remaining.some(isBlockingHost) ? trackCondition(world, waitKey, last.hostWait) : undefined;
+  const isOverdue =
+    last.hostWait !== undefined && hasElapsed(world, last.hostWait.since, world.timeouts.hostDeletionMs);
+  return { remaining, isOverdue, failure };
+}
+
+async function fetchInventory(
+  { engine: world, request, migration: part }: StepContext,
+  seen: DetailedObservation,
+): Promise<{ readonly hosts?: readonly InventoryHost[]; readonly failure?: Failure }> {
+  const source = getOcpByRole(world, request, 'source');
+  const unreadable = (message: string) => ({ failure: { message, ocp: source.name } });
+  // Hosts are deleted only while the source confirms that it has released their cluster.
+  if (seen.inconclusiveOcps?.includes(source.name))
+    return unreadable(seen.explanation ?? `OCP ${source.name} is unreachable.`);
+  try {
+    const hosts = await source.listHosts();
+    if (seen.isSourceEmpty && hosts.some((host) => !isOffline(host) && runsMovedOutCluster(host, part)))
+      return unreadable(
+        `OCP ${source.name} returned an empty cluster list, but its hosts still run the cluster.`,
+      );
+    // An OCP that is restarting, or has revoked our role, also returns an empty list.
+    if (hosts.length > 0 || isEmptyInventoryExpected(part)) return { hosts };
+    return unreadable(`OCP ${source.name} returned an empty host list.`);
+  } catch (error) {
+    return { failure: toFailure(error) };
+  }
+}
+
+/** Ignores clusters whose hosts were seen gone: their hosts must first be recorded as reappeared. */
+function runsMovedOutCluster({ services }: InventoryHost, part: MigrationState): boolean {
+  const { cleared } = part.hostDeletion;
+  const clusters = listClustersForHostCheck(part).filter((key) => cleared[key] !== 'confirmed');
+  return services.some(({ type, name }) => type === 'OB_CLUSTER' && clusters.includes(name));
+}
+
+function isEmptyInventoryExpected(part: MigrationState): boolean {
+  const { mayInventoryBeEmpty = false, requests } = part.hostDeletion;
+  const isRequested = (key: string) => requests.some(({ cluster }) => cluster === key);
+  return mayInventoryBeEmpty && listClustersForHostCheck(part).every(isRequested);
+}
+
+async function fetchOtherListings(context: StepContext): Promise<OcpListing[]> {
+  const { source, target } = context.request.spec;
+  const others = context.engine.ocps.filter(({ name }) => name !== source);
+  const listings = await Promise.all(
+    others.map((ocp) => fetchListingWithHosts(ocp, getProbeTimeoutMs(context, ocp.name))),
+  );
+  return omitUnreadableThirdOcps(listings, target);
+}
+
+/**
+ * Asks the source to delete hosts from its inventory.
+ *
+ * Unlike a move-out, the request is recorded after the call. Repeating it after a crash is harmless,
+ * because it follows a fresh read. A request that was recorded but never sent would instead stall
+ * the migration while the cluster is unmanaged.
+ *
+ * @throws OcpFault if the request was not sent.
+ */
+export async function requestHostDeletion(
+  context: StepContext,
+  hosts: readonly RemainingHost[],
+): Promise<StepResult> {
+  const requested = { type: 'host-deletion-requested', hosts: toDeletionRequests(hosts) } as const;
+  try {
+    await getOcpByRole(context.engine, context.request, 'source').deleteHosts(hosts.map(({ id }) => id));
+    return { events: [requested] };
+  } catch (error) {
+    if (!(error instanceof OcpError) || error.nextTryMs !== undefined) throw error;
+    // If the response was lost, the next read of the inventory shows the outcome.
+    return { events: [error.unanswered ? requested : { ...requested, rejection: error.failure }] };
+  }
+}

@@ -1,0 +1,38 @@
+import type { Clock } from '../ports/runtime.ts';
+
+/** The two clocks of the engine. */
+export interface Clocks {
+  /** The wall clock, for timestamps and schedules. */
+  readonly clock: Clock;
+  /** The monotonic clock, for durations. Correcting the system time does not affect it. */
+  readonly monotonicClock: Clock;
+}
+
+/** A condition, and since when it has held by the monotonic clock. */
+export interface TimedCondition {
+  readonly value: string;
+  readonly since: Date;
+}
+
+/** Returns the wall-clock time `ms` milliseconds from now. */
+export function getTimeAfter({ clock }: Pick<Clocks, 'clock'>, ms: number): Date {
+  return new Date(clock.now().getTime() + ms);
+}
+
+/** Returns `before` if it describes the same condition, and otherwise starts timing the new one. */
+export function trackCondition(
+  { monotonicClock }: Pick<Clocks, 'monotonicClock'>,
+  what: string,
+  before?: TimedCondition,
+): TimedCondition {
+  return before?.value === what ? before : { value: what, since: monotonicClock.now() };
+}
+
+/** Whether at least `ms` milliseconds have passed since a time on the monotonic clock. */
+export function hasElapsed(
+  { monotonicClock }: Pick<Clocks, 'monotonicClock'>,
+  since: Date,
+  ms: number,
+): boolean {
+  return monotonicClock.now().getTime() - since.getTime() >= ms;
+}

@@ -1,0 +1,48 @@
+/** The metrics for Prometheus: how long calls take, and how many requests there are by status. */
+import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { selectNextMigration } from '../domain/request/sequencing.ts';
+import type { RequestStore } from '../ports/storage.ts';
+
+const DURATION_BUCKETS_SECONDS = [0.005, 0.02, 0.1, 0.3, 1, 3, 10, 30];
+
+const STATUS_LABELS = { approval: 'asked', people: 'stopped', Continue: 'paused', nothing: 'ended' } as const;
+
+export function createMetrics() {
+  const registry = new Registry();
+  collectDefaultMetrics({ register: registry });
+  const calls = new Histogram({
+    name: 'moveout_call_seconds',
+    help: 'Calls to Slack and to each OCP.',
+    labelNames: ['to', 'call', 'result'],
+    buckets: DURATION_BUCKETS_SECONDS,
+    registers: [registry],
+  });
+  return {
+    registry,
+    timeCall<T>(to: string, call: string, make: () => Promise<T>): Promise<T> {
+      const end = calls.startTimer({ to, call });
+      const answer = make();
+      // The caller receives the error. This handler only counts it.
+      answer.then(
+        () => end({ result: 'ok' }),
+        () => end({ result: 'failed' }),
+      );
+      return answer;
+    },
+    registerRequestGauge(store: RequestStore): void {
+      new Gauge({
+        name: 'moveout_requests',
+        help: 'Requests that are not archived, by status.',
+        labelNames: ['status'],
+        registers: [registry],
+        async collect() {
+          this.reset();
+          for (const { request } of await store.listActive()) {
+            const next = selectNextMigration(request);
+            this.inc({ status: typeof next === 'number' ? 'moving' : STATUS_LABELS[next] });
+          }
+        },
+      });
+    },
+  };
+}

@@ -1,0 +1,114 @@
+/** Separates the errors that Moveout expects from bugs. */
+import type { Failure } from '../domain/migration/failure.ts';
+import { formatError } from '../lib/text.ts';
+
+/**
+ * An expected error, caused by an OCP, Slack, the storage or the configuration. Its message may be shown to users.
+ *
+ * Any other error is an internal error: it is logged with its stack, and its message is never shown.
+ */
+export abstract class OperationalError extends Error {
+  /** Identifies the kind of error, whatever the message says. */
+  abstract readonly code: string;
+}
+
+/** Moveout cannot start or continue with its current setup. The message says what to change. */
+export class SetupError extends OperationalError {
+  override readonly name = 'SetupError';
+  readonly code = 'setup-invalid';
+}
+
+/** A health check or a diagnostic check found a problem. */
+export class CheckFailedError extends OperationalError {
+  override readonly name = 'CheckFailedError';
+  readonly code = 'check-failed';
+}
+
+/** A request names an OCP that has been removed from the settings. */
+export class OcpNotConfiguredError extends OperationalError {
+  override readonly name = 'OcpNotConfiguredError';
+  readonly code = 'ocp-not-configured';
+  constructor(ocp: string) {
+    super(`OCP ${ocp} is no longer configured. Configure it again.`);
+  }
+}
+
+/** A Slack API call failed or got no response. */
+export class SlackError extends OperationalError {
+  override readonly name = 'SlackError';
+  readonly code = 'slack-failed';
+}
+
+/** A stored file cannot be parsed, or its signature is invalid. */
+export class DamagedRecordError extends OperationalError {
+  override readonly name = 'DamagedRecordError';
+  readonly code = 'record-damaged';
+}
+
+/** The store refuses: nothing is recorded, and it may be tried again as it is. `message` is a sentence that says why. */
+export class StorageError extends OperationalError {
+  override readonly name = 'StorageError';
+  readonly code = 'storage-failed';
+}
+
+/** The store did not say whether it has recorded something, and cannot be read now. Later reads tell. */
+export class WriteOutcomeUnknownError extends OperationalError {
+  override readonly name = 'WriteOutcomeUnknownError';
+  readonly code = 'write-outcome-unknown';
+  constructor(cause: unknown) {
+    super('Moveout cannot reach its data, so nobody knows yet whether that was saved.', { cause });
+  }
+}
+
+/** Something stands in the way, and nothing was done. `message` is a sentence that says what. */
+export class PreconditionError extends OperationalError {
+  override readonly name = 'PreconditionError';
+  readonly code = 'precondition-failed';
+  readonly failure: Failure;
+  constructor(why: string | Failure) {
+    const failure = typeof why === 'string' ? { message: why } : why;
+    super(failure.message);
+    this.failure = failure;
+  }
+}
+
+/** Whether the operating system caused the error, for example with `EACCES` or `EADDRINUSE`. */
+export function isSystemError(
+  error: unknown,
+): error is Error & { readonly code: string; readonly errno: number } {
+  return error instanceof Error && 'errno' in error && 'code' in error;
+}
+
+/** A `catch` handler that turns an operational error into `undefined`, and rethrows internal errors. */
+export function ignoreOperationalError(error: unknown): undefined {
+  if (error instanceof OperationalError) return undefined;
+  throw error;
+}
+
+/** Converts an error that did not come from an OCP into a failure that can be stored. */
+export function toNonOcpFailure(error: OperationalError): Failure {
+  return { message: formatError(error), origin: error instanceof SlackError ? 'slack' : 'moveout' };
+}
+
+/** Returns a key that is equal for repetitions of an error, even if their messages differ. */
+export function getErrorCode(error: unknown): string {
+  if (!(error instanceof Error)) return typeof error;
+  return 'code' in error && typeof error.code === 'string' ? error.code : error.name;
+}
+
+/** Bounds the output for a cyclic chain of causes. */
+const MAX_CAUSE_DEPTH = 5;
+
+/** Returns the log fields for an error. Its other properties are omitted, because they may hold a payload. */
+export function describeError(error: unknown): { error: string; code: string; stack: string } {
+  const message = error instanceof OperationalError ? formatError(error) : String(error);
+  return { error: message, code: getErrorCode(error), stack: formatStack(error, MAX_CAUSE_DEPTH) };
+}
+
+function formatStack(error: unknown, depth: number): string {
+  if (!(error instanceof Error)) return String(error);
+  const causes: unknown[] = error instanceof AggregateError ? error.errors : [error.cause];
+  const shown = depth === 0 ? [] : causes.filter((cause) => cause !== undefined);
+  const stacks = shown.map((cause) => formatStack(cause, depth - 1));
+  return [error.stack ?? error.message, ...stacks].join('\nCaused by: ');
+}

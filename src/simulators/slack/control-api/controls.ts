@@ -1,0 +1,89 @@
+import { z } from 'zod';
+import { parseAppManifest } from '../app-manifest.ts';
+import type { Workspace } from '../workspace.ts';
+import { ControlApiError, type ControlHandler, defineHandler, idSchema } from './act.ts';
+
+const faultFields = {
+  method: idSchema,
+  times: z.number().int().positive().default(1),
+};
+const faultSchema = z.discriminatedUnion('kind', [
+  z.object({ ...faultFields, kind: z.literal('fail'), error: idSchema, echo: z.boolean().default(false) }),
+  z.object({ ...faultFields, kind: z.literal('delay'), ms: z.number().min(0).max(600_000) }),
+]);
+const socketRefreshSchema = z.object({
+  reason: z.enum(['refresh_requested', 'warning', 'cut']).default('refresh_requested'),
+});
+const accessSchema = z.strictObject({
+  bot_token: idSchema.optional(),
+  app_token: idSchema.optional(),
+  uploads: z.boolean().optional(),
+  usergroups: z.boolean().optional(),
+});
+
+const UNKNOWN_ID = new ControlApiError('Unknown channel or action.');
+
+/** The handlers that change the workspace or disrupt the bot's connection, keyed by the last path segment. */
+export const controlHandlers: Readonly<Record<string, ControlHandler>> = {
+  faults: defineHandler(faultSchema, (workspace, fault) => {
+    workspace.faults.add(fault);
+    return { ok: true };
+  }),
+  'clear-faults': defineHandler(z.strictObject({}), (workspace) => {
+    workspace.faults.clear();
+    return { ok: true };
+  }),
+  'socket-refresh': defineHandler(socketRefreshSchema, (workspace, { reason }) => ({
+    ok: true,
+    sockets: workspace.sockets.refresh(reason),
+  })),
+  'delete-message': defineHandler(
+    z.object({ channel: idSchema, ts: idSchema }),
+    (workspace, { channel, ts }) => ({
+      ok: workspace.messages.remove(channel, ts),
+    }),
+  ),
+  app: defineHandler(accessSchema, (workspace, { bot_token, app_token, uploads, usergroups }) => {
+    const previous = workspace.access;
+    workspace.access = {
+      bot: bot_token ?? previous.bot,
+      app: app_token ?? previous.app,
+      uploads: uploads ?? previous.uploads,
+      usergroups: usergroups ?? previous.usergroups,
+    };
+    return { ok: true };
+  }),
+  manifest: defineHandler(z.object({ text: z.string() }), (workspace, { text }) => {
+    workspace.manifest = parseAppManifest(text);
+    return notifyChanged(workspace);
+  }),
+  archive: defineHandler(
+    z.object({ channel: idSchema, archived: z.boolean() }),
+    (workspace, { channel: channelId, archived }) => {
+      const channel = workspace.channels.find(channelId);
+      if (!channel) return UNKNOWN_ID;
+      workspace.channels.setArchived(channel, archived);
+      return notifyChanged(workspace);
+    },
+  ),
+  join: defineHandler(
+    z.object({ channel: idSchema, person: idSchema }),
+    (workspace, { channel: channelId, person: userId }) => {
+      const channel = workspace.channels.find(channelId);
+      if (!channel) return UNKNOWN_ID;
+      workspace.channels.join(channel, userId);
+      return notifyChanged(workspace);
+    },
+  ),
+  action: defineHandler(z.object({ label: z.string() }), async (workspace, { label }) => {
+    const pageAction = workspace.actions().find((action) => action.label === label);
+    if (!pageAction) return UNKNOWN_ID;
+    await pageAction.run();
+    return notifyChanged(workspace);
+  }),
+};
+
+function notifyChanged(workspace: Workspace): object {
+  workspace.events.notify();
+  return { ok: true };
+}

@@ -1,0 +1,123 @@
+import { isObject } from '../shared/json.ts';
+import type { Json, WorkspaceSnapshot } from '../shared/protocol.ts';
+import { createElement } from './dom.ts';
+import { formatChannelTitle, getUserName, parseRoute, toHref } from './state.ts';
+
+/** Matches inline code, `<...>` tokens, and text between formatting marks at word boundaries. */
+const INLINE = /`([^`\n]+)`|<([^<>\n]+)>|(?<![\p{L}\p{N}*_~])([*_~])(\S|\S[^\n]*?\S)\3(?![\p{L}\p{N}*_~])/gu;
+const TAGS_BY_MARK: Readonly<Record<string, 'strong' | 'em' | 's'>> = { '*': 'strong', _: 'em', '~': 's' };
+const CODE_BLOCK = /```\n?([\s\S]+?)\n?```\n?/g;
+const QUOTE = /^(?:>|&gt;) ?/;
+const ENTITIES: Readonly<Record<string, string>> = { '&amp;': '&', '&lt;': '<', '&gt;': '>' };
+
+/** Decodes the only three entities that Slack escapes. */
+function unescapeEntities(text: string): string {
+  return text.replace(/&(?:amp|lt|gt);/g, (entity) => ENTITIES[entity] ?? entity);
+}
+
+/** Returns the unescaped text of a `plain_text` or `mrkdwn` object, without applying formatting. */
+export function toPlainText(text: Json | undefined): string {
+  return isObject(text) && typeof text.text === 'string' ? unescapeEntities(text.text) : '';
+}
+
+/** Renders a `plain_text` or `mrkdwn` object. */
+export function renderText(text: Json | undefined, workspace: WorkspaceSnapshot): readonly (Node | string)[] {
+  if (!isObject(text) || text.type !== 'mrkdwn') return [toPlainText(text)];
+  return renderMrkdwn(String(text.text), workspace);
+}
+
+/** Renders mrkdwn, including block quotes and code blocks. */
+export function renderMrkdwn(source: string, workspace: WorkspaceSnapshot): readonly (Node | string)[] {
+  // The pattern has one capture group, so every odd part is a code block.
+  return source.split(CODE_BLOCK).flatMap((part, index): readonly (Node | string)[] => {
+    if (index % 2 === 1) return [createElement('pre', {}, unescapeEntities(part))];
+    return part
+      .split(/((?:^(?:>|&gt;).*\n?)+)/m)
+      .flatMap((lines): readonly (Node | string)[] =>
+        QUOTE.test(lines)
+          ? [createElement('blockquote', {}, ...renderInline(stripQuoteMarks(lines), workspace))]
+          : renderInline(lines, workspace),
+      );
+  });
+}
+
+function stripQuoteMarks(lines: string): string {
+  return lines
+    .trimEnd()
+    .split('\n')
+    .map((line) => line.replace(QUOTE, ''))
+    .join('\n');
+}
+
+function renderInline(source: string, workspace: WorkspaceSnapshot): readonly (Node | string)[] {
+  const nodes: (Node | string)[] = [];
+  let offset = 0;
+  for (const match of source.matchAll(INLINE)) {
+    const [whole, code, token, mark = '', marked = ''] = match;
+    nodes.push(unescapeEntities(source.slice(offset, match.index)));
+    if (code !== undefined) nodes.push(createElement('code', {}, unescapeEntities(code)));
+    else if (token !== undefined) nodes.push(renderToken(token, workspace) ?? unescapeEntities(whole));
+    else nodes.push(createElement(TAGS_BY_MARK[mark] ?? 's', {}, ...renderInline(marked, workspace)));
+    offset = match.index + whole.length;
+  }
+  return [...nodes, unescapeEntities(source.slice(offset))];
+}
+
+/** Renders the content of a `<...>` token: a mention, a date or a link. */
+function renderToken(token: string, workspace: WorkspaceSnapshot): Node | undefined {
+  const [head = '', label] = token.split(/\|(.*)/);
+  const [, kind, id = ''] = /^(@|#|!subteam\^)(\w+)$/.exec(head) ?? [];
+  if (kind === '@') return renderMention(`@${getUserName(workspace, id)}`, id === workspace.me.id);
+  if (kind === '#') {
+    const channel = workspace.channels.find((candidate) => candidate.id === id);
+    return renderMention(channel ? formatChannelTitle(channel) : 'a private channel');
+  }
+  if (kind !== undefined) {
+    const group = workspace.usergroups.find((candidate) => candidate.id === id);
+    return renderMention(`@${group?.handle ?? id}`, group?.members.includes(workspace.me.id));
+  }
+  const [, epochSeconds, format = ''] = /^!date\^(\d+)\^([^^]+)/.exec(head) ?? [];
+  if (epochSeconds !== undefined) return renderDate(Number(epochSeconds), format);
+  return renderLink(unescapeEntities(head), unescapeEntities(label ?? head), workspace);
+}
+
+function renderMention(label: string, isMe = false): HTMLElement {
+  return createElement('span', { class: isMe ? 'mention me' : 'mention' }, label);
+}
+
+/**
+ * Renders an HTTP(S) or mailto link, and no other scheme. Links into this workspace keep the current user.
+ */
+function renderLink(url: string, label: string, { me }: WorkspaceSnapshot): HTMLElement | undefined {
+  const target = /^(?:https?|mailto):/.test(url) ? URL.parse(url) : null;
+  if (!target) return undefined;
+  if (target.origin === location.origin)
+    return createElement(
+      'a',
+      { attributes: { href: toHref({ ...parseRoute(target.search), as: me.id }) } },
+      label,
+    );
+  return createElement(
+    'a',
+    { attributes: { href: url, target: '_blank', rel: 'noopener noreferrer' } },
+    label,
+  );
+}
+
+const DAY_MS = 86_400_000;
+
+/** Renders a time in the browser's time zone. Supports only the Slack date tokens that Moveout uses. */
+export function renderDate(epochSeconds: number, format: string): HTMLElement {
+  const date = new Date(epochSeconds * 1_000);
+  const getMidnight = (time: Date): number => new Date(time).setHours(0, 0, 0, 0);
+  const days = Math.round((getMidnight(date) - getMidnight(new Date())) / DAY_MS);
+  const relativeDay = { [-1]: 'yesterday', 0: 'today', 1: 'tomorrow' }[days];
+  const label = format
+    .replace(/\{date\w*\}/, relativeDay ?? date.toLocaleDateString(undefined, { dateStyle: 'medium' }))
+    .replace(/\{time\w*\}/, date.toLocaleTimeString(undefined, { timeStyle: 'short' }));
+  return createElement(
+    'time',
+    { attributes: { datetime: date.toISOString(), title: date.toLocaleString() } },
+    label,
+  );
+}

@@ -1,0 +1,89 @@
+import type { AppManifest } from './app-manifest.ts';
+import { EventStreams } from './http/page.ts';
+import { LIMITS } from './limits.ts';
+import { SocketModeServer } from './socket-mode/sockets.ts';
+import { ChannelStore } from './state/channels.ts';
+import { ExpiringTokens, type ResponseUrlTarget } from './state/expiring-tokens.ts';
+import { UploadedFileStore } from './state/files.ts';
+import { generateId, TimestampGenerator } from './state/ids.ts';
+import { MessageStore } from './state/messages.ts';
+import { createUsergroups, createUsers } from './state/users.ts';
+import { ViewStore } from './state/views.ts';
+import { WebApiCallLog } from './web-api/call-log.ts';
+import { SlackFaultQueue } from './web-api/faults.ts';
+import type { WorkspaceSeed } from './workspace-seed.ts';
+
+/** An extra button that the host program adds to the simulator's UI. */
+export interface PageAction {
+  readonly label: string;
+  /** Shows the button in the sidebar instead of above the messages. */
+  readonly isAside?: true;
+  run(): Promise<unknown>;
+}
+
+interface WorkspaceOptions {
+  readonly seed: WorkspaceSeed;
+  readonly manifest: AppManifest;
+  /** Returns the time in milliseconds since the epoch. */
+  readonly now?: (() => number) | undefined;
+  /** How long the bot has to acknowledge an envelope. */
+  readonly ackMs?: number | undefined;
+  readonly actions?: (() => readonly PageAction[]) | undefined;
+}
+
+/** The simulator's entire state, which is held in memory only. */
+export type Workspace = ReturnType<typeof createWorkspace>;
+
+/** Creates a workspace from its seed. */
+export function createWorkspace(options: WorkspaceOptions) {
+  const { seed, manifest, now = Date.now, ackMs = LIMITS.ackMs, actions = () => [] } = options;
+  const timestamps = new TimestampGenerator(now);
+  const events = new EventStreams();
+  const onChange = (): void => events.notify();
+  const log = new WebApiCallLog(now);
+  return {
+    seed,
+    actions,
+    now,
+    timestamps,
+    events,
+    log,
+    /** The app's current manifest. Tests can replace it at runtime. */
+    manifest,
+    /** The URL of the UI, such as `http://127.0.0.1:4000/`. Set once the server is listening. */
+    url: '',
+    /** What the app may do. Each token is either `valid` or the error that its calls fail with. */
+    access: { bot: 'valid', app: 'valid', uploads: true, usergroups: true },
+    botToken: `xoxb-local-${generateId(16)}`,
+    appToken: `xapp-1-local-${generateId(16)}`,
+    /** The deprecated verification token that Slack includes in payloads. */
+    verificationToken: generateId(16),
+    users: createUsers(seed),
+    channels: new ChannelStore(seed.channels),
+    usergroups: createUsergroups(seed),
+    messages: new MessageStore(timestamps, onChange),
+    views: new ViewStore(timestamps, onChange),
+    files: new UploadedFileStore(now),
+    /** Each trigger ID allows opening one modal, and maps to the ID of the user who will see it. */
+    triggers: new ExpiringTokens<string>(now, {
+      ...LIMITS.trigger,
+      errorCodes: {
+        unknown: 'invalid_trigger_id',
+        used: 'exchanged_trigger_id',
+        expired: 'expired_trigger_id',
+      },
+    }),
+    responseUrls: new ExpiringTokens<ResponseUrlTarget>(now, {
+      ...LIMITS.responseUrl,
+      errorCodes: { unknown: 'no_such_url', used: 'used_url', expired: 'expired_url' },
+    }),
+    sockets: new SocketModeServer({
+      appId: seed.bot.appId,
+      ackMs,
+      now,
+      onConnectionChange: onChange,
+      onAck: (payload) => log.addAck(payload),
+    }),
+    faults: new SlackFaultQueue(),
+  };
+}

@@ -1,0 +1,108 @@
+/** The slash command `/moveout`: the words that people can type after it, with the answers to `help` and `doctor`. */
+import type { App } from '@slack/bolt';
+import pTimeout from 'p-timeout';
+import { ACTION_KINDS } from '../../domain/actions/available-actions.ts';
+import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
+import { CheckFailedError, SlackError } from '../../ports/errors.ts';
+import { buildMessage, type MessageContent } from '../blocks/builders.ts';
+import { escapeText } from '../blocks/mrkdwn.ts';
+import type { DiagnosticCheck, SlackContext } from '../context.ts';
+import { reportError } from '../error-reporter.ts';
+import { openForm } from '../form/loader.ts';
+import { authorizeViewer, checkViewAccess } from '../users/view-access.ts';
+import { handleHistoryCommand, handleListCommand, handleStatusCommand } from './status.ts';
+
+interface Subcommand {
+  readonly name: string;
+  readonly usage?: string;
+  readonly help: string;
+  handle(bot: SlackContext, typed: string, person: string): Promise<MessageContent> | MessageContent;
+  /** Also for members of the workspace who are not in the channel. */
+  readonly isOpenToWorkspace?: true;
+}
+
+export const SUBCOMMANDS: readonly Subcommand[] = [
+  { name: 'list', usage: '[part of a name]', help: 'the clusters of every OCP', handle: handleListCommand },
+  {
+    name: 'status',
+    usage: '[cluster, request or OCP]',
+    help: 'what waits and runs now; can an OCP be switched off?',
+    handle: handleStatusCommand,
+  },
+  { name: 'history', usage: '[cluster]', help: 'the last move-outs', handle: handleHistoryCommand },
+  {
+    name: 'doctor',
+    help: 'is everything set up as it should be?',
+    handle: handleDoctorCommand,
+    isOpenToWorkspace: true,
+  },
+  { name: 'help', help: 'this text', handle: () => renderHelp(), isOpenToWorkspace: true },
+];
+
+function renderHelp(): MessageContent {
+  const commands = SUBCOMMANDS.map(
+    ({ name: word, usage: about = '', help }) => `\`/moveout ${`${word} ${about}`.trim()}\` ${help}`,
+  );
+  const first = '`/moveout [cluster]` asks for a move-out';
+  return buildMessage('Move an OceanBase cluster out of OCP, with approval.', [first, ...commands]);
+}
+
+export function registerCommands(app: App, bot: SlackContext): void {
+  // Any name: some teams rename the command in their Slack manifest.
+  app.command(/^\//, async ({ command, ack, respond }) => {
+    await ack();
+    const person = command.user_id;
+    // No name is longer, and an answer may repeat it.
+    const { subcommand: asked, argument: about } = parseCommand(
+      command.text.trim().slice(0, 300).split(/\s+/),
+    );
+    if (asked === undefined) return openForm(bot, command.trigger_id, { userId: person, selection: about });
+    const because = await authorizeViewer(
+      bot,
+      person,
+      asked.name,
+      asked.isOpenToWorkspace ? 'member' : 'viewer',
+    );
+    const answer = because === undefined ? await asked.handle(bot, about, person) : buildMessage(because);
+    await respond({ ...answer, response_type: 'ephemeral' }).catch((cause: unknown) => {
+      throw new SlackError('The response to a command could not be sent.', { cause });
+    });
+  });
+}
+
+/** The command that was typed, and what stands behind it; without a command it names a cluster to move out. */
+function parseCommand(words: readonly string[]): {
+  readonly subcommand?: Subcommand;
+  readonly argument: string;
+} {
+  const [first = '', ...rest] = words;
+  const asked = SUBCOMMANDS.find(({ name: word }) => word === first.toLowerCase());
+  if (asked !== undefined) return { subcommand: asked, argument: rest.join(' ') };
+  if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
+  // `cancel payments` and the like show the card, which has the buttons.
+  const isButton = ACTION_KINDS.some((kind) => kind === first.toLowerCase());
+  return isButton && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
+}
+
+/** What is wrong first, then how much else is fine. */
+async function handleDoctorCommand(bot: SlackContext, _: string, person: string): Promise<MessageContent> {
+  const isMember = (await checkViewAccess(bot, person)) === undefined;
+  const diagnosticChecks = bot.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
+  const wrong: string[] = [];
+  const hints: string[] = [];
+  const examine = async ({ name: about, run: look }: DiagnosticCheck) => {
+    try {
+      const hint = await pTimeout(look(), {
+        milliseconds: 8_000,
+        message: new CheckFailedError('No answer within 8 s.'),
+      });
+      if (hint !== undefined) hints.push(`💡 *${about}*: ${escapeText(hint, 700)}`);
+    } catch (error) {
+      wrong.push(`❌ *${about}*: ${escapeText(reportError(bot, 'doctor', error), 2_000)}`);
+    }
+  };
+  await Promise.all(diagnosticChecks.map(examine));
+  const well = diagnosticChecks.length - wrong.length;
+  const lead = wrong.length === 0 ? '✓ All' : `❌ ${wrong.length} to mend, the other`;
+  return buildMessage(`${lead} ${well} checks are fine.`, [...wrong, ...hints]);
+}

@@ -1,0 +1,50 @@
+import type { Allowlist } from '../domain/actions/permissions.ts';
+import { hasEnded, type MigrationRequest } from '../domain/request/request.ts';
+import type { EngineContext } from '../engine/context.ts';
+import type { Logger } from '../observability/logger.ts';
+import type { SlackClients } from './client/web-client.ts';
+import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
+import type { ModalSessionStore } from './modals/modal-sessions.ts';
+
+/** One check of `/moveout doctor`. If something is wrong, `look` throws a sentence that says what to do. */
+export interface DiagnosticCheck {
+  readonly name: string;
+  /** It names places of data and OCPs, which only members of the channel may know. */
+  readonly isMembersOnly?: true;
+  /** A hint for the person; undefined when all is well. */
+  run(): Promise<string | undefined>;
+}
+
+/** The settings that affect the Slack app. */
+export interface SlackAppConfig {
+  /** The ID of the channel in which cards are posted. */
+  readonly channel: string;
+  readonly requiredApprovals: number;
+  /** MOVEOUT_APPROVERS. Its groups are asked when the requester names nobody. */
+  readonly approvers?: Allowlist | undefined;
+}
+
+/** The Slack app's in-memory state, which is lost on restart. */
+export interface SlackAppState {
+  readonly modalSessions: ModalSessionStore;
+  readonly passwordAttempts: PasswordAttemptLimiter;
+}
+
+/** All dependencies of the Slack app. A function that needs only a few of them declares just those. */
+export interface SlackContext extends SlackAppConfig, SlackAppState {
+  readonly engine: EngineContext;
+  readonly clients: SlackClients;
+  readonly log: Logger;
+  readonly diagnosticChecks: readonly DiagnosticCheck[];
+  /** Fetches the permalink of a request's card; `undefined` if there is no card or Slack fails. */
+  fetchCardLink(id: string): Promise<string | undefined>;
+}
+
+/** Loads the requests that have not ended, oldest first. */
+export async function loadOpenRequests({
+  engine: world,
+}: Pick<SlackContext, 'engine'>): Promise<MigrationRequest[]> {
+  return (await world.requestStore.listActive())
+    .map(({ request }) => request)
+    .filter((request) => !hasEnded(request));
+}

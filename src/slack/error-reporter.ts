@@ -1,0 +1,21 @@
+/** Reports the errors of Slack listeners, and decides what users may read of them. */
+import { formatError } from '../lib/text.ts';
+import { OperationalError } from '../ports/errors.ts';
+import { OcpError } from '../ports/ocp-client.ts';
+import type { LogFields } from '../ports/runtime.ts';
+import { wrapSlackError } from './client/web-client.ts';
+import type { SlackContext } from './context.ts';
+import { INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
+
+/** Logs an error, and returns a sentence for the user. The message of an internal error is never part of it. */
+export function reportError(
+  { engine: world }: Pick<SlackContext, 'engine'>,
+  operation: string,
+  thrown: unknown,
+  fields?: LogFields,
+): string {
+  const error = wrapSlackError(thrown);
+  world.internalErrors.report(operation, error, fields);
+  if (error instanceof OcpError) return error.message;
+  return error instanceof OperationalError ? formatError(error) : INTERNAL_ERROR_MESSAGE;
+}

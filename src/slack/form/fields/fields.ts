@@ -1,0 +1,149 @@
+/** The fields of the form Move Out Cluster: what each one shows, reads and refuses. */
+
+import { validateConfirmationPhrase, validateEncryptionKey } from '../../../domain/request/validation.ts';
+import { mergeSecrets, type RequestSecrets } from '../../../engine/secrets/request-secrets.ts';
+import { buildCheckbox, buildSection, buildTextInput } from '../../blocks/builders.ts';
+import {
+  getSelectedValue,
+  getSelectedValues,
+  getTextValue,
+  type ViewState,
+} from '../../modals/view-state.ts';
+import { type FormField, type FormModel, getFormTakeoverPrompts, hasCanary } from '../model.ts';
+import { APPROVERS_FIELD } from './approvers.ts';
+import { HOSTS_BLOCK_ID, parseRetainedHosts, renderHostsField, validateHosts } from './hosts.ts';
+import { OBPROXY_FIELD } from './obproxy.ts';
+import { START_BLOCK_ID, START_TIME_FIELD } from './start-time.ts';
+import {
+  CONNECTION_MODE_BLOCK_ID,
+  CREDENTIAL_BLOCK_ID,
+  parseTakeoverSecrets,
+  renderTakeoverFields,
+  validateCredential,
+} from './takeover.ts';
+import { TARGET_OCP_BLOCK_ID, TARGET_OCP_FIELD } from './target-ocp.ts';
+
+const EXPORTED_BLOCK_ID = 'exported';
+const KEY_BLOCK_ID = 'key';
+const REASON_BLOCK_ID = 'reason';
+const CANARY_BLOCK_ID = 'first';
+export const PHRASE_BLOCK_ID = 'phrase';
+
+const FORM_FIELDS: readonly FormField[] = [
+  TARGET_OCP_FIELD,
+  // Shown by takeOverBlocks, between the passwords.
+  {
+    id: CONNECTION_MODE_BLOCK_ID,
+    render: () => [],
+    parse: (state) => ({ connectionMode: getSelectedValue(state, CONNECTION_MODE_BLOCK_ID) }),
+  },
+  {
+    id: CREDENTIAL_BLOCK_ID,
+    render: (form) => renderTakeoverFields(getFormTakeoverPrompts(form)),
+    validate: (state, form) => validateCredential(getFormTakeoverPrompts(form), state),
+  },
+  {
+    id: HOSTS_BLOCK_ID,
+    render: renderHostsField,
+    parse: (state, form) => ({ retainedHosts: parseRetainedHosts(state, form) }),
+    validate: validateHosts,
+  },
+  OBPROXY_FIELD,
+  {
+    id: EXPORTED_BLOCK_ID,
+    isVisible: ({ ocp }) => ocp.manualExportInstructions !== undefined,
+    render: ({ ocp }) => [
+      buildSection(ocp.manualExportInstructions ?? ''),
+      buildCheckbox(
+        { id: EXPORTED_BLOCK_ID, label: 'Credentials' },
+        'I exported the credentials and stored the file and its key',
+      ),
+    ],
+  },
+  {
+    id: KEY_BLOCK_ID,
+    isVisible: ({ ocp }) => ocp.manualExportInstructions === undefined,
+    render: () => [
+      buildTextInput({
+        id: KEY_BLOCK_ID,
+        label: 'Encryption key for the credential file',
+        hint: 'Make one up and store it: nobody can recover it. 12 to 32 characters, three of: digits, upper case, lower case, signs.',
+      }),
+    ],
+    validate: (state) => validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID)),
+  },
+  {
+    id: REASON_BLOCK_ID,
+    render: ({ values: typed }) => [
+      buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', max_length: 500, initialValue: typed.reason }),
+    ],
+    parse: (state) => ({ reason: getTextValue(state, REASON_BLOCK_ID).trim() }),
+    validate: (state, form) => {
+      const reason = getTextValue(state, REASON_BLOCK_ID);
+      const { key = '', passwords = {}, proxyro = {} } = parseFormSecrets(state, form);
+      const secrets = [key, ...Object.values(passwords), ...Object.values(proxyro)];
+      if (secrets.some((secret) => secret !== '' && reason.includes(secret)))
+        return 'The reason must not contain the key or a password.';
+      return reason.trim() === '' ? 'Say why, for those who approve.' : undefined;
+    },
+  },
+  APPROVERS_FIELD,
+  START_TIME_FIELD,
+  {
+    id: CANARY_BLOCK_ID,
+    isVisible: ({ migrations }) => migrations.length > 1,
+    render: (form) => {
+      const text = 'Wait after the first one until somebody has looked';
+      return [
+        buildCheckbox({ id: CANARY_BLOCK_ID, label: 'First cluster', optional: true }, text, hasCanary(form)),
+      ];
+    },
+    parse: (state) => ({ pauseAfterFirst: getSelectedValues(state, CANARY_BLOCK_ID).length > 0 }),
+  },
+  {
+    id: PHRASE_BLOCK_ID,
+    render: () => [buildTextInput({ id: PHRASE_BLOCK_ID, label: 'Type move out to confirm' })],
+    validate: (state) => validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID)),
+  },
+];
+
+/** If the chosen OCP cannot take the clusters, people can only choose another one. */
+export function listVisibleFields(form: FormModel): readonly FormField[] {
+  return FORM_FIELDS.filter(({ id, isVisible: isShown }) =>
+    form.targetError === undefined ? (isShown?.(form) ?? true) : id === TARGET_OCP_BLOCK_ID,
+  );
+}
+
+/** Choices that bring other fields. */
+export const DYNAMIC_FIELD_IDS: readonly string[] = [
+  TARGET_OCP_BLOCK_ID,
+  START_BLOCK_ID,
+  CONNECTION_MODE_BLOCK_ID,
+];
+
+export function applyViewState(
+  form: FormModel,
+  state: ViewState,
+  ids: readonly string[] = Object.keys(state),
+): FormModel {
+  const fields = FORM_FIELDS.filter(({ id }) => ids.includes(id) && id in state);
+  let { values: typed } = form;
+  for (const { parse: read } of fields) typed = { ...typed, ...read?.(state, form) };
+  return { ...form, values: typed };
+}
+
+export function parseFormSecrets(state: ViewState, form: FormModel): RequestSecrets {
+  const answers = mergeSecrets(
+    form.enteredSecrets ?? {},
+    parseTakeoverSecrets(getFormTakeoverPrompts(form), state),
+  );
+  return { ...answers, key: getTextValue(state, KEY_BLOCK_ID) };
+}
+
+export function validateFields(state: ViewState, form: FormModel): Record<string, string> {
+  const faults = listVisibleFields(form).flatMap(({ id, validate: fault }) => {
+    const text = fault?.(state, form);
+    return text === undefined ? [] : [[id, text] as const];
+  });
+  return Object.fromEntries(faults);
+}

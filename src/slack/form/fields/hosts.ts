@@ -1,0 +1,125 @@
+/** The hosts that leave, too. Up to ten have a box each. With more, people choose those that stay, or only read the names. */
+import type { KnownBlock, PlainTextOption } from '@slack/types';
+import { formatHostName, type Host, isOffline, sortHosts } from '../../../domain/cluster/cluster.ts';
+import { classifyHost, type HostDisposition } from '../../../domain/hosts/classification.ts';
+import { formatList } from '../../../lib/text.ts';
+import {
+  buildCheckboxes,
+  buildInput,
+  buildOption,
+  buildSection,
+  buildSelectOptions,
+  pluralize,
+} from '../../blocks/builders.ts';
+import { escapeText, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
+import { formatOcpName } from '../../messages/names.ts';
+import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
+import { type FormModel, isHostRetained, listFormHosts } from '../model.ts';
+
+export const HOSTS_BLOCK_ID = 'hosts';
+
+function classifyHosts({ migrations }: FormModel) {
+  return migrations
+    .flat()
+    .flatMap((facts) =>
+      sortHosts(facts.cluster).map((host) => ({ host, disposition: classifyHost(host, facts) })),
+    );
+}
+
+const listDeletableHosts = (form: FormModel) =>
+  classifyHosts(form).flatMap(({ host, disposition }) => (disposition.kind === 'delete' ? [host] : []));
+
+export function renderHostsField(form: FormModel): KnownBlock[] {
+  const retained = classifyHosts(form).flatMap(({ host, disposition }) =>
+    disposition.kind === 'delete' ? [] : [{ host, reason: formatRetention(disposition, form.ocp.name) }],
+  );
+  // A host that two of the clusters share is named once.
+  const isFirst = ({ host }: (typeof retained)[number]) =>
+    retained.find((other) => other.host.address === host.address)?.host === host;
+  const names = retained
+    .filter(isFirst)
+    .map(({ host, reason }) => `${formatHostName(host, listFormHosts(form))} (${reason})`);
+  const stay = `Stay in ${formatOcpName(form.ocp.name)}: ${escapeText(formatList(names), 1_000)}`;
+  return [...renderDeletableHosts(form), ...(names.length === 0 ? [] : [buildSection(stay)])];
+}
+
+const SERVICE_LABELS: Readonly<Record<string, string>> = { OB_PROXY: 'OBProxy', OB_CLUSTER: 'cluster' };
+
+function formatRetention(disposition: Exclude<HostDisposition, { kind: 'delete' }>, source: string): string {
+  if (disposition.kind === 'unknown')
+    return `its services in ${formatList(disposition.unreadableOcps.map(formatOcpName))} cannot be read`;
+  if (disposition.reason === 'offline') return 'offline';
+  return formatList(
+    disposition.usedBy.map(({ type, name, ocp }) =>
+      ocp === source ? `${SERVICE_LABELS[type] ?? type} ${name}` : `${name} in ${formatOcpName(ocp)}`,
+    ),
+  );
+}
+
+/** Slack allows 250 kB in a view. */
+const MAX_LISTED_HOSTS = 1_000;
+
+function renderDeletableHosts(form: FormModel): KnownBlock[] {
+  const hosts = listDeletableHosts(form);
+  if (hosts.length === 0) return [];
+  const kept = hosts.filter((host) => isHostRetained(form, host)).map(({ address }) => address);
+  const leave = `leave ${formatOcpName(form.ocp.name)}, too (they keep running)`;
+  const count = `${pluralize(hosts.length - kept.length, 'host')} ${leave}`;
+  const isChoice = form.takeoverRequirements === undefined;
+  if ((!isChoice && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS)
+    return [buildSection(count)];
+  if (hosts.length <= SLACK_LIMITS.checkboxOptions) {
+    const boxes = buildCheckboxes(
+      HOSTS_BLOCK_ID,
+      hosts.map(toHostOption),
+      (address) => !kept.includes(address),
+    );
+    // Slack wants a tick where it is not optional.
+    const optional = isChoice || hosts.every(isOffline);
+    return [buildInput({ id: HOSTS_BLOCK_ID, label: `These hosts ${leave}`, optional }, boxes)];
+  }
+  if (isChoice) return [buildSection(count), renderRetainedHostsSelect(form, hosts.map(toHostOption), kept)];
+  const names = hosts
+    .filter(({ address }) => !kept.includes(address))
+    .map((host) => formatHostName(host, hosts));
+  return [buildSection(`${count}: ${escapeText(names.join(', '), 2_000)}`)];
+}
+
+/** Some OCPs name hosts by their address. */
+function toHostOption({ name, address }: Host): PlainTextOption {
+  return buildOption(name === address ? name : `${name} ${address}`, address);
+}
+
+function renderRetainedHostsSelect({ ocp }: FormModel, options: PlainTextOption[], kept: readonly string[]) {
+  const chosen = options.filter(({ value = '' }) => kept.includes(value));
+  const initial = chosen.length === 0 ? {} : { initial_options: chosen };
+  const list = {
+    type: 'multi_static_select' as const,
+    action_id: 'keep',
+    ...buildSelectOptions(options),
+    ...initial,
+  };
+  return buildInput(
+    { id: HOSTS_BLOCK_ID, label: `Keep these hosts in ${formatOcpName(ocp.name)}`, optional: true },
+    list,
+  );
+}
+
+export function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
+  const addresses = listDeletableHosts(form).map(({ address }) => address);
+  const ticked = getSelectedValues(state, HOSTS_BLOCK_ID);
+  return addresses.length > SLACK_LIMITS.checkboxOptions
+    ? ticked
+    : addresses.filter((one) => !ticked.includes(one));
+}
+
+/** OceanBase wants the hosts deleted before another OCP takes their cluster over. */
+export function validateHosts(state: ViewState, form: FormModel): string | undefined {
+  const { takeoverRequirements: questions, ocp, migrations } = form;
+  if (questions === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;
+  const kept = parseRetainedHosts(state, form);
+  const isRefused = listDeletableHosts(form).some((host) => kept.includes(host.address) && !isOffline(host));
+  const [name] = migrations.flat().map(({ cluster }) => cluster.name);
+  const why = `${formatOcpName(questions.ocp)} takes ${name} over only after all its hosts have left ${formatOcpName(ocp.name)}.`;
+  return isRefused ? why : undefined;
+}

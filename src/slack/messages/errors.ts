@@ -1,0 +1,55 @@
+/** What people read when Moveout refuses a click or a form, or when that fails. */
+import type { Denial } from '../../domain/actions/decision.ts';
+import type { RoleDenial } from '../../domain/actions/permissions.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { OperationalError, StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import { formatMention } from '../blocks/mrkdwn.ts';
+
+const getAccessDeniedTexts = (channel: string): Readonly<Record<RoleDenial, string>> => ({
+  'not-full-member': 'Only full members of this workspace can do that.',
+  'not-in-channel': `Only members of ${channel} can do that.`,
+  'not-on-allowlist': 'You are not on the list of those who may do that. Ask who runs Moveout.',
+  unknown: 'Slack does not say who you are right now. Try again in a minute.',
+});
+
+/** `channel`: a link to the channel of all cards. */
+export function formatAccessDenied(because: RoleDenial, channel: string): string {
+  return getAccessDeniedTexts(channel)[because];
+}
+
+export function formatDenial(refusal: Denial, request: MigrationRequest, channel: string): string {
+  const texts: Readonly<Record<Denial, string>> = {
+    ...getAccessDeniedTexts(channel),
+    'own-request': 'This is your own request. Somebody else must approve it.',
+    'observation-unconfirmed':
+      'An OCP has just changed what it says of it. Moveout looks once more: try again in a minute.',
+    'requester-deactivated':
+      'The requester has left Slack, and only they hold the credentials. Reject this request and submit a new one.',
+    'requester-unknown': 'Slack did not confirm that the requester is still active. Try again in a minute.',
+    'stale-card': `Something else has happened since. Look at the card again, or type \`/moveout status ${request.id}\`.`,
+    'reason-missing': 'Say why, so that the requester knows what to change.',
+    'action-unavailable': formatActionUnavailable(request),
+  };
+  return texts[refusal];
+}
+
+function formatActionUnavailable({ approvals, isApproved, migrations }: MigrationRequest): string {
+  const last = approvals.at(-1)?.user;
+  return isApproved &&
+    last !== undefined &&
+    migrations.every(({ history }) => history.startedAt === undefined)
+    ? `${formatMention(last)} approved it a moment ago.`
+    : 'That is not possible any more. The card shows where it stands.';
+}
+
+/** Shown instead of the message of an unexpected error. */
+export const INTERNAL_ERROR_MESSAGE =
+  'Moveout hit an internal error. Ask its administrator to check the log.';
+
+/** For a click or a form that has failed. After `NotKnown` it may have been saved, so the text does not deny that. */
+export function formatActionError(error: unknown): string {
+  if (error instanceof StorageError) return `Nothing was saved: ${error.message} Try again.`;
+  const failed = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR_MESSAGE;
+  const lead = error instanceof WriteOutcomeUnknownError ? error.message : failed;
+  return `${lead} \`/moveout status\` shows what was saved.`;
+}

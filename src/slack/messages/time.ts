@@ -1,0 +1,115 @@
+/** Times and durations as people read them, and {@link RenderContext}: what all texts about a request are made from. */
+import { DateTime } from 'luxon';
+import prettyMilliseconds from 'pretty-ms';
+import type { OcpRecord } from '../../domain/follow-up/ocp-record.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { HOUR_MS } from '../../domain/schedule/calendar.ts';
+import {
+  estimateSchedule,
+  getMedianDurationMs,
+  listPastMigrations,
+  type PastMigration,
+} from '../../domain/schedule/estimate.ts';
+import type { EngineCaches, EngineContext, SchedulePolicy } from '../../engine/context.ts';
+import { type ClusterFollowUps, listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
+import { deriveWarnings, type MigrationWarning } from '../../engine/migration/warnings.ts';
+import type { RuntimeState } from '../../engine/runtime-state.ts';
+import type { Clocks } from '../../engine/time.ts';
+
+export interface RenderContext {
+  readonly now: Date;
+  readonly times: Pick<SchedulePolicy, 'calendar'>;
+  readonly getRuntime?: (request: MigrationRequest, part: number) => RuntimeState;
+  readonly warnings?: (request: MigrationRequest) => readonly MigrationWarning[];
+  /** The clusters of which Moveout keeps a record, with what they need now. */
+  readonly checkedClusters?: readonly ClusterFollowUps[];
+  readonly ocpRecords?: readonly OcpRecord[];
+  /** Of ended requests, the oldest first. */
+  readonly pastMigrations?: readonly PastMigration[];
+}
+
+export function createRenderContext(
+  world: EngineCaches &
+    Clocks &
+    Pick<EngineContext, 'trackedClusters' | 'ocpRecords' | 'schedulePolicy' | 'timeouts' | 'internalErrors'>,
+) {
+  const seen = (request: MigrationRequest, part: number) => world.runtimeStates.get(request.id, part);
+  const warnings = (request: MigrationRequest) => deriveWarnings(world, request);
+  const { clock, schedulePolicy: times, ocpRecords, durationHistory } = world;
+  return {
+    now: clock.now(),
+    times,
+    getRuntime: seen,
+    warnings,
+    checkedClusters: listClusterFollowUps(world),
+    ocpRecords: ocpRecords.list(),
+    pastMigrations: durationHistory.list(),
+  };
+}
+
+export const OUTSIDE_OFF_PEAK_WARNING = '⚠ It may start outside of off-peak hours.';
+
+/** `Tuesday 22:00 UTC+8`, and with the date when it is more than six days away. */
+export function formatDayAndTime(
+  when: Date | string,
+  { now, times }: RenderContext,
+  format?: string,
+): string {
+  const zone = times.calendar.timezone;
+  const time = DateTime.fromJSDate(new Date(when), { zone });
+  const daysAway = Math.abs(time.diff(DateTime.fromJSDate(now, { zone }), 'days').days);
+  // Readers may live in another time zone.
+  const offset = time.offset === 0 ? '' : time.toFormat('Z');
+  return `${time.toFormat(format ?? (daysAway > 6 ? 'cccc d MMMM HH:mm' : 'cccc HH:mm'))} UTC${offset}`;
+}
+
+/** `02:41 UTC+8`, for what is less than twelve hours away; else with its day. */
+export function formatTime(when: Date | string, about: RenderContext): string {
+  return formatDayAndTime(when, about, isWithinHalfDay(when, about) ? 'HH:mm' : undefined);
+}
+
+function isWithinHalfDay(when: Date | string, { now }: RenderContext): boolean {
+  return Math.abs(now.getTime() - new Date(when).getTime()) < 12 * HOUR_MS;
+}
+
+/** The time between two moments in at most two units, such as `3m 20s`. At least a second. */
+export function formatElapsed(from: Date | string, to: Date | string): string {
+  const ms = new Date(to).getTime() - new Date(from).getTime();
+  return prettyMilliseconds(Math.max(1_000, ms || 0), { unitCount: 2, secondsDecimalDigits: 0 });
+}
+
+/** Times are estimates. So a card is not edited every minute. */
+const ESTIMATE_STEP_MS = 5 * 60_000;
+
+const roundUpEstimate = (ms: number) => Math.ceil(ms / ESTIMATE_STEP_MS) * ESTIMATE_STEP_MS;
+
+/** Undefined before a cluster has moved between these OCPs. */
+export function estimateRequestSchedule(
+  request: MigrationRequest,
+  { pastMigrations: past = [], now, times }: RenderContext,
+) {
+  const ms = getMedianDurationMs(request.spec, [...past, ...listPastMigrations(request)]);
+  return ms === undefined ? undefined : estimateSchedule(request, ms, now, times);
+}
+
+/** `about 03:10`, or `on Thursday about 01:20`. */
+export function formatEstimatedEnd(end: Date, about: RenderContext): string {
+  const roundedEnd = new Date(roundUpEstimate(end.getTime()));
+  const time = formatTime(roundedEnd, about);
+  return isWithinHalfDay(roundedEnd, about) ? `about ${time}` : `on ${time.replace(/(?=\d\d:)/, 'about ')}`;
+}
+
+/** It never says "tonight" of another day. */
+export function formatNight(begin: Date, about: RenderContext): string {
+  return isWithinHalfDay(begin, about) ? 'Tonight' : 'Next night';
+}
+
+/** `about 3 hours, 2 nights: done on Thursday about 01:20`, if it is approved now. Undefined for one cluster, and while nobody knows. */
+export function formatEstimatedDuration(request: MigrationRequest, about: RenderContext): string | undefined {
+  const plan = request.migrations.length === 1 ? undefined : estimateRequestSchedule(request, about);
+  if (plan === undefined) return undefined;
+  const hours = Math.round(plan.ms / HOUR_MS);
+  const long = hours < 2 ? prettyMilliseconds(roundUpEstimate(plan.ms), { verbose: true }) : `${hours} hours`;
+  const nights = plan.nights.length === 1 ? '' : `, ${plan.nights.length} nights`;
+  return `about ${long}${nights}: done ${formatEstimatedEnd(plan.end, about)}`;
+}

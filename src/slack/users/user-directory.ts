@@ -1,0 +1,103 @@
+/** What Slack says of people. Who may do what is decided in domain/actions/permissions.ts. */
+import type { UsersInfoResponse, WebClient } from '@slack/web-api';
+import { z } from 'zod';
+import { type Allowlist, checkRoleMembership, type UserRole } from '../../domain/actions/permissions.ts';
+import { cacheByKey } from '../../lib/cache.ts';
+import { SlackError } from '../../ports/errors.ts';
+import type { UserDirectory } from '../../ports/slack.ts';
+import { getPlatformErrorCode, wrapSlackError } from '../client/web-client.ts';
+
+export interface UserDirectoryOptions {
+  readonly channel: string;
+  readonly identity: Promise<{ readonly teamId: string }>;
+  /** Everybody in the channel where there is no list. */
+  readonly requesters?: Allowlist | undefined;
+  readonly approvers?: Allowlist | undefined;
+  /** Receives the error of a lookup whose result is therefore unknown. */
+  onError?(error: unknown): void;
+}
+
+/** One click asks several times. Older answers do not count: somebody who has just left must not approve. */
+const CACHE_TTL_MS = 1_000;
+
+export function createUserDirectory(client: WebClient, settings: UserDirectoryOptions): UserDirectory {
+  const members = cacheByKey(CACHE_TTL_MS, (channel) => fetchChannelMembers(client, channel));
+  const users = cacheByKey(CACHE_TTL_MS, async (id) => (await client.users.info({ user: id })).user);
+  const group = cacheByKey(CACHE_TTL_MS, (id) => fetchGroupMembers(client, id));
+  const checkRole = (person: string, role: UserRole) =>
+    checkRoleMembership(person, role, role === 'requester' ? settings.requesters : settings.approvers, {
+      isInChannel: async () => (await members(settings.channel)).includes(person),
+      isFullMember: async () => isFullMember(await users(person), await settings.identity),
+      isInGroup: async (id) => (await group(id)).includes(person),
+    });
+  const reportAndReturn =
+    <T>(fallback: T) =>
+    (error: unknown) => {
+      const isMalformed = error instanceof z.ZodError;
+      settings.onError?.(
+        isMalformed
+          ? new SlackError('Slack sent an incomplete response.', { cause: error })
+          : wrapSlackError(error),
+      );
+      return fallback;
+    };
+  return {
+    checkRole: (person, role) => checkRole(person, role).catch(reportAndReturn('unknown' as const)),
+    async fetchAccountStatus(user) {
+      const account = await users(user).catch(reportAndReturn(undefined));
+      if (account?.deleted === undefined) return 'unknown';
+      return account.deleted ? 'deactivated' : 'active';
+    },
+    async expandGroups(ids) {
+      const people = await Promise.all(
+        ids.map((id) => (id.startsWith('S') ? group(id).catch(reportAndReturn([])) : [id])),
+      );
+      return [...new Set(people.flat())];
+    },
+  };
+}
+
+const idsSchema = z.array(z.string());
+
+/** These fields tell a full member from a guest. If Slack leaves a required one out, the answer is `unknown`, never yes. */
+const userSchema = z.object({
+  deleted: z.boolean(),
+  team_id: z.string(),
+  is_bot: z.boolean(),
+  is_restricted: z.boolean(),
+  is_ultra_restricted: z.boolean(),
+  is_stranger: z.boolean().optional(),
+  enterprise_user: z.object({ teams: idsSchema.optional() }).optional(),
+});
+
+function isFullMember(account: UsersInfoResponse['user'], { teamId }: { readonly teamId: string }): boolean {
+  if (account?.deleted) return false;
+  const user = userSchema.parse(account);
+  // In an Enterprise Grid people belong to several workspaces.
+  const teams = [user.team_id, ...(user.enterprise_user?.teams ?? [])];
+  const isOther = user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger;
+  return !isOther && teams.includes(teamId);
+}
+
+async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
+  const members: string[] = [];
+  for await (const page of client.paginate('conversations.members', { channel, limit: 1_000 }))
+    members.push(...z.object({ members: idsSchema }).parse(page).members);
+  return members;
+}
+
+/** A group that is disabled or does not exist counts as empty. */
+async function fetchGroupMembers(client: WebClient, usergroup: string): Promise<readonly string[]> {
+  try {
+    return idsSchema.parse((await client.usergroups.users.list({ usergroup })).users);
+  } catch (error) {
+    if (getPlatformErrorCode(error) === 'no_such_subteam') return [];
+    throw error;
+  }
+}
+
+/** For texts in which Slack shows no mentions, such as an error at a field. */
+export async function fetchUserName(client: WebClient, person: string): Promise<string> {
+  const { user } = await client.users.info({ user: person });
+  return user?.profile?.real_name ?? person;
+}

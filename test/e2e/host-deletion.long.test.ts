@@ -1,0 +1,93 @@
+/** What users see in Slack when Moveout cannot classify or delete a cluster's hosts. */
+import { Memory } from 'lowdb';
+import { expect, it, onTestFinished } from 'vitest';
+import type { OcpClient } from '../../src/ports/ocp-client.ts';
+import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
+import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
+import {
+  fillRequestForm,
+  openMoveOutForm,
+  startAppHarness,
+  submitMigrationForm,
+} from '../support/app-harness.ts';
+import { NO_RESPONSE } from '../support/fault-injector.ts';
+import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
+import { getMessageText } from '../support/slack/flatten-blocks.ts';
+
+const ALWAYS = 100_000;
+
+async function openSceneWithThirdOcp() {
+  const { ocp } = await openOcpSimulator({
+    file: 'bj',
+    adapter: new Memory(),
+    name: 'bj',
+    subtaskDurationMs: 0,
+    onWriteError: () => undefined,
+    inventory: async () => ({ ...createExampleInventory(), clusters: [], hosts: [] }),
+    clock: { now: () => new Date() },
+  });
+  const scene = await startAppHarness({ otherOcps: [ocp] });
+  onTestFinished(scene.stop);
+  return scene;
+}
+
+it('blocks the form while a third OCP is unreachable and a target is chosen', async () => {
+  const { ada, faults } = await openSceneWithThirdOcp();
+  faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
+  const form = await openMoveOutForm(ada, 'payments');
+  await form.select('OCP sh', { label: 'To' });
+  await form.waitForText(/\[Check Again\]/);
+  await form.submit();
+  expect(form.errors).toEqual({ To: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
+});
+
+it.each(['bj', 'sh'])('waits for OCP %s by name if it becomes unreachable before the start', async (name) => {
+  const { ada, grace, faults } = await openSceneWithThirdOcp();
+  const form = await openMoveOutForm(ada, 'payments');
+  await form.select('OCP sh', { label: 'To' });
+  await form.waitForText(/root@sys/);
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(grace, 'approve', 'payments');
+  faults.inject(`${name}.listHosts`, NO_RESPONSE, ALWAYS);
+  await clickCardAction(grace, card, 'approve');
+  expect(getMessageText(await waitForCardAction(grace, 'retry-blocked', card))).toContain(
+    `when OCP ${name} answers`,
+  );
+});
+
+it('tells approvers why unknown hosts stay without a target, and lists them at the end', async () => {
+  const { ada, grace, faults } = await openSceneWithThirdOcp();
+  faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
+  const form = await openMoveOutForm(ada, 'payments');
+  await fillRequestForm(form);
+  await form.submit();
+  const card = await waitForCardAction(grace, 'approve', 'payments');
+  expect.soft(getMessageText(card)).toMatch(/payments-a1.*OCP bj/);
+  await clickCardAction(grace, card, 'approve');
+  expect(getMessageText(await ada.waitForReply(card, /It took/))).toMatch(/OCP hz still has payments-a1/);
+});
+
+it('records Take Over Anyway as an override in the thread, the summary and the audit log', async () => {
+  const ignoreDeletions = (ocp: OcpClient): OcpClient => ({
+    ...ocp,
+    deleteHosts: async () => undefined,
+    moveOut: (id, order) => ocp.moveOut(id, { ...order, deleteHostIds: [] }),
+  });
+  const scene = await startAppHarness({ timeouts: { hostDeletionMs: 200 }, wrapOcp: ignoreDeletions });
+  onTestFinished(scene.stop);
+  const { ada, grace } = scene;
+  await ada.runCommand('/moveout payments');
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(grace, 'approve', 'payments');
+  await clickCardAction(grace, card, 'approve');
+  await grace.clickButton(await waitForCardAction(grace, 'retry', card), 'Take Over Anyway');
+  await (await waitForConfirmation(grace, 'retry')).submit();
+
+  // Moveout has not read the inventory since the override.
+  expect.soft(getMessageText(await ada.waitForReply(card, /It took/))).toMatch(/may still have payments-a1/);
+  const thread = (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
+  expect.soft(thread).toContainEqual(expect.stringMatching(/U0GRACE.*Take Over Anyway/));
+  expect.soft(scene.log()).toContain('"person":"U0GRACE","what":"take-over-anyway"');
+  await ada.clickButton(await ada.waitForUpdate(card, /\[Summary\]/), 'Summary');
+  expect((await ada.waitForView(/Begun/)).text()).toMatch(/U0GRACE.*Take Over Anyway/);
+});

@@ -1,0 +1,18 @@
+/** An OCP that exports in its console only, and deletes no hosts with a move-out. */
+import { expect, it } from 'vitest';
+import { fillRequestForm, selectNoTarget, startAppHarness } from '../support/app-harness.ts';
+
+it('people must have exported its credentials, and know that OBProxies lose the database', async () => {
+  const manualExportInstructions = 'Export the credentials in the OCP console.';
+  const { ada, stop } = await startAppHarness({
+    wrapOcp: (ocp) => ({ ...ocp, manualExportInstructions, hasMoveOutOptions: async () => false }),
+  });
+  await ada.runCommand('/moveout orders:1002');
+  await (await ada.waitForView(/cannot move/)).click('Move Both');
+  const form = await selectNoTarget(await ada.waitForView(/Type move out/));
+  expect(form.view.blocks.some(({ block_id: id }) => id === 'key')).toBe(false);
+  await fillRequestForm(form);
+  await form.submit();
+  expect(Object.keys(form.errors).sort()).toEqual([expect.stringContaining('obproxy_orders'), 'Credentials']);
+  await stop();
+});

@@ -1,0 +1,94 @@
+/** Internal errors in the minified build, injected by preloading a script that breaks a built-in function. */
+import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { submitMoveOutForm } from '../../support/app-harness.ts';
+import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
+import { findFreePort } from '../../support/free-port.ts';
+import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import { UserDriver } from '../../support/slack/user-driver.ts';
+import { createTempDir } from '../../support/temporary-folder.ts';
+
+const PAGE = /http:\/\/127\.0\.0\.1:\d+\//;
+const PASSWORD = 'hunter-two';
+const THROW = `throw new TypeError('injected bug', { cause: new Error('injected cause xoxb-${PASSWORD}') })`;
+
+/** Starts a copy of `dist`, so that the sources are out of its reach. */
+async function startWithPreload(script: string, env: Record<string, string> = {}): Promise<WatchedProcess> {
+  const cwd = await createTempDir();
+  await cp('dist', join(cwd, 'dist'), { recursive: true });
+  await writeFile(join(cwd, 'preload.mjs'), script);
+  const NODE_OPTIONS = '--import ./preload.mjs';
+  const settings = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: cwd };
+  const bot = spawnBot({ ...settings, NODE_OPTIONS, ...env }, { cwd });
+  onTestFinished(async () => {
+    bot.kill('SIGKILL');
+    await bot.exited;
+  });
+  return bot;
+}
+
+async function readLoggedStack(bot: WatchedProcess): Promise<string> {
+  const { stack } = JSON.parse(await bot.waitForOutput(/^\{"level":"error".*\}$/m, { timeoutMs: 60_000 }));
+  expect(stack).toMatch(/TypeError: injected bug\n.*\nCaused by: Error: injected cause/s);
+  expect(bot.stderr()).not.toContain(PASSWORD);
+  return stack;
+}
+
+/** Returns the source line that the first frame in `src` points to. */
+async function readThrowingLine(stack: string): Promise<string | undefined> {
+  const [, file = '', line] = /[ (](src\/[\w/-]+\.ts):(\d+):\d+/.exec(stack) ?? [];
+  expect(file).not.toBe('');
+  return (await readFile(file, 'utf8')).split('\n')[Number(line) - 1];
+}
+
+it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async () => {
+  // Only observations have `isThere`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
+  const script = `const { toSorted } = Array.prototype;
+    Array.prototype.toSorted = function (by) {
+      if ('isThere' in Object(this[0])) ${THROW};
+      return toSorted.call(this, by);
+    };
+    process.on('SIGUSR2', () => (Array.prototype.toSorted = toSorted));`;
+  const port = await findFreePort();
+  const bot = await startWithPreload(script, { MOVEOUT_METRICS_PORT: String(port) });
+  const url = await bot.waitForOutput(PAGE);
+  const ada = new UserDriver(url, 'U0ADA');
+  const card = await submitMoveOutForm(ada, 'payments');
+  await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
+
+  expect(await readThrowingLine(await readLoggedStack(bot))).toContain('toSorted');
+  await ada.waitForUpdate(card, /internal error/, { timeoutMs: 60_000 });
+  const alert = await ada.waitForReply(card, /internal error/, { timeoutMs: 60_000 });
+  expect(alert.text).toContain('<@U0ADA>');
+  expect(JSON.stringify(await ada.fetchMessages())).not.toContain('injected');
+  const health = await fetch(`http://127.0.0.1:${port}/healthz`);
+  expect(health.status).toBe(503);
+  expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
+
+  bot.kill('SIGUSR2');
+  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 90_000 });
+});
+
+it('logs a bug during startup with its source line, and exits', async () => {
+  const bot = await startWithPreload(`import fs from 'node:fs/promises';
+    import { syncBuiltinESMExports } from 'node:module';
+    fs.mkdtemp = () => { ${THROW}; };
+    syncBuiltinESMExports();`);
+  expect(await readThrowingLine(await readLoggedStack(bot))).toContain('mkdtemp');
+  expect((await bot.exited).code).toBe(1);
+});
+
+it('logs an uncaught exception with its stack, and exits', async () => {
+  const bot = await startWithPreload(`process.on('SIGUSR2', () => { ${THROW}; });`);
+  await bot.waitForOutput(PAGE);
+  bot.kill('SIGUSR2');
+  await readLoggedStack(bot);
+  expect((await bot.exited).code).toBe(1);
+});
+
+it('ships source maps without the path of the build directory', async () => {
+  const maps = (await readdir('dist')).filter((name) => name.endsWith('.map'));
+  expect(maps).not.toEqual([]);
+  for (const name of maps) expect(await readFile(join('dist', name), 'utf8')).not.toContain(process.cwd());
+});

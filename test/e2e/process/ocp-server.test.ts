@@ -1,0 +1,43 @@
+import { readdir } from 'node:fs/promises';
+import { parseEnv } from 'node:util';
+import { expect, it, onTestFinished } from 'vitest';
+import { loadConfig } from '../../../src/config/config.ts';
+import { createOcpClient } from '../../../src/ocp/client.ts';
+import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
+import { createTempDir } from '../../support/temporary-folder.ts';
+
+const LOGIN = { OCP_USERNAME: 'admin', OCP_PASSWORD: 'pass-of-the-test' };
+const authorization = `Basic ${btoa(`${LOGIN.OCP_USERNAME}:${LOGIN.OCP_PASSWORD}`)}`;
+
+function start(env: Readonly<Record<string, string>>): WatchedProcess {
+  const server = spawnBot(env, { program: 'ocp-server.js' });
+  onTestFinished(() => server.kill('SIGKILL'));
+  return server;
+}
+
+it('serves OCPs to those who log in, and leaves nothing behind', async () => {
+  const tmp = await createTempDir();
+  const server = start({ OCP_PORT: '0', TMPDIR: tmp, ...LOGIN });
+  const url = await server.waitForOutput(/http:\/\/127\.0\.0\.1:\d+/);
+  const clusters = `${url}/api/v2/ob/clusters`;
+  expect((await fetch(clusters)).status).toBe(401);
+  const answer = await fetch(clusters, { headers: { authorization } });
+  expect(await answer.text()).toContain('"payments"');
+  server.kill('SIGTERM');
+  expect(await server.exited).toEqual({ code: 0, signal: null });
+  expect(await readdir(tmp)).toEqual([]);
+});
+
+it('prints the settings of two OCPs, with a login that it has made', async () => {
+  const server = start({ OCP_PORT: '0', TMPDIR: await createTempDir() });
+  await server.waitForOutput(/^OCP_SH_CREDENTIAL_EXPORT=/m);
+  const { ocps } = loadConfig({ MOVEOUT_PRACTICE: 'yes', ...parseEnv(server.stdout()) });
+  const lists = await Promise.all(
+    ocps.map(async (connection) => {
+      const client = createOcpClient(connection, { monotonicClock: { now: () => new Date() } });
+      onTestFinished(client.close);
+      return client.ocp.listClusters();
+    }),
+  );
+  expect(lists.map((list) => list.length > 0)).toEqual([true, false]);
+});

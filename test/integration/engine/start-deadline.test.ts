@@ -1,0 +1,117 @@
+/** A migration that cannot start is retried for two hours, with one alert, however its failures are worded. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { foldRequest, hasEnded, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import { HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
+import { OcpError } from '../../../src/ports/ocp-client.ts';
+import { getStallTime } from '../../../src/slack/thread/alerts.ts';
+import { formatEventMessage } from '../../../src/slack/thread/event-messages.ts';
+import {
+  ADA,
+  createEngineHarness,
+  type EngineHarness,
+  GRACE,
+  summarizeState,
+} from '../../support/engine-harness.ts';
+import { rejectWith } from '../../support/fault-injector.ts';
+
+const MINUTE_MS = 60_000;
+
+let world: EngineHarness;
+beforeEach(async () => {
+  world = await createEngineHarness({
+    timeouts: { stalledPollMs: 10 * MINUTE_MS, retryDelayMs: 5 * MINUTE_MS },
+  });
+});
+afterEach(() => world.close());
+
+function rejectWithNewNumbers(call: string, times: number): void {
+  for (let index = 0; index < times; index += 1)
+    world.faults.inject(call, rejectWith(`Backup task ${7001 + index} is running.`));
+}
+
+/** Each attempt at the move-out takes five minutes and is never sent. */
+function failToConnect(times: number): void {
+  for (let index = 0; index < times; index += 1)
+    world.beforeNextCall('ocp.moveOut', () => {
+      world.advanceClock(5 * MINUTE_MS);
+      throw new OcpError({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 });
+    });
+}
+
+/** The request after each of its failures, with the thread message about that failure. */
+async function listFailures(id: string) {
+  const { requestStore: store, schedulePolicy: times } = world.engine();
+  const events = (await store.read(id))?.events ?? [];
+  return events.flatMap((event, index) => {
+    if (event.type !== 'operation-rejected' && event.type !== 'stalled') return [];
+    const request = foldRequest(id, events.slice(0, index + 1));
+    const line = formatEventMessage(event, request, { times, now: new Date(event.at) });
+    return { request, at: event.at, line, isAlert: line?.includes(ADA) === true };
+  });
+}
+
+function expectEndAfterTwoHours(request: MigrationRequest, firstFailureAt = ''): void {
+  expect(summarizeState(request)).toBe('not-migrated');
+  const elapsedMs = Date.parse(request.endedAt ?? '') - Date.parse(firstFailureAt);
+  expect(elapsedMs).toBeGreaterThanOrEqual(2 * HOUR_MS);
+  expect(elapsedMs).toBeLessThan(2 * HOUR_MS + 15 * MINUTE_MS);
+}
+
+it('alerts once and ends after two hours when each rejection has a new task number', async () => {
+  const id = await world.submitApprovedMigration(['payments']);
+  rejectWithNewNumbers('ocp.moveOut', 20);
+  const request = await world.run(id, hasEnded);
+  const failures = await listFailures(id);
+  expectEndAfterTwoHours(request, failures[0]?.at);
+  expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
+  expect(new Set(failures.map((failure) => getStallTime(failure.request))).size).toBe(1);
+});
+
+it('keeps the deadline when a migration is blocked, rejected and unreachable in turn', async () => {
+  const id = await world.submitApprovedMigration(['payments']);
+  world.faults.inject('sh.precheckTakeover', rejectWith('It is full.'), 99);
+  await world.run(id);
+  world.faults.clear();
+  rejectWithNewNumbers('ocp.moveOut', 2);
+  failToConnect(2);
+  rejectWithNewNumbers('ocp.moveOut', 3);
+  failToConnect(20);
+  const request = await world.run(id, hasEnded);
+  const failures = await listFailures(id);
+  const reasons = new Set(failures.map((failure) => failure.request.migrations[0]?.stallReason));
+  expect(reasons).toEqual(new Set(['blocked', 'rejected', 'unreachable']));
+  expectEndAfterTwoHours(request, failures[0]?.at);
+  expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
+});
+
+it('alerts again and restarts the two hours after an operator retries', async () => {
+  const id = await world.submitApprovedMigration(['payments']);
+  rejectWithNewNumbers('ocp.moveOut', 20);
+  await world.run(id);
+  world.advanceClock(HOUR_MS);
+  expect(await world.click(id, GRACE, 'retry-blocked')).toHaveProperty('done');
+  const request = await world.run(id, hasEnded);
+  const alerts = (await listFailures(id)).filter(({ isAlert }) => isAlert);
+  expect(alerts).toHaveLength(2);
+  expectEndAfterTwoHours(request, alerts[1]?.at);
+});
+
+it('waits instead of starting when the OBProxies of a cluster cannot be read', async () => {
+  const id = await world.submitApprovedMigration(['loyalty']);
+  world.stubResponse<object>('ocp.fetchCluster', (cluster) => ({ ...cluster, proxyClusters: undefined }), 99);
+  expect(summarizeState(await world.run(id))).toBe('unreachable');
+  expect(world.listAcceptedOperations()).toEqual([]);
+});
+
+it('mentions users once when several clusters are rejected together, and posts each reason', async () => {
+  const id = await world.submitApprovedMigration([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
+  rejectWithNewNumbers('ocp.moveOut', 3);
+  await world.run(id);
+  const failures = await listFailures(id);
+  expect(failures.map(({ isAlert }) => isAlert)).toEqual([true, false, false]);
+  expect(failures.map(({ line }) => /\d{4}(?= is running)/.exec(line ?? '')?.[0])).toEqual([
+    '7001',
+    '7002',
+    '7003',
+  ]);
+});

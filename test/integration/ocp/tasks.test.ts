@@ -1,0 +1,209 @@
+/** Tasks as OCP's documentation has them, and what is sent with a move-out. */
+import { describe, expect, it } from 'vitest';
+import type { MoveOutParams } from '../../../src/ports/ocp-client.ts';
+import {
+  captureOcpError,
+  replyWithData,
+  replyWithError,
+  replyWithJson,
+  replyWithPage,
+  type StubHandler,
+  type StubOcpServer,
+  startStubOcpServer,
+} from '../../support/stub-server.ts';
+
+let server: StubOcpServer;
+
+const TASKS = '/api/v2/tasks/instances';
+
+async function ocpWith(answers: Readonly<Record<string, StubHandler>>) {
+  server = await startStubOcpServer(answers);
+  return server.createClient().ocp;
+}
+
+const subtask = (id: number, upstreams: number[], more: object = {}) => ({
+  id,
+  name: `s${id}`,
+  status: 'PENDING',
+  operation: 'EXECUTE',
+  seriesId: 100 - id,
+  upstreams,
+  ...more,
+});
+const task = (subtasks: readonly object[]) => ({ id: 1, name: 'out', status: 'RUNNING', subtasks });
+
+describe('a task', () => {
+  it.each<[string, object[], number[]]>([
+    ['upstreams', [subtask(1, [2]), subtask(2, [3]), subtask(3, [])], [3, 2, 1]],
+    [
+      'parallelIdx',
+      [subtask(1, [9], { parallelIdx: 1 }), subtask(2, [9], { parallelIdx: 0 }), subtask(9, [])],
+      [9, 2, 1],
+    ],
+    ['what is listed', [subtask(1, [2, 77]), subtask(2, [78])], [2, 1]],
+  ])('has its subtasks in the order of %s', async (_what, subtasks, ids) => {
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
+    expect((await ocp.fetchTask(1))?.subtasks.map(({ id }) => id)).toEqual(ids);
+  });
+
+  it('with subtasks in a circle is shown all the same', async () => {
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task([subtask(1, [2]), subtask(2, [1])])) });
+    expect((await ocp.fetchTask(1))?.subtasks).toHaveLength(2);
+  });
+
+  const done = { status: 'SUCCESSFUL' };
+  it.each<[string, boolean, object, readonly object[]]>([
+    ['running', false, { status: 'READY' }, []],
+    ['running', false, { status: 'PENDING' }, [{}]],
+    ['running', true, { status: 'RUNNING', operation: 'ROLLBACK' }, [done]],
+    ['failed', false, { status: 'FAILED' }, [done]],
+    ['failed', true, { status: 'FAILED', operation: 'rollback' }, [done]],
+    ['succeeded', false, done, [done]],
+    ['succeeded', false, done, []],
+    ['succeeded', false, done, [done, {}]],
+    ['succeeded', false, done, [{ status: 'DISREGARDED' }]],
+    ['rolled-back', true, done, [{ operation: 'ROLLBACK' }]],
+    ['rolled-back', true, done, [{ status: 'DISREGARDED' }, {}]],
+    ['rolled-back', true, { ...done, operation: 'ROLLBACK' }, [done]],
+    ['aborted', false, { status: 'ABORTED' }, [done, {}]],
+    ['unknown', false, { status: 'SUSPENDED' }, [done, {}]],
+  ])('is %s, undo %s: %j with %j', async (state, isRollback, more, subtasks) => {
+    const record = { ...task(subtasks.map((one, at) => subtask(at, [], one))), ...more };
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(record) });
+    expect(await ocp.fetchTask(1)).toMatchObject({ state, isRollback });
+  });
+
+  it('counts a subtask that was disregarded as skipped', async () => {
+    const ocp = await ocpWith({
+      [`${TASKS}/1`]: replyWithData(task([subtask(1, [], { status: 'DISREGARDED' })])),
+    });
+    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([{ status: 'SUCCESSFUL', operation: 'SKIP' }]);
+  });
+
+  it('tells of a subtask its host, how often it ran, and whether it can be skipped', async () => {
+    const tags = [{ clusterId: 5 }, { hostId: 1, svrIp: '10.0.0.1' }];
+    const subtasks = [subtask(1, [], { tags, runTime: 2, prohibitSkip: true }), subtask(2, [1])];
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
+    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([
+      { host: '10.0.0.1', runTime: 2, prohibitSkip: true },
+      { host: undefined, prohibitSkip: false },
+    ]);
+  });
+
+  it('is found in the list by its cluster, with its subtasks', async () => {
+    const subtasks = [{ id: 11, name: 's', status: 'PENDING', operation: 'execute' }];
+    const one = (id: number, more: object) => ({ id, name: 'out', status: 'RUNNING', subtasks, ...more });
+    const ocp = await ocpWith({
+      [TASKS]: replyWithPage([
+        one(1, { cluster: { id: 5 }, operation: 'rollback' }),
+        one(3, { clusterId: 5 }),
+        one(2, { cluster: { id: 6 } }),
+        one(4, { tags: [{ clusterId: 6 }, {}] }),
+      ]),
+    });
+    expect(await ocp.listTasks(5)).toMatchObject([
+      { id: 3, isRollback: false, subtasks: [{ id: 11, operation: 'EXECUTE' }] },
+      { id: 1, isRollback: true },
+    ]);
+  });
+
+  it('is looked for among the newest of its cluster only: the rest may be thousands', async () => {
+    const ocp = await ocpWith({
+      [TASKS]: replyWithPage([{ id: 9, name: 'out', status: 'RUNNING' }], { totalElements: 5_000 }),
+    });
+    expect(await ocp.listTasks(5)).toMatchObject([{ id: 9 }]);
+    expect(server.requests).toEqual([`GET ${TASKS}?clusterId=5&page=1&size=50&sort=id%2Cdesc`]);
+  });
+
+  it.each(['4001', 'TSK10001', 1002, 'COM10002'])('is not there when OCP says %s', async (code) => {
+    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithError(400, code, 'no') });
+    expect(await ocp.fetchTask(1)).toBeUndefined();
+  });
+
+  it.each<[string, unknown, string | undefined]>([
+    ['the last line', { log: 'a\nb\n' }, 'b'],
+    [
+      'no passwords',
+      { log: `obclient -uroot -pS3cret {"rootSysPassword":"a b"} password=c, host=h` },
+      'obclient -uroot -p*** {"rootSysPassword":***} password=***, host=h',
+    ],
+    [
+      'the error above a bare state line',
+      { log: 'Disk full\nSet state for subtask: 4711, operation:EXECUTE, state: FAILED\n' },
+      'Disk full',
+    ],
+    [
+      'no shell-quoted passwords',
+      { log: String.raw`obclient -p'it'\''s mine' pwd='it'"'"'s mine' failed` },
+      'obclient -p*** pwd=*** failed',
+    ],
+    ['nothing yet', null, undefined],
+  ])('tells from the log why a subtask failed: %s', async (_what, answer, expected) => {
+    const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: replyWithData(answer) });
+    expect((await ocp.fetchSubtaskFailure(1, 2))?.message).toBe(expected);
+  });
+
+  it('finds the reason before what OCP adds, and never in the context, which may hold passwords', async () => {
+    const line = (rank: string, text: string) =>
+      `2026-01-02 03:04:05.678 ${rank} 57 --- [pool-1,8ae3,d286] c.o.o.Some$Task : ${text}`;
+    const log = [
+      '############{EXECUTE}{2026-01-02T03:04:05.678+08:00}############',
+      line(' INFO', 'Run subtask, id=1, context=Context(parallelIdx=-1, stringMap={password=a'),
+      'b, host_id=3}, listMap={}), executor=10.0.0.1',
+      '',
+      line('ERROR', 'Task failed'),
+      'java.lang.IllegalStateException: wrapped',
+      '\tat c.o.o.Some.run(Some.java:5)',
+      'Caused by: java.net.ConnectException: 10.0.0.1 refused',
+      '\t... 12 more',
+      '',
+      line(' INFO', 'Set state for subtask: 1, current state: RUNNING, new state: FAILED'),
+      '',
+    ].join('\n');
+    const reasonIn = async (text = '') => {
+      const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log: text }) });
+      return (await ocp.fetchSubtaskFailure(1, 2))?.message;
+    };
+    expect(await reasonIn(log)).toBe('Caused by: java.net.ConnectException: 10.0.0.1 refused');
+    expect(await reasonIn(log.split('java')[0])).toBe('Task failed');
+    expect(await reasonIn(log.split(line('ERROR', ''))[0])).toBeUndefined();
+  });
+});
+
+describe('a move-out', () => {
+  const ALL: MoveOutParams = { deleteHostIds: [1], skipHostIds: [2], keepClusterInfo: true };
+  const PLAIN: MoveOutParams = { deleteHostIds: [], skipHostIds: [] };
+
+  it.each<[string, MoveOutParams, object]>([
+    ['4.2.1', ALL, { deleteHost: false }],
+    ['4.3.4', ALL, { deleteHost: false }],
+    ['4.3.5', PLAIN, { deleteHostIds: [], skipOperationHostIds: [], retainClusterInfo: false }],
+    ['4.3.10-20250101', ALL, { deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: true }],
+  ])('says only what V%s knows', async (buildVersion, order, expected) => {
+    const begun = { id: 77, name: 'out', status: 'RUNNING', tasks: [subtask(1, [])] };
+    const ocp = await ocpWith({
+      '/api/v2/info': replyWithJson(200, { buildVersion }),
+      '/api/v2/ob/clusters/5/moveOut': replyWithData(begun),
+    });
+    expect(await ocp.moveOut(5, order)).toMatchObject({ id: 77, subtasks: [{ id: 1 }] });
+    expect(server.requestBodies).toEqual([expected]);
+  });
+
+  it.each([{}, { buildVersion: '' }, { buildVersion: 'unknown' }, { buildVersion: '4' }])(
+    'is not sent when the version is unreadable: %j',
+    async (info) => {
+      const ocp = await ocpWith({ '/api/v2/info': replyWithJson(200, info) });
+      await captureOcpError(ocp.moveOut(5, ALL));
+      expect(server.requests.join()).not.toContain('POST');
+    },
+  );
+
+  it('waits until OCP tells its version', async () => {
+    let answer = replyWithError(500, 0, '');
+    const ocp = await ocpWith({ '/api/v2/info': (...call) => answer(...call) });
+    expect((await captureOcpError(ocp.moveOut(5, PLAIN))).unanswered).toBe(true);
+    expect(server.requests.join()).not.toContain('POST');
+    answer = replyWithJson(200, { buildVersion: '4.3.5' });
+    expect(await ocp.hasMoveOutOptions()).toBe(true);
+  });
+});

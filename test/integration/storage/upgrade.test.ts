@@ -1,0 +1,155 @@
+/** Upgrades from the data that 1.0.0 wrote, in the middle of a migration. */
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { handleAction } from '../../../src/engine/request/action-handler.ts';
+import { parseButtonValue } from '../../../src/slack/card/buttons.ts';
+import type { StorageBackend } from '../../../src/storage/backends/backend.ts';
+import { signAllRecords, withSignatures } from '../../../src/storage/backends/signing.ts';
+import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
+import { openRecordStores } from '../../../src/storage/record-store.ts';
+import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
+import { copyReleasedData } from '../../fixtures/released-data.ts';
+import { ADA, createEngineHarness, summarizeState } from '../../support/engine-harness.ts';
+import { REJECTED } from '../../support/fault-injector.ts';
+import { createMemoryBackend } from '../../support/memory-backend.ts';
+
+const KEY = 'a'.repeat(32);
+/** Its primary is in the target, which then rejected the takeover of its standby. */
+const STALLED = 'MO-ELGM0B';
+const STALLED_PATH = `active/${STALLED}.json`;
+const RETRY_BUTTON_VALUE = 'retry|MO-ELGM0B|h21';
+
+const createV1Data = () => copyReleasedData('1.0.0', createMemoryBackend());
+const readText = async (files: StorageBackend, path: string) => String(await files.read(path));
+const readJson = async (files: StorageBackend, path: string) => JSON.parse(await readText(files, path));
+
+/** Brings the simulated OCPs to the state in which the fixture was written, then swaps in its data. */
+async function startFromV1Data(key: string | undefined) {
+  const backend = createMemoryBackend();
+  const files = withSignatures(backend, key);
+  const harness = await createEngineHarness({ files });
+  onTestFinished(harness.close);
+  harness.beforeNextCall('sh.takeOver', () => harness.faults.inject('sh.takeOver', REJECTED));
+  await harness.run(await harness.submitApprovedMigration(['orders:1003', 'orders:1002']));
+
+  for (const folder of ['active', 'clusters', 'ocps', 'sealed'])
+    for (const name of await backend.list(folder)) await backend.remove(`${folder}/${name}`);
+  await copyReleasedData('1.0.0', backend);
+  if (key !== undefined) await signAllRecords(backend, key);
+  await harness.restart();
+  return { harness, files };
+}
+
+it.each([
+  ['unsigned', undefined],
+  ['signed', KEY],
+])('finishes a migration that 1.0.0 started, from %s data', async (_, key) => {
+  const { harness, files } = await startFromV1Data(key);
+  expect(await readJson(files, STALLED_PATH)).not.toHaveProperty('format');
+  expect(summarizeState(await harness.loadRequest(STALLED))).toBe('rejected');
+  const operationsBefore = harness.listAcceptedOperations().length;
+  const { action, versionToken = '' } = parseButtonValue(RETRY_BUTTON_VALUE) ?? {};
+  expect(action).toBe('retry');
+
+  expect(await handleAction(harness.engine(), STALLED, ADA, { kind: 'retry', versionToken })).toHaveProperty(
+    'done',
+  );
+
+  expect(await readJson(files, STALLED_PATH)).toMatchObject({ format: 2 });
+  expect(summarizeState(await harness.run(STALLED))).toBe('migrated');
+  expect(harness.listAcceptedOperations().slice(operationsBefore)).toEqual(['sh.takeOver']);
+  expect(await harness.fetchClusterStatus(harness.sh, 'orders:1003')).toBe('RUNNING');
+  expect(await readJson(files, 'clusters/CL-e8c36935d439.json')).toMatchObject({ format: 2, source: 'hz' });
+  // Records that did not change stay in format 1, next to the new ones.
+  expect(await readJson(files, 'active/MO-TYBKHQ.json')).not.toHaveProperty('format');
+  expect(await verifyRequests(files)).toEqual({ requests: 6, faults: [] });
+});
+
+describe('the format of a record', () => {
+  it('is covered by the signature', async () => {
+    const backend = await createV1Data();
+    await signAllRecords(backend, KEY);
+    const files = withSignatures(backend, KEY);
+    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
+
+    await backend.write(STALLED_PATH, (await readText(backend, STALLED_PATH)).replace('"format":2,', ''));
+
+    expect((await verifyRequests(files)).faults).toEqual([expect.stringMatching(/ELGM0B.*MOVEOUT_KEY_FILE/)]);
+  });
+
+  it('makes the record unreadable if it is unknown', async () => {
+    const files = await createV1Data();
+    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
+
+    await files.write(STALLED_PATH, JSON.stringify({ ...(await readJson(files, STALLED_PATH)), format: 3 }));
+
+    expect((await verifyRequests(files)).faults).toEqual([expect.stringMatching(/ELGM0B.*format/s)]);
+  });
+
+  it('is stored in OCP records, but not in the heartbeat', async () => {
+    const files = await createV1Data();
+    const at = '2026-11-03T10:00:00.000Z';
+
+    await (await openRecordStores(files)).ocpRecords.update('OCP-sh', (record) => record && { ...record });
+    await createHeartbeatStore(files).write(at);
+
+    expect(await readJson(files, 'ocps/OCP-sh.json')).toEqual({
+      format: 2,
+      id: 'OCP-sh',
+      clockCheckFailedFor: 'loans:1003',
+      rejectedCredentials: { 17: 'OCP sh refused it.' },
+    });
+    expect(await readJson(files, 'alive.json')).toEqual({ id: 'alive', at });
+  });
+});
+
+describe('the version file', () => {
+  async function createSpiedData(version: string | undefined) {
+    const backend = await createV1Data();
+    await (version === undefined ? backend.remove('version') : backend.write('version', version));
+    const written: string[] = [];
+    const write: StorageBackend['write'] = (path, content) => {
+      written.push(path);
+      return backend.write(path, content);
+    };
+    return { files: { ...backend, write }, written };
+  }
+
+  it.each([
+    [undefined, ['version', STALLED_PATH]],
+    ['1', ['version', STALLED_PATH]],
+    ['2', [STALLED_PATH]],
+  ])('is 2 before the leader writes a record, starting from %s', async (version, expected) => {
+    const { files, written } = await createSpiedData(version);
+
+    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
+
+    expect(written).toEqual(expected);
+    expect(await readText(files, 'version')).toBe('2');
+  });
+
+  it.each(['1', '2'])(
+    'is accepted as %s, and not written, by the check of verify and doctor',
+    async (version) => {
+      const { files, written } = await createSpiedData(version);
+
+      expect(await verifyRequests(files)).toEqual({ requests: 6, faults: [] });
+      expect(written).toEqual([]);
+    },
+  );
+
+  it('is not written when the data is signed', async () => {
+    const { files, written } = await createSpiedData('1');
+
+    await signAllRecords(files, KEY);
+
+    expect(written).not.toContain('version');
+  });
+
+  it('stops the leader and the check if it is newer', async () => {
+    const { files, written } = await createSpiedData('3');
+
+    await expect(openRequestStore(files)).rejects.toThrow('A newer Moveout');
+    await expect(verifyRequests(files)).rejects.toThrow('A newer Moveout');
+    expect(written).toEqual([]);
+  });
+});

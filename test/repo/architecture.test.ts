@@ -1,0 +1,91 @@
+/** Enforces the layers that docs/architecture.md describes. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { describe, expect, it } from 'vitest';
+
+const SRC = resolve('src');
+
+interface Layer {
+  readonly name: string;
+  /** What it may import besides itself and `lib`: layers or single files. */
+  readonly imports: readonly string[];
+  /** The only packages it may import; any if absent. */
+  readonly packages?: readonly string[];
+}
+
+const ADAPTER = ['domain', 'ports'];
+
+const LAYERS: readonly Layer[] = [
+  { name: 'lib', imports: [] },
+  { name: 'domain', imports: [], packages: ['zod', 'luxon', 'leven'] },
+  { name: 'ports', imports: ['domain'], packages: ['p-timeout', 'zod'] },
+  {
+    name: 'engine',
+    imports: ['domain', 'ports'],
+    packages: ['node:crypto', 'node:util', 'node-cron', 'p-queue', 'p-timeout', 'zod'],
+  },
+  { name: 'ocp', imports: ADAPTER },
+  { name: 'storage', imports: ADAPTER },
+  { name: 'secrets', imports: ADAPTER },
+  { name: 'observability', imports: ADAPTER },
+  { name: 'slack', imports: ['domain', 'ports', 'engine'] },
+  { name: 'practice', imports: [...ADAPTER, 'ocp', 'simulators/ocp'] },
+  { name: 'simulators/slack', imports: [] },
+  { name: 'simulators/ocp', imports: [...ADAPTER, 'ocp', 'observability', 'config'] },
+];
+
+/** These wire the other layers together, and may import anything. */
+const COMPOSITION = ['app', 'cli', 'config', 'tools', 'main.ts'];
+
+function listSourceFiles(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => join(folder, name));
+}
+
+function listImports(file: string): string[] {
+  const pattern = /^\s*(?:import|export)\b[^'"]*?from\s+['"]([^'"]+)['"]|import\(['"]([^'"]+)['"]\)/gm;
+  return [...readFileSync(file, 'utf8').matchAll(pattern)].map((match) => match[1] ?? match[2] ?? '');
+}
+
+const isWithin = (path: string, place: string) => path === place || path.startsWith(`${place}/`);
+
+/** Lists the imports of a file that its layer forbids, as `file -> import`. */
+function listViolations(file: string, { name, imports, packages }: Layer): string[] {
+  return listImports(file)
+    .filter((specifier) => {
+      if (!specifier.startsWith('.')) return packages !== undefined && !packages.includes(specifier);
+      const target = relative(SRC, resolve(file, '..', specifier));
+      return ![name, 'lib', ...imports].some((allowed) => isWithin(target, allowed));
+    })
+    .map((specifier) => `${relative(SRC, file)} -> ${specifier}`);
+}
+
+describe('layers', () => {
+  it.each(LAYERS)('$name imports only what it may', (layer) => {
+    const files = listSourceFiles(join(SRC, layer.name));
+    expect(files.length).toBeGreaterThan(0);
+    expect(files.flatMap((file) => listViolations(file, layer))).toEqual([]);
+  });
+
+  it('detects a forbidden import', () => {
+    const file = join(SRC, 'engine/migration/migration-reconciler.ts');
+    expect(listViolations(file, { name: 'engine', imports: [] })).toContain(
+      'engine/migration/migration-reconciler.ts -> ../../domain/migration/state-machine.ts',
+    );
+  });
+
+  it('assigns every source file to a layer', () => {
+    const places = [...LAYERS.map(({ name }) => name), ...COMPOSITION];
+    const files = listSourceFiles(SRC).map((file) => relative(SRC, file));
+    expect(files.filter((file) => !places.some((place) => isWithin(file, place)))).toEqual([]);
+  });
+
+  it('reads the environment only in config', () => {
+    const readers = listSourceFiles(SRC)
+      .filter((file) => readFileSync(file, 'utf8').includes('process.env'))
+      .map((file) => relative(SRC, file));
+    expect(readers).not.toEqual([]);
+    expect(readers.filter((file) => !isWithin(file, 'config'))).toEqual([]);
+  });
+});

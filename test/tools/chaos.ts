@@ -1,0 +1,11 @@
+/** `npm run chaos -- --kills 500 --seed 7` */
+import { parseArgs } from 'node:util';
+import { runChaosTest } from '../chaos/kill-runner.ts';
+import { createSeed } from '../support/random.ts';
+
+const { values } = parseArgs({ options: { kills: { type: 'string' }, seed: { type: 'string' } } });
+const [kills, seed] = [Number(values.kills ?? 500), Number(values.seed ?? createSeed())];
+console.log(`${kills} kills, seed ${seed}`);
+const violations = await runChaosTest(kills, { seed, report: console.log });
+console.log(violations.length === 0 ? 'Every claim held.' : `${violations.length} claims did not hold.`);
+process.exitCode = violations.length === 0 ? 0 : 1;

@@ -1,0 +1,56 @@
+/** `npm run pictures`: takes README's pictures of the form, of the waiting card and of the thread of several clusters. */
+
+import { CHANNEL, selectClusters, submitMigrationForm } from '../support/app-harness.ts';
+import { spawnBot } from '../support/bot-process.ts';
+import { launchBrowser } from '../support/browser.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { UserDriver } from '../support/slack/user-driver.ts';
+
+const REASON = 'Change 4812: moves to the new OCP';
+
+const launched = await launchBrowser();
+if ('skipReason' in launched) throw new Error(launched.skipReason);
+const { browser } = launched;
+const bot = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
+try {
+  const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
+  const ada = new UserDriver(url, 'U0ADA');
+  const page = await browser.newPage({ viewport: { width: 1_000, height: 1_200 }, deviceScaleFactor: 2 });
+
+  await page.goto(`${url}?as=U0ADA`);
+  await ada.runCommand('/moveout payments');
+  const form = page.getByRole('dialog');
+  await form.getByLabel('Reason').fill(REASON);
+  await form.screenshot({ path: 'docs/form.png' });
+  await page.keyboard.press('Escape');
+  await form.waitFor({ state: 'hidden' });
+
+  await ada.runCommand('/moveout payments');
+  await submitMigrationForm(ada, { reason: REASON });
+  const { ts } = await waitForCardAction(ada, 'approve', 'payments');
+  await page.goto(`${url}?as=U0GRACE`);
+  const card = page.locator(`[data-ts="${ts}"]`);
+  await card.getByText('1 reply').waitFor();
+  await card.screenshot({ path: 'docs/card.png' });
+
+  await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
+  await (await submitMigrationForm(ada)).close();
+  const asked = await ada.waitForMessage(CHANNEL, /^⏳ .*clusters/);
+  const grace = new UserDriver(url, 'U0GRACE');
+  await clickCardAction(grace, asked, 'approve');
+  const stopped = await ada.waitForUpdate(asked, /^❌/, { timeoutMs: 120_000 });
+  await page.getByRole('button', { name: /^Bring / }).click();
+  await grace.clickButton(stopped, 'Retry');
+  await ada.waitForMessage(CHANNEL, /^(✅|⚠) .*clusters are in OCP sh/, { timeoutMs: 120_000 });
+  await page
+    .locator(`[data-ts="${asked.ts}"]`)
+    .getByRole('link', { name: /replies/ })
+    .click();
+  await page.setViewportSize({ width: 1_000, height: 1_350 });
+  const thread = page.locator('aside');
+  await thread.getByText('clusters are in OCP sh').last().waitFor();
+  await thread.screenshot({ path: 'docs/migration.png' });
+} finally {
+  await browser.close();
+  bot.kill('SIGTERM');
+}

@@ -1,0 +1,50 @@
+/** What doctor warns of, though it works. */
+import { afterEach, expect, it, vi } from 'vitest';
+import { createDiagnosticChecks } from '../../../src/app/doctor.ts';
+import { loadConfig } from '../../../src/config/config.ts';
+
+afterEach(() => vi.useRealTimers());
+
+const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: 'C1' };
+
+function checkupsWith(more: object) {
+  const parts = {
+    channel: 'C1',
+    clients: {},
+    backend: {},
+    ocpConnections: { ocps: [] },
+    socketMonitor: {},
+    ...more,
+  };
+  return createDiagnosticChecks(parts as unknown as Parameters<typeof createDiagnosticChecks>[0]);
+}
+
+it.each([
+  ['OCP_HZ_URL', 'http://10.0.0.7:8080', true],
+  ['OCP_HZ_URL', 'https://10.0.0.7:8080', false],
+  ['OCP_HZ_URL', 'http://127.0.0.1:8080', false],
+  ['MOVEOUT_DATABASE_URL', 'mysql://u:p@10.0.0.7:2881/moveout', true],
+  ['MOVEOUT_DATABASE_URL', 'mysql://u:p@10.0.0.7:2881/moveout?ssl={"rejectUnauthorized":true}', false],
+  ['MOVEOUT_DATABASE_URL', 'mysql://u:p@127.0.0.1:2881/moveout', false],
+])('%s %s sends in clear to another machine: %s', async (setting, url, isWarned) => {
+  const hz = { OCP_HZ_URL: 'https://hz', OCP_HZ_USERNAME: 'mover', OCP_HZ_PASSWORD: 'hidden' };
+  const config = loadConfig({ ...TOKENS, OCP_NAMES: 'hz', ...hz, [setting]: url });
+  const warnings = checkupsWith({ config }).filter(({ name: about }) => about.startsWith('Address'));
+  expect(await Promise.all(warnings.map(({ run: look }) => look()))).toHaveLength(Number(isWarned));
+});
+
+it('an OCP that is slow to try a take-over hides nothing that was read of it', async () => {
+  vi.useFakeTimers();
+  const ocp = {
+    name: 'hz',
+    listClusters: async () => [],
+    fetchHostOptions: async () => ({ known: [], credentials: [], types: [] }),
+    precheckTakeover: () => new Promise(() => undefined),
+  };
+  const config = loadConfig({});
+  const diagnosticChecks = checkupsWith({ config, ocpConnections: { ocps: [ocp, ocp] } });
+  const hint = diagnosticChecks.at(-1)?.run();
+  // Doctor waits no longer.
+  await vi.advanceTimersByTimeAsync(7_900);
+  expect(await Promise.race([hint, 'late'])).toContain('It lists no cluster');
+});

@@ -1,0 +1,40 @@
+/** Only the requester holds the credentials, so nothing starts once their Slack account is deactivated. */
+import { WebClient } from '@slack/web-api';
+import { expect, it, onTestFinished } from 'vitest';
+import { PreconditionError } from '../../../src/ports/errors.ts';
+import { createCredentialDelivery } from '../../../src/slack/thread/direct-messages.ts';
+import { ADA, createEngineHarness, GRACE } from '../../support/engine-harness.ts';
+
+async function openRequest() {
+  const world = await createEngineHarness();
+  onTestFinished(world.close);
+  return { world, id: await world.submitMoveOut('payments') };
+}
+
+it.each([
+  ['deactivated', 'requester-deactivated'],
+  ['unknown', 'requester-unknown'],
+] as const)(
+  "denies approval but allows rejection when the requester's account is %s",
+  async (status, refusal) => {
+    const { world, id } = await openRequest();
+    world.accounts.set(ADA, status);
+    expect(await world.approve(id)).toMatchObject({ refusal });
+    expect(await world.loadEventTypes(id)).toEqual(['requested']);
+    expect(await world.click(id, GRACE, 'reject')).toHaveProperty('done');
+  },
+);
+
+it('says that the requester has left Slack when the credential file cannot be delivered to them', async () => {
+  const { world, id } = await openRequest();
+  const request = await world.loadRequest(id);
+  const client = new WebClient('xoxb-test', {
+    fetch: async () => Response.json({ ok: false, error: 'user_disabled' }),
+  });
+  const file = { name: 'payments.zip', bytes: new Uint8Array() };
+  const deliveries = request.spec.migrations
+    .flat()
+    .map((move) => createCredentialDelivery(client).deliver(request, move, file, ''));
+  await expect(Promise.all(deliveries)).rejects.toThrow(PreconditionError);
+  await expect(Promise.all(deliveries)).rejects.toThrow(/requester has left Slack/);
+});

@@ -1,0 +1,52 @@
+/** Denials appear in the audit log. */
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { SlackContext } from '../../../src/slack/context.ts';
+import { populateForm } from '../../../src/slack/form/loader.ts';
+import type { FormModel } from '../../../src/slack/form/model.ts';
+import { submitForm } from '../../../src/slack/form/submission.ts';
+import { handleModalSubmission } from '../../../src/slack/modals/lifecycle.ts';
+import { createModalSessionStore } from '../../../src/slack/modals/modal-sessions.ts';
+import { ADA, createEngineHarness, GRACE } from '../../support/engine-harness.ts';
+
+/** Opens Ada's form for a cluster in the view `V1`. */
+async function openForm({ isAllowed = true } = {}) {
+  const run = await createEngineHarness();
+  onTestFinished(run.close);
+  if (!isAllowed) run.denials.set(`${ADA} as requester`, 'not-on-allowlist');
+  const warn = vi.fn();
+  const clients = { interactive: { views: { update: async () => ({}) } } };
+  const shared = { channel: 'C0ONCALL', requiredApprovals: 1, modalSessions: createModalSessionStore() };
+  const bot = { ...shared, engine: run.engine(), log: { warn }, clients } as unknown as SlackContext;
+  await populateForm(bot, 'V1', {
+    userId: ADA,
+    selection: 'loyalty',
+    values: { start: { kind: 'on-approval' } },
+  });
+  return { run, bot, warn };
+}
+
+it('logs a user who may not open the form', async () => {
+  const { warn } = await openForm({ isAllowed: false });
+  expect(warn.mock.calls).toEqual([['refused', { person: ADA, what: 'open form', why: 'not-on-allowlist' }]]);
+});
+
+it('logs a submission by a user who lost the permission after opening the form', async () => {
+  const { run, bot, warn } = await openForm();
+  run.denials.set(`${ADA} as requester`, 'not-in-channel');
+  await submitForm(bot, 'V1', bot.modalSessions.get('V1') as FormModel, {});
+  expect(warn.mock.calls).toEqual([['refused', { person: ADA, what: 'submit form', why: 'not-in-channel' }]]);
+});
+
+it("logs a submission of another user's form", async () => {
+  const { bot, warn } = await openForm();
+  const view = { id: 'V1', blocks: [], title: { text: 'Moveout' }, callback_id: 'form' };
+  const submission = { ack: vi.fn(), body: { user: { id: GRACE } }, view };
+  await handleModalSubmission(
+    bot,
+    submission as unknown as Parameters<typeof handleModalSubmission>[1],
+    vi.fn(),
+  );
+  expect(warn.mock.calls).toEqual([
+    ['refused', { person: GRACE, what: 'submit form', why: 'not their form' }],
+  ]);
+});

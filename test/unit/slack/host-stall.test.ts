@@ -1,0 +1,52 @@
+/** The card of a migration that has stalled because the source may still list hosts. */
+import { expect, it } from 'vitest';
+import type { MigrationEvent } from '../../../src/domain/request/events.ts';
+import { renderCard } from '../../../src/slack/card/card.ts';
+import { formatConfirmation } from '../../../src/slack/card/confirmations.ts';
+import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
+import {
+  atMinute,
+  buildRequest,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  UNRESTRICTED_SCHEDULE,
+} from '../../fixtures/requests.ts';
+
+const about = { now: atMinute(30), times: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 0 } };
+const stall: MigrationEvent = {
+  type: 'stalled',
+  reason: 'hosts-not-deleted',
+  hosts: ['payments-a1', 'payments-b1'],
+};
+const createRequest = (event: MigrationEvent) =>
+  buildRequest([{ type: 'approved' }, ...inFirstMigration(...MOVE_OUT_EVENTS, event)]);
+
+it('says that hosts are to be deleted from the inventory, and the cluster is not', () => {
+  expect(formatRequestStatus(createRequest(stall), about).lines).toEqual([
+    'OCP hz still lists hosts `payments-a1`, `payments-b1`, so the takeover has not started. In OCP hz, open Hosts and delete these 2 hosts from the inventory. The servers keep running, and Moveout then resumes. Do not delete the cluster.',
+  ]);
+});
+
+it('does not claim that the hosts are listed when the inventory is unreadable', () => {
+  const [text] = formatRequestStatus(createRequest({ ...stall, isInventoryUnreadable: true }), about).lines;
+  expect(text).toMatch(/^Moveout cannot check whether/);
+  expect(text).not.toMatch(/delete/i);
+});
+
+it('offers Take Over Anyway as the only button, and not in green', () => {
+  const row = renderCard(createRequest(stall), about).blocks.find((block) => block.type === 'actions');
+  expect(row?.elements.filter(({ type }) => type === 'button')).toEqual([
+    {
+      type: 'button',
+      action_id: 'card.retry',
+      text: { type: 'plain_text', text: 'Take Over Anyway' },
+      value: expect.any(String),
+    },
+  ]);
+});
+
+it('confirms that two OCPs will have agents on the hosts', () => {
+  expect(formatConfirmation('retry', createRequest(stall), about, [])).toMatch(
+    /payments-b1\. Two OCPs will then have agents/,
+  );
+});
