@@ -4,13 +4,14 @@ import type { Config } from '../config/config.ts';
 import { isLoopback, tryParseUrl } from '../config/env.ts';
 import { isMovedOut } from '../domain/cluster/cluster.ts';
 import { checkTakeoverPermission } from '../engine/takeover/precheck.ts';
-import { formatError } from '../lib/text.ts';
+import { formatError } from '../lib/errors.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
+import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackClients } from '../slack/client/web-client.ts';
 import type { DiagnosticCheck } from '../slack/context.ts';
-import { probeStorage, type StorageBackend } from '../storage/backends/backend.ts';
+import { probeStorage } from '../storage/backends/backend.ts';
 import { verifyRequests } from '../storage/request-store.ts';
 import type { OcpClientPool } from './ocp-factory.ts';
 

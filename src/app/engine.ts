@@ -1,4 +1,5 @@
 import type { Config } from '../config/config.ts';
+import { getChildProcessEnv } from '../config/env.ts';
 import type { EngineContext, EngineServices, EngineStorage } from '../engine/context.ts';
 import { createDurationHistory } from '../engine/duration-history.ts';
 import { createFollowUpCache } from '../engine/follow-up/follow-up-cache.ts';
@@ -14,8 +15,8 @@ import { createRuntimeStateStore } from '../engine/runtime-state.ts';
 import type { Scheduler } from '../engine/scheduler.ts';
 import { createScheduler, type SchedulerOptions } from '../engine/scheduler.ts';
 import type { Timeouts } from '../engine/timeouts.ts';
-import { type Logger, withRequestId } from '../observability/logger.ts';
-import type { Clock } from '../ports/runtime.ts';
+import { withRequestId } from '../lib/request-context.ts';
+import type { Clock, Logger } from '../ports/runtime.ts';
 import { createPasswordCommand } from '../secrets/password-command.ts';
 import type { CallInterceptor } from '../slack/client/web-client.ts';
 import { interceptOcpCalls, type OcpClientPool, systemMonotonicClock } from './ocp-factory.ts';
@@ -71,7 +72,7 @@ export function createEngine(options: EngineOptions): { engine: EngineContext; s
     readPassword:
       config.passwordCommand === undefined
         ? ocpConnections.readPassword
-        : createPasswordCommand(config.passwordCommand),
+        : createPasswordCommand(config.passwordCommand, getChildProcessEnv),
     admins: config.admins,
     logTransition: (fields) => log.info('next step', fields),
     runtimeStates: createRuntimeStateStore(),

@@ -6,15 +6,11 @@ import type { createMetrics } from '../observability/metrics.ts';
 import type { HealthCheck } from '../observability/server.ts';
 import { CheckFailedError } from '../ports/errors.ts';
 import type { SocketMonitor } from '../slack/app.ts';
-import {
-  createInvalidTokenError,
-  isTokenError,
-  type SlackClients,
-  wrapSlackError,
-} from '../slack/client/web-client.ts';
+import { createInvalidTokenError, isTokenError, wrapSlackError } from '../slack/client/errors.ts';
+import type { SlackClients } from '../slack/client/web-client.ts';
 import type { SlackContext } from '../slack/context.ts';
+import { createRenderContext } from '../slack/messages/render-context.ts';
 import { formatRequestStatus, listPersistentWarnings } from '../slack/messages/status.ts';
-import { createRenderContext } from '../slack/messages/time.ts';
 import { getStallTime } from '../slack/thread/alerts.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
 import type { StorageHandle } from '../storage/storage.ts';

@@ -1,11 +1,10 @@
 /** Opens the OCPs that Moveout works with, and guards its calls to them by the lease. */
 
 import type { Config } from '../config/config.ts';
-import type { Logger } from '../observability/logger.ts';
 import { createOcpClient } from '../ocp/client.ts';
 import type { OcpCallLogEntry } from '../ocp/http/http-client.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
-import type { Clock, PasswordProvider } from '../ports/runtime.ts';
+import type { Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
 import type { ConsoleAction } from '../simulators/ocp/console-actions.ts';
 import type { CallInterceptor } from '../slack/client/web-client.ts';
 

@@ -4,7 +4,8 @@ import type { Config } from '../config/config.ts';
 import type { EngineContext, EngineServices } from '../engine/context.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
 import { cacheByKey } from '../lib/cache.ts';
-import type { Logger } from '../observability/logger.ts';
+import type { Logger } from '../ports/runtime.ts';
+import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import { createBoltApp, registerErrorHandler } from '../slack/app.ts';
 import { registerHomeListener } from '../slack/app-home.ts';
@@ -26,7 +27,6 @@ import { createModalSessionStore } from '../slack/modals/modal-sessions.ts';
 import { createCredentialDelivery } from '../slack/thread/direct-messages.ts';
 import { createPublisher } from '../slack/thread/publisher.ts';
 import { createUserDirectory } from '../slack/users/user-directory.ts';
-import type { StorageBackend } from '../storage/backends/backend.ts';
 import { createDiagnosticChecks } from './doctor.ts';
 import type { OcpClientPool } from './ocp-factory.ts';
 

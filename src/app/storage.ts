@@ -1,9 +1,10 @@
 import type { Config } from '../config/config.ts';
 import type { EngineStorage } from '../engine/context.ts';
-import { type Logger, writeAuditLog } from '../observability/logger.ts';
+import { writeAuditLog } from '../observability/audit-log.ts';
 import { SetupError } from '../ports/errors.ts';
+import type { Logger } from '../ports/runtime.ts';
+import type { StorageBackend } from '../ports/storage.ts';
 import { createSecretStore } from '../secrets/secret-store.ts';
-import type { StorageBackend } from '../storage/backends/backend.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
 import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
 import { openRecordStores } from '../storage/record-store.ts';

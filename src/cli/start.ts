@@ -6,8 +6,10 @@ import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts
 import type { OcpClientPool } from '../app/ocp-factory.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
-import { createLogger, createMasker, type Logger, writeToStderr } from '../observability/logger.ts';
+import { createMasker } from '../lib/redaction.ts';
+import { createLogger, writeToStderr } from '../observability/logger.ts';
 import { describeError, isSystemError, OperationalError } from '../ports/errors.ts';
+import type { Logger } from '../ports/runtime.ts';
 
 /** Masks the secrets of the configuration, once it is read. */
 let maskSecrets = createMasker([]);

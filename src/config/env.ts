@@ -1,7 +1,7 @@
 /** How every program of this project reads its environment: empty counts as unset, and one error names all faults. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { createMasker } from '../observability/logger.ts';
+import { createMasker } from '../lib/redaction.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

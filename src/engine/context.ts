@@ -50,14 +50,14 @@ export interface EngineServices {
 }
 
 /** The settings that affect the engine. */
-export interface EngineConfig {
+interface EngineConfig {
   readonly timeouts: Timeouts;
   readonly schedulePolicy: SchedulePolicy;
   readonly admins: readonly string[];
 }
 
 /** Where the engine reports its decisions and errors. */
-export interface EngineDiagnostics {
+interface EngineDiagnostics {
   readonly log: Logger;
   readonly internalErrors: InternalErrors;
   /** Logs which transition of the state machine was selected. */

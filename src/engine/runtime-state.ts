@@ -1,4 +1,5 @@
-import type { ClusterSummary, Task } from '../domain/cluster/cluster.ts';
+import type { ClusterSummary } from '../domain/cluster/cluster.ts';
+import type { Task } from '../domain/cluster/task.ts';
 import type { Failure } from '../domain/migration/failure.ts';
 import type { ClusterLocations, StallReason } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';

@@ -4,7 +4,7 @@ import { createServer, type ServerResponse } from 'node:http';
 import pTimeout from 'p-timeout';
 import type { Registry } from 'prom-client';
 import { cacheResult } from '../lib/cache.ts';
-import { formatError } from '../lib/text.ts';
+import { formatError } from '../lib/errors.ts';
 import { CheckFailedError, OperationalError, SetupError } from '../ports/errors.ts';
 
 export interface HealthCheck {

@@ -1,6 +1,6 @@
 /** Builds the messages for a rejected call and for an unreachable OCP. */
 import type { FailureKind } from '../domain/migration/failure.ts';
-import { findRootCause } from '../lib/text.ts';
+import { findRootCause } from '../lib/errors.ts';
 import type { OcpHttpRequest } from './http/connection.ts';
 import { getOcpSettingName, type OcpConnection } from './http/connection.ts';
 

@@ -1,6 +1,6 @@
 /** Separates the errors that Moveout expects from bugs. */
 import type { Failure } from '../domain/migration/failure.ts';
-import { formatError } from '../lib/text.ts';
+import { formatError } from '../lib/errors.ts';
 
 /**
  * An expected error, caused by an OCP, Slack, the storage or the configuration. Its message may be shown to users.

@@ -2,13 +2,8 @@
 
 import pTimeout from 'p-timeout';
 import { z } from 'zod';
-import type {
-  Cluster,
-  ClusterIdentity,
-  ClusterSummary,
-  InventoryHost,
-  Task,
-} from '../domain/cluster/cluster.ts';
+import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
+import type { Task } from '../domain/cluster/task.ts';
 import type { OcpResources } from '../domain/follow-up/decommission.ts';
 import type { ObservedBackup } from '../domain/follow-up/follow-up.ts';
 import type { Failure } from '../domain/migration/failure.ts';

@@ -1,7 +1,9 @@
 /** The ports through which the engine persists requests, records, heartbeats and secrets. */
+
 import { z } from 'zod';
 import type { RequestEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
+import { StorageError, WriteOutcomeUnknownError } from './errors.ts';
 
 export interface StoredRequest {
   readonly request: MigrationRequest;
@@ -67,4 +69,16 @@ export interface SecretStore {
   /** Safe to repeat. */
   delete(id: string): Promise<void>;
   listIds(): Promise<readonly string[]>;
+}
+
+/** Files by their path, such as `active/MO-7K3F2A.json`, each replaced as a whole. Faults are {@link StorageError}s. */
+export interface StorageBackend {
+  /** For people: a folder, or a database without its password. */
+  readonly location: string;
+  read(path: string): Promise<Buffer | undefined>;
+  /** Survives a power cut once it resolves. Writes keep their order. Throws {@link WriteOutcomeUnknownError} if nobody knows whether it was written. */
+  write(path: string, content: string | Uint8Array): Promise<void>;
+  /** Safe to repeat. */
+  remove(path: string): Promise<void>;
+  list(folder: string): Promise<readonly string[]>;
 }

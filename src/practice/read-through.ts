@@ -4,7 +4,7 @@ import { isMovedOut } from '../domain/cluster/cluster.ts';
 import type { OcpHttpRequest } from '../ocp/http/connection.ts';
 import type { OcpHttpClient } from '../ocp/http/http-client.ts';
 import { INFO_PATH } from '../ocp/http/response.ts';
-import { fetchAllPages, parseList } from '../ocp/schemas.ts';
+import { fetchAllPages, parseList } from '../ocp/pagination.ts';
 import type { OcpBackend } from '../simulators/ocp/backend.ts';
 import { type SerializedResponse, serializeResult } from '../simulators/ocp/server/reply.ts';
 import {

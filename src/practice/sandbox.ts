@@ -1,16 +1,16 @@
 /** Copies of the OCPs that are configured, to practise with. The real ones are only read. */
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { Memory } from 'lowdb';
-import { formatError } from '../lib/text.ts';
-import type { Logger } from '../observability/logger.ts';
+import { formatError } from '../lib/errors.ts';
 import { resolveExportEndpoint } from '../ocp/api/credentials.ts';
 import { fetchExportHint } from '../ocp/api/export-discovery.ts';
 import { createOcpClient } from '../ocp/client.ts';
 import type { OcpConnection, OcpHttpRequest } from '../ocp/http/connection.ts';
 import { createOcpHttpClient, type OcpCallLogEntry, type OcpHttpClient } from '../ocp/http/http-client.ts';
-import { fetchAllPages, withClusterNormalizer, withHostNormalizer } from '../ocp/schemas.ts';
+import { fetchAllPages } from '../ocp/pagination.ts';
+import { withClusterNormalizer, withHostNormalizer } from '../ocp/schemas.ts';
 import { describeError, OperationalError } from '../ports/errors.ts';
-import type { Clock } from '../ports/runtime.ts';
+import type { Clock, Logger } from '../ports/runtime.ts';
 import { type OcpBackend, openOcpBackend } from '../simulators/ocp/backend.ts';
 import { listConsoleActions, listFaultToggles } from '../simulators/ocp/console-actions.ts';
 import { CREDENTIAL_EXPORT_PATH, DECRYPTION_INSTRUCTIONS } from '../simulators/ocp/operations/credentials.ts';

@@ -3,8 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import PQueue from 'p-queue';
 import pTimeout from 'p-timeout';
-import { getChildProcessEnv } from '../config/env.ts';
-import { formatError } from '../lib/text.ts';
+import { formatError } from '../lib/errors.ts';
 import { PreconditionError } from '../ports/errors.ts';
 import type { PasswordProvider } from '../ports/runtime.ts';
 
@@ -14,13 +13,17 @@ const MAX_CONCURRENT_COMMANDS = 4;
 const PREFETCH_TTL_MS = 10 * 60_000;
 
 /** Runs the program without a shell. The first line of its output is the password. Nothing of the output is logged or shown. */
-export function createPasswordCommand(program: string, patienceMs = 10_000): PasswordProvider {
+export function createPasswordCommand(
+  program: string,
+  getEnv: () => NodeJS.ProcessEnv,
+  timeoutMs = 10_000,
+): PasswordProvider {
   const runs = new PQueue({ concurrency: MAX_CONCURRENT_COMMANDS });
   const readAhead = new Map<string, Promise<string>>();
 
   async function run(args: readonly string[]): Promise<string> {
     try {
-      const [password = ''] = (await runCommand(program, args, patienceMs)).split(/\r?\n/);
+      const [password = ''] = (await runCommand(program, args, getEnv(), timeoutMs)).split(/\r?\n/);
       if (password === '') throw new Error('its first line is empty');
       return password;
     } catch (error) {
@@ -47,11 +50,16 @@ export function createPasswordCommand(program: string, patienceMs = 10_000): Pas
 }
 
 /** Kills the program when its time is over, with all processes that it has started. Faults hold nothing of its output. */
-async function runCommand(program: string, args: readonly string[], milliseconds: number): Promise<string> {
+async function runCommand(
+  program: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  milliseconds: number,
+): Promise<string> {
   const child = spawn(program, args, {
     // It leads a group of processes, which can be ended as one.
     detached: true,
-    env: getChildProcessEnv(),
+    env,
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   let output = '';

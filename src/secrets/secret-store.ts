@@ -1,7 +1,6 @@
 /** Keeps secrets encrypted with the key or the bot token. A copy of the data alone opens none of them. */
 import { hkdfSync } from 'node:crypto';
-import type { SecretStore } from '../ports/storage.ts';
-import type { StorageBackend } from '../storage/backends/backend.ts';
+import type { SecretStore, StorageBackend } from '../ports/storage.ts';
 
 export const loadAge = () => import('age-encryption');
 

@@ -8,8 +8,8 @@ import { loadOpenRequests, type SlackContext } from './context.ts';
 import { renderFollowUps } from './follow-up/listeners.ts';
 import { encodeSelection } from './form/model.ts';
 import { OPEN_FORM_ACTION_ID } from './form/view.ts';
+import { createRenderContext } from './messages/render-context.ts';
 import { formatRequestLine } from './messages/request-line.ts';
-import { createRenderContext } from './messages/time.ts';
 import { checkViewAccess } from './users/view-access.ts';
 
 export function registerHomeListener(app: App, bot: SlackContext): void {

@@ -1,18 +1,16 @@
 /** How Slack's payloads reach Moveout: Bolt in Socket Mode. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { App, type Context, SocketModeReceiver } from '@slack/bolt';
-import { formatError } from '../lib/text.ts';
-import type { Logger } from '../observability/logger.ts';
+import { formatError } from '../lib/errors.ts';
+import type { Logger } from '../ports/runtime.ts';
+import { createInvalidTokenError, isTokenError, wrapSlackError } from './client/errors.ts';
 import { createSocketMonitor } from './client/socket-monitor.ts';
 import {
   createClientOptions,
-  createInvalidTokenError,
   createProxyDispatcher,
   type fetchBotIdentity,
-  isTokenError,
   type SlackClientConfig,
   sendPrivateMessage,
-  wrapSlackError,
 } from './client/web-client.ts';
 import type { SlackContext } from './context.ts';
 import { reportError } from './error-reporter.ts';

@@ -1,7 +1,7 @@
 import type { Allowlist } from '../domain/actions/permissions.ts';
 import { hasEnded, type MigrationRequest } from '../domain/request/request.ts';
 import type { EngineContext } from '../engine/context.ts';
-import type { Logger } from '../observability/logger.ts';
+import type { Logger } from '../ports/runtime.ts';
 import type { SlackClients } from './client/web-client.ts';
 import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
 import type { ModalSessionStore } from './modals/modal-sessions.ts';
@@ -16,7 +16,7 @@ export interface DiagnosticCheck {
 }
 
 /** The settings that affect the Slack app. */
-export interface SlackAppConfig {
+interface SlackAppConfig {
   /** The ID of the channel in which cards are posted. */
   readonly channel: string;
   readonly requiredApprovals: number;
@@ -25,7 +25,7 @@ export interface SlackAppConfig {
 }
 
 /** The Slack app's in-memory state, which is lost on restart. */
-export interface SlackAppState {
+interface SlackAppState {
   readonly modalSessions: ModalSessionStore;
   readonly passwordAttempts: PasswordAttemptLimiter;
 }

@@ -1,9 +1,9 @@
 /** Reports the errors of Slack listeners, and decides what users may read of them. */
-import { formatError } from '../lib/text.ts';
+import { formatError } from '../lib/errors.ts';
 import { OperationalError } from '../ports/errors.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { LogFields } from '../ports/runtime.ts';
-import { wrapSlackError } from './client/web-client.ts';
+import { wrapSlackError } from './client/errors.ts';
 import type { SlackContext } from './context.ts';
 import { INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
 

@@ -6,7 +6,7 @@
  */
 import { z } from 'zod';
 import { SetupError } from '../ports/errors.ts';
-import type { StorageBackend } from './backends/backend.ts';
+import type { StorageBackend } from '../ports/storage.ts';
 
 /** The format of new records. Raise it when earlier releases can no longer read them. */
 export const FORMAT_VERSION = 2;

@@ -1,8 +1,7 @@
 /** Keeps the time of Moveout's last sign of life with the data: it shows how old they are. */
 import { z } from 'zod';
 import { StorageError, WriteOutcomeUnknownError } from '../ports/errors.ts';
-import type { HeartbeatStore } from '../ports/storage.ts';
-import type { StorageBackend } from './backends/backend.ts';
+import type { HeartbeatStore, StorageBackend } from '../ports/storage.ts';
 import { readRecord, writeJsonFile } from './record-store.ts';
 
 const heartbeatSchema = z.object({ id: z.literal('alive'), at: z.iso.datetime() });

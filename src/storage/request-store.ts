@@ -8,8 +8,8 @@ import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
 import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/request/events.ts';
 import { foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
 import { ignoreOperationalError, StorageError } from '../ports/errors.ts';
+import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
-import type { StorageBackend } from './backends/backend.ts';
 import { hasData, upgradeDataVersion, withUpcast } from './data-version.ts';
 import {
   type DamagedRecordHandler,

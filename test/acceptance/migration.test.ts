@@ -1,7 +1,8 @@
 /** The sentences about a move, from the approval to the end. */
 import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import type { Cluster, ClusterSummary, Task } from '../../src/domain/cluster/cluster.ts';
+import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
+import type { Task } from '../../src/domain/cluster/task.ts';
 import { DEFAULT_TIMEOUTS } from '../../src/engine/timeouts.ts';
 import type { FileSnapshot, MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import {

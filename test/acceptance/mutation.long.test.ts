@@ -21,8 +21,8 @@ const BREAKS: readonly Break[] = [
   {
     sentence: '`/moveout payments` opens a form',
     file: 'slack/form/loader.ts',
-    search: "listedClusters(listings).filter((one) => typed === '' || canMean(typed, one))",
-    replacement: 'listedClusters(listings).slice(-1)',
+    search: "(one) => typed === '' || matchesClusterName(typed, one)",
+    replacement: '(_, index, all) => index === all.length - 1',
   },
   {
     sentence:
@@ -54,7 +54,7 @@ const BREAKS: readonly Break[] = [
   {
     sentence: 'The key has 12 to 32 characters of three kinds; any other key is refused at its field',
     file: 'slack/form/fields/fields.ts',
-    search: 'keyFault(typedText(state, KEY))',
+    search: 'validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID))',
     replacement: 'undefined',
   },
   {
@@ -67,20 +67,20 @@ const BREAKS: readonly Break[] = [
   {
     sentence: 'Nothing is asked for until `move out` is typed',
     file: 'slack/form/fields/fields.ts',
-    search: 'phraseFault(typedText(state, PHRASE))',
+    search: 'validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID))',
     replacement: 'undefined',
   },
   {
     sentence: 'Only a cluster that is STOPPED, RUNNING or UNAVAILABLE can go',
     file: 'domain/cluster/cluster.ts',
-    search: "const AT_REST = ['RUNNING',",
-    replacement: "const AT_REST = ['RUNNING', 'RESTARTING',",
+    search: "const STABLE_STATUSES = ['RUNNING',",
+    replacement: "const STABLE_STATUSES = ['RUNNING', 'RESTARTING',",
   },
   {
     sentence: 'A standby goes before its primary, also when another OCP manages the standby',
     file: 'domain/cluster/preflight.ts',
-    search: 'const there = listedClusters(listings)',
-    replacement: 'const there = listedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
+    search: 'const there = listManagedClusters(listings)',
+    replacement: 'const there = listManagedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
   },
   {
     sentence: 'With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected; another start brings a warning',
@@ -116,13 +116,13 @@ const BREAKS: readonly Break[] = [
   {
     sentence: '`/moveout status` says where a request stands',
     file: 'slack/commands/status.ts',
-    search: 'const open = await openRequestsOf(bot);',
+    search: 'const open = await loadOpenRequests(bot);',
     replacement: 'const open = [];',
   },
   {
     sentence: 'Kill the process at any of these steps, start it again: the move goes on and happens once',
     file: 'app/app.ts',
-    search: 'for (const { request } of active) scheduler.wake(request.id);',
+    search: 'for (const { request } of active) scheduler.enqueue(request.id);',
     replacement: '',
     isBuilt: true,
   },
@@ -137,8 +137,8 @@ const BREAKS: readonly Break[] = [
       'At nine in the morning people read what a moved cluster still lacks (with the real node-cron and a set clock)',
     file: 'app/app.ts',
     search:
-      'stops.push((given.hours ?? everyHour)(() => refreshFollowUps(engine), config.calendar.timezone));',
-    replacement: '',
+      '(given.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone)',
+    replacement: '() => undefined',
   },
 ];
 

@@ -5,7 +5,8 @@ import { applyEvent, foldRequest, type MigrationRequest } from '../../src/domain
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import type { JsonObject } from '../../src/simulators/slack/shared/protocol.ts';
 import { renderCard } from '../../src/slack/card/card.ts';
-import { createRenderContext, formatEstimatedDuration } from '../../src/slack/messages/time.ts';
+import { createRenderContext } from '../../src/slack/messages/render-context.ts';
+import { formatEstimatedDuration } from '../../src/slack/messages/time.ts';
 import { formatEventMessage } from '../../src/slack/thread/event-messages.ts';
 import { createTestCalendar } from '../fixtures/calendar-of.ts';
 import { buildInventory } from '../fixtures/many-clusters.ts';

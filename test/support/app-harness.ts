@@ -7,7 +7,7 @@ import { openOcps } from '../../src/app/ocp-factory.ts';
 import { loadConfig } from '../../src/config/config.ts';
 import { DAY_MS, getLastMorning } from '../../src/domain/schedule/calendar.ts';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/engine/timeouts.ts';
-import { formatError } from '../../src/lib/text.ts';
+import { formatError } from '../../src/lib/errors.ts';
 import { createLogger } from '../../src/observability/logger.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import { type ConsoleAction, listConsoleActions } from '../../src/simulators/ocp/console-actions.ts';

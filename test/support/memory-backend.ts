@@ -1,4 +1,4 @@
-import type { StorageBackend } from '../../src/storage/backends/backend.ts';
+import type { StorageBackend } from '../../src/ports/storage.ts';
 
 /** Files that outlive a process, but not the test. Disks are tested in test/integration/storage. */
 export function createMemoryBackend(): StorageBackend {

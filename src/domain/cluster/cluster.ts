@@ -1,7 +1,6 @@
 /** The clusters, hosts and tasks of OCP as the rules see them. OCP may add statuses, so these are strings. */
 import leven from 'leven';
 import { naturalCollator } from '../../lib/text.ts';
-import type { FailureKind } from '../migration/failure.ts';
 import type { HostRef } from '../request/events.ts';
 
 /** `name:obClusterId` is the same in every OCP. `id` is the number that the OCP named `ocp` gives the cluster. */
@@ -46,37 +45,6 @@ export interface Cluster extends ClusterSummary {
   readonly hasArbitration?: boolean | undefined;
 }
 
-export interface Subtask {
-  readonly id: number;
-  readonly name: string;
-  /** `PENDING`, `READY`, `RUNNING`, `CANCELING`, `FAILED`, `SUCCESSFUL`. */
-  readonly status: string;
-  /** The address of the host it works on, when it works on one. */
-  readonly host?: string | undefined;
-  readonly runTime?: number | undefined;
-  readonly prohibitSkip?: boolean | undefined;
-  readonly limitS?: number | undefined;
-  /** What its name suggests about its failure. This is always a guess. */
-  readonly failureKind?: FailureKind | undefined;
-  readonly startTime?: string | undefined;
-  readonly finishTime?: string | undefined;
-}
-
-export interface Task {
-  readonly id: number;
-  readonly name: string;
-  readonly clusterId?: number | undefined;
-  /** `given up`: aborted or cancelled, which is final. `unknown`: a state that Moveout does not know. */
-  readonly state: 'running' | 'failed' | 'succeeded' | 'rolled-back' | 'aborted' | 'unknown';
-  /** OCP undoes it, has undone it, or failed to. */
-  readonly isRollback: boolean;
-  readonly status: string;
-  readonly prohibitRollback: boolean;
-  readonly subtasks: readonly Subtask[];
-  readonly startTime?: string | undefined;
-  readonly finishTime?: string | undefined;
-}
-
 export const STABLE_STATUSES = ['RUNNING', 'STOPPED', 'UNAVAILABLE'];
 
 /** OCP moves only such a cluster out. */
@@ -87,11 +55,6 @@ export function hasStableStatus({ status }: Pick<ClusterSummary, 'status'>): boo
 /** Whether OCP only keeps the record of a cluster that left it. */
 export function isMovedOut({ status }: Pick<ClusterSummary, 'status'>): boolean {
   return status === 'MOVED_OUT';
-}
-
-/** Whether a task may belong to that cluster. Some of OCP's answers do not name the cluster. */
-export function mayBelongToCluster({ clusterId }: Pick<Task, 'clusterId'>, id: number): boolean {
-  return clusterId === undefined || clusterId === id;
 }
 
 export function getClusterKey(cluster: { readonly name: string; readonly obClusterId: number }): string {

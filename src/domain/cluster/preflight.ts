@@ -12,8 +12,8 @@ import {
   listManagedClusters,
   listOtherServices,
   type OcpListing,
-  type Task,
 } from './cluster.ts';
+import type { Task } from './task.ts';
 
 export interface ClusterFacts {
   readonly cluster: Cluster;

@@ -1,6 +1,6 @@
 /** A request as it stands after its events: a vote, and a row of parts. */
 
-import { formatError } from '../../lib/text.ts';
+import { formatError } from '../../lib/errors.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { EMPTY_HISTORY, foldHistory, type Migration } from '../migration/history.ts';
 import {

@@ -3,7 +3,7 @@ import type { ObservedCluster } from '../../domain/follow-up/follow-up.ts';
 import type { TimedCondition } from '../time.ts';
 
 /** What the OCPs last reported about a tracked cluster. Empty until its first check. */
-export interface FollowUpCacheEntry {
+interface FollowUpCacheEntry {
   /** The last confirmed observation. */
   readonly observation?: ObservedCluster;
   /** When `seen` was observed, by the wall clock. */

@@ -1,5 +1,5 @@
 /** Derives warnings about migrations that are slow or keep failing, but have not stalled. */
-import type { Subtask, Task } from '../../domain/cluster/cluster.ts';
+import type { Subtask, Task } from '../../domain/cluster/task.ts';
 import { hasUnmanagedCluster } from '../../domain/migration/migration.ts';
 import type { WARNING_MESSAGES } from '../../domain/migration/stall-reasons.ts';
 import { findActiveMigrationIndex, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';

@@ -5,9 +5,9 @@ import {
   isMovedOut,
   isOffline,
   STABLE_STATUSES,
-  type Task,
 } from '../../domain/cluster/cluster.ts';
 import { isSameCluster } from '../../domain/cluster/identity.ts';
+import type { Task } from '../../domain/cluster/task.ts';
 import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts';

@@ -1,6 +1,7 @@
 /** Reads the state of the OCP task that one of our calls has started. */
-import { formatHostName, mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/cluster.ts';
+import { formatHostName } from '../../domain/cluster/cluster.ts';
 import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
+import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
 import type { ObservedTask } from '../../domain/migration/location.ts';
 import type { ClusterSpec, Operation } from '../../domain/request/events.ts';
 import { getClusterSpec } from '../../domain/request/request.ts';

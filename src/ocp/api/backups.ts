@@ -2,7 +2,7 @@
 import PQueue from 'p-queue';
 import { z } from 'zod';
 import { encodeBackupScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
-import { createMasker } from '../../observability/logger.ts';
+import { createMasker } from '../../lib/redaction.ts';
 import {
   type BackupOutcome,
   type BackupReport,
@@ -14,7 +14,8 @@ import {
 import { formatRejectionMessage } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets, lenientStringSchema } from '../http/response.ts';
-import { type ApiTenant, apiTenantSchema, fetchAllPages } from '../schemas.ts';
+import { fetchAllPages } from '../pagination.ts';
+import { type ApiTenant, apiTenantSchema } from '../schemas.ts';
 import {
   createUnreadableBackups,
   isSameStrategy,

@@ -1,24 +1,19 @@
-/** Reads what an OCP manages: clusters, hosts, OBProxies and arbitration services. Deletes hosts. */
-import { z } from 'zod';
 import type { Cluster, ClusterSummary } from '../../domain/cluster/cluster.ts';
 import { getClusterKey, hasStableStatus, isMovedOut } from '../../domain/cluster/cluster.ts';
-import type { OcpResources } from '../../domain/follow-up/decommission.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
-import { ignoreRejection, type OcpClient } from '../../ports/ocp-client.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
+import { createIncompleteListError, fetchAllPages, parseList } from '../pagination.ts';
 import type { ApiCluster, ApiHost } from '../schemas.ts';
 import {
   apiProxyClusterSchema,
   apiZonedServerSchema,
-  createIncompleteListError,
-  fetchAllPages,
   normalizedClusterSchema,
   normalizedHostSchema,
-  parseList,
 } from '../schemas.ts';
 
 const CLUSTERS_PATH = '/api/v2/ob/clusters';
-const HOSTS_PATH = '/api/v2/compute/hosts';
+export const HOSTS_PATH = '/api/v2/compute/hosts';
 
 export type OcpListFetchers = ReturnType<typeof createListFetchers>;
 
@@ -68,19 +63,6 @@ export function createClusterApi(
   };
 }
 
-export function createHostApi(api: OcpHttpClient, { hosts, proxies }: OcpListFetchers) {
-  return {
-    async fetchResources(): Promise<OcpResources> {
-      const all = await Promise.all([proxies(), hosts(), fetchArbitrationServices(api)]);
-      const withAddress = all[1].map((host) => ({ ...host, address: host.innerIpAddress }));
-      return { proxies: all[0], hosts: withAddress, arbitration: all[2] };
-    },
-    async deleteHosts(hostIdList: readonly number[]) {
-      await api.post(`${HOSTS_PATH}/batchDelete`, { hostIdList });
-    },
-  };
-}
-
 async function fetchProxies(api: OcpHttpClient) {
   const records = await fetchAllPages(api, '/api/v2/obproxy/clusters', apiProxyClusterSchema);
   return records.map(({ name, obLinks }) => ({
@@ -99,15 +81,6 @@ async function fetchLinkedProxyNames(
   const all = await lists.proxies().catch(ignoreOperationalError);
   if (all?.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
   return all?.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);
-}
-
-const arbitrationServiceSchema = z.object({ svrIp: z.string(), svrPort: z.int() });
-
-async function fetchArbitrationServices(api: OcpHttpClient): Promise<readonly string[] | undefined> {
-  const found = await ignoreRejection(
-    fetchAllPages(api, '/api/v2/arbitration/services', arbitrationServiceSchema),
-  );
-  return found?.map(({ svrIp, svrPort }) => `${svrIp}:${svrPort}`);
 }
 
 /** A cluster without its hosts. `known` are the clusters of the same OCP: a primary may name a standby by its id alone. */

@@ -4,7 +4,7 @@ import { ignoreOperationalError } from '../../ports/errors.ts';
 import { getOcpSettingName } from '../http/connection.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { tryParseJson } from '../http/response.ts';
-import { parseList } from '../schemas.ts';
+import { parseList } from '../pagination.ts';
 
 const AUDIT_EVENTS_PATH = '/api/v2/audit/events';
 const RECENT_EXPORTS_QUERY = {

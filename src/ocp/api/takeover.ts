@@ -1,19 +1,13 @@
 /** Takes clusters over. Both calls and their answers hold passwords: nothing of them is logged, and no fault repeats one. */
 import { z } from 'zod';
-import { createMasker } from '../../observability/logger.ts';
+import { createMasker } from '../../lib/redaction.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { NamedResource, PrecheckResult, TakeoverParams } from '../../ports/ocp-client.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets } from '../http/response.ts';
-import {
-  apiCredentialSchema,
-  apiNamedItemSchema,
-  fetchAllPages,
-  normalizedTaskSchema,
-  parseList,
-  parseResponse,
-} from '../schemas.ts';
+import { fetchAllPages, parseList } from '../pagination.ts';
+import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema, parseResponse } from '../schemas.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { toTask } from './tasks.ts';
 

@@ -1,11 +1,12 @@
 /** Starts move-outs, and reads and controls OCP's tasks. */
 import { z } from 'zod';
-import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/cluster.ts';
-import { createMasker } from '../../observability/logger.ts';
+import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
+import { createMasker } from '../../lib/redaction.ts';
 import type { MoveOutParams } from '../../ports/ocp-client.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
-import { type ApiSubtask, type ApiTask, normalizedTaskSchema, parseList, parseResponse } from '../schemas.ts';
+import { parseList } from '../pagination.ts';
+import { type ApiSubtask, type ApiTask, normalizedTaskSchema, parseResponse } from '../schemas.ts';
 
 const TASKS_PATH = '/api/v2/tasks/instances';
 

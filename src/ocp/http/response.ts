@@ -1,6 +1,6 @@
 /** Opens the envelope of OCP's answers: gives the data, or throws the reason of a refusal. */
 import { z } from 'zod';
-import { createMasker } from '../../observability/logger.ts';
+import { createMasker } from '../../lib/redaction.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
 import { classifyError } from '../error-classifier.ts';
 import { formatRejectionMessage } from '../errors.ts';

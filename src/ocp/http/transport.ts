@@ -3,7 +3,7 @@
 import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
 import { Agent, DecoratorHandler, type Dispatcher, interceptors, ProxyAgent, request } from 'undici';
-import { formatError } from '../../lib/text.ts';
+import { formatError } from '../../lib/errors.ts';
 import { RequestNotBuiltError } from '../../ports/ocp-client.ts';
 import { RequestNotSentError } from '../never-sent.ts';
 import { buildRequestHeaders, toCanonicalQuery } from './auth.ts';

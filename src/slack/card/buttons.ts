@@ -13,9 +13,9 @@ import {
   formatOcpName,
 } from '../messages/names.ts';
 import { listUnmigratedClusters } from '../messages/outcome.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import { formatRollbackLabel, listUnmanagedClusters } from '../messages/stall.ts';
 import { listWaitingClusters } from '../messages/status.ts';
-import type { RenderContext } from '../messages/time.ts';
 import { type CardAction, encodeCardAction, parseCardAction } from '../wire-ids.ts';
 
 export const CARD_ACTION_PATTERN = /^card\./;

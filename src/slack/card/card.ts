@@ -30,8 +30,9 @@ import {
   MAX_LISTED_NAMES,
 } from '../messages/names.ts';
 import { formatExcludedClusters, getRequestStartTime, listUnmigratedClusters } from '../messages/outcome.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import { formatRequestStatus } from '../messages/status.ts';
-import { formatDayAndTime, OUTSIDE_OFF_PEAK_WARNING, type RenderContext } from '../messages/time.ts';
+import { formatDayAndTime, OUTSIDE_OFF_PEAK_WARNING } from '../messages/time.ts';
 import type { CardAction } from '../wire-ids.ts';
 import { encodeButtonValue, formatButtonLabel, toCardActionId } from './buttons.ts';
 import { formatStartTime } from './confirmations.ts';

@@ -8,6 +8,7 @@ import { getNextStartTime } from '../../domain/schedule/start-time.ts';
 import { formatSortedList, formatSubtask } from '../../lib/text.ts';
 import { compact } from '../blocks/mrkdwn.ts';
 import { formatClusterNames, formatOcpName } from '../messages/names.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import { areClustersRunning } from '../messages/stall.ts';
 import {
   CANARY_NOTICE,
@@ -16,7 +17,7 @@ import {
   formatWaitingNotice,
   listWaitingClusters,
 } from '../messages/status.ts';
-import { formatDayAndTime, formatEstimatedDuration, type RenderContext } from '../messages/time.ts';
+import { formatDayAndTime, formatEstimatedDuration } from '../messages/time.ts';
 import type { CardAction } from '../wire-ids.ts';
 import { createLabelContext, type LabelContext } from './buttons.ts';
 

@@ -14,9 +14,10 @@ import {
   isAtDestination,
   RECOVERY_ACTION_VERBS,
 } from '../messages/outcome.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import { formatStallReason } from '../messages/stall.ts';
 import { CANARY_NOTICE } from '../messages/status.ts';
-import { formatDayAndTime, formatElapsed, type RenderContext } from '../messages/time.ts';
+import { formatDayAndTime, formatElapsed } from '../messages/time.ts';
 
 /** Dates have a year here: change tickets are read much later. */
 const formatFullDate = (when: string, about: RenderContext) =>

@@ -31,7 +31,7 @@ import {
   fetchTakeoverRequirements,
   type TakeoverPrompts,
 } from '../../engine/takeover/required-inputs.ts';
-import { withRequestId } from '../../observability/logger.ts';
+import { withRequestId } from '../../lib/request-context.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
 import { buildSection, buildSections, buildTextInput, formatLink } from '../blocks/builders.ts';
 import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
@@ -51,7 +51,7 @@ import { toFormValues } from '../form/model.ts';
 import { checkCredentials, toPasswordFieldErrors } from '../form/password-check.ts';
 import { formatDenial } from '../messages/errors.ts';
 import { listUnmigratedClusters } from '../messages/outcome.ts';
-import { createRenderContext } from '../messages/time.ts';
+import { createRenderContext } from '../messages/render-context.ts';
 import {
   buildErrorAction,
   handleModalSubmission,

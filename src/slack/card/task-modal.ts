@@ -1,12 +1,13 @@
 /** The text behind View Task: OCP's task and its steps. */
-import type { Subtask, Task } from '../../domain/cluster/cluster.ts';
+import type { Subtask, Task } from '../../domain/cluster/task.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { fetchOperationTask } from '../../engine/observation/task-reader.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatClusterNames, formatMigrationName, formatOcpName } from '../messages/names.ts';
-import { formatElapsed, type RenderContext } from '../messages/time.ts';
+import type { RenderContext } from '../messages/render-context.ts';
+import { formatElapsed } from '../messages/time.ts';
 import { getDisplayedMigrationIndex } from '../thread/progress.ts';
 
 /** As OCP shows the task now; as it was seen last where OCP does not answer. */

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { WebClient } from '@slack/web-api';
 import { SlackError } from '../../ports/errors.ts';
 import type { MessageContent } from '../blocks/builders.ts';
-import { getRetryAfterSeconds, isResponseLost } from './web-client.ts';
+import { getRetryAfterSeconds, isResponseLost } from './errors.ts';
 
 /** Below Slack's 60 and 50, since Slack measures when they arrive. */
 const POSTS_PER_MINUTE = 55;

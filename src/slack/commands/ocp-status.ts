@@ -18,8 +18,8 @@ import { loadOpenRequests, type SlackContext } from '../context.ts';
 import { renderFollowUps } from '../follow-up/listeners.ts';
 import { renderSelectAllButton } from '../form/view.ts';
 import { formatOcpName } from '../messages/names.ts';
+import { createRenderContext } from '../messages/render-context.ts';
 import { formatStatusLines } from '../messages/request-line.ts';
-import { createRenderContext } from '../messages/time.ts';
 
 export async function handleOcpStatusCommand(bot: SlackContext, ocp: OcpClient): Promise<MessageContent> {
   const [clusters, leftovers, listings] = await Promise.all([

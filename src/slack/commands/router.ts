@@ -1,16 +1,16 @@
 /** The slash command `/moveout`: the words that people can type after it, with the answers to `help` and `doctor`. */
 import type { App } from '@slack/bolt';
-import pTimeout from 'p-timeout';
 import { ACTION_KINDS } from '../../domain/actions/available-actions.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
-import { CheckFailedError, SlackError } from '../../ports/errors.ts';
+import { SlackError } from '../../ports/errors.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
-import { escapeText } from '../blocks/mrkdwn.ts';
-import type { DiagnosticCheck, SlackContext } from '../context.ts';
-import { reportError } from '../error-reporter.ts';
+import type { SlackContext } from '../context.ts';
 import { openForm } from '../form/loader.ts';
-import { authorizeViewer, checkViewAccess } from '../users/view-access.ts';
-import { handleHistoryCommand, handleListCommand, handleStatusCommand } from './status.ts';
+import { authorizeViewer } from '../users/view-access.ts';
+import { handleDoctorCommand } from './doctor.ts';
+import { handleHistoryCommand } from './history.ts';
+import { handleListCommand } from './list.ts';
+import { handleStatusCommand } from './status.ts';
 
 interface Subcommand {
   readonly name: string;
@@ -82,27 +82,4 @@ function parseCommand(words: readonly string[]): {
   // `cancel payments` and the like show the card, which has the buttons.
   const isButton = ACTION_KINDS.some((kind) => kind === first.toLowerCase());
   return isButton && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
-}
-
-/** What is wrong first, then how much else is fine. */
-async function handleDoctorCommand(bot: SlackContext, _: string, person: string): Promise<MessageContent> {
-  const isMember = (await checkViewAccess(bot, person)) === undefined;
-  const diagnosticChecks = bot.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
-  const wrong: string[] = [];
-  const hints: string[] = [];
-  const examine = async ({ name: about, run: look }: DiagnosticCheck) => {
-    try {
-      const hint = await pTimeout(look(), {
-        milliseconds: 8_000,
-        message: new CheckFailedError('No answer within 8 s.'),
-      });
-      if (hint !== undefined) hints.push(`💡 *${about}*: ${escapeText(hint, 700)}`);
-    } catch (error) {
-      wrong.push(`❌ *${about}*: ${escapeText(reportError(bot, 'doctor', error), 2_000)}`);
-    }
-  };
-  await Promise.all(diagnosticChecks.map(examine));
-  const well = diagnosticChecks.length - wrong.length;
-  const lead = wrong.length === 0 ? '✓ All' : `❌ ${wrong.length} to mend, the other`;
-  return buildMessage(`${lead} ${well} checks are fine.`, [...wrong, ...hints]);
 }

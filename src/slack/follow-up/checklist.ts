@@ -8,7 +8,7 @@ import type { MigrationRequest } from '../../domain/request/request.ts';
 import { formatSortedList } from '../../lib/text.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import { formatClusterName, formatOcpName } from '../messages/names.ts';
-import type { RenderContext } from '../messages/time.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import {
   formatFollowUpDetails,
   formatPreviousStrategy,

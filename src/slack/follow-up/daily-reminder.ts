@@ -3,7 +3,7 @@
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { DAY_MS, getLastMorning } from '../../domain/schedule/calendar.ts';
 import { formatClusterNames } from '../messages/names.ts';
-import type { RenderContext } from '../messages/time.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import { formatOperatorMentions } from '../thread/event-messages.ts';
 import { formatFollowUpSummary, listRequestClusters } from './messages.ts';
 

@@ -13,7 +13,8 @@ import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
 import { formatClusterKey } from '../messages/names.ts';
-import { formatTime, type RenderContext } from '../messages/time.ts';
+import type { RenderContext } from '../messages/render-context.ts';
+import { formatTime } from '../messages/time.ts';
 import { type ModalHeader, openModal, renderConfirmationModal } from '../modals/lifecycle.ts';
 import { getTextValue, type ViewState } from '../modals/view-state.ts';
 import {

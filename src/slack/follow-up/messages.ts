@@ -15,7 +15,8 @@ import {
   MAX_LISTED_NAMES,
   type NamingScope,
 } from '../messages/names.ts';
-import { formatTime, type RenderContext } from '../messages/time.ts';
+import type { RenderContext } from '../messages/render-context.ts';
+import { formatTime } from '../messages/time.ts';
 
 type UrgentFollowUpKind = Exclude<FollowUp['kind'], 'first-backup'>;
 

@@ -7,6 +7,7 @@ import {
   SESSION_EXPIRED_MESSAGE,
   updateModal,
 } from '../modals/lifecycle.ts';
+import { PICKER_ID, parsePickedClusters } from './cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
 import { openForm, populateForm, renderLoadingView } from './loader.ts';
@@ -16,8 +17,6 @@ import {
   CHECK_AGAIN_ACTION_ID,
   FORM_CALLBACK_ID,
   OPEN_FORM_ACTION_ID,
-  PICKER_ID,
-  parsePickedClusters,
   renderForm,
   renderNoticeModal,
 } from './view.ts';

@@ -29,10 +29,11 @@ import { loadOpenRequests, type SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
 import { formatClusterKey, formatOcpName } from '../messages/names.ts';
+import { createRenderContext } from '../messages/render-context.ts';
 import { formatRequestLine } from '../messages/request-line.ts';
-import { createRenderContext } from '../messages/time.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
+import { renderClusterPicker } from './cluster-picker.ts';
 import { getDefaultStart } from './fields/start-time.ts';
 import { getDefaultTargetOcp, loadTargetRequirements } from './fields/target-ocp.ts';
 import {
@@ -45,13 +46,7 @@ import {
   listBlockers,
   MANUAL_TAKEOVER,
 } from './model.ts';
-import {
-  FORM_CALLBACK_ID,
-  renderClusterPicker,
-  renderForm,
-  renderNoticeModal,
-  renderStandbyButtons,
-} from './view.ts';
+import { FORM_CALLBACK_ID, renderForm, renderNoticeModal, renderStandbyButtons } from './view.ts';
 
 export async function openForm(bot: SlackContext, triggerId: string, filling: FormDraft): Promise<void> {
   const { view } = await bot.clients.interactive.views.open({

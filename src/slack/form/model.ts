@@ -23,7 +23,7 @@ import {
   type TakeoverRequirements,
 } from '../../engine/takeover/required-inputs.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
-import type { RenderContext } from '../messages/time.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import type { ViewState } from '../modals/view-state.ts';
 
 const clusterSelectionSchema = z.object({

@@ -1,11 +1,6 @@
 /** The modals of the form Move Out Cluster: the form itself, the choice of clusters, and a sentence if there is no form. */
 import type { Button, KnownBlock } from '@slack/types';
-import {
-  type Cluster,
-  type ClusterIdentity,
-  type ClusterSummary,
-  getClusterKey,
-} from '../../domain/cluster/cluster.ts';
+import { type Cluster, type ClusterIdentity, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import { formatClockCheckAdvice } from '../../domain/migration/stall-reasons.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
@@ -14,12 +9,8 @@ import {
   buildButton,
   buildButtonRow,
   buildContextBlock,
-  buildInput,
   buildModal,
-  buildOption,
-  buildSection,
   buildSections,
-  buildSelectOptions,
   pluralize,
 } from '../blocks/builders.ts';
 import { compact, escapeText } from '../blocks/mrkdwn.ts';
@@ -35,15 +26,8 @@ import { formatExcludedClusters } from '../messages/outcome.ts';
 import { formatKnownRisks } from '../messages/status.ts';
 import { formatEstimatedDuration } from '../messages/time.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { getSelectedValues, type ViewState } from '../modals/view-state.ts';
 import { listVisibleFields } from './fields/fields.ts';
-import {
-  type ClusterSelection,
-  encodeSelection,
-  type FormModel,
-  parseSelection,
-  toPreviewRequest,
-} from './model.ts';
+import { type ClusterSelection, encodeSelection, type FormModel, toPreviewRequest } from './model.ts';
 
 export const FORM_CALLBACK_ID = 'form';
 /** Opens the form of the clusters in its value, or reads them again. */
@@ -176,55 +160,4 @@ export function renderSelectAllButton(ocp: string, count: number): Button {
   const all = count === 1 ? 'The one that can go' : `All ${count} that can go`;
   const label = count > MAX_CLUSTERS_PER_REQUEST ? `The next ${MAX_CLUSTERS_PER_REQUEST} of ${count}` : all;
   return buildButton(label, `${OPEN_FORM_ACTION_ID}.all`, encodeSelection({ ocp, withStandbys: true }));
-}
-
-export const PICKER_ID = 'form.pick';
-/** Slack allows 250 kB in a view. If there are more clusters, people type the name. */
-const MAX_PICKER_OPTIONS = 1_000;
-
-/** `counts`: how many clusters of each OCP can go. */
-export function renderClusterPicker(
-  clusters: readonly ClusterSummary[],
-  lead: string,
-  counts: ReadonlyMap<string, number> = new Map(),
-): RenderedModal {
-  const options = clusters
-    .toSorted((a, b) => getClusterKey(a).localeCompare(getClusterKey(b), 'en', { numeric: true }))
-    .slice(0, MAX_PICKER_OPTIONS)
-    .map((one) =>
-      buildOption(
-        getClusterKey(one),
-        encodeSelection({ ocp: one.ocp, clusters: [getClusterKey(one)] }),
-        formatClusterDescription(one),
-      ),
-    );
-  const hint =
-    'Several move one after another, in the order in which you choose them. Standbys move with their primary.';
-  const asked = { id: PICKER_ID, label: `Clusters of one OCP, up to ${MAX_CLUSTERS_PER_REQUEST}`, hint };
-  const list = {
-    type: 'multi_static_select' as const,
-    max_selected_items: MAX_CLUSTERS_PER_REQUEST,
-    ...buildSelectOptions(options),
-  };
-  const all = [...counts].flatMap(([ocp, count]) =>
-    count > 1
-      ? [{ ...buildSection(`Of ${formatOcpName(ocp)}:`), accessory: renderSelectAllButton(ocp, count) }]
-      : [],
-  );
-  const blocks = [buildSection(lead), ...all, buildInput(asked, { ...list, action_id: PICKER_ID })];
-  return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
-}
-
-/** The clusters that were chosen, or what is wrong with the choice. That Slack gives them in the order of the choice is not documented. */
-export function parsePickedClusters(state: ViewState): ClusterSelection | { readonly error: string } {
-  const chosen = getSelectedValues(state, PICKER_ID)
-    .map(parseSelection)
-    .filter((one) => typeof one !== 'string');
-  const [ocp = '', ...others] = new Set(chosen.map((one) => one.ocp));
-  if (ocp === '' || others.length > 0) return { error: 'Choose clusters of one OCP.' };
-  return { ocp, clusters: chosen.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
-}
-
-function formatClusterDescription({ ocp, status, type }: ClusterSummary): string {
-  return `OCP ${ocp}${status === 'RUNNING' ? '' : ` · ${status}`}${type === 'STANDBY' ? ' · STANDBY' : ''}`;
 }

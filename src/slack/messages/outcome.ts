@@ -17,8 +17,8 @@ import {
   formatOcpName,
   formatRoute,
 } from './names.ts';
+import type { RenderContext } from './render-context.ts';
 import { formatStallReason } from './stall.ts';
-import type { RenderContext } from './time.ts';
 
 export function formatRequestOutcome(request: MigrationRequest, about: RenderContext) {
   const { spec, migrations } = request;

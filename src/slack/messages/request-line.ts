@@ -6,8 +6,9 @@ import { formatMention } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { formatMigrationName } from './names.ts';
 import { formatCurrentLocation, getOutcomeIcon } from './outcome.ts';
+import { createRenderContext } from './render-context.ts';
 import { formatRequestStatus } from './status.ts';
-import { createRenderContext, formatDayAndTime } from './time.ts';
+import { formatDayAndTime } from './time.ts';
 
 /** One line about a request: its state, and a link to its card. With `cluster`: the end of that cluster's move, if it has ended. */
 export async function formatRequestLine(bot: SlackContext, request: MigrationRequest, cluster?: string) {

@@ -10,7 +10,8 @@ import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RuntimeState } from '../../engine/runtime-state.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
 import { formatHostNames, formatMigrationName, formatOcpByRole, formatOcpName } from './names.ts';
-import { formatTime, type RenderContext } from './time.ts';
+import type { RenderContext } from './render-context.ts';
+import { formatTime } from './time.ts';
 
 export function formatStall(request: MigrationRequest, part: Migration, about: RenderContext) {
   const isUnclear = part.stallReason === 'unreachable' || part.stallReason === 'outcome-unknown';

@@ -36,6 +36,7 @@ import {
   formatRequestOutcome,
   isAtDestination,
 } from './outcome.ts';
+import type { RenderContext } from './render-context.ts';
 import {
   formatStall,
   formatStallReason,
@@ -49,7 +50,6 @@ import {
   formatEstimatedEnd,
   formatNight,
   formatTime,
-  type RenderContext,
 } from './time.ts';
 
 /** Texts of one line. The headline tells everything that matters by itself; `lines`: why, and what to do; `more`: where the clusters are, and what is at risk. */

@@ -11,7 +11,7 @@ export interface ConfirmationSession {
 }
 
 /** The state behind an open modal: a request form or a confirmation. */
-export type ModalSession = FormDraft | ConfirmationSession;
+type ModalSession = FormDraft | ConfirmationSession;
 
 /** A modal, and what Moveout remembers of it; if that is absent, what it remembered before. */
 export interface RenderedModal {

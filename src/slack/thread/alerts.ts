@@ -2,8 +2,8 @@
 
 import { findActiveMigration, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { selectNextMigration } from '../../domain/request/sequencing.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import { formatWarning, listPersistentWarnings } from '../messages/status.ts';
-import type { RenderContext } from '../messages/time.ts';
 import { formatOperatorMentions, formatStallAlert } from './event-messages.ts';
 
 /** Since when the request has been stopped and needs a person's decision; undefined if it does not. */

@@ -8,9 +8,9 @@ import {
   getPlatformErrorCode,
   getRetryAfterSeconds,
   isPermanentSlackError,
-  sendPrivateMessage,
   wrapSlackError,
-} from '../client/web-client.ts';
+} from '../client/errors.ts';
+import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatClusterKey, formatClusterNames, formatOcpName } from '../messages/names.ts';

@@ -16,9 +16,10 @@ import { formatChecklistItems } from '../follow-up/checklist.ts';
 import { formatFollowUpSummary, listRequestClusters } from '../follow-up/messages.ts';
 import { formatHostNames, formatMigrationName, formatOcpName } from '../messages/names.ts';
 import { getRequestStartTime, RECOVERY_ACTION_VERBS } from '../messages/outcome.ts';
+import type { RenderContext } from '../messages/render-context.ts';
 import { formatStallReason } from '../messages/stall.ts';
 import { formatBlockedMigration, formatPause, formatRequestStatus } from '../messages/status.ts';
-import { formatDayAndTime, formatElapsed, type RenderContext } from '../messages/time.ts';
+import { formatDayAndTime, formatElapsed } from '../messages/time.ts';
 
 /** The line about an event, in mrkdwn; `request` is as it stood right after it. */
 export function formatEventMessage(

@@ -1,7 +1,7 @@
 /** The message in the thread that shows the steps of a move. Moveout edits it as the move continues. */
 
-import type { Task } from '../../domain/cluster/cluster.ts';
 import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
+import type { Task } from '../../domain/cluster/task.ts';
 import { listApprovedHosts } from '../../domain/hosts/approved-hosts.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { hasSucceeded, isStalledOnHosts, mayHaveLeftSource } from '../../domain/migration/migration.ts';

@@ -5,7 +5,7 @@ import { type Allowlist, checkRoleMembership, type UserRole } from '../../domain
 import { cacheByKey } from '../../lib/cache.ts';
 import { SlackError } from '../../ports/errors.ts';
 import type { UserDirectory } from '../../ports/slack.ts';
-import { getPlatformErrorCode, wrapSlackError } from '../client/web-client.ts';
+import { getPlatformErrorCode, wrapSlackError } from '../client/errors.ts';
 
 export interface UserDirectoryOptions {
   readonly channel: string;

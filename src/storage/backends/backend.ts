@@ -1,17 +1,6 @@
 /** The port for stored files, which a folder and a database implement. */
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
-
-/** Files by their path, such as `active/MO-7K3F2A.json`, each replaced as a whole. Faults are {@link StorageError}s. */
-export interface StorageBackend {
-  /** For people: a folder, or a database without its password. */
-  readonly location: string;
-  read(path: string): Promise<Buffer | undefined>;
-  /** Survives a power cut once it resolves. Writes keep their order. Throws {@link WriteOutcomeUnknownError} if nobody knows whether it was written. */
-  write(path: string, content: string | Uint8Array): Promise<void>;
-  /** Safe to repeat. */
-  remove(path: string): Promise<void>;
-  list(folder: string): Promise<readonly string[]>;
-}
+import type { StorageBackend } from '../../ports/storage.ts';
 
 /** The store does not answer now. If it refuses something, it throws a plain {@link StorageError}. */
 export class StorageUnavailableError extends StorageError {}

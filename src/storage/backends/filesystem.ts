@@ -4,12 +4,13 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import * as disk from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { getSystemErrorMap } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
-import { isSystemError, StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import type { StorageBackend } from '../../ports/storage.ts';
 import { createLease, type LeaseOptions, type LeaseStore } from '../lease.ts';
-import { createLeaseNotHeldError, type StorageBackend, withWriteVerification } from './backend.ts';
+import { createLeaseNotHeldError, withWriteVerification } from './backend.ts';
+import { ignoreErrorCode, wrapDiskErrors } from './filesystem-errors.ts';
 
 export function openFilesystemStorage(folder: string, spec: LeaseOptions) {
   const record = createFilesystemLeaseStore(folder, spec.mark);
@@ -77,28 +78,6 @@ async function ensurePrivateDirectory(path: string): Promise<void> {
 async function syncDirectory(path: string): Promise<void> {
   await using folder = await disk.open(path, 'r');
   await folder.sync();
-}
-
-async function ignoreErrorCode<T>(code: string, work: Promise<T>): Promise<T | undefined> {
-  try {
-    return await work;
-  } catch (error) {
-    if (isSystemError(error) && error.code === code) return undefined;
-    throw error;
-  }
-}
-
-/** People in a channel read the message, so `path` is within the data. */
-async function wrapDiskErrors<T>(path: string, what: 'read' | 'written', work: () => Promise<T>): Promise<T> {
-  try {
-    return await work();
-  } catch (error) {
-    if (!isSystemError(error)) throw error;
-    const [, why = 'the system refuses'] = getSystemErrorMap().get(error.errno) ?? [];
-    throw new StorageError(`The data of Moveout cannot be ${what}: ${why} (${path}, ${error.code}).`, {
-      cause: error,
-    });
-  }
 }
 
 const RELEASED_LEASE = 'free';

@@ -5,13 +5,9 @@ import { createConnection } from 'mysql2/promise';
 import PQueue from 'p-queue';
 import pTimeout from 'p-timeout';
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import type { StorageBackend } from '../../ports/storage.ts';
 import { createLease, type LeaseOptions, type LeaseStore } from '../lease.ts';
-import {
-  createLeaseNotHeldError,
-  type StorageBackend,
-  StorageUnavailableError,
-  withWriteVerification,
-} from './backend.ts';
+import { createLeaseNotHeldError, StorageUnavailableError, withWriteVerification } from './backend.ts';
 
 type SqlValues = (string | number | Uint8Array)[];
 

@@ -1,6 +1,6 @@
 /** Signs the records and the last sign of life with the key of MOVEOUT_KEY_FILE, and refuses what somebody else has written. */
 import { createHmac, hkdfSync } from 'node:crypto';
-import type { StorageBackend } from './backend.ts';
+import type { StorageBackend } from '../../ports/storage.ts';
 
 export const INVALID_SIGNATURE_MESSAGE = 'it was not written with the key of MOVEOUT_KEY_FILE';
 

@@ -1,7 +1,7 @@
 /** An OCP that lists no cluster at all has not said that a cluster is gone. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
 import { listUnmanagedClusters } from '../../../src/slack/messages/stall.ts';
-import { createRenderContext } from '../../../src/slack/messages/time.ts';
 import { createEngineHarness, type EngineHarness, summarizeState } from '../../support/engine-harness.ts';
 import { NO_RESPONSE } from '../../support/fault-injector.ts';
 

@@ -4,8 +4,8 @@ import { DAY_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { listUnmigratedClusters } from '../../../src/slack/messages/outcome.ts';
+import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
 import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
-import { createRenderContext } from '../../../src/slack/messages/time.ts';
 import { ADA, createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
 import { moveOutManually, takeOverManually } from '../../support/scenarios.ts';
 

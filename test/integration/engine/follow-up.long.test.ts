@@ -6,7 +6,7 @@ import { reconcileRequest } from '../../../src/engine/request/request-reconciler
 import { deleteStaleSecrets } from '../../../src/engine/secrets/request-secrets.ts';
 import type { BackupOutcome } from '../../../src/ports/ocp-client.ts';
 import { isAtDestination } from '../../../src/slack/messages/outcome.ts';
-import { createRenderContext } from '../../../src/slack/messages/time.ts';
+import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
 import {
   createEngineHarness,
   type EngineHarness,

@@ -4,8 +4,8 @@ import { getStallMessage, STALL_MESSAGES } from '../../../src/domain/migration/s
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { deriveWarnings } from '../../../src/engine/migration/warnings.ts';
 import { SlackError } from '../../../src/ports/errors.ts';
+import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
 import { formatRequestStatus as describeRequest } from '../../../src/slack/messages/status.ts';
-import { createRenderContext } from '../../../src/slack/messages/time.ts';
 import { listDueAlerts } from '../../../src/slack/thread/alerts.ts';
 import {
   ADA,

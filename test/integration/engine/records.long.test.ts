@@ -6,8 +6,8 @@ import { applyHostAdditionResult } from '../../../src/domain/follow-up/ocp-recor
 import { listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
 import { listUnmigratedClusters } from '../../../src/slack/messages/outcome.ts';
+import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
 import { formatKnownRisks } from '../../../src/slack/messages/status.ts';
-import { createRenderContext } from '../../../src/slack/messages/time.ts';
 import {
   createEngineHarness,
   type EngineHarness,

@@ -1,7 +1,7 @@
 /** Everything that waits has an end, and somebody hears of it in time. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
-import type { Task } from '../../../src/domain/cluster/cluster.ts';
+import type { Task } from '../../../src/domain/cluster/task.ts';
 import { deriveWarnings } from '../../../src/engine/migration/warnings.ts';
 import { OcpError } from '../../../src/ports/ocp-client.ts';
 import { createEngineHarness, type EngineHarness, summarizeState } from '../../support/engine-harness.ts';

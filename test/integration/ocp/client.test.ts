@@ -1,7 +1,8 @@
 /** Our client and an OCP behind HTTP: every call that Moveout makes, and what real OCPs were seen to do. */
 import { Decrypter } from 'age-encryption';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { getClusterKey, type Task } from '../../../src/domain/cluster/cluster.ts';
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import type { Task } from '../../../src/domain/cluster/task.ts';
 import { type OcpClient, OcpError, type TakeoverParams } from '../../../src/ports/ocp-client.ts';
 import { openOcpsOverHttp } from '../../support/ocp-harness.ts';
 

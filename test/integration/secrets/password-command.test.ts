@@ -2,6 +2,7 @@
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
+import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
 import { createTempDir } from '../../support/temporary-folder.ts';
 
@@ -14,7 +15,7 @@ async function programOf(script: string, patienceMs = 60_000) {
   const program = join(folder, 'password');
   await writeFile(program, `#!/bin/sh\ncd "${folder}"\n${script}\n`);
   await chmod(program, 0o700);
-  return { folder, read: createPasswordCommand(program, patienceMs) };
+  return { folder, read: createPasswordCommand(program, getChildProcessEnv, patienceMs) };
 }
 
 async function run(script: string, patienceMs?: number) {

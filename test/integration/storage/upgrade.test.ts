@@ -1,8 +1,8 @@
 /** Upgrades from the data that 1.0.0 wrote, in the middle of a migration. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { handleAction } from '../../../src/engine/request/action-handler.ts';
+import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { parseButtonValue } from '../../../src/slack/card/buttons.ts';
-import type { StorageBackend } from '../../../src/storage/backends/backend.ts';
 import { signAllRecords, withSignatures } from '../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
 import { openRecordStores } from '../../../src/storage/record-store.ts';

@@ -1,12 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import {
-  createLogger,
-  createMasker,
-  LOG_LEVELS,
-  type Logger,
-  withRequestId,
-} from '../../../src/observability/logger.ts';
+import { createMasker } from '../../../src/lib/redaction.ts';
+import { withRequestId } from '../../../src/lib/request-context.ts';
+import { createLogger, LOG_LEVELS } from '../../../src/observability/logger.ts';
+import type { Logger } from '../../../src/ports/runtime.ts';
 
 function logged(write: (log: Logger) => unknown, secrets: readonly string[] = []): string[] {
   const lines: string[] = [];

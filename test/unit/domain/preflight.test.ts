@@ -1,12 +1,13 @@
 /** The table "Before the move-out" of the product, row by row. */
 import { describe, expect, it } from 'vitest';
-import type { Cluster, ClusterSummary, Task } from '../../../src/domain/cluster/cluster.ts';
+import type { Cluster, ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import {
   type ClusterFacts,
   type Finding,
   type MigrationPlan,
   runPreflight,
 } from '../../../src/domain/cluster/preflight.ts';
+import type { Task } from '../../../src/domain/cluster/task.ts';
 import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const ALONE: MigrationPlan = { together: ['orders:1002'] };

@@ -1,6 +1,6 @@
 /** The steps in the thread: each is ticked only when it was seen, and a stop is marked at its step. */
 import { expect, it } from 'vitest';
-import type { Task } from '../../../src/domain/cluster/cluster.ts';
+import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { MigrationEvent } from '../../../src/domain/request/events.ts';
 import { formatProgress } from '../../../src/slack/thread/progress.ts';
 import {

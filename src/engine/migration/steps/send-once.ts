@@ -1,5 +1,6 @@
-import type { ClusterSummary, Task } from '../../../domain/cluster/cluster.ts';
+import type { ClusterSummary } from '../../../domain/cluster/cluster.ts';
 import { formatMetadataClusterMessage } from '../../../domain/cluster/preflight.ts';
+import type { Task } from '../../../domain/cluster/task.ts';
 import type { Failure } from '../../../domain/migration/failure.ts';
 import { isOperationDone } from '../../../domain/migration/location.ts';
 import { foldMigration, mayHaveLeftSource } from '../../../domain/migration/migration.ts';

@@ -1,5 +1,6 @@
 /** When OCP's task has failed: why, and what people want done with it. */
-import { formatHostName, isOffline, type Subtask, type Task } from '../../../domain/cluster/cluster.ts';
+import { formatHostName, isOffline } from '../../../domain/cluster/cluster.ts';
+import type { Subtask, Task } from '../../../domain/cluster/task.ts';
 import type { Failure, FailureClassification } from '../../../domain/migration/failure.ts';
 import type { OperationState } from '../../../domain/migration/migration.ts';
 import type { Operation } from '../../../domain/request/events.ts';

@@ -1,0 +1,66 @@
+import {
+  WebAPIHTTPError,
+  WebAPIPlatformError,
+  WebAPIRateLimitedError,
+  WebAPIRequestError,
+} from '@slack/web-api';
+import { findRootCause, formatError } from '../../lib/errors.ts';
+import { getErrorCode, SetupError, SlackError } from '../../ports/errors.ts';
+
+/** Slack's own name of a refusal (`not_in_channel`, `message_not_found`, ...); undefined for any other fault. */
+export function getPlatformErrorCode(error: unknown): string | undefined {
+  return error instanceof WebAPIPlatformError ? error.data.error : undefined;
+}
+
+export function getRetryAfterSeconds(error: unknown): number | undefined {
+  return error instanceof WebAPIRateLimitedError ? error.retryAfter : undefined;
+}
+
+const SDK_ERRORS = [WebAPIPlatformError, WebAPIRateLimitedError, WebAPIRequestError, WebAPIHTTPError];
+
+/** Wraps an error of Slack's Web API or Socket Mode in a {@link SlackError}, and returns any other error unchanged. */
+export function wrapSlackError(error: unknown): unknown {
+  const isSocketError = getErrorCode(error).startsWith('slack_socket_mode_');
+  if (!isSocketError && !SDK_ERRORS.some((type) => error instanceof type)) return error;
+  return new SlackError('A call to Slack failed.', { cause: error });
+}
+
+/** The codes of errors that occur before a connection exists. */
+const CONNECT_ERROR_CODES = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
+
+export function isResponseLost(error: unknown): boolean {
+  const isSilent = error instanceof WebAPIRequestError || error instanceof WebAPIHTTPError;
+  return isSilent && !CONNECT_ERROR_CODES.includes(getErrorCode(findRootCause(error)));
+}
+
+const TRANSIENT_ERROR_CODES = [
+  'internal_error',
+  'fatal_error',
+  'service_unavailable',
+  'request_timeout',
+  'ratelimited',
+];
+
+/** About the token, and not about the call. */
+const TOKEN_ERROR_PATTERN =
+  /_token_|^(token_|account_inactive|invalid_auth|not_authed|access_denied|team_access_)/;
+
+export function isTokenError(error: unknown): boolean {
+  return TOKEN_ERROR_PATTERN.test(getPlatformErrorCode(error) ?? '');
+}
+
+/** Whether Slack refused this call for good, so that trying it again as it is will not help. */
+export function isPermanentSlackError(error: unknown): boolean {
+  const name = getPlatformErrorCode(error);
+  return name !== undefined && !TRANSIENT_ERROR_CODES.includes(name) && !isTokenError(error);
+}
+
+export function createInvalidTokenError(
+  setting: 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN',
+  error: unknown,
+): Error {
+  const why = `Slack does not take this token (${getPlatformErrorCode(error) ?? formatError(error)})`;
+  return new SetupError(
+    `${setting}: ${why}. Copy it again from the app at api.slack.com/apps, and start again.`,
+  );
+}
