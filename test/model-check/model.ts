@@ -277,7 +277,7 @@ function* generateOutages(state: ModelState): Successors {
   }
 }
 
-const MANUAL_CHANGE = { wasMovedManually: true, changed: undefined } as const;
+const MANUAL_CHANGE = { wasMovedManually: true, lastListChange: undefined } as const;
 
 /** In the console, hosts are deleted with their cluster, unless the scenario is about hosts that remain. */
 function applyConsoleMoveOut(state: ModelState): ModelState {
@@ -297,7 +297,12 @@ function startConsoleTask(state: ModelState, intent: Operation): ModelState {
 function* generateConsoleActions(state: ModelState): Successors {
   if (state.consoleActions === 0 || state.migration.outcome !== undefined) return;
   // An old list at that very moment would be two accidents.
-  const next = { ...state, consoleActions: state.consoleActions - 1, changed: undefined, isOld: undefined };
+  const next = {
+    ...state,
+    consoleActions: state.consoleActions - 1,
+    lastListChange: undefined,
+    isListStale: undefined,
+  };
   for (const { id, intent, kind } of state.tasks) {
     if (kind !== 'failed' || (state.unreachableOcp === intent.ocp && state.decommissionedOcp === intent.ocp))
       continue;
@@ -315,7 +320,7 @@ function* generateConsoleActions(state: ModelState): Successors {
       else if (state.managedBy[cluster]?.length === 0 && !hasBlockingTask(state, step)) {
         const taken = state.hasSlowConsoleTasks
           ? startConsoleTask(next, { ...step, kind: 'takeover' })
-          : { ...setListed(next, step, true), late: undefined };
+          : { ...setListed(next, step, true), delayedOperation: undefined };
         yield [`console: takes ${cluster} over in ${ocp}`, { ...taken, ...MANUAL_CHANGE }];
       }
     }
@@ -465,7 +470,7 @@ const toObservationKey = ({ locations, isListed, task }: Observation) =>
   JSON.stringify([locations, isListed, task?.kind]);
 
 function advanceOneMinute(state: ModelState): ModelState {
-  const next = { ...state, changed: undefined, isOld: undefined };
+  const next = { ...state, lastListChange: undefined, isListStale: undefined };
   const [before, now] = [state, next].map((one) => toObservationKey(observeOnce(one)));
   return { ...next, confirmedObservation: before === now ? now : undefined };
 }

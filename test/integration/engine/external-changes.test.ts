@@ -49,7 +49,7 @@ it('reports the real location and the missing backups of a canceled cluster', as
   expect((await describeCard(id)).headline).not.toContain('stays in');
   await observeTwice(id);
   expect(listFollowUps()).toContain('backups-off');
-  expect(await describeCard(id)).toMatchObject({ mark: '⚠', headline: expect.stringContaining('OCP sh') });
+  expect(await describeCard(id)).toMatchObject({ icon: '⚠', headline: expect.stringContaining('OCP sh') });
   expect(listUnmigratedClusters(await world.loadRequest(id), createRenderContext(world.engine()))).toEqual(
     [],
   );

@@ -44,7 +44,7 @@ it('the new OCP has refused it, has it by a console, and is silent: the question
   const id = await stallOnRejectedTakeover(world);
   await takeOverManually(world.sh);
   makeUnreachable(world, 'sh');
-  expect(await world.click(id, GRACE, 'roll-back', [])).toMatchObject({ refusal: 'stale-card' });
+  expect(await world.click(id, GRACE, 'roll-back', [])).toMatchObject({ denial: 'stale-card' });
   world.faults.clear();
   expect(summarizeState(await world.run(id, () => false))).toBe('migrated');
   expect(await places()).toEqual(['gone', 'RUNNING']);
@@ -59,7 +59,7 @@ it('a host was not deleted, and the old OCP is silent: the question behind Retry
   world.faults.clear();
   await takeOverManually(world.hz);
   makeUnreachable(world, 'ocp');
-  expect(await world.click(id, GRACE, 'retry', [])).toMatchObject({ refusal: 'stale-card' });
+  expect(await world.click(id, GRACE, 'retry', [])).toMatchObject({ denial: 'stale-card' });
 });
 
 it('a slow answer is an answer: Retry sends nothing while somebody takes it back in the old OCP', async () => {
@@ -111,7 +111,7 @@ it('a third OCP has taken it over: Moveout says so, and sends it nowhere', async
   expect(request.migrations[0]?.history.stall?.failure?.message).toContain('OCP bj');
   expect(getAvailableActions(request, { [PAYMENTS]: 'other' })).toEqual(['hand-off']);
   await world.provideSecrets(id);
-  expect(await world.click(id, GRACE, 'retry')).toHaveProperty('refusal');
+  expect(await world.click(id, GRACE, 'retry')).toHaveProperty('denial');
   expect(await places()).toEqual(['gone', 'gone']);
 });
 
@@ -152,7 +152,7 @@ it('the question names a third OCP that is silent', async () => {
   world = await createEngineHarness({ thirdOcpName: 'bj' });
   const id = await stallOnRejectedTakeover(world);
   makeUnreachable(world, 'bj');
-  expect(await world.click(id, GRACE, 'retry', [])).toMatchObject({ refusal: 'stale-card' });
+  expect(await world.click(id, GRACE, 'retry', [])).toMatchObject({ denial: 'stale-card' });
   await world.provideSecrets(id);
   expect(await world.click(id, GRACE, 'retry', ['bj'])).toHaveProperty('done');
   expect(summarizeState(await world.run(id))).toBe('migrated');

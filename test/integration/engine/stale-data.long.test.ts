@@ -70,7 +70,7 @@ it('nor does a click go by one: Moveout looks once more', async () => {
   const id = await stallOnRejectedTakeover(world);
   world.stubResponse('ocp.listClusters', () => old);
   await world.provideSecrets(id);
-  expect(await world.click(id, GRACE, 'retry', [])).toHaveProperty('refusal');
+  expect(await world.click(id, GRACE, 'retry', [])).toHaveProperty('denial');
   await world.click(id, GRACE, 'retry');
   expect(summarizeState(await world.run(id))).toBe('migrated');
 });

@@ -46,7 +46,7 @@ it('keeps nothing when the disk refuses', async () => {
 it('nobody approves it once its time is over, though it still stands there', async () => {
   const id = await world.submitMoveOut('payments');
   world.advanceClock(25 * 3_600_000);
-  expect(await world.click(id, GRACE, 'approve')).toMatchObject({ refusal: 'action-unavailable' });
+  expect(await world.click(id, GRACE, 'approve')).toMatchObject({ denial: 'action-unavailable' });
 });
 
 it('what people do about a request that cannot be found is not taken for done', async () => {

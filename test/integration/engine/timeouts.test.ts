@@ -134,7 +134,7 @@ it('somebody takes it over in the old OCP while a colleague presses Retry: Moveo
   const begun = { ...own, id: 77, status: 'TAKINGOVER', standbys: [], addresses: ['10.20.5.11'] };
   world.stubResponse('ocp.listClusters', () => [...all, begun], 99);
   world.stubResponse('ocp.listTasks', () => [{ id: 5, state: 'running', subtasks: [] }], 99);
-  expect(await world.click(id, 'U0GRACE', 'retry')).toMatchObject({ refusal: 'observation-unconfirmed' });
+  expect(await world.click(id, 'U0GRACE', 'retry')).toMatchObject({ denial: 'observation-unconfirmed' });
 });
 
 it('a rollback that hangs is a warning, too, and how long its task had failed before is none', async () => {

@@ -17,12 +17,12 @@ export class SlackSimulatorControls {
 
   /** Every call of the bot, oldest first. */
   async listCalls(): Promise<readonly LoggedSlackCall[]> {
-    return (await this.#http.get<{ listCalls: readonly LoggedSlackCall[] }>('log')).listCalls;
+    return (await this.#http.get<{ calls: readonly LoggedSlackCall[] }>('log')).calls;
   }
 
   /** What the bot acknowledged with, oldest first: field errors, views, options. */
   async listAcks(): Promise<readonly JsonObject[]> {
-    return (await this.#http.get<{ listAcks: readonly JsonObject[] }>('log')).listAcks;
+    return (await this.#http.get<{ acks: readonly JsonObject[] }>('log')).acks;
   }
 
   /** The calls that were refused, as `method: error (messages)`. */

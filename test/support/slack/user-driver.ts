@@ -44,8 +44,7 @@ export class UserDriver {
   /** Everything this person sees in a channel, replies and ephemeral messages included, oldest first. */
   async fetchMessages(channel = 'C0ONCALL'): Promise<readonly MessageSnapshot[]> {
     const query = { as: this.id, channel };
-    return (await this.#http.get<{ fetchMessages: readonly MessageSnapshot[] }>('history', query))
-      .fetchMessages;
+    return (await this.#http.get<{ messages: readonly MessageSnapshot[] }>('history', query)).messages;
   }
 
   /** The direct messages with the bot; none before it wrote. */

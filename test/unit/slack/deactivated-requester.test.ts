@@ -16,10 +16,10 @@ it.each([
   ['unknown', 'requester-unknown'],
 ] as const)(
   "denies approval but allows rejection when the requester's account is %s",
-  async (status, refusal) => {
+  async (status, denial) => {
     const { world, id } = await openRequest();
     world.accounts.set(ADA, status);
-    expect(await world.approve(id)).toMatchObject({ refusal });
+    expect(await world.approve(id)).toMatchObject({ denial });
     expect(await world.loadEventTypes(id)).toEqual(['requested']);
     expect(await world.click(id, GRACE, 'reject')).toHaveProperty('done');
   },

@@ -46,7 +46,7 @@ async function answerTo({
     internalErrors: { isBlocking: () => false },
     durationHistory: createDurationHistory(),
     schedulePolicy: UNRESTRICTED_SCHEDULE,
-    clusters: { list: () => (kept === undefined ? [] : [{ ...away, ...kept }]) },
+    trackedClusters: { list: () => (kept === undefined ? [] : [{ ...away, ...kept }]) },
     ocpRecords: { list: () => [] },
   };
   return handleOcpStatusCommand(
