@@ -185,7 +185,9 @@ async function breakCopy({ file, search, replacement, isBuilt }: Break): Promise
 }
 
 async function testFileOf(sentence: string): Promise<string> {
-  for (const name of await readdir('test/acceptance'))
+  // This file quotes every title too.
+  const names = (await readdir('test/acceptance')).filter((name) => !name.startsWith('mutation.'));
+  for (const name of names)
     if ((await readFile(join('test/acceptance', name), 'utf8')).includes(sentence))
       return `test/acceptance/${name}`;
   throw new Error(`No test is called "${sentence}".`);

@@ -43,10 +43,10 @@ async function readThrowingLine(stack: string): Promise<string | undefined> {
 }
 
 it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async () => {
-  // Only observations have `isThere`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
+  // Only observations have `isManaged`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
   const script = `const { toSorted } = Array.prototype;
     Array.prototype.toSorted = function (by) {
-      if ('isThere' in Object(this[0])) ${THROW};
+      if ('isManaged' in Object(this[0])) ${THROW};
       return toSorted.call(this, by);
     };
     process.on('SIGUSR2', () => (Array.prototype.toSorted = toSorted));`;
