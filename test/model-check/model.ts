@@ -5,7 +5,7 @@
 
 import { listRecoveryActions } from '../../src/domain/actions/available-actions.ts';
 import { retainHostsInUse } from '../../src/domain/hosts/approved-hosts.ts';
-import { type RemainingHost, toDeletionRequests } from '../../src/domain/hosts/deletion.ts';
+import { isBlockingHost, type RemainingHost, toDeletionRequests } from '../../src/domain/hosts/deletion.ts';
 import {
   canEndUnmigrated,
   findRelevantTask,
@@ -338,6 +338,32 @@ function* generateConsoleActions(state: ModelState): Successors {
 
 // ---- what Moveout does: one pass. What it owes is decided by the real rules.
 
+/** An operation is complete only when the OCP's cluster list shows its result. */
+function checkConfirmation(
+  { migration: { operation } }: ModelState,
+  seen: Observation,
+  events: readonly MigrationEvent[],
+): void {
+  if (operation.kind === 'none' || events.every(({ type }) => type !== 'operation-confirmed')) return;
+  if (seen.isListed !== (operation.intent.kind === 'takeover'))
+    throw new Error('an operation is confirmed, but the cluster list does not show it');
+}
+
+/** Moveout waits only for deletions that it has requested, and a stalled migration resumes when the hosts are gone. */
+function checkHostWait({ migration }: ModelState, seen: Observation, hosts: readonly RemainingHost[]): void {
+  const isWhereExpected = (cluster: string) => {
+    const location = seen.locations[cluster];
+    return location === migration.knownLocations[cluster] && (location === 'none' || location === 'source');
+  };
+  if (seen.task !== undefined || !migration.clusters.every(isWhereExpected)) return;
+  const isRequested = ({ name }: RemainingHost) =>
+    migration.hostDeletion.requests.some((request) => request.name === name);
+  if (hosts.some((host) => host.disposition.kind === 'delete' && !isRequested(host)))
+    throw new Error('the migration waits for a deletion that was never requested');
+  if (migration.stallReason === 'hosts-not-deleted' && !hosts.some(isBlockingHost))
+    throw new Error('the hosts are gone, but the migration stays stalled');
+}
+
 export function* generateReconcilerTransitions(before: ModelState): Successors {
   const { migration: part } = before;
   if (part.outcome !== undefined) return;
@@ -356,6 +382,8 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
   if (state.isListStale && duty.kind === 'record' && duty.events.some((event) => isTimeoutStall(event)))
     return yield ['five minutes go by', advanceOneMinute(state)];
   if (duty.kind === 'record') checkHostEvents(state, duty.events);
+  if (duty.kind === 'record') checkConfirmation(state, seen, duty.events);
+  if (duty.kind === 'wait' && hosts !== undefined) checkHostWait(state, seen, hosts.remaining);
   if (duty.kind === 'record')
     yield [
       duty.events.map(formatEvent).join(),

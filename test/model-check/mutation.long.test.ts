@@ -18,6 +18,7 @@ const STORIES: readonly (readonly [string[], 'target' | 'none', ModelFaults, end
   [['a'], 'target', { consoleActions: 1, hasSlowConsoleTasks: true }, ARRIVES],
   [['a'], 'target', { consoleActions: 1 }, ARRIVES],
   [['a'], 'target', { consoleActions: 2, hasThirdOcp: true }, ARRIVES],
+  [['a'], 'target', { consoleActions: 1, outages: 1 }, ARRIVES],
   [['standby', 'primary'], 'target', { consoleActions: 1 }, ARRIVES],
   [['standby', 'primary'], 'none', { consoleActions: 2 }, 'migrated,moved-out,not-migrated,rolled-back'],
 ];
@@ -42,10 +43,10 @@ const cases = TRANSITIONS.flatMap((row, at) => {
   ];
 });
 
-it('the table as it is keeps all promises', () => {
+it('the table as it is keeps all promises', { timeout: 600_000 }, () => {
   expect(isNoticed(TRANSITIONS)).toBe(false);
 });
 
-it.each(cases)('%s', { timeout: 120_000 }, (_, rows) => {
+it.each(cases)('%s', { timeout: 600_000 }, (_, rows) => {
   expect(isNoticed(rows)).toBe(true);
 });
