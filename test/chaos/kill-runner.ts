@@ -41,7 +41,9 @@ export async function runChaosTest(
   const perRound = database === undefined ? 5 : 1;
   const rounds = Math.ceil(kills / perRound);
   const random = createSeededRandom(seed);
-  const town = await startChaosHarness(rounds * CLUSTERS_PER_ROUND, database);
+  // One cluster stays, as an OCP's metadata cluster would. If concurrent requests emptied the source,
+  // Moveout could not tell its empty lists from an outage, and would ask an operator.
+  const town = await startChaosHarness(rounds * CLUSTERS_PER_ROUND + 1, database);
   const strikes = [town.killAndRestart];
   if (database !== undefined)
     strikes.push(
