@@ -10,7 +10,7 @@ import { DamagedRecordError, StorageError, WriteOutcomeUnknownError } from '../p
 import type { RecordStore, StorageBackend } from '../ports/storage.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
 import { INVALID_SIGNATURE_MESSAGE, listRecordPaths } from './backends/signing.ts';
-import { FORMAT_VERSION, withUpcast } from './data-version.ts';
+import { FORMAT_VERSION, withUpcast } from './format-version.ts';
 import { upcastClusterRecord, upcastOcpRecord } from './upcast/v1.ts';
 
 /** For a file without a valid signature. Such a file stays where it is: its cluster may be on its way. */

@@ -10,7 +10,7 @@ import { foldRequest, hasEnded, type MigrationRequest } from '../domain/request/
 import { ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
-import { hasData, upgradeDataVersion, withUpcast } from './data-version.ts';
+import { hasData, upgradeDataVersion, withUpcast } from './format-version.ts';
 import {
   type DamagedRecordHandler,
   readRecord,

@@ -9,8 +9,8 @@ import {
   startAppHarness,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickAndReadDenial, clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 async function sceneWith(env: Readonly<Record<string, string>>) {
   const scene = await startAppHarness({ env });

@@ -3,8 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 /** 09:00 there is 03:30 UTC, so a job that runs in UTC misses it. */
 const zone = 'Asia/Kolkata';

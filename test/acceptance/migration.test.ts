@@ -16,8 +16,8 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { alterResponse, rejectWith } from '../support/fault-injector.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 /** Up to V4.3.4 an OCP deletes hosts only when it is told, after the cluster has left. */
 let isOld = false;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
-import { buildInventory } from '../fixtures/many-clusters.ts';
+import { buildInventory } from '../fixtures/large-inventory.ts';
 import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { serveOcp } from '../support/ocp-harness.ts';

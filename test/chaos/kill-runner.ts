@@ -9,8 +9,8 @@ import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol
 import { ENCRYPTION_KEY, selectNoTarget, submitMigrationForm } from '../support/app-harness.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { createSeed, createSeededRandom } from '../support/random.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { type ChaosHarness, startChaosHarness } from './environment.ts';
 

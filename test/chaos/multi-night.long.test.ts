@@ -8,10 +8,10 @@ import { renderCard } from '../../src/slack/card/card.ts';
 import { createRenderContext } from '../../src/slack/messages/render-context.ts';
 import { formatEstimatedDuration } from '../../src/slack/messages/time.ts';
 import { formatEventMessage } from '../../src/slack/thread/event-messages.ts';
-import { createTestCalendar } from '../fixtures/calendar-of.ts';
-import { buildInventory } from '../fixtures/many-clusters.ts';
+import { createTestCalendar } from '../fixtures/calendars.ts';
+import { buildInventory } from '../fixtures/large-inventory.ts';
 import { createEngineHarness, GRACE, isWaitingForUser } from '../support/engine-harness.ts';
-import { flattenBlocks } from '../support/slack/flatten-blocks.ts';
+import { flattenBlocks } from '../support/slack/block-text.ts';
 
 const MINUTE = 60_000;
 const NAMES = Array.from({ length: 40 }, (_, at) => `bank-${at + 1}`);

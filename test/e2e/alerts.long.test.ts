@@ -10,13 +10,13 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickAndReadDenial,
   clickCardAction,
   listCardActions,
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 let scene: AppHarness;
 afterEach(() => scene.stop());

@@ -1,13 +1,13 @@
 /** Two approvals from a list, and a start that everybody reads before it comes. */
 import { afterAll, expect, it } from 'vitest';
 import { fillRequestForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,
   listCardActions,
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const hourIn = (hours: number) => `${String((new Date().getUTCHours() + hours) % 24).padStart(2, '0')}:00`;
 const NIGHT = hourIn(6);

@@ -16,8 +16,8 @@ import {
   submitMigrationForm,
 } from '../support/app-harness.ts';
 import { alterResponse, NO_RESPONSE } from '../support/fault-injector.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 /** `huge:2000` has 300 hosts in 12 zones. */
 function withHuge({ clusters, hosts, ...others }: Inventory): Inventory {

@@ -11,8 +11,8 @@ import {
   submitMigrationForm,
 } from '../support/app-harness.ts';
 import { NO_RESPONSE } from '../support/fault-injector.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const ALWAYS = 100_000;
 

@@ -8,8 +8,8 @@ import {
   submitMigrationForm,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, listCardActions, waitForCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const scene = await startAppHarness();
 afterAll(() => scene.stop());

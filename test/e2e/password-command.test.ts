@@ -9,8 +9,8 @@ import {
   selectClusters,
   startAppHarness,
 } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const scene = await startAppHarness({

@@ -2,8 +2,8 @@
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const scene = await startAppHarness({ env: { MOVEOUT_ADMINS: 'U0OUTSIDE' } });
 afterAll(() => scene.stop());

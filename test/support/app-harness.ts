@@ -17,9 +17,9 @@ import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol
 import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { createFaultInjector } from './fault-injector.ts';
 import { saveBlockSamples } from './slack/block-samples.ts';
+import { getMessageText } from './slack/block-text.ts';
 import { waitForCardAction } from './slack/card-driver.ts';
 import { SlackSimulatorControls } from './slack/control-client.ts';
-import { getMessageText } from './slack/flatten-blocks.ts';
 import type { ModalDriver } from './slack/modal-driver.ts';
 import { UserDriver } from './slack/user-driver.ts';
 import { waitUntil } from './wait-until.ts';

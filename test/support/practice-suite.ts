@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type OcpSimulator, openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { EXAMPLE_BACKUPS } from '../../src/simulators/ocp/state/example-backups.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
-import { buildInventory } from '../fixtures/many-clusters.ts';
+import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
   type AppHarness,
   CHANNEL,
@@ -15,8 +15,8 @@ import {
   startAppHarness,
 } from './app-harness.ts';
 import { serveOcp } from './ocp-harness.ts';
+import { getMessageText } from './slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from './slack/card-driver.ts';
-import { getMessageText } from './slack/flatten-blocks.ts';
 import { waitUntil } from './wait-until.ts';
 
 const CLUSTER_NAMES =

@@ -4,8 +4,8 @@ import type { FailedSubtask } from '../migration/failure.ts';
 import type { Migration } from '../migration/history.ts';
 import { isTakenOverByOther } from '../migration/location.ts';
 import { isPending, type MigrationState, mayHaveLeftSource } from '../migration/migration.ts';
+import { isCanaryPending } from '../request/canary.ts';
 import type { ClusterLocation, ClusterLocations, RecoveryAction } from '../request/events.ts';
-import { isCanaryPending } from '../request/first-cluster-alone.ts';
 import { findActiveMigration, hasEnded, type MigrationRequest } from '../request/request.ts';
 
 /** In the order in which a card has them. */

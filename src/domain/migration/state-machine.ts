@@ -1,6 +1,6 @@
 /**
  * What Moveout does next for a part: the first row that holds decides, and where none holds it waits.
- * docs/how-it-moves.md is printed from this table. test/model-check breaks each row once, and must notice.
+ * docs/state-machine.md is printed from this table. test/model-check breaks each row once, and must notice.
  */
 import { retainHostsInUse } from '../hosts/approved-hosts.ts';
 import { isBlockingHost, needsDeletionRequest, type RemainingHost } from '../hosts/deletion.ts';
@@ -31,7 +31,7 @@ interface TransitionEffect {
   readonly step: (sight: TransitionInput) => NextStep;
 }
 
-/** How docs/how-it-moves.md says it. For any other reason Moveout stops at once, and asks a person. */
+/** How docs/state-machine.md says it. For any other reason Moveout stops at once, and asks a person. */
 const STALL_DESCRIPTIONS: Readonly<Partial<Record<StallReason, string>>> = {
   unreachable: 'looks again, then stops until that OCP answers',
   'listing-mismatch': 'looks again, then stops until the list agrees',

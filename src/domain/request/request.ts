@@ -11,6 +11,7 @@ import {
   isPending,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
+import { isCanaryPending } from './canary.ts';
 import type {
   ClusterSpec,
   LifecycleEvent,
@@ -20,7 +21,6 @@ import type {
   StoredLifecycleEvent,
   StoredMigrationEvent,
 } from './events.ts';
-import { isCanaryPending } from './first-cluster-alone.ts';
 import { endWaitingIfClosed, type MigrationSequence, shouldPauseRequest } from './sequencing.ts';
 import { countMissingApprovals } from './vote.ts';
 

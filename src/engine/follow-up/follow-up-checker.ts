@@ -32,7 +32,7 @@ import type { BackupReport, OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchListing } from '../observation/cluster-facts.ts';
 import { probeCluster } from '../observation/cluster-lookup.ts';
-import { needsSecondObservation } from '../observation/second-look.ts';
+import { needsSecondObservation } from '../observation/debounce.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { trackCondition } from '../time.ts';
 import { findTrackedCluster, syncTrackedClusters, trackMissingClusters } from './cluster-recorder.ts';

@@ -37,6 +37,7 @@ import { pauseAfterDowntime } from '../request/downtime-guard.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { runPrecheck } from '../takeover/precheck.ts';
 import { getTimeAfter, trackCondition } from '../time.ts';
+import { endIfPastDeadline, isUnblocked } from './blocked-retry.ts';
 import {
   handleStepError,
   recordStorageError,
@@ -50,7 +51,6 @@ import { startMoveOut } from './steps/move-out.ts';
 import { prepareMigration } from './steps/preflight.ts';
 import { startTakeover } from './steps/takeover.ts';
 import { fetchTaskFailure, recoverTask } from './steps/task-recovery.ts';
-import { endIfPastDeadline, isUnblocked } from './try-again-for-two-hours.ts';
 import { findCurrentSubtask } from './warnings.ts';
 
 /** The part that moves, or is about to. Gives the time of the next look. */

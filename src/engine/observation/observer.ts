@@ -17,8 +17,8 @@ import type { ObservationContext } from '../context.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { trackCondition } from '../time.ts';
 import { applyClaims } from './claims.ts';
+import { needsSecondObservation } from './debounce.ts';
 import { type OcpObservation, probeOcp, probeThirdOcp } from './ocp-probe.ts';
-import { needsSecondObservation } from './second-look.ts';
 import { observeOperationTask } from './task-reader.ts';
 
 export interface DetailedObservation extends Observation {

@@ -2,7 +2,7 @@
 import { isOffline } from '../../domain/cluster/cluster.ts';
 import type { Clock } from '../../ports/runtime.ts';
 import { listTenantsWithoutBackup, withCompletedBackups } from './operations/backups.ts';
-import { withoutClusterRecord } from './operations/move-out-steps.ts';
+import { withoutClusterRecord } from './operations/move-out-subtasks.ts';
 import { type OcpSimulatorState, type SimulatorBehavior, withHost } from './state/state.ts';
 import type { OcpStateStore } from './state/store.ts';
 

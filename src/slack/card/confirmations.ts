@@ -2,7 +2,7 @@
 
 import { listSkippableSubtasks } from '../../domain/actions/available-actions.ts';
 import { isReadyToStart } from '../../domain/migration/migration.ts';
-import { isCanaryPending } from '../../domain/request/first-cluster-alone.ts';
+import { isCanaryPending } from '../../domain/request/canary.ts';
 import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
 import { getNextStartTime } from '../../domain/schedule/start-time.ts';
 import { formatSortedList, formatSubtask } from '../../lib/text.ts';

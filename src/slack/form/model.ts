@@ -11,9 +11,9 @@ import {
   prefixClusterKey,
   runPreflight,
 } from '../../domain/cluster/preflight.ts';
+import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
 import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
-import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/first-cluster-alone.ts';
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { SchedulePolicy } from '../../engine/context.ts';
 import type { RequestSecrets } from '../../engine/secrets/request-secrets.ts';

@@ -11,9 +11,9 @@ import {
   isReadyToStart,
 } from '../../domain/migration/migration.ts';
 import { formatClockWarning, WARNING_MESSAGES } from '../../domain/migration/stall-reasons.ts';
+import { isCanaryPending } from '../../domain/request/canary.ts';
 import { MAX_START_DELAY_MS } from '../../domain/request/deadlines.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
-import { isCanaryPending } from '../../domain/request/first-cluster-alone.ts';
 import { findActiveMigration, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { selectNextMigration } from '../../domain/request/sequencing.ts';
 import { getNextStartTime } from '../../domain/schedule/start-time.ts';

@@ -6,7 +6,7 @@ import { createExampleInventory } from '../../../src/simulators/ocp/state/exampl
 import { CHANNEL } from '../../support/app-harness.ts';
 import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
 import { startSlackProcess } from '../../support/slack-process.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const CLEAN = { code: 0, signal: null };
 const REFUSED = { code: 1, signal: null };

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { loadConfig } from '../../../src/config/config.ts';
 import { createOcpClient } from '../../../src/ocp/client.ts';
 import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const LOGIN = { OCP_USERNAME: 'admin', OCP_PASSWORD: 'pass-of-the-test' };
 const authorization = `Basic ${btoa(`${LOGIN.OCP_USERNAME}:${LOGIN.OCP_PASSWORD}`)}`;

@@ -7,7 +7,7 @@ import { submitMoveOutForm } from '../../support/app-harness.ts';
 import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
 import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
 import { UserDriver } from '../../support/slack/user-driver.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const PAGE = /http:\/\/127\.0\.0\.1:\d+\//;
 const CLEAN = { code: 0, signal: null };

@@ -10,7 +10,7 @@ import { openRecordStores } from '../../../src/storage/record-store.ts';
 import { openRequestStore } from '../../../src/storage/request-store.ts';
 import { openStorage } from '../../../src/storage/storage.ts';
 import { buildApprovedEvent, buildRequestedEvent, TRACKED_CLUSTER } from '../../fixtures/requests.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 function verify(cwd: string, args: readonly string[], key = ''): Promise<string> {
   // Without tokens, as on the machine of who looks at a copy.

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { pauseAfterDowntime } from '../../../src/engine/request/downtime-guard.ts';
-import { createTestCalendar } from '../../fixtures/calendar-of.ts';
+import { createTestCalendar } from '../../fixtures/calendars.ts';
 import {
   ADA,
   createEngineHarness,

@@ -4,7 +4,7 @@ import { getAvailableActions } from '../../../src/domain/actions/available-actio
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { getStallTime } from '../../../src/slack/thread/alerts.ts';
-import { createTestCalendar } from '../../fixtures/calendar-of.ts';
+import { createTestCalendar } from '../../fixtures/calendars.ts';
 import { createEngineHarness, type EngineHarness, GRACE } from '../../support/engine-harness.ts';
 import { alterResponse, REJECTED } from '../../support/fault-injector.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createSecretStore, reencryptSecrets } from '../../../src/secrets/secret-store.ts';
 import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const [A, B, KEY, TOKEN] = ['MO-AAAAAA', 'MO-BBBBBB', 'Correct-Horse-42', 'xoxb-1-example'] as const;
 

@@ -9,7 +9,7 @@ import {
 } from '../../../src/storage/backends/filesystem.ts';
 import { openRequestStore } from '../../../src/storage/request-store.ts';
 import { openStorage } from '../../../src/storage/storage.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 import { describeStorageContract } from './backend-contract.ts';
 
 describeStorageContract('a folder', async () => join(await createTempDir(), 'deep', 'data'));

@@ -14,7 +14,7 @@ import {
   buildRequestedEvent,
 } from '../../fixtures/requests.ts';
 import { alterResponse, createFaultInjector, type InjectedFault } from '../../support/fault-injector.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const [A, B, C] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC'] as const;
 const full: InjectedFault = { kind: 'throws', error: new StorageError('The disk is full.') };

@@ -13,7 +13,7 @@ import {
   buildRequestedEvent,
   TRACKED_CLUSTER,
 } from '../../fixtures/requests.ts';
-import { createTempDir } from '../../support/temporary-folder.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const [A, B] = ['MO-AAAAAA', 'MO-BBBBBB'] as const;
 const KEY = 'a'.repeat(32);

@@ -5,7 +5,7 @@ import { listElements } from '../../../src/simulators/slack/shared/state-values.
 import { parseButtonValue, toCardActionId } from '../../../src/slack/card/buttons.ts';
 import type { CardAction } from '../../../src/slack/wire-ids.ts';
 import type { WaitOptions } from '../wait-until.ts';
-import { getMessageText, getVisibleText } from './flatten-blocks.ts';
+import { getMessageText, getVisibleText } from './block-text.ts';
 import type { ModalDriver } from './modal-driver.ts';
 import type { UserDriver } from './user-driver.ts';
 

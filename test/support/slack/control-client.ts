@@ -4,7 +4,7 @@ import type {
   LoggedSlackCall,
   SlackApiFault,
 } from '../../../src/simulators/slack/shared/protocol.ts';
-import { ControlApiClient } from './local-http.ts';
+import { ControlApiClient } from './control-http.ts';
 
 /** What a test can do to a local Slack that no person in it can. */
 export class SlackSimulatorControls {

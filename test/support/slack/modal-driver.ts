@@ -14,9 +14,9 @@ import {
   toElementState,
 } from '../../../src/simulators/slack/shared/state-values.ts';
 import { type WaitOptions, waitUntil } from '../wait-until.ts';
-import { findButton } from './find-button.ts';
-import { flattenBlocks, getVisibleText } from './flatten-blocks.ts';
-import type { ControlApiClient } from './local-http.ts';
+import { flattenBlocks, getVisibleText } from './block-text.ts';
+import { findButton } from './button-finder.ts';
+import type { ControlApiClient } from './control-http.ts';
 
 interface ModalDriverOptions {
   readonly http: ControlApiClient;

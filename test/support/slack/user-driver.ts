@@ -7,9 +7,9 @@ import type {
 } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildStateValues } from '../../../src/simulators/slack/shared/state-values.ts';
 import { type WaitOptions, waitUntil } from '../wait-until.ts';
-import { findButton } from './find-button.ts';
-import { getMessageText } from './flatten-blocks.ts';
-import { ControlApiClient } from './local-http.ts';
+import { getMessageText } from './block-text.ts';
+import { findButton } from './button-finder.ts';
+import { ControlApiClient } from './control-http.ts';
 import { ModalDriver } from './modal-driver.ts';
 
 /** What a message or modal is looked for by: its visible text, or a condition. */

@@ -5,7 +5,7 @@ import {
   parseOffPeak,
   validateTimezone,
 } from '../../../src/domain/schedule/calendar.ts';
-import { createTestCalendar } from '../../fixtures/calendar-of.ts';
+import { createTestCalendar } from '../../fixtures/calendars.ts';
 
 const MONDAY = Date.parse('2026-11-23T00:00Z');
 const WEEK_MS = 7 * 24 * 3_600_000;

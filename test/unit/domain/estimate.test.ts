@@ -6,7 +6,7 @@ import {
   getMedianDurationMs,
   listPastMigrations,
 } from '../../../src/domain/schedule/estimate.ts';
-import { createTestCalendar } from '../../fixtures/calendar-of.ts';
+import { createTestCalendar } from '../../fixtures/calendars.ts';
 import {
   buildClusterSpec,
   buildRequest,

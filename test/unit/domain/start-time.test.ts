@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { getApprovalDeadline } from '../../../src/domain/request/deadlines.ts';
 import type { StartPolicy } from '../../../src/domain/request/events.ts';
 import { getNextStartTime, getStartTime } from '../../../src/domain/schedule/start-time.ts';
-import { createTestCalendar } from '../../fixtures/calendar-of.ts';
+import { createTestCalendar } from '../../fixtures/calendars.ts';
 import { EXAMPLE_SPEC } from '../../fixtures/requests.ts';
 
 /** Day and time in December 2026. */

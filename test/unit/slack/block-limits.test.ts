@@ -4,7 +4,7 @@ import { getAvailableActions } from '../../../src/domain/actions/available-actio
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import type { EventBody, MigrationEvent } from '../../../src/domain/request/events.ts';
 import { createRuntimeStateStore } from '../../../src/engine/runtime-state.ts';
-import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/read-blocks.ts';
+import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import { LIMITS } from '../../../src/simulators/slack/limits.ts';
 import type { Json } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildSections } from '../../../src/slack/blocks/builders.ts';

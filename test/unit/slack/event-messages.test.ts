@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { foldRequest, hasEnded, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
 import { formatEventMessage } from '../../../src/slack/thread/event-messages.ts';
-import { createTestCalendar } from '../../fixtures/calendar-of.ts';
+import { createTestCalendar } from '../../fixtures/calendars.ts';
 import {
   ADA,
   createEngineHarness,

@@ -1,6 +1,6 @@
 /** Text from outside is shown as it is, mentions nobody, and fits. */
 import { expect, it } from 'vitest';
-import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/read-blocks.ts';
+import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import type { Json } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildSections } from '../../../src/slack/blocks/builders.ts';
 import {
@@ -11,7 +11,7 @@ import {
   toSingleLine,
   truncate,
 } from '../../../src/slack/blocks/mrkdwn.ts';
-import { stripMrkdwn } from '../../support/slack/flatten-blocks.ts';
+import { stripMrkdwn } from '../../support/slack/block-text.ts';
 
 it.each([
   ['ob_shop_1.db-2 at 10.1.0.11, 12:30:45', 'ob_shop_1.db-2 at 10.1.0.11, 12:30:45'],

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { START_TIME_FIELD } from '../../../src/slack/form/fields/start-time.ts';
 import type { FormModel } from '../../../src/slack/form/model.ts';
 import type { ViewState } from '../../../src/slack/modals/view-state.ts';
-import { createTestCalendar } from '../../fixtures/calendar-of.ts';
+import { createTestCalendar } from '../../fixtures/calendars.ts';
 
 const times = { calendar: createTestCalendar('Mon-Sun 22:00-05:00', '2026-12-10'), approvalTtlMs: 0 };
 const form = { times, now: new Date('2026-12-01T12:00:00Z') } as FormModel;

@@ -15,7 +15,7 @@ import {
 } from '../operations/takeover.ts';
 import type { SimulatedTask } from '../state/schemas.ts';
 import { findHostByAddress, type OcpSimulatorState, type TaskChange } from '../state/state.ts';
-import { applyTaskAction, requireTask } from '../tasks/steer-task.ts';
+import { applyTaskAction, requireTask } from '../tasks/task-recovery.ts';
 import { applyAbort, applyRetry, applyRollback, applySkip } from '../tasks/task-states.ts';
 import { type RouteResult, type SerializedResponse, serializeOcpError, serializeResult } from './reply.ts';
 

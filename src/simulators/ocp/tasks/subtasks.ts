@@ -1,6 +1,6 @@
 /** Runs the subtasks of a task in the state of the local OCP: their work, their logs, and what comes next. */
-import { MOVE_OUT_HANDLERS, MOVE_OUT_ROLLBACK_HANDLERS } from '../operations/move-out-steps.ts';
-import { TAKEOVER_HANDLERS, TAKEOVER_ROLLBACK_HANDLERS } from '../operations/take-over-steps.ts';
+import { MOVE_OUT_HANDLERS, MOVE_OUT_ROLLBACK_HANDLERS } from '../operations/move-out-subtasks.ts';
+import { TAKEOVER_HANDLERS, TAKEOVER_ROLLBACK_HANDLERS } from '../operations/takeover-subtasks.ts';
 import type { SimulatedSubtask } from '../state/schemas.ts';
 import { findStoredTask, type OcpSimulatorState, withTask } from '../state/state.ts';
 import { type SubtaskHandler, succeedSubtask } from './subtask-outcome.ts';

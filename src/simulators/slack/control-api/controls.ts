@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { parseAppManifest } from '../app-manifest.ts';
 import type { Workspace } from '../workspace.ts';
-import { ControlApiError, type ControlHandler, defineHandler, idSchema } from './act.ts';
+import { ControlApiError, type ControlHandler, defineHandler, idSchema } from './action-route.ts';
 
 const faultFields = {
   method: idSchema,

@@ -13,7 +13,7 @@ import type { SimulatedMessage } from '../state/messages.ts';
 import { type SimulatedUser, toUserSnapshot } from '../state/users.ts';
 import type { StoredView } from '../state/views.ts';
 import type { Workspace } from '../workspace.ts';
-import { ControlApiError } from './act.ts';
+import { ControlApiError } from './action-route.ts';
 
 interface ControlQuery {
   readonly workspace: Workspace;

@@ -3,7 +3,7 @@ import { text } from 'node:stream/consumers';
 import { sendError, sendJson } from '../http/reply.ts';
 import { parseJson } from '../shared/json.ts';
 import type { Workspace } from '../workspace.ts';
-import { ControlApiError } from './act.ts';
+import { ControlApiError } from './action-route.ts';
 import { controlHandlers } from './controls.ts';
 import { handleQuery } from './queries.ts';
 import { userActionHandlers } from './user-actions.ts';

@@ -1,14 +1,20 @@
 import { z } from 'zod';
+import { openApp } from '../interaction/app-home.ts';
 import { click } from '../interaction/click.ts';
 import { sendCommand } from '../interaction/command.ts';
-import { openApp } from '../interaction/open-app.ts';
 import { closeView, submitView } from '../interaction/submit.ts';
 import type { SimulatedChannel, UserActionResult } from '../shared/protocol.ts';
 import { canSee } from '../state/channels.ts';
 import type { SimulatedUser } from '../state/users.ts';
 import type { StoredView } from '../state/views.ts';
 import type { Workspace } from '../workspace.ts';
-import { ControlApiError, type ControlHandler, defineHandler, idSchema, jsonObjectSchema } from './act.ts';
+import {
+  ControlApiError,
+  type ControlHandler,
+  defineHandler,
+  idSchema,
+  jsonObjectSchema,
+} from './action-route.ts';
 
 const valuesSchema = z.record(z.string(), z.record(z.string(), jsonObjectSchema));
 const containerSchema = z.discriminatedUnion('kind', [

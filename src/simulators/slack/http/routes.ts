@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isTrustedRequest } from '../../../lib/loopback-guard.ts';
 import { serveControlApi } from '../control-api/router.ts';
+import { serveApi } from '../web-api/api-route.ts';
 import { serveUpload } from '../web-api/files.ts';
-import { serveApi } from '../web-api/serve-api.ts';
-import { serveResponseUrl } from '../web-api/serve-response-url.ts';
+import { serveResponseUrl } from '../web-api/response-url-route.ts';
 import type { Workspace } from '../workspace.ts';
 import { servePage } from './page.ts';
 import { sendError } from './reply.ts';

@@ -1,4 +1,4 @@
-import { parseView } from '../block-kit/read-blocks.ts';
+import { parseView } from '../block-kit/block-parser.ts';
 import { SlackApiError } from '../errors.ts';
 import { countCodePoints } from '../limits.ts';
 import { filterObjects, isObject } from '../shared/json.ts';

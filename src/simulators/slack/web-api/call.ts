@@ -1,4 +1,4 @@
-import { parseMessageBlocks } from '../block-kit/read-blocks.ts';
+import { parseMessageBlocks } from '../block-kit/block-parser.ts';
 import { SlackApiError, type WebApiResult } from '../errors.ts';
 import { isObject, parseJson } from '../shared/json.ts';
 import type { Json, JsonObject } from '../shared/protocol.ts';

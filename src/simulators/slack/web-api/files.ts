@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { parseMessageBlocks } from '../block-kit/read-blocks.ts';
+import { parseMessageBlocks } from '../block-kit/block-parser.ts';
 import { SlackApiError, type WebApiResult } from '../errors.ts';
 import { sendError, sendResponse } from '../http/reply.ts';
 import { LIMITS } from '../limits.ts';
@@ -11,7 +11,7 @@ import type { Workspace } from '../workspace.ts';
 import { findWritableChannel } from './access.ts';
 import { toApiFile } from './api-objects.ts';
 import { defineBotMethod, resolveThread, type WebApiCall, type WebApiMethods } from './call.ts';
-import { runWithFaults } from './with-fault.ts';
+import { runWithFaults } from './fault-injection.ts';
 
 function getUploadUrl({ workspace, args }: WebApiCall): WebApiResult {
   const name = args.getString('filename');

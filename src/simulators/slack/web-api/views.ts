@@ -1,4 +1,4 @@
-import { parseView } from '../block-kit/read-blocks.ts';
+import { parseView } from '../block-kit/block-parser.ts';
 import { SlackApiError, type WebApiResult } from '../errors.ts';
 import { filterObjects } from '../shared/json.ts';
 import { buildStateValues } from '../shared/state-values.ts';

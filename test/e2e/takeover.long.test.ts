@@ -5,13 +5,13 @@ import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol
 import { captureEphemeralReply, startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
 import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
 import { findFreePort } from '../support/free-port.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,
   listCardActions,
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 
 const port = await findFreePort();
 const scene = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: String(port) } });

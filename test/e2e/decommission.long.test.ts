@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import { buildInventory } from '../fixtures/many-clusters.ts';
+import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
   selectClusters,
   selectNoTarget,
   startAppHarness,
   submitMigrationForm,
 } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const PASSWORD = /^Password of root@sys/m;

@@ -12,8 +12,8 @@ import {
   submitMigrationForm,
 } from '../support/app-harness.ts';
 import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { getMessageText } from '../support/slack/flatten-blocks.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const scene = await startAppHarness();

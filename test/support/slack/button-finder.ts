@@ -1,7 +1,7 @@
 import { filterObjects } from '../../../src/simulators/slack/shared/json.ts';
 import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.ts';
 import { listElements } from '../../../src/simulators/slack/shared/state-values.ts';
-import { getVisibleText } from './flatten-blocks.ts';
+import { getVisibleText } from './block-text.ts';
 
 /** By the visible text, or by its accessible name where several read alike. Throws with the buttons that there are. */
 export function findButton(

@@ -6,9 +6,9 @@ import type { Workspace } from '../workspace.ts';
 import { checkScopes } from './access.ts';
 import { parseArgs, type WebApiArgs, type WebApiMethod, type WebApiMethods } from './call.ts';
 import { chatMethods } from './chat.ts';
+import { runWithFaults } from './fault-injection.ts';
 import { fileMethods } from './files.ts';
 import { viewMethods } from './views.ts';
-import { runWithFaults } from './with-fault.ts';
 import { workspaceMethods } from './workspace.ts';
 
 /** Serves `POST /api/<method>`. As in Slack, errors have HTTP status 200. */

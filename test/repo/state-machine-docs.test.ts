@@ -1,4 +1,4 @@
-/** docs/how-it-moves.md is the table of the program, printed. `npx vitest run -u how-it-moves` prints it again. */
+/** docs/state-machine.md is the table of the program, printed. `npx vitest run -u state-machine` prints it again. */
 import { expect, it } from 'vitest';
 import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
 
@@ -25,12 +25,12 @@ and asks a person. If no cluster has left yet, it also tries again by itself for
 This page is printed from \`src/domain/migration/state-machine.ts\`. When Moveout does something, the log names the row under \`next step\`.
 `;
 
-it('docs/how-it-moves.md has every row of the table', async () => {
+it('docs/state-machine.md has every row of the table', async () => {
   const parts = Object.entries(CALLS).map(([call, title]) => {
     const rows = TRANSITIONS.filter(([of]) => of === call).map(
       ([, sees, , { says }]) => `| ${sees} | ${says} |`,
     );
     return [`## ${title}`, '', '| Moveout sees | and then it |', '| --- | --- |', ...rows, ''].join('\n');
   });
-  await expect([INTRO, ...parts].join('\n')).toMatchFileSnapshot('../../docs/how-it-moves.md');
+  await expect([INTRO, ...parts].join('\n')).toMatchFileSnapshot('../../docs/state-machine.md');
 });

@@ -6,7 +6,7 @@ import { isObject, parseJson } from '../shared/json.ts';
 import type { JsonObject } from '../shared/protocol.ts';
 import type { Workspace } from '../workspace.ts';
 import { isBlank, parseMessageContent, WebApiArgs } from './call.ts';
-import { runWithFaults } from './with-fault.ts';
+import { runWithFaults } from './fault-injection.ts';
 
 const INVALID_URL_ERRORS = ['no_such_url', 'expired_url', 'used_url'];
 
