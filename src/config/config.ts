@@ -8,6 +8,7 @@ import {
   createIntegerSchema,
   createPatternSchema,
   type Environment,
+  findUnknownSettings,
   httpProxySchema,
   isLoopback,
   listEnvSecrets,
@@ -18,7 +19,6 @@ import {
 } from './env.ts';
 import { EXAMPLE_OCP_NAMES, loadOcpConfigs } from './ocp-config.ts';
 import { policyEnvSchema, toCalendar } from './policy-config.ts';
-import { findUnknownSettings } from './unknown-settings.ts';
 
 export type Config = ReturnType<typeof loadConfig>;
 

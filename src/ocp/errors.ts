@@ -1,8 +1,8 @@
 /** Builds the messages for a rejected call and for an unreachable OCP. */
 import type { FailureKind } from '../domain/migration/failure.ts';
 import { findRootCause } from '../lib/errors.ts';
-import type { OcpHttpRequest } from './http/connection.ts';
-import { getOcpSettingName, type OcpConnection } from './http/connection.ts';
+import { OcpError } from '../ports/ocp-client.ts';
+import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './http/connection.ts';
 
 const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
 
@@ -50,4 +50,22 @@ function joinReasons(reasons: readonly string[]): string {
   return text.length > MAX_REASON_LENGTH
     ? `${text.slice(0, MAX_REASON_LENGTH).replace(/[\ud800-\udbff]$/, '')}….`
     : text;
+}
+
+/** OCP got nothing of a call: there was no address, no connection or no TLS, or a proxy refused. `cause` says which. */
+export class RequestNotSentError extends Error {
+  override readonly name = 'RequestNotSentError';
+}
+
+/** An OCP that restarts refuses connections for some seconds. */
+const RECONNECT_DELAY_MS = 2_000;
+
+/** If the call was sent, nobody knows whether OCP has accepted it. */
+export function wrapTransportError(connection: OcpConnection, error: unknown): OcpError {
+  const isSent = !(error instanceof RequestNotSentError);
+  const cause = isSent ? error : error.cause;
+  return new OcpError(
+    { message: formatUnreachableMessage(connection, cause), ocp: connection.name },
+    isSent ? { unanswered: true, cause } : { unanswered: false, nextTryMs: RECONNECT_DELAY_MS, cause },
+  );
 }

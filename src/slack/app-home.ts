@@ -2,7 +2,7 @@
 import type { App } from '@slack/bolt';
 import type { KnownBlock } from '@slack/types';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import { hasApproved } from '../domain/request/vote.ts';
+import { hasApproved } from '../domain/request/request.ts';
 import { buildButton, buildButtonRow, buildSection, buildSections } from './blocks/builders.ts';
 import { loadOpenRequests, type SlackContext } from './context.ts';
 import { renderFollowUps } from './follow-up/listeners.ts';

@@ -1,9 +1,15 @@
 /** Which buttons a request has now. Who may press them is in who-may.ts. */
 
-import type { FailedSubtask } from '../migration/failure.ts';
+import { getClusterKey } from '../cluster/cluster.ts';
+import { type FailedSubtask, isCredentialFailure } from '../migration/failure.ts';
 import type { Migration } from '../migration/history.ts';
 import { isTakenOverByOther } from '../migration/location.ts';
-import { isPending, type MigrationState, mayHaveLeftSource } from '../migration/migration.ts';
+import {
+  isPending,
+  isStalledOnHosts,
+  type MigrationState,
+  mayHaveLeftSource,
+} from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import type { ClusterLocation, ClusterLocations, RecoveryAction } from '../request/events.ts';
 import { findActiveMigration, hasEnded, type MigrationRequest } from '../request/request.ts';
@@ -97,4 +103,28 @@ export function listBlockedIndexes({ migrations }: Pick<MigrationRequest, 'migra
 export function listSkippableSubtasks({ stallReason, history }: Migration): readonly FailedSubtask[] {
   const subtasks = stallReason === 'task-failed' ? (history.stall?.task?.subtasks ?? []) : [];
   return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
+}
+
+/** The OCP that may need new answers before it takes clusters over, and these clusters. Undefined if there is none. */
+export function findTakeoverNeedingInput(kind: ActionKind, request: MigrationRequest) {
+  if (kind === 'retry-blocked') {
+    const held = listBlockedIndexes(request).flatMap((at) => request.migrations[at] ?? []);
+    const wrong = held.filter(({ history }) => isCredentialFailure(history.stall?.failure));
+    if (wrong.length === 0) return undefined;
+    return { side: 'target' as const, clusterSpecs: wrong.flatMap(({ clusterSpecs }) => clusterSpecs) };
+  }
+  const part = findActiveMigration(request);
+  if (part === undefined || !Object.values(part.knownLocations).includes('none')) return undefined;
+  const goals: Partial<Record<ActionKind, Migration['destination']>> = {
+    // Retry continues a failed task, which needs no passwords, and Take Over Anyway follows no rejection.
+    ...(part.operation.kind === 'task' || isStalledOnHosts(part) ? {} : { retry: part.destination }),
+    'roll-back': 'source',
+    'roll-forward': part.approvedDestination,
+  };
+  const side = goals[kind] ?? 'none';
+  if (side === 'none') return undefined;
+  return {
+    side,
+    clusterSpecs: part.clusterSpecs.filter((move) => part.knownLocations[getClusterKey(move)] !== side),
+  };
 }

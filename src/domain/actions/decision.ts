@@ -2,8 +2,7 @@
 
 import { isPending } from '../migration/migration.ts';
 import type { ClusterLocations, EventBody, RecoveryAction, RequestSpec } from '../request/events.ts';
-import { findActiveMigrationIndex, type MigrationRequest } from '../request/request.ts';
-import { hasApproved } from '../request/vote.ts';
+import { findActiveMigrationIndex, hasApproved, type MigrationRequest } from '../request/request.ts';
 import {
   type ActionKind,
   getAvailableActions,

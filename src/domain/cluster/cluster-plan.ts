@@ -1,7 +1,6 @@
 /** Builds the move of a cluster as people approve it: its hosts, its state and the warnings. */
-
 import { classifyHost } from '../hosts/classification.ts';
-import type { ClusterSpec, ExcludedCluster, HostRef } from '../request/events.ts';
+import type { ClusterSpec, ExcludedCluster, HostRef, RequestSpec } from '../request/events.ts';
 import { type Cluster, formatHostName, isOffline, type NamedHost, sortHosts } from './cluster.ts';
 import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
 
@@ -59,4 +58,16 @@ export function toExcludedClusters(
 ): ExcludedCluster[] {
   if (reason === undefined) return [];
   return clusters.map(({ id, name, obClusterId }) => ({ id, name, obClusterId, reason }));
+}
+
+/** The OBProxy clusters by which applications reach it; undefined when OCP did not say. Never those of a standby. */
+export function listLinkedProxies(clusters: readonly Pick<Cluster, 'type' | 'proxyClusters'>[]) {
+  const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
+  if (primaries.some(({ proxyClusters }) => proxyClusters === undefined)) return undefined;
+  return primaries.flatMap(({ proxyClusters }) => proxyClusters ?? []);
+}
+
+/** Whether the old OCP is to keep the address of the cluster for its OBProxies. Only if one may link to it, never for a standby. */
+export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, today: Cluster) {
+  return today.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && spec.keepClusterInfo;
 }

@@ -1,5 +1,4 @@
 /** A request as it stands after its events: a vote, and a row of parts. */
-
 import { formatError } from '../../lib/errors.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { EMPTY_HISTORY, foldHistory, type Migration } from '../migration/history.ts';
@@ -22,7 +21,6 @@ import type {
   StoredMigrationEvent,
 } from './events.ts';
 import { endWaitingIfClosed, type MigrationSequence, shouldPauseRequest } from './sequencing.ts';
-import { countMissingApprovals } from './vote.ts';
 
 export interface MigrationRequest extends MigrationSequence {
   readonly id: string;
@@ -175,4 +173,17 @@ export function findActiveMigration(request: Pick<MigrationRequest, 'migrations'
 /** Whether its clusters may lack something: one of them has left an OCP, or people finish the move by hand. */
 export function mayNeedFollowUp({ outcome, history }: Migration): boolean {
   return outcome === 'handed-off' || (outcome !== undefined && history.movedOutAt !== undefined);
+}
+
+interface ApprovalState {
+  readonly spec: Pick<RequestSpec, 'requiredApprovals'>;
+  readonly approvals: readonly Readonly<{ user: string; at: string }>[];
+}
+
+export function countMissingApprovals({ spec, approvals }: ApprovalState): number {
+  return Math.max(0, spec.requiredApprovals - approvals.length);
+}
+
+export function hasApproved({ approvals }: Pick<ApprovalState, 'approvals'>, person: string): boolean {
+  return approvals.some((approval) => approval.user === person);
 }

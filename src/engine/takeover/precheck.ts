@@ -1,7 +1,6 @@
 /** Asks an OCP whether it can take a cluster over, with the passwords that Moveout has. */
 import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
-import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
-import { listLinkedProxies } from '../../domain/cluster/obproxies.ts';
+import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
 import type { ClusterSpec, HostRef } from '../../domain/request/events.ts';

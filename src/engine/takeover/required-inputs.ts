@@ -1,7 +1,6 @@
 /** The questions that people must answer before an OCP takes clusters over. The form, Retry, Back and On all use them. */
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
-import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
-import { listLinkedProxies } from '../../domain/cluster/obproxies.ts';
+import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { RequestSecrets } from '../secrets/request-secrets.ts';

@@ -1,7 +1,7 @@
 /** Sends the calls to one OCP. Pauses them when OCP refuses the login or gets too many. */
 import { OcpError, requireRejection } from '../../ports/ocp-client.ts';
 import type { Clock } from '../../ports/runtime.ts';
-import { wrapTransportError } from '../never-sent.ts';
+import { wrapTransportError } from '../errors.ts';
 import type { OcpConnection, OcpHttpRequest } from './connection.ts';
 import { createResponseParser, isOcpResponse } from './response.ts';
 import { createTransport, type RawResponse, type Transport } from './transport.ts';

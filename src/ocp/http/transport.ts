@@ -4,11 +4,10 @@ import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
 import { Agent, DecoratorHandler, type Dispatcher, interceptors, ProxyAgent, request } from 'undici';
 import { formatError } from '../../lib/errors.ts';
-import { RequestNotBuiltError } from '../../ports/ocp-client.ts';
-import { RequestNotSentError } from '../never-sent.ts';
+import { OcpError, RequestNotBuiltError } from '../../ports/ocp-client.ts';
+import { RequestNotSentError } from '../errors.ts';
 import { buildRequestHeaders, toCanonicalQuery } from './auth.ts';
 import type { OcpConnection, OcpHttpRequest } from './connection.ts';
-import { assertMethodAllowed } from './read-only.ts';
 
 export interface RawResponse {
   readonly status: number;
@@ -104,4 +103,10 @@ function withRequestStartHook(dispatcher: Dispatcher, begins: () => void): Dispa
     };
     return dispatch(options, next);
   });
+}
+
+/** Throws before anything is sent that could change this OCP. */
+export function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
+  if (isReadOnly && method !== 'GET')
+    throw new OcpError({ message: `OCP ${name} is only read: nothing is sent.` }, { unanswered: false });
 }

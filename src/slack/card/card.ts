@@ -1,14 +1,18 @@
 /** The bot's message about a request: a question while it waits, then one line, and what is at risk. */
 import type { ActionsBlock } from '@slack/types';
 import { type ActionKind, getAvailableActions } from '../../domain/actions/available-actions.ts';
-import { listLinkedProxies } from '../../domain/cluster/obproxies.ts';
+import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { isStalledOnHosts } from '../../domain/migration/migration.ts';
 import { getStallMessage } from '../../domain/migration/stall-reasons.ts';
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
-import { findActiveMigrationIndex, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
-import { countMissingApprovals } from '../../domain/request/vote.ts';
+import {
+  countMissingApprovals,
+  findActiveMigrationIndex,
+  hasEnded,
+  type MigrationRequest,
+} from '../../domain/request/request.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
 import type { EngineContext } from '../../engine/context.ts';
 import { formatSortedList } from '../../lib/text.ts';

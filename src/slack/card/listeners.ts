@@ -1,9 +1,9 @@
 /** Clicks on a card: what each button does, and what is asked behind it. */
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
 import type { ActionKind } from '../../domain/actions/available-actions.ts';
+import { findTakeoverNeedingInput } from '../../domain/actions/available-actions.ts';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { checkPermission } from '../../domain/actions/permissions.ts';
-import { findTakeoverNeedingInput } from '../../domain/actions/what-retry-asks-again.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { isReadyToStart } from '../../domain/migration/migration.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';

@@ -1,7 +1,6 @@
 /** What people must still do after a move. The thread says it as soon as it is known, and again at the end. */
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
-import { listLinkedProxies } from '../../domain/cluster/obproxies.ts';
+import { getUniqueHostName, listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { hasSucceeded } from '../../domain/migration/migration.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';

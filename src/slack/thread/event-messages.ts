@@ -7,8 +7,12 @@ import type {
   StoredLifecycleEvent,
   StoredMigrationEvent,
 } from '../../domain/request/events.ts';
-import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
-import { countMissingApprovals, hasApproved } from '../../domain/request/vote.ts';
+import {
+  countMissingApprovals,
+  hasApproved,
+  hasEnded,
+  type MigrationRequest,
+} from '../../domain/request/request.ts';
 import { formatSortedList } from '../../lib/text.ts';
 import { pluralize } from '../blocks/builders.ts';
 import { formatMention } from '../blocks/mrkdwn.ts';

@@ -1,7 +1,7 @@
 /** The step that moves a cluster out of its source OCP. */
 
 import { getClusterKey, isOffline } from '../../../domain/cluster/cluster.ts';
-import { shouldKeepClusterInfo } from '../../../domain/cluster/obproxies.ts';
+import { shouldKeepClusterInfo } from '../../../domain/cluster/cluster-plan.ts';
 import type { ClusterFacts } from '../../../domain/cluster/preflight.ts';
 import { listRemainingHosts, retainHostsInUse } from '../../../domain/hosts/approved-hosts.ts';
 import { omitUnreadableThirdOcps } from '../../../domain/hosts/classification.ts';

@@ -1,8 +1,7 @@
 /** Right before a part begins: checks the rules against OCP again, but not the people. Then sends the credentials to the requester. */
 
 import { type Cluster, getClusterKey } from '../../../domain/cluster/cluster.ts';
-import { listAddedHosts } from '../../../domain/cluster/cluster-plan.ts';
-import { listLinkedProxies } from '../../../domain/cluster/obproxies.ts';
+import { listAddedHosts, listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
 import { type MigrationPlan, prefixClusterKey, runPreflight } from '../../../domain/cluster/preflight.ts';
 import {
   listRemainingHosts,

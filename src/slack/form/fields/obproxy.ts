@@ -1,5 +1,5 @@
 /** The box for clusters that OBProxies link to: the old OCP keeps their address, or people confirm that they can do without. */
-import { listLinkedProxies } from '../../../domain/cluster/obproxies.ts';
+import { listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
 import { formatSortedList } from '../../../lib/text.ts';
 import { buildCheckbox } from '../../blocks/builders.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
