@@ -1,0 +1,11 @@
+/** Catches stale mutations right away, without waiting for the slow acceptance/mutation.long.test.ts. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { MUTATIONS } from '../acceptance/mutations.js';
+
+it.each(MUTATIONS)('the search string of a mutation occurs exactly once in $file', async (mutation) => {
+  const source = await readFile(join('src', mutation.file), 'utf8');
+  const occurrences = source.split(mutation.search).length - 1;
+  expect(occurrences, `Update this search string in mutations.ts: ${mutation.search}`).toBe(1);
+});
