@@ -62,7 +62,7 @@ interface EngineDiagnostics {
   readonly internalErrors: InternalErrors;
   /** Logs which transition of the state machine was selected. */
   readonly logTransition?: (
-    about: Readonly<{ request: string; clusters: string; why: string | undefined }>,
+    fields: Readonly<{ request: string; clusters: string; transition: string | undefined }>,
   ) => void;
 }
 

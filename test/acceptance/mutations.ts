@@ -55,7 +55,7 @@ export const MUTATIONS: readonly Mutation[] = [
     title:
       "The credential file is in the requester's direct messages before the cluster leaves, and opens with that key only",
     file: 'engine/migration/steps/credential-delivery.ts',
-    search: 'if (move === undefined || request.spec.exportedInConsole)',
+    search: 'if (clusterSpec === undefined || request.spec.exportedInConsole)',
     replacement: 'if (true)',
   },
   {

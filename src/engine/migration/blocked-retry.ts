@@ -1,4 +1,4 @@
-/** A part that cannot begin is tried again for two hours. Then it stays in its OCP. */
+/** Retries a migration that cannot start. After two hours it ends, and its clusters stay in the source. */
 
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
 import { mayHaveLeftSource } from '../../domain/migration/migration.ts';
@@ -8,27 +8,34 @@ import type { StepContext, StepResult } from '../context.ts';
 import { hasElapsed } from '../time.ts';
 import { recheckPreflight } from './steps/preflight.ts';
 
-/** Checks every ten minutes whether a part that was blocked or refused can begin now. */
+/** Whether a blocked or rejected migration can start now. Repeats the preflight checks every ten minutes. */
 export async function isUnblocked(context: StepContext): Promise<boolean> {
-  const { engine: world, migration: part, runtime: last } = context;
-  if (mayHaveLeftSource(part) || (part.stallReason !== 'blocked' && part.stallReason !== 'rejected'))
+  const { engine, migration, runtime } = context;
+  if (
+    mayHaveLeftSource(migration) ||
+    (migration.stallReason !== 'blocked' && migration.stallReason !== 'rejected')
+  )
     return false;
-  last.recheckTimerStartedAt ??= world.monotonicClock.now();
-  if (!hasElapsed(world, last.recheckTimerStartedAt, world.timeouts.blockedRecheckMs)) return false;
-  last.recheckTimerStartedAt = undefined;
+  runtime.recheckTimerStartedAt ??= engine.monotonicClock.now();
+  if (!hasElapsed(engine, runtime.recheckTimerStartedAt, engine.timeouts.blockedRecheckMs)) return false;
+  runtime.recheckTimerStartedAt = undefined;
   // After an operational error the migration stays blocked, for the reason that is already on its card.
   return (await recheckPreflight(context).catch(ignoreOperationalError)) !== undefined;
 }
 
-/** Ends a migration that is past its two hours, instead of letting it wait or try again. */
+/** Replaces a wait or a retry with the outcome `not-migrated` once the start deadline has passed. */
 export function endIfPastDeadline(
-  { engine: world, migration: part, runtime: last }: StepContext,
+  { engine, migration, runtime }: StepContext,
   result: StepResult,
 ): StepResult {
   const isRetrying = 'requeueAt' in result || result.events[0]?.type === 'stall-cleared';
-  if (!isRetrying || !canEndUnmigrated(part, last) || !isPastStartDeadline(part, world.clock.now()))
+  if (
+    !isRetrying ||
+    !canEndUnmigrated(migration, runtime) ||
+    !isPastStartDeadline(migration, engine.clock.now())
+  )
     return result;
   return {
-    events: [{ type: 'ended', outcome: 'not-migrated', reason: part.history.stall?.failure?.message }],
+    events: [{ type: 'ended', outcome: 'not-migrated', reason: migration.history.stall?.failure?.message }],
   };
 }

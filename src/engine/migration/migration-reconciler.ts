@@ -1,4 +1,8 @@
-/** Makes OCP follow the events of a request. What comes next is decided in domain/migration/state-machine.ts; here it is done. */
+/**
+ * The reconciler for migrations: it observes the OCPs, asks the state machine
+ * (`domain/migration/state-machine.ts`) for the next step, executes that step and records the resulting
+ * events.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import { listBlockedIndexes } from '../../domain/actions/available-actions.ts';
@@ -53,224 +57,258 @@ import { startTakeover } from './steps/takeover.ts';
 import { fetchTaskFailure, recoverTask } from './steps/task-recovery.ts';
 import { findCurrentSubtask } from './warnings.ts';
 
-/** The part that moves, or is about to. Gives the time of the next look. */
-export async function reconcileNextMigration(world: EngineContext, id: string): Promise<Date | undefined> {
-  const request = (await world.requestStore.read(id))?.request;
+/**
+ * Reconciles a request's active migration, or the next one to start.
+ *
+ * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
+ */
+export async function reconcileNextMigration(
+  engine: EngineContext,
+  requestId: string,
+): Promise<Date | undefined> {
+  const request = (await engine.requestStore.read(requestId))?.request;
   if (request === undefined) return undefined;
-  const at = findActiveMigrationIndex(request) ?? selectNextMigration(ignoreDowntimePause(request));
-  return typeof at === 'number' ? reconcileMigration(world, id, at) : undefined;
+  const index = findActiveMigrationIndex(request) ?? selectNextMigration(ignoreDowntimePause(request));
+  return typeof index === 'number' ? reconcileMigration(engine, requestId, index) : undefined;
 }
 
-/** After a gap Moveout also looks at the next part while it is paused: no OCP may have its cluster by now. */
+/** The next migration is observed even during a pause after downtime, because its cluster may be unmanaged by now. */
 function ignoreDowntimePause(request: MigrationRequest): MigrationRequest {
   return isPausedAfterDowntime(request) ? { ...request, isPaused: false } : request;
 }
 
-/** Works on the parts that could not begin, apart from the others, so that they hold up nothing. */
+/**
+ * Reconciles a request's blocked migrations. They have their own queue, so that they never delay the others.
+ *
+ * @returns When to reconcile again, or `undefined` if no migration is blocked.
+ */
 export async function reconcileBlockedMigrations(
-  world: EngineContext,
-  id: string,
+  engine: EngineContext,
+  requestId: string,
 ): Promise<Date | undefined> {
-  const request = (await world.requestStore.read(id))?.request;
-  const held = request === undefined ? [] : listBlockedIndexes(request);
-  for (const at of held) await reconcileMigration(world, id, at, true);
-  return held.length === 0 ? undefined : getTimeAfter(world, world.timeouts.stalledPollMs);
+  const request = (await engine.requestStore.read(requestId))?.request;
+  const blockedIndexes = request === undefined ? [] : listBlockedIndexes(request);
+  for (const index of blockedIndexes) await reconcileMigration(engine, requestId, index, true);
+  return blockedIndexes.length === 0 ? undefined : getTimeAfter(engine, engine.timeouts.stalledPollMs);
 }
 
+/** Runs steps until the migration ends or has to wait. */
 async function reconcileMigration(
-  world: EngineContext,
-  id: string,
-  at: number,
-  isHeld = false,
+  engine: EngineContext,
+  requestId: string,
+  index: number,
+  onlyWhileStalled = false,
 ): Promise<Date | undefined> {
   for (;;) {
-    const stored = await world.requestStore.read(id);
-    const part = stored?.request.migrations[at];
-    if (stored === undefined || part === undefined || part.outcome !== undefined) return undefined;
+    const stored = await engine.requestStore.read(requestId);
+    const migration = stored?.request.migrations[index];
+    if (stored === undefined || migration === undefined || migration.outcome !== undefined) return undefined;
     const { request } = stored;
-    // A part that can continue is the work of advanceNext.
-    if (!shouldReconcile(ignoreDowntimePause(request), at) || (isHeld && part.stallReason === undefined))
+    // Once a migration is no longer blocked, `reconcileNextMigration` is responsible for it.
+    if (
+      !shouldReconcile(ignoreDowntimePause(request), index) ||
+      (onlyWhileStalled && migration.stallReason === undefined)
+    )
       return undefined;
     const context: StepContext = {
-      ...createObservationContext(world, request, at, part),
-      record: createEventRecorder(world, request, at),
+      ...createObservationContext(engine, request, index, migration),
+      record: createEventRecorder(engine, request, index),
     };
-    const done = await runStep(context).catch((error: unknown) => handleStepError(context, error));
-    const result = endIfPastDeadline(context, done);
+    const stepResult = await runStep(context).catch((error: unknown) => handleStepError(context, error));
+    const result = endIfPastDeadline(context, stepResult);
     if ('requeueAt' in result) return result.requeueAt;
     await context.record(...result.events).catch((error: unknown) => recordStorageError(context, error));
     context.runtime.transientError = undefined;
   }
 }
 
-/** Records events of one part. Ignores changes to other parts. */
+/** Creates {@link StepContext.record}. After a write conflict it retries, unless this migration was affected. */
 function createEventRecorder(
-  world: EngineContext,
-  before: MigrationRequest,
-  at: number,
+  engine: EngineContext,
+  initialRequest: MigrationRequest,
+  index: number,
 ): StepContext['record'] {
-  let part = before.migrations[at];
+  let migration = initialRequest.migrations[index];
   return async (...events) => {
-    const now = world.clock.now().toISOString();
-    // Saved before the event: after a crash in between, Moveout repeats both.
-    for (const event of events) await updateOcpRecord(world, before, part, event);
-    const bodies = events.map(
-      (event): RequestEvent => ({ ...event, migration: at, at: now, actor: 'moveout' }),
+    const now = engine.clock.now().toISOString();
+    // The OCP record is saved before the event, so that a crash in between repeats both writes.
+    for (const event of events) await updateOcpRecord(engine, initialRequest, migration, event);
+    const requestEvents = events.map(
+      (event): RequestEvent => ({ ...event, migration: index, at: now, actor: 'moveout' }),
     );
-    for (let request = before; ; ) {
-      const result = await world.requestStore.append(request, bodies);
+    for (let request = initialRequest; ; ) {
+      const result = await engine.requestStore.append(request, requestEvents);
       if ('appended' in result) {
-        part = result.appended.request.migrations[at];
-        world.runtimeStates.get(before.id, at).stallReason = part?.stallReason;
-        world.scheduler.enqueue(request.id);
+        migration = result.appended.request.migrations[index];
+        engine.runtimeStates.get(initialRequest.id, index).stallReason = migration?.stallReason;
+        engine.scheduler.enqueue(request.id);
         return true;
       }
       request = result.conflict.request;
-      if (!isDeepStrictEqual(request.migrations[at], part) || !shouldReconcile(request, at)) return false;
+      if (!isDeepStrictEqual(request.migrations[index], migration) || !shouldReconcile(request, index))
+        return false;
     }
   };
 }
 
-/** What stops a take-over in an OCP stops the next one there, too. */
+/** Remembers whether an OCP could add hosts, because a failure is likely to affect its next takeover too. */
 async function updateOcpRecord(
-  world: EngineContext,
+  engine: EngineContext,
   request: MigrationRequest,
-  part: Migration | undefined,
+  migration: Migration | undefined,
   event: MigrationEvent,
 ) {
-  if (part === undefined || part.operation.kind === 'none') return;
-  const shown = toHostAdditionResult(part, event);
-  if (shown === undefined) return;
-  const id = toOcpRecordId(getOcpByRole(world, request, part.operation.intent.ocp).name);
-  await world.ocpRecords.update(id, (known) => applyHostAdditionResult(known, id, shown));
+  if (migration === undefined || migration.operation.kind === 'none') return;
+  const hostAddition = toHostAdditionResult(migration, event);
+  if (hostAddition === undefined) return;
+  const recordId = toOcpRecordId(getOcpByRole(engine, request, migration.operation.intent.ocp).name);
+  await engine.ocpRecords.update(recordId, (record) =>
+    applyHostAdditionResult(record, recordId, hostAddition),
+  );
 }
 
+/** Copies an observation into the runtime state, from which cards and warnings are derived. */
+function updateRuntimeState({ engine, runtime }: StepContext, observation: DetailedObservation): void {
+  const { task, clusterSummaries } = observation;
+  // If the task could not be read, the timer of the running subtask continues.
+  if (task !== undefined) {
+    const subtask = findCurrentSubtask(runtime.task);
+    const subtaskKey = `${task.kind} ${subtask?.id} ${subtask?.runTime}`;
+    runtime.runningSubtask =
+      task.kind === 'failed' ? undefined : trackCondition(engine, subtaskKey, runtime.runningSubtask);
+  }
+  // Only stable statuses are kept: during an operation, OCP's status says nothing about the database.
+  const stableSummaries = Object.entries(clusterSummaries).filter(([, summary]) => hasStableStatus(summary));
+  runtime.clusterSummaries = { ...runtime.clusterSummaries, ...Object.fromEntries(stableSummaries) };
+  runtime.locations = observation.locations;
+  runtime.inconclusiveOcps = observation.inconclusiveOcps ?? runtime.inconclusiveOcps;
+  runtime.areAllInSource = observation.areAllInSource;
+}
+
+/** Observes the migration once, and executes the step that the state machine selects. */
 async function runStep(context: StepContext): Promise<StepResult> {
-  const { engine: world, migration: part, request, runtime: last } = context;
-  await syncTrackedClusters(world, request, part);
-  const seen = await observeMigration(context);
-  const subtask = findCurrentSubtask(last.task);
-  const what = `${seen.task?.kind} ${subtask?.id} ${subtask?.runTime}`;
-  // If an answer is missing, the time of the running step counts on.
-  if (seen.task !== undefined)
-    last.runningSubtask =
-      seen.task.kind === 'failed' ? undefined : trackCondition(world, what, last.runningSubtask);
-  // Keep only states at rest: during a move OCP's state says nothing about the database.
-  const atRest = Object.entries(seen.clusterSummaries).filter(([, record]) => hasStableStatus(record));
-  last.clusterSummaries = { ...last.clusterSummaries, ...Object.fromEntries(atRest) };
-  last.locations = seen.locations;
-  last.inconclusiveOcps = seen.inconclusiveOcps ?? last.inconclusiveOcps;
-  last.areAllInSource = seen.areAllInSource;
-  // If somebody has already moved a cluster by hand, the part does not wait for its start time.
-  const hasNoneMoved = Object.values(seen.locations).every((place) => ['source', 'unknown'].includes(place));
-  // After a gap the request has just been paused, so look at it again.
-  if (!mayHaveLeftSource(part) && (await pauseAfterDowntime(world))) return { requeueAt: world.clock.now() };
-  const notYet = hasNoneMoved ? waitForStart(context) : undefined;
-  if (notYet !== undefined) return notYet;
-  const hosts = await observeHosts(context, seen);
-  const next = decideNextStep(part, { ...seen, hosts });
-  // While an OCP is silent the same row decides every few seconds.
-  if (next.kind !== 'wait' && next.row !== last.lastTransition)
-    world.logTransition?.({ request: request.id, clusters: part.clusters.join(', '), why: next.row });
-  last.lastTransition = next.row;
-  switch (next.kind) {
+  const { engine, migration, request, runtime } = context;
+  await syncTrackedClusters(engine, request, migration);
+  const observation = await observeMigration(context);
+  updateRuntimeState(context, observation);
+  // If someone has already moved a cluster manually, the migration does not wait for its start time.
+  const hasNoneMoved = Object.values(observation.locations).every((location) =>
+    ['source', 'unknown'].includes(location),
+  );
+  // If downtime has just paused the request, it must be read again.
+  if (!mayHaveLeftSource(migration) && (await pauseAfterDowntime(engine)))
+    return { requeueAt: engine.clock.now() };
+  const waitResult = hasNoneMoved ? waitForStart(context) : undefined;
+  if (waitResult !== undefined) return waitResult;
+  const hosts = await observeHosts(context, observation);
+  const decision = decideNextStep(migration, { ...observation, hosts });
+  // While an OCP is unreachable, the same transition is selected every few seconds. It is logged only once.
+  if (decision.kind !== 'wait' && decision.row !== runtime.lastTransition)
+    engine.logTransition?.({
+      request: request.id,
+      clusters: migration.clusters.join(', '),
+      transition: decision.row,
+    });
+  runtime.lastTransition = decision.row;
+  switch (decision.kind) {
     case 'record':
-      return enrichEvents(context, next.events, seen, hosts?.failure);
+      return enrichEvents(context, decision.events, observation, hosts?.failure);
     case 'send':
       return (
         waitToResend(context) ??
-        (next.intent.kind === 'move-out'
-          ? startMoveOut(context, next.intent)
-          : startTakeover(context, next.intent))
+        (decision.intent.kind === 'move-out'
+          ? startMoveOut(context, decision.intent)
+          : startTakeover(context, decision.intent))
       );
     case 'recover-task':
       return waitToResend(context) ?? recoverTask(context);
     case 'delete-hosts':
-      return requestHostDeletion(context, next.hosts);
+      return requestHostDeletion(context, decision.hosts);
     case 'recreate-backups':
       return restoreBackupStrategies(
         context,
-        Object.values(seen.locations).includes('target') ? 'target' : 'source',
+        Object.values(observation.locations).includes('target') ? 'target' : 'source',
       );
     case 'wait':
-      if (hosts !== undefined && part.stallReason === undefined) return waitForHosts(context, hosts.failure);
-      last.transientError = undefined;
+      if (hosts !== undefined && migration.stallReason === undefined)
+        return waitForHosts(context, hosts.failure);
+      runtime.transientError = undefined;
       if (await isUnblocked(context)) return { events: [{ type: 'stall-cleared' }] };
       return {
         requeueAt: getTimeAfter(
-          world,
-          part.stallReason === undefined ? world.timeouts.taskPollMs : world.timeouts.stalledPollMs,
+          engine,
+          migration.stallReason === undefined ? engine.timeouts.taskPollMs : engine.timeouts.stalledPollMs,
         ),
       };
   }
 }
 
-/** Waits for the start time, or ends a part that has missed it. Undefined when the part may begin, or has begun. */
-function waitForStart({
-  engine: world,
-  request,
-  migration: part,
-  runtime: last,
-}: StepContext): StepResult | undefined {
-  if (mayHaveLeftSource(part) || part.stallReason !== undefined) return undefined;
-  if (request.isPaused) return { requeueAt: getTimeAfter(world, world.timeouts.stalledPollMs) };
-  const now = world.clock.now();
-  const begin = getNextStartTime(request, now, world.schedulePolicy);
-  if (begin === 'never')
-    return canEndUnmigrated(part, last)
+/** Waits for the start time, or ends a migration that has missed it. Returns `undefined` if it may proceed. */
+function waitForStart({ engine, request, migration, runtime }: StepContext): StepResult | undefined {
+  if (mayHaveLeftSource(migration) || migration.stallReason !== undefined) return undefined;
+  if (request.isPaused) return { requeueAt: getTimeAfter(engine, engine.timeouts.stalledPollMs) };
+  const now = engine.clock.now();
+  const startTime = getNextStartTime(request, now, engine.schedulePolicy);
+  if (startTime === 'never')
+    return canEndUnmigrated(migration, runtime)
       ? { events: [{ type: 'ended', outcome: 'not-migrated', reason: 'It could not begin in time.' }] }
       : undefined;
-  if (begin <= now) return undefined;
-  const until = begin.toISOString();
-  return until === part.history.scheduledFor
-    ? { requeueAt: begin }
+  if (startTime <= now) return undefined;
+  const until = startTime.toISOString();
+  return until === migration.history.scheduledFor
+    ? { requeueAt: startTime }
     : { events: [{ type: 'scheduled', until }] };
 }
 
+/** Adds details from the OCPs to the state machine's events, and delays a stall whose cause may be transient. */
 async function enrichEvents(
   context: StepContext,
   events: readonly MigrationEvent[],
-  { explanation: fault, clusterSummaries: records, inconclusiveOcps = [] }: DetailedObservation,
+  { explanation, clusterSummaries, inconclusiveOcps = [] }: DetailedObservation,
   inventoryFailure: Failure | undefined,
 ): Promise<StepResult> {
-  const { engine: world, migration: part, request, runtime: last } = context;
-  const { operation } = part;
+  const { engine, migration, request, runtime } = context;
+  const { operation } = migration;
   const [event] = events;
   if (event?.type === 'stalled') {
     if (event.isInventoryUnreadable) return { events: [{ ...event, failure: inventoryFailure }] };
     if (event.reason === 'unreachable')
-      return retryOrStall(context, 'unreachable', { message: fault ?? '', ocp: inconclusiveOcps[0] });
-    // These are about the OCP of the call. Another one may be silent, too.
+      return retryOrStall(context, 'unreachable', { message: explanation ?? '', ocp: inconclusiveOcps[0] });
+    // These reasons concern the operation's OCP, whereas the explanation may be about another one.
     if (STALL_MESSAGES[event.reason].lasts) return retryOrStall(context, event.reason);
-    // `fault` names the third OCP that has it.
-    if (Object.values(event.locations ?? {}).includes('other') && fault !== undefined)
-      return { events: [{ ...event, failure: { message: fault } }] };
-    if (operation.kind === 'task' && last.task !== undefined)
-      return { events: [{ ...event, ...(await fetchTaskFailure(context, last.task, operation.intent)) }] };
+    // The explanation names the third OCP that manages the cluster.
+    if (Object.values(event.locations ?? {}).includes('other') && explanation !== undefined)
+      return { events: [{ ...event, failure: { message: explanation } }] };
+    if (operation.kind === 'task' && runtime.task !== undefined)
+      return { events: [{ ...event, ...(await fetchTaskFailure(context, runtime.task, operation.intent)) }] };
   }
   if (event?.type === 'stall-cleared') return { events: [event, ...(await recheckAfterOutage(context))] };
   if (event?.type === 'ended') {
-    // The part has ended, so people can now read what its clusters lack.
-    await checkFollowUps(world, request, { ...part, ...foldMigration(part, event) });
-    const isAborted = Object.values(records).some(({ status }) => status === 'MOVINGOUT');
+    // Follow-ups are checked first, so that the message about the outcome can list them.
+    await checkFollowUps(engine, request, { ...migration, ...foldMigration(migration, event) });
+    const isAborted = Object.values(clusterSummaries).some(({ status }) => status === 'MOVINGOUT');
     if (isAborted) return { events: [{ ...event, reason: ABORTED_MOVE_OUT_MESSAGE }] };
   }
   return { events };
 }
 
-/** The OCPs answer again. Checks that they also answer all that the next step asks, and throws if not. */
+/**
+ * Verifies that an outage is over by repeating the reads of the next step.
+ *
+ * @throws If one of those reads still fails, so that the migration stays stalled.
+ */
 async function recheckAfterOutage(context: StepContext): Promise<readonly MigrationEvent[]> {
-  const { engine: world, request, migration: part } = context;
-  const { stallReason, operation, destination, clusterSpecs } = part;
+  const { engine, request, migration } = context;
+  const { stallReason, operation, destination, clusterSpecs } = migration;
   if (stallReason !== 'unreachable' || operation.kind !== 'none') return [];
-  const event = mayHaveLeftSource(part) ? undefined : await prepareMigration(context);
-  const next = clusterSpecs.at(-1);
-  if (mayHaveLeftSource(part) && destination !== 'none' && next !== undefined)
+  const event = mayHaveLeftSource(migration) ? undefined : await prepareMigration(context);
+  const clusterSpec = clusterSpecs.at(-1);
+  if (mayHaveLeftSource(migration) && destination !== 'none' && clusterSpec !== undefined)
     await runPrecheck(
-      getOcpByRole(world, request, destination),
-      next,
-      await loadRequestSecrets(world.secretStore, request.id),
+      getOcpByRole(engine, request, destination),
+      clusterSpec,
+      await loadRequestSecrets(engine.secretStore, request.id),
     );
-  // Drops other results: the rules are checked again when the part begins.
+  // Other events are dropped, because the preflight checks run again when the migration starts.
   return event?.type === 'credentials-delivered' ? [event] : [];
 }

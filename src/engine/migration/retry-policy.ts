@@ -1,73 +1,86 @@
 import type { Failure } from '../../domain/migration/failure.ts';
-import { hasUnmanagedCluster } from '../../domain/migration/migration.ts';
+import { hasUnmanagedCluster, type MigrationState } from '../../domain/migration/migration.ts';
 import { STALL_MESSAGES } from '../../domain/migration/stall-reasons.ts';
-import type { StallReason } from '../../domain/request/events.ts';
+import type { OcpRole, StallReason } from '../../domain/request/events.ts';
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { OcpError } from '../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../context.ts';
 import { toFailure } from '../failure-mapping.ts';
 import { getTimeAfter, hasElapsed } from '../time.ts';
 
-function recordTransientError(context: StepContext, key: string, what: string, isOurs?: boolean): Date {
-  const { engine: world, request, runtime: last } = context;
-  const { transientError: before } = last;
-  // If another part already has the same trouble, count from its beginning.
-  const same = world.runtimeStates
+/** Notes an error in memory, and returns when the errors began. Errors with the same cause share a `key`. */
+function recordTransientError(
+  context: StepContext,
+  key: string,
+  message: string,
+  isStorageFailure?: boolean,
+): Date {
+  const { engine, request, runtime } = context;
+  const { transientError: previous } = runtime;
+  // If another migration is failing for the same cause, its start time applies here too.
+  const sharedError = engine.runtimeStates
     .list(request.id)
-    .find(({ transientError: trouble }) => trouble?.key === key)?.transientError;
-  const { since } = before ?? same ?? { since: world.monotonicClock.now() };
-  last.transientError = { key, value: what, since, isStorageFailure: isOurs };
-  if (isOurs || before?.key !== key) world.scheduler.enqueuePublish(request.id);
+    .find(({ transientError }) => transientError?.key === key)?.transientError;
+  const { since } = previous ?? sharedError ?? { since: engine.monotonicClock.now() };
+  runtime.transientError = { key, value: message, since, isStorageFailure };
+  if (isStorageFailure || previous?.key !== key) engine.scheduler.enqueuePublish(request.id);
   return since;
 }
 
-/** `fault`: why something is not known. */
+/**
+ * Schedules a retry, or stalls the migration if it has been failing for too long.
+ *
+ * @param failure The underlying failure, if one is known.
+ */
 export function retryOrStall(
   context: StepContext,
   reason: StallReason,
-  fault: Failure = { message: '' },
+  failure: Failure = { message: '' },
 ): StepResult {
-  const { engine: world, request, migration: part } = context;
-  const { timeouts } = world;
-  // Without a call only the new OCP can be the one whose list does not agree.
-  const side =
-    part.operation.kind !== 'none'
-      ? part.operation.intent.ocp
-      : reason === 'listing-mismatch'
-        ? 'target'
-        : 'source';
+  const { engine, request, migration } = context;
+  const { timeouts } = engine;
+  const role = findResponsibleRole(migration, reason);
   const { spec } = request;
-  const { ocp = side === 'source' ? spec.source : (spec.target ?? spec.source), origin } = fault;
-  const message = STALL_MESSAGES[reason].says({ ocp: `OCP ${ocp}`, host: '', why: fault.message });
+  const { ocp = role === 'source' ? spec.source : (spec.target ?? spec.source), origin } = failure;
+  const message = STALL_MESSAGES[reason].says({ ocp: `OCP ${ocp}`, host: '', why: failure.message });
   const since = recordTransientError(context, `${reason} ${origin ?? ocp}`, message);
-  // Nobody watches a cluster that is in no OCP, so Moveout reports it sooner.
-  const limit = hasUnmanagedCluster(part) ? timeouts.unmanagedStallAfterMs : timeouts.stallAfterMs;
-  if (hasElapsed(world, since, limit) && part.stallReason !== reason)
+  // An unmanaged cluster is not monitored, so its migration stalls sooner.
+  const stallAfterMs = hasUnmanagedCluster(migration)
+    ? timeouts.unmanagedStallAfterMs
+    : timeouts.stallAfterMs;
+  if (hasElapsed(engine, since, stallAfterMs) && migration.stallReason !== reason)
     return { events: [{ type: 'stalled', reason, failure: { message, ocp, ...(origin && { origin }) } }] };
   return {
     requeueAt: getTimeAfter(
-      world,
-      part.stallReason === undefined ? timeouts.retryDelayMs : timeouts.stalledPollMs,
+      engine,
+      migration.stallReason === undefined ? timeouts.retryDelayMs : timeouts.stalledPollMs,
     ),
   };
+}
+
+function findResponsibleRole({ operation }: MigrationState, reason: StallReason): OcpRole {
+  if (operation.kind !== 'none') return operation.intent.ocp;
+  // Without an operation, only the target's listing can be the one that does not match.
+  return reason === 'listing-mismatch' ? 'target' : 'source';
 }
 
 const MAX_RESEND_DELAY_MS = 60_000;
 
 /** Notes that a write was not sent. Each further attempt doubles the delay, because every attempt stores events. */
 export function recordUnsentWrite(
-  { engine: world, runtime: last }: StepContext,
+  { engine, runtime }: StepContext,
   { failure, nextTryMs = 0 }: OcpError,
 ): void {
-  const backoffMs = Math.min(2 * (last.unsentWrite?.delayMs ?? 0), MAX_RESEND_DELAY_MS);
-  last.unsentWrite = { at: world.monotonicClock.now(), delayMs: Math.max(nextTryMs, backoffMs), failure };
+  const backoffMs = Math.min(2 * (runtime.unsentWrite?.delayMs ?? 0), MAX_RESEND_DELAY_MS);
+  runtime.unsentWrite = { at: engine.monotonicClock.now(), delayMs: Math.max(nextTryMs, backoffMs), failure };
 }
 
 /** Waits out the backoff after a write that was not sent; `undefined` once it may be repeated. */
 export function waitToResend(context: StepContext): StepResult | undefined {
-  const { unsentWrite: unsent } = context.runtime;
-  if (unsent === undefined || hasElapsed(context.engine, unsent.at, unsent.delayMs)) return undefined;
-  return retryOrStall(context, 'unreachable', unsent.failure);
+  const { unsentWrite } = context.runtime;
+  if (unsentWrite === undefined || hasElapsed(context.engine, unsentWrite.at, unsentWrite.delayMs))
+    return undefined;
+  return retryOrStall(context, 'unreachable', unsentWrite.failure);
 }
 
 /** Schedules the next read of the source's hosts. If the last one failed, the card says so until the migration stalls. */
@@ -77,7 +90,7 @@ export function waitForHosts(context: StepContext, failure: Failure | undefined)
   return { requeueAt: getTimeAfter(context.engine, context.engine.timeouts.retryDelayMs) };
 }
 
-/** If the store fails, no event can say so. Moveout notes it in memory, and the card shows it. */
+/** Notes a storage error in memory so that the card can show it, because no event can be stored. Always rethrows. */
 export function recordStorageError(context: StepContext, error: unknown): never {
   if (isStorageError(error)) recordTransientError(context, error.code, error.message, true);
   throw error;
@@ -87,7 +100,11 @@ function isStorageError(error: unknown): error is StorageError | WriteOutcomeUnk
   return error instanceof StorageError || error instanceof WriteOutcomeUnknownError;
 }
 
-/** What follows from an error: another try, or a stop if it has lasted too long. Storage errors and internal errors are rethrown. */
+/**
+ * Turns an error from a step into a retry, or into a stall if it has lasted too long.
+ *
+ * @throws Storage errors and internal errors, unchanged.
+ */
 export function handleStepError(context: StepContext, error: unknown): StepResult {
   if (isStorageError(error)) return recordStorageError(context, error);
   const failure = toFailure(error);

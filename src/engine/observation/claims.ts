@@ -11,27 +11,31 @@ import type { OcpObservation } from './ocp-probe.ts';
 
 /** Updates the claims from one read, and marks the result as unknown while its OCP may still manage the cluster. */
 export function applyClaims(
-  { migration: part, runtime: last }: ObservationContext,
-  found: OcpObservation,
+  { migration, runtime }: ObservationContext,
+  observation: OcpObservation,
 ): OcpObservation {
-  const { ocp, key, role: side, isManaged: isThere, isUnverified, hasNoClusters } = found;
-  const place = part.knownLocations[key];
-  if (part.operation.kind !== 'none' || side === part.destination || (place !== 'none' && place !== 'other'))
-    return found;
+  const { ocp, key, role, isManaged, isUnverified, hasNoClusters } = observation;
+  const location = migration.knownLocations[key];
+  if (
+    migration.operation.kind !== 'none' ||
+    role === migration.destination ||
+    (location !== 'none' && location !== 'other')
+  )
+    return observation;
 
-  last.claims ??= new Set();
+  runtime.claims ??= new Set();
   const claim = `${ocp} ${key}`;
-  if (isThere || (isUnverified && !last.waivedOcps?.includes(ocp))) last.claims.add(claim);
+  if (isManaged || (isUnverified && !runtime.waivedOcps?.includes(ocp))) runtime.claims.add(claim);
   // An OCP that is restarting also returns an empty list.
-  else if (isThere === false && !hasNoClusters) last.claims.delete(claim);
-  if (isThere || !last.claims.has(claim)) return found;
+  else if (isManaged === false && !hasNoClusters) runtime.claims.delete(claim);
+  if (isManaged || !runtime.claims.has(claim)) return observation;
 
-  const fault = `OCP ${ocp} has listed ${key}, and does not confirm whether it manages it.`;
-  return { ...found, isManaged: undefined, isUnreachable: true, isClaimed: true, explanation: fault };
+  const explanation = `OCP ${ocp} has listed ${key}, and does not confirm whether it manages it.`;
+  return { ...observation, isManaged: undefined, isUnreachable: true, isClaimed: true, explanation };
 }
 
 /** Applies an operator's decision to continue without the OCPs that the confirmation named. */
-export function waiveClaims(last: RuntimeState, ocps: readonly string[]): void {
-  last.claims = undefined;
-  last.waivedOcps = ocps;
+export function waiveClaims(runtime: RuntimeState, ocps: readonly string[]): void {
+  runtime.claims = undefined;
+  runtime.waivedOcps = ocps;
 }

@@ -1,4 +1,4 @@
-/** Reads from the OCPs what the rules before a move need to know. */
+/** Reads the data that the preflight checks need from the OCPs. */
 import { hasStableStatus, type OcpListing } from '../../domain/cluster/cluster.ts';
 import { isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
 import { PreconditionError } from '../../ports/errors.ts';
@@ -7,41 +7,46 @@ import type { EngineContext } from '../context.ts';
 import { toFailure } from '../failure-mapping.ts';
 import { fetchCurrentTask } from './cluster-lookup.ts';
 
-/** How long a command waits for one OCP. */
+/** How long a slash command waits for one OCP. */
 export const COMMAND_TIMEOUT_MS = 5_000;
 
-/** What the rules need to know of a cluster. Throws {@link PreconditionError} when it is gone. */
-export async function fetchClusterFacts(world: EngineContext, ocp: OcpClient, clusterId: number) {
+/**
+ * Reads everything that the preflight checks need to know about a cluster.
+ *
+ * @throws {PreconditionError} If the OCP no longer lists the cluster.
+ */
+export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, clusterId: number) {
   const [cluster, hasMoveOutOptions, listings] = await Promise.all([
     ocp.fetchCluster(clusterId),
     ocp.hasMoveOutOptions(),
-    Promise.all(world.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
+    Promise.all(engine.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
   if (cluster === undefined) throw new PreconditionError(`OCP ${ocp.name} no longer lists it.`);
-  const { unread: unreadBackups, followers = [] } = await ocp.fetchBackups(clusterId);
+  const { unread, followers = [] } = await ocp.fetchBackups(clusterId);
   const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
   return {
     cluster,
     task,
     hasMoveOutOptions,
-    isMetadataCluster: isMetadataCluster(world.trackedClusters.list(), cluster),
+    isMetadataCluster: isMetadataCluster(engine.trackedClusters.list(), cluster),
     listings,
-    unreadBackups,
+    unreadBackups: unread,
     followers,
   };
 }
 
-/** Throws only internal errors: an OCP that cannot be read, or takes longer, does not hide the others. */
+/** Lists the clusters of all configured OCPs in parallel. One that fails or times out is reported as unreadable. */
 export function fetchListings(
   { ocps }: Pick<EngineContext, 'ocps'>,
-  milliseconds = Number.POSITIVE_INFINITY,
+  timeoutMs = Number.POSITIVE_INFINITY,
 ): Promise<OcpListing[]> {
-  return Promise.all(ocps.map((ocp) => fetchListing(ocp, milliseconds)));
+  return Promise.all(ocps.map((ocp) => fetchListing(ocp, timeoutMs)));
 }
 
-export async function fetchListing(ocp: OcpClient, milliseconds: number): Promise<OcpListing> {
+/** Lists an OCP's clusters. An operational error or a timeout yields an unreadable listing instead of throwing. */
+export async function fetchListing(ocp: OcpClient, timeoutMs: number): Promise<OcpListing> {
   try {
-    return { ocp: ocp.name, clusters: await withOcpTimeout(ocp.name, ocp.listClusters(), milliseconds) };
+    return { ocp: ocp.name, clusters: await withOcpTimeout(ocp.name, ocp.listClusters(), timeoutMs) };
   } catch (error) {
     return { ocp: ocp.name, unreadable: toFailure(error).message };
   }

@@ -1,4 +1,4 @@
-/** Finds a cluster in one OCP: its record, whether that OCP has it, and what works on it there. */
+/** Finds a cluster in one OCP: its record, whether that OCP manages it, and its current task. */
 import {
   type ClusterSummary,
   getClusterKey,
@@ -13,38 +13,50 @@ import type { ClusterSpec } from '../../domain/request/events.ts';
 import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts';
 import { ignoreRejection, type OcpClient, OcpError } from '../../ports/ocp-client.ts';
 
-/** Throws {@link PreconditionError} when the OCP does not list it, and something else when nobody can know. */
+/**
+ * Fetches an OCP's record of a cluster.
+ *
+ * @throws {PreconditionError} If the OCP does not list the cluster.
+ * @throws {OcpError} If the OCP cannot be read, or the cluster cannot be identified.
+ */
 export async function requireListedCluster(
   ocp: OcpClient,
-  move: ClusterSpec | TrackedCluster,
+  cluster: ClusterSpec | TrackedCluster,
 ): Promise<ClusterSummary> {
-  const found = await findListedCluster(ocp, await ocp.listClusters(), move);
-  if (found === undefined)
-    throw new PreconditionError(`OCP ${ocp.name} no longer lists ${getClusterKey(move)}.`);
-  return found;
+  const record = await findListedCluster(ocp, await ocp.listClusters(), cluster);
+  if (record === undefined)
+    throw new PreconditionError(`OCP ${ocp.name} no longer lists ${getClusterKey(cluster)}.`);
+  return record;
 }
 
-/** `id`: of the cluster, from this OCP's answer to a take-over. */
+/**
+ * Finds a cluster in an OCP's list by its key and server addresses, ignoring records of moved-out clusters.
+ *
+ * @param knownId The cluster's ID in this OCP, if a takeover has returned one.
+ * @throws {OcpError} If a record has the same key, but no hosts by which to identify it.
+ */
 export async function findListedCluster(
   ocp: OcpClient,
   clusters: readonly ClusterSummary[],
-  move: ClusterSpec | TrackedCluster,
-  id?: number,
+  cluster: ClusterSpec | TrackedCluster,
+  knownId?: number,
 ) {
-  const same = clusters.filter((one) => getClusterKey(one) === getClusterKey(move) && !isMovedOut(one));
-  for (const one of same) {
-    if (one.id === id) return one;
-    // Where the list does not tell the servers, the hosts do.
-    const hosts = one.addresses.length > 0 ? [] : ((await ocp.fetchCluster(one.id))?.hosts ?? []);
-    const addresses = [...one.addresses, ...hosts.map(({ address }) => address)];
-    const isOurs = isSameCluster(move, { ...one, addresses });
-    if (isOurs === true) return one;
-    if (isOurs === undefined) throw createNoHostsError(ocp, one);
+  const candidates = clusters.filter(
+    (candidate) => getClusterKey(candidate) === getClusterKey(cluster) && !isMovedOut(candidate),
+  );
+  for (const candidate of candidates) {
+    if (candidate.id === knownId) return candidate;
+    // If the list omits the server addresses, those of the hosts are used.
+    const hosts = candidate.addresses.length > 0 ? [] : ((await ocp.fetchCluster(candidate.id))?.hosts ?? []);
+    const addresses = [...candidate.addresses, ...hosts.map(({ address }) => address)];
+    const isMatch = isSameCluster(cluster, { ...candidate, addresses });
+    if (isMatch === true) return candidate;
+    if (isMatch === undefined) throw createNoHostsError(ocp, candidate);
   }
   return undefined;
 }
 
-/** OCP's documented statuses of a cluster that it has. Any other status counts as not known. */
+/** The documented statuses of a cluster that an OCP manages. Any other status is inconclusive. */
 export const MANAGED_STATUSES = [
   ...STABLE_STATUSES,
   'CREATING',
@@ -61,25 +73,26 @@ export const MANAGED_STATUSES = [
   'DISCONNECTING',
 ];
 
-/** Whether this OCP has the cluster of a record, busy or at rest; undefined while it takes it over, or reaches none of its hosts. */
+/**
+ * Whether an OCP manages a listed cluster. `undefined` during a takeover, for an unknown status, or if all
+ * hosts are offline.
+ */
 async function isManagedByOcp(ocp: OcpClient, record?: ClusterSummary): Promise<boolean | undefined> {
   if (record === undefined) return false;
   if (record.status === 'TAKINGOVER')
     return (await fetchCurrentTask(ocp, record))?.state === 'aborted' ? false : undefined;
-  return (
-    ([...MANAGED_STATUSES, 'MOVINGOUT'].includes(record.status) && (await hasOnlineHost(ocp, record))) ||
-    undefined
-  );
+  if (![...MANAGED_STATUSES, 'MOVINGOUT'].includes(record.status)) return undefined;
+  return (await hasOnlineHost(ocp, record)) ? true : undefined;
 }
 
-/** The record of the cluster, if there is one, and whether this OCP has it. Undefined if the OCP does not tell. */
+/** Finds a cluster's record in an OCP, and whether that OCP manages it. Returns `undefined` if a read fails. */
 export async function probeCluster(
   ocp: OcpClient,
   clusters: readonly ClusterSummary[],
-  move: ClusterSpec | TrackedCluster,
+  cluster: ClusterSpec | TrackedCluster,
 ) {
   try {
-    const record = await findListedCluster(ocp, clusters, move);
+    const record = await findListedCluster(ocp, clusters, cluster);
     return { record, isManaged: await isManagedByOcp(ocp, record) };
   } catch (error) {
     // The caller treats an OCP that cannot be read as unknown.
@@ -88,9 +101,12 @@ export async function probeCluster(
 }
 
 /**
- * An OCP that was restored from its backup may list clusters that it no longer watches: then it reaches none of their hosts.
+ * Whether an OCP reaches at least one host of a cluster.
  *
- * @throws OcpFault if the OCP reports no hosts for the cluster.
+ * An OCP that was restored from a backup may list clusters that it no longer manages. All their hosts are
+ * offline.
+ *
+ * @throws {OcpError} If the OCP reports no hosts for the cluster.
  */
 export async function hasOnlineHost(ocp: OcpClient, record: ClusterSummary): Promise<boolean> {
   const hosts = (await ocp.fetchCluster(record.id))?.hosts ?? [];
@@ -103,14 +119,18 @@ function createNoHostsError({ name }: OcpClient, record: ClusterSummary): OcpErr
   return new OcpError({ message, ocp: name }, { unanswered: true });
 }
 
-/** What works on it: the newest task that runs, else the newest that has failed. The names of tasks prove nothing. */
+/**
+ * Fetches a cluster's newest running task, or else its newest failed or aborted one. Task names are
+ * unreliable, so they are ignored.
+ */
 export async function fetchCurrentTask(ocp: OcpClient, { id }: ClusterSummary): Promise<Task | undefined> {
   const tasks = await fetchVisibleTasks(ocp, id);
-  const newest = (...states: readonly Task['state'][]) => tasks.find(({ state }) => states.includes(state));
-  return newest('running') ?? newest('failed', 'aborted');
+  const findNewest = (...states: readonly Task['state'][]) =>
+    tasks.find(({ state }) => states.includes(state));
+  return findNewest('running') ?? findNewest('failed', 'aborted');
 }
 
-/** Newest first; none where our user may not see them. */
+/** Lists a cluster's tasks, newest first. The list is empty if Moveout's OCP user may not read them. */
 export async function fetchVisibleTasks(ocp: OcpClient, clusterId: number): Promise<readonly Task[]> {
   return (await ignoreRejection(ocp.listTasks(clusterId))) ?? [];
 }

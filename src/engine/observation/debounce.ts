@@ -1,15 +1,20 @@
-/** An old list of an OCP is not believed: what Moveout does not expect must be seen twice, a minute apart. */
+/** Guards against stale OCP listings: an unexpected observation counts only if it is repeated a minute later. */
 
 import type { EngineContext } from '../context.ts';
 import { hasElapsed, type TimedCondition } from '../time.ts';
 
-/** `surprise`: what is not expected, and since when it is seen. `isEmpty`: an OCP lists no cluster at all. */
+/**
+ * Whether an unexpected observation is still too recent to act on.
+ *
+ * @param unconfirmed The unexpected observation and when it was first made; `undefined` if there is none.
+ * @param isListEmpty Whether an OCP lists no clusters at all, which extends the wait.
+ */
 export function needsSecondObservation(
-  world: Pick<EngineContext, 'monotonicClock' | 'timeouts'>,
-  surprise: TimedCondition | undefined,
-  isEmpty = false,
+  engine: Pick<EngineContext, 'monotonicClock' | 'timeouts'>,
+  unconfirmed: TimedCondition | undefined,
+  isListEmpty = false,
 ): boolean {
-  // An OCP without any cluster may not be ready, or has taken our user's role away.
-  const waitMs = isEmpty ? world.timeouts.stallAfterMs : world.timeouts.debounceMs;
-  return surprise !== undefined && !hasElapsed(world, surprise.since, waitMs);
+  // An OCP that lists no clusters may still be starting, or may have revoked the role of Moveout's user.
+  const waitMs = isListEmpty ? engine.timeouts.stallAfterMs : engine.timeouts.debounceMs;
+  return unconfirmed !== undefined && !hasElapsed(engine, unconfirmed.since, waitMs);
 }

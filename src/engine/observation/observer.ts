@@ -1,4 +1,4 @@
-/** One look at the OCPs: where is a cluster, and what works on it? Card, thread, buttons and every call go by it. */
+/** Observes a migration: where its clusters are and which task is running. Every decision is based on this. */
 import pTimeout from 'p-timeout';
 import { type ClusterSummary, getClusterKey, hasStableStatus } from '../../domain/cluster/cluster.ts';
 import {
@@ -21,33 +21,40 @@ import { needsSecondObservation } from './debounce.ts';
 import { type OcpObservation, probeOcp, probeThirdOcp } from './ocp-probe.ts';
 import { observeOperationTask } from './task-reader.ts';
 
+/** An {@link Observation} with the details that messages and recovery actions need. */
 export interface DetailedObservation extends Observation {
+  /** The source's or target's record of each cluster, by cluster key. */
   readonly clusterSummaries: Readonly<Record<string, ClusterSummary>>;
-  /** Names of the OCPs that do not answer. */
+  /** The names of the OCPs that are unreachable. */
   readonly unreachableOcps: readonly string[];
-  /** Names of the OCPs that do not say whether they have its clusters; undefined if none was asked. */
+  /** The names of the OCPs that did not confirm whether they manage the clusters; `undefined` if none was probed. */
   readonly inconclusiveOcps?: readonly string[];
+  /** An OCP that should list one of the clusters lists none at all. */
   readonly isListEmpty?: boolean;
   /** The source lists no cluster at all, whether or not that is expected. */
   readonly isSourceEmpty?: boolean;
-  /** A list has shown something unexpected for less than a minute, or somebody works on the cluster in a console. */
+  /**
+   * The observation is unexpected and not yet confirmed, or someone is operating on the cluster in an OCP
+   * console.
+   */
   readonly isUnconfirmed?: boolean;
+  /** A message for users that explains an unknown or unexpected location. */
   readonly explanation?: string | undefined;
 }
 
 const OCP_ROLES = ['source', 'target'] as const;
 const EMPTY_OBSERVATION = { locations: {}, clusterSummaries: {}, unreachableOcps: [] } as const;
 
-/** Never throws for an OCP that cannot be read: then a place is not known. */
+/** Observes a migration for the reconciler. An unreachable OCP yields unknown locations instead of an error. */
 export async function observeMigration(context: ObservationContext): Promise<DetailedObservation> {
   const { operation, stallReason } = context.migration;
   if (operation.kind !== 'task') return debounceObservation(context, await probeAllOcps(context));
   try {
-    // Our user may lack the right to read tasks. Then the lists show enough.
+    // Moveout's OCP user may lack permission to read tasks. The cluster lists are sufficient then.
     const task = await ignoreRejection(observeOperationTask(context, operation.intent, operation.id));
-    // If no task works on it, somebody may have taken the cluster over in another OCP: look at all of them.
-    const isWorking = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
-    if (isWorking && stallReason === undefined) return { ...EMPTY_OBSERVATION, task };
+    // Unless the task is progressing, someone may have taken the cluster over elsewhere, so all OCPs are probed.
+    const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
+    if (isProgressing && stallReason === undefined) return { ...EMPTY_OBSERVATION, task };
     return debounceObservation(context, addOperationTask(operation, await probeAllOcps(context), task));
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
@@ -61,141 +68,162 @@ export async function observeMigration(context: ObservationContext): Promise<Det
   }
 }
 
-/** Before a person decides all OCPs are asked, for ten seconds at most. */
+/**
+ * Observes a migration before a user's action is decided. Probes third OCPs too, and limits the wait for each
+ * OCP.
+ */
 export async function observeForAction(context: ObservationContext): Promise<DetailedObservation> {
-  const { migration: part, engine: world } = context;
-  const { operation } = part;
-  const milliseconds = world.timeouts.ocpResponseMs;
-  const reading =
+  const { migration, engine } = context;
+  const { operation } = migration;
+  const timeoutMs = engine.timeouts.ocpResponseMs;
+  const taskRead =
     operation.kind === 'task' ? observeOperationTask(context, operation.intent, operation.id) : undefined;
   // If the task cannot be read in time, the cluster lists stand in for it.
   const task =
-    reading && (await pTimeout(reading.catch(ignoreOperationalError), { milliseconds, message: false }));
-  const seen = await probeAllOcps(context, { limitMs: milliseconds, areAllAsked: true });
+    taskRead &&
+    (await pTimeout(taskRead.catch(ignoreOperationalError), { milliseconds: timeoutMs, message: false }));
+  const observation = await probeAllOcps(context, { timeoutMs, alwaysProbeThirdOcps: true });
   return debounceObservation(
     context,
-    operation.kind === 'task' ? addOperationTask(operation, seen, task) : seen,
+    operation.kind === 'task' ? addOperationTask(operation, observation, task) : observation,
   );
 }
 
 function addOperationTask(
-  call: Extract<OperationState, { kind: 'task' }>,
-  seen: DetailedObservation,
+  operation: Extract<OperationState, { kind: 'task' }>,
+  observation: DetailedObservation,
   task: Observation['task'],
 ): DetailedObservation {
-  return { ...seen, task: task ?? seen.task ?? inferTask(call.id, call.intent, seen.isListed) };
+  return {
+    ...observation,
+    task: task ?? observation.task ?? inferTask(operation.id, operation.intent, observation.isListed),
+  };
 }
 
-function debounceObservation(context: ObservationContext, seen: DetailedObservation): DetailedObservation {
-  const { engine: world, migration: part, runtime: last } = context;
-  const what = JSON.stringify([seen.locations, seen.isListed, seen.task?.kind]);
-  const surprise = isObservationExpected(part, seen)
+/** Reports all locations as unknown until an unexpected observation has been confirmed. */
+function debounceObservation(
+  context: ObservationContext,
+  observation: DetailedObservation,
+): DetailedObservation {
+  const { engine, migration, runtime } = context;
+  const fingerprint = JSON.stringify([observation.locations, observation.isListed, observation.task?.kind]);
+  const unconfirmed = isObservationExpected(migration, observation)
     ? undefined
-    : trackCondition(world, what, last.unconfirmed);
-  last.unconfirmed = surprise;
-  if (!needsSecondObservation(world, surprise, seen.isListEmpty)) return seen;
-  const locations = Object.fromEntries(part.clusters.map((key) => [key, 'unknown' as const]));
-  const fault = 'An OCP lists it where Moveout has not moved it. Moveout looks again in a minute.';
+    : trackCondition(engine, fingerprint, runtime.unconfirmed);
+  runtime.unconfirmed = unconfirmed;
+  if (!needsSecondObservation(engine, unconfirmed, observation.isListEmpty)) return observation;
+  const locations = Object.fromEntries(migration.clusters.map((key) => [key, 'unknown' as const]));
+  const explanation = 'An OCP lists it where Moveout has not moved it. Moveout looks again in a minute.';
   return {
-    ...seen,
+    ...observation,
     locations,
     isListed: undefined,
     task: undefined,
     isUnconfirmed: true,
-    explanation: fault,
+    explanation,
   };
 }
 
-/** `limitMs`: time limit for an OCP that must answer. `areAllAsked`: also ask the OCPs that are not part of the request. */
+/**
+ * Probes the source and the target, and combines the results. Third OCPs are probed only for clusters that
+ * neither manages, unless `alwaysProbeThirdOcps` is set. `timeoutMs` applies to the OCPs that must respond.
+ */
 async function probeAllOcps(
   context: ObservationContext,
-  { limitMs = Number.POSITIVE_INFINITY, areAllAsked = false } = {},
+  { timeoutMs = Number.POSITIVE_INFINITY, alwaysProbeThirdOcps = false } = {},
 ): Promise<DetailedObservation> {
-  const { migration: part, request, engine: world } = context;
-  const { operation } = part;
-  const found = (await Promise.all(OCP_ROLES.map((side) => probeOcp(context, side, limitMs))))
+  const { migration, request, engine } = context;
+  const { operation } = migration;
+  const probes = (await Promise.all(OCP_ROLES.map((role) => probeOcp(context, role, timeoutMs))))
     .flat()
-    .map((one) => applyClaims(context, one));
-  const isBetween = (move: ClusterSpec) => locateCluster(context, found, getClusterKey(move)) === 'none';
-  const wanted =
-    part.destination === 'none' ? [] : part.clusterSpecs.filter((move) => areAllAsked || isBetween(move));
-  const { source: old, target } = request.spec;
-  const others = wanted.length === 0 ? [] : world.ocps.filter(({ name }) => name !== old && name !== target);
-  const elsewhere = (await Promise.all(others.map((ocp) => probeThirdOcp(context, ocp, wanted))))
+    .map((probe) => applyClaims(context, probe));
+  const isUnmanaged = (clusterSpec: ClusterSpec) =>
+    locateCluster(context, probes, getClusterKey(clusterSpec)) === 'none';
+  const specsToProbe =
+    migration.destination === 'none'
+      ? []
+      : migration.clusterSpecs.filter((clusterSpec) => alwaysProbeThirdOcps || isUnmanaged(clusterSpec));
+  const { source, target } = request.spec;
+  const thirdOcps =
+    specsToProbe.length === 0 ? [] : engine.ocps.filter(({ name }) => name !== source && name !== target);
+  const thirdOcpProbes = (
+    await Promise.all(thirdOcps.map((ocp) => probeThirdOcp(context, ocp, specsToProbe)))
+  )
     .flat()
-    .map((one) => applyClaims(context, one));
-  const claimed = [...found, ...elsewhere].filter(({ isClaimed }) => isClaimed);
-  const taken = elsewhere.filter(({ isManaged: isThere }) => isThere);
-  const entries = part.clusters.map((key) => {
-    const isElsewhere = taken.some((one) => one.key === key);
-    const place = locateCluster(context, found, key, isElsewhere);
-    const isContested = place === 'none' && claimed.some((one) => one.key === key);
-    return [key, isContested ? 'unknown' : place] as const;
+    .map((probe) => applyClaims(context, probe));
+  const claimed = [...probes, ...thirdOcpProbes].filter(({ isClaimed }) => isClaimed);
+  const managedElsewhere = thirdOcpProbes.filter(({ isManaged }) => isManaged);
+  const entries = migration.clusters.map((key) => {
+    const isElsewhere = managedElsewhere.some((probe) => probe.key === key);
+    const location = locateCluster(context, probes, key, isElsewhere);
+    const isContested = location === 'none' && claimed.some((probe) => probe.key === key);
+    return [key, isContested ? 'unknown' : location] as const;
   });
   const locations = Object.fromEntries(entries);
-  // Named first: the OCP that must answer. One that has released the cluster may be switched off.
-  const rank = ({ role: side }: OcpObservation) => Number(side === undefined || !isOcpRequired(part, side));
-  const byNeed = found.toSorted((a, b) => rank(a) - rank(b));
-  const namesOf = (isMeant: (one: OcpObservation) => boolean) => [
-    ...new Set([...claimed, ...byNeed, ...elsewhere].filter(isMeant).map(({ ocp }) => ocp)),
+  // OCPs that must respond are named first. One that has released the cluster may have been decommissioned.
+  const rank = ({ role }: OcpObservation) => Number(role === undefined || !isOcpRequired(migration, role));
+  const requiredFirst = probes.toSorted((a, b) => rank(a) - rank(b));
+  const listOcpNames = (predicate: (probe: OcpObservation) => boolean) => [
+    ...new Set([...claimed, ...requiredFirst, ...thirdOcpProbes].filter(predicate).map(({ ocp }) => ocp)),
   ];
-  const records = found.flatMap(({ key, record }) => (record ? [[key, record] as const] : []));
+  const records = probes.flatMap(({ key, record }) => (record ? [[key, record] as const] : []));
   return {
     locations,
-    task: selectObservedTask(context, found, locations),
-    isListed: isRecordListed(context, found),
-    // Somebody takes it over in the other OCP, while ours has a task for it.
+    task: selectObservedTask(context, probes, locations),
+    isListed: isRecordListed(context, probes),
+    // Someone is running a task in the other OCP while Moveout's own task is still open.
     isUnconfirmed:
       operation.kind === 'task' &&
-      found.some(({ task, role: side }) => task?.kind === 'running' && side !== operation.intent.ocp),
-    isBusy: found.some(
-      ({ key, role: side, record }) =>
-        part.knownLocations[key] !== side && record && !hasStableStatus(record),
+      probes.some(({ task, role }) => task?.kind === 'running' && role !== operation.intent.ocp),
+    isBusy: probes.some(
+      ({ key, role, record }) => migration.knownLocations[key] !== role && record && !hasStableStatus(record),
     ),
     clusterSummaries: Object.fromEntries(records),
-    areAllInSource: part.clusters.every((key) =>
-      found.some((one) => one.role === 'source' && one.key === key && one.isManaged),
+    areAllInSource: migration.clusters.every((key) =>
+      probes.some((probe) => probe.role === 'source' && probe.key === key && probe.isManaged),
     ),
-    unreachableOcps: namesOf(({ isUnreachable: isSilent }) => isSilent === true),
-    inconclusiveOcps: namesOf(({ isManaged: isThere }) => isThere === undefined),
-    isListEmpty: found.some((one) => one.isListEmpty),
-    isSourceEmpty: found.some(({ role: side, hasNoClusters }) => side === 'source' && hasNoClusters),
-    explanation: [...taken, ...claimed, ...byNeed].find(({ explanation: fault }) => fault !== undefined)
-      ?.explanation,
+    unreachableOcps: listOcpNames(({ isUnreachable }) => isUnreachable === true),
+    inconclusiveOcps: listOcpNames(({ isManaged }) => isManaged === undefined),
+    isListEmpty: probes.some((probe) => probe.isListEmpty),
+    isSourceEmpty: probes.some(({ role, hasNoClusters }) => role === 'source' && hasNoClusters),
+    explanation: [...managedElsewhere, ...claimed, ...requiredFirst].find(
+      ({ explanation }) => explanation !== undefined,
+    )?.explanation,
   };
 }
 
 function locateCluster(
-  { migration: part }: ObservationContext,
-  found: readonly OcpObservation[],
+  { migration }: ObservationContext,
+  probes: readonly OcpObservation[],
   key: string,
   isElsewhere = false,
 ): ClusterLocation {
-  const own = found.filter((one) => one.key === key);
-  // The OCP answers, but does not say whether it has the cluster. So it was not switched off, and may have it.
-  if (
-    own.some(({ isManaged: isThere, isUnreachable: isSilent }) => isThere === undefined && isSilent !== true)
-  )
+  const clusterProbes = probes.filter((probe) => probe.key === key);
+  // An OCP that responds inconclusively has not been decommissioned, and may still manage the cluster.
+  if (clusterProbes.some(({ isManaged, isUnreachable }) => isManaged === undefined && isUnreachable !== true))
     return 'unknown';
-  const isThere = (side: OcpRole) => own.find((one) => one.role === side)?.isManaged;
-  return resolveLocation(part, key, {
-    source: isThere('source'),
-    target: isThere('target'),
+  const isManagedBy = (role: OcpRole) => clusterProbes.find((probe) => probe.role === role)?.isManaged;
+  return resolveLocation(migration, key, {
+    source: isManagedBy('source'),
+    target: isManagedBy('target'),
     other: isElsewhere,
   });
 }
 
-/** The task that works on a cluster. After a call of ours only a newer task for the same step counts. */
+/**
+ * Selects the task that matters to the migration. During an operation, only a newer task for that operation
+ * counts.
+ */
 function selectObservedTask(
-  { migration: part }: ObservationContext,
-  found: readonly OcpObservation[],
-  places: ClusterLocations,
+  { migration }: ObservationContext,
+  probes: readonly OcpObservation[],
+  locations: ClusterLocations,
 ): Observation['task'] {
-  const { operation, history } = part;
-  const tasks = found.flatMap(({ task }) => task ?? []);
-  // Before a part has left, what-blocks-or-warns.ts deals with tasks on its clusters.
+  const { operation, history } = migration;
+  const tasks = probes.flatMap(({ task }) => task ?? []);
+  // Before the first move-out, the preflight checks deal with tasks on the clusters.
   if (operation.kind === 'none')
-    return mayHaveLeftSource(part) ? findRelevantTask(part, places, tasks) : undefined;
+    return mayHaveLeftSource(migration) ? findRelevantTask(migration, locations, tasks) : undefined;
   if (operation.kind === 'succeeded') return undefined;
   const { kind, cluster, ocp } = operation.intent;
   return tasks.find(
@@ -204,21 +232,25 @@ function selectObservedTask(
   );
 }
 
-/** Whether the OCP of our call lists the record that it is about. */
+/**
+ * Whether the operation's OCP lists the operation's cluster; `undefined` if that is unknown or there is no
+ * operation.
+ */
 function isRecordListed(
-  { migration: part }: ObservationContext,
-  found: readonly OcpObservation[],
+  { migration }: ObservationContext,
+  probes: readonly OcpObservation[],
 ): boolean | undefined {
-  if (part.operation.kind === 'none') return undefined;
-  const { kind, cluster, ocp } = part.operation.intent;
-  const one = found.find(({ key, role: side }) => key === cluster && side === ocp);
-  if (one?.isManaged === undefined) return undefined;
+  if (migration.operation.kind === 'none') return undefined;
+  const { kind, cluster, ocp } = migration.operation.intent;
+  const probe = probes.find(({ key, role }) => key === cluster && role === ocp);
+  if (probe?.isManaged === undefined) return undefined;
   if (kind === 'takeover') {
-    const isResting = one.isManaged && one.record !== undefined && hasStableStatus(one.record);
-    // OCP still works on the cluster, so the result of its task is not known yet.
-    return one.isManaged && !isResting && part.operation.kind === 'task' ? undefined : isResting;
+    const isStable = probe.isManaged && probe.record !== undefined && hasStableStatus(probe.record);
+    // OCP is still operating on the cluster, so the result of its task is not known yet.
+    return probe.isManaged && !isStable && migration.operation.kind === 'task' ? undefined : isStable;
   }
-  // After a successful task another id means that it was taken over again. Before that, the OCP may have been reinstalled.
-  const id = part.operation.kind === 'succeeded' ? part.history.ids[cluster]?.[ocp] : undefined;
-  return one.isManaged && (id === undefined || one.record?.id === id);
+  // After a successful move-out, a different ID means that the cluster was taken over again. Before that, it may
+  // only mean that the OCP was reinstalled.
+  const id = migration.operation.kind === 'succeeded' ? migration.history.ids[cluster]?.[ocp] : undefined;
+  return probe.isManaged && (id === undefined || probe.record?.id === id);
 }

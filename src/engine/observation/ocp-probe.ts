@@ -1,4 +1,4 @@
-/** What one OCP shows of the clusters of a part. */
+/** Probes a single OCP for the clusters of a migration. */
 import { type ClusterSummary, getClusterKey, isMovedOut, isOffline } from '../../domain/cluster/cluster.ts';
 import { isSameCluster } from '../../domain/cluster/identity.ts';
 import { isOcpRequired, type ObservedTask, shouldListCluster } from '../../domain/migration/location.ts';
@@ -17,93 +17,101 @@ import {
   probeCluster,
 } from './cluster-lookup.ts';
 
-/** What an OCP shows of one cluster. */
+/** What one OCP reports about one cluster. */
 export interface OcpObservation {
-  /** Its name. */
+  /** The OCP's name. */
   readonly ocp: string;
-  /** Absent for an OCP that is no part of the request. */
+  /** Absent for a third OCP, which is neither the source nor the target. */
   readonly role?: OcpRole;
+  /** The cluster key, `name:obClusterId`. */
   readonly key: string;
   readonly record?: ClusterSummary | undefined;
-  /** Undefined: it is not known. */
+  /** Whether this OCP manages the cluster; `undefined` if that is unknown. */
   readonly isManaged: boolean | undefined;
   readonly task?: ObservedTask;
   readonly explanation?: string | undefined;
   readonly isUnreachable?: true;
-  /** That OCP lists no cluster at all, and should list this one. */
+  /** The OCP lists no clusters at all, although it should list this one. */
   readonly isListEmpty?: boolean;
-  /** That OCP lists no cluster at all, whether or not that is expected. */
+  /** The OCP lists no clusters at all, whether or not that is expected. */
   readonly hasNoClusters?: boolean;
-  /** That OCP lists the cluster, but its details are unreadable or inconclusive. */
+  /** The OCP lists the cluster, but its details are unreadable or inconclusive. */
   readonly isUnverified?: boolean;
-  /** That OCP has listed the cluster, so no other OCP may take it over while `isThere` is unknown. */
+  /** The OCP has listed the cluster, so no other OCP may take it over while `isManaged` is unknown. */
   readonly isClaimed?: true;
 }
 
-/** The old or the new OCP. `limitMs`: how long it may take if it must answer. */
+/**
+ * Probes the source or the target, and returns one result per cluster. An operational error yields unknown
+ * results.
+ *
+ * @param requiredTimeoutMs The timeout for the cluster list if this OCP must respond.
+ */
 export async function probeOcp(
   context: ObservationContext,
-  side: OcpRole,
-  limitMs: number,
+  role: OcpRole,
+  requiredTimeoutMs: number,
 ): Promise<readonly OcpObservation[]> {
-  const { engine: world, request, migration: part } = context;
-  const { source: old, target } = request.spec;
-  const name = side === 'source' ? old : target;
-  if (name === undefined) return part.clusters.map((key) => ({ ocp: '', role: side, key, isManaged: false }));
+  const { engine, request, migration } = context;
+  const { source, target } = request.spec;
+  const name = role === 'source' ? source : target;
+  if (name === undefined) return migration.clusters.map((key) => ({ ocp: '', role, key, isManaged: false }));
   let clusters: readonly ClusterSummary[] = [];
   try {
-    const ocp = getOcpByName(world, name);
-    const milliseconds = isOcpRequired(part, side) ? limitMs : getProbeTimeoutMs(context, ocp.name);
-    clusters = await withOcpTimeout(name, ocp.listClusters(), milliseconds);
+    const ocp = getOcpByName(engine, name);
+    const timeoutMs = isOcpRequired(migration, role)
+      ? requiredTimeoutMs
+      : getProbeTimeoutMs(context, ocp.name);
+    clusters = await withOcpTimeout(name, ocp.listClusters(), timeoutMs);
     return await Promise.all(
-      part.clusterSpecs.map(async (move) => {
-        const key = getClusterKey(move);
-        // Only the new OCP needs the id: the old one still lists the servers that the request names.
-        const id = side === 'target' ? part.history.ids[key]?.target : undefined;
-        const record = await findListedCluster(ocp, clusters, move, id);
+      migration.clusterSpecs.map(async (clusterSpec) => {
+        const key = getClusterKey(clusterSpec);
+        // Only the target needs the ID, because the source still lists the servers that the spec names.
+        const id = role === 'target' ? migration.history.ids[key]?.target : undefined;
+        const record = await findListedCluster(ocp, clusters, clusterSpec, id);
         const hasNoClusters = clusters.length === 0;
-        const isEmpty = hasNoClusters && part.knownLocations[key] === side;
-        const seen =
+        const isListEmpty = hasNoClusters && migration.knownLocations[key] === role;
+        const presence =
           record === undefined
-            ? await probeUnlistedCluster(context, side, ocp, { key, isListEmpty: isEmpty })
-            : await probeListedCluster(context, side, ocp, record);
-        return { ocp: name, role: side, key, record, isListEmpty: isEmpty, hasNoClusters, ...seen };
+            ? await probeUnlistedCluster(context, role, ocp, { key, isListEmpty })
+            : await probeListedCluster(context, role, ocp, record);
+        return { ocp: name, role, key, record, isListEmpty, hasNoClusters, ...presence };
       }),
     );
   } catch (error) {
-    const { message: fault } = toFailure(error);
+    const { message } = toFailure(error);
     const unknown = {
       ocp: name,
-      role: side,
+      role,
       isManaged: undefined,
-      explanation: fault,
+      explanation: message,
       isUnreachable: true,
     } as const;
-    return part.clusterSpecs.map((move) => ({
+    return migration.clusterSpecs.map((clusterSpec) => ({
       ...unknown,
-      key: getClusterKey(move),
-      isUnverified: mayList(clusters, move),
+      key: getClusterKey(clusterSpec),
+      isUnverified: mayList(clusters, clusterSpec),
     }));
   }
 }
 
-function mayList(clusters: readonly ClusterSummary[], move: ClusterSpec): boolean {
-  return clusters.some((listed) => !isMovedOut(listed) && isSameCluster(move, listed) !== false);
+function mayList(clusters: readonly ClusterSummary[], clusterSpec: ClusterSpec): boolean {
+  return clusters.some((listed) => !isMovedOut(listed) && isSameCluster(clusterSpec, listed) !== false);
 }
 
 type ClusterPresence = Pick<OcpObservation, 'isManaged' | 'task' | 'explanation' | 'isUnreachable'>;
 
-/** If its hosts there still carry the cluster, our user may just not see it in the list. */
+/** Checks the OCP's hosts for an unlisted cluster, which may merely be hidden from Moveout's OCP user. */
 async function probeUnlistedCluster(
-  { migration: part }: ObservationContext,
-  side: OcpRole,
+  { migration }: ObservationContext,
+  role: OcpRole,
   ocp: OcpClient,
-  { key, isListEmpty: isEmpty }: { readonly key: string; readonly isListEmpty: boolean },
+  { key, isListEmpty }: { readonly key: string; readonly isListEmpty: boolean },
 ): Promise<ClusterPresence> {
   // Only a successful move-out explains an empty list. Otherwise the OCP may be starting, or hiding everything.
   const isUnexplained =
-    isEmpty && !(part.operation.kind === 'succeeded' && part.operation.intent.cluster === key);
-  if (!isUnexplained && !shouldListCluster(part, key, side)) return { isManaged: false };
+    isListEmpty && !(migration.operation.kind === 'succeeded' && migration.operation.intent.cluster === key);
+  if (!isUnexplained && !shouldListCluster(migration, key, role)) return { isManaged: false };
   const { hosts } = await ocp.fetchResources();
   if (isUnexplained && hosts.length === 0)
     return {
@@ -113,25 +121,26 @@ async function probeUnlistedCluster(
     };
   const services = hosts.flatMap((host) => host.services);
   if (!services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key)) return { isManaged: false };
-  const fault = `OCP ${ocp.name} does not show ${key} to Moveout's user, and has it on its hosts.`;
-  return { isManaged: undefined, explanation: fault };
+  const explanation = `OCP ${ocp.name} does not show ${key} to Moveout's user, and has it on its hosts.`;
+  return { isManaged: undefined, explanation };
 }
 
 async function probeListedCluster(
-  { migration: part }: ObservationContext,
-  side: OcpRole,
+  { migration }: ObservationContext,
+  role: OcpRole,
   ocp: OcpClient,
   record: ClusterSummary,
 ): Promise<ClusterPresence> {
   const { id, status } = record;
   const key = getClusterKey(record);
-  const isKnownThere = part.knownLocations[key] === side;
+  const isKnownLocation = migration.knownLocations[key] === role;
   if (MANAGED_STATUSES.includes(status)) {
-    // After our own call the list is enough.
-    const isOurs = isKnownThere || (part.operation.kind !== 'none' && part.operation.intent.ocp === side);
-    if (isOurs || (await hasOnlineHost(ocp, record))) return { isManaged: true };
-    const fault = `OCP ${ocp.name} lists ${key}, and reaches none of its hosts.`;
-    return { isManaged: undefined, isUnreachable: true, explanation: fault };
+    // The listing is sufficient if the cluster is known to be here, or Moveout's operation is in this OCP.
+    const isExpected =
+      isKnownLocation || (migration.operation.kind !== 'none' && migration.operation.intent.ocp === role);
+    if (isExpected || (await hasOnlineHost(ocp, record))) return { isManaged: true };
+    const explanation = `OCP ${ocp.name} lists ${key}, and reaches none of its hosts.`;
+    return { isManaged: undefined, isUnreachable: true, explanation };
   }
   const kind = OPERATION_BY_STATUS[status];
   const task = kind && (await fetchCurrentTask(ocp, record));
@@ -140,12 +149,13 @@ async function probeListedCluster(
       isManaged: undefined,
       explanation: `OCP ${ocp.name} lists ${key} as ${status}, and shows no task for it.`,
     };
-  // An aborted take-over leaves only a record. After an aborted move-out the cluster is still there.
+  // An aborted takeover leaves only a record behind. After an aborted move-out, the cluster is still managed.
   if (task.state === 'aborted') return { isManaged: kind === 'move-out' };
-  const is = task.state === 'failed' ? 'failed' : task.isRollback ? 'rolling-back' : 'running';
+  const activeKind = task.isRollback ? 'rolling-back' : 'running';
+  const taskKind = task.state === 'failed' ? 'failed' : activeKind;
   return {
-    isManaged: isKnownThere,
-    task: { id: task.id, clusterId: id, intent: { kind, cluster: key, ocp: side }, kind: is },
+    isManaged: isKnownLocation,
+    task: { id: task.id, clusterId: id, intent: { kind, cluster: key, ocp: role }, kind: taskKind },
   };
 }
 
@@ -154,11 +164,11 @@ const OPERATION_BY_STATUS: Readonly<Record<string, 'move-out' | 'takeover'>> = {
   TAKINGOVER: 'takeover',
 };
 
-/** Whether somebody has taken one of these over in an OCP of ours that is no part of the request. */
+/** Probes an OCP that is neither source nor target, in case someone has taken one of the clusters over there. */
 export async function probeThirdOcp(
   context: ObservationContext,
   ocp: OcpClient,
-  moves: readonly ClusterSpec[],
+  clusterSpecs: readonly ClusterSpec[],
 ): Promise<readonly OcpObservation[]> {
   const listing = await fetchListing(ocp, getProbeTimeoutMs(context, ocp.name));
   const clusters = 'clusters' in listing ? listing.clusters : undefined;
@@ -171,27 +181,38 @@ export async function probeThirdOcp(
       : undefined;
   const services = hosts?.filter((host) => !isOffline(host)).flatMap((host) => host.services);
   return Promise.all(
-    moves.map(async (move): Promise<OcpObservation> => {
-      const seen = clusters && (await probeCluster(ocp, clusters, move));
-      const about = { ocp: ocp.name, key: getClusterKey(move), hasNoClusters: clusters?.length === 0 };
-      if (services?.some(({ type, name }) => type === 'OB_CLUSTER' && name === about.key))
-        return { ...about, isManaged: undefined, isUnreachable: true, isUnverified: true };
-      if (seen?.isManaged === undefined) {
+    clusterSpecs.map(async (clusterSpec): Promise<OcpObservation> => {
+      const probe = clusters && (await probeCluster(ocp, clusters, clusterSpec));
+      const identity = {
+        ocp: ocp.name,
+        key: getClusterKey(clusterSpec),
+        hasNoClusters: clusters?.length === 0,
+      };
+      if (services?.some(({ type, name }) => type === 'OB_CLUSTER' && name === identity.key))
+        return { ...identity, isManaged: undefined, isUnreachable: true, isUnverified: true };
+      if (probe?.isManaged === undefined) {
         // A record whose hosts are all offline is probably left over from a restored backup.
-        const isStale = seen?.record !== undefined && MANAGED_STATUSES.includes(seen.record.status);
-        const isUnverified = !isStale && clusters !== undefined && mayList(clusters, move);
-        return { ...about, isManaged: undefined, isUnreachable: true, isUnverified };
+        const isStale = probe?.record !== undefined && MANAGED_STATUSES.includes(probe.record.status);
+        const isUnverified = !isStale && clusters !== undefined && mayList(clusters, clusterSpec);
+        return { ...identity, isManaged: undefined, isUnreachable: true, isUnverified };
       }
-      const fault = `Somebody has taken it over in OCP ${ocp.name}.`;
-      return { ...about, isManaged: seen.isManaged, explanation: seen.isManaged ? fault : undefined };
+      const explanation = `Somebody has taken it over in OCP ${ocp.name}.`;
+      return {
+        ...identity,
+        isManaged: probe.isManaged,
+        explanation: probe.isManaged ? explanation : undefined,
+      };
     }),
   );
 }
 
-/** Ten seconds, but only two for an OCP that did not answer before: it may be switched off. */
+/**
+ * Returns the timeout for probing an OCP. It is shorter after an inconclusive probe, as the OCP may be
+ * decommissioned.
+ */
 export function getProbeTimeoutMs(
-  { engine: { timeouts }, runtime: last }: ObservationContext,
-  name: string,
+  { engine: { timeouts }, runtime }: ObservationContext,
+  ocpName: string,
 ): number {
-  return last.inconclusiveOcps?.includes(name) ? timeouts.retryDelayMs : timeouts.ocpResponseMs;
+  return runtime.inconclusiveOcps?.includes(ocpName) ? timeouts.retryDelayMs : timeouts.ocpResponseMs;
 }

@@ -1,4 +1,4 @@
-/** Reads the state of the OCP task that one of our calls has started. */
+/** Reads the OCP task that one of Moveout's operations has started. */
 import { formatHostName } from '../../domain/cluster/cluster.ts';
 import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
@@ -9,42 +9,53 @@ import type { ObservationContext } from '../context.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { hasElapsed } from '../time.ts';
 
-/** The task of our call; undefined while nobody can say how it stands. Throws when the OCP does not answer. */
+/**
+ * Observes an operation's task, and caches it in the runtime state.
+ *
+ * @returns `undefined` if the task is missing or its state is unknown.
+ * @throws {OcpError} If the task cannot be read.
+ */
 export async function observeOperationTask(
   context: ObservationContext,
   intent: Operation,
   id: number,
 ): Promise<ObservedTask | undefined> {
-  const { engine: world, runtime: last } = context;
+  const { engine, runtime } = context;
   const task = await fetchOperationTask(context, { intent, id });
   if (task === undefined) return undefined;
-  last.task = task;
-  const is = task.state === 'aborted' ? 'rolled-back' : task.state;
-  if (is === 'unknown') return undefined;
-  // OCP was asked to go on with it a moment ago, and may not show that yet.
+  runtime.task = task;
+  const state = task.state === 'aborted' ? 'rolled-back' : task.state;
+  if (state === 'unknown') return undefined;
+  // Right after a recovery action, OCP may still report the task as failed.
   if (
-    is === 'failed' &&
-    last.recoverySentAt &&
-    !hasElapsed(world, last.recoverySentAt, world.timeouts.recoveryGraceMs)
+    state === 'failed' &&
+    runtime.recoverySentAt &&
+    !hasElapsed(engine, runtime.recoverySentAt, engine.timeouts.recoveryGraceMs)
   )
     return { id, intent, kind: 'running' };
-  return { id, intent, kind: is === 'running' && task.isRollback ? 'rolling-back' : is };
+  return { id, intent, kind: state === 'running' && task.isRollback ? 'rolling-back' : state };
 }
 
+/**
+ * Fetches an operation's task, with host names in place of its subtasks' addresses.
+ *
+ * @returns `undefined` if the OCP has no such task, or if the task belongs to another cluster.
+ */
 export async function fetchOperationTask(
-  { engine: world, request, migration: part }: Pick<ObservationContext, 'engine' | 'request' | 'migration'>,
+  { engine, request, migration }: Pick<ObservationContext, 'engine' | 'request' | 'migration'>,
   { intent, id }: { readonly intent: Operation; readonly id: number },
 ): Promise<Task | undefined> {
-  const move = getClusterSpec(part, intent.cluster);
-  const task = await getOcpByRole(world, request, intent.ocp).fetchTask(id);
-  // OCP reuses task ids after a reinstall.
-  const ours = part.history.ids[intent.cluster]?.[intent.ocp];
-  if (task === undefined || (ours !== undefined && !mayBelongToCluster(task, ours))) return undefined;
-  return { ...task, subtasks: task.subtasks.map((subtask) => resolveSubtaskHost(subtask, move)) };
+  const clusterSpec = getClusterSpec(migration, intent.cluster);
+  const task = await getOcpByRole(engine, request, intent.ocp).fetchTask(id);
+  // OCP reuses task IDs after a reinstall.
+  const clusterId = migration.history.ids[intent.cluster]?.[intent.ocp];
+  if (task === undefined || (clusterId !== undefined && !mayBelongToCluster(task, clusterId)))
+    return undefined;
+  return { ...task, subtasks: task.subtasks.map((subtask) => resolveSubtaskHost(subtask, clusterSpec)) };
 }
 
-function resolveSubtaskHost(subtask: Subtask, move: ClusterSpec): Subtask {
-  const hosts = listSpecHosts(move);
+function resolveSubtaskHost(subtask: Subtask, clusterSpec: ClusterSpec): Subtask {
+  const hosts = listSpecHosts(clusterSpec);
   const host = hosts.find(({ address }) => address === subtask.host);
   return host === undefined ? subtask : { ...subtask, host: formatHostName(host, hosts) };
 }

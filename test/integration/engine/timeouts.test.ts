@@ -29,7 +29,9 @@ const minutes = (from: Date) => (world.now().getTime() - from.getTime()) / 60_00
 it('the new OCP is silent while no OCP has the cluster: the card says so in seconds, and people hear of it after two minutes', async () => {
   const id = await world.submitApprovedMigration(['payments']);
   const logged: unknown[] = [];
-  Object.assign(world.engine(), { logTransition: ({ why }: { why: unknown }) => logged.push(why) });
+  Object.assign(world.engine(), {
+    logTransition: ({ transition }: { transition: unknown }) => logged.push(transition),
+  });
   let since = world.now();
   world.beforeNextCall('ocp.fetchTask', () => {
     since = world.now();

@@ -1,4 +1,4 @@
-/** Wherever a cluster arrives, it gets the backup strategies that it had: an OCP makes no backups without one. */
+/** Recreates a cluster's backup strategies in the OCP that has taken it over, which makes no backups without them. */
 
 import { isClusterScope } from '../../../domain/follow-up/backup-scope.ts';
 import type { TrackedCluster, TrackedStrategy } from '../../../domain/follow-up/cluster-record.ts';
@@ -12,63 +12,73 @@ import { requireListedCluster } from '../../observation/cluster-lookup.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { getTimeAfter, hasElapsed } from '../../time.ts';
 
-/** Tries for five minutes. Then the part goes on, and people read which strategies could not be set. */
-export async function restoreBackupStrategies(context: StepContext, side: OcpRole): Promise<StepResult> {
-  const { engine: world, request, migration: part, runtime: last } = context;
-  const ocp = getOcpByRole(world, request, side);
-  last.backupRestore ??= { since: world.monotonicClock.now(), outcomes: new Map() };
-  const { outcomes: answers, since } = last.backupRestore;
-  const isLate = hasElapsed(world, since, world.timeouts.stallAfterMs);
-  const all = part.clusterSpecs.flatMap((move) => findTrackedCluster(world, move) ?? []);
-  const isSet = await Promise.all(
+/**
+ * Recreates the backup strategies of a migration's clusters in the given OCP.
+ *
+ * It retries for five minutes. Then the migration continues, and each missing strategy becomes a follow-up.
+ */
+export async function restoreBackupStrategies(context: StepContext, role: OcpRole): Promise<StepResult> {
+  const { engine, request, migration, runtime } = context;
+  const ocp = getOcpByRole(engine, request, role);
+  runtime.backupRestore ??= { since: engine.monotonicClock.now(), outcomes: new Map() };
+  const { outcomes, since } = runtime.backupRestore;
+  const isOverdue = hasElapsed(engine, since, engine.timeouts.stallAfterMs);
+  const trackedClusters = migration.clusterSpecs.flatMap(
+    (clusterSpec) => findTrackedCluster(engine, clusterSpec) ?? [],
+  );
+  const areSettled = await Promise.all(
     // After an operational error the step is retried. A strategy that is still missing becomes a follow-up.
-    all.map((kept) =>
-      restoreClusterStrategies(world, ocp, kept, { answers, isLate }).catch(
+    trackedClusters.map((tracked) =>
+      restoreClusterStrategies(engine, ocp, tracked, { outcomes, isOverdue }).catch(
         (error: unknown) => ignoreOperationalError(error) ?? false,
       ),
     ),
   );
-  if (isSet.includes(false) && !isLate)
-    return { requeueAt: getTimeAfter(world, world.timeouts.retryDelayMs) };
-  last.backupRestore = undefined;
+  if (areSettled.includes(false) && !isOverdue)
+    return { requeueAt: getTimeAfter(engine, engine.timeouts.retryDelayMs) };
+  runtime.backupRestore = undefined;
   return { events: [{ type: 'backups-recreated' }] };
 }
 
+/** Creates one cluster's missing strategies. Returns `false` while OCP is not ready or is still setting one up. */
 async function restoreClusterStrategies(
-  world: EngineContext,
+  engine: EngineContext,
   ocp: OcpClient,
-  kept: TrackedCluster,
-  { answers, isLate }: { readonly answers: Map<string, BackupOutcome>; readonly isLate: boolean },
+  tracked: TrackedCluster,
+  { outcomes, isOverdue }: { readonly outcomes: Map<string, BackupOutcome>; readonly isOverdue: boolean },
 ): Promise<boolean> {
-  const { id } = await requireListedCluster(ocp, kept);
-  const { strategies: there, unread } = await ocp.fetchBackups(id);
-  // Set only what matches the signed record: the sealed settings may be an old copy with another storage.
+  const { id } = await requireListedCluster(ocp, tracked);
+  const { strategies: existing, unread } = await ocp.fetchBackups(id);
+  // Only settings that match the signed record are used: the encrypted copy may be old and name another storage.
   // Both summaries were stored together and are never regenerated, so they serve as an opaque version token.
   const isWanted = ({ tenant, summary }: BackupStrategy) =>
-    kept.strategies.some((one) => one.tenant === tenant && one.summary === summary) &&
-    !there.some((one) => one.tenant === tenant);
-  const missing = (await loadBackupStrategies(world.secretStore, kept.id)).filter(isWanted);
-  const refusals = new Map<string, string | undefined>();
+    tracked.strategies.some((strategy) => strategy.tenant === tenant && strategy.summary === summary) &&
+    !existing.some((strategy) => strategy.tenant === tenant);
+  const missing = (await loadBackupStrategies(engine.secretStore, tracked.id)).filter(isWanted);
+  const rejections = new Map<string, string | undefined>();
   let isWaiting = false;
-  // Tenants first: else they get the cluster's.
-  for (const one of missing.toSorted(
+  // Tenant strategies come first, because the tenants would otherwise inherit the cluster's.
+  for (const strategy of missing.toSorted(
     (a, b) => Number(isClusterScope(a.tenant)) - Number(isClusterScope(b.tenant)),
   )) {
-    if (isClusterScope(one.tenant) && isWaiting && !isLate) continue;
-    const key = `${kept.id} ${one.tenant}`;
-    const before = answers.get(key);
-    const isAsked = before !== undefined && !('notReady' in before);
-    const answer = isAsked ? before : await ocp.createBackupStrategy(id, one).catch(toNotReady);
-    answers.set(key, answer);
-    const { set, refused, notReady }: FlatBackupOutcome = answer;
-    refusals.set(one.tenant, refused ?? notReady);
-    // If the OCP does not report its strategies, nobody could see the end of the task, so do not wait.
+    if (isClusterScope(strategy.tenant) && isWaiting && !isOverdue) continue;
+    const key = `${tracked.id} ${strategy.tenant}`;
+    const previous = outcomes.get(key);
+    const isFinal = previous !== undefined && !('notReady' in previous);
+    const outcome = isFinal ? previous : await ocp.createBackupStrategy(id, strategy).catch(toNotReady);
+    outcomes.set(key, outcome);
+    const { set, refused, notReady }: FlatBackupOutcome = outcome;
+    rejections.set(strategy.tenant, refused ?? notReady);
+    // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
     isWaiting ||= notReady !== undefined || (set?.taskId !== undefined && unread.length === 0);
   }
-  const withRefusal = (one: TrackedStrategy) => ({ ...one, rejection: refusals.get(one.tenant) });
-  await world.trackedClusters.update(
-    kept.id,
-    (known) => known && { ...known, strategies: known.strategies.map(withRefusal) },
+  const withRejection = (strategy: TrackedStrategy) => ({
+    ...strategy,
+    rejection: rejections.get(strategy.tenant),
+  });
+  await engine.trackedClusters.update(
+    tracked.id,
+    (record) => record && { ...record, strategies: record.strategies.map(withRejection) },
   );
   return !isWaiting;
 }

@@ -1,4 +1,4 @@
-/** The requester gets the credentials of all clusters of a part, before the first of them leaves. */
+/** Delivers the credentials of all clusters in a migration to the requester, before the first move-out. */
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
@@ -8,27 +8,36 @@ import { requireListedCluster } from '../../observation/cluster-lookup.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { loadRequestSecrets } from '../../secrets/request-secrets.ts';
 
-/** Sends the next file that is missing. Undefined when the requester has all, or has exported them in the console. */
+/**
+ * Exports and delivers the next missing credential file.
+ *
+ * @returns The event to record, or `undefined` if the requester has all files or exported them in the
+ * console.
+ * @throws {PreconditionError} If the encryption key is lost, the cluster is gone, or OCP or Slack rejects the
+ * call.
+ */
 export async function sendNextCredentials(context: StepContext): Promise<MigrationEvent | undefined> {
-  const { request, migration: part } = context;
-  const move = part.clusterSpecs.find((one) => !part.history.delivered.includes(getClusterKey(one)));
-  if (move === undefined || request.spec.exportedInConsole) return undefined;
+  const { request, migration } = context;
+  const clusterSpec = migration.clusterSpecs.find(
+    (candidate) => !migration.history.delivered.includes(getClusterKey(candidate)),
+  );
+  if (clusterSpec === undefined || request.spec.exportedInConsole) return undefined;
   return {
     type: 'credentials-delivered',
-    cluster: getClusterKey(move),
-    file: await sendCredentials(context, move),
+    cluster: getClusterKey(clusterSpec),
+    file: await sendCredentials(context, clusterSpec),
   };
 }
 
-/** Sends the credentials and gives the name of the file. After a crash the file may come twice. */
-async function sendCredentials({ engine: world, request }: StepContext, move: ClusterSpec): Promise<string> {
-  const { key } = await loadRequestSecrets(world.secretStore, request.id);
+/** Returns the name of the delivered file. After a crash, the file may be delivered twice. */
+async function sendCredentials({ engine, request }: StepContext, clusterSpec: ClusterSpec): Promise<string> {
+  const { key } = await loadRequestSecrets(engine.secretStore, request.id);
   if (key === undefined)
     throw new PreconditionError('The encryption key is lost. Ask again, with a new one.');
-  const ocp = getOcpByRole(world, request, 'source');
+  const ocp = getOcpByRole(engine, request, 'source');
   try {
-    const file = await ocp.exportCredentials(await requireListedCluster(ocp, move), key);
-    await world.delivery.deliver(request, move, file, ocp.importInstructions);
+    const file = await ocp.exportCredentials(await requireListedCluster(ocp, clusterSpec), key);
+    await engine.delivery.deliver(request, clusterSpec, file, ocp.importInstructions);
     return file.name;
   } catch (error) {
     throw isRejection(error) ? new PreconditionError(error.message) : error;

@@ -21,54 +21,63 @@ import { getProbeTimeoutMs } from '../../observation/ocp-probe.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { hasElapsed, trackCondition } from '../../time.ts';
 
-/** `failure` says why the source's inventory could not be read. */
+/** The hosts that may still delay a migration. `failure` is set if the source's inventory could not be read. */
 export type ObservedHosts = HostObservation & { readonly failure?: Failure | undefined };
 
 /** Reads the hosts that may still delay the migration; `undefined` if no cluster is waiting for its hosts. */
 export async function observeHosts(
   context: StepContext,
-  seen: DetailedObservation,
+  observation: DetailedObservation,
 ): Promise<ObservedHosts | undefined> {
-  const { engine: world, request, migration: part, runtime: last } = context;
-  const clusters = listClustersForHostCheck(part);
+  const { engine, request, migration, runtime } = context;
+  const clusters = listClustersForHostCheck(migration);
   if (clusters.length === 0) return undefined;
-  const moves = clusters.map((key) => getClusterSpec(part, key));
-  if (moves.flatMap(listApprovedHosts).length === 0) return { remaining: [], isOverdue: false };
+  const clusterSpecs = clusters.map((key) => getClusterSpec(migration, key));
+  if (clusterSpecs.flatMap(listApprovedHosts).length === 0) return { remaining: [], isOverdue: false };
 
-  const { hosts, failure } = await fetchInventory(context, seen);
+  const { hosts, failure } = await fetchInventory(context, observation);
   const classify = (listings: readonly OcpListing[]) =>
-    moves.flatMap((move) =>
-      listRemainingHosts(part, move, hosts, { cluster: { ...move, ocp: request.spec.source }, listings }),
+    clusterSpecs.flatMap((clusterSpec) =>
+      listRemainingHosts(migration, clusterSpec, hosts, {
+        cluster: { ...clusterSpec, ocp: request.spec.source },
+        listings,
+      }),
     );
   // The other OCPs are read only if, going by the source alone, a host would be deleted.
   const needsOtherOcps = classify([]).some(({ disposition }) => disposition.kind === 'delete');
   const remaining = classify(needsOtherOcps ? await fetchOtherListings(context) : []);
 
   // Each deletion request gets the full ten minutes.
-  const waitKey = JSON.stringify([clusters, part.hostDeletion.requests.length]);
-  last.hostWait = remaining.some(isBlockingHost) ? trackCondition(world, waitKey, last.hostWait) : undefined;
+  const waitKey = JSON.stringify([clusters, migration.hostDeletion.requests.length]);
+  runtime.hostWait = remaining.some(isBlockingHost)
+    ? trackCondition(engine, waitKey, runtime.hostWait)
+    : undefined;
   const isOverdue =
-    last.hostWait !== undefined && hasElapsed(world, last.hostWait.since, world.timeouts.hostDeletionMs);
+    runtime.hostWait !== undefined &&
+    hasElapsed(engine, runtime.hostWait.since, engine.timeouts.hostDeletionMs);
   return { remaining, isOverdue, failure };
 }
 
 async function fetchInventory(
-  { engine: world, request, migration: part }: StepContext,
-  seen: DetailedObservation,
+  { engine, request, migration }: StepContext,
+  observation: DetailedObservation,
 ): Promise<{ readonly hosts?: readonly InventoryHost[]; readonly failure?: Failure }> {
-  const source = getOcpByRole(world, request, 'source');
+  const source = getOcpByRole(engine, request, 'source');
   const unreadable = (message: string) => ({ failure: { message, ocp: source.name } });
   // Hosts are deleted only while the source confirms that it has released their cluster.
-  if (seen.inconclusiveOcps?.includes(source.name))
-    return unreadable(seen.explanation ?? `OCP ${source.name} is unreachable.`);
+  if (observation.inconclusiveOcps?.includes(source.name))
+    return unreadable(observation.explanation ?? `OCP ${source.name} is unreachable.`);
   try {
     const hosts = await source.listHosts();
-    if (seen.isSourceEmpty && hosts.some((host) => !isOffline(host) && runsMovedOutCluster(host, part)))
+    if (
+      observation.isSourceEmpty &&
+      hosts.some((host) => !isOffline(host) && runsMovedOutCluster(host, migration))
+    )
       return unreadable(
         `OCP ${source.name} returned an empty cluster list, but its hosts still run the cluster.`,
       );
     // An OCP that is restarting, or has revoked our role, also returns an empty list.
-    if (hosts.length > 0 || isEmptyInventoryExpected(part)) return { hosts };
+    if (hosts.length > 0 || isEmptyInventoryExpected(migration)) return { hosts };
     return unreadable(`OCP ${source.name} returned an empty host list.`);
   } catch (error) {
     return { failure: toFailure(error) };
@@ -76,16 +85,16 @@ async function fetchInventory(
 }
 
 /** Ignores clusters whose hosts were seen gone: their hosts must first be recorded as reappeared. */
-function runsMovedOutCluster({ services }: InventoryHost, part: MigrationState): boolean {
-  const { cleared } = part.hostDeletion;
-  const clusters = listClustersForHostCheck(part).filter((key) => cleared[key] !== 'confirmed');
+function runsMovedOutCluster({ services }: InventoryHost, migration: MigrationState): boolean {
+  const { cleared } = migration.hostDeletion;
+  const clusters = listClustersForHostCheck(migration).filter((key) => cleared[key] !== 'confirmed');
   return services.some(({ type, name }) => type === 'OB_CLUSTER' && clusters.includes(name));
 }
 
-function isEmptyInventoryExpected(part: MigrationState): boolean {
-  const { mayInventoryBeEmpty = false, requests } = part.hostDeletion;
+function isEmptyInventoryExpected(migration: MigrationState): boolean {
+  const { mayInventoryBeEmpty = false, requests } = migration.hostDeletion;
   const isRequested = (key: string) => requests.some(({ cluster }) => cluster === key);
-  return mayInventoryBeEmpty && listClustersForHostCheck(part).every(isRequested);
+  return mayInventoryBeEmpty && listClustersForHostCheck(migration).every(isRequested);
 }
 
 async function fetchOtherListings(context: StepContext): Promise<OcpListing[]> {
@@ -104,7 +113,7 @@ async function fetchOtherListings(context: StepContext): Promise<OcpListing[]> {
  * because it follows a fresh read. A request that was recorded but never sent would instead stall
  * the migration while the cluster is unmanaged.
  *
- * @throws OcpFault if the request was not sent.
+ * @throws {OcpError} If the request was not sent.
  */
 export async function requestHostDeletion(
   context: StepContext,

@@ -18,39 +18,43 @@ import { getTimeAfter } from '../../time.ts';
 import { prepareMigration } from './preflight.ts';
 import { sendOnce } from './send-once.ts';
 
-/** Moves a cluster out. Before the first one of a part, the rules are checked again and can still stop the part. */
-export async function startMoveOut(context: StepContext, step: Operation): Promise<StepResult> {
-  const { engine: world, request, migration: part } = context;
-  const event = mayHaveLeftSource(part) ? undefined : await prepareMigration(context);
+/**
+ * Sends the move-out of one cluster. A migration's first move-out is preceded by the preflight checks, which
+ * may block it.
+ */
+export async function startMoveOut(context: StepContext, operation: Operation): Promise<StepResult> {
+  const { engine, request, migration } = context;
+  const event = mayHaveLeftSource(migration) ? undefined : await prepareMigration(context);
   if (event !== undefined) return { events: [event] };
-  const ocp = getOcpByRole(world, request, 'source');
-  const move = getClusterSpec(part, step.cluster);
-  // Its id may be that of another cluster by now.
-  const facts = await fetchClusterFacts(world, ocp, (await requireListedCluster(ocp, move)).id);
-  const listings = mayHaveLeftSource(part)
+  const ocp = getOcpByRole(engine, request, 'source');
+  const clusterSpec = getClusterSpec(migration, operation.cluster);
+  // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
+  const facts = await fetchClusterFacts(engine, ocp, (await requireListedCluster(ocp, clusterSpec)).id);
+  const listings = mayHaveLeftSource(migration)
     ? omitUnreadableThirdOcps(facts.listings, request.spec.target)
     : facts.listings;
-  const hosts = listRemainingHosts(part, move, facts.cluster.hosts, { ...facts, listings });
+  const hosts = listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, { ...facts, listings });
   const retention = retainHostsInUse(hosts);
   if (retention !== undefined) return { events: [retention] };
   // An OCP has become unreadable since the preflight checks, which decide what that means.
-  if (!mayHaveLeftSource(part) && hosts.some(({ disposition }) => disposition.kind === 'unknown'))
-    return { requeueAt: getTimeAfter(world, world.timeouts.retryDelayMs) };
+  if (!mayHaveLeftSource(migration) && hosts.some(({ disposition }) => disposition.kind === 'unknown'))
+    return { requeueAt: getTimeAfter(engine, engine.timeouts.retryDelayMs) };
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
-  const order = {
+  const params = {
     deleteHostIds: deletable.map(({ id }) => id),
     skipHostIds: facts.cluster.hosts.filter(isOffline).map(({ id }) => id),
-    keepClusterInfo: shouldKeepClusterInfo(request.spec, move, facts.cluster),
+    keepClusterInfo: shouldKeepClusterInfo(request.spec, clusterSpec, facts.cluster),
   };
-  // Record all clusters of the part now: people may finish it by hand before the others have left.
-  for (const one of part.clusterSpecs)
-    if (part.knownLocations[getClusterKey(one)] === 'source') await trackCluster(world, request, ocp, one);
+  // All clusters are tracked now, because an operator may move the remaining ones manually.
+  for (const member of migration.clusterSpecs)
+    if (migration.knownLocations[getClusterKey(member)] === 'source')
+      await trackCluster(engine, request, ocp, member);
   const details = {
     hostsToDelete: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
-    hasOnlyTheseHosts: isWholeInventory(order.deleteHostIds, facts) || undefined,
+    hasOnlyTheseHosts: isWholeInventory(params.deleteHostIds, facts) || undefined,
   };
-  return sendOnce(context, step, { record: facts.cluster, details }, () =>
-    ocp.moveOut(facts.cluster.id, order),
+  return sendOnce(context, operation, { record: facts.cluster, details }, () =>
+    ocp.moveOut(facts.cluster.id, params),
   );
 }
 

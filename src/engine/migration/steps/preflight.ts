@@ -1,4 +1,4 @@
-/** Right before a part begins: checks the rules against OCP again, but not the people. Then sends the credentials to the requester. */
+/** Repeats the preflight checks right before a migration starts. User permissions are not checked again. */
 
 import { type Cluster, getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { listAddedHosts, listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
@@ -20,7 +20,12 @@ import { getOcpByRole } from '../../ocp-lookup.ts';
 import { precheckWithStoredSecrets } from '../../takeover/precheck.ts';
 import { sendNextCredentials } from './credential-delivery.ts';
 
-/** The next event before the first call; undefined when everything is ready. Throws if something must be tried again. */
+/**
+ * Advances the preparation for the first move-out: preflight checks, host retention and credential delivery.
+ *
+ * @returns The next event to record, or `undefined` once everything is ready.
+ * @throws An operational error if the step must be retried.
+ */
 export async function prepareMigration(context: StepContext): Promise<MigrationEvent | undefined> {
   try {
     const { clusters, hosts } = await recheckPreflight(context);
@@ -34,58 +39,67 @@ export async function prepareMigration(context: StepContext): Promise<MigrationE
 }
 
 /**
- * Runs the preflight checks on fresh data, and returns the clusters in today's order and their classified hosts.
+ * Runs the preflight checks on fresh data, and returns the cluster keys (standbys first) and the classified
+ * hosts.
  *
- * @throws Blocked if the migration may not start.
+ * @throws {PreconditionError} If the migration may not start.
+ * @throws {OcpError} If data that the checks need cannot be read.
  */
 export async function recheckPreflight(
   context: StepContext,
 ): Promise<{ clusters: string[]; hosts: RemainingHost[] }> {
-  const { engine: world, request, migration: part } = context;
-  const ocp = getOcpByRole(world, request, 'source');
-  const plan: MigrationPlan = { together: part.clusters, target: request.spec.target };
+  const { engine, request, migration } = context;
+  const ocp = getOcpByRole(engine, request, 'source');
+  const plan: MigrationPlan = { together: migration.clusters, target: request.spec.target };
   const clusters: Cluster[] = [];
   const hosts: RemainingHost[] = [];
-  for (const move of part.clusterSpecs) {
-    const facts = await fetchClusterFacts(world, ocp, (await requireListedCluster(ocp, move)).id);
-    const rule = runPreflight(facts, plan).find(({ level }) => level === 'blocker');
-    if (rule?.isUnread)
-      throw new OcpError({ message: rule.text, ocp: rule.unreadableOcp }, { unanswered: true });
-    if (rule !== undefined)
-      throw new PreconditionError(prefixClusterKey(plan.together, facts.cluster, rule.text));
-    if (plan.target !== undefined) await requireTargetReady(context, move, facts.cluster);
+  for (const clusterSpec of migration.clusterSpecs) {
+    const facts = await fetchClusterFacts(engine, ocp, (await requireListedCluster(ocp, clusterSpec)).id);
+    const blocker = runPreflight(facts, plan).find(({ level }) => level === 'blocker');
+    if (blocker?.isUnread)
+      throw new OcpError({ message: blocker.text, ocp: blocker.unreadableOcp }, { unanswered: true });
+    if (blocker !== undefined)
+      throw new PreconditionError(prefixClusterKey(plan.together, facts.cluster, blocker.text));
+    if (plan.target !== undefined) await requireTargetReady(context, clusterSpec, facts.cluster);
     clusters.push(facts.cluster);
-    hosts.push(...listRemainingHosts(part, move, facts.cluster.hosts, facts));
+    hosts.push(...listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts));
   }
-  // Standbys first, as their OCP has them today.
+  // Standbys come first, according to their current roles.
   const isPrimary = ({ type }: Cluster) => Number(type !== 'STANDBY');
   const sorted = clusters.toSorted((a, b) => isPrimary(a) - isPrimary(b));
   return { clusters: sorted.map(getClusterKey), hosts };
 }
 
-/** Nothing leaves before the new OCP has said that it can take all of them. */
-async function requireTargetReady(context: StepContext, move: ClusterSpec, now: Cluster): Promise<void> {
-  const { engine: world, request, migration: part } = context;
-  const added = listAddedHosts(move, now);
-  if (added.length > 0)
-    throw new PreconditionError(`${formatSortedList(added)} came to it since it was approved. Ask again.`);
-  const isKnown = move.proxyClusters?.length || request.spec.proxied?.includes(getClusterKey(move));
-  const proxies = listLinkedProxies([now]);
+/** Throws unless the target can take the cluster over. No cluster moves out before all have passed this check. */
+async function requireTargetReady(
+  context: StepContext,
+  clusterSpec: ClusterSpec,
+  current: Cluster,
+): Promise<void> {
+  const { engine, request, migration } = context;
+  const addedHosts = listAddedHosts(clusterSpec, current);
+  if (addedHosts.length > 0)
+    throw new PreconditionError(
+      `${formatSortedList(addedHosts)} came to it since it was approved. Ask again.`,
+    );
+  const hasKnownProxies =
+    clusterSpec.proxyClusters?.length || request.spec.proxied?.includes(getClusterKey(clusterSpec));
+  const proxies = listLinkedProxies([current]);
   // If they were unreadable in the form too, the approvers were warned.
-  if (proxies === undefined && move.proxyClusters !== undefined && !isKnown) {
-    const message = `OCP ${now.ocp} did not report which OBProxies link to ${getClusterKey(now)}.`;
-    throw new OcpError({ message, ocp: now.ocp }, { unanswered: true });
+  if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies) {
+    const message = `OCP ${current.ocp} did not report which OBProxies link to ${getClusterKey(current)}.`;
+    throw new OcpError({ message, ocp: current.ocp }, { unanswered: true });
   }
-  if (proxies?.length && !isKnown)
+  if (proxies?.length && !hasKnownProxies)
     throw new PreconditionError('An OBProxy links to it since it was approved. Ask again.');
   // Primary and standby may have changed roles since the approval.
-  const today = { ...move, type: now.type };
-  const stage = { kind: 'before-move-out', clusterCount: part.clusterSpecs.length } as const;
-  const order = await precheckWithStoredSecrets(
+  const currentSpec = { ...clusterSpec, type: current.type };
+  const stage = { kind: 'before-move-out', clusterCount: migration.clusterSpecs.length } as const;
+  const precheck = await precheckWithStoredSecrets(
     context,
-    getOcpByRole(world, request, 'target'),
-    today,
+    getOcpByRole(engine, request, 'target'),
+    currentSpec,
     stage,
   );
-  if ('cannot' in order) throw new PreconditionError(order.cannot);
+  if ('cannot' in precheck) throw new PreconditionError(precheck.cannot);
 }

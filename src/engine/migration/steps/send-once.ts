@@ -18,10 +18,17 @@ import { recordUnsentWrite } from '../retry-policy.ts';
 
 type IntentEvent = Extract<MigrationEvent, { type: 'operation-intended' }>;
 
-/** Stores the intent, calls `send`, and returns the resulting events. `record` is the OCP's entry for the cluster before the call. */
+/**
+ * Sends an operation at most once: stores the intent, calls `send`, and returns the resulting events.
+ *
+ * If the outcome is unknown, the migration is requeued and the next observation determines it. `record` is
+ * the OCP's entry for the cluster before the call, and `sent` holds the secrets that the call contains.
+ *
+ * @throws {OcpError} If the call was not sent.
+ */
 export async function sendOnce(
   context: StepContext,
-  step: Operation,
+  operation: Operation,
   {
     record,
     details,
@@ -33,21 +40,22 @@ export async function sendOnce(
   },
   send: () => Promise<Pick<Task, 'id' | 'clusterId'>>,
 ): Promise<StepResult> {
-  const { engine: world, request } = context;
-  const ocp = getOcpByRole(world, request, step.ocp);
-  const again = { requeueAt: world.clock.now() };
-  // Last, so that every task that comes after it is new.
-  const [newest] = record === undefined ? [] : await fetchVisibleTasks(ocp, record.id);
-  const leaving = step.kind === 'move-out' ? { clusterId: record?.id, status: record?.status } : {};
+  const { engine, request } = context;
+  const ocp = getOcpByRole(engine, request, operation.ocp);
+  const requeueNow = { requeueAt: engine.clock.now() };
+  // This is the last read before the call, so that any task with a higher ID is known to be new.
+  const [newestTask] = record === undefined ? [] : await fetchVisibleTasks(ocp, record.id);
+  const moveOutDetails =
+    operation.kind === 'move-out' ? { clusterId: record?.id, status: record?.status } : {};
   const intent: IntentEvent = {
     type: 'operation-intended',
-    intent: step,
-    lastTaskId: newest?.id ?? 0,
+    intent: operation,
+    lastTaskId: newestTask?.id ?? 0,
     ...details,
-    ...leaving,
+    ...moveOutDetails,
   };
-  if (!(await context.record(intent))) return again;
-  // It belongs to the previous operation.
+  if (!(await context.record(intent))) return requeueNow;
+  // The cached task belongs to the previous operation.
   context.runtime.task = undefined;
   try {
     const { id, clusterId } = await send();
@@ -59,46 +67,60 @@ export async function sendOnce(
     if (error.nextTryMs !== undefined) {
       recordUnsentWrite(context, error);
       await context.record({ type: 'operation-deferred' });
-      // Moveout tries again, and tells people if that lasts.
+      // The retry policy repeats the call, and stalls the migration if the error persists.
       throw error;
     }
-    // A gateway may have sent it twice: then OCP says no to the second.
-    if (!isRejection(error) || (await mayHaveBeenAccepted(context, intent))) return again;
-    if (sent !== undefined) await deleteRejectedSecret(world.secretStore, request.id, sent, error.failure);
-    return { events: await handleRejection(context, step, error.failure) };
+    // A gateway may have sent the call twice, in which case OCP rejects only the duplicate.
+    if (!isRejection(error) || (await mayHaveBeenAccepted(context, intent))) return requeueNow;
+    if (sent !== undefined) await deleteRejectedSecret(engine.secretStore, request.id, sent, error.failure);
+    return { events: await handleRejection(context, operation, error.failure) };
   }
 }
 
 async function handleRejection(
-  { engine: world, request, migration: part }: StepContext,
-  step: Operation,
-  why: Failure,
+  { engine, request, migration }: StepContext,
+  operation: Operation,
+  failure: Failure,
 ): Promise<MigrationEvent[]> {
-  const move = getClusterSpec(part, step.cluster);
-  const ocp = getOcpByRole(world, request, step.ocp);
-  const refused = { type: 'operation-rejected', failure: await explainStaleRecord(ocp, move, why) } as const;
-  if (why.kind !== 'metadata-cluster') return [refused];
-  // From now on form and lists know that it must stay.
-  const kept = findTrackedCluster(world, move);
-  if (kept !== undefined)
-    await world.trackedClusters.update(kept.id, (known) => known && { ...known, isMetadataCluster: true });
-  // Its standby may have left already, and then people decide.
-  return mayHaveLeftSource(part)
-    ? [refused]
-    : [refused, { type: 'ended', outcome: 'not-migrated', reason: formatMetadataClusterMessage(ocp.name) }];
+  const clusterSpec = getClusterSpec(migration, operation.cluster);
+  const ocp = getOcpByRole(engine, request, operation.ocp);
+  const rejected = {
+    type: 'operation-rejected',
+    failure: await explainStaleRecord(ocp, clusterSpec, failure),
+  } as const;
+  if (failure.kind !== 'metadata-cluster') return [rejected];
+  // The flag lets the form and the lists show that this cluster cannot be migrated.
+  const tracked = findTrackedCluster(engine, clusterSpec);
+  if (tracked !== undefined)
+    await engine.trackedClusters.update(
+      tracked.id,
+      (record) => record && { ...record, isMetadataCluster: true },
+    );
+  // If its standby has already moved out, an operator must decide how to continue.
+  return mayHaveLeftSource(migration)
+    ? [rejected]
+    : [rejected, { type: 'ended', outcome: 'not-migrated', reason: formatMetadataClusterMessage(ocp.name) }];
 }
 
-/** Whether the OCP has accepted the call although it has answered with a refusal, or may have. */
+/** Whether the OCP may have accepted the operation even though it responded with a rejection. */
 async function mayHaveBeenAccepted(context: StepContext, intent: IntentEvent): Promise<boolean> {
-  // `job.part` is still as it was before the call.
-  const { migration: part } = context;
-  const history = { ...part.history, lastTaskId: intent.lastTaskId };
-  const seen = await observeMigration({
+  // The context predates the intent, so the intent is folded in before observing.
+  const { migration } = context;
+  const history = { ...migration.history, lastTaskId: intent.lastTaskId };
+  const observation = await observeMigration({
     ...context,
-    migration: { ...part, ...foldMigration(part, intent), history },
+    migration: { ...migration, ...foldMigration(migration, intent), history },
   });
-  // If the OCP cannot be read now, its refusal counts.
-  if (seen.unreachableOcps.includes(getOcpByRole(context.engine, context.request, intent.intent.ocp).name))
+  // If the OCP is unreachable now, its rejection stands.
+  if (
+    observation.unreachableOcps.includes(
+      getOcpByRole(context.engine, context.request, intent.intent.ocp).name,
+    )
+  )
     return false;
-  return seen.task !== undefined || seen.isListed === undefined || isOperationDone(intent.intent, seen);
+  return (
+    observation.task !== undefined ||
+    observation.isListed === undefined ||
+    isOperationDone(intent.intent, observation)
+  );
 }

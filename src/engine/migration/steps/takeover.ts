@@ -9,23 +9,26 @@ import { precheckWithStoredSecrets } from '../../takeover/precheck.ts';
 import { sendOnce } from './send-once.ts';
 
 /** Runs the OCP's precheck with the stored secrets, and sends the takeover if it passes. */
-export async function startTakeover(context: StepContext, step: Operation): Promise<StepResult> {
-  const ocp = getOcpByRole(context.engine, context.request, step.ocp);
-  const order = await precheckWithStoredSecrets(
+export async function startTakeover(context: StepContext, operation: Operation): Promise<StepResult> {
+  const ocp = getOcpByRole(context.engine, context.request, operation.ocp);
+  const precheck = await precheckWithStoredSecrets(
     context,
     ocp,
-    getClusterSpec(context.migration, step.cluster),
+    getClusterSpec(context.migration, operation.cluster),
   );
-  if ('cannot' in order) return { events: [{ type: 'stalled', reason: 'rejected', failure: order.cannot }] };
-  // An earlier take-over may have left one behind.
-  const record = (await ocp.listClusters()).find((one) => getClusterKey(one) === step.cluster);
-  const credentialId = order.newHosts?.credentialId;
-  const sent = toSentSecrets(step.cluster, ocp.name, order);
-  return sendOnce(context, step, { record, details: { credentialId }, sent }, () => ocp.takeOver(order));
+  if ('cannot' in precheck)
+    return { events: [{ type: 'stalled', reason: 'rejected', failure: precheck.cannot }] };
+  // An earlier takeover may have left a record of the cluster behind.
+  const record = (await ocp.listClusters()).find((listed) => getClusterKey(listed) === operation.cluster);
+  const credentialId = precheck.newHosts?.credentialId;
+  const sent = toSentSecrets(operation.cluster, ocp.name, precheck);
+  return sendOnce(context, operation, { record, details: { credentialId }, sent }, () =>
+    ocp.takeOver(precheck),
+  );
 }
 
-function toSentSecrets(cluster: string, ocp: string, order: TakeoverParams): SentSecrets {
-  const { rootSysPassword, proxyroPassword, newHosts } = order;
+function toSentSecrets(cluster: string, ocp: string, params: TakeoverParams): SentSecrets {
+  const { rootSysPassword, proxyroPassword, newHosts } = params;
   const secrets = {
     passwords: { [cluster]: rootSysPassword },
     proxyro: proxyroPassword === undefined ? {} : { [cluster]: proxyroPassword },

@@ -1,4 +1,4 @@
-/** When OCP's task has failed: why, and what people want done with it. */
+/** Diagnoses a failed OCP task, and sends the recovery action that an operator has chosen. */
 import { formatHostName, isOffline } from '../../../domain/cluster/cluster.ts';
 import type { Subtask, Task } from '../../../domain/cluster/task.ts';
 import type { Failure, FailureClassification } from '../../../domain/migration/failure.ts';
@@ -19,34 +19,36 @@ import { recordUnsentWrite } from '../retry-policy.ts';
 
 type TaskOperationState = Extract<OperationState, { kind: 'task' }>;
 
-/** Why the task failed: the end of the failed subtask's log, since nobody should have to look for it. */
-export async function fetchTaskFailure(context: StepContext, task: Task, step: Operation) {
-  const { engine: world, request, migration: part, runtime: last } = context;
-  const ocp = getOcpByRole(world, request, step.ocp);
-  const id =
-    task.clusterId ?? part.history.ids[step.cluster]?.[step.ocp] ?? getClusterSpec(part, step.cluster).id;
+/** Collects the details of a failed task for its `stalled` event, including the cause from the subtask's log. */
+export async function fetchTaskFailure(context: StepContext, task: Task, operation: Operation) {
+  const { engine, request, migration, runtime } = context;
+  const ocp = getOcpByRole(engine, request, operation.ocp);
+  const clusterId =
+    task.clusterId ??
+    migration.history.ids[operation.cluster]?.[operation.ocp] ??
+    getClusterSpec(migration, operation.cluster).id;
   // The failure is reported even if its details cannot be read.
   const cluster = await ocp
-    .fetchCluster(id)
+    .fetchCluster(clusterId)
     .catch((error: unknown) => ignoreOperationalError(error) ?? ('unread' as const));
   const hosts = cluster === undefined || cluster === 'unread' ? [] : cluster.hosts;
-  const offline = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
+  const offlineHosts = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
   const failed = task.subtasks.filter(({ status }) => status === 'FAILED');
-  const subtasks = failed.map(({ id, name, host = '', prohibitSkip }) => ({
-    id,
+  const subtasks = failed.map(({ id: clusterId, name, host = '', prohibitSkip }) => ({
+    id: clusterId,
     name,
     host: host || undefined,
-    isOffline: offline.includes(host) || undefined,
+    isOffline: offlineHosts.includes(host) || undefined,
     prohibitSkip: prohibitSkip || undefined,
   }));
   const [first] = subtasks;
-  const cause = failed[0] && (await fetchCause(context, step, task, failed[0]));
-  const what =
+  const cause = failed[0] && (await fetchCause(context, operation, task, failed[0]));
+  const subject =
     first === undefined ? `Task ${task.id} of OCP ${ocp.name}` : `OCP's step ${formatSubtask(first)}`;
   const message =
-    cause === undefined ? `${what} failed.` : `${what} failed: ${cause.message.replace(/\.?$/, '.')}`;
-  const isUnmanaged = cluster === undefined && last.locations?.[step.cluster] === 'none';
-  const isGone = (step.kind === 'move-out' && isUnmanaged) || undefined;
+    cause === undefined ? `${subject} failed.` : `${subject} failed: ${cause.message.replace(/\.?$/, '.')}`;
+  const isUnmanaged = cluster === undefined && runtime.locations?.[operation.cluster] === 'none';
+  const isGone = (operation.kind === 'move-out' && isUnmanaged) || undefined;
   return {
     failure: { message, ...guessTaskFailure(failed[0], cause) },
     task: { prohibitRollback: task.prohibitRollback, subtasks, isGone },
@@ -55,18 +57,18 @@ export async function fetchTaskFailure(context: StepContext, task: Task, step: O
 
 /** Reads the reason from a failed subtask's log. Returns undefined if there is none that can be shown safely. */
 async function fetchCause(
-  { engine: world, request }: StepContext,
-  step: Operation,
+  { engine, request }: StepContext,
+  operation: Operation,
   task: Task,
   subtask: Subtask,
 ) {
   // A takeover's log may contain its passwords in any form. The host check runs before they are used.
-  if (step.kind === 'takeover' && subtask.failureKind !== 'host-check-failed') return undefined;
-  const { passwords, proxyro } = await loadRequestSecrets(world.secretStore, request.id);
-  const secrets = [passwords?.[step.cluster], proxyro?.[step.cluster]].filter(
+  if (operation.kind === 'takeover' && subtask.failureKind !== 'host-check-failed') return undefined;
+  const { passwords, proxyro } = await loadRequestSecrets(engine.secretStore, request.id);
+  const secrets = [passwords?.[operation.cluster], proxyro?.[operation.cluster]].filter(
     (secret) => secret !== undefined,
   );
-  const ocp = getOcpByRole(world, request, step.ocp);
+  const ocp = getOcpByRole(engine, request, operation.ocp);
   return ocp.fetchSubtaskFailure(task.id, subtask.id, secrets).catch(ignoreOperationalError);
 }
 
@@ -76,31 +78,33 @@ function guessTaskFailure(subtask?: Subtask, cause?: Failure): FailureClassifica
   return { kind: cause?.kind === 'clock-skew' ? cause.kind : subtask.failureKind, certainty: 'probable' };
 }
 
-/** Has OCP do what the person decided. The event is stored before the call, so that it is sent only once. */
+/** Sends the pending recovery action to OCP. The event is stored before the call, so that it is sent at most once. */
 export async function recoverTask(context: StepContext): Promise<StepResult> {
-  const { engine: world, request, migration: part } = context;
-  const { operation } = part;
-  if (operation.kind !== 'task') throw new Error('there is no task');
-  const ocp = getOcpByRole(world, request, operation.intent.ocp);
+  const { engine, request, migration } = context;
+  const { operation } = migration;
+  if (operation.kind !== 'task') throw new Error('Cannot recover a task: the operation has none.');
+  const ocp = getOcpByRole(engine, request, operation.intent.ocp);
   const task = await fetchOperationTask(context, operation);
-  const again = { requeueAt: getTimeAfter(world, world.timeouts.taskPollMs) };
-  if (task === undefined) return again;
-  const why = await precheckBeforeAbort(context, operation, task).catch(toFailure);
-  if (!(await context.record({ type: 'task-recovery-sent' }))) return again;
-  context.runtime.recoverySentAt = world.monotonicClock.now();
+  const pollAgain = { requeueAt: getTimeAfter(engine, engine.timeouts.taskPollMs) };
+  if (task === undefined) return pollAgain;
+  const precheckFailure = await precheckBeforeAbort(context, operation, task).catch(toFailure);
+  if (!(await context.record({ type: 'task-recovery-sent' }))) return pollAgain;
+  context.runtime.recoverySentAt = engine.monotonicClock.now();
   const failure =
-    why ??
+    precheckFailure ??
     (await sendTaskRecovery(ocp, task, operation).then(noop, (error: unknown) =>
       handleRecoveryError(context, operation, error),
     ));
-  if (failure === undefined) return again;
+  if (failure === undefined) return pollAgain;
   context.runtime.recoverySentAt = undefined;
-  return { events: [{ type: 'stalled', reason: 'task-failed', failure, task: part.history.stall?.task }] };
+  return {
+    events: [{ type: 'stalled', reason: 'task-failed', failure, task: migration.history.stall?.task }],
+  };
 }
 
 const noop = () => undefined;
 
-/** If OCP got nothing of the call, or takes none now, records that, so that Moveout sends it again. */
+/** Returns OCP's rejection and rethrows other errors. A call that was not sent is first recorded as deferred. */
 async function handleRecoveryError(
   context: StepContext,
   { pendingAction, skip }: TaskOperationState,
@@ -114,20 +118,29 @@ async function handleRecoveryError(
   return requireRejection(error);
 }
 
-/** A take-over that cannot be undone is given up for good, so the old OCP must be able to take the cluster. */
+/** Aborting a takeover is irreversible, so the source must first confirm that it can take the cluster back. */
 async function precheckBeforeAbort(
   context: StepContext,
-  call: TaskOperationState,
+  operation: TaskOperationState,
   task: Task,
 ): Promise<Failure | undefined> {
-  const { engine: world, request, migration: part } = context;
-  if (call.pendingAction !== 'roll-back' || part.destination !== 'source' || !requiresAbort(task, call))
+  const { engine, request, migration } = context;
+  if (
+    operation.pendingAction !== 'roll-back' ||
+    migration.destination !== 'source' ||
+    !requiresAbort(task, operation)
+  )
     return undefined;
-  const move = getClusterSpec(part, call.intent.cluster);
-  const order = await precheckWithStoredSecrets(context, getOcpByRole(world, request, 'source'), move, {
-    kind: 'before-abort',
-  });
-  return 'cannot' in order ? order.cannot : undefined;
+  const clusterSpec = getClusterSpec(migration, operation.intent.cluster);
+  const precheck = await precheckWithStoredSecrets(
+    context,
+    getOcpByRole(engine, request, 'source'),
+    clusterSpec,
+    {
+      kind: 'before-abort',
+    },
+  );
+  return 'cannot' in precheck ? precheck.cannot : undefined;
 }
 
 function requiresAbort(task: Task, { intent }: Pick<TaskOperationState, 'intent'>): boolean {
