@@ -1,50 +1,68 @@
-/** A process that dies at any call goes on in the right place: each cluster leaves once and arrives once. */
+/** After a crash at any call, the engine resumes correctly and sends each operation exactly once. */
 import { expect, it } from 'vitest';
 import { type ActionKind, getAvailableActions } from '../../src/domain/actions/available-actions.ts';
 import { hasEnded, type MigrationRequest } from '../../src/domain/request/request.ts';
 import { createEngineHarness, type EngineHarness, GRACE } from '../support/engine-harness.ts';
 
-const [OUT, INTO] = ['ocp.moveOut', 'sh.takeOver'];
+const [MOVE_OUT, TAKEOVER] = ['ocp.moveOut', 'sh.takeOver'];
 const PAIR = ['orders:1003', 'orders:1002'];
 
-async function alone(world: EngineHarness): Promise<string> {
-  const id = await world.submitMoveOut('payments');
-  await world.approve(id);
+async function submitApprovedMoveOut(harness: EngineHarness): Promise<string> {
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
   return id;
 }
 
-/** People press what the card offers where nobody can know whether an OCP took a call. */
-async function runToItsEnd(world: EngineHarness, id: string): Promise<MigrationRequest> {
+/** Runs the request to its end, retrying as an operator would when an operation's outcome is unknown. */
+async function runToCompletion(harness: EngineHarness, id: string): Promise<MigrationRequest> {
   const decisions: readonly ActionKind[] = ['retry', 'retry-blocked'];
   for (let round = 0; round < 5; round += 1) {
-    const request = await world.run(id);
+    const request = await harness.run(id);
     if (hasEnded(request)) return request;
     const decision = decisions.find((kind) => getAvailableActions(request).includes(kind));
-    if (request.spec.target !== undefined) await world.provideSecrets(id);
-    if (decision !== undefined) await world.click(id, GRACE, decision);
+    if (request.spec.target !== undefined) await harness.provideSecrets(id);
+    if (decision !== undefined) await harness.click(id, GRACE, decision);
   }
-  return world.loadRequest(id);
+  return harness.loadRequest(id);
 }
 
-it.each<[string, (world: EngineHarness) => Promise<string>, string[], string[]]>([
-  ['one alone', alone, ['moved-out'], [OUT]],
-  ['one into another OCP', (world) => world.submitApprovedMigration(['payments']), ['migrated'], [OUT, INTO]],
-  ['a pair', (world) => world.submitApprovedMigration(PAIR), ['migrated'], [OUT, OUT, INTO, INTO]],
-])('%s', { timeout: 900_000 }, async (_, ask, ends, taken) => {
-  for (let call = 1, isOver = false; !isOver; call += 1) {
-    const world = await createEngineHarness();
-    const id = await ask(world);
-    world.faults.scheduleCrash(call, 'after');
-    const request = await runToItsEnd(world, id);
-    const where = `after call ${call}`;
-    expect(
-      request.migrations.map(({ outcome }) => outcome),
-      where,
-    ).toEqual(ends);
-    expect(world.listAcceptedOperations(), where).toEqual(taken);
-    const done = world.faults.calls.filter((one) => one.succeeded === true).map(({ name }) => name);
-    expect(done.indexOf('delivery.deliver'), where).toBeLessThan(done.indexOf(OUT));
-    isOver = world.faults.isCrashPending();
-    await world.close();
-  }
-});
+it.each<[string, (harness: EngineHarness) => Promise<string>, string[], string[]]>([
+  ['a move-out', submitApprovedMoveOut, ['moved-out'], [MOVE_OUT]],
+  [
+    'a migration',
+    (harness) => harness.submitApprovedMigration(['payments']),
+    ['migrated'],
+    [MOVE_OUT, TAKEOVER],
+  ],
+  [
+    'a migration of a primary and its standby',
+    (harness) => harness.submitApprovedMigration(PAIR),
+    ['migrated'],
+    [MOVE_OUT, MOVE_OUT, TAKEOVER, TAKEOVER],
+  ],
+])(
+  'completes %s after a crash at any call',
+  { timeout: 900_000 },
+  async (_, submit, outcomes, operations) => {
+    for (let call = 1, isOver = false; !isOver; call += 1) {
+      const harness = await createEngineHarness();
+      const id = await submit(harness);
+      harness.faults.scheduleCrash(call, 'after');
+      const request = await runToCompletion(harness, id);
+      const crashPoint = `after call ${call}`;
+      expect(
+        request.migrations.map(({ outcome }) => outcome),
+        crashPoint,
+      ).toEqual(outcomes);
+      expect(harness.listAcceptedOperations(), crashPoint).toEqual(operations);
+      const succeededCalls = harness.faults.calls
+        .filter((recorded) => recorded.succeeded === true)
+        .map(({ name }) => name);
+      expect(succeededCalls.indexOf('delivery.deliver'), crashPoint).toBeLessThan(
+        succeededCalls.indexOf(MOVE_OUT),
+      );
+      isOver = harness.faults.isCrashPending();
+      await harness.close();
+    }
+  },
+);

@@ -1,8 +1,8 @@
-/** Two OCPs over HTTP and a local Slack, which stay while the bot is killed. */
+/** The chaos environment: two OCP simulators over HTTP and a Slack simulator, which outlive the bot. */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
@@ -17,17 +17,19 @@ const user = { username: 'admin', password: 'password-of-the-ocps' };
 
 export type ChaosHarness = Awaited<ReturnType<typeof startChaosHarness>>;
 
-/** `hz` has so many clusters: `c1`, `c2`, ... With a database a second bot waits beside the first. */
-export async function startChaosHarness(clusters: number, database?: DatabaseServer) {
-  const folder = await mkdtemp(join(tmpdir(), 'moveout-chaos-'));
-  const inventory = join(folder, 'inventory.json');
-  const names = Array.from({ length: clusters }, (_, at) => `c${at + 1}`);
+/**
+ * Starts the environment with clusters `c1`, `c2`, ... in OCP `hz`. With a database, a standby bot runs too.
+ */
+export async function startChaosHarness(clusterCount: number, database?: DatabaseServer) {
+  const directory = await mkdtemp(join(tmpdir(), 'moveout-chaos-'));
+  const inventory = join(directory, 'inventory.json');
+  const names = Array.from({ length: clusterCount }, (_, index) => `c${index + 1}`);
   await writeFile(inventory, JSON.stringify(buildInventory(names)));
-  const { hz, sh } = await openOcpSimulators({ folder, inventory, ocpPaceMs: 150, clock, log });
+  const { hz, sh } = await openOcpSimulators({ folder: directory, inventory, ocpPaceMs: 150, clock, log });
   const [hzServer, shServer] = [await serveOcp(hz, user), await serveOcp(sh, user)];
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
-  const dataDir = join(folder, 'data');
-  const data: Record<string, string> =
+  const dataDir = join(directory, 'data');
+  const storageEnv: Record<string, string> =
     database === undefined
       ? { MOVEOUT_DATA_DIR: dataDir }
       : { MOVEOUT_DATABASE_URL: await database.createDatabase() };
@@ -35,7 +37,7 @@ export async function startChaosHarness(clusters: number, database?: DatabaseSer
     SLACK_BOT_TOKEN: slack.botToken,
     SLACK_APP_TOKEN: slack.appToken,
     SLACK_API_URL: slack.apiUrl,
-    ...data,
+    ...storageEnv,
     MOVEOUT_CHANNEL: slack.channel,
     OCP_NAMES: 'hz,sh',
     ...hzServer.settings,
@@ -43,51 +45,53 @@ export async function startChaosHarness(clusters: number, database?: DatabaseSer
   };
   const bots = new Set<WatchedProcess>();
   const start = () => bots.add(spawnBot(env));
-  const nextReady = () =>
+  const waitForLeader = () =>
     Promise.any(
-      [...bots].map((one) => one.waitForOutput(/"message":"ready"/, { timeoutMs: 60_000 }).then(() => one)),
+      [...bots].map((candidate) =>
+        candidate.waitForOutput(/"message":"ready"/, { timeoutMs: 60_000 }).then(() => candidate),
+      ),
     );
-  /** Gives the bot that works after this, and how long nobody did. */
-  async function without(bot: WatchedProcess): Promise<WatchedProcess> {
-    bots.delete(bot);
+  /** Starts a new process, waits for the next leader, and records the downtime. */
+  async function replaceLeader(previous: WatchedProcess): Promise<WatchedProcess> {
+    bots.delete(previous);
     start();
-    const begun = performance.now();
-    const next = await nextReady();
-    pausesMs.push(Math.round(performance.now() - begun));
+    const startedAt = performance.now();
+    const next = await waitForLeader();
+    downtimesMs.push(Math.round(performance.now() - startedAt));
     return next;
   }
-  const pausesMs: number[] = [];
+  const downtimesMs: number[] = [];
   start();
-  let bot = await nextReady();
+  let leader = await waitForLeader();
   if (database !== undefined) start();
   return {
     slack,
-    /** How long nobody worked after each kill or stop. */
-    downtimesMs: pausesMs,
+    /** How long there was no leader after each kill or suspension. */
+    downtimesMs,
     dataDir: database?.folder ?? dataDir,
     hz,
     sh,
     async killAndRestart() {
-      bot.kill('SIGKILL');
-      await bot.exited;
-      bot = await without(bot);
+      leader.kill('SIGKILL');
+      await leader.exited;
+      leader = await replaceLeader(leader);
     },
-    /** It is stopped for so long, and wakes up beside its successor. */
-    async suspendLeader(ms: number) {
-      const held = bot;
-      const wakesUp = pause(ms);
-      held.kill('SIGSTOP');
-      bot = await without(held);
-      await wakesUp;
-      held.kill('SIGCONT');
-      await held.waitForOutput(/Another one works on its data now/);
-      await held.exited;
+    /** Suspends the leader, and checks that it exits when it resumes and finds a successor. */
+    async suspendLeader(durationMs: number) {
+      const suspended = leader;
+      const suspension = sleep(durationMs);
+      suspended.kill('SIGSTOP');
+      leader = await replaceLeader(suspended);
+      await suspension;
+      suspended.kill('SIGCONT');
+      await suspended.waitForOutput(/Another one works on its data now/);
+      await suspended.exited;
     },
     async close() {
-      for (const one of bots) one.kill('SIGKILL');
+      for (const bot of bots) bot.kill('SIGKILL');
       await Promise.all([...bots].map(({ exited }) => exited));
       await Promise.all([slack.stop(), hzServer.stop(), shServer.stop(), hz.stop(), sh.stop()]);
-      await rm(folder, { recursive: true, force: true });
+      await rm(directory, { recursive: true, force: true });
     },
   };
 }

@@ -3,7 +3,7 @@ import { OCEANBASE, startDatabase } from '../support/database-server.ts';
 import { runChaosTest } from './kill-runner.ts';
 
 it.skipIf(!OCEANBASE.isInstalled)(
-  'with the data in OceanBase one of two bots is killed or held up, then the database dies',
+  'completes all migrations on OceanBase when the leader is killed or suspended, or the database crashes',
   { timeout: 1_200_000 },
   async () => {
     const database = await startDatabase(OCEANBASE);

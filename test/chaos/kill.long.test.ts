@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { runChaosTest } from './kill-runner.ts';
 
-it('20 kills: each cluster moves once, and nothing is lost', { timeout: 1_200_000 }, async () => {
+it('migrates each cluster exactly once and loses nothing across 20 kills', {
+  timeout: 1_200_000,
+}, async () => {
   expect(await runChaosTest(20)).toEqual([]);
 });

@@ -1,4 +1,6 @@
-/** 40 clusters move in three nights. At any moment the card says where they are, what is at risk, and when all is done. */
+/**
+ * Migrates 40 clusters over three nights, checking the card's progress, risks and estimated end throughout.
+ */
 import { DateTime } from 'luxon';
 import { afterAll, expect, it } from 'vitest';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
@@ -13,106 +15,108 @@ import { buildInventory } from '../fixtures/large-inventory.ts';
 import { createEngineHarness, GRACE, isWaitingForUser } from '../support/engine-harness.ts';
 import { flattenBlocks } from '../support/slack/block-text.ts';
 
-const MINUTE = 60_000;
-const NAMES = Array.from({ length: 40 }, (_, at) => `bank-${at + 1}`);
+const MINUTE_MS = 60_000;
+const NAMES = Array.from({ length: 40 }, (_, index) => `bank-${index + 1}`);
 
-const world = await createEngineHarness({
+const harness = await createEngineHarness({
   calendar: createTestCalendar('Mon-Sun 22:00-02:00'),
   inventory: buildInventory(['first', ...NAMES]),
   wrapOcp: (ocp: OcpClient) => ({
     ...ocp,
-    async takeOver(order) {
-      const task = await ocp.takeOver(order);
-      world.advanceClock(15 * MINUTE);
+    async takeOver(params) {
+      const task = await ocp.takeOver(params);
+      harness.advanceClock(15 * MINUTE_MS);
       return task;
     },
   }),
 });
-afterAll(() => world.close());
+afterAll(() => harness.close());
 
-/** The next time that a text such as `on Thursday about 01:20` means. */
-function timeIn(text: string): Date | undefined {
+/** Returns the next time that matches a text such as `on Thursday about 01:20`. */
+function parseEstimatedEnd(text: string): Date | undefined {
   const [, day, hour, minute] = /one (?:on (\w+) )?about (\d\d):(\d\d)/.exec(text) ?? [];
-  const now = DateTime.fromJSDate(world.now(), { zone: 'UTC' });
-  const days = [0, 1, 2, 3, 4, 5, 6].map((days) =>
+  const now = DateTime.fromJSDate(harness.now(), { zone: 'UTC' });
+  const candidates = [0, 1, 2, 3, 4, 5, 6].map((days) =>
     now.plus({ days }).set({ hour: Number(hour), minute: Number(minute) }),
   );
-  return days.find((end) => end > now && [undefined, end.weekdayLong].includes(day))?.toJSDate();
+  return candidates.find((end) => end > now && [undefined, end.weekdayLong].includes(day))?.toJSDate();
 }
 
-const ends: (Date | undefined)[] = [];
+const estimatedEnds: (Date | undefined)[] = [];
 
-/** Reads the card: how many have arrived, and when all is done. Gives its first line, which says what is at risk. */
-async function read(request: MigrationRequest): Promise<string> {
+/** Checks the card's progress count and records its estimated end. Returns the headline. */
+async function checkCard(request: MigrationRequest): Promise<string> {
   const text = flattenBlocks(
-    renderCard(request, createRenderContext(world.engine())).blocks as unknown as JsonObject[],
+    renderCard(request, createRenderContext(harness.engine())).blocks as unknown as JsonObject[],
   );
-  const { clusters } = world.sh.state();
-  const arrived = clusters.filter(({ name, status }) => name !== 'first' && status === 'RUNNING');
-  expect(text).toContain(`${arrived.length} of 40`);
-  ends.push(timeIn(text));
+  const { clusters } = harness.sh.state();
+  const migrated = clusters.filter(({ name, status }) => name !== 'first' && status === 'RUNNING');
+  expect(text).toContain(`${migrated.length} of 40`);
+  estimatedEnds.push(parseEstimatedEnd(text));
   return text.split('\n')[0] ?? '';
 }
 
-const hasNight =
+const isPastNight =
   (count: number) =>
   ({ migrations }: MigrationRequest): boolean =>
     new Set(migrations.flatMap(({ history }) => history.scheduledFor ?? [])).size > count;
 
-it('a host goes down in the first night, and OCP sh falls silent in the second', {
+it('keeps the card accurate when a host fails in the first night and the target is unreachable in the second', {
   timeout: 300_000,
 }, async () => {
-  // Shows how long one takes.
-  await world.run(await world.submitApprovedMigration(['first:1']), () => false);
-  const rows = NAMES.map((name) => [`${name}:1`]);
-  const id = await world.submitApprovedMigration(rows, {}, { start: { kind: 'off-peak' } });
+  // A first migration gives the estimate a duration to work from.
+  await harness.run(await harness.submitApprovedMigration(['first:1']), () => false);
+  const groups = NAMES.map((name) => [`${name}:1`]);
+  const id = await harness.submitApprovedMigration(groups, {}, { start: { kind: 'off-peak' } });
   const duration =
-    formatEstimatedDuration(await world.loadRequest(id), createRenderContext(world.engine())) ?? '';
+    formatEstimatedDuration(await harness.loadRequest(id), createRenderContext(harness.engine())) ?? '';
   expect(duration).toMatch(/10 hours, 3 nights/);
-  ends.push(timeIn(duration));
-  expect(await read(await world.loadRequest(id))).toContain('Monday 22:00');
+  estimatedEnds.push(parseEstimatedEnd(duration));
+  expect(await checkCard(await harness.loadRequest(id))).toContain('Monday 22:00');
 
-  world.beforeNextCall('sh.takeOver', () =>
-    world.beforeNextCall('ocp.moveOut', () => world.hz.setHostStatus(3_000_021, 'OFFLINE')),
+  harness.beforeNextCall('sh.takeOver', () =>
+    harness.beforeNextCall('ocp.moveOut', () => harness.hz.setHostStatus(3_000_021, 'OFFLINE')),
   );
-  expect(await read(await world.run(id))).toMatch(/bank-2 stopped/);
-  world.advanceClock(20 * MINUTE);
-  await world.hz.bringHostsOnline();
-  await world.click(id, GRACE, 'retry');
-  expect(await read(await world.run(id, hasNight(1)))).toContain('Tuesday 22:00');
+  expect(await checkCard(await harness.run(id))).toMatch(/bank-2 stopped/);
+  harness.advanceClock(20 * MINUTE_MS);
+  await harness.hz.bringHostsOnline();
+  await harness.click(id, GRACE, 'retry');
+  expect(await checkCard(await harness.run(id, isPastNight(1)))).toContain('Tuesday 22:00');
 
-  world.beforeNextCall('sh.takeOver', () => world.sh.setBehavior({ isOff: true }));
+  harness.beforeNextCall('sh.takeOver', () => harness.sh.setBehavior({ isOff: true }));
   const isWarned = (request: MigrationRequest) =>
-    createRenderContext(world.engine()).warnings(request).length > 0;
-  expect(await read(await world.run(id, isWarned))).toMatch(/no OCP .* OCP sh does not answer/);
-  expect(await read(await world.run(id, isWaitingForUser))).toContain('no OCP');
-  await world.sh.setBehavior({ isOff: false });
-  // Nobody can know whether it got the call.
-  await world.run(id, ({ migrations }) =>
+    createRenderContext(harness.engine()).warnings(request).length > 0;
+  expect(await checkCard(await harness.run(id, isWarned))).toMatch(/no OCP .* OCP sh does not answer/);
+  expect(await checkCard(await harness.run(id, isWaitingForUser))).toContain('no OCP');
+  await harness.sh.setBehavior({ isOff: false });
+  // Moveout cannot know whether OCP sh received the takeover.
+  await harness.run(id, ({ migrations }) =>
     migrations.some(({ stallReason }) => stallReason === 'outcome-unknown'),
   );
-  await world.provideSecrets(id);
-  await world.click(id, GRACE, 'retry');
-  expect(await read(await world.run(id, hasNight(2)))).toContain('Wednesday 22:00');
+  await harness.provideSecrets(id);
+  await harness.click(id, GRACE, 'retry');
+  expect(await checkCard(await harness.run(id, isPastNight(2)))).toContain('Wednesday 22:00');
 
-  const { endedAt = '', migrations } = await world.run(id, () => false);
+  const { endedAt = '', migrations } = await harness.run(id, () => false);
   expect(new Set(migrations.map(({ outcome }) => outcome))).toEqual(new Set(['migrated']));
-  const minutesOff = ends.map((end) => Math.abs((end?.getTime() ?? 0) - Date.parse(endedAt)) / MINUTE);
+  const minutesOff = estimatedEnds.map(
+    (end) => Math.abs((end?.getTime() ?? 0) - Date.parse(endedAt)) / MINUTE_MS,
+  );
   expect(Math.max(...minutesOff)).toBeLessThanOrEqual(30);
 
-  const [first, ...events] = (await world.engine().requestStore.read(id))?.events ?? [];
+  const [first, ...events] = (await harness.engine().requestStore.read(id))?.events ?? [];
   let request = foldRequest(id, first === undefined ? [] : [first]);
   const mentions = events.flatMap((event) => {
     request = applyEvent(request, event);
     const line =
       formatEventMessage(event, request, {
-        ...createRenderContext(world.engine()),
+        ...createRenderContext(harness.engine()),
         now: new Date(event.at),
       }) ?? '';
     return line.includes(`<@${GRACE}>`) && event.type !== 'recovery-chosen' && event.type !== 'approved'
       ? event.type
       : [];
   });
-  // Trouble, the end of each night, and nothing else.
+  // The approver is mentioned only for stalls and at the end of each night.
   expect(mentions).toEqual(['stalled', 'scheduled', 'stalled', 'stalled', 'scheduled', 'ended']);
 });

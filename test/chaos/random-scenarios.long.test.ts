@@ -1,7 +1,7 @@
 import { it } from 'vitest';
 import { checkRandomScenarios } from './scenario-generator.ts';
 
-it('keeps its promises in 200 random stories', { timeout: 1_800_000 }, () =>
-  // A new seed each time: a story that fails is printed with its seed.
+it('upholds the invariants in 200 random scenarios', { timeout: 1_800_000 }, () =>
+  // Each run uses a new seed, which is printed if a scenario fails.
   checkRandomScenarios({ numRuns: 200 }),
 );

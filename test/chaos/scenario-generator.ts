@@ -1,4 +1,4 @@
-/** Random stories of a request: people click, OCPs and the disk fail, the process dies, time goes by. */
+/** Generates random scenarios for a request: clicks, OCP and disk failures, crashes and delays. */
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { type ActionKind, getAvailableActions } from '../../src/domain/actions/available-actions.ts';
@@ -24,7 +24,7 @@ const FAULTS_BY_NAME: Readonly<Record<string, InjectedFault>> = {
   refused: REJECTED,
   throttled: THROTTLED,
 };
-/** These can leave a cluster half-way. */
+/** Faults in these calls can interrupt a migration midway. */
 const OPERATION_CALLS = ['ocp.moveOut', 'sh.takeOver', 'sh.takeOver', 'ocp.takeOver'];
 const OTHER_CALLS = [
   'listClusters',
@@ -36,30 +36,31 @@ const OTHER_CALLS = [
   'rollBackTask',
 ];
 
-type ScenarioStep = (world: EngineHarness, id: string) => unknown;
-function defineStep(name: string, act: ScenarioStep): ScenarioStep {
-  return Object.assign(act, { [fc.toStringMethod]: () => name });
+type ScenarioStep = (harness: EngineHarness, id: string) => unknown;
+function defineStep(name: string, step: ScenarioStep): ScenarioStep {
+  return Object.assign(step, { [fc.toStringMethod]: () => name });
 }
 
-/** What the card asks for before a click is done. */
+/** Does what the confirmation modal requires, then clicks the action. */
 async function confirmAndClick(
-  world: EngineHarness,
+  harness: EngineHarness,
   id: string,
-  person: string,
+  user: string,
   kind: ActionKind,
 ): Promise<ActionResult | undefined> {
-  // Back and On ask whether the other OCP was stopped; otherwise a late call has arrived by now.
-  await world.faults.deliverDelayedCalls(() => kind === 'roll-back' || kind === 'roll-forward');
-  const { spec } = await world.loadRequest(id);
-  if (spec.target !== undefined) await world.provideSecrets(id);
-  return world.click(id, person, kind);
+  // Before a roll back or roll forward, the operator confirms that the other OCP was stopped, so delayed
+  // calls are lost. Otherwise they have arrived by now.
+  await harness.faults.deliverDelayedCalls(() => kind === 'roll-back' || kind === 'roll-forward');
+  const { spec } = await harness.loadRequest(id);
+  if (spec.target !== undefined) await harness.provideSecrets(id);
+  return harness.click(id, user, kind);
 }
 
-const clickArbitrary = fc.tuple(fc.constantFrom(ADA, GRACE, LINUS), fc.nat(9)).map(([who, number]) =>
-  defineStep(`${who} clicks button ${number}`, async (world, id) => {
-    const buttons = getAvailableActions(await world.loadRequest(id));
-    const kind = buttons[number % buttons.length];
-    if (kind !== undefined) await confirmAndClick(world, id, who, kind);
+const clickArbitrary = fc.tuple(fc.constantFrom(ADA, GRACE, LINUS), fc.nat(9)).map(([user, buttonIndex]) =>
+  defineStep(`${user} clicks button ${buttonIndex}`, async (harness, id) => {
+    const buttons = getAvailableActions(await harness.loadRequest(id));
+    const kind = buttons[buttonIndex % buttons.length];
+    if (kind !== undefined) await confirmAndClick(harness, id, user, kind);
   }),
 );
 const createFaultArbitrary = (calls: readonly string[]) =>
@@ -70,8 +71,8 @@ const createFaultArbitrary = (calls: readonly string[]) =>
       fc.constantFrom(1, 2, 200),
     )
     .map(([call, fault, times]) =>
-      defineStep(`${call} ${fault} x${times}`, (world) =>
-        world.faults.inject(call, FAULTS_BY_NAME[fault] ?? REJECTED, times),
+      defineStep(`${call} ${fault} x${times}`, (harness) =>
+        harness.faults.inject(call, FAULTS_BY_NAME[fault] ?? REJECTED, times),
       ),
     );
 const operationFaultArbitrary = createFaultArbitrary(OPERATION_CALLS);
@@ -79,36 +80,36 @@ const otherFaultArbitrary = createFaultArbitrary(
   OTHER_CALLS.flatMap((call) => [`ocp.${call}`, `sh.${call}`]),
 );
 const diskFullArbitrary = fc.constant(
-  defineStep('disk full', (world) =>
-    world.faults.inject('store.append', { kind: 'throws', error: new StorageError('The disk is full.') }),
+  defineStep('disk full', (harness) =>
+    harness.faults.inject('store.append', { kind: 'throws', error: new StorageError('The disk is full.') }),
   ),
 );
 const crashArbitrary = fc
   .tuple(fc.integer({ min: 1, max: 40 }), fc.constantFrom('before', 'after'))
   .map(([call, when]) =>
-    defineStep(`crash ${when} call ${call}`, (world) => world.faults.scheduleCrash(call, when)),
+    defineStep(`crash ${when} call ${call}`, (harness) => harness.faults.scheduleCrash(call, when)),
   );
 const hostFailureArbitrary = fc
   .constantFrom('ocp.moveOut', 'sh.takeOver')
   .map((call) =>
-    defineStep(`a host goes down at ${call}`, (world) =>
-      world.beforeNextCall(call, () => setHostStatuses(world, 'OFFLINE', 1)),
+    defineStep(`a host goes down at ${call}`, (harness) =>
+      harness.beforeNextCall(call, () => setHostStatuses(harness, 'OFFLINE', 1)),
     ),
   );
-/** A second node, or a cache: for less than a minute its list is that of before. */
+/** Simulates a lagging node or a cache, which serves a stale cluster list for less than a minute. */
 const staleListArbitrary = fc.constantFrom('ocp', 'sh').map((name) =>
-  defineStep(`${name} shows an old list`, async (world) => {
-    const { ocp } = name === 'ocp' ? world.hz : world.sh;
-    const [list, since] = [await ocp.listClusters(), world.now().getTime()];
-    const isOld = () => world.now().getTime() - since < 50_000;
-    world.stubResponse(`${name}.listClusters`, (now) => (isOld() ? list : now), 200);
+  defineStep(`${name} serves a stale list`, async (harness) => {
+    const { ocp } = name === 'ocp' ? harness.hz : harness.sh;
+    const [staleList, since] = [await ocp.listClusters(), harness.now().getTime()];
+    const isStale = () => harness.now().getTime() - since < 50_000;
+    harness.stubResponse(`${name}.listClusters`, (current) => (isStale() ? staleList : current), 200);
   }),
 );
 const delayArbitrary = fc
   .constantFrom(1, 6, 60, 25 * 60)
-  .map((minutes) => defineStep(`${minutes} min`, (world) => world.advanceClock(minutes * 60_000)));
-const tickArbitrary = fc.constant(defineStep('pass', (world, id) => world.tick(id)));
-const runStep = defineStep('run', (world, id) => world.run(id));
+  .map((minutes) => defineStep(`${minutes} min`, (harness) => harness.advanceClock(minutes * 60_000)));
+const tickArbitrary = fc.constant(defineStep('tick', (harness, id) => harness.tick(id)));
+const runStep = defineStep('run', (harness, id) => harness.run(id));
 const commonStepArbitrary = fc.oneof(clickArbitrary, clickArbitrary, fc.constant(runStep));
 const scenarioArbitrary = fc
   .tuple(
@@ -132,28 +133,28 @@ const scenarioArbitrary = fc
       },
     ),
   )
-  .map(([begins, goesOn]) => [...begins, runStep, ...goesOn]);
+  .map(([initialFaults, laterSteps]) => [...initialFaults, runStep, ...laterSteps]);
 
-/** What is asked for: the parts, and whether OCP sh takes them over. */
-const REQUEST_SETUPS: Readonly<Record<string, (world: EngineHarness) => Promise<string>>> = {
-  'one alone': async (world) => {
-    const id = await world.submitMoveOut('payments');
-    await world.approve(id);
+/** The requests that a scenario can start from. Each function returns the request ID. */
+const REQUEST_SETUPS: Readonly<Record<string, (harness: EngineHarness) => Promise<string>>> = {
+  'a move-out': async (harness) => {
+    const id = await harness.submitMoveOut('payments');
+    await harness.approve(id);
     return id;
   },
-  'one into sh': (world) => world.submitApprovedMigration(['payments:1001']),
-  'a pair into sh': (world) => world.submitApprovedMigration(['orders:1003', 'orders:1002']),
-  'two parts into sh': (world) => world.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]),
+  'a migration': (harness) => harness.submitApprovedMigration(['payments:1001']),
+  'a primary and its standby': (harness) => harness.submitApprovedMigration(['orders:1003', 'orders:1002']),
+  'two migrations': (harness) => harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]),
 };
 
-async function setHostStatuses(world: EngineHarness, status: string, count: number): Promise<void> {
-  for (const ocp of [world.hz, world.sh]) {
-    const own = ocp.state().hosts.filter(({ name }) => /^(payments|orders)/.test(name));
-    const isThere = (id: number) => ocp.state().hosts.some((host) => host.id === id);
-    for (const { id } of own.slice(0, count))
+async function setHostStatuses(harness: EngineHarness, status: string, count: number): Promise<void> {
+  for (const ocp of [harness.hz, harness.sh]) {
+    const hosts = ocp.state().hosts.filter(({ name }) => /^(payments|orders)/.test(name));
+    const exists = (id: number) => ocp.state().hosts.some((host) => host.id === id);
+    for (const { id } of hosts.slice(0, count))
       await ocp.setHostStatus(id, status).catch((error: unknown) => {
-        // OCP may have deleted it a moment ago.
-        if (isThere(id)) throw error;
+        // OCP may have just deleted the host.
+        if (exists(id)) throw error;
       });
   }
 }
@@ -166,30 +167,31 @@ const RECOVERY_ACTIONS: readonly ActionKind[] = [
   'roll-forward',
 ];
 
-/** All is well again, and people press what the card offers them first. */
-async function driveToCompletion(world: EngineHarness, id: string): Promise<MigrationRequest> {
-  world.faults.clear();
-  await world.faults.deliverDelayedCalls();
-  await setHostStatuses(world, 'ONLINE', 99);
+/** Clears all faults, then applies the first available recovery action until the request ends. */
+async function driveToCompletion(harness: EngineHarness, id: string): Promise<MigrationRequest> {
+  harness.faults.clear();
+  await harness.faults.deliverDelayedCalls();
+  await setHostStatuses(harness, 'ONLINE', 99);
   for (let round = 0; round < 12; round += 1) {
-    const request = await world.run(id);
+    const request = await harness.run(id);
     if (hasEnded(request)) return request;
     const offered = getAvailableActions(request);
-    const remedy = RECOVERY_ACTIONS.find((kind) => offered.includes(kind));
-    const acted = remedy && (await confirmAndClick(world, id, GRACE, remedy));
-    // Moveout looks once more, or the list tells by itself.
-    if (acted === undefined || 'denial' in acted) world.advanceClock(60_000);
+    const recoveryAction = RECOVERY_ACTIONS.find((kind) => offered.includes(kind));
+    const result = recoveryAction && (await confirmAndClick(harness, id, GRACE, recoveryAction));
+    // Give the engine time to observe again.
+    if (result === undefined || 'denial' in result) harness.advanceClock(60_000);
   }
-  throw new Error(`It never ends: ${JSON.stringify(await world.loadRequest(id))}`);
+  throw new Error(`The request never ended: ${JSON.stringify(await harness.loadRequest(id))}`);
 }
 
-async function assertInvariants(world: EngineHarness, request: MigrationRequest): Promise<void> {
-  for (const part of request.migrations) await assertLocationMatchesOutcome(world, part);
-  await assertOperationsSentOnce(world, request);
-  await world.tick(request.id);
-  expect(await world.listSecretIds(request.id), 'its secrets are forgotten').toEqual([]);
+async function assertInvariants(harness: EngineHarness, request: MigrationRequest): Promise<void> {
+  for (const migration of request.migrations) await assertLocationMatchesOutcome(harness, migration);
+  await assertOperationsSentOnce(harness, request);
+  await harness.tick(request.id);
+  expect(await harness.listSecretIds(request.id), "the request's secrets are deleted").toEqual([]);
 }
 
+/** Whether a cluster must be present in the source and in the target, by outcome. */
 const EXPECTED_PRESENCE = {
   migrated: [false, true],
   'rolled-back': [true, false],
@@ -198,58 +200,63 @@ const EXPECTED_PRESENCE = {
 };
 
 async function assertLocationMatchesOutcome(
-  world: EngineHarness,
+  harness: EngineHarness,
   { outcome, clusters }: Migration,
 ): Promise<void> {
   for (const key of clusters) {
-    const listed = [
-      await world.fetchClusterStatus(world.hz, key),
-      await world.fetchClusterStatus(world.sh, key),
+    const statuses = [
+      await harness.fetchClusterStatus(harness.hz, key),
+      await harness.fetchClusterStatus(harness.sh, key),
     ];
-    const isThere = listed.map((status) => status !== undefined && status !== 'MOVED_OUT');
-    if (outcome === 'handed-off') expect(isThere, `${key} is not in both`).not.toEqual([true, true]);
-    else expect(isThere, `${key}: ${outcome}`).toEqual(EXPECTED_PRESENCE[outcome ?? 'not-migrated']);
+    const presence = statuses.map((status) => status !== undefined && status !== 'MOVED_OUT');
+    if (outcome === 'handed-off') expect(presence, `${key} is not in both`).not.toEqual([true, true]);
+    else expect(presence, `${key}: ${outcome}`).toEqual(EXPECTED_PRESENCE[outcome ?? 'not-migrated']);
   }
 }
 
-/** After its credentials, and again only when OCP has refused it or a person has decided. */
-async function assertOperationsSentOnce(world: EngineHarness, request: MigrationRequest): Promise<void> {
-  const events = (await world.engine().requestStore.read(request.id))?.events ?? [];
+/**
+ * Asserts that an operation follows the credential delivery, and repeats only after a deferral, a rejection
+ * or a recovery action.
+ */
+async function assertOperationsSentOnce(harness: EngineHarness, request: MigrationRequest): Promise<void> {
+  const events = (await harness.engine().requestStore.read(request.id))?.events ?? [];
   for (const key of request.spec.migrations.flat().map(getClusterKey)) {
-    const own = events.flatMap((event, at) => {
-      const isOwn = event.type === 'operation-intended' && event.intent.cluster === key;
-      return isOwn ? [{ at, step: JSON.stringify(event.intent) }] : [];
+    const intents = events.flatMap((event, index) => {
+      const isForCluster = event.type === 'operation-intended' && event.intent.cluster === key;
+      return isForCluster ? [{ index, operation: JSON.stringify(event.intent) }] : [];
     });
-    const delivered = events.findIndex(
+    const deliveryIndex = events.findIndex(
       (event) => event.type === 'credentials-delivered' && event.cluster === key,
     );
-    if (own[0] !== undefined) expect(delivered, 'credentials first').toBeLessThan(own[0].at);
-    for (const [count, { at, step }] of own.entries()) {
-      const before = own.slice(0, count).findLast((one) => one.step === step);
-      const between = before === undefined ? [] : events.slice(before.at, at).map(({ type }) => type);
+    if (intents[0] !== undefined)
+      expect(deliveryIndex, 'credentials are delivered first').toBeLessThan(intents[0].index);
+    for (const [position, { index, operation }] of intents.entries()) {
+      const previous = intents.slice(0, position).findLast((earlier) => earlier.operation === operation);
+      const between =
+        previous === undefined ? [] : events.slice(previous.index, index).map(({ type }) => type);
       const mayRepeat = between.some((type) =>
         ['recovery-chosen', 'operation-deferred', 'operation-rejected'].includes(type),
       );
-      expect(before === undefined || mayRepeat, `${step} is sent once`).toBe(true);
+      expect(previous === undefined || mayRepeat, `${operation} is sent once`).toBe(true);
     }
   }
 }
 
-/** Whatever happens, the promises of Moveout hold, and the request comes to an end. */
+/** Checks that the request ends and the invariants hold in every generated scenario. */
 export async function checkRandomScenarios(options: fc.Parameters<[string, ScenarioStep[]]>): Promise<void> {
   await fc.assert(
     fc.asyncProperty(
       fc.constantFrom(...Object.keys(REQUEST_SETUPS)),
       scenarioArbitrary,
-      async (asked, story) => {
-        const world = await createEngineHarness();
+      async (setupName, steps) => {
+        const harness = await createEngineHarness();
         try {
-          const id = await REQUEST_SETUPS[asked]?.(world);
+          const id = await REQUEST_SETUPS[setupName]?.(harness);
           if (id === undefined) return;
-          for (const act of story) await act(world, id);
-          await assertInvariants(world, await driveToCompletion(world, id));
+          for (const step of steps) await step(harness, id);
+          await assertInvariants(harness, await driveToCompletion(harness, id));
         } finally {
-          await world.close();
+          await harness.close();
         }
       },
     ),

@@ -1,4 +1,4 @@
-/** Enforces the layers that docs/architecture.md describes. */
+/** Enforces the layers that docs/architecture.md describes, and that type names are unique. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,7 @@ const SRC = resolve('src');
 
 interface Layer {
   readonly name: string;
-  /** What it may import besides itself and `lib`: layers or single files. */
+  /** The layers or files that it may import, besides itself and `lib`. */
   readonly imports: readonly string[];
   /** The only packages it may import; any if absent. */
   readonly packages?: readonly string[];
@@ -37,10 +37,10 @@ const LAYERS: readonly Layer[] = [
 /** These wire the other layers together, and may import anything. */
 const COMPOSITION = ['app', 'cli', 'config', 'tools', 'main.ts'];
 
-function listSourceFiles(folder: string): string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+function listSourceFiles(directory: string): string[] {
+  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
-    .map((name) => join(folder, name));
+    .map((name) => join(directory, name));
 }
 
 function listImports(file: string): string[] {
@@ -48,7 +48,7 @@ function listImports(file: string): string[] {
   return [...readFileSync(file, 'utf8').matchAll(pattern)].map((match) => match[1] ?? match[2] ?? '');
 }
 
-const isWithin = (path: string, place: string) => path === place || path.startsWith(`${place}/`);
+const isWithin = (path: string, prefix: string) => path === prefix || path.startsWith(`${prefix}/`);
 
 /** Lists the imports of a file that its layer forbids, as `file -> import`. */
 function listViolations(file: string, { name, imports, packages }: Layer): string[] {
@@ -76,9 +76,9 @@ describe('layers', () => {
   });
 
   it('assigns every source file to a layer', () => {
-    const places = [...LAYERS.map(({ name }) => name), ...COMPOSITION];
+    const prefixes = [...LAYERS.map(({ name }) => name), ...COMPOSITION];
     const files = listSourceFiles(SRC).map((file) => relative(SRC, file));
-    expect(files.filter((file) => !places.some((place) => isWithin(file, place)))).toEqual([]);
+    expect(files.filter((file) => !prefixes.some((prefix) => isWithin(file, prefix)))).toEqual([]);
   });
 
   it('reads the environment only in config', () => {
@@ -87,5 +87,21 @@ describe('layers', () => {
       .map((file) => relative(SRC, file));
     expect(readers).not.toEqual([]);
     expect(readers.filter((file) => !isWithin(file, 'config'))).toEqual([]);
+  });
+});
+
+describe('type names', () => {
+  const declaration =
+    /^\s*(?:export\s+)?(?:default\s+|declare\s+)?(?:abstract\s+)?(?:type|interface|class)\s+(\w+)\s*(?:[<={]|extends\b|implements\b)/gm;
+
+  it('declares each type, interface and class name only once in src and test', () => {
+    const filesByName = new Map<string, string[]>();
+    for (const file of ['src', 'test'].flatMap(listSourceFiles)) {
+      for (const [, name = ''] of readFileSync(file, 'utf8').matchAll(declaration)) {
+        filesByName.set(name, [...(filesByName.get(name) ?? []), file]);
+      }
+    }
+    expect(filesByName.get('Layer')).toContain(join('test', 'repo', 'architecture.test.ts'));
+    expect([...filesByName].filter(([, files]) => files.length > 1)).toEqual([]);
   });
 });

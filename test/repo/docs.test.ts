@@ -1,4 +1,4 @@
-/** What README and docs/ name exists. */
+/** Checks that the links, scripts, settings and commands in the README and docs/ match the code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -15,12 +15,12 @@ const { scripts } = z
   .object({ scripts: z.record(z.string(), z.string()) })
   .parse(JSON.parse(readFileSync('package.json', 'utf8')));
 
-/** Every first group that the pattern finds, once, sorted. */
-function found(pattern: RegExp, where = text): string[] {
-  return [...new Set([...where.matchAll(pattern)].map(([, name = '']) => name))].sort();
+/** Returns the distinct values of the pattern's first capture group, sorted. */
+function findMatches(pattern: RegExp, content = text): string[] {
+  return [...new Set([...content.matchAll(pattern)].map(([, name = '']) => name))].sort();
 }
 
-function anchor(heading: string): string {
+function toAnchor(heading: string): string {
   return heading
     .toLowerCase()
     .replaceAll(/[^\w -]/g, '')
@@ -28,33 +28,35 @@ function anchor(heading: string): string {
 }
 
 describe('README and docs', () => {
-  it.each(pages)('$path links to what is there', ({ path, text: page }) => {
-    for (const link of found(/(?:\]\(|src=")((?!https?:)[^)"]+)/g, page)) {
+  it.each(pages)('$path has no broken links', ({ path, text: page }) => {
+    for (const link of findMatches(/(?:\]\(|src=")((?!https?:)[^)"]+)/g, page)) {
       const [file = '', heading] = link.split('#');
       const target = file === '' ? path : join(dirname(path), file);
       expect(existsSync(target), link).toBe(true);
       if (heading === undefined) continue;
-      expect(found(/^#+ (.+)$/gm, readFileSync(target, 'utf8')).map(anchor)).toContain(heading);
+      expect(findMatches(/^#+ (.+)$/gm, readFileSync(target, 'utf8')).map(toAnchor)).toContain(heading);
     }
   });
 
-  it('name scripts that exist', () => {
-    const named = found(/npm run (?:--silent )?([\w:-]+)/g);
+  it('mention only npm scripts that exist', () => {
+    const named = findMatches(/npm run (?:--silent )?([\w:-]+)/g);
     expect(named.filter((name) => !(name in scripts))).toEqual([]);
   });
 
-  it('tell of every setting, and of no other', () => {
+  it('document every setting and no unknown ones', () => {
     const page = readFileSync('docs/settings.md', 'utf8');
     const all = [...SETTING_NAMES, ...OCP_SETTING_SUFFIXES.map((name) => `OCP_<NAME>_${name}`)];
-    expect(found(/^\| `([^`]+)`/gm, page)).toEqual(all.sort());
-    expect(found(/\b((?:MOVEOUT|SLACK)_[A-Z_]+)\b/g).filter((name) => !SETTING_NAMES.includes(name))).toEqual(
+    expect(findMatches(/^\| `([^`]+)`/gm, page)).toEqual(all.sort());
+    expect(
+      findMatches(/\b((?:MOVEOUT|SLACK)_[A-Z_]+)\b/g).filter((name) => !SETTING_NAMES.includes(name)),
+    ).toEqual([]);
+    expect(findMatches(/\bOCP_HZ_([A-Z_]+)/g).filter((name) => !OCP_SETTING_SUFFIXES.includes(name))).toEqual(
       [],
     );
-    expect(found(/\bOCP_HZ_([A-Z_]+)/g).filter((name) => !OCP_SETTING_SUFFIXES.includes(name))).toEqual([]);
   });
 
-  it('tell of every command', () => {
-    const told = found(/^\| `\/moveout (\w+)`/gm);
-    expect(SUBCOMMANDS.map(({ name: word }) => word).filter((word) => !told.includes(word))).toEqual([]);
+  it('document every subcommand', () => {
+    const documented = findMatches(/^\| `\/moveout (\w+)`/gm);
+    expect(SUBCOMMANDS.map(({ name }) => name).filter((name) => !documented.includes(name))).toEqual([]);
   });
 });

@@ -5,11 +5,11 @@ import { REQUIRED_SCOPES } from '../../src/app/doctor.ts';
 
 const manifest: unknown = parse(readFileSync('manifest.yml', 'utf8'));
 
-it('the manifest asks for the scopes that the doctor looks for', () => {
+it('the manifest requests exactly the scopes that the doctor checks', () => {
   expect(manifest).toHaveProperty('oauth_config.scopes', { bot: REQUIRED_SCOPES });
 });
 
-// Every conversation needs the rest of it.
-it('the manifest lets people read what the bot sends them', () => {
+// The end-to-end tests cover the rest of the manifest.
+it('the manifest enables the Messages tab, so that users can read direct messages', () => {
   expect(manifest).toHaveProperty('features.app_home.messages_tab_enabled', true);
 });

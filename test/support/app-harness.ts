@@ -1,4 +1,4 @@
-/** The whole bot in this process: a real Bolt App against a local Slack, and a local OCP. */
+/** Runs the whole bot in the test process: a real Bolt app against the Slack and OCP simulators. */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -41,15 +41,15 @@ const FAST_TIMEOUTS = {
 };
 
 export interface AppHarnessOptions {
-  /** Settings beside the defaults, such as `MOVEOUT_APPROVALS`. */
+  /** Extra environment variables, such as `MOVEOUT_APPROVALS`. */
   readonly env?: Readonly<Record<string, string>>;
-  /** What an OCP does otherwise all the time. */
+  /** Wraps each simulated OCP client to change its behavior for the whole test. */
   readonly wrapOcp?: (ocp: OcpClient) => OcpClient;
-  /** OCPs beside the local one. */
+  /** OCP clients to configure in addition to the simulators. */
   readonly otherOcps?: readonly OcpClient[];
-  /** node-cron says when it is nine in the morning, and not the test. */
+  /** Lets node-cron schedule the hourly check. By default, the test triggers it. */
   readonly useRealCron?: true;
-  /** Times that are not to be shortened as usual. */
+  /** Overrides for the shortened test timeouts. */
   readonly timeouts?: Partial<Timeouts>;
   /** The bot reaches Slack only through this HTTP proxy. */
   readonly proxy?: URL;
@@ -57,43 +57,43 @@ export interface AppHarnessOptions {
 
 export type AppHarness = Awaited<ReturnType<typeof startAppHarness>>;
 
-/** `stop` ends everything; `restart` ends the bot and starts it on the same data. */
+/** Starts the bot and the simulators. The caller must call `stop`. */
 export async function startAppHarness({
   env = {},
   wrapOcp = (ocp) => ocp,
   otherOcps = [],
-  useRealCron: cron,
+  useRealCron,
   timeouts,
   proxy,
 }: AppHarnessOptions = {}) {
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   const { botToken, appToken, apiUrl } = slack;
   const dataDir = await mkdtemp(join(tmpdir(), 'moveout-test-'));
-  const lines: string[] = [];
-  const ends: string[] = [];
+  const logLines: string[] = [];
+  const fatalErrors: string[] = [];
   const config = loadConfig(env);
-  const log = createLogger('debug', (line) => lines.push(line), config.secrets);
+  const log = createLogger('debug', (line) => logLines.push(line), config.secrets);
   const faults = createFaultInjector();
-  let ocp: OcpSimulator | undefined;
-  function ocpState() {
-    if (ocp === undefined) throw new Error('This scene has no local OCP.');
-    return ocp.state();
+  let sourceOcp: OcpSimulator | undefined;
+  function getOcpState() {
+    if (sourceOcp === undefined) throw new Error('This harness has no OCP simulator.');
+    return sourceOcp.state();
   }
   let consoleActions: () => readonly ConsoleAction[] = () => [];
-  let aheadMs = 0;
-  const clock = { now: () => new Date(Date.now() + aheadMs) };
-  let checkClusters: () => unknown = () => undefined;
+  let clockOffsetMs = 0;
+  const clock = { now: () => new Date(Date.now() + clockOffsetMs) };
+  let runHourlyCheck: () => unknown = () => undefined;
 
-  const stops: ShutdownHook[] = [];
-  const stop = () => runShutdownHooks(stops, log);
-  const hours = (look: () => unknown) => {
-    checkClusters = look;
+  const shutdownHooks: ShutdownHook[] = [];
+  const stop = () => runShutdownHooks(shutdownHooks, log);
+  const scheduleHourly = (check: () => unknown) => {
+    runHourlyCheck = check;
     return () => undefined;
   };
   async function start(channel = CHANNEL) {
     await startMoveout({
       config,
-      shutdownHooks: stops,
+      shutdownHooks,
       slack: { botToken, appToken, apiUrl, ...(proxy && { proxy: { url: proxy.href, except: undefined } }) },
       channel,
       storageLocation: dataDir,
@@ -101,25 +101,33 @@ export async function startAppHarness({
       timeouts: { ...FAST_TIMEOUTS, ...timeouts },
       slackRateLimitWindowMs: 300,
       clock,
-      ...(!cron && { scheduleHourly: hours }),
-      startTicker(look) {
-        const timer = setInterval(look, 10);
+      ...(!useRealCron && { scheduleHourly }),
+      startTicker(tick) {
+        const timer = setInterval(tick, 10);
         return () => clearInterval(timer);
       },
-      onFatalError: (error) => ends.push(formatError(error)),
-      async openOcps(_config, _log, folder) {
+      onFatalError: (error) => fatalErrors.push(formatError(error)),
+      async openOcps(_config, _log, directory) {
         if (config.ocps.length > 0) {
-          const opened = await openOcps(config, log, folder, clock);
+          const opened = await openOcps(config, log, directory, clock);
           consoleActions = opened.listConsoleActions ?? consoleActions;
           return opened;
         }
-        const { hz, sh } = await openOcpSimulators({ ...config, folder, ocpPaceMs: 5, clock, log });
-        ocp = hz;
+        const { hz, sh } = await openOcpSimulators({
+          ...config,
+          folder: directory,
+          ocpPaceMs: 5,
+          clock,
+          log,
+        });
+        sourceOcp = hz;
         consoleActions = () => listConsoleActions([hz, sh]);
         hz.start();
         sh.start();
         return {
-          ocps: [...[hz.ocp, sh.ocp].map(wrapOcp), ...otherOcps].map((one) => faults.wrap(one.name, one)),
+          ocps: [...[hz.ocp, sh.ocp].map(wrapOcp), ...otherOcps].map((client) =>
+            faults.wrap(client.name, client),
+          ),
           stop: async () => {
             await hz.stop();
             await sh.stop();
@@ -136,40 +144,41 @@ export async function startAppHarness({
   const controls = new SlackSimulatorControls(slack.url);
   return {
     ...createUserDrivers(slack),
-    /** Between the bot and the local OCPs: notes their calls, and lets them fail. */
+    /** Records the bot's calls to the OCP simulators and injects faults into them. */
     faults,
     controls,
     slack,
     dataDir,
-    /** Everything that was logged. */
-    log: () => lines.join(''),
-    /** Why the bot ended by itself. */
-    fatalErrors: ends,
-    /** It is nine in the morning of the next day. */
+    /** Returns the log output so far. */
+    log: () => logLines.join(''),
+    /** The errors that made the bot shut itself down. */
+    fatalErrors,
+    /** Advances the clock to 09:00 on the next day and runs the hourly check. */
     async advanceToNextMorning(): Promise<void> {
       const next = new Date(clock.now().getTime() + DAY_MS);
-      aheadMs = getLastMorning(next, config.calendar.timezone).getTime() - Date.now();
-      // The bot has worked all night, with a sign of life every minute.
+      clockOffsetMs = getLastMorning(next, config.calendar.timezone).getTime() - Date.now();
+      // A fresh heartbeat keeps the bot from treating the clock jump as downtime.
       await writeFile(join(dataDir, 'alive.json'), JSON.stringify({ id: 'alive', at: clock.now() }));
-      await checkClusters();
+      await runHourlyCheck();
     },
-    /** Does all that there is to do in the consoles of the local OCPs, or what is named; gives what it was. */
-    async runConsoleActions(named = /./): Promise<readonly string[]> {
-      const todo = consoleActions().filter(({ label }) => named.test(label));
-      for (const { run } of todo) await run();
-      return todo.map(({ label }) => label);
+    /** Runs the pending OCP console actions whose label matches, and returns their labels. */
+    async runConsoleActions(labelPattern = /./): Promise<readonly string[]> {
+      const actions = consoleActions().filter(({ label }) => labelPattern.test(label));
+      for (const { run } of actions) await run();
+      return actions.map(({ label }) => label);
     },
-    /** What OCP `hz` has stored. */
-    getOcpState: ocpState,
-    /** The hosts of a cluster that OCP `hz` still has, by name. */
+    /** Returns the state of OCP `hz`. */
+    getOcpState,
+    /** Lists the names of a cluster's hosts that are still in OCP `hz`. */
     listHostNames: (cluster: string) =>
-      ocpState().hosts.flatMap(({ name }) => (name.startsWith(`${cluster}-`) ? [name] : [])),
-    /** Of OCP `hz`, as the next one. */
-    listClusters: async () => (await ocp?.ocp.listClusters()) ?? [],
-    setHostStatus: async (id: number, status: string) => ocp?.setHostStatus(id, status),
-    async restart(channel?: string, meanwhile: () => unknown = () => undefined) {
+      getOcpState().hosts.flatMap(({ name }) => (name.startsWith(`${cluster}-`) ? [name] : [])),
+    /** Lists the clusters in OCP `hz`. */
+    listClusters: async () => (await sourceOcp?.ocp.listClusters()) ?? [],
+    setHostStatus: async (id: number, status: string) => sourceOcp?.setHostStatus(id, status),
+    /** Restarts the bot on the same data. */
+    async restart(channel?: string, whileStopped: () => unknown = () => undefined) {
       await stop();
-      await meanwhile();
+      await whileStopped();
       await start(channel);
     },
     async stop() {
@@ -195,34 +204,34 @@ function createUserDrivers({ url }: SlackSimulator) {
   };
 }
 
+/** Opens the request form for a cluster and selects a move-out without a target. */
 export async function openMoveOutForm(
-  person: UserDriver,
+  user: UserDriver,
   cluster: string,
   channel = CHANNEL,
 ): Promise<ModalDriver> {
-  await person.runCommand(`/moveout ${cluster}`, channel);
-  // Without its fields where OCP sh cannot take the cluster.
-  return selectNoTarget(await person.waitForView(/take it over myself|Type move out/));
+  await user.runCommand(`/moveout ${cluster}`, channel);
+  // The form has no input fields yet if OCP sh cannot take over the cluster.
+  return selectNoTarget(await user.waitForView(/take it over myself|Type move out/));
 }
 
-/** Chooses clusters by the beginnings of their names; gives the modal, which becomes their form. */
-export async function selectClusters(
-  person: UserDriver,
-  ...clusters: readonly string[]
-): Promise<ModalDriver> {
-  await person.runCommand('/moveout');
-  const picker = await person.waitForView(/\[Next\]/);
+/** Selects clusters by name prefix in the picker. Returns the modal, which then shows the request form. */
+export async function selectClusters(user: UserDriver, ...clusters: readonly string[]): Promise<ModalDriver> {
+  await user.runCommand('/moveout');
+  const picker = await user.waitForView(/\[Next\]/);
   for (const cluster of clusters) await picker.check(new RegExp(`^${cluster}`));
   await picker.submit();
   return picker;
 }
 
+/** Selects a move-out without a target, if the form offers that choice. */
 export async function selectNoTarget(form: ModalDriver): Promise<ModalDriver> {
   if (!/take it over myself/.test(form.text())) return form;
   await form.select('I take it over myself', { label: 'To' });
   return form.waitForText(/\[x\] I take it over myself/);
 }
 
+/** Fills in the fields that every request form has. `ask` holds the approvers' user IDs. */
 export async function fillRequestForm(
   form: ModalDriver,
   { ask = ['U0GRACE'], reason = 'It moves to the new OCP', key = ENCRYPTION_KEY, phrase = 'move out' } = {},
@@ -238,58 +247,62 @@ const PROXYRO_PASSWORD_LABEL = /Password of proxyro@sys/;
 const EXPORTED_LABEL = /I exported the credentials/;
 const ROOT_PASSWORD_LABEL = /^Password of root@sys$/;
 
-/** Asks for a move-out and gives its card; `ask` are the ids of those who are asked. */
+/** Requests a move-out and returns the request's card. */
 export async function submitMoveOutForm(
-  person: UserDriver,
+  user: UserDriver,
   cluster: string,
-  filled: Parameters<typeof fillRequestForm>[1] = {},
+  input: Parameters<typeof fillRequestForm>[1] = {},
 ): Promise<MessageSnapshot> {
-  const form = await openMoveOutForm(person, cluster);
-  await fillRequestForm(form, filled);
+  const form = await openMoveOutForm(user, cluster);
+  await fillRequestForm(form, input);
   await form.submit();
   if (Object.keys(form.errors).length > 0)
-    throw new Error(`The form was refused: ${JSON.stringify(form.errors)}`);
-  return waitForCardAction(person, 'approve', cluster);
+    throw new Error(`The form was rejected: ${JSON.stringify(form.errors)}`);
+  return waitForCardAction(user, 'approve', cluster);
 }
 
 type MigrationFormInput = Parameters<typeof fillRequestForm>[1] &
   Partial<Readonly<Record<'password' | 'credential' | 'proxyro', string>>>;
 
-/** Fills in the open form to the end; OCP sh stands in "To". */
+/** Completes and submits the open form, keeping the preselected target (OCP sh). */
 export async function submitMigrationForm(
-  person: UserDriver,
+  user: UserDriver,
   {
     password = 'example-sys',
     credential = 'ops-ssh',
     proxyro = 'example-sys',
-    ...filled
+    ...input
   }: MigrationFormInput = {},
 ): Promise<ModalDriver> {
-  const form = await person.waitForView(CONFIRMATION_LABEL);
-  // Of the clusters of the example a program knows it.
+  const form = await user.waitForView(CONFIRMATION_LABEL);
+  // The field is absent if a password program supplies the password.
   if (/root@sys/.test(form.text())) await form.type(ROOT_PASSWORD_LABEL, password);
   if (/Applications reach/.test(form.text())) await form.select('directly');
   if (PROXYRO_PASSWORD_LABEL.test(form.text())) await form.type(PROXYRO_PASSWORD_LABEL, proxyro);
   if (/SSH credential/.test(form.text())) await form.select(credential);
   if (EXPORTED_LABEL.test(form.text())) await form.check(EXPORTED_LABEL);
-  await fillRequestForm(form, filled);
+  await fillRequestForm(form, input);
   await form.submit();
   return form;
 }
 
-/** What the bot tells this person alone when something is done. */
+/** Runs `action` and returns the text of the ephemeral messages that the user receives afterward. */
 export async function captureEphemeralReply(
-  person: UserDriver,
-  act: () => Promise<unknown>,
+  user: UserDriver,
+  action: () => Promise<unknown>,
   channel = CHANNEL,
 ): Promise<string> {
-  const before = (await person.fetchMessages(channel)).filter(({ ephemeral }) => ephemeral === true).length;
-  await act();
+  const previousCount = (await user.fetchMessages(channel)).filter(
+    ({ ephemeral }) => ephemeral === true,
+  ).length;
+  await action();
   return waitUntil(
     async () => {
-      const told = (await person.fetchMessages(channel)).filter(({ ephemeral }) => ephemeral === true);
-      return told.length > before ? told.slice(before).map(getMessageText).join('\n') : undefined;
+      const replies = (await user.fetchMessages(channel)).filter(({ ephemeral }) => ephemeral === true);
+      return replies.length > previousCount
+        ? replies.slice(previousCount).map(getMessageText).join('\n')
+        : undefined;
     },
-    () => `${person.id} was told nothing.`,
+    () => `${user.id} received no ephemeral reply.`,
   );
 }

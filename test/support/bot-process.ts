@@ -1,27 +1,27 @@
-/** Moveout as people start it: `node dist/main.js` in a process of its own. */
+/** Runs the built bot (`node dist/main.js`) as a child process. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type WaitOptions, waitUntil } from './wait-until.ts';
 
 export interface WatchedProcess {
   readonly pid: number;
-  /** Everything that was written so far. */
+  /** Returns the output so far. */
   stdout(): string;
   stderr(): string;
-  /** Resolves when it has ended; the code is null when a signal ended it. */
+  /** Resolves when the process exits. The code is null if a signal terminated it. */
   readonly exited: Promise<{ readonly code: number | null; readonly signal: NodeJS.Signals | null }>;
-  /** Waits for a text on either stream; throws with everything that was written when it ends before. */
-  waitForOutput(wanted: RegExp, patience?: WaitOptions): Promise<string>;
+  /** Waits for a match on stdout or stderr and returns it. Throws if the process exits first. */
+  waitForOutput(pattern: RegExp, waitOptions?: WaitOptions): Promise<string>;
   kill(signal: NodeJS.Signals): void;
 }
 
 interface SpawnBotOptions {
-  /** The folder with `dist/`. */
+  /** The directory that contains `dist/`. */
   readonly cwd?: string;
   readonly program?: string;
 }
 
-/** `env` is the whole environment but PATH: nothing of the one who tests is taken over. */
+/** Spawns the bot with `env` as its entire environment. Only PATH is inherited. */
 export function spawnBot(
   env: Readonly<Record<string, string>>,
   { cwd = '.', program = 'main.js' }: SpawnBotOptions = {},
@@ -31,14 +31,15 @@ export function spawnBot(
   );
 }
 
+/** Collects a child process's output and tracks its exit. */
 export function watchProcess(child: ChildProcess): WatchedProcess {
   let stdout = '';
   let stderr = '';
   child.stdout?.setEncoding('utf8').on('data', (text: string) => (stdout += text));
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
-  let ended = false;
+  let hasExited = false;
   const exited = once(child, 'close').then(([code, signal]) => {
-    ended = true;
+    hasExited = true;
     return { code: code as number | null, signal: signal as NodeJS.Signals | null };
   });
   return {
@@ -46,15 +47,16 @@ export function watchProcess(child: ChildProcess): WatchedProcess {
     stdout: () => stdout,
     stderr: () => stderr,
     exited,
-    waitForOutput: async (wanted, patience = { timeoutMs: 15_000 }) => {
-      const all = () => `${stdout}\n${stderr}`;
-      const found = await waitUntil(
-        () => wanted.exec(all())?.[0] ?? (ended ? 'ended' : undefined),
-        () => `The process never said ${wanted}, but:\n${all()}`,
-        patience,
+    waitForOutput: async (pattern, waitOptions = { timeoutMs: 15_000 }) => {
+      const getOutput = () => `${stdout}\n${stderr}`;
+      const match = await waitUntil(
+        () => pattern.exec(getOutput())?.[0] ?? (hasExited ? 'ended' : undefined),
+        () => `The process never printed ${pattern}. Output:\n${getOutput()}`,
+        waitOptions,
       );
-      if (!wanted.test(all())) throw new Error(`The process ended before it said ${wanted}:\n${all()}`);
-      return found;
+      if (!pattern.test(getOutput()))
+        throw new Error(`The process exited before it printed ${pattern}:\n${getOutput()}`);
+      return match;
     },
     kill: (signal) => child.kill(signal),
   };

@@ -6,48 +6,50 @@ import { type Browser, chromium } from 'playwright-core';
 
 const CHROMIUM_ARGS = ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-dev-shm-usage'];
 
-/** A headless Chromium: that of CHROMIUM_PATH, else one from npm; or the reason why there is none here. */
+/**
+ * Launches headless Chromium from CHROMIUM_PATH or from npm, or returns the reason why neither is available.
+ */
 export async function launchBrowser(): Promise<
   { readonly browser: Browser } | { readonly skipReason: string }
 > {
-  const own = process.env.CHROMIUM_PATH;
-  if (own) return { browser: await chromium.launch({ executablePath: own, args: CHROMIUM_ARGS }) };
+  const executablePath = process.env.CHROMIUM_PATH;
+  if (executablePath) return { browser: await chromium.launch({ executablePath, args: CHROMIUM_ARGS }) };
   if (process.platform !== 'linux' || process.arch !== 'x64')
     return { skipReason: 'set CHROMIUM_PATH to a Chromium: npm has one for Linux on x64 only' };
-  const folder = await ensureChromiumUnpacked();
+  const directory = await ensureChromiumUnpacked();
   const launch = (libraries: NodeJS.ProcessEnv): Promise<Browser> => {
-    const env = { ...process.env, ...libraries, FONTCONFIG_FILE: join(folder, 'fonts.conf') };
-    return chromium.launch({ executablePath: join(folder, 'chromium'), args: CHROMIUM_ARGS, env });
+    const env = { ...process.env, ...libraries, FONTCONFIG_FILE: join(directory, 'fonts.conf') };
+    return chromium.launch({ executablePath: join(directory, 'chromium'), args: CHROMIUM_ARGS, env });
   };
-  // A small machine may lack some libraries; the package has them.
-  const browser = await launch({}).catch(() => launch({ LD_LIBRARY_PATH: join(folder, 'al2023', 'lib') }));
+  // Minimal systems may lack shared libraries, so fall back to those in the package.
+  const browser = await launch({}).catch(() => launch({ LD_LIBRARY_PATH: join(directory, 'al2023', 'lib') }));
   return { browser };
 }
 
-/** Unpacked aside and then renamed, so that no second process starts a half-written file. */
+/** Unpacks into a staging directory and renames it, so that no other process runs a half-written binary. */
 async function ensureChromiumUnpacked(): Promise<string> {
-  const folder = join(tmpdir(), `moveout-chromium-147-open-sans-${process.getuid?.() ?? 0}`);
-  if (existsSync(join(folder, 'fonts.conf'))) return folder;
-  const aside = await mkdtemp(join(tmpdir(), 'moveout-chromium-'));
-  await unpackChromium(aside);
-  const fonts = `<dir>${folder}/fonts</dir><dir>/usr/share/fonts</dir><cachedir>${folder}/cache</cachedir>`;
-  const prefer = '<alias><family>system-ui</family><prefer><family>Open Sans</family></prefer></alias>';
-  await writeFile(join(aside, 'fonts.conf'), `<fontconfig>${fonts}${prefer}</fontconfig>`);
-  await rename(aside, folder).catch(async (error: unknown) => {
-    await rm(aside, { recursive: true, force: true });
-    if (!existsSync(join(folder, 'fonts.conf'))) throw error;
+  const directory = join(tmpdir(), `moveout-chromium-147-open-sans-${process.getuid?.() ?? 0}`);
+  if (existsSync(join(directory, 'fonts.conf'))) return directory;
+  const stagingDir = await mkdtemp(join(tmpdir(), 'moveout-chromium-'));
+  await unpackChromium(stagingDir);
+  const fonts = `<dir>${directory}/fonts</dir><dir>/usr/share/fonts</dir><cachedir>${directory}/cache</cachedir>`;
+  const fontAlias = '<alias><family>system-ui</family><prefer><family>Open Sans</family></prefer></alias>';
+  await writeFile(join(stagingDir, 'fonts.conf'), `<fontconfig>${fonts}${fontAlias}</fontconfig>`);
+  await rename(stagingDir, directory).catch(async (error: unknown) => {
+    await rm(stagingDir, { recursive: true, force: true });
+    if (!existsSync(join(directory, 'fonts.conf'))) throw error;
   });
-  return folder;
+  return directory;
 }
 
-/** The package unpacks into the process's temporary folder, and its libraries only where it looks like AWS. */
-async function unpackChromium(folder: string): Promise<void> {
-  const { default: packed } = await import('@sparticuz/chromium');
+/** The package unpacks into TMPDIR, and includes its shared libraries only if it detects AWS Lambda. */
+async function unpackChromium(directory: string): Promise<void> {
+  const { default: bundledChromium } = await import('@sparticuz/chromium');
   const { TMPDIR, AWS_LAMBDA_JS_RUNTIME } = process.env;
-  Object.assign(process.env, { TMPDIR: folder, AWS_LAMBDA_JS_RUNTIME: 'nodejs20.x' });
+  Object.assign(process.env, { TMPDIR: directory, AWS_LAMBDA_JS_RUNTIME: 'nodejs20.x' });
   try {
-    packed.setGraphicsMode = false;
-    await packed.executablePath();
+    bundledChromium.setGraphicsMode = false;
+    await bundledChromium.executablePath();
   } finally {
     for (const [name, value] of Object.entries({ TMPDIR, AWS_LAMBDA_JS_RUNTIME })) {
       if (value === undefined) delete process.env[name];

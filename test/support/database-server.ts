@@ -1,10 +1,12 @@
-/** Database servers of their own for a test, each in an empty folder and on a free port. `.ci/run` installs them. */
+/**
+ * Starts throwaway database servers, each in an empty directory and on a free port. `.ci/run` installs them.
+ */
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir, userInfo } from 'node:os';
 import { join, resolve } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { createConnection } from 'mysql2/promise';
 import { type WatchedProcess, watchProcess } from './bot-process.ts';
@@ -14,26 +16,30 @@ import { waitUntil } from './wait-until.ts';
 interface DatabaseEngine {
   readonly name: string;
   readonly isInstalled: boolean;
-  /** Makes an empty folder ready. */
-  prepare(folder: string): Promise<void>;
-  start(folder: string, port: number): WatchedProcess;
+  /** Initializes an empty data directory. */
+  prepare(directory: string): Promise<void>;
+  start(directory: string, port: number): WatchedProcess;
 }
 
-/** Debian's package has the server there, which is not on everybody's path. */
+/** Debian installs the server in /usr/sbin, which is not on every user's PATH. */
 const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin` };
 
-/** As micromamba installs it. */
+/** The path where `.ci/run` installs MySQL with micromamba. */
 const MYSQLD_PATH = resolve('.mysql/bin/mysqld');
 
 export const MYSQL: DatabaseEngine = {
   name: 'MySQL',
   isInstalled: existsSync(MYSQLD_PATH),
-  async prepare(folder) {
-    await promisify(execFile)(MYSQLD_PATH, [...buildServerArgs(folder), '--initialize-insecure']);
+  async prepare(directory) {
+    await promisify(execFile)(MYSQLD_PATH, [...buildServerArgs(directory), '--initialize-insecure']);
   },
-  start(folder, port) {
+  start(directory, port) {
     return watchProcess(
-      spawn(MYSQLD_PATH, [...buildServerArgs(folder), ...buildNetworkArgs(folder, port), '--mysqlx=OFF']),
+      spawn(MYSQLD_PATH, [
+        ...buildServerArgs(directory),
+        ...buildNetworkArgs(directory, port),
+        '--mysqlx=OFF',
+      ]),
     );
   },
 };
@@ -41,50 +47,57 @@ export const MYSQL: DatabaseEngine = {
 export const MARIADB: DatabaseEngine = {
   name: 'MariaDB',
   isInstalled: spawnSync('mariadbd', ['--version'], { env }).status === 0,
-  async prepare(folder) {
-    const args = [...buildServerArgs(folder), '--auth-root-authentication-method=normal'];
+  async prepare(directory) {
+    const args = [...buildServerArgs(directory), '--auth-root-authentication-method=normal'];
     await promisify(execFile)('mariadb-install-db', args, { env });
   },
-  start(folder, port) {
+  start(directory, port) {
     return watchProcess(
-      spawn('mariadbd', [...buildServerArgs(folder), ...buildNetworkArgs(folder, port)], { env }),
+      spawn('mariadbd', [...buildServerArgs(directory), ...buildNetworkArgs(directory, port)], { env }),
     );
   },
 };
 
-function buildServerArgs(folder: string): string[] {
-  return ['--no-defaults', `--datadir=${join(folder, 'data')}`, `--user=${userInfo().username}`];
+function buildServerArgs(directory: string): string[] {
+  return ['--no-defaults', `--datadir=${join(directory, 'data')}`, `--user=${userInfo().username}`];
 }
 
-function buildNetworkArgs(folder: string, port: number): string[] {
-  return [`--port=${port}`, '--bind-address=127.0.0.1', `--socket=${join(folder, 'db.sock')}`];
+function buildNetworkArgs(directory: string, port: number): string[] {
+  return [`--port=${port}`, '--bind-address=127.0.0.1', `--socket=${join(directory, 'db.sock')}`];
 }
 
-/** Seekdb: OceanBase's engine on one machine, out of a Python package. */
+/** The location of seekdb, the single-node OceanBase engine, which ships in a Python package. */
 const SEEKDB_DIR = resolve('.seekdb/pylibseekdb');
 
 export const OCEANBASE: DatabaseEngine = {
   name: 'OceanBase',
   isInstalled: existsSync(join(SEEKDB_DIR, 'seekdb')),
-  async prepare(folder) {
-    for (const name of ['etc', 'log', 'run', 'store']) await mkdir(join(folder, name));
+  async prepare(directory) {
+    for (const name of ['etc', 'log', 'run', 'store']) await mkdir(join(directory, name));
   },
-  start(folder, port) {
-    const places = ['--port', `${port}`, '--base-dir', folder, '--data-dir', join(folder, 'store')];
-    const sizes = ['mysql_port_mode=specified', 'memory_budget=1G', 'log_disk_size=2G'];
+  start(directory, port) {
+    const locationArgs = [
+      '--port',
+      `${port}`,
+      '--base-dir',
+      directory,
+      '--data-dir',
+      join(directory, 'store'),
+    ];
+    const parameters = ['mysql_port_mode=specified', 'memory_budget=1G', 'log_disk_size=2G'];
     const args = [
       '--nodaemon',
-      ...places,
+      ...locationArgs,
       '--log-level',
       'WARN',
-      ...sizes.flatMap((one) => ['--parameter', one]),
+      ...parameters.flatMap((parameter) => ['--parameter', parameter]),
     ];
     const libraries = { LD_LIBRARY_PATH: `${SEEKDB_DIR}:${SEEKDB_DIR}.libs` };
     return watchProcess(spawn(join(SEEKDB_DIR, 'seekdb'), args, { env: { ...env, ...libraries } }));
   },
 };
 
-/** A company may have set these for everybody. */
+/** Non-default global settings that a company might use. Moveout must work despite them. */
 const UNUSUAL_GLOBAL_SETTINGS = [
   "autocommit = 0, global sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES'",
   'transaction isolation level serializable',
@@ -93,10 +106,11 @@ const UNUSUAL_GLOBAL_SETTINGS = [
 
 export type DatabaseServer = Awaited<ReturnType<typeof startDatabase>>;
 
+/** Starts a database server and waits until it accepts queries. */
 export async function startDatabase(engine: DatabaseEngine) {
-  const folder = await mkdtemp(join(tmpdir(), 'moveout-database-'));
+  const directory = await mkdtemp(join(tmpdir(), 'moveout-database-'));
   const port = await findFreePort();
-  await engine.prepare(folder);
+  await engine.prepare(directory);
   const root = { host: '127.0.0.1', port, user: 'root' };
 
   async function query(sql: string): Promise<void> {
@@ -104,42 +118,42 @@ export async function startDatabase(engine: DatabaseEngine) {
     await connection.query(sql).finally(() => connection.destroy());
   }
   async function start(): Promise<WatchedProcess> {
-    // A kill leaves it.
-    await rm(join(folder, 'run', 'seekdb.pid'), { force: true });
-    const server = engine.start(folder, port);
+    // A killed server leaves a stale PID file behind.
+    await rm(join(directory, 'run', 'seekdb.pid'), { force: true });
+    const server = engine.start(directory, port);
     const isReady = () =>
       query('select 1').then(
         () => true,
         () => undefined,
       );
-    await waitUntil(isReady, () => `${engine.name} does not start:\n${server.stderr()}`, {
+    await waitUntil(isReady, () => `${engine.name} did not start:\n${server.stderr()}`, {
       timeoutMs: 60_000,
     });
-    for (const one of UNUSUAL_GLOBAL_SETTINGS) await query(`set global ${one}`);
+    for (const setting of UNUSUAL_GLOBAL_SETTINGS) await query(`set global ${setting}`);
     return server;
   }
   let server = await start();
-  let databases = 0;
+  let databaseCount = 0;
   return {
-    folder,
+    folder: directory,
     query,
-    /** The URL of a new, empty database. */
+    /** Creates an empty database and returns its URL. */
     async createDatabase(): Promise<string> {
-      databases += 1;
-      await query(`create database moveout${databases}`);
-      return `mysql://root@127.0.0.1:${port}/moveout${databases}`;
+      databaseCount += 1;
+      await query(`create database moveout${databaseCount}`);
+      return `mysql://root@127.0.0.1:${port}/moveout${databaseCount}`;
     },
-    /** It dies, and is back after some time. */
-    async crashAndRestart(ms: number): Promise<void> {
+    /** Kills the server and restarts it after `downtimeMs`. */
+    async crashAndRestart(downtimeMs: number): Promise<void> {
       server.kill('SIGKILL');
       await server.exited;
-      await pause(ms);
+      await sleep(downtimeMs);
       server = await start();
     },
     async stop(): Promise<void> {
       server.kill('SIGKILL');
       await server.exited;
-      await rm(folder, { recursive: true, force: true });
+      await rm(directory, { recursive: true, force: true });
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Everything that a run works with but Slack: the real store, two local OCPs, and a clock that the test moves. */
+/** Runs the engine without Slack, using the real stores, two OCP simulators and a manual clock. */
 import { Memory } from 'lowdb';
 import type { ActionKind } from '../../src/domain/actions/available-actions.ts';
 import { createVersionToken } from '../../src/domain/actions/decision.ts';
@@ -53,9 +53,9 @@ export const GRACE = 'U0GRACE';
 export const LINUS = 'U0LINUS';
 const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
 const START_TIME = '2026-11-02T10:00:00.000Z';
-/** Nothing of what is tested here happens between two looks. */
+/** Long polling intervals save ticks, because nothing under test happens between two observations. */
 const SLOW_POLLING = { taskPollMs: 15_000, retryDelayMs: 15_000, stalledPollMs: 60_000 };
-/** A run that needs more passes than this goes round in circles. */
+/** A request that needs more ticks than this is assumed to be in an endless loop. */
 const MAX_TICKS = 900;
 
 const QUEUES = [
@@ -64,31 +64,33 @@ const QUEUES = [
   ['held up', reconcileBlockedMigrations],
 ] as const;
 
-/** Where a request stands, in a word: how its parts ended, why one stands still, or what it waits for. */
+/** Summarizes a request's state: its outcomes, its stall reason, or what it is waiting for. */
 export function summarizeState(request: MigrationRequest): string {
   if (hasEnded(request)) return request.migrations.map(({ outcome }) => outcome).join();
-  const halted = request.migrations[findActiveMigrationIndex(request) ?? -1]?.stallReason;
   const next = selectNextMigration(request);
-  if (next === 'people')
-    return (
-      halted ?? request.migrations.find(({ stallReason }) => stallReason !== undefined)?.stallReason ?? next
-    );
-  return typeof next === 'number' ? 'moves' : next;
+  if (typeof next === 'number') return 'moves';
+  if (next !== 'people') return next;
+  const active = request.migrations[findActiveMigrationIndex(request) ?? -1];
+  const firstStalled = request.migrations.find(({ stallReason }) => stallReason !== undefined);
+  return active?.stallReason ?? firstStalled?.stallReason ?? next;
 }
 
-/** Nothing goes on before a person decides. */
+/** Whether no migration of the request can proceed on its own. */
 export function isWaitingForUser(request: MigrationRequest): boolean {
   return typeof selectNextMigration(request) !== 'number';
 }
 
 export type EngineHarness = Awaited<ReturnType<typeof createEngineHarness>>;
 
-/** The calls of OCP `hz`, which has the clusters, are noted as `ocp.…`, those of the new one as `sh.…`. */
+/**
+ * Creates the harness. Calls to the source OCP `hz` are recorded as `ocp.<method>`, and calls to the target
+ * OCP `sh` as `sh.<method>`.
+ */
 export async function createEngineHarness({
   calendar = { timezone: 'UTC', freeze: [] },
   wrapOcp = (ocp: OcpClient) => ocp,
   readPassword,
-  thirdOcpName: third,
+  thirdOcpName,
   timeouts,
   inventory = createExampleInventory(),
   files = createMemoryBackend(),
@@ -96,56 +98,56 @@ export async function createEngineHarness({
   readonly calendar?: EngineContext['schedulePolicy']['calendar'];
   readonly readPassword?: EngineContext['readPassword'];
   readonly wrapOcp?: (ocp: OcpClient) => OcpClient;
-  /** Name of one more OCP, which no request is about. */
+  /** The name of an additional OCP that is neither source nor target. */
   readonly thirdOcpName?: string;
   readonly timeouts?: Partial<Timeouts>;
-  /** What OCP `hz` begins with. */
+  /** The initial inventory of OCP `hz`. */
   readonly inventory?: Inventory;
-  /** The data. */
+  /** The storage backend. Defaults to an in-memory one. */
   readonly files?: StorageBackend;
 } = {}) {
   let now = new Date(START_TIME);
   const clock = { now: () => now };
-  /** While Moveout runs, its last sign of life is always new, however far a test moves the clock. */
+  /** The last heartbeat before a simulated downtime. Otherwise the heartbeat always reads as current. */
   let downSince: string | undefined;
   const faults = createFaultInjector();
-  const openOcp = (name: string, own: Inventory, others: () => readonly OcpSimulator[]) =>
+  const openOcp = (name: string, initialInventory: Inventory, getPeers: () => readonly OcpSimulator[]) =>
     openOcpSimulator({
       name,
       file: name,
       adapter: new Memory(),
       subtaskDurationMs: 0,
       clock,
-      getPeers: others,
-      inventory: async () => own,
+      getPeers,
+      inventory: async () => initialInventory,
       onWriteError: (error) => {
         throw error;
       },
     });
-  const local: OcpSimulator = await openOcp('hz', inventory, () => [sh]);
-  const sh: OcpSimulator = await openOcp('sh', toIdleHostInventory(inventory), () => [local]);
-  const openThird = (name: string) => openOcp(name, toIdleHostInventory(inventory), () => [local, sh]);
-  const other = third === undefined ? undefined : await openThird(third);
-  /** By `<person> as <role>`. */
-  const notAllowed = new Map<string, RoleDenial>();
+  const hz: OcpSimulator = await openOcp('hz', inventory, () => [sh]);
+  const sh: OcpSimulator = await openOcp('sh', toIdleHostInventory(inventory), () => [hz]);
+  const openThird = (name: string) => openOcp(name, toIdleHostInventory(inventory), () => [hz, sh]);
+  const thirdOcp = thirdOcpName === undefined ? undefined : await openThird(thirdOcpName);
+  /** Role denials, keyed by `<user ID> as <role>`. */
+  const denials = new Map<string, RoleDenial>();
   /** By user ID. Everyone else is active. */
   const accounts = new Map<string, AccountStatus>();
-  const delivered: string[] = [];
+  const deliveredFiles: string[] = [];
   /** The parsed log lines, in order. */
-  const logged: Record<string, unknown>[] = [];
-  const log = createLogger('info', (line) => logged.push(JSON.parse(line)));
-  let faultsInARow = 0;
-  /** Something was recorded, so there may be more to do at once. */
-  let isWoken = false;
+  const logEntries: Record<string, unknown>[] = [];
+  const log = createLogger('info', (line) => logEntries.push(JSON.parse(line)));
+  let consecutiveFailures = 0;
+  /** Whether the engine enqueued more work during the current tick. */
+  let isEnqueued = false;
 
-  /** The local OCP encrypts in a thread, which takes longer than all the rest of a run. */
+  /** Skips the simulator's encryption, which would take longer than the rest of the test. */
   const exportCredentials: OcpClient['exportCredentials'] = async (cluster) => ({
     name: getClusterKey(cluster),
     bytes: Buffer.from('encrypted'),
   });
 
-  async function open(): Promise<EngineContext> {
-    const { trackedClusters: clusters, ocpRecords } = await openRecordStores(files);
+  async function createEngine(): Promise<EngineContext> {
+    const { trackedClusters, ocpRecords } = await openRecordStores(files);
     return {
       log,
       internalErrors: createInternalErrors({
@@ -154,32 +156,32 @@ export async function createEngineHarness({
         scheduler: { enqueuePublish: () => undefined },
       }),
       requestStore: faults.wrap('store', await openRequestStore(files), ['open', 'append', 'archive']),
-      secretStore: faults.wrap('vault', createSecretStore(files, 'xoxb-test')),
+      secretStore: faults.wrap('secretStore', createSecretStore(files, 'xoxb-test')),
       heartbeatStore: {
         read: async () => downSince ?? now.toISOString(),
         write: async () => (downSince = undefined),
       },
-      trackedClusters: faults.wrap('clusters', clusters, ['update']),
+      trackedClusters: faults.wrap('clusters', trackedClusters, ['update']),
       ocpRecords: faults.wrap('ocpRecords', ocpRecords, ['update']),
       followUpCache: createFollowUpCache(),
       durationHistory: createDurationHistory(),
       ocps: [
-        faults.wrap('ocp', wrapOcp({ ...local.ocp, exportCredentials })),
+        faults.wrap('ocp', wrapOcp({ ...hz.ocp, exportCredentials })),
         faults.wrap('sh', wrapOcp({ ...sh.ocp, exportCredentials })),
-        ...(other ? [faults.wrap(other.ocp.name, wrapOcp(other.ocp))] : []),
+        ...(thirdOcp ? [faults.wrap(thirdOcp.ocp.name, wrapOcp(thirdOcp.ocp))] : []),
       ],
       users: {
-        checkRole: async (person: string, role: UserRole) => notAllowed.get(`${person} as ${role}`),
+        checkRole: async (user: string, role: UserRole) => denials.get(`${user} as ${role}`),
         expandGroups: async (ids) => ids,
         fetchAccountStatus: async (user) => accounts.get(user) ?? 'active',
       },
       delivery: faults.wrap('delivery', {
         deliver: async (...[, , { name }]: Parameters<CredentialDelivery['deliver']>) =>
-          void delivered.push(name),
+          void deliveredFiles.push(name),
       }),
       scheduler: {
         enqueue: () => {
-          isWoken = true;
+          isEnqueued = true;
         },
         enqueuePublish: () => undefined,
       },
@@ -192,91 +194,100 @@ export async function createEngineHarness({
       runtimeStates: createRuntimeStateStore(),
     };
   }
-  let world = await open();
+  let engine = await createEngine();
 
-  async function read(id: string): Promise<MigrationRequest> {
-    const stored = await world.requestStore.read(id);
+  async function loadRequest(id: string): Promise<MigrationRequest> {
+    const stored = await engine.requestStore.read(id);
     if (stored === undefined) throw new Error(`There is no request ${id}.`);
     return stored.request;
   }
 
-  /** One pass over each lane; gives the time of the next one. */
-  async function pass(id: string): Promise<Date | undefined> {
-    isWoken = false;
+  /** Runs each queue's reconciler once and returns when the next tick is due. */
+  async function tick(id: string): Promise<Date | undefined> {
+    isEnqueued = false;
     try {
-      const due = await faults.runUntilCrash(async () => {
-        const looks = [];
-        for (const [queueName, advance] of QUEUES)
-          looks.push(await world.internalErrors.track(queueName, id, () => advance(world, id)));
-        return looks.filter((look) => look !== undefined).toSorted((a, b) => a.getTime() - b.getTime())[0];
+      const nextTickAt = await faults.runUntilCrash(async () => {
+        const dueTimes = [];
+        for (const [queueName, reconcile] of QUEUES)
+          dueTimes.push(await engine.internalErrors.track(queueName, id, () => reconcile(engine, id)));
+        return dueTimes
+          .filter((dueAt) => dueAt !== undefined)
+          .toSorted((a, b) => a.getTime() - b.getTime())[0];
       });
-      faultsInARow = 0;
-      return due;
+      consecutiveFailures = 0;
+      return nextTickAt;
     } catch (error) {
       if (error instanceof InvalidHistoryError) throw error;
-      if (error instanceof SimulatedCrash) world = await open();
-      faultsInARow += 1;
-      return new Date(now.getTime() + Math.min(500 * 2 ** faultsInARow, 60_000));
+      if (error instanceof SimulatedCrash) engine = await createEngine();
+      consecutiveFailures += 1;
+      return new Date(now.getTime() + Math.min(500 * 2 ** consecutiveFailures, 60_000));
     } finally {
       await new Promise((resolve) => setTimeout(resolve, 0));
     }
   }
 
-  /** Undefined when the process dies meanwhile, or the disk refuses it. */
-  async function alive<T>(work: () => Promise<T>): Promise<T | undefined> {
+  /**
+   * Runs `work`, returning `undefined` after a storage error or a simulated crash, which restarts the engine.
+   */
+  async function runRecovering<T>(work: () => Promise<T>): Promise<T | undefined> {
     try {
       return await faults.runUntilCrash(work);
     } catch (error) {
-      if (error instanceof SimulatedCrash) world = await open();
+      if (error instanceof SimulatedCrash) engine = await createEngine();
       else if (!(error instanceof StorageError)) throw error;
       return undefined;
     }
   }
 
-  /** What a person clicks on the card as it is. `silent`: the OCPs that the question named; by default it named all. */
+  /**
+   * Clicks an action on the current card. `acknowledgedOcps` are the unreachable OCPs that the confirmation
+   * modal listed, by default all of them.
+   */
   async function click(
     id: string,
-    person: string,
+    user: string,
     kind: ActionKind,
-    silent?: readonly string[],
+    acknowledgedOcps?: readonly string[],
   ): Promise<ActionResult | undefined> {
-    const stored = await world.requestStore.read(id);
+    const stored = await engine.requestStore.read(id);
     const versionToken = stored === undefined ? '' : createVersionToken(stored.request, kind);
-    return alive(async () => {
-      const read = silent ?? (stored && (await findUnreachableOcps(world, stored.request, kind)));
-      return handleAction(world, id, person, { kind, versionToken, reason: 'No', unreachableOcps: read });
+    return runRecovering(async () => {
+      const unreachableOcps =
+        acknowledgedOcps ?? (stored && (await findUnreachableOcps(engine, stored.request, kind)));
+      return handleAction(engine, id, user, { kind, versionToken, reason: 'No', unreachableOcps });
     });
   }
 
-  /** Clusters of the example that go together, by the beginnings of their names and numbers. */
-  async function partOf(
+  /** Builds the spec of one migration from prefixes of cluster keys, such as `orders:1003`. */
+  async function buildMigrationSpec(
     names: readonly string[],
     target?: string,
-    from = 'hz',
+    source = 'hz',
   ): Promise<RequestSpec['migrations'][number]> {
-    const listed = await (from === 'hz' ? local : sh).ocp.listClusters();
-    const moves = names.map(async (name) => {
-      const cluster = listed.find((one) => getClusterKey(one).startsWith(name));
-      const facts = cluster && (await fetchClusterFacts(world, getOcpByName(world, cluster.ocp), cluster.id));
+    const listed = await (source === 'hz' ? hz : sh).ocp.listClusters();
+    const clusterSpecs = names.map(async (name) => {
+      const cluster = listed.find((candidate) => getClusterKey(candidate).startsWith(name));
+      const facts =
+        cluster && (await fetchClusterFacts(engine, getOcpByName(engine, cluster.ocp), cluster.id));
       if (facts === undefined) throw new Error(`There is no cluster ${name}.`);
       // As in the form, an offline host starts unchecked.
       const hosts = facts.cluster.hosts.filter((host) => !isOffline(host)).map(({ id }) => id);
-      const move = createClusterSpec(facts, hosts, { together: names, target });
-      const known = (target === 'hz' ? local : sh).state().hosts.map((host) => host.innerIpAddress);
-      const isNew = facts.cluster.hosts.some(({ address }) => !known.includes(address));
-      return target !== undefined && isNew ? { ...move, addsHosts: true as const } : move;
+      const clusterSpec = createClusterSpec(facts, hosts, { together: names, target });
+      const knownAddresses = (target === 'hz' ? hz : sh).state().hosts.map((host) => host.innerIpAddress);
+      const hasNewHosts = facts.cluster.hosts.some(({ address }) => !knownAddresses.includes(address));
+      return target !== undefined && hasNewHosts ? { ...clusterSpec, addsHosts: true as const } : clusterSpec;
     });
-    return Promise.all(moves);
+    return Promise.all(clusterSpecs);
   }
 
-  async function openFor(spec: RequestSpec, secrets: RequestSecrets): Promise<string> {
+  async function submit(spec: RequestSpec, secrets: RequestSecrets): Promise<string> {
     const viewId = `V${spec.migrations.flat().map(getClusterKey).join()}${now.getTime()}`;
-    const result = await submitRequest(world, { viewId, spec, secrets });
+    const result = await submitRequest(engine, { viewId, spec, secrets });
     if ('busy' in result) throw new Error(`${result.busy.request.id} is open.`);
     return result.opened.request.id;
   }
 
-  const common = {
+  const specDefaults = {
     requester: ADA,
     reason: 'test',
     approvers: [GRACE],
@@ -288,44 +299,51 @@ export async function createEngineHarness({
 
   return {
     faults,
-    hz: local,
+    hz,
     sh,
-    thirdOcp: other,
-    denials: notAllowed,
+    thirdOcp,
+    denials,
     accounts,
-    deliveredFiles: delivered,
-    logEntries: logged,
-    loadRequest: read,
-    tick: pass,
-    engine: () => world,
+    deliveredFiles,
+    logEntries,
+    loadRequest,
+    tick,
+    engine: () => engine,
     now: () => now,
     advanceClock: (ms: number) => {
       now = new Date(now.getTime() + ms);
     },
-    /** Moveout does not run for so long, or somebody sets the clock. */
+    /** Advances the clock without heartbeats, as after downtime or a clock change. */
     simulateDowntime(ms: number): void {
       downSince = now.toISOString();
       now = new Date(now.getTime() + ms);
     },
-    /** Asks for a move-out of a cluster of the example, and gives its request's id. */
-    async submitMoveOut(name: string, change: Partial<RequestSpec> = {}): Promise<string> {
-      const spec: RequestSpec = { ...common, migrations: [await partOf([name])], ...change };
-      return openFor(spec, spec.exportedInConsole === true ? {} : { key: ENCRYPTION_KEY });
+    /** Requests a move-out of an example cluster and returns the request ID. */
+    async submitMoveOut(name: string, overrides: Partial<RequestSpec> = {}): Promise<string> {
+      const spec: RequestSpec = {
+        ...specDefaults,
+        migrations: [await buildMigrationSpec([name])],
+        ...overrides,
+      };
+      return submit(spec, spec.exportedInConsole === true ? {} : { key: ENCRYPTION_KEY });
     },
-    /** As {@link ask}, into OCP `sh`, and approved already; in the order in which they leave, one part or several. */
+    /**
+     * Submits and approves a migration to OCP `sh`, and returns the request ID. `names` lists the clusters of
+     * one migration in move-out order, or holds one such list per migration.
+     */
     async submitApprovedMigration(
       names: readonly string[] | readonly (readonly string[])[],
       secrets: RequestSecrets = {},
-      change: Partial<RequestSpec> = {},
+      overrides: Partial<RequestSpec> = {},
     ): Promise<string> {
-      const isOne = (part: string | readonly string[]) => typeof part === 'string';
-      const rows = names.some(isOne)
+      const isClusterName = (entry: string | readonly string[]) => typeof entry === 'string';
+      const groups = names.some(isClusterName)
         ? [names as readonly string[]]
         : (names as readonly (readonly string[])[]);
-      const { target = 'sh', source } = change;
-      const migrations = await Promise.all(rows.map((row) => partOf(row, target, source)));
-      const spec: RequestSpec = { ...common, migrations, target, ...change };
-      const id = await openFor(spec, {
+      const { target = 'sh', source } = overrides;
+      const migrations = await Promise.all(groups.map((group) => buildMigrationSpec(group, target, source)));
+      const spec: RequestSpec = { ...specDefaults, migrations, target, ...overrides };
+      const id = await submit(spec, {
         key: ENCRYPTION_KEY,
         ...buildTakeoverSecrets(spec.migrations.flat().map(getClusterKey)),
         ...secrets,
@@ -333,66 +351,67 @@ export async function createEngineHarness({
       await click(id, GRACE, 'approve');
       return id;
     },
-    click: click,
-    /** What was in memory is gone. */
+    click,
+    /** Restarts the engine, discarding its in-memory state. */
     async restart() {
-      world = await open();
+      engine = await createEngine();
     },
-    /** What the modal behind Retry does first. */
-    async provideSecrets(id: string, change: RequestSecrets = {}): Promise<void> {
-      const { spec } = await read(id);
-      const answers = buildTakeoverSecrets(spec.migrations.flat().map(getClusterKey));
-      await alive(() => addSecrets(world.secretStore, id, { ...answers, ...change }));
+    /** Stores the takeover secrets, as the Retry modal does. */
+    async provideSecrets(id: string, overrides: RequestSecrets = {}): Promise<void> {
+      const { spec } = await loadRequest(id);
+      const takeoverSecrets = buildTakeoverSecrets(spec.migrations.flat().map(getClusterKey));
+      await runRecovering(() => addSecrets(engine.secretStore, id, { ...takeoverSecrets, ...overrides }));
     },
-    /** The secrets of a request. What is sealed for a cluster stays as long as it may need it. */
-    listSecretIds: async (id: string) => (await world.secretStore.listIds()).filter((one) => one === id),
-    /** How often OCP did what it was asked. */
+    /** Lists the request's own entry in the secret store. Cluster secrets may outlive the request. */
+    listSecretIds: async (id: string) =>
+      (await engine.secretStore.listIds()).filter((secretId) => secretId === id),
+    /** Counts the successful calls with this name. */
     countCalls: (call: string) =>
-      faults.calls.filter(({ name, succeeded: done }) => name === call && done === true).length,
-    /** The moves that an OCP took, in order: `ocp.moveOut` and `sh.takeOver`, each once for every time. */
+      faults.calls.filter(({ name, succeeded }) => name === call && succeeded === true).length,
+    /** Lists the move-outs and takeovers that the OCPs accepted, in order, such as `ocp.moveOut`. */
     listAcceptedOperations: () =>
       faults.calls
-        .filter(({ name, succeeded: done }) => done === true && /moveOut$|takeOver$/.test(name))
+        .filter(({ name, succeeded }) => succeeded === true && /moveOut$|takeOver$/.test(name))
         .map(({ name }) => name),
-    /** How an OCP lists a cluster now. */
+    /** Returns the cluster's status in an OCP, or `undefined` if that OCP does not list it. */
     fetchClusterStatus: async (ocp: OcpSimulator, key: string) =>
-      (await ocp.ocp.listClusters()).find((one) => getClusterKey(one) === key)?.status,
+      (await ocp.ocp.listClusters()).find((cluster) => getClusterKey(cluster) === key)?.status,
     async loadEventTypes(id: string): Promise<readonly string[]> {
-      return ((await world.requestStore.read(id))?.events ?? []).map(({ type }) => type);
+      return ((await engine.requestStore.read(id))?.events ?? []).map(({ type }) => type);
     },
-    /** What happens right before the next call of that name. */
-    beforeNextCall(call: string, by: () => unknown): void {
-      faults.inject(call, { kind: 'preceded', action: async () => by() });
+    /** Runs `action` right before the next call with this name. */
+    beforeNextCall(call: string, action: () => unknown): void {
+      faults.inject(call, { kind: 'preceded', action: async () => action() });
     },
-    /** What the next calls of that name answer, so many times. */
-    stubResponse<T>(call: string, answer: (truth: T) => T, times = 1): void {
-      faults.inject(call, alterResponse(answer), times);
+    /** Transforms the responses of the next `times` calls with this name. */
+    stubResponse<T>(call: string, transform: (response: T) => T, times = 1): void {
+      faults.inject(call, alterResponse(transform), times);
     },
-    approve: (id: string, person = GRACE) => click(id, person, 'approve'),
-    /** Passes and waits until it is as `until` says (only people can go on, unless told), or has ended. */
+    approve: (id: string, user = GRACE) => click(id, user, 'approve'),
+    /** Ticks and advances the clock until `isDone` holds, the request ends, or no work is left. */
     async run(
       id: string,
-      until: (request: MigrationRequest) => boolean = isWaitingForUser,
+      isDone: (request: MigrationRequest) => boolean = isWaitingForUser,
     ): Promise<MigrationRequest> {
       for (let count = 0; count < MAX_TICKS; count += 1) {
-        const next = await pass(id);
-        const request = await read(id);
-        if (hasEnded(request)) await pass(id);
-        if (hasEnded(request) || until(request) || (next === undefined && !isWoken)) return request;
-        if (next === undefined) continue;
-        if (!isWoken && next > now) now = next;
+        const nextTickAt = await tick(id);
+        const request = await loadRequest(id);
+        if (hasEnded(request)) await tick(id);
+        if (hasEnded(request) || isDone(request) || (nextTickAt === undefined && !isEnqueued)) return request;
+        if (nextTickAt === undefined) continue;
+        if (!isEnqueued && nextTickAt > now) now = nextTickAt;
       }
-      throw new Error(`${id} did not come to rest: ${JSON.stringify(await read(id))}`);
+      throw new Error(`${id} did not settle: ${JSON.stringify(await loadRequest(id))}`);
     },
     async close() {
-      for (const ocp of [local, sh, other]) await ocp?.stop();
+      for (const ocp of [hz, sh, thirdOcp]) await ocp?.stop();
     },
   };
 }
 
 const HOST_ACCESS = { credentialId: 7, hostTypeId: 1 };
 
-/** All that OCP `sh` needs for a cluster of the example. */
+/** Builds the secrets that a takeover of these example clusters needs. */
 function buildTakeoverSecrets(names: readonly string[]): RequestSecrets {
   return {
     passwords: Object.fromEntries(names.map((key) => [key, 'example-sys'])),

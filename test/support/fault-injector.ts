@@ -1,28 +1,28 @@
-/** Stands between Moveout and a port: notes every call, and lets the next one fail as the world can fail. */
+/** Wraps ports to record every call and to inject failures and crashes. */
 import type { FailureKind } from '../../src/domain/migration/failure.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 
 export type InjectedFault =
-  /** The call does nothing and throws. */
+  /** The call throws and has no effect. */
   | { readonly kind: 'throws'; readonly error: Error }
-  /** The call is done, but its answer never comes. */
+  /** The call takes effect, but its response is lost. */
   | { readonly kind: 'answer lost' }
-  /** No answer comes, and the call is done later: when the test says so. */
+  /** The call times out, and takes effect when the test calls `deliverDelayedCalls`. */
   | { readonly kind: 'delayed' }
-  /** The call is done, but the answer is another one. */
-  | { readonly kind: 'lies'; readonly transform: (truth: unknown) => unknown }
-  /** Something else happens right before the call. */
+  /** The call takes effect, but its response is altered. */
+  | { readonly kind: 'lies'; readonly transform: (response: unknown) => unknown }
+  /** Another action runs right before the call. */
   | { readonly kind: 'preceded'; readonly action: () => Promise<unknown> };
 
 export interface RecordedCall {
   /** Such as `ocp.moveOut`. */
   readonly name: string;
   readonly args: readonly unknown[];
-  /** Whether the port did what was asked; undefined while it is under way. */
+  /** Whether the real call succeeded. It is `undefined` if the call has not reached the port. */
   succeeded?: boolean;
 }
 
-/** The process died at a call: nothing of what it would have done then happens. */
+/** Signals that the simulated process crashed at a call, so the code after that call never runs. */
 export class SimulatedCrash extends Error {
   override readonly name = 'SimulatedCrash';
 }
@@ -35,12 +35,12 @@ export const THROTTLED: InjectedFault = {
   kind: 'throws',
   error: new OcpError({ message: 'Too many.' }, { unanswered: false, nextTryMs: 60_000 }),
 };
-/** OCP restarts, and refuses connections. */
+/** OCP refuses connections, as it does during a restart. */
 export const NOT_SENT: InjectedFault = {
   kind: 'throws',
   error: new OcpError({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 }),
 };
-/** A gateway sent the call twice: OCP took the first one, and refuses the second. */
+/** Simulates a gateway that sends the call twice: OCP accepts the first and rejects the second. */
 export function rejectAsDuplicate(message: string, kind?: FailureKind): InjectedFault {
   const error = new OcpError({ message, kind }, { unanswered: false });
   return alterResponse(() => {
@@ -55,88 +55,88 @@ function createTimeoutError(): OcpError {
   return new OcpError({ message: 'OCP did not answer within 10 s.' }, { unanswered: true });
 }
 
-export function alterResponse<T>(say: (truth: T) => T): InjectedFault {
-  return { kind: 'lies', transform: (truth) => say(truth as T) };
+export function alterResponse<T>(transform: (response: T) => T): InjectedFault {
+  return { kind: 'lies', transform: (response) => transform(response as T) };
 }
 
 export function createFaultInjector() {
   const calls: RecordedCall[] = [];
-  const planned = new Map<string, InjectedFault[]>();
-  let late: { call: RecordedCall; real: () => Promise<unknown> }[] = [];
+  const pendingFaults = new Map<string, InjectedFault[]>();
+  let delayedCalls: { call: RecordedCall; real: () => Promise<unknown> }[] = [];
   let crash: { countdown: number; when: 'before' | 'after' } | undefined;
-  let die: (crash: SimulatedCrash) => void = () => undefined;
+  let onCrash: (crash: SimulatedCrash) => void = () => undefined;
 
-  /** When the process is to die here, the call never comes back. */
-  async function survive(call: RecordedCall, when: 'before' | 'after'): Promise<void> {
+  /** Never resolves if the scheduled crash is due at this point. */
+  async function crashIfDue(call: RecordedCall, when: 'before' | 'after'): Promise<void> {
     if (crash?.when !== when) return;
     crash.countdown -= 1;
     if (crash.countdown > 0) return;
     crash = undefined;
-    die(new SimulatedCrash(`${when} ${call.name}`));
+    onCrash(new SimulatedCrash(`${when} ${call.name}`));
     await new Promise(() => undefined);
   }
 
-  async function through(call: RecordedCall, real: () => Promise<unknown>): Promise<unknown> {
+  async function intercept(call: RecordedCall, invoke: () => Promise<unknown>): Promise<unknown> {
     calls.push(call);
-    await survive(call, 'before');
-    const answer = await answered(call, real);
-    await survive(call, 'after');
-    return answer;
+    await crashIfDue(call, 'before');
+    const result = await invokeWithFault(call, invoke);
+    await crashIfDue(call, 'after');
+    return result;
   }
 
-  async function answered(call: RecordedCall, real: () => Promise<unknown>): Promise<unknown> {
-    const fault = planned.get(call.name)?.shift();
+  async function invokeWithFault(call: RecordedCall, invoke: () => Promise<unknown>): Promise<unknown> {
+    const fault = pendingFaults.get(call.name)?.shift();
     if (fault?.kind === 'throws') throw fault.error;
     if (fault?.kind === 'delayed') {
-      late.push({ call, real });
+      delayedCalls.push({ call, real: invoke });
       throw createTimeoutError();
     }
     if (fault?.kind === 'preceded') await fault.action();
-    const truth = await noted(call, real);
+    const response = await invokeAndRecord(call, invoke);
     if (fault?.kind === 'answer lost') throw createTimeoutError();
-    return fault?.kind === 'lies' ? fault.transform(truth) : truth;
+    return fault?.kind === 'lies' ? fault.transform(response) : response;
   }
 
-  async function noted(call: RecordedCall, real: () => Promise<unknown>): Promise<unknown> {
+  async function invokeAndRecord(call: RecordedCall, invoke: () => Promise<unknown>): Promise<unknown> {
     call.succeeded = false;
-    const answer = await real();
+    const result = await invoke();
     call.succeeded = true;
-    return answer;
+    return result;
   }
 
   return {
-    /** Every call that came here, in order. */
+    /** All recorded calls, in order. */
     calls,
-    /** The next `times` calls of that name meet this fault, after those that were planned before. */
+    /** Queues a fault for the next `times` calls with this name, after any faults already queued. */
     inject(name: string, fault: InjectedFault, times = 1): void {
-      const before = planned.get(name) ?? [];
-      planned.set(name, [...before, ...Array<InjectedFault>(times).fill(fault)]);
+      const queued = pendingFaults.get(name) ?? [];
+      pendingFaults.set(name, [...queued, ...Array<InjectedFault>(times).fill(fault)]);
     },
-    /** All planned faults are over. */
+    /** Discards all queued faults and the scheduled crash. */
     clear(): void {
-      planned.clear();
+      pendingFaults.clear();
       crash = undefined;
     },
-    /** What was delayed is done now, or lost for ever; what the port then refuses nobody hears. */
+    /** Executes the delayed calls, except those that `isLost` selects. Their errors are ignored. */
     async deliverDelayedCalls(isLost: (call: RecordedCall) => boolean = () => false): Promise<void> {
-      const due = late.filter(({ call }) => !isLost(call));
-      late = [];
-      for (const { call, real } of due) await noted(call, real).catch(() => undefined);
+      const due = delayedCalls.filter(({ call }) => !isLost(call));
+      delayedCalls = [];
+      for (const { call, real: invoke } of due) await invokeAndRecord(call, invoke).catch(() => undefined);
     },
-    /** The process dies right before or after the n-th call from now on. */
-    scheduleCrash(n: number, when: 'before' | 'after'): void {
-      crash = { countdown: n, when };
+    /** Schedules a crash right before or after the `callCount`-th call from now. */
+    scheduleCrash(callCount: number, when: 'before' | 'after'): void {
+      crash = { countdown: callCount, when };
     },
-    /** Does the work of a process; throws {@link SimulatedCrash} when the process dies meanwhile. */
+    /** Runs `work`, and throws {@link SimulatedCrash} if the scheduled crash happens during it. */
     runUntilCrash<T>(work: () => Promise<T>): Promise<T> {
       return new Promise((resolve, reject) => {
-        die = reject;
+        onCrash = reject;
         work().then(resolve, reject);
       });
     },
-    /** Whether the process still has to die. */
+    /** Whether the scheduled crash has yet to happen. */
     isCrashPending: (): boolean => crash !== undefined,
-    /** The port, with everything that is asked of its `methods` (all, unless named) going through here. */
+    /** Returns a proxy of `port` that intercepts the given methods, or all of them by default. */
     wrap<P extends object>(name: string, port: P, methods?: readonly (keyof P & string)[]): P {
       return new Proxy(port, {
         get(target, key) {
@@ -144,7 +144,9 @@ export function createFaultInjector() {
           if (typeof value !== 'function') return value;
           if (methods?.every((method) => method !== key) === true) return value.bind(target);
           return (...args: unknown[]) =>
-            through({ name: `${name}.${String(key)}`, args }, async () => Reflect.apply(value, target, args));
+            intercept({ name: `${name}.${String(key)}`, args }, async () =>
+              Reflect.apply(value, target, args),
+            );
         },
       });
     },

@@ -3,12 +3,13 @@ import { connect, type Socket } from 'node:net';
 
 export type ProxyMode = 'let' | 'refuse' | 'hang up' | 'wait';
 
-export async function startHttpProxy(first: ProxyMode) {
-  let does = first;
+/** Starts an HTTP CONNECT proxy whose mode decides how it treats tunnel requests. */
+export async function startHttpProxy(initialMode: ProxyMode) {
+  let currentMode = initialMode;
   const tunnels: string[] = [];
   const sockets = new Set<Socket>();
-  const waiting: (() => void)[] = [];
-  const cut = () => {
+  const pendingTunnels: (() => void)[] = [];
+  const destroySockets = () => {
     for (const socket of sockets) socket.destroy();
   };
   const server: Server = createServer();
@@ -17,28 +18,28 @@ export async function startHttpProxy(first: ProxyMode) {
     sockets.add(socket);
     socket.on('error', () => undefined);
     socket.on('close', () => sockets.delete(socket));
-    if (does === 'hang up') return socket.destroy();
-    if (does === 'refuse') return socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
-    const through = () => openTunnel(request.url ?? '', socket);
-    return does === 'wait' ? waiting.push(through) : through();
+    if (currentMode === 'hang up') return socket.destroy();
+    if (currentMode === 'refuse') return socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
+    const open = () => openTunnel(request.url ?? '', socket);
+    return currentMode === 'wait' ? pendingTunnels.push(open) : open();
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   return {
     url: new URL(`http://127.0.0.1:${typeof address === 'object' ? address?.port : 0}`),
-    /** What was asked for, as `host:port`. */
+    /** The requested tunnel targets, as `host:port`. */
     tunnels,
-    /** Lets through those who still wait. */
+    /** Opens the tunnels that were held back in `wait` mode. */
     releasePendingTunnels: () => {
-      for (const through of waiting) through();
+      for (const open of pendingTunnels) open();
     },
-    /** From now on, and for those who are through already. */
+    /** Changes the mode. Any mode that blocks traffic also closes the open tunnels. */
     setMode(mode: ProxyMode): void {
-      does = mode;
-      if (mode !== 'let') cut();
+      currentMode = mode;
+      if (mode !== 'let') destroySockets();
     },
     async stop() {
-      cut();
+      destroySockets();
       await new Promise((resolve) => server.close(resolve));
     },
   };
@@ -46,10 +47,10 @@ export async function startHttpProxy(first: ProxyMode) {
 
 function openTunnel(target: string, socket: Socket): void {
   const [host = '', port = ''] = target.split(':');
-  const onward = connect(Number(port), host, () => {
+  const upstream = connect(Number(port), host, () => {
     socket.write('HTTP/1.1 200 OK\r\n\r\n');
-    onward.pipe(socket).pipe(onward);
+    upstream.pipe(socket).pipe(upstream);
   });
-  onward.on('error', () => socket.destroy());
-  socket.on('close', () => onward.destroy());
+  upstream.on('error', () => socket.destroy());
+  socket.on('close', () => upstream.destroy());
 }

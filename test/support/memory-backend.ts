@@ -1,6 +1,6 @@
 import type { StorageBackend } from '../../src/ports/storage.ts';
 
-/** Files that outlive a process, but not the test. Disks are tested in test/integration/storage. */
+/** Creates an in-memory storage backend. The real backends are tested in test/integration/storage. */
 export function createMemoryBackend(): StorageBackend {
   const files = new Map<string, Buffer>();
   return {
@@ -12,9 +12,9 @@ export function createMemoryBackend(): StorageBackend {
     async remove(path) {
       files.delete(path);
     },
-    async list(folder) {
-      const paths = [...files.keys()].filter((path) => path.startsWith(`${folder}/`));
-      return paths.map((path) => path.slice(folder.length + 1)).sort();
+    async list(directory) {
+      const paths = [...files.keys()].filter((path) => path.startsWith(`${directory}/`));
+      return paths.map((path) => path.slice(directory.length + 1)).sort();
     },
   };
 }

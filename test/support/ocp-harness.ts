@@ -1,4 +1,4 @@
-/** The two local OCPs with the example, in this process or behind HTTP. */
+/** Opens the two OCP simulators with the example inventory, in process or over HTTP. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,19 +18,19 @@ const user = { username: 'admin', password: 'pass:word of the test server' };
 const accessKey = { id: 'AKTEST', secret: 'SK-of-the-test-server' };
 
 export async function openInProcessOcps() {
-  const folder = await mkdtemp(join(tmpdir(), 'moveout-ocps-'));
-  const both = await openOcpSimulators({ folder, inventory: undefined, ocpPaceMs: 0, clock, log });
+  const directory = await mkdtemp(join(tmpdir(), 'moveout-ocps-'));
+  const both = await openOcpSimulators({ folder: directory, inventory: undefined, ocpPaceMs: 0, clock, log });
   return {
     both,
     async stop() {
       await both.hz.stop();
       await both.sh.stop();
-      await rm(folder, { recursive: true });
+      await rm(directory, { recursive: true });
     },
   };
 }
 
-/** `hz` is asked with an access key, `sh` as a user. */
+/** Connects real clients over HTTP: to `hz` with an access key, and to `sh` with a password. */
 export async function openOcpsOverHttp() {
   const { both, stop } = await openInProcessOcps();
   const hz = await serveAndConnect(both.hz, { kind: 'access key', ...accessKey });
@@ -47,11 +47,11 @@ export async function openOcpsOverHttp() {
   };
 }
 
-async function serveAndConnect(local: OcpSimulator, login: OcpConnection['login']) {
+async function serveAndConnect(simulator: OcpSimulator, login: OcpConnection['login']) {
   const logins = { accessKey, user };
-  const server = await startOcpServer({ local, logins, host: '127.0.0.1', port: 0 });
+  const server = await startOcpServer({ local: simulator, logins, host: '127.0.0.1', port: 0 });
   const connection: OcpConnection = {
-    name: local.ocp.name,
+    name: simulator.ocp.name,
     url: new URL(server.url),
     login,
     credentialExport: { path: EXPORT_PATH_TEMPLATE },
@@ -70,17 +70,24 @@ async function serveAndConnect(local: OcpSimulator, login: OcpConnection['login'
   };
 }
 
-/** Puts a local OCP behind HTTP; `settings` are those with which Moveout reaches it. */
-export async function serveOcp(local: OcpBackend, login: typeof user) {
-  const server = await startOcpServer({ local, logins: { user: login }, host: '127.0.0.1', port: 0 });
-  const name = `OCP_${local.name.toUpperCase()}`;
+/**
+ * Serves an OCP simulator over HTTP. `settings` holds the environment variables that connect Moveout to it.
+ */
+export async function serveOcp(simulator: OcpBackend, login: typeof user) {
+  const server = await startOcpServer({
+    local: simulator,
+    logins: { user: login },
+    host: '127.0.0.1',
+    port: 0,
+  });
+  const prefix = `OCP_${simulator.name.toUpperCase()}`;
   return {
     stop: server.stop,
     settings: {
-      [`${name}_URL`]: server.url,
-      [`${name}_USERNAME`]: login.username,
-      [`${name}_PASSWORD`]: login.password,
-      [`${name}_CREDENTIAL_EXPORT`]: EXPORT_PATH_TEMPLATE,
+      [`${prefix}_URL`]: server.url,
+      [`${prefix}_USERNAME`]: login.username,
+      [`${prefix}_PASSWORD`]: login.password,
+      [`${prefix}_CREDENTIAL_EXPORT`]: EXPORT_PATH_TEMPLATE,
     },
   };
 }

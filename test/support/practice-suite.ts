@@ -1,4 +1,6 @@
-/** A practice night with the OCPs of a bank, over HTTP: copies move, and the real ones are only read. */
+/**
+ * Tests practice mode against OCPs served over HTTP: their copies change, and the originals are only read.
+ */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import type { IncomingMessage } from 'node:http';
 import { Memory } from 'lowdb';
@@ -25,7 +27,7 @@ const LOGIN = { username: 'reader', password: 'pass-of-the-reader' };
 const S3_KEYS = { accessKeyId: 'REALKEYID', accessKeySecret: 'REALKEYSECRET' };
 const TYPED_PASSWORD = 'whatever-people-type';
 
-/** With a backup strategy of payments that holds keys. */
+/** Builds an inventory in which `payments` has a backup strategy with S3 keys. */
 function buildInventoryWithS3Backup(names: readonly string[]): Inventory {
   const [backup] = EXAMPLE_BACKUPS;
   const storage = { backupStorageType: 'BACKUP_STORAGE_S3', storageUrl: 'bucket', s3AccessKey: S3_KEYS };
@@ -39,69 +41,69 @@ function buildInventoryWithS3Backup(names: readonly string[]): Inventory {
   return { ...buildInventory(names), backups: [strategy] };
 }
 
-/** `fallsSilent`: so does the new OCP, while a cluster is on its way to it. */
-export function definePracticeRunTest(clusters: number, { hasTargetOutage = false } = {}): void {
-  const names = Array.from({ length: clusters }, (_, at) => CLUSTER_NAMES[at] ?? `bank-${at}`);
-  const real: { readonly local: OcpSimulator; readonly server: { stop(): Promise<void> } }[] = [];
+/** Defines the test. With `hasTargetOutage`, the target OCP becomes unreachable during a migration. */
+export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = false } = {}): void {
+  const names = Array.from({ length: clusterCount }, (_, index) => CLUSTER_NAMES[index] ?? `bank-${index}`);
+  const realOcps: { readonly local: OcpSimulator; readonly server: { stop(): Promise<void> } }[] = [];
   const methods: string[] = [];
-  let scene: AppHarness;
-  function count(message: unknown): void {
+  let harness: AppHarness;
+  function recordMethod(message: unknown): void {
     const { url, method = '' } = (message as { readonly request: IncomingMessage }).request;
     if (url?.startsWith('/api/v2/')) methods.push(method);
   }
 
-  async function serve(name: string, own: Inventory) {
+  async function serve(name: string, inventory: Inventory) {
     const local = await openOcpSimulator({
       name,
       file: name,
       adapter: new Memory(),
       subtaskDurationMs: 0,
       clock: { now: () => new Date() },
-      inventory: async () => own,
+      inventory: async () => inventory,
       onWriteError: () => undefined,
     });
     const server = await serveOcp(local, LOGIN);
-    real.push({ local, server });
+    realOcps.push({ local, server });
     return server.settings;
   }
 
   beforeAll(async () => {
-    subscribe('http.server.request.start', count);
+    subscribe('http.server.request.start', recordMethod);
     const ocps = {
       ...(await serve('hz', buildInventoryWithS3Backup(names))),
       ...(await serve('sh', { clusters: [], hosts: [], credentials: [] })),
     };
     const env = { MOVEOUT_PRACTICE: 'yes', OCP_NAMES: 'hz,sh', MOVEOUT_OCP_PACE_MS: '1', ...ocps };
-    // As with most real ones.
-    scene = await startAppHarness({ env: { ...env, OCP_HZ_CREDENTIAL_EXPORT: 'console' } });
+    // Most real OCPs can export credentials only in their console.
+    harness = await startAppHarness({ env: { ...env, OCP_HZ_CREDENTIAL_EXPORT: 'console' } });
   });
   afterAll(async () => {
-    await scene.stop();
-    unsubscribe('http.server.request.start', count);
-    for (const { local, server } of real) {
+    await harness.stop();
+    unsubscribe('http.server.request.start', recordMethod);
+    for (const { local, server } of realOcps) {
       await server.stop();
       await local.stop();
     }
   });
 
-  /** The calls of that kind that a real night would have sent. */
-  function logged(call: RegExp): string[] {
-    return scene
+  /** Lists the log lines of the matching calls that a real run would have sent. */
+  function listLoggedCalls(call: RegExp): string[] {
+    return harness
       .log()
       .split('\n')
       .filter((line) => line.includes('practice: ') && call.test(line));
   }
 
-  const troubles = `a host goes down${hasTargetOutage ? ' and an OCP falls silent' : ''} on the way`;
-  it(`${clusters} clusters move, ${troubles}, and nothing real was changed`, {
+  const incidents = `a host goes down${hasTargetOutage ? ' and the target becomes unreachable' : ''}`;
+  it(`migrates ${clusterCount} clusters without changing a real OCP when ${incidents}`, {
     timeout: 600_000,
   }, async () => {
-    const before = real.map(({ local }) => local.state());
-    const { ada, grace } = scene;
-    // As README has it, though the copy is called practice-hz.
+    const initialStates = realOcps.map(({ local }) => local.state());
+    const { ada, grace } = harness;
+    // The README's command must work, although the copy is named practice-hz.
     await ada.runCommand('/moveout status hz');
     const status = await ada.waitForMessage(CHANNEL, /Not yet/);
-    await ada.clickButton(status, `All ${clusters} that can go`);
+    await ada.clickButton(status, `All ${clusterCount} that can go`);
     const form = await ada.waitForView(/root@sys/);
     await form.type(/^Password of root@sys/, TYPED_PASSWORD);
     await form.select('directly');
@@ -112,36 +114,39 @@ export function definePracticeRunTest(clusters: number, { hasTargetOutage = fals
     await form.submit();
     expect(form.errors).toEqual({});
 
-    const card = await waitForCardAction(ada, 'approve', `${clusters} clusters`);
+    const card = await waitForCardAction(ada, 'approve', `${clusterCount} clusters`);
     await clickCardAction(grace, card, 'approve');
     await clickCardAction(grace, await waitForCardAction(ada, 'resume', card), 'resume');
-    await scene.runConsoleActions(/practice-hz: Break/);
-    const stopped = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
-    await scene.runConsoleActions(/^Bring /);
-    await clickCardAction(grace, stopped, 'retry');
+    await harness.runConsoleActions(/practice-hz: Break/);
+    const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
+    await harness.runConsoleActions(/^Bring /);
+    await clickCardAction(grace, stalledCard, 'retry');
     if (hasTargetOutage) {
-      const before = logged(/moveOut"/).length;
+      const moveOutCount = listLoggedCalls(/moveOut"/).length;
       await waitUntil(
-        () => logged(/moveOut"/).length > before || undefined,
-        () => 'No other cluster moves.',
+        () => listLoggedCalls(/moveOut"/).length > moveOutCount || undefined,
+        () => 'No further move-out started.',
       );
-      await scene.runConsoleActions(/practice-sh: Switch Off/);
-      const silent = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
-      expect(getMessageText(silent)).toMatch(new RegExp(`\\d of ${clusters} are in OCP practice-sh`));
-      // Moveout continues by itself.
-      await scene.runConsoleActions(/practice-sh: Switch On/);
+      await harness.runConsoleActions(/practice-sh: Switch Off/);
+      const outageCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
+      expect(getMessageText(outageCard)).toMatch(new RegExp(`\\d of ${clusterCount} are in OCP practice-sh`));
+      // Moveout resumes automatically.
+      await harness.runConsoleActions(/practice-sh: Switch On/);
     }
-    const done = await waitForCardAction(ada, 'summary', card, { timeoutMs: 300_000 });
-    expect(getMessageText(done)).toContain(`${clusters} clusters are in OCP practice-sh`);
+    const finalCard = await waitForCardAction(ada, 'summary', card, { timeoutMs: 300_000 });
+    expect(getMessageText(finalCard)).toContain(`${clusterCount} clusters are in OCP practice-sh`);
     // Commands may show a list that is two seconds old.
-    const answer = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
-    await expect.poll(answer, { timeout: 10_000, interval: 500 }).toMatch(/Yes: /);
+    const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
+    await expect.poll(fetchStatus, { timeout: 10_000, interval: 500 }).toMatch(/Yes: /);
 
     expect(new Set(methods)).toEqual(new Set(['GET']));
-    expect(real.map(({ local }) => local.state())).toEqual(before);
-    expect([logged(/moveOut"/).length, logged(/takeOver"/).length]).toEqual([clusters, clusters]);
-    expect(logged(/takeOver"/)[0]).toMatch(/10\.30\.\d+\.1.*rootSysPassword: '\*\*\*'/);
+    expect(realOcps.map(({ local }) => local.state())).toEqual(initialStates);
+    expect([listLoggedCalls(/moveOut"/).length, listLoggedCalls(/takeOver"/).length]).toEqual([
+      clusterCount,
+      clusterCount,
+    ]);
+    expect(listLoggedCalls(/takeOver"/)[0]).toMatch(/10\.30\.\d+\.1.*rootSysPassword: '\*\*\*'/);
     for (const secret of [TYPED_PASSWORD, LOGIN.password, ...Object.values(S3_KEYS)])
-      expect(scene.log()).not.toContain(secret);
+      expect(harness.log()).not.toContain(secret);
   });
 }

@@ -4,7 +4,10 @@ export function createSeed(): number {
   return 1 + Math.floor(Math.random() * (MODULUS - 1));
 }
 
-/** Numbers from 0 to 1, the same for the same seed. The product stays below 2 ** 53, so no digit is lost. */
+/**
+ * Creates a deterministic generator of numbers between 0 and 1. The product stays below 2 ** 53, so it is
+ * exact.
+ */
 export function createSeededRandom(seed: number): () => number {
   let state = seed;
   return () => {

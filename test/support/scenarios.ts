@@ -1,32 +1,35 @@
-/** How a cluster comes to be in no OCP, or where people have brought it by hand. */
+/** Scenarios that leave a cluster unmanaged, or that change its location outside Moveout. */
 import { expect } from 'vitest';
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { type EngineHarness, summarizeState } from './engine-harness.ts';
 import { type InjectedFault, NO_RESPONSE, rejectWith } from './fault-injector.ts';
 
-/** It has left OCP hz, and OCP sh refuses it. Gives the request. */
+/** Moves a cluster out of OCP hz and makes OCP sh reject the takeover. Returns the request ID. */
 export async function stallOnRejectedTakeover(
-  world: EngineHarness,
+  harness: EngineHarness,
   {
     name = 'payments',
     fault = rejectWith('The data directories differ.'),
   }: { name?: string; fault?: InjectedFault } = {},
 ): Promise<string> {
-  const id = await world.submitApprovedMigration([name]);
-  world.faults.inject('sh.takeOver', fault, 900);
-  expect(summarizeState(await world.run(id))).toBe('rejected');
-  world.faults.clear();
+  const id = await harness.submitApprovedMigration([name]);
+  harness.faults.inject('sh.takeOver', fault, 900);
+  expect(summarizeState(await harness.run(id))).toBe('rejected');
+  harness.faults.clear();
   return id;
 }
 
-/** OCP sh cannot compare clocks, so its task has failed and cannot be rolled back. */
-export async function stallOnFailedTakeover(world: EngineHarness): Promise<string> {
-  await world.sh.setBehavior({ checksClocks: true });
-  const id = await world.submitApprovedMigration(['logistics']);
-  // Its move-out would fail, too.
-  for (const { id: host } of world.hz.state().hosts) await world.hz.setHostStatus(host, 'ONLINE');
-  expect(summarizeState(await world.run(id))).toBe('task-failed');
+/**
+ * Makes the takeover task fail at OCP sh's clock check, where it cannot be rolled back. Returns the request
+ * ID.
+ */
+export async function stallOnFailedTakeover(harness: EngineHarness): Promise<string> {
+  await harness.sh.setBehavior({ checksClocks: true });
+  const id = await harness.submitApprovedMigration(['logistics']);
+  // The move-out would also fail if a host were offline.
+  for (const { id: hostId } of harness.hz.state().hosts) await harness.hz.setHostStatus(hostId, 'ONLINE');
+  expect(summarizeState(await harness.run(id))).toBe('task-failed');
   return id;
 }
 
@@ -36,12 +39,12 @@ export async function takeOverManually({ ocp }: OcpSimulator, address = '10.20.1
 }
 
 export async function moveOutManually({ ocp }: OcpSimulator, key: string): Promise<void> {
-  const find = async () => (await ocp.listClusters()).find((one) => getClusterKey(one) === key);
+  const find = async () => (await ocp.listClusters()).find((cluster) => getClusterKey(cluster) === key);
   await ocp.moveOut((await find())?.id ?? 0, { deleteHostIds: [], skipHostIds: [] });
   await expect.poll(find).toBeUndefined();
 }
 
-/** No call to that OCP is answered any more. */
-export function makeUnreachable({ faults, hz: local }: EngineHarness, ocp: 'ocp' | 'sh' | 'bj'): void {
-  for (const call of Object.keys(local.ocp)) faults.inject(`${ocp}.${call}`, NO_RESPONSE, 9999);
+/** Makes every further call to the OCP time out. */
+export function makeUnreachable({ faults, hz }: EngineHarness, ocp: 'ocp' | 'sh' | 'bj'): void {
+  for (const call of Object.keys(hz.ocp)) faults.inject(`${ocp}.${call}`, NO_RESPONSE, 9999);
 }

@@ -1,4 +1,4 @@
-/** A server that answers as a test says, whatever is asked: what may stand in the place of an OCP. */
+/** A stub HTTP server that stands in for an OCP and responds however a test specifies. */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import { onTestFinished } from 'vitest';
@@ -15,14 +15,14 @@ export type StubHandler = (response: ServerResponse, request: IncomingMessage) =
 
 export interface StubOcpServer {
   readonly port: number;
-  /** What was asked, as `GET /path?query`. */
+  /** The received requests, each as `GET /path?query`. */
   readonly requests: readonly string[];
-  /** The JSON that came with it. */
+  /** The parsed JSON bodies of the requests that had one. */
   readonly requestBodies: readonly unknown[];
-  /** What the clients told of their calls, for the log. */
+  /** The calls that the clients reported for logging. */
   readonly loggedCalls: readonly OcpCallLogEntry[];
   createClient(
-    more?: Partial<OcpConnection>,
+    overrides?: Partial<OcpConnection>,
     limits?: Partial<OcpHttpLimits>,
     now?: () => Date,
   ): OcpClientHandle;
@@ -30,22 +30,25 @@ export interface StubOcpServer {
 
 const FAST_LIMITS: OcpHttpLimits = { ...DEFAULT_HTTP_LIMITS, readRetryDelayMs: 1 };
 
-/** Answers by a function, by path, or by method and path; is gone after the test. */
+/**
+ * Starts a server with one handler, or with handlers keyed by `/path` or `METHOD /path`. It stops when the
+ * test finishes.
+ */
 export async function startStubOcpServer(
-  answers: StubHandler | Readonly<Record<string, StubHandler>>,
+  handlers: StubHandler | Readonly<Record<string, StubHandler>>,
   tls?: ServerOptions,
 ): Promise<StubOcpServer> {
-  const answer = typeof answers === 'function' ? answers : routeByPath(answers);
-  const asked: string[] = [];
-  const sent: unknown[] = [];
-  const seen: OcpCallLogEntry[] = [];
+  const handler = typeof handlers === 'function' ? handlers : routeByPath(handlers);
+  const requests: string[] = [];
+  const requestBodies: unknown[] = [];
+  const loggedCalls: OcpCallLogEntry[] = [];
   function listener(request: IncomingMessage, response: ServerResponse): void {
-    asked.push(`${request.method} ${request.url}`);
+    requests.push(`${request.method} ${request.url}`);
     let body = '';
     request.setEncoding('utf8').on('data', (chunk) => (body += chunk));
     request.on('end', () => {
-      if (body !== '') sent.push(JSON.parse(body));
-      answer(response, request);
+      if (body !== '') requestBodies.push(JSON.parse(body));
+      handler(response, request);
     });
   }
   const server = tls === undefined ? createServer(listener) : createTlsServer(tls, listener);
@@ -60,17 +63,17 @@ export async function startStubOcpServer(
   });
   return {
     port,
-    requests: asked,
-    requestBodies: sent,
-    loggedCalls: seen,
-    createClient(more = {}, limits = {}, now = () => new Date()) {
+    requests,
+    requestBodies,
+    loggedCalls,
+    createClient(overrides = {}, limits = {}, now = () => new Date()) {
       const url = new URL(`${tls === undefined ? 'http://127.0.0.1' : 'https://localhost'}:${port}`);
       const login = { kind: 'access key', id: 'AK', secret: 'secret-half-of-the-key' } as const;
-      const connection: OcpConnection = { name: 'hz', url, login, credentialExport: 'console', ...more };
+      const connection: OcpConnection = { name: 'hz', url, login, credentialExport: 'console', ...overrides };
       const client = createOcpClient(connection, {
         monotonicClock: { now },
         limits: { ...FAST_LIMITS, ...limits },
-        onCall: (call) => seen.push(call),
+        onCall: (call) => loggedCalls.push(call),
       });
       clients.push(client);
       return client;
@@ -78,11 +81,12 @@ export async function startStubOcpServer(
   };
 }
 
-/** The fault that a call ends with; fails when it is answered. */
+/** Returns the `OcpError` that a call rejects with. Throws if the call ends in any other way. */
 export async function captureOcpError(call: Promise<unknown>): Promise<OcpError> {
-  const caught = await call.catch((error: unknown) => error);
-  if (!(caught instanceof OcpError)) throw new Error(`taken for an answer: ${JSON.stringify(caught)}`);
-  return caught;
+  const result = await call.catch((error: unknown) => error);
+  if (!(result instanceof OcpError))
+    throw new Error(`Expected an OcpError, but got: ${JSON.stringify(result)}`);
+  return result;
 }
 
 export function replyWithData(value: unknown): StubHandler {
@@ -106,11 +110,11 @@ export function replyWithError(status: number, code: number | string, message: s
   return replyWithJson(status, { successful: false, status, traceId: '5f0d2c1b7a9e4c33', error });
 }
 
-/** An OCP that gives these answers by path, and knows nothing else. */
-function routeByPath(answers: Readonly<Record<string, StubHandler>>): StubHandler {
+/** Routes requests by path, and responds to unknown paths with OCP's 404 error. */
+function routeByPath(handlers: Readonly<Record<string, StubHandler>>): StubHandler {
   return (response, request) => {
     const path = (request.url ?? '').replace(/\?.*/, '');
-    const named = answers[`${request.method} ${path}`] ?? answers[path];
-    (named ?? replyWithError(404, 'COM10002', 'not found'))(response, request);
+    const handler = handlers[`${request.method} ${path}`] ?? handlers[path];
+    (handler ?? replyWithError(404, 'COM10002', 'not found'))(response, request);
   };
 }

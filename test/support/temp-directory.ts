@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
+/** Creates a temporary directory that is removed when the test finishes. */
 export async function createTempDir(): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'moveout-test-'));
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
-  return folder;
+  const directory = await mkdtemp(join(tmpdir(), 'moveout-test-'));
+  onTestFinished(() => rm(directory, { recursive: true, force: true }));
+  return directory;
 }

@@ -1,4 +1,4 @@
-/** The least that a Bolt app can be: it answers `/moveout help`. */
+/** A minimal Bolt app that responds to `/moveout help`. It is the benchmark's baseline. */
 import { App, LogLevel } from '@slack/bolt';
 
 const { SLACK_BOT_TOKEN: token, SLACK_APP_TOKEN: appToken, SLACK_API_URL: slackApiUrl } = process.env;

@@ -1,16 +1,19 @@
-/** `npm run bench`: Moveout, with an OCP over HTTP, beside a bare Bolt app, in turns on the same machine. Only the ratios mean something. */
+/**
+ * `npm run bench`: compares Moveout, connected to an OCP over HTTP, with a minimal Bolt app. The two run
+ * alternately on the same machine, and only the ratios are meaningful.
+ */
 import { spawn } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { spawnBot, watchProcess } from '../support/bot-process.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { startSlackProcess } from '../support/slack-process.ts';
 
 const START_COUNT = 9;
 const COMMAND_COUNT = 50;
-/** Node gives memory back only after a while. */
+/** Node releases memory only after it has been idle for a while. */
 const IDLE_MS = 60_000;
 const PROGRAMS = { bare: 'test/tools/bare-bot.mjs', moveout: 'dist/main.js' };
 
@@ -20,7 +23,7 @@ interface Measurement {
   readonly memoryMb: number;
 }
 
-const folder = await mkdtemp(join(tmpdir(), 'moveout-bench-'));
+const directory = await mkdtemp(join(tmpdir(), 'moveout-bench-'));
 const slack = await startSlackProcess();
 const login = { OCP_USERNAME: 'moveout', OCP_PASSWORD: 'only-for-the-bench' };
 const ocp = spawnBot({ ...login, OCP_PORT: '0' }, { program: 'ocp-server.js' });
@@ -34,22 +37,22 @@ const env = {
   OCP_HZ_URL: await ocp.waitForOutput(/http:\/\/127\.0\.0\.1:\d+/),
   OCP_HZ_USERNAME: login.OCP_USERNAME,
   OCP_HZ_PASSWORD: login.OCP_PASSWORD,
-  MOVEOUT_DATA_DIR: join(folder, 'data'),
+  MOVEOUT_DATA_DIR: join(directory, 'data'),
 };
 
-async function measure(program: string, restMs = 0): Promise<Measurement> {
-  const begun = performance.now();
+async function measure(program: string, idleMs = 0): Promise<Measurement> {
+  const startedAt = performance.now();
   const bot = watchProcess(spawn(process.execPath, [program], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
   await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 60_000 });
-  const start = performance.now() - begun;
-  const help = await measureResponseTime(new UserDriver(slack.url, 'U0ADA'));
-  await pause(restMs);
+  const startupMs = performance.now() - startedAt;
+  const helpResponseMs = await measureResponseTime(new UserDriver(slack.url, 'U0ADA'));
+  await sleep(idleMs);
   const status = await readFile(`/proc/${bot.pid}/status`, 'utf8');
   bot.kill('SIGTERM');
   await bot.exited;
   return {
-    startupMs: start,
-    helpResponseMs: help,
+    startupMs,
+    helpResponseMs,
     memoryMb: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1_024,
   };
 }
@@ -57,15 +60,19 @@ async function measure(program: string, restMs = 0): Promise<Measurement> {
 async function measureResponseTime(ada: UserDriver): Promise<number> {
   const times: number[] = [];
   for (let count = 0; count < COMMAND_COUNT; count += 1) {
-    const begun = performance.now();
+    const startedAt = performance.now();
     await ada.runCommand('/moveout help');
-    times.push(performance.now() - begun);
+    times.push(performance.now() - startedAt);
   }
   return median(times);
 }
 
 function median(numbers: readonly number[]): number {
-  return [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? Number.NaN;
+  return (
+    [...numbers].sort((moveoutMedian, bareMedian) => moveoutMedian - bareMedian)[
+      Math.floor(numbers.length / 2)
+    ] ?? Number.NaN
+  );
 }
 
 try {
@@ -75,19 +82,29 @@ try {
     bare.push(await measure(PROGRAMS.bare));
     moveout.push(await measure(PROGRAMS.moveout));
   }
-  const compare = (name: string, unit: string, ours: readonly number[], theirs: readonly number[]) => {
-    const [a, b] = [median(ours), median(theirs)];
-    console.log(`${name}: ${(a / b).toFixed(1)} x (${a.toFixed(1)} to ${b.toFixed(1)} ${unit})`);
+  const compare = (
+    name: string,
+    unit: string,
+    moveoutResult: readonly number[],
+    bareResult: readonly number[],
+  ) => {
+    const [moveoutMedian, bareMedian] = [median(moveoutResult), median(bareResult)];
+    console.log(
+      `${name}: ${(moveoutMedian / bareMedian).toFixed(1)} x (${moveoutMedian.toFixed(1)} to ${bareMedian.toFixed(1)} ${unit})`,
+    );
   };
-  const row = (name: string, pick: (one: Measurement) => number) =>
+  const compareTimes = (name: string, pick: (measurement: Measurement) => number) =>
     compare(name, 'ms', moveout.map(pick), bare.map(pick));
   console.log(`Moveout to a bare Bolt app, medians of ${START_COUNT} runs in turns:`);
-  row('Start to ready', ({ startupMs: start }) => start);
-  row('Answer to /moveout help', ({ helpResponseMs: help }) => help);
-  const [ours, theirs] = [await measure(PROGRAMS.moveout, IDLE_MS), await measure(PROGRAMS.bare, IDLE_MS)];
-  compare('Memory after a quiet minute', 'MB', [ours.memoryMb], [theirs.memoryMb]);
+  compareTimes('Start to ready', ({ startupMs }) => startupMs);
+  compareTimes('Answer to /moveout help', ({ helpResponseMs }) => helpResponseMs);
+  const [moveoutResult, bareResult] = [
+    await measure(PROGRAMS.moveout, IDLE_MS),
+    await measure(PROGRAMS.bare, IDLE_MS),
+  ];
+  compare('Memory after a quiet minute', 'MB', [moveoutResult.memoryMb], [bareResult.memoryMb]);
 } finally {
   slack.process.kill('SIGTERM');
   ocp.kill('SIGTERM');
-  await rm(folder, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
 }

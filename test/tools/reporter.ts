@@ -1,20 +1,20 @@
 import type { Reporter, TestModule } from 'vitest/node';
 
-/** Names what was left out, and prints one plain closing line: `N passed, N failed, N skipped`. */
+/** Lists the skipped tests, then prints a final line: `N passed, N failed, N skipped`. */
 export default class SummaryReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const count = { passed: 0, failed: 0, skipped: 0, pending: 0 };
-    const leftOut: string[] = [];
+    const skippedNames: string[] = [];
     for (const module of modules) {
       for (const test of module.children.allTests()) {
         count[test.result().state] += 1;
-        if (test.result().state === 'skipped') leftOut.push(test.fullName);
+        if (test.result().state === 'skipped') skippedNames.push(test.fullName);
       }
       // A file that could not be loaded ran no test and must not look like success.
       if (module.errors().length > 0) count.failed += 1;
     }
     process.once('exit', () => {
-      for (const name of leftOut) console.log(`Left out: ${name}`);
+      for (const name of skippedNames) console.log(`Left out: ${name}`);
       console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped + count.pending} skipped`);
     });
   }

@@ -1,4 +1,6 @@
-/** `npm run pictures`: takes README's pictures of the form, of the waiting card and of the thread of several clusters. */
+/**
+ * `npm run pictures`: takes the README's screenshots of the form, a pending card and a multi-cluster thread.
+ */
 
 import { CHANNEL, selectClusters, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
@@ -35,15 +37,15 @@ try {
 
   await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
   await (await submitMigrationForm(ada)).close();
-  const asked = await ada.waitForMessage(CHANNEL, /^⏳ .*clusters/);
+  const pendingCard = await ada.waitForMessage(CHANNEL, /^⏳ .*clusters/);
   const grace = new UserDriver(url, 'U0GRACE');
-  await clickCardAction(grace, asked, 'approve');
-  const stopped = await ada.waitForUpdate(asked, /^❌/, { timeoutMs: 120_000 });
+  await clickCardAction(grace, pendingCard, 'approve');
+  const stalledCard = await ada.waitForUpdate(pendingCard, /^❌/, { timeoutMs: 120_000 });
   await page.getByRole('button', { name: /^Bring / }).click();
-  await grace.clickButton(stopped, 'Retry');
+  await grace.clickButton(stalledCard, 'Retry');
   await ada.waitForMessage(CHANNEL, /^(✅|⚠) .*clusters are in OCP sh/, { timeoutMs: 120_000 });
   await page
-    .locator(`[data-ts="${asked.ts}"]`)
+    .locator(`[data-ts="${pendingCard.ts}"]`)
     .getByRole('link', { name: /replies/ })
     .click();
   await page.setViewportSize({ width: 1_000, height: 1_350 });

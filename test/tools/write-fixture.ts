@@ -1,6 +1,6 @@
 /**
- * Writes the data folder of a release, for released-data.test.ts: `npx tsx test/tools/write-fixture.ts 1.0.0`.
- * Run it once for each release. The folder then stays as it is.
+ * Writes a release's data directory for released-data.test.ts: `npx tsx test/tools/write-fixture.ts 1.0.0`.
+ * Run it once per release, and never change the result afterward.
  */
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -10,19 +10,19 @@ import { loadStorageSnapshot, RELEASE_FIXTURES_DIR } from '../fixtures/released-
 import { createEngineHarness, type EngineHarness, GRACE } from '../support/engine-harness.ts';
 import { REJECTED } from '../support/fault-injector.ts';
 
-/** One request in each state that people may leave it in when they stop Moveout. */
-async function seedRequests(world: EngineHarness): Promise<void> {
-  const tonight = new Date(world.now().getTime() + 12 * 3_600_000).toISOString();
-  await world.submitMoveOut('payments');
-  await world.submitApprovedMigration(['billing:1010'], {}, { start: { kind: 'at', at: tonight } });
-  const rejected = await world.submitMoveOut('logistics');
-  await world.click(rejected, GRACE, 'reject');
-  await world.run(rejected);
-  const own = await world.submitMoveOut('ocp_meta');
-  await world.approve(own);
-  await world.run(own);
-  const { requestStore: store } = world.engine();
-  await store.saveCursor(own, {
+/** Creates one request in each state that it can be in when Moveout is stopped. */
+async function seedRequests(harness: EngineHarness): Promise<void> {
+  const tonight = new Date(harness.now().getTime() + 12 * 3_600_000).toISOString();
+  await harness.submitMoveOut('payments');
+  await harness.submitApprovedMigration(['billing:1010'], {}, { start: { kind: 'at', at: tonight } });
+  const rejected = await harness.submitMoveOut('logistics');
+  await harness.click(rejected, GRACE, 'reject');
+  await harness.run(rejected);
+  const metadataRequest = await harness.submitMoveOut('ocp_meta');
+  await harness.approve(metadataRequest);
+  await harness.run(metadataRequest);
+  const { requestStore } = harness.engine();
+  await requestStore.saveCursor(metadataRequest, {
     postedSeq: 4,
     card: { channel: 'C0ONCALL', ts: '1.1' },
     progressTs: '1.2',
@@ -30,24 +30,24 @@ async function seedRequests(world: EngineHarness): Promise<void> {
     reminderCheckedAt: tonight,
     areRemindersDone: true,
   });
-  await store.archive(own);
-  await world.run(await world.submitApprovedMigration(['loyalty:1007']));
-  // It stands still between two OCPs, which has shown something of the new one.
-  world.beforeNextCall('sh.takeOver', () => world.faults.inject('sh.takeOver', REJECTED));
-  const between = await world.submitApprovedMigration(['orders:1003', 'orders:1002']);
-  await world.run(between);
+  await requestStore.archive(metadataRequest);
+  await harness.run(await harness.submitApprovedMigration(['loyalty:1007']));
+  // This request stalls on a rejected takeover, which leaves its cluster unmanaged.
+  harness.beforeNextCall('sh.takeOver', () => harness.faults.inject('sh.takeOver', REJECTED));
+  const stalled = await harness.submitApprovedMigration(['orders:1003', 'orders:1002']);
+  await harness.run(stalled);
 }
 
-const folder = join(RELEASE_FIXTURES_DIR, process.argv[2] ?? 'unnamed');
-await rm(folder, { recursive: true, force: true });
-const files = createFilesystemBackend(folder, () => true);
-const world = await createEngineHarness({ files });
-await seedRequests(world);
-await world.engine().ocpRecords.update('OCP-sh', () => ({
+const directory = join(RELEASE_FIXTURES_DIR, process.argv[2] ?? 'unnamed');
+await rm(directory, { recursive: true, force: true });
+const files = createFilesystemBackend(directory, () => true);
+const harness = await createEngineHarness({ files });
+await seedRequests(harness);
+await harness.engine().ocpRecords.update('OCP-sh', () => ({
   id: 'OCP-sh',
   clockCheckFailedFor: 'loans:1003',
   rejectedCredentials: { 17: 'OCP sh refused it.' },
 }));
-await createHeartbeatStore(files).write(world.now().toISOString());
-await writeFile(`${folder}.json`, `${JSON.stringify(await loadStorageSnapshot(files), undefined, 2)}\n`);
-await world.close();
+await createHeartbeatStore(files).write(harness.now().toISOString());
+await writeFile(`${directory}.json`, `${JSON.stringify(await loadStorageSnapshot(files), undefined, 2)}\n`);
+await harness.close();

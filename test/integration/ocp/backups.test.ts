@@ -1,4 +1,4 @@
-/** Backup strategies in OCPs that are old, odd, or refuse. */
+/** Reading and creating backup strategies in OCPs that are old, respond unexpectedly or reject the call. */
 import { describe, expect, it } from 'vitest';
 import { parseBackupStrategy } from '../../../src/ocp/api/backup-strategy.ts';
 import type { BackupStrategy } from '../../../src/ports/ocp-client.ts';
@@ -35,171 +35,200 @@ const RECORD = {
 };
 const CLUSTER = '/api/v2/ob/clusters/5';
 const STRATEGY = '/backup/config/backupStrategy';
-const OF_CLUSTER = `${CLUSTER}${STRATEGY}`;
-const OF_PAY = `${CLUSTER}/tenants/9${STRATEGY}`;
-const PAGE: StubHandler = (response) => response.end('<html>');
-const NONE = replyWithError(400, 'BAK21006', 'no strategy');
-const version = (buildVersion: string) => replyWithJson(200, { buildVersion });
+const CLUSTER_STRATEGY = `${CLUSTER}${STRATEGY}`;
+const TENANT_STRATEGY = `${CLUSTER}/tenants/9${STRATEGY}`;
+const WEB_PAGE: StubHandler = (response) => response.end('<html>');
+const NO_STRATEGY = replyWithError(400, 'BAK21006', 'no strategy');
+const replyWithVersion = (buildVersion: string) => replyWithJson(200, { buildVersion });
 
 let server: StubOcpServer;
 
-async function ocpWith(answers: Readonly<Record<string, StubHandler>>) {
-  const usual = {
-    '/api/v2/info': version('4.3.5'),
+async function createStubClient(handlers: Readonly<Record<string, StubHandler>>) {
+  const defaults = {
+    '/api/v2/info': replyWithVersion('4.3.5'),
     [`${CLUSTER}/tenants`]: replyWithPage([
       { id: 1, name: 'sys', status: 'NORMAL' },
       { id: 9, name: 'pay', status: 'NORMAL' },
     ]),
-    [OF_CLUSTER]: NONE,
-    [OF_PAY]: NONE,
+    [CLUSTER_STRATEGY]: NO_STRATEGY,
+    [TENANT_STRATEGY]: NO_STRATEGY,
   };
-  server = await startStubOcpServer({ ...usual, ...answers });
+  server = await startStubOcpServer({ ...defaults, ...handlers });
   return server.createClient({}, { writeTimeoutMs: 2_000 }).ocp;
 }
 
-describe('reading', () => {
+describe('fetchBackups', () => {
   it.each<[string, Readonly<Record<string, StubHandler>>, readonly string[]]>([
-    ['does not tell an older OCP’s tenants', { '/api/v2/info': version('4.3.1') }, ['pay']],
-    ['misses a permission', { [OF_CLUSTER]: replyWithError(403, 'IAM11000', 'no') }, ['the cluster']],
     [
-      'misses that for tenants',
+      'reports tenants as unread on an OCP before V4.3.2',
+      { '/api/v2/info': replyWithVersion('4.3.1') },
+      ['pay'],
+    ],
+    [
+      'reports the cluster as unread without permission',
+      { [CLUSTER_STRATEGY]: replyWithError(403, 'IAM11000', 'no') },
+      ['the cluster'],
+    ],
+    [
+      'reports all tenants as unread without permission to list them',
       { [`${CLUSTER}/tenants`]: replyWithError(403, 'IAM11000', 'no') },
       ['every tenant'],
     ],
-    ['meets a fault of OCP', { [OF_PAY]: replyWithError(500, 'COM99999', 'no') }, ['pay']],
-    ['meets a call that it does not have', { [OF_CLUSTER]: PAGE }, ['the cluster']],
-    ['takes an old database for one without', { [OF_PAY]: replyWithError(400, 20_300, 'too old') }, []],
-  ])('%s', async (_what, answers, unread) => {
-    const ocp = await ocpWith(answers);
+    [
+      'reports a tenant as unread after a server error',
+      { [TENANT_STRATEGY]: replyWithError(500, 'COM99999', 'no') },
+      ['pay'],
+    ],
+    [
+      'reports the cluster as unread if OCP lacks the endpoint',
+      { [CLUSTER_STRATEGY]: WEB_PAGE },
+      ['the cluster'],
+    ],
+    [
+      'treats a database too old for tenant backups as having no strategy',
+      { [TENANT_STRATEGY]: replyWithError(400, 20_300, 'too old') },
+      [],
+    ],
+  ])('%s', async (_name, handlers, unread) => {
+    const ocp = await createStubClient(handlers);
     await ocp.fetchTask(1);
     expect(await ocp.fetchBackups(5)).toMatchObject({ strategies: [], unread });
     expect(server.requests.join()).not.toContain('/tenants/1/');
   });
 
   const TASKS = `${CLUSTER}/tenants/9/backup/task/dataBackupTasks`;
-  const done = (status: string, finishTime?: string) => ({ status, finishTime });
+  const backupTask = (status: string, finishTime?: string) => ({ status, finishTime });
   it.each<[string, StubHandler, unknown]>([
     [
-      'the newest that succeeded',
+      'the newest successful backup',
       replyWithData({
         contents: [
-          done('DOING'),
-          done('DONE', '2026-01-05T02:00:00.000+0800'),
-          done('DONE', '2026-01-06T02:00:00.000+0800'),
-          done('FAILED', '2026-01-07T02:00:00.000+0800'),
+          backupTask('DOING'),
+          backupTask('DONE', '2026-01-05T02:00:00.000+0800'),
+          backupTask('DONE', '2026-01-06T02:00:00.000+0800'),
+          backupTask('FAILED', '2026-01-07T02:00:00.000+0800'),
         ],
       }),
       { newest: new Date('2026-01-05T18:00:00Z') },
     ],
-    ['that there is none', replyWithData({ contents: [] }), { newest: undefined }],
-    ['that it may not tell', replyWithError(403, 'IAM11000', 'no'), 'unread'],
-    ['something else', replyWithData([1]), 'unread'],
-  ])('where a strategy waits for a backup by hand: %s', async (_what, answer, newest) => {
-    const ocp = await ocpWith({ [OF_PAY]: replyWithData(RECORD), [TASKS]: answer });
+    ['that there is no backup', replyWithData({ contents: [] }), { newest: undefined }],
+    ['unread without permission', replyWithError(403, 'IAM11000', 'no'), 'unread'],
+    ['unread for a malformed response', replyWithData([1]), 'unread'],
+  ])('reports %s for a strategy that needs a manual backup', async (_name, handler, newest) => {
+    const ocp = await createStubClient({ [TENANT_STRATEGY]: replyWithData(RECORD), [TASKS]: handler });
     expect(await ocp.fetchBackups(5, true)).toMatchObject({
       coversAllTenants: true,
       waiting: [{ tenant: 'pay', newest }],
     });
   });
 
-  it('names the tenants that follow one of another cluster', async () => {
+  it('lists standby tenants', async () => {
     const tenants = replyWithPage([{ id: 9, name: 'pay', status: 'NORMAL', role: 'STANDBY' }]);
-    const ocp = await ocpWith({ [`${CLUSTER}/tenants`]: tenants });
+    const ocp = await createStubClient({ [`${CLUSTER}/tenants`]: tenants });
     expect((await ocp.fetchBackups(5)).followers).toEqual(['pay']);
   });
 
   it.each<[string, StubHandler]>([
-    ['nobody answers', (response) => response.destroy()],
-    ['a gateway answers', (response) => response.writeHead(403).end('<html>')],
-    ['OCP has too many calls', (response) => response.writeHead(429).end()],
-  ])('ends with a fault when %s', async (_what, answer) => {
-    for (const path of [OF_CLUSTER, OF_PAY, `${CLUSTER}/tenants`]) {
-      const ocp = await ocpWith({ [path]: answer });
+    ['the connection drops', (response) => response.destroy()],
+    ['a gateway rejects the call', (response) => response.writeHead(403).end('<html>')],
+    ['OCP rate-limits the call', (response) => response.writeHead(429).end()],
+  ])('throws when %s', async (_name, handler) => {
+    for (const path of [CLUSTER_STRATEGY, TENANT_STRATEGY, `${CLUSTER}/tenants`]) {
+      const ocp = await createStubClient({ [path]: handler });
       await captureOcpError(ocp.fetchBackups(5));
     }
   });
 });
 
-describe('setting', () => {
-  const [pay] = parseBackupStrategy(RECORD, 'pay').strategies;
-  if (pay === undefined) throw new Error('The strategy cannot be read.');
-  const [read] = parseBackupStrategy(RECORD).strategies;
-  const own: BackupStrategy = { ...pay, tenant: '', summary: read?.summary ?? '' };
-  const result = (one: object) => replyWithData({ backupObjectOpsResultList: [one] });
+describe('createBackupStrategy', () => {
+  const [tenantStrategy] = parseBackupStrategy(RECORD, 'pay').strategies;
+  if (tenantStrategy === undefined) throw new Error('The strategy cannot be read.');
+  const [parsed] = parseBackupStrategy(RECORD).strategies;
+  const clusterStrategy: BackupStrategy = { ...tenantStrategy, tenant: '', summary: parsed?.summary ?? '' };
+  const replyWithResult = (entry: object) => replyWithData({ backupObjectOpsResultList: [entry] });
 
-  it('sends the strategy with its keys to the tenant of that name, and names the task', async () => {
-    const ocp = await ocpWith({ [`POST ${OF_PAY}`]: result({ beSuccessful: true, taskIdList: [41] }) });
-    expect(await ocp.createBackupStrategy(5, pay)).toEqual({ set: { taskId: 41 } });
+  it('sends the strategy and its keys to the tenant with the same name, and returns the task ID', async () => {
+    const ocp = await createStubClient({
+      [`POST ${TENANT_STRATEGY}`]: replyWithResult({ beSuccessful: true, taskIdList: [41] }),
+    });
+    expect(await ocp.createBackupStrategy(5, tenantStrategy)).toEqual({ set: { taskId: 41 } });
     const { id: _id, ...settings } = RECORD;
     expect(server.requestBodies).toEqual([settings]);
     expect(JSON.stringify(server.loggedCalls)).not.toMatch(SECRETS);
   });
 
   it.each<[string, StubHandler]>([
-    ['a failure with HTTP 200', result({ beSuccessful: false, hint: `no: ${KEY.accessKeySecret}` })],
-    ['a failure without a word', result({ beSuccessful: false })],
-    ['a refusal', replyWithError(400, 'BAK30008', JSON.stringify(KEY))],
-    ['its address', result({ beSuccessful: false, hint: 'no access with SK/example+99' })],
-    ['a fault of its own', replyWithError(500, 'COM99999', encodeURIComponent(KEY.accessKeySecret))],
-    ['something else', replyWithData([KEY])],
-  ])('is refused with %s, and no key is told', async (_what, answer) => {
-    const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: answer });
-    const outcome = await ocp.createBackupStrategy(5, own);
+    ['a failure with HTTP 200', replyWithResult({ beSuccessful: false, hint: `no: ${KEY.accessKeySecret}` })],
+    ['a failure without a reason', replyWithResult({ beSuccessful: false })],
+    ['a rejection', replyWithError(400, 'BAK30008', JSON.stringify(KEY))],
+    [
+      'a failure that quotes the storage URL',
+      replyWithResult({ beSuccessful: false, hint: 'no access with SK/example+99' }),
+    ],
+    ['a server error', replyWithError(500, 'COM99999', encodeURIComponent(KEY.accessKeySecret))],
+    ['a malformed response', replyWithData([KEY])],
+  ])('reports %s as rejected without revealing keys', async (_name, handler) => {
+    const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: handler });
+    const outcome = await ocp.createBackupStrategy(5, clusterStrategy);
     expect(outcome).toEqual({ refused: expect.stringMatching(/^OCP hz .*\.$/) });
     expect(JSON.stringify(outcome)).not.toMatch(SECRETS);
     expect(server.requests.filter((call) => call.startsWith('POST'))).toHaveLength(1);
   });
 
   it.each<[string, StubHandler]>([
-    ['the answer was lost', (response) => response.destroy()],
-    ['it was there already', replyWithError(400, 'BAK21001', 'there is one')],
-  ])('is done when the strategy is there, also when %s', async (_what, answer) => {
-    const ocp = await ocpWith({
-      [`POST ${OF_CLUSTER}`]: answer,
-      [`GET ${OF_CLUSTER}`]: replyWithData(RECORD),
+    ['the response is lost', (response) => response.destroy()],
+    ['OCP reports a duplicate', replyWithError(400, 'BAK21001', 'there is one')],
+  ])('succeeds if the strategy exists afterward, even when %s', async (_name, handler) => {
+    const ocp = await createStubClient({
+      [`POST ${CLUSTER_STRATEGY}`]: handler,
+      [`GET ${CLUSTER_STRATEGY}`]: replyWithData(RECORD),
     });
-    expect(await ocp.createBackupStrategy(5, own)).toEqual({ set: {} });
+    expect(await ocp.createBackupStrategy(5, clusterStrategy)).toEqual({ set: {} });
   });
 
   it('recognizes its strategy even if an earlier version summarized it in other words', async () => {
-    const answer = replyWithError(400, 'BAK21001', 'there is one');
-    const ocp = await ocpWith({
-      [`POST ${OF_CLUSTER}`]: answer,
-      [`GET ${OF_CLUSTER}`]: replyWithData(RECORD),
+    const handler = replyWithError(400, 'BAK21001', 'there is one');
+    const ocp = await createStubClient({
+      [`POST ${CLUSTER_STRATEGY}`]: handler,
+      [`GET ${CLUSTER_STRATEGY}`]: replyWithData(RECORD),
     });
-    expect(await ocp.createBackupStrategy(5, { ...own, summary: 'weekly' })).toEqual({ set: {} });
+    expect(await ocp.createBackupStrategy(5, { ...clusterStrategy, summary: 'weekly' })).toEqual({ set: {} });
   });
 
-  it('is refused when another strategy is there already', async () => {
+  it('is rejected when a different strategy already exists', async () => {
     const other = {
       ...RECORD,
       obBackupScheduleConfig: { ...RECORD.obBackupScheduleConfig, backupScheduleEnabled: false },
     };
-    const answer = replyWithError(400, 'BAK21001', 'there is one');
-    const ocp = await ocpWith({
-      [`POST ${OF_CLUSTER}`]: answer,
-      [`GET ${OF_CLUSTER}`]: replyWithData(other),
+    const handler = replyWithError(400, 'BAK21001', 'there is one');
+    const ocp = await createStubClient({
+      [`POST ${CLUSTER_STRATEGY}`]: handler,
+      [`GET ${CLUSTER_STRATEGY}`]: replyWithData(other),
     });
-    expect(await ocp.createBackupStrategy(5, own)).toHaveProperty('refused');
+    expect(await ocp.createBackupStrategy(5, clusterStrategy)).toHaveProperty('refused');
   });
 
-  it('ends with a fault, without a key, when the answer was lost and no strategy is there', async () => {
-    const ocp = await ocpWith({ [`POST ${OF_CLUSTER}`]: (response) => response.destroy() });
-    const fault = await captureOcpError(ocp.createBackupStrategy(5, own));
-    expect(fault.unanswered).toBe(true);
-    expect(`${fault.stack}${JSON.stringify(fault.failure)}${String(fault.cause)}`).not.toMatch(SECRETS);
+  it('throws without revealing keys when the response is lost and no strategy exists', async () => {
+    const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: (response) => response.destroy() });
+    const error = await captureOcpError(ocp.createBackupStrategy(5, clusterStrategy));
+    expect(error.unanswered).toBe(true);
+    expect(`${error.stack}${JSON.stringify(error.failure)}${String(error.cause)}`).not.toMatch(SECRETS);
   });
 
   it.each<[string, Readonly<Record<string, StubHandler>>, object]>([
     [
-      'a tenant that is created',
+      'a tenant that is still being created',
       { [`${CLUSTER}/tenants`]: replyWithPage([{ id: 9, name: 'pay', status: 'CREATING' }]) },
       { notReady: 'Tenant pay is CREATING in OCP hz.' },
     ],
-    ['an old OCP', { '/api/v2/info': version('4.3.1') }, { refused: expect.stringMatching(/V4\.3\.2/) }],
-  ])('sends nothing to %s', async (_what, answers, outcome) => {
-    const ocp = await ocpWith(answers);
-    expect(await ocp.createBackupStrategy(5, pay)).toEqual(outcome);
+    [
+      'an old OCP',
+      { '/api/v2/info': replyWithVersion('4.3.1') },
+      { refused: expect.stringMatching(/V4\.3\.2/) },
+    ],
+  ])('sends nothing to %s', async (_name, handlers, outcome) => {
+    const ocp = await createStubClient(handlers);
+    expect(await ocp.createBackupStrategy(5, tenantStrategy)).toEqual(outcome);
     expect(server.requests.join()).not.toContain('POST');
   });
 });

@@ -1,4 +1,7 @@
-/** Our client and an OCP behind HTTP: every call that Moveout makes, and what real OCPs were seen to do. */
+/**
+ * Runs every call of the OCP client against the OCP simulator over HTTP, including behavior seen in real
+ * OCPs.
+ */
 import { Decrypter } from 'age-encryption';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
@@ -15,10 +18,10 @@ beforeEach(async () => {
 });
 afterEach(() => ocps.stop());
 
-it('lists clusters, and reads one with its hosts and what runs on them', async () => {
+it('lists clusters, and fetches one with its hosts and their services', async () => {
   expect((await ocps.hz.listClusters()).map(getClusterKey)).toContain('orders:1003');
   expect(await ocps.sh.listClusters()).toEqual([]);
-  const orders = await ocps.hz.fetchCluster(await idOf(ocps.hz, 'orders:1002'));
+  const orders = await ocps.hz.fetchCluster(await fetchClusterId(ocps.hz, 'orders:1002'));
   expect(orders).toMatchObject({
     type: 'PRIMARY',
     status: 'RUNNING',
@@ -28,13 +31,13 @@ it('lists clusters, and reads one with its hosts and what runs on them', async (
     proxyClusters: ['obproxy_orders'],
     hosts: [{ name: 'orders-a1', address: '10.20.2.11', zone: 'zone1' }, {}, {}],
   });
-  const archive = await ocps.hz.fetchCluster(await idOf(ocps.hz, 'archive_2024:1004'));
+  const archive = await ocps.hz.fetchCluster(await fetchClusterId(ocps.hz, 'archive_2024:1004'));
   expect(archive?.hosts[2]?.services).toContainEqual({ type: 'OB_PROXY', name: 'obproxy_history' });
   expect(await ocps.hz.fetchCluster(999)).toBeUndefined();
   expect(await ocps.hz.fetchTask(999)).toBeUndefined();
 });
 
-it('tells what is left in it beside its clusters', async () => {
+it('fetches the OBProxy clusters, arbitration services and hosts of an OCP', async () => {
   const { proxies, arbitration, hosts } = await ocps.hz.fetchResources();
   expect(proxies).toContainEqual({ name: 'obproxy_orders', serves: ['orders:1002'] });
   expect(arbitration).toEqual([]);
@@ -42,8 +45,8 @@ it('tells what is left in it beside its clusters', async () => {
   expect(host?.services).toContainEqual({ type: 'OMS', name: 'oms_nightly' });
 });
 
-it('exports the credentials of a cluster, and only the key opens them', async () => {
-  const id = await idOf(ocps.hz, 'payments:1001');
+it("exports a cluster's credentials encrypted with the given key", async () => {
+  const id = await fetchClusterId(ocps.hz, 'payments:1001');
   const cluster = { ocp: 'hz', id, name: 'payments', obClusterId: 1001 };
   const file = await ocps.hz.exportCredentials(cluster, KEY);
   const decrypter = new Decrypter();
@@ -51,188 +54,195 @@ it('exports the credentials of a cluster, and only the key opens them', async ()
   expect(await decrypter.decrypt(file.bytes, 'text')).toContain('example-sys');
 });
 
-it('moves a cluster from one OCP into the other', async () => {
+it('migrates a cluster from one OCP to the other', async () => {
   const { hz, sh } = ocps;
-  const order = takeOverOf('10.20.1.11');
+  const params = buildTakeoverParams('10.20.1.11');
   const check = { valid: true, objections: [], unknownHosts: [] };
-  expect(await sh.precheckTakeover(order)).toMatchObject({ ...check, cluster: { name: 'payments' } });
-  expect((await refused(sh.takeOver(order))).failure.code).toBe('OBE11051');
+  expect(await sh.precheckTakeover(params)).toMatchObject({ ...check, cluster: { name: 'payments' } });
+  expect((await captureRejection(sh.takeOver(params))).failure.code).toBe('OBE11051');
 
-  const id = await idOf(hz, 'payments:1001');
+  const id = await fetchClusterId(hz, 'payments:1001');
   const [host] = (await hz.fetchCluster(id))?.hosts ?? [];
   const deleteHostIds = [host?.id ?? 0];
   const task = await hz.moveOut(id, { deleteHostIds, skipHostIds: [] });
   expect(task).toMatchObject({ clusterId: id, status: 'RUNNING', prohibitRollback: false });
-  const out = await ended(hz, task.id);
-  expect(out).toMatchObject({ status: 'SUCCESSFUL', isRollback: false });
-  expect(out.subtasks[0]?.name).toBe('Prepare move out cluster');
-  expect((await hz.fetchSubtaskFailure(task.id, out.subtasks[0]?.id ?? 0))?.message).toMatch(/MOVINGOUT/);
+  const moveOutTask = await waitForTask(hz, task.id);
+  expect(moveOutTask).toMatchObject({ status: 'SUCCESSFUL', isRollback: false });
+  expect(moveOutTask.subtasks[0]?.name).toBe('Prepare move out cluster');
+  expect((await hz.fetchSubtaskFailure(task.id, moveOutTask.subtasks[0]?.id ?? 0))?.message).toMatch(
+    /MOVINGOUT/,
+  );
   expect(await hz.fetchCluster(id)).toBeUndefined();
-  expect((await hz.listTasks(id)).map((one) => one.id)).toEqual([task.id]);
+  expect((await hz.listTasks(id)).map((listed) => listed.id)).toEqual([task.id]);
 
-  const begun = await sh.takeOver(order);
-  expect(begun.name).toBe('Take over primary OB cluster');
-  expect((await ended(sh, begun.id)).status).toBe('SUCCESSFUL');
-  const there = await sh.fetchCluster(begun.clusterId ?? 0);
-  expect(there).toMatchObject({ name: 'payments', status: 'RUNNING', hosts: { length: 3 } });
-  expect((await sh.listTasks(begun.clusterId ?? 0)).map((one) => one.id)).toEqual([begun.id]);
-  expect((await refused(sh.takeOver(order))).failure.code).toBe('OBE13034');
+  const takeoverTask = await sh.takeOver(params);
+  expect(takeoverTask.name).toBe('Take over primary OB cluster');
+  expect((await waitForTask(sh, takeoverTask.id)).status).toBe('SUCCESSFUL');
+  const migrated = await sh.fetchCluster(takeoverTask.clusterId ?? 0);
+  expect(migrated).toMatchObject({ name: 'payments', status: 'RUNNING', hosts: { length: 3 } });
+  expect((await sh.listTasks(takeoverTask.clusterId ?? 0)).map((listed) => listed.id)).toEqual([
+    takeoverTask.id,
+  ]);
+  expect((await captureRejection(sh.takeOver(params))).failure.code).toBe('OBE13034');
 });
 
-it('deletes the hosts of a cluster that has left, and no others', async () => {
+it('deletes only the given hosts, and only after their cluster has moved out', async () => {
   const { hz } = ocps;
-  const id = await idOf(hz, 'analytics:1009');
+  const id = await fetchClusterId(hz, 'analytics:1009');
   const hosts = (await hz.fetchCluster(id))?.hosts ?? [];
   const hostIds = hosts.map((host) => host.id);
-  expect((await refused(hz.deleteHosts(hostIds))).failure.code).toBe('COM10001');
-  await movedOut('analytics:1009');
+  expect((await captureRejection(hz.deleteHosts(hostIds))).failure.code).toBe('COM10001');
+  await moveOutAndWait('analytics:1009');
   const before = await hz.listHosts();
   expect(before.map((host) => host.id)).toEqual(expect.arrayContaining(hostIds));
   await hz.deleteHosts(hostIds);
   expect(await hz.listHosts()).toEqual(before.filter((host) => !hostIds.includes(host.id)));
 });
 
-it('moves standbys out first, and primaries in first', async () => {
+it('requires standbys to move out first and primaries to be taken over first', async () => {
   const { hz, sh } = ocps;
-  const primary = await idOf(hz, 'orders:1002');
-  expect((await refused(hz.moveOut(primary, KEEP_ALL))).failure.code).toBe('OBE11015');
-  await movedOut('orders:1003');
-  await ended(hz, (await hz.moveOut(primary, { ...KEEP_ALL, keepClusterInfo: true })).id);
+  const primary = await fetchClusterId(hz, 'orders:1002');
+  expect((await captureRejection(hz.moveOut(primary, KEEP_ALL))).failure.code).toBe('OBE11015');
+  await moveOutAndWait('orders:1003');
+  await waitForTask(hz, (await hz.moveOut(primary, { ...KEEP_ALL, keepClusterInfo: true })).id);
   expect((await hz.fetchCluster(primary))?.status).toBe('MOVED_OUT');
 
   const newHosts = { credentialId: 7, typeId: 1, sshPort: 22 };
-  const intoSh = [
-    { ...takeOverOf('10.20.2.11'), newHosts },
-    { ...takeOverOf('10.20.3.11'), newHosts },
+  const takeovers = [
+    { ...buildTakeoverParams('10.20.2.11'), newHosts },
+    { ...buildTakeoverParams('10.20.3.11'), newHosts },
   ] as const;
-  expect(await sh.precheckTakeover(intoSh[1])).toMatchObject({ valid: false });
-  expect((await refused(sh.takeOver(intoSh[1]))).failure.code).toBe('OBE11032');
-  for (const order of intoSh) await ended(sh, (await sh.takeOver(order)).id);
-  const back = await sh.fetchCluster(await idOf(sh, 'orders:1002'));
-  expect(back?.standbys).toEqual([{ name: 'orders', obClusterId: 1003 }]);
+  expect(await sh.precheckTakeover(takeovers[1])).toMatchObject({ valid: false });
+  expect((await captureRejection(sh.takeOver(takeovers[1]))).failure.code).toBe('OBE11032');
+  for (const params of takeovers) await waitForTask(sh, (await sh.takeOver(params)).id);
+  const migrated = await sh.fetchCluster(await fetchClusterId(sh, 'orders:1002'));
+  expect(migrated?.standbys).toEqual([{ name: 'orders', obClusterId: 1003 }]);
 });
 
-/** A move-out that fails, since a host of the cluster goes down. */
-async function failedMove(): Promise<Task> {
-  const task = await movedOut('logistics:1005');
+/** Runs a move-out that fails because one of the cluster's hosts goes offline. */
+async function runFailingMoveOut(): Promise<Task> {
+  const task = await moveOutAndWait('logistics:1005');
   expect(task).toMatchObject({ state: 'failed', isRollback: false, prohibitRollback: false });
   return task;
 }
 
-it('A move-out fails, also when it is retried too soon, and goes on when the host is back', async () => {
+it('retries a failed move-out, which succeeds only once the host is back online', async () => {
   const { hz, both } = ocps;
-  const { id, clusterId = 0, subtasks } = await failedMove();
-  const step = subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0;
+  const { id, clusterId = 0, subtasks } = await runFailingMoveOut();
+  const subtaskId = subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0;
   await hz.retryTask(id);
-  expect((await ended(hz, id)).state).toBe('failed');
-  expect((await hz.fetchSubtaskFailure(id, step))?.message).toMatch(/logistics-c1 does not answer/);
+  expect((await waitForTask(hz, id)).state).toBe('failed');
+  expect((await hz.fetchSubtaskFailure(id, subtaskId))?.message).toMatch(/logistics-c1 does not answer/);
   expect((await hz.fetchCluster(clusterId))?.status).toBe('MOVINGOUT');
   await both.hz.bringHostsOnline();
   await hz.retryTask(id);
-  expect((await ended(hz, id)).state).toBe('succeeded');
+  expect((await waitForTask(hz, id)).state).toBe('succeeded');
   expect(await hz.fetchCluster(clusterId)).toBeUndefined();
 });
 
-it('It rolls back to where it was', async () => {
+it('rolls back a failed move-out', async () => {
   const { hz } = ocps;
-  const { id, clusterId = 0 } = await failedMove();
+  const { id, clusterId = 0 } = await runFailingMoveOut();
   await hz.rollBackTask(id);
-  expect(await ended(hz, id)).toMatchObject({ state: 'rolled-back', isRollback: true });
+  expect(await waitForTask(hz, id)).toMatchObject({ state: 'rolled-back', isRollback: true });
   expect((await hz.fetchCluster(clusterId))?.status).toBe('RUNNING');
-  expect((await refused(hz.retryTask(id))).failure.code).toBe('TSK10007');
+  expect((await captureRejection(hz.retryTask(id))).failure.code).toBe('TSK10007');
 });
 
-it('It goes on when the failed step is skipped', async () => {
+it('completes a failed move-out by skipping the failed subtask', async () => {
   const { hz } = ocps;
-  const { id, subtasks } = await failedMove();
+  const { id, subtasks } = await runFailingMoveOut();
   await hz.skipSubtask(id, subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0);
-  expect(await ended(hz, id)).toMatchObject({ state: 'succeeded', isRollback: false });
+  expect(await waitForTask(hz, id)).toMatchObject({ state: 'succeeded', isRollback: false });
 });
 
-it('carries backup strategies over by the names of the tenants', async () => {
+it('copies backup strategies to the target by tenant name', async () => {
   const { hz, sh } = ocps;
-  const had = await hz.fetchBackups(await idOf(hz, 'billing:1010'));
-  await movedOut('billing:1010');
-  const { id, clusterId = 0 } = await sh.takeOver(takeOverOf('10.20.11.11'));
-  await ended(sh, id);
-  const plan = 'full on Tuesday, incremental on Saturday, 02:15 +00:00, logs, kept 7 days';
-  const [own, invoices, ledger] = had.strategies;
-  if (!own || !invoices || !ledger) throw new Error('The example has lost a strategy.');
-  expect(had).toMatchObject({
+  const sourceBackups = await hz.fetchBackups(await fetchClusterId(hz, 'billing:1010'));
+  await moveOutAndWait('billing:1010');
+  const { id, clusterId = 0 } = await sh.takeOver(buildTakeoverParams('10.20.11.11'));
+  await waitForTask(sh, id);
+  const schedule = 'full on Tuesday, incremental on Saturday, 02:15 +00:00, logs, kept 7 days';
+  const [clusterStrategy, invoices, ledger] = sourceBackups.strategies;
+  if (!clusterStrategy || !invoices || !ledger) throw new Error('The example inventory lacks a strategy.');
+  expect(sourceBackups).toMatchObject({
     unread: [],
     strategies: [
-      { isKeyMissing: false, summary: `${plan}, NFS /obbackup/billing` },
-      { tenant: 'invoices', isKeyMissing: false, summary: `${plan}, NFS /obbackup/invoices` },
-      { tenant: 'ledger', isKeyMissing: true, summary: `${plan}, S3 ledger-backup` },
+      { isKeyMissing: false, summary: `${schedule}, NFS /obbackup/billing` },
+      { tenant: 'invoices', isKeyMissing: false, summary: `${schedule}, NFS /obbackup/invoices` },
+      { tenant: 'ledger', isKeyMissing: true, summary: `${schedule}, S3 ledger-backup` },
     ],
   });
-  for (const one of [own, invoices, invoices])
-    expect(await sh.createBackupStrategy(clusterId, one)).toEqual({ set: {} });
+  for (const strategy of [clusterStrategy, invoices, invoices])
+    expect(await sh.createBackupStrategy(clusterId, strategy)).toEqual({ set: {} });
   expect(await sh.createBackupStrategy(clusterId, ledger)).toEqual({ refused: expect.stringMatching(/key/) });
-  const stranger = { ...invoices, tenant: 'nobody' };
-  expect(await sh.createBackupStrategy(clusterId, stranger)).toHaveProperty('notReady');
+  const unknownTenantStrategy = { ...invoices, tenant: 'nobody' };
+  expect(await sh.createBackupStrategy(clusterId, unknownTenantStrategy)).toHaveProperty('notReady');
   const waiting = [{ tenant: 'invoices', newest: { newest: undefined } }];
   expect(await sh.fetchBackups(clusterId, true)).toMatchObject({
-    strategies: [own, invoices],
+    strategies: [clusterStrategy, invoices],
     unread: [],
     waiting,
   });
 });
 
-/** `logistics` has left `hz`, and `sh` does not know its hosts. */
-async function takeOverThatFails() {
+/** Moves `logistics` out of `hz`, then runs a takeover that fails the clock check of its new hosts. */
+async function runFailingTakeover() {
   const { sh, both } = ocps;
   await both.hz.setHostStatus(4402, 'ONLINE');
-  await movedOut('logistics:1005');
+  await moveOutAndWait('logistics:1005');
   await both.sh.setBehavior({ checksClocks: true });
-  const order = { ...takeOverOf('10.20.5.11'), newHosts: { credentialId: 7, typeId: 1, sshPort: 22 } };
-  const task = await ended(sh, (await sh.takeOver(order)).id);
+  const params = {
+    ...buildTakeoverParams('10.20.5.11'),
+    newHosts: { credentialId: 7, typeId: 1, sshPort: 22 },
+  };
+  const task = await waitForTask(sh, (await sh.takeOver(params)).id);
   expect(task).toMatchObject({ state: 'failed', prohibitRollback: true });
-  return { task, order };
+  return { task, order: params };
 }
 
-it('A take-over fails at the clocks of new hosts, and goes on with Retry once OCP does not compare them', async () => {
+it('retries a takeover that failed the clock check, which succeeds once the check is disabled', async () => {
   const { sh, both } = ocps;
-  const { task } = await takeOverThatFails();
+  const { task } = await runFailingTakeover();
   const [check] = task.subtasks;
   expect(check).toMatchObject({ name: 'Pre check for create host', status: 'FAILED' });
   expect((await sh.fetchSubtaskFailure(task.id, check?.id ?? 0))?.message).toMatch(
     /Execute clock diff failed$/,
   );
-  expect((await refused(sh.rollBackTask(task.id))).failure.code).toBe('TSK10009');
+  expect((await captureRejection(sh.rollBackTask(task.id))).failure.code).toBe('TSK10009');
   await both.sh.setBehavior({ checksClocks: false });
   await sh.retryTask(task.id);
-  expect((await ended(sh, task.id)).state).toBe('succeeded');
+  expect((await waitForTask(sh, task.id)).state).toBe('succeeded');
 });
 
-it('A take-over that was given up leaves its record, and another OCP can have the cluster', async () => {
+it('aborts a takeover, which leaves a stale record but lets another OCP take over the cluster', async () => {
   const { hz, sh, both } = ocps;
-  const { task, order } = await takeOverThatFails();
-  expect((await refused(hz.takeOver(order))).failure.code).toBe('OBE11051');
+  const { task, order } = await runFailingTakeover();
+  expect((await captureRejection(hz.takeOver(order))).failure.code).toBe('OBE11051');
   await sh.abortTask(task.id);
   expect(await sh.listClusters()).toMatchObject([{ name: 'logistics', status: 'TAKINGOVER' }]);
-  expect((await refused(sh.precheckTakeover(order))).failure.kind).toBe('record-exists');
-  expect((await ended(hz, (await hz.takeOver(order)).id)).state).toBe('succeeded');
+  expect((await captureRejection(sh.precheckTakeover(order))).failure.kind).toBe('record-exists');
+  expect((await waitForTask(hz, (await hz.takeOver(order)).id)).state).toBe('succeeded');
   await both.sh.deleteClusterRecord(task.clusterId ?? 0);
   expect(await sh.listClusters()).toEqual([]);
 });
 
-function takeOverOf(address: string): TakeoverParams {
+function buildTakeoverParams(address: string): TakeoverParams {
   return { address, port: 2881, rootSysPassword: 'example-sys' };
 }
 
-async function idOf(ocp: OcpClient, key: string): Promise<number> {
-  const found = (await ocp.listClusters()).find((cluster) => getClusterKey(cluster) === key);
-  if (found === undefined) throw new Error(`There is no ${key}.`);
-  return found.id;
+async function fetchClusterId(ocp: OcpClient, key: string): Promise<number> {
+  const match = (await ocp.listClusters()).find((cluster) => getClusterKey(cluster) === key);
+  if (match === undefined) throw new Error(`There is no ${key}.`);
+  return match.id;
 }
 
-/** Moves it out of `hz`, with no host deleted; gives its task when that has ended. */
-async function movedOut(key: string): Promise<Task> {
-  return ended(ocps.hz, (await ocps.hz.moveOut(await idOf(ocps.hz, key), KEEP_ALL)).id);
+/** Moves a cluster out of `hz` without deleting hosts, and returns the finished task. */
+async function moveOutAndWait(key: string): Promise<Task> {
+  return waitForTask(ocps.hz, (await ocps.hz.moveOut(await fetchClusterId(ocps.hz, key), KEEP_ALL)).id);
 }
 
-async function ended(ocp: OcpClient, taskId: number): Promise<Task> {
+async function waitForTask(ocp: OcpClient, taskId: number): Promise<Task> {
   for (;;) {
     const task = await ocp.fetchTask(taskId);
     if (task === undefined) throw new Error(`There is no task ${taskId}.`);
@@ -241,10 +251,10 @@ async function ended(ocp: OcpClient, taskId: number): Promise<Task> {
   }
 }
 
-async function refused(call: Promise<unknown>): Promise<OcpError> {
-  const fault = await call.catch((error: unknown) => error);
-  if (!(fault instanceof OcpError)) throw new Error('The call was not refused.', { cause: fault });
-  expect(fault.unanswered).toBe(false);
-  expect(fault.message).toMatch(/^[A-Z].*\.$/s);
-  return fault;
+async function captureRejection(call: Promise<unknown>): Promise<OcpError> {
+  const error = await call.catch((error: unknown) => error);
+  if (!(error instanceof OcpError)) throw new Error('The call was not rejected.', { cause: error });
+  expect(error.unanswered).toBe(false);
+  expect(error.message).toMatch(/^[A-Z].*\.$/s);
+  return error;
 }

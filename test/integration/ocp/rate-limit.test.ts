@@ -1,4 +1,4 @@
-/** Too many calls: OCP says "later", and until then nothing is sent, whatever it is. */
+/** After OCP responds with HTTP 429, the client sends no calls of any kind until the backoff ends. */
 import { expect, it } from 'vitest';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import {
@@ -11,27 +11,27 @@ import {
 const NOW = new Date('2026-11-25T10:00:00Z');
 
 const CALLS: readonly [string, (ocp: OcpClient) => Promise<unknown>][] = [
-  ['a list', (ocp) => ocp.listClusters()],
-  ['a task', (ocp) => ocp.fetchTask(7)],
+  ['a cluster listing', (ocp) => ocp.listClusters()],
+  ['a task lookup', (ocp) => ocp.fetchTask(7)],
   ['a move-out', (ocp) => ocp.moveOut(5, { deleteHostIds: [], skipHostIds: [] })],
   ['a retry', (ocp) => ocp.retryTask(7)],
   ['an export', (ocp) => ocp.exportCredentials({ ocp: 'hz', id: 5, name: 'shop', obClusterId: 1 }, 'key')],
 ];
 
 it.each(CALLS)(
-  'Too many calls end %s at once, and hold back every other call for ten seconds',
+  'fails %s immediately on HTTP 429, and holds back all calls for ten seconds',
   async (_, call) => {
     let now = NOW;
-    let answer = replyWithError(429, 0, 'Too many.');
-    const server = await startStubOcpServer((response, request) => answer(response, request));
+    let handler = replyWithError(429, 0, 'Too many.');
+    const server = await startStubOcpServer((response, request) => handler(response, request));
     const { ocp } = server.createClient({ credentialExport: { path: '/export' } }, {}, () => now);
-    const held = { unanswered: false, nextTryMs: 10_000 };
-    expect(await captureOcpError(call(ocp))).toMatchObject(held);
+    const throttled = { unanswered: false, nextTryMs: 10_000 };
+    expect(await captureOcpError(call(ocp))).toMatchObject(throttled);
     now = new Date(NOW.getTime() + 9_999);
-    for (const [, other] of CALLS) expect(await captureOcpError(other(ocp))).toMatchObject(held);
+    for (const [, otherCall] of CALLS) expect(await captureOcpError(otherCall(ocp))).toMatchObject(throttled);
     expect(server.requests).toHaveLength(1);
     now = new Date(NOW.getTime() + 10_000);
-    answer = replyWithPage([]);
+    handler = replyWithPage([]);
     expect(await ocp.listClusters()).toEqual([]);
   },
 );

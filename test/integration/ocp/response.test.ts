@@ -1,4 +1,4 @@
-/** What is read out of OCP's refusals: its codes, its reasons, and nothing of what we sent to log in. */
+/** Parsing of OCP's error responses: codes and reasons are kept, and login credentials are redacted. */
 import { describe, expect, it } from 'vitest';
 import type { OcpConnection } from '../../../src/ocp/http/connection.ts';
 import {
@@ -12,19 +12,19 @@ import {
 
 let server: StubOcpServer;
 
-async function ocpThat(answer: StubHandler, more: Partial<OcpConnection> = {}) {
-  server = await startStubOcpServer(answer);
-  return server.createClient(more).ocp;
+async function createStubClient(handler: StubHandler, overrides: Partial<OcpConnection> = {}) {
+  server = await startStubOcpServer(handler);
+  return server.createClient(overrides).ocp;
 }
 
-describe('the code of a refusal', () => {
+describe('an error code', () => {
   it.each<[string, StubHandler]>([
-    ['a number with 400', replyWithError(400, 4001, 'x')],
-    ['a text with 500', replyWithError(500, 'TSK10001', 'x')],
-    ['a text with 200', replyWithJson(200, { successful: false, error: { code: 'TSK10001' } })],
+    ['a number with HTTP 400', replyWithError(400, 4001, 'x')],
+    ['a string with HTTP 500', replyWithError(500, 'TSK10001', 'x')],
+    ['a string with HTTP 200', replyWithJson(200, { successful: false, error: { code: 'TSK10001' } })],
     ['only HTTP 404', replyWithError(404, 0, 'x')],
-  ])('says that there is no such task: %s', async (_, answer) => {
-    const ocp = await ocpThat(answer);
+  ])('identifies a missing task: %s', async (_, handler) => {
+    const ocp = await createStubClient(handler);
     expect(await ocp.fetchTask(7)).toBeUndefined();
     expect(server.requests).toHaveLength(1);
   });
@@ -34,17 +34,17 @@ describe('the code of a refusal', () => {
     [11252, '', false],
     [0, 'A backup runs.', false],
     [0, '', true],
-  ])('a server error with a reason is an answer: %j, %j', async (code, reason, unanswered) => {
-    const ocp = await ocpThat(replyWithError(500, code, reason));
+  ])('or a reason makes a server error a definite rejection: %j, %j', async (code, reason, unanswered) => {
+    const ocp = await createStubClient(replyWithError(500, code, reason));
     expect((await captureOcpError(ocp.retryTask(7))).unanswered).toBe(unanswered);
   });
 });
 
-describe('a refusal', () => {
-  it('has the reasons beneath first, each once', async () => {
+describe('a rejection', () => {
+  it('lists the sub-errors first, without duplicates', async () => {
     const subErrors = [{ message: 'Host h3 is\n offline' }, null, { message: null }, { message: 'No.' }];
     const error = { code: 'COM10001', message: 'No.', subErrors };
-    const ocp = await ocpThat(replyWithJson(400, { successful: false, error }));
+    const ocp = await createStubClient(replyWithJson(400, { successful: false, error }));
     const { failure } = await captureOcpError(ocp.retryTask(7));
     expect(failure).toEqual({
       message: 'OCP hz refused: Host h3 is offline. No.',
@@ -59,14 +59,14 @@ describe('a refusal', () => {
     ['Signature mismatch.', 401, 0, { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
     ['Cannot decrypt.', 500, 'COM30000', { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' }],
   ])("gives OCP's reason before the settings to check: %s", async (reason, status, code, login) => {
-    const ocp = await ocpThat(replyWithError(status, code, reason), { login });
+    const ocp = await createStubClient(replyWithError(status, code, reason), { login });
     const { failure } = await captureOcpError(ocp.listClusters());
     expect(failure.message).toMatch(new RegExp(`${reason}.*OCP_HZ_`));
   });
 
-  it('is cut when it is long', async () => {
+  it('is truncated when it is long', async () => {
     const long = 'no '.repeat(50_000);
-    const ocp = await ocpThat(
+    const ocp = await createStubClient(
       replyWithJson(400, { successful: false, error: { code: long, message: long } }),
     );
     expect(JSON.stringify((await captureOcpError(ocp.retryTask(7))).failure).length).toBeLessThan(600);
@@ -76,29 +76,29 @@ describe('a refusal', () => {
     { kind: 'access key', id: 'AKexample77', secret: 'SKexample88' },
     { kind: 'user', username: 'ops', password: 'p4ss "word"/+&' },
   ];
-  const REPEATED: readonly [string, (header: string) => string][] = [
-    ['as it is', (header) => `bad header Authorization: ${header}`],
+  const ECHOES: readonly [string, (header: string) => string][] = [
+    ['verbatim', (header) => `bad header Authorization: ${header}`],
     ['without its scheme', (header) => `bad value ${header.slice(header.indexOf(' ') + 1)}`],
-    ['as in an address', (header) => encodeURIComponent(header)],
+    ['URL-encoded', (header) => encodeURIComponent(header)],
     ['decoded', (header) => Buffer.from(header.split(' ')[1] ?? '', 'base64').toString()],
   ];
-  const CASES = LOGINS.flatMap((login) => REPEATED.map(([how, of]) => ({ login, how, of })));
+  const CASES = LOGINS.flatMap((login) => ECHOES.map(([form, echo]) => ({ login, form, echo })));
 
-  it.each(CASES)('shows nothing of our login that it repeats: $login.kind, $how', async ({ login, of }) => {
-    const ocp = await ocpThat(
+  it.each(CASES)('redacts echoed login credentials: $login.kind, $form', async ({ login, echo }) => {
+    const ocp = await createStubClient(
       (response, request) => {
-        const said = of(request.headers.authorization ?? '');
-        const error = { code: said, message: said, subErrors: [{ message: said }] };
+        const echoed = echo(request.headers.authorization ?? '');
+        const error = { code: echoed, message: echoed, subErrors: [{ message: echoed }] };
         replyWithJson(400, { successful: false, error })(response, request);
       },
       { login },
     );
-    const shown = JSON.stringify((await captureOcpError(ocp.retryTask(7))).failure);
+    const failureJson = JSON.stringify((await captureOcpError(ocp.retryTask(7))).failure);
     const secrets = login.kind === 'user' ? [login.password] : [login.id, login.secret];
     for (const secret of secrets)
-      for (const spelled of [secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1)])
-        expect(shown).not.toContain(spelled);
+      for (const encoded of [secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1)])
+        expect(failureJson).not.toContain(encoded);
     if (login.kind === 'user')
-      expect(shown).not.toContain(Buffer.from(`ops:${login.password}`).toString('base64').slice(0, 20));
+      expect(failureJson).not.toContain(Buffer.from(`ops:${login.password}`).toString('base64').slice(0, 20));
   });
 });

@@ -1,4 +1,4 @@
-/** What is sent for a take-over, and what is read of the answers, which hold passwords. */
+/** The takeover and precheck requests, and the parsing of their responses, which can contain passwords. */
 import { expect, it } from 'vitest';
 import type { TakeoverParams } from '../../../src/ports/ocp-client.ts';
 import {
@@ -11,7 +11,7 @@ import {
   startStubOcpServer,
 } from '../../support/stub-server.ts';
 
-const ORDER: TakeoverParams = {
+const PARAMS: TakeoverParams = {
   address: '10.0.0.1',
   port: 2881,
   rootSysPassword: 'Root"of sys%1',
@@ -21,17 +21,17 @@ const SECRETS = /Root.{1,6}of sys|proxy-ro/;
 
 let server: StubOcpServer;
 
-async function ocpThat(answer: StubHandler) {
-  server = await startStubOcpServer(answer);
+async function createStubClient(handler: StubHandler) {
+  server = await startStubOcpServer(handler);
   return server.createClient({}, { writeTimeoutMs: 5_000 }).ocp;
 }
 
-/** As the page of OCP's precheck shows it. */
-const PRE_CHECK = {
+/** A precheck response as OCP's documentation shows it. */
+const PRECHECK = {
   clusterName: 'shop',
   clusterType: 'PRIMARY',
   obClusterId: 1001,
-  result: { valid: false, messages: [`wrong: ${ORDER.proxyroPassword}`] },
+  result: { valid: false, messages: [`wrong: ${PARAMS.proxyroPassword}`] },
   servers: [
     { ip: '10.0.0.1', host: { id: 4, idcName: 'BJ' }, result: { valid: true, messages: [] } },
     { ip: '10.0.0.2', host: null, result: { valid: false, messages: ['idc does not match'] } },
@@ -39,12 +39,12 @@ const PRE_CHECK = {
   ],
   arbitrationServiceId: null,
   conflictServiceNames: ['pay-service'],
-  proxyroPassword: ORDER.proxyroPassword,
+  proxyroPassword: PARAMS.proxyroPassword,
 };
 
-it('The precheck is read with its reasons and the hosts that are unknown, and without passwords', async () => {
-  const { precheckTakeover } = await ocpThat(replyWithData(PRE_CHECK));
-  expect(await precheckTakeover(ORDER)).toEqual({
+it("parses the precheck's objections and unknown hosts, and redacts passwords", async () => {
+  const { precheckTakeover } = await createStubClient(replyWithData(PRECHECK));
+  expect(await precheckTakeover(PARAMS)).toEqual({
     valid: false,
     objections: [
       { message: 'wrong: ***' },
@@ -54,35 +54,38 @@ it('The precheck is read with its reasons and the hosts that are unknown, and wi
     conflicts: ['pay-service'],
     cluster: { name: 'shop', obClusterId: 1001 },
   });
-  expect(server.requestBodies).toEqual([{ connectionMode: 'direct', ...ORDER }]);
+  expect(server.requestBodies).toEqual([{ connectionMode: 'direct', ...PARAMS }]);
   expect(JSON.stringify(server.loggedCalls)).not.toMatch(SECRETS);
 });
 
 it.each([[undefined], [[]]])('rejects a passed precheck whose servers are %j', async (servers) => {
-  const { precheckTakeover } = await ocpThat(
-    replyWithData({ ...PRE_CHECK, result: { valid: true }, servers }),
+  const { precheckTakeover } = await createStubClient(
+    replyWithData({ ...PRECHECK, result: { valid: true }, servers }),
   );
-  expect((await captureOcpError(precheckTakeover(ORDER))).unanswered).toBe(true);
+  expect((await captureOcpError(precheckTakeover(PARAMS))).unanswered).toBe(true);
 });
 
 it.each<[string, number, string | number, string]>([
   ['record-exists', 400, 'OBE13034', 'Cluster shop:1001 to be taken over already exists.'],
   ['record-exists', 400, 0, 'Cluster shop:1001 to be taken over already exists.'],
   ['record-exists', 400, 'OBE11034', 'x'],
-  ['wrong-password', 500, 'OBE11101', `Wrong password ${ORDER.rootSysPassword}`],
+  ['wrong-password', 500, 'OBE11101', `Wrong password ${PARAMS.rootSysPassword}`],
   ['wrong-proxyro-password', 500, 'OBE11406', 'x'],
-])('Both calls say in a word why they were refused: %s, by HTTP %i and %s', async (kind, ...said) => {
-  const { precheckTakeover, takeOver } = await ocpThat(replyWithError(...said));
-  for (const call of [precheckTakeover, takeOver]) {
-    const fault = await captureOcpError(call(ORDER));
-    expect(fault).toMatchObject({ unanswered: false, failure: { kind } });
-    expect(JSON.stringify(fault.failure)).not.toMatch(SECRETS);
-  }
-});
+])(
+  'classifies a rejected precheck or takeover as %s from HTTP %i and code %s',
+  async (kind, ...errorArgs) => {
+    const { precheckTakeover, takeOver } = await createStubClient(replyWithError(...errorArgs));
+    for (const call of [precheckTakeover, takeOver]) {
+      const error = await captureOcpError(call(PARAMS));
+      expect(error).toMatchObject({ unanswered: false, failure: { kind } });
+      expect(JSON.stringify(error.failure)).not.toMatch(SECRETS);
+    }
+  },
+);
 
-it('An OCP that cannot read passwords with an access key needs a user and a password', async () => {
-  const { precheckTakeover } = await ocpThat(replyWithError(500, 'COM30000', 'x'));
-  const { message, unanswered } = await captureOcpError(precheckTakeover(ORDER));
+it('recommends a username and password when OCP cannot decrypt passwords with an access key', async () => {
+  const { precheckTakeover } = await createStubClient(replyWithError(500, 'COM30000', 'x'));
+  const { message, unanswered } = await captureOcpError(precheckTakeover(PARAMS));
   expect([unanswered, message]).toEqual([
     false,
     expect.stringMatching(/OCP_HZ_USERNAME.*OCP_HZ_ACCESS_KEY_ID/),
@@ -90,40 +93,40 @@ it('An OCP that cannot read passwords with an access key needs a user and a pass
 });
 
 it.each<[string, StubHandler, boolean]>([
-  ['a permission', replyWithError(403, 'IAM11000', `no: ${JSON.stringify(ORDER)}`), false],
+  ['a permission error', replyWithError(403, 'IAM11000', `no: ${JSON.stringify(PARAMS)}`), false],
   [
-    'a fault of its own',
-    replyWithError(500, 'COM99999', `at ${encodeURIComponent(ORDER.rootSysPassword)}`),
+    'a server error',
+    replyWithError(500, 'COM99999', `at ${encodeURIComponent(PARAMS.rootSysPassword)}`),
     false,
   ],
-  ['something that cannot be read', replyWithData({ id: ORDER.rootSysPassword }), true],
-  ['nothing', (response) => response.destroy(), true],
+  ['a malformed body', replyWithData({ id: PARAMS.rootSysPassword }), true],
+  ['a dropped connection', (response) => response.destroy(), true],
 ])(
-  'Both calls are sent once and repeat no password when OCP answers with %s',
-  async (_what, answer, unanswered) => {
-    const { precheckTakeover, takeOver } = await ocpThat(answer);
+  'sends a precheck or takeover once and reveals no password when OCP responds with %s',
+  async (_name, handler, unanswered) => {
+    const { precheckTakeover, takeOver } = await createStubClient(handler);
     for (const call of [precheckTakeover, takeOver]) {
-      const fault = await captureOcpError(call(ORDER));
-      expect(fault.unanswered).toBe(unanswered);
-      expect(`${fault.stack}${JSON.stringify(fault.failure)}${String(fault.cause)}`).not.toMatch(SECRETS);
+      const error = await captureOcpError(call(PARAMS));
+      expect(error.unanswered).toBe(unanswered);
+      expect(`${error.stack}${JSON.stringify(error.failure)}${String(error.cause)}`).not.toMatch(SECRETS);
     }
     expect(server.requestBodies).toHaveLength(2);
   },
 );
 
-it('The take-over tells how to reach unknown hosts, and gives the task with the new id of the cluster', async () => {
+it('sends the SSH details of new hosts with a takeover, and returns the task with the new cluster ID', async () => {
   const task = { id: 77, clusterId: 5_000_034, name: 'Take over primary OB cluster', status: 'RUNNING' };
-  const { takeOver } = await ocpThat(replyWithData(task));
-  expect(await takeOver({ ...ORDER, newHosts: { typeId: 1, credentialId: 9, sshPort: 2222 } })).toMatchObject(
-    task,
-  );
+  const { takeOver } = await createStubClient(replyWithData(task));
+  expect(
+    await takeOver({ ...PARAMS, newHosts: { typeId: 1, credentialId: 9, sshPort: 2222 } }),
+  ).toMatchObject(task);
   const hostInfo = { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId: 1, credentialId: 9, sshPort: 2222 };
   expect(server.requestBodies).toEqual([
-    { connectionMode: 'direct', ...ORDER, switchConfigUrl: true, hostInfo },
+    { connectionMode: 'direct', ...PARAMS, switchConfigUrl: true, hostInfo },
   ]);
 });
 
-it('SSH credentials are those of hosts, whatever OCP lists', async () => {
+it('offers only host credentials for SSH, even if OCP lists others', async () => {
   const credentials = [
     { id: 1, name: 'ssh', targetType: 'HOST' },
     { id: 2, name: 'source' },
@@ -135,6 +138,6 @@ it('SSH credentials are those of hosts, whatever OCP lists', async () => {
         : [],
     )(response, request),
   );
-  const found = (await server.createClient().ocp.fetchHostOptions()).credentials;
-  expect(found).toEqual(credentials.map(({ id, name }) => ({ id, name })));
+  const listed = (await server.createClient().ocp.fetchHostOptions()).credentials;
+  expect(listed).toEqual(credentials.map(({ id, name }) => ({ id, name })));
 });

@@ -1,4 +1,4 @@
-/** Tasks as OCP's documentation has them, and what is sent with a move-out. */
+/** Parsing of tasks as OCP documents them, and the body of a move-out request. */
 import { describe, expect, it } from 'vitest';
 import type { MoveOutParams } from '../../../src/ports/ocp-client.ts';
 import {
@@ -16,19 +16,19 @@ let server: StubOcpServer;
 
 const TASKS = '/api/v2/tasks/instances';
 
-async function ocpWith(answers: Readonly<Record<string, StubHandler>>) {
-  server = await startStubOcpServer(answers);
+async function createStubClient(handlers: Readonly<Record<string, StubHandler>>) {
+  server = await startStubOcpServer(handlers);
   return server.createClient().ocp;
 }
 
-const subtask = (id: number, upstreams: number[], more: object = {}) => ({
+const subtask = (id: number, upstreams: number[], overrides: object = {}) => ({
   id,
   name: `s${id}`,
   status: 'PENDING',
   operation: 'EXECUTE',
   seriesId: 100 - id,
   upstreams,
-  ...more,
+  ...overrides,
 });
 const task = (subtasks: readonly object[]) => ({ id: 1, name: 'out', status: 'RUNNING', subtasks });
 
@@ -40,14 +40,16 @@ describe('a task', () => {
       [subtask(1, [9], { parallelIdx: 1 }), subtask(2, [9], { parallelIdx: 0 }), subtask(9, [])],
       [9, 2, 1],
     ],
-    ['what is listed', [subtask(1, [2, 77]), subtask(2, [78])], [2, 1]],
-  ])('has its subtasks in the order of %s', async (_what, subtasks, ids) => {
-    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
+    ['the upstreams that are listed', [subtask(1, [2, 77]), subtask(2, [78])], [2, 1]],
+  ])('orders its subtasks by %s', async (_name, subtasks, ids) => {
+    const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
     expect((await ocp.fetchTask(1))?.subtasks.map(({ id }) => id)).toEqual(ids);
   });
 
-  it('with subtasks in a circle is shown all the same', async () => {
-    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task([subtask(1, [2]), subtask(2, [1])])) });
+  it('keeps all subtasks even if their dependencies form a cycle', async () => {
+    const ocp = await createStubClient({
+      [`${TASKS}/1`]: replyWithData(task([subtask(1, [2]), subtask(2, [1])])),
+    });
     expect((await ocp.fetchTask(1))?.subtasks).toHaveLength(2);
   });
 
@@ -67,23 +69,23 @@ describe('a task', () => {
     ['rolled-back', true, { ...done, operation: 'ROLLBACK' }, [done]],
     ['aborted', false, { status: 'ABORTED' }, [done, {}]],
     ['unknown', false, { status: 'SUSPENDED' }, [done, {}]],
-  ])('is %s, undo %s: %j with %j', async (state, isRollback, more, subtasks) => {
-    const record = { ...task(subtasks.map((one, at) => subtask(at, [], one))), ...more };
-    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(record) });
+  ])('is %s (rollback: %s) for %j with subtasks %j', async (state, isRollback, overrides, subtasks) => {
+    const record = { ...task(subtasks.map((fields, index) => subtask(index, [], fields))), ...overrides };
+    const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithData(record) });
     expect(await ocp.fetchTask(1)).toMatchObject({ state, isRollback });
   });
 
   it('counts a subtask that was disregarded as skipped', async () => {
-    const ocp = await ocpWith({
+    const ocp = await createStubClient({
       [`${TASKS}/1`]: replyWithData(task([subtask(1, [], { status: 'DISREGARDED' })])),
     });
     expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([{ status: 'SUCCESSFUL', operation: 'SKIP' }]);
   });
 
-  it('tells of a subtask its host, how often it ran, and whether it can be skipped', async () => {
+  it("reports each subtask's host, run count and whether it can be skipped", async () => {
     const tags = [{ clusterId: 5 }, { hostId: 1, svrIp: '10.0.0.1' }];
     const subtasks = [subtask(1, [], { tags, runTime: 2, prohibitSkip: true }), subtask(2, [1])];
-    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
+    const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithData(task(subtasks)) });
     expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([
       { host: '10.0.0.1', runTime: 2, prohibitSkip: true },
       { host: undefined, prohibitSkip: false },
@@ -92,13 +94,19 @@ describe('a task', () => {
 
   it('is found in the list by its cluster, with its subtasks', async () => {
     const subtasks = [{ id: 11, name: 's', status: 'PENDING', operation: 'execute' }];
-    const one = (id: number, more: object) => ({ id, name: 'out', status: 'RUNNING', subtasks, ...more });
-    const ocp = await ocpWith({
+    const listedTask = (id: number, overrides: object) => ({
+      id,
+      name: 'out',
+      status: 'RUNNING',
+      subtasks,
+      ...overrides,
+    });
+    const ocp = await createStubClient({
       [TASKS]: replyWithPage([
-        one(1, { cluster: { id: 5 }, operation: 'rollback' }),
-        one(3, { clusterId: 5 }),
-        one(2, { cluster: { id: 6 } }),
-        one(4, { tags: [{ clusterId: 6 }, {}] }),
+        listedTask(1, { cluster: { id: 5 }, operation: 'rollback' }),
+        listedTask(3, { clusterId: 5 }),
+        listedTask(2, { cluster: { id: 6 } }),
+        listedTask(4, { tags: [{ clusterId: 6 }, {}] }),
       ]),
     });
     expect(await ocp.listTasks(5)).toMatchObject([
@@ -107,18 +115,21 @@ describe('a task', () => {
     ]);
   });
 
-  it('is looked for among the newest of its cluster only: the rest may be thousands', async () => {
-    const ocp = await ocpWith({
+  it("is searched for only among its cluster's newest tasks, because there may be thousands", async () => {
+    const ocp = await createStubClient({
       [TASKS]: replyWithPage([{ id: 9, name: 'out', status: 'RUNNING' }], { totalElements: 5_000 }),
     });
     expect(await ocp.listTasks(5)).toMatchObject([{ id: 9 }]);
     expect(server.requests).toEqual([`GET ${TASKS}?clusterId=5&page=1&size=50&sort=id%2Cdesc`]);
   });
 
-  it.each(['4001', 'TSK10001', 1002, 'COM10002'])('is not there when OCP says %s', async (code) => {
-    const ocp = await ocpWith({ [`${TASKS}/1`]: replyWithError(400, code, 'no') });
-    expect(await ocp.fetchTask(1)).toBeUndefined();
-  });
+  it.each(['4001', 'TSK10001', 1002, 'COM10002'])(
+    'is undefined when OCP responds with code %s',
+    async (code) => {
+      const ocp = await createStubClient({ [`${TASKS}/1`]: replyWithError(400, code, 'no') });
+      expect(await ocp.fetchTask(1)).toBeUndefined();
+    },
+  );
 
   it.each<[string, unknown, string | undefined]>([
     ['the last line', { log: 'a\nb\n' }, 'b'],
@@ -137,15 +148,15 @@ describe('a task', () => {
       { log: String.raw`obclient -p'it'\''s mine' pwd='it'"'"'s mine' failed` },
       'obclient -p*** pwd=*** failed',
     ],
-    ['nothing yet', null, undefined],
-  ])('tells from the log why a subtask failed: %s', async (_what, answer, expected) => {
-    const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: replyWithData(answer) });
+    ['an empty log', null, undefined],
+  ])("extracts a subtask's failure reason from its log: %s", async (_name, data, expected) => {
+    const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData(data) });
     expect((await ocp.fetchSubtaskFailure(1, 2))?.message).toBe(expected);
   });
 
-  it('finds the reason before what OCP adds, and never in the context, which may hold passwords', async () => {
-    const line = (rank: string, text: string) =>
-      `2026-01-02 03:04:05.678 ${rank} 57 --- [pool-1,8ae3,d286] c.o.o.Some$Task : ${text}`;
+  it("skips OCP's trailing log lines, and never takes the reason from the context, which may contain passwords", async () => {
+    const line = (level: string, text: string) =>
+      `2026-01-02 03:04:05.678 ${level} 57 --- [pool-1,8ae3,d286] c.o.o.Some$Task : ${text}`;
     const log = [
       '############{EXECUTE}{2026-01-02T03:04:05.678+08:00}############',
       line(' INFO', 'Run subtask, id=1, context=Context(parallelIdx=-1, stringMap={password=a'),
@@ -160,50 +171,54 @@ describe('a task', () => {
       line(' INFO', 'Set state for subtask: 1, current state: RUNNING, new state: FAILED'),
       '',
     ].join('\n');
-    const reasonIn = async (text = '') => {
-      const ocp = await ocpWith({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log: text }) });
+    const fetchReason = async (text = '') => {
+      const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log: text }) });
       return (await ocp.fetchSubtaskFailure(1, 2))?.message;
     };
-    expect(await reasonIn(log)).toBe('Caused by: java.net.ConnectException: 10.0.0.1 refused');
-    expect(await reasonIn(log.split('java')[0])).toBe('Task failed');
-    expect(await reasonIn(log.split(line('ERROR', ''))[0])).toBeUndefined();
+    expect(await fetchReason(log)).toBe('Caused by: java.net.ConnectException: 10.0.0.1 refused');
+    expect(await fetchReason(log.split('java')[0])).toBe('Task failed');
+    expect(await fetchReason(log.split(line('ERROR', ''))[0])).toBeUndefined();
   });
 });
 
 describe('a move-out', () => {
-  const ALL: MoveOutParams = { deleteHostIds: [1], skipHostIds: [2], keepClusterInfo: true };
-  const PLAIN: MoveOutParams = { deleteHostIds: [], skipHostIds: [] };
+  const ALL_OPTIONS: MoveOutParams = { deleteHostIds: [1], skipHostIds: [2], keepClusterInfo: true };
+  const NO_OPTIONS: MoveOutParams = { deleteHostIds: [], skipHostIds: [] };
 
   it.each<[string, MoveOutParams, object]>([
-    ['4.2.1', ALL, { deleteHost: false }],
-    ['4.3.4', ALL, { deleteHost: false }],
-    ['4.3.5', PLAIN, { deleteHostIds: [], skipOperationHostIds: [], retainClusterInfo: false }],
-    ['4.3.10-20250101', ALL, { deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: true }],
-  ])('says only what V%s knows', async (buildVersion, order, expected) => {
-    const begun = { id: 77, name: 'out', status: 'RUNNING', tasks: [subtask(1, [])] };
-    const ocp = await ocpWith({
+    ['4.2.1', ALL_OPTIONS, { deleteHost: false }],
+    ['4.3.4', ALL_OPTIONS, { deleteHost: false }],
+    ['4.3.5', NO_OPTIONS, { deleteHostIds: [], skipOperationHostIds: [], retainClusterInfo: false }],
+    [
+      '4.3.10-20250101',
+      ALL_OPTIONS,
+      { deleteHostIds: [1], skipOperationHostIds: [2], retainClusterInfo: true },
+    ],
+  ])('sends only the options that V%s supports', async (buildVersion, params, expected) => {
+    const startedTask = { id: 77, name: 'out', status: 'RUNNING', tasks: [subtask(1, [])] };
+    const ocp = await createStubClient({
       '/api/v2/info': replyWithJson(200, { buildVersion }),
-      '/api/v2/ob/clusters/5/moveOut': replyWithData(begun),
+      '/api/v2/ob/clusters/5/moveOut': replyWithData(startedTask),
     });
-    expect(await ocp.moveOut(5, order)).toMatchObject({ id: 77, subtasks: [{ id: 1 }] });
+    expect(await ocp.moveOut(5, params)).toMatchObject({ id: 77, subtasks: [{ id: 1 }] });
     expect(server.requestBodies).toEqual([expected]);
   });
 
   it.each([{}, { buildVersion: '' }, { buildVersion: 'unknown' }, { buildVersion: '4' }])(
     'is not sent when the version is unreadable: %j',
     async (info) => {
-      const ocp = await ocpWith({ '/api/v2/info': replyWithJson(200, info) });
-      await captureOcpError(ocp.moveOut(5, ALL));
+      const ocp = await createStubClient({ '/api/v2/info': replyWithJson(200, info) });
+      await captureOcpError(ocp.moveOut(5, ALL_OPTIONS));
       expect(server.requests.join()).not.toContain('POST');
     },
   );
 
-  it('waits until OCP tells its version', async () => {
-    let answer = replyWithError(500, 0, '');
-    const ocp = await ocpWith({ '/api/v2/info': (...call) => answer(...call) });
-    expect((await captureOcpError(ocp.moveOut(5, PLAIN))).unanswered).toBe(true);
+  it('is not sent until OCP reports its version', async () => {
+    let handler = replyWithError(500, 0, '');
+    const ocp = await createStubClient({ '/api/v2/info': (...call) => handler(...call) });
+    expect((await captureOcpError(ocp.moveOut(5, NO_OPTIONS))).unanswered).toBe(true);
     expect(server.requests.join()).not.toContain('POST');
-    answer = replyWithJson(200, { buildVersion: '4.3.5' });
+    handler = replyWithJson(200, { buildVersion: '4.3.5' });
     expect(await ocp.hasMoveOutOptions()).toBe(true);
   });
 });

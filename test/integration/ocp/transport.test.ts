@@ -1,4 +1,4 @@
-/** A call that was never sent is not a lost answer: Moveout makes it again, and asks nobody. */
+/** The transport distinguishes a call that was never sent, which is safe to retry, from a lost response. */
 
 import crypto from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -15,10 +15,10 @@ import {
   startStubOcpServer,
 } from '../../support/stub-server.ts';
 
-const file = (name: string) => readFileSync(join('test/fixtures/tls', name), 'utf8');
+const readTlsFile = (name: string) => readFileSync(join('test/fixtures/tls', name), 'utf8');
 
-/** Takes connections and closes them before TLS is there. */
-async function closingPort(): Promise<number> {
+/** Starts a server that closes connections before the TLS handshake, and returns its port. */
+async function startClosingServer(): Promise<number> {
   const port = await findFreePort();
   const server = createServer((socket) => socket.destroy());
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
@@ -26,22 +26,25 @@ async function closingPort(): Promise<number> {
   return port;
 }
 
-const order = { address: '10.0.0.1', port: 2881, rootSysPassword: 'secret' };
-const at = (server: StubOcpServer, url: string) => server.createClient({ url: new URL(url) }).ocp;
+const params = { address: '10.0.0.1', port: 2881, rootSysPassword: 'secret' };
+const connectTo = (server: StubOcpServer, url: string) => server.createClient({ url: new URL(url) }).ocp;
 
 it.each<[string, (server: StubOcpServer) => Promise<OcpClient> | OcpClient]>([
-  ['nothing listens there', async (server) => at(server, `http://127.0.0.1:${await findFreePort()}`)],
-  ['the name has no address', (server) => at(server, 'http://ocp.invalid:8080')],
-  ['its certificate has expired', (server) => at(server, `https://localhost:${server.port}`)],
   [
-    'it closes the connection before TLS',
-    async (server) => at(server, `https://127.0.0.1:${await closingPort()}`),
+    'nothing listens on the port',
+    async (server) => connectTo(server, `http://127.0.0.1:${await findFreePort()}`),
   ],
-])('%s', async (_, open) => {
-  const tls = { key: file('localhost-key.pem'), cert: file('localhost-expired-cert.pem') };
+  ['the host name does not resolve', (server) => connectTo(server, 'http://ocp.invalid:8080')],
+  ['the certificate has expired', (server) => connectTo(server, `https://localhost:${server.port}`)],
+  [
+    'the server closes the connection before the TLS handshake',
+    async (server) => connectTo(server, `https://127.0.0.1:${await startClosingServer()}`),
+  ],
+])('reports a call as not sent when %s', async (_, createClient) => {
+  const tls = { key: readTlsFile('localhost-key.pem'), cert: readTlsFile('localhost-expired-cert.pem') };
   const server = await startStubOcpServer(replyWithPage([]), tls);
-  const ocp = await open(server);
-  for (const call of [() => ocp.takeOver(order), () => ocp.retryTask(7)])
+  const ocp = await createClient(server);
+  for (const call of [() => ocp.takeOver(params), () => ocp.retryTask(7)])
     expect(await captureOcpError(call())).toMatchObject({ unanswered: false, nextTryMs: 2_000 });
   expect(server.requests).toEqual([]);
 });
@@ -58,14 +61,14 @@ it('reports a request that cannot be signed as not sent, with the cause', async 
     createHash.mockRestore();
     syncBuiltinESMExports();
   });
-  const fault = await captureOcpError(ocp.takeOver(order));
-  expect(fault).toMatchObject({ code: 'ocp-not-sent', cause, failure: { origin: 'moveout' } });
-  expect(fault.message).toContain(cause.message);
+  const error = await captureOcpError(ocp.takeOver(params));
+  expect(error).toMatchObject({ code: 'ocp-not-sent', cause, failure: { origin: 'moveout' } });
+  expect(error.message).toContain(cause.message);
   expect(server.requests).toEqual([]);
 });
 
-it('a connection that closes after the call was sent leaves it open whether OCP has taken it', async () => {
+it('reports an unknown outcome when the connection closes after the call was sent', async () => {
   const server = await startStubOcpServer((response) => response.destroy());
-  const fault = await captureOcpError(server.createClient().ocp.takeOver(order));
-  expect(fault).toMatchObject({ unanswered: true, nextTryMs: undefined });
+  const error = await captureOcpError(server.createClient().ocp.takeOver(params));
+  expect(error).toMatchObject({ unanswered: true, nextTryMs: undefined });
 });

@@ -1,4 +1,4 @@
-/** The file behind MOVEOUT_INVENTORY may hold passwords. */
+/** The MOVEOUT_INVENTORY file may contain passwords, so errors must not quote its values. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -11,13 +11,13 @@ it.each([
     '{"clusters":[],"hosts":[],"credentials":[{"password":4711}]}',
     /password$/m,
   ],
-  ['no file', undefined, /ENOENT/],
-  ['a file that breaks off', '{"credentials":[{"password":"4711"', /expected object/],
-])('An inventory is refused with %s, and no value is told', async (_what, content, says) => {
+  ['a missing file', undefined, /ENOENT/],
+  ['truncated JSON', '{"credentials":[{"password":"4711"', /expected object/],
+])('rejects an inventory with %s without revealing its values', async (_name, content, expectedMessage) => {
   const file = join(await createTempDir(), 'inventory.json');
   if (content !== undefined) await writeFile(file, content);
-  const fault = await loadInventory(file).catch((error: unknown) => String(error));
-  expect(fault).toMatch(says);
-  expect(fault).toContain(file);
-  expect(fault).not.toContain('4711');
+  const message = await loadInventory(file).catch((error: unknown) => String(error));
+  expect(message).toMatch(expectedMessage);
+  expect(message).toContain(file);
+  expect(message).not.toContain('4711');
 });

@@ -1,7 +1,10 @@
 import { filterObjects, isObject } from '../../../src/simulators/slack/shared/json.ts';
 import type { Json, JsonObject, MessageSnapshot } from '../../../src/simulators/slack/shared/protocol.ts';
 
-/** Blocks as a person reads them, one line a block or choice: buttons as `[Label]`, choices as `[x] text` and `[ ] text`. */
+/**
+ * Renders blocks as plain text, one line per block or option. Buttons appear as `[Label]`, and options as
+ * `[x] text` or `[ ] text`.
+ */
 export function flattenBlocks(blocks: readonly JsonObject[]): string {
   return blocks
     .map(flattenBlock)
@@ -9,7 +12,7 @@ export function flattenBlocks(blocks: readonly JsonObject[]): string {
     .join('\n');
 }
 
-/** What a person reads of a message: its blocks, else its text, and the names of its files. */
+/** Returns a message's visible text: its blocks (or its fallback text) and its file names. */
 export function getMessageText({ blocks = [], text, files = [] }: MessageSnapshot): string {
   const body = blocks.length > 0 ? flattenBlocks(blocks) : stripMrkdwn(text);
   return [body, ...files.map(({ name }) => `(file: ${name})`)].filter((line) => line !== '').join('\n');
@@ -39,41 +42,44 @@ function flattenBlock(block: JsonObject): string {
   }
 }
 
-function flattenElement(given: Json | undefined): string {
-  if (!isObject(given)) return '';
-  switch (String(given.type)) {
+function flattenElement(element: Json | undefined): string {
+  if (!isObject(element)) return '';
+  switch (String(element.type)) {
     case 'button':
-      return `[${getVisibleText(given.text)}]`;
+      return `[${getVisibleText(element.text)}]`;
     case 'overflow':
-      return filterObjects(given.options)
+      return filterObjects(element.options)
         .map((option) => `[… ${getVisibleText(option.text)}]`)
         .join(' ');
     case 'checkboxes':
     case 'radio_buttons':
-      return joinLines(...filterObjects(given.options).map((option) => flattenOption(given, option)));
+      return joinLines(...filterObjects(element.options).map((option) => flattenOption(element, option)));
     default:
       return joinLines(
-        getVisibleText(given.placeholder),
-        String(given.initial_value ?? ''),
-        flattenMenuOptions(given),
+        getVisibleText(element.placeholder),
+        String(element.initial_value ?? ''),
+        flattenMenuOptions(element),
       );
   }
 }
 
-function flattenMenuOptions(given: JsonObject): string {
-  const groups = filterObjects(given.option_groups);
+function flattenMenuOptions(element: JsonObject): string {
+  const groups = filterObjects(element.option_groups);
   return joinLines(
-    ...filterObjects(given.options).map((option) => flattenOption(given, option)),
+    ...filterObjects(element.options).map((option) => flattenOption(element, option)),
     ...groups.flatMap((group) => [
       getVisibleText(group.label),
-      ...filterObjects(group.options).map((option) => flattenOption(given, option)),
+      ...filterObjects(group.options).map((option) => flattenOption(element, option)),
     ]),
   );
 }
 
-function flattenOption(given: JsonObject, option: JsonObject): string {
-  const chosen = [...filterObjects(given.initial_options), ...filterObjects([given.initial_option ?? null])];
-  const mark = chosen.some(({ value }) => value === option.value) ? '[x]' : '[ ]';
+function flattenOption(element: JsonObject, option: JsonObject): string {
+  const selected = [
+    ...filterObjects(element.initial_options),
+    ...filterObjects([element.initial_option ?? null]),
+  ];
+  const mark = selected.some(({ value }) => value === option.value) ? '[x]' : '[ ]';
   return [`${mark} ${getVisibleText(option.text)}`, getVisibleText(option.description)]
     .filter(Boolean)
     .join(' — ');
@@ -83,7 +89,9 @@ function joinLines(...parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join('\n');
 }
 
-/** mrkdwn without its marks: links as their text, dates as their fallback, mentions as `@U…` and `#C…`. */
+/**
+ * Converts mrkdwn to plain text: links become their text, dates their fallback, and mentions `@U…` or `#C…`.
+ */
 export function stripMrkdwn(mrkdwn: string): string {
   const linked = mrkdwn
     .replace(/<!date\^[^|>]*\|([^>]*)>/g, '$1')
@@ -101,7 +109,7 @@ function stripFormatting(text: string): string {
     .join('');
 }
 
-/** Takes off one pair of marks after the other, since they may stand inside each other. */
+/** Removes emphasis markers recursively, because they can be nested. */
 function stripEmphasis(text: string): string {
   const next = text.replace(/(^|[^\w*_~])([*_~])(\S(?:[^\n]*?\S)?)\2(?![\w*_~])/g, '$1$3');
   return next === text ? text : stripEmphasis(next);

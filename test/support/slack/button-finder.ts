@@ -3,7 +3,11 @@ import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.t
 import { listElements } from '../../../src/simulators/slack/shared/state-values.ts';
 import { getVisibleText } from './block-text.ts';
 
-/** By the visible text, or by its accessible name where several read alike. Throws with the buttons that there are. */
+/**
+ * Finds a button or menu option by its visible text, or a button by its accessibility label.
+ *
+ * @throws If nothing matches. The error lists the available labels.
+ */
 export function findButton(
   blocks: readonly JsonObject[],
   label: string,
@@ -11,15 +15,15 @@ export function findButton(
   const labels: string[] = [];
   for (const block of blocks) {
     for (const { element } of listElements(block)) {
-      const found = { blockId: String(block.block_id), actionId: String(element.action_id) };
+      const ids = { blockId: String(block.block_id), actionId: String(element.action_id) };
       if (element.type === 'button') {
         labels.push(getVisibleText(element.text));
         if (getVisibleText(element.text) === label || element.accessibility_label === label)
-          return { ...found, state: {} };
+          return { ...ids, state: {} };
       }
       if (element.type !== 'overflow' && element.type !== 'static_select') continue;
       const option = filterObjects(element.options).find(({ text }) => getVisibleText(text) === label);
-      if (option) return { ...found, state: { state: { selected_option: option } } };
+      if (option) return { ...ids, state: { state: { selected_option: option } } };
       labels.push(...filterObjects(element.options).map(({ text }) => getVisibleText(text)));
     }
   }

@@ -1,4 +1,4 @@
-/** A card by what it offers: that tells how the request stands, whatever the texts say. */
+/** Drives request cards by their available actions, so that tests do not depend on the wording. */
 import { filterObjects } from '../../../src/simulators/slack/shared/json.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
 import { listElements } from '../../../src/simulators/slack/shared/state-values.ts';
@@ -22,24 +22,26 @@ export function listCardActions(card: MessageSnapshot): (string | undefined)[] {
   return listCardButtons(card).map(({ action }) => action);
 }
 
-/** Waits until a card offers that; `about` is the card, or what the first line of the newest one has. */
+/** Waits until a card offers the action. A string selects the newest card whose first line contains it. */
 export function waitForCardAction(
-  person: UserDriver,
+  user: UserDriver,
   action: CardAction,
-  about: MessageSnapshot | string,
-  patience?: WaitOptions,
+  cardOrTitle: MessageSnapshot | string,
+  waitOptions?: WaitOptions,
 ): Promise<MessageSnapshot> {
-  const isMeant = ({ ts }: MessageSnapshot, text: string) =>
-    typeof about === 'string' ? (text.split('\n')[0] ?? '').includes(about) : ts === about.ts;
-  const channel = typeof about === 'string' ? 'C0ONCALL' : about.channel;
-  return person.waitForMessage(
+  const isExpectedCard = ({ ts }: MessageSnapshot, text: string) =>
+    typeof cardOrTitle === 'string'
+      ? (text.split('\n')[0] ?? '').includes(cardOrTitle)
+      : ts === cardOrTitle.ts;
+  const channel = typeof cardOrTitle === 'string' ? 'C0ONCALL' : cardOrTitle.channel;
+  return user.waitForMessage(
     channel,
-    (message, text) => isMeant(message, text) && listCardActions(message).includes(action),
-    patience,
+    (message, text) => isExpectedCard(message, text) && listCardActions(message).includes(action),
+    waitOptions,
   );
 }
 
-/** Behind these there is always a question. */
+/** The actions that always open a confirmation modal. */
 const ACTIONS_WITH_CONFIRMATION: CardAction[] = [
   'approve',
   'cancel',
@@ -51,42 +53,42 @@ const ACTIONS_WITH_CONFIRMATION: CardAction[] = [
   'hand-off',
 ];
 
-/** Presses it on a button or in the menu, and says yes to what is asked; what has fields is left open. */
+/** Clicks a card action and confirms it. A confirmation modal with input fields is left open. */
 export async function clickCardAction(
-  person: UserDriver,
+  user: UserDriver,
   card: MessageSnapshot,
   action: CardAction,
 ): Promise<UserActionResult> {
-  const offer = listCardButtons(card).find((one) => one.action === action);
-  if (offer === undefined) throw new Error(`"${action}" is not offered:\n${getMessageText(card)}`);
-  const outcome = await person.clickButton(card, offer.label);
-  const question = ACTIONS_WITH_CONFIRMATION.includes(action)
-    ? await waitForConfirmation(person, action)
+  const button = listCardButtons(card).find((candidate) => candidate.action === action);
+  if (button === undefined) throw new Error(`"${action}" is not offered:\n${getMessageText(card)}`);
+  const result = await user.clickButton(card, button.label);
+  const confirmation = ACTIONS_WITH_CONFIRMATION.includes(action)
+    ? await waitForConfirmation(user, action)
     : undefined;
-  const isYesOrNo = question?.view.blocks.every(({ type }) => type !== 'input');
-  return question && isYesOrNo ? question.submit() : outcome;
+  const hasNoInputs = confirmation?.view.blocks.every(({ type }) => type !== 'input');
+  return confirmation && hasNoInputs ? confirmation.submit() : result;
 }
 
-/** The modal that asks before it is done: for a yes, a reason, or what an OCP needs. */
-export function waitForConfirmation(person: UserDriver, action: CardAction): Promise<ModalDriver> {
-  return person.waitForView(
+/** Waits for the action's confirmation modal. */
+export function waitForConfirmation(user: UserDriver, action: CardAction): Promise<ModalDriver> {
+  return user.waitForView(
     ({ view }) => view.submit !== undefined && view.callback_id === toCardActionId(action),
   );
 }
 
-/** What this person reads in place of the question. */
+/** Clicks an action that the user may not perform, and returns the text of the denial. */
 export async function clickAndReadDenial(
-  person: UserDriver,
+  user: UserDriver,
   card: MessageSnapshot,
   action: CardAction,
 ): Promise<string> {
-  const offer = listCardButtons(card).find((one) => one.action === action);
-  await person.clickButton(card, offer?.label ?? '');
-  const modal = await person.waitForView(
+  const button = listCardButtons(card).find((candidate) => candidate.action === action);
+  await user.clickButton(card, button?.label ?? '');
+  const modal = await user.waitForView(
     ({ view }, text) =>
       view.callback_id === toCardActionId(action) && !/One moment|Asking the OCPs/.test(text),
   );
-  if (modal.view.submit !== undefined) throw new Error(`${person.id} may do that:\n${modal.text()}`);
+  if (modal.view.submit !== undefined) throw new Error(`${user.id} was not denied:\n${modal.text()}`);
   await modal.close();
   return modal.text();
 }

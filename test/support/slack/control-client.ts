@@ -6,36 +6,36 @@ import type {
 } from '../../../src/simulators/slack/shared/protocol.ts';
 import { ControlApiClient } from './control-http.ts';
 
-/** What a test can do to a local Slack that no person in it can. */
+/** Inspects and controls the Slack simulator in ways that a Slack user cannot. */
 export class SlackSimulatorControls {
   readonly #http: ControlApiClient;
 
-  /** `baseUrl` is the page's address. */
+  /** `baseUrl` is the URL of the simulator's web page. */
   constructor(baseUrl: string) {
     this.#http = new ControlApiClient(baseUrl);
   }
 
-  /** Every call of the bot, oldest first. */
+  /** Lists the bot's Web API calls, oldest first. */
   async listCalls(): Promise<readonly LoggedSlackCall[]> {
     return (await this.#http.get<{ calls: readonly LoggedSlackCall[] }>('log')).calls;
   }
 
-  /** What the bot acknowledged with, oldest first: field errors, views, options. */
+  /** Lists the bot's acknowledgment payloads (field errors, views, options), oldest first. */
   async listAcks(): Promise<readonly JsonObject[]> {
     return (await this.#http.get<{ acks: readonly JsonObject[] }>('log')).acks;
   }
 
-  /** The calls that were refused, as `method: error (messages)`. */
+  /** Lists the rejected calls, each as `method: error messages`. */
   async listRejectedCalls(): Promise<string[]> {
-    const refused = (await this.listCalls()).filter(({ ok }) => !ok);
-    return refused.map(({ method, error, messages = [] }) => [`${method}: ${error}`, ...messages].join(' '));
+    const rejected = (await this.listCalls()).filter(({ ok }) => !ok);
+    return rejected.map(({ method, error, messages = [] }) => [`${method}: ${error}`, ...messages].join(' '));
   }
 
   async injectFault(fault: SlackApiFault): Promise<void> {
     await this.#http.post('faults', fault);
   }
 
-  /** Gives the number of sockets that were open. */
+  /** Forces the Socket Mode connections to reconnect, and returns how many were open. */
   async refreshSockets(reason: 'refresh_requested' | 'warning' | 'cut'): Promise<number> {
     return (await this.#http.post<{ sockets: number }>('socket-refresh', { reason })).sockets;
   }
@@ -44,7 +44,7 @@ export class SlackSimulatorControls {
     await this.#http.post('delete-message', { channel, ts });
   }
 
-  /** All faults that wait are over. */
+  /** Discards all queued faults. */
   async clearFaults(): Promise<void> {
     await this.#http.post('clear-faults', {});
   }
@@ -57,12 +57,12 @@ export class SlackSimulatorControls {
     await this.#http.post('join', { channel, person });
   }
 
-  /** What the workspace lets the app do from now on: whether a token is valid, whether files may be uploaded, whether its plan has usergroups. */
-  async setApp(standing: AppAccessUpdate): Promise<void> {
-    await this.#http.post('app', standing);
+  /** Changes the app's access: token validity, file uploads and the availability of user groups. */
+  async setApp(update: AppAccessUpdate): Promise<void> {
+    await this.#http.post('app', update);
   }
 
-  /** Changes the app's manifest, as on Slack's page. */
+  /** Replaces the app's manifest. */
   async setManifest(text: string): Promise<void> {
     await this.#http.post('manifest', { text });
   }

@@ -1,33 +1,34 @@
-/** The calls of the page, made by a test. */
+/** An HTTP client for the control API that the Slack simulator's web page uses. */
 export class ControlApiClient {
-  readonly #base: string;
+  readonly #baseUrl: string;
 
-  /** `base` is the page's address. */
-  constructor(base: string) {
-    this.#base = base;
+  /** `baseUrl` is the URL of the simulator's web page. */
+  constructor(baseUrl: string) {
+    this.#baseUrl = baseUrl;
   }
 
-  /** GETs JSON; an answer that is no 200 is an Error with its text. */
-  async get<Answer>(path: string, query: { readonly [name: string]: string } = {}): Promise<Answer> {
-    return (await this.#json(await fetch(this.url(path, query)), path)) as Answer;
+  /** Sends a GET request and parses the JSON response. Throws on an error status. */
+  async get<Result>(path: string, query: { readonly [name: string]: string } = {}): Promise<Result> {
+    return (await this.#parseJson(await fetch(this.url(path, query)), path)) as Result;
   }
 
-  /** POSTs JSON; an answer that is no 200 is an Error with its text. */
-  async post<Answer>(path: string, body: object): Promise<Answer> {
+  /** Sends a POST request and parses the JSON response. Throws on an error status. */
+  async post<Result>(path: string, body: object): Promise<Result> {
     const response = await fetch(this.url(path), { method: 'POST', body: JSON.stringify(body) });
-    return (await this.#json(response, path)) as Answer;
+    return (await this.#parseJson(response, path)) as Result;
   }
 
-  /** The address of a call below /local. */
+  /** Builds the URL of an endpoint under `/local`. */
   url(path: string, query: { readonly [name: string]: string } = {}): URL {
-    const url = new URL(`local/${path}`, this.#base);
+    const url = new URL(`local/${path}`, this.#baseUrl);
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     return url;
   }
 
-  async #json(response: Response, path: string): Promise<unknown> {
+  async #parseJson(response: Response, path: string): Promise<unknown> {
     const text = await response.text();
-    if (!response.ok) throw new Error(`The local Slack refused ${path} with ${response.status}: ${text}`);
+    if (!response.ok)
+      throw new Error(`The Slack simulator rejected ${path} with ${response.status}: ${text}`);
     return JSON.parse(text);
   }
 }

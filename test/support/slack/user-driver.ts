@@ -12,16 +12,16 @@ import { findButton } from './button-finder.ts';
 import { ControlApiClient } from './control-http.ts';
 import { ModalDriver } from './modal-driver.ts';
 
-/** What a message or modal is looked for by: its visible text, or a condition. */
-export type ContentMatcher<Thing> = RegExp | ((thing: Thing, text: string) => boolean);
+/** Matches a message or modal by its visible text or with a predicate. */
+export type ContentMatcher<Content> = RegExp | ((content: Content, text: string) => boolean);
 
-/** Somebody who uses the local Slack as its page would, over HTTP. */
+/** Acts as a Slack user through the same HTTP API as the simulator's web page. */
 export class UserDriver {
   readonly id: string;
   readonly #http: ControlApiClient;
   readonly #modals = new Map<string, ModalDriver>();
 
-  /** `baseUrl` is the page's address, `userId` for example `U0ADA`. */
+  /** `baseUrl` is the URL of the simulator's web page, and `userId` is an ID such as `U0ADA`. */
   constructor(baseUrl: string, userId: string) {
     this.id = userId;
     this.#http = new ControlApiClient(baseUrl);
@@ -31,110 +31,124 @@ export class UserDriver {
     return this.#http.get('workspace', { as: this.id });
   }
 
-  /** Types a slash command. */
   runCommand(text: string, channel = 'C0ONCALL'): Promise<UserActionResult> {
     return this.#http.post('command', { as: this.id, channel, text });
   }
 
-  /** Writes a plain message. */
   postMessage(channel: string, text: string): Promise<UserActionResult> {
     return this.#http.post('post', { as: this.id, channel, text });
   }
 
-  /** Everything this person sees in a channel, replies and ephemeral messages included, oldest first. */
+  /**
+   * Fetches the messages that the user sees in a channel, including replies and ephemeral ones, oldest first.
+   */
   async fetchMessages(channel = 'C0ONCALL'): Promise<readonly MessageSnapshot[]> {
     const query = { as: this.id, channel };
     return (await this.#http.get<{ messages: readonly MessageSnapshot[] }>('history', query)).messages;
   }
 
-  /** The direct messages with the bot; none before it wrote. */
+  /** Fetches the user's direct messages with the bot. */
   async fetchDirectMessages(): Promise<readonly MessageSnapshot[]> {
     const { channels } = await this.fetchWorkspace();
     const direct = channels.find(({ kind }) => kind === 'im');
     return direct ? this.fetchMessages(direct.id) : [];
   }
 
-  /** The replies to a message, oldest first. */
+  /** Fetches the replies to a message, oldest first. */
   async fetchReplies(channel: string, ts: string): Promise<readonly MessageSnapshot[]> {
     return (await this.fetchMessages(channel)).filter((message) => message.thread_ts === ts);
   }
 
-  /** Waits for the newest message of a channel that fits. */
+  /** Waits for a matching message in a channel and returns the newest one. */
   waitForMessage(
     channel: string,
-    wanted: ContentMatcher<MessageSnapshot>,
-    patience?: WaitOptions,
+    matcher: ContentMatcher<MessageSnapshot>,
+    waitOptions?: WaitOptions,
   ): Promise<MessageSnapshot> {
-    return this.#waitFor(() => this.fetchMessages(channel), wanted, `in ${channel}`, patience);
+    return this.#waitForMatchingMessage(
+      () => this.fetchMessages(channel),
+      matcher,
+      `in ${channel}`,
+      waitOptions,
+    );
   }
 
-  /** Waits until this message reads so. */
+  /** Waits until the text of this message matches. */
   waitForUpdate(
     { channel, ts }: MessageSnapshot,
-    wanted: RegExp,
-    patience?: WaitOptions,
+    matcher: RegExp,
+    waitOptions?: WaitOptions,
   ): Promise<MessageSnapshot> {
-    return this.waitForMessage(channel, (one, text) => one.ts === ts && wanted.test(text), patience);
+    return this.waitForMessage(
+      channel,
+      (message, text) => message.ts === ts && matcher.test(text),
+      waitOptions,
+    );
   }
 
-  /** Waits for the newest direct message of the bot that fits. */
-  waitForDirectMessage(wanted: ContentMatcher<MessageSnapshot>): Promise<MessageSnapshot> {
-    return this.#waitFor(() => this.fetchDirectMessages(), wanted, 'as a direct message');
+  /** Waits for a matching direct message and returns the newest one. */
+  waitForDirectMessage(matcher: ContentMatcher<MessageSnapshot>): Promise<MessageSnapshot> {
+    return this.#waitForMatchingMessage(() => this.fetchDirectMessages(), matcher, 'as a direct message');
   }
 
-  /** Waits for the newest reply in a thread that fits. */
+  /** Waits for a matching reply in a thread and returns the newest one. */
   waitForReply(
     { channel, ts }: MessageSnapshot,
-    wanted: ContentMatcher<MessageSnapshot>,
-    patience?: WaitOptions,
+    matcher: ContentMatcher<MessageSnapshot>,
+    waitOptions?: WaitOptions,
   ): Promise<MessageSnapshot> {
-    return this.#waitFor(() => this.fetchReplies(channel, ts), wanted, `in the thread of ${ts}`, patience);
+    return this.#waitForMatchingMessage(
+      () => this.fetchReplies(channel, ts),
+      matcher,
+      `in the thread of ${ts}`,
+      waitOptions,
+    );
   }
 
-  /** The message as it is now; an Error when it is gone. */
+  /** Fetches the current version of a message. Throws if it is gone. */
   async refetchMessage({ channel, ts }: MessageSnapshot): Promise<MessageSnapshot> {
-    const message = (await this.fetchMessages(channel)).find((each) => each.ts === ts);
+    const message = (await this.fetchMessages(channel)).find((candidate) => candidate.ts === ts);
     if (!message) throw new Error(`${this.id} does not see the message ${ts} in ${channel} any more.`);
     return message;
   }
 
-  /** The modal on top, or nothing. It keeps what this person has filled in. */
+  /** Returns the topmost modal, if any, with the values that the user has entered. */
   async fetchTopModal(): Promise<ModalDriver | undefined> {
-    const view = await this.#top();
-    return view && this.#modal(view);
+    const view = await this.#fetchTopView();
+    return view && this.#getModalDriver(view);
   }
 
-  async #top(): Promise<ViewSnapshot | undefined> {
+  async #fetchTopView(): Promise<ViewSnapshot | undefined> {
     return (await this.fetchWorkspace()).views.at(-1);
   }
 
-  /** Waits for a modal on top whose text fits. */
+  /** Waits until the topmost modal matches. */
   async waitForView(
-    wanted: ContentMatcher<ModalDriver> = () => true,
-    patience?: WaitOptions,
+    matcher: ContentMatcher<ModalDriver> = () => true,
+    waitOptions?: WaitOptions,
   ): Promise<ModalDriver> {
-    return this.#waitForTop(() => this.#top(), wanted, 'modal', patience);
+    return this.#waitForModal(() => this.#fetchTopView(), matcher, 'modal', waitOptions);
   }
 
-  /** Opens the home tab of the app; the bot is told if it subscribes to that. */
+  /** Opens the App Home, which notifies the bot if it subscribes to that event. */
   openApp(): Promise<UserActionResult> {
     return this.#http.post('open-app', { as: this.id, tab: 'home' });
   }
 
-  /** Opens the home tab and gives what it shows; waits for the first view when the bot has published none yet. */
+  /** Opens the App Home and waits until the bot has published a view. */
   async openHome(): Promise<ModalDriver> {
-    const outcome = await this.openApp();
-    if (!outcome.ok) throw new Error(`${this.id} cannot open the home tab: ${outcome.error}`);
+    const result = await this.openApp();
+    if (!result.ok) throw new Error(`${this.id} cannot open the home tab: ${result.error}`);
     return this.waitForHome();
   }
 
-  /** Waits until the text of the home tab fits. */
-  async waitForHome(wanted: ContentMatcher<ModalDriver> = () => true): Promise<ModalDriver> {
-    const home = async () => (await this.fetchWorkspace()).home;
-    return this.#waitForTop(home, wanted, 'home tab');
+  /** Waits until the App Home matches. */
+  async waitForHome(matcher: ContentMatcher<ModalDriver> = () => true): Promise<ModalDriver> {
+    const fetchHome = async () => (await this.fetchWorkspace()).home;
+    return this.#waitForModal(fetchHome, matcher, 'home tab');
   }
 
-  /** Presses a button of a message, or chooses in its overflow menu, by the visible text. */
+  /** Clicks a message's button or overflow menu option by its visible text. */
   async clickButton(message: MessageSnapshot, label: string): Promise<UserActionResult> {
     const { channel, ts, blocks = [] } = message;
     const { blockId, actionId, state } = findButton(blocks, label);
@@ -148,62 +162,64 @@ export class UserDriver {
     });
   }
 
-  /** The bytes of a file; an Error when this person may not have it. */
+  /** Downloads a file. Throws if the user has no access to it. */
   async download(file: Pick<FileSnapshot, 'id'>): Promise<Buffer> {
     const response = await fetch(this.#http.url(`files/${file.id}`, { as: this.id }));
     if (!response.ok) throw new Error(`${this.id} cannot download ${file.id}: ${await response.text()}`);
     return Buffer.from(await response.arrayBuffer());
   }
 
-  async #waitForTop(
-    look: () => Promise<ViewSnapshot | undefined>,
-    wanted: ContentMatcher<ModalDriver>,
-    what: string,
-    patience?: WaitOptions,
+  async #waitForModal(
+    fetchView: () => Promise<ViewSnapshot | undefined>,
+    matcher: ContentMatcher<ModalDriver>,
+    description: string,
+    waitOptions?: WaitOptions,
   ): Promise<ModalDriver> {
-    let last = `no ${what}`;
+    let lastText = `no ${description}`;
     return waitUntil(
       async () => {
-        const view = await look();
-        const shown = view && this.#modal(view);
-        last = shown ? shown.text() : `no ${what}`;
-        return shown && matchesContent(shown, shown.text(), wanted) ? shown : undefined;
+        const view = await fetchView();
+        const modal = view && this.#getModalDriver(view);
+        lastText = modal ? modal.text() : `no ${description}`;
+        return modal && matchesContent(modal, modal.text(), matcher) ? modal : undefined;
       },
-      () => `${this.id} waited in vain for a ${what} with ${wanted}. There was:\n${last}`,
-      patience,
+      () => `${this.id} timed out waiting for a ${description} matching ${matcher}. Last seen:\n${lastText}`,
+      waitOptions,
     );
   }
 
-  #modal(view: ViewSnapshot): ModalDriver {
-    const known = this.#modals.get(view.id);
-    if (known) return known.setView(view);
-    const reread = async (): Promise<ViewSnapshot | undefined> => {
+  #getModalDriver(view: ViewSnapshot): ModalDriver {
+    const existing = this.#modals.get(view.id);
+    if (existing) return existing.setView(view);
+    const fetchView = async (): Promise<ViewSnapshot | undefined> => {
       const { views, home } = await this.fetchWorkspace();
-      return [...views, home].find((shown) => shown?.id === view.id);
+      return [...views, home].find((candidate) => candidate?.id === view.id);
     };
-    const created = new ModalDriver({ http: this.#http, user: this.id, view, fetchView: reread });
+    const created = new ModalDriver({ http: this.#http, user: this.id, view, fetchView });
     this.#modals.set(view.id, created);
     return created;
   }
 
-  async #waitFor(
-    list: () => Promise<readonly MessageSnapshot[]>,
-    wanted: ContentMatcher<MessageSnapshot>,
-    where: string,
-    patience?: WaitOptions,
+  async #waitForMatchingMessage(
+    fetchMessages: () => Promise<readonly MessageSnapshot[]>,
+    matcher: ContentMatcher<MessageSnapshot>,
+    location: string,
+    waitOptions?: WaitOptions,
   ): Promise<MessageSnapshot> {
     return waitUntil(
       async () =>
-        (await list()).findLast((message) => matchesContent(message, getMessageText(message), wanted)),
+        (await fetchMessages()).findLast((message) =>
+          matchesContent(message, getMessageText(message), matcher),
+        ),
       async () => {
-        const there = (await list()).map((message) => `${message.ts} ${getMessageText(message)}`);
-        return `${this.id} waited in vain for ${wanted} ${where}. There was:\n${there.join('\n---\n')}`;
+        const messages = (await fetchMessages()).map((message) => `${message.ts} ${getMessageText(message)}`);
+        return `${this.id} timed out waiting for ${matcher} ${location}. Messages:\n${messages.join('\n---\n')}`;
       },
-      patience,
+      waitOptions,
     );
   }
 }
 
-function matchesContent<Thing>(thing: Thing, text: string, wanted: ContentMatcher<Thing>): boolean {
-  return wanted instanceof RegExp ? wanted.test(text) : wanted(thing, text);
+function matchesContent<Content>(content: Content, text: string, matcher: ContentMatcher<Content>): boolean {
+  return matcher instanceof RegExp ? matcher.test(text) : matcher(content, text);
 }

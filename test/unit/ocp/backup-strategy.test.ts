@@ -1,28 +1,28 @@
-/** What of OCP's record of a backup strategy goes to another OCP, and how it reads. */
+/** How an OCP backup strategy is summarized, and which of its settings are copied to another OCP. */
 import { describe, expect, it } from 'vitest';
 import { parseBackupStrategy } from '../../../src/ocp/api/backup-strategy.ts';
 import { extractSecrets } from '../../../src/ocp/http/response.ts';
 
-const PLAN = {
+const SCHEDULE = {
   backupScheduleMode: 'WEEK',
   dayAndDataBackupModelMap: { 2: 'FULL_BACKUP' },
   backupScheduleTime: '02:15:00.000+08:00',
 };
 const KEY = { endpoint: 's3.example.com', accessKeyId: 'AKexample77', accessKeySecret: 'SK/example+88' };
 
-interface Change {
+interface StrategyOverrides {
   readonly plan?: object;
-  readonly target?: object;
-  readonly more?: object;
+  readonly storage?: object;
+  readonly fields?: object;
 }
 
-const strategyWith = ({ plan = {}, target = {}, more = {} }: Change = {}) => ({
+const buildStrategy = ({ plan = {}, storage = {}, fields = {} }: StrategyOverrides = {}) => ({
   id: 3,
   clusterId: 5,
   tenantId: 9,
   backupDimension: 'TENANT',
   backupMode: 'PHYSICAL_BACKUP',
-  obBackupScheduleConfig: { ...PLAN, ...plan },
+  obBackupScheduleConfig: { ...SCHEDULE, ...plan },
   obBackupThresholdConfig: { logBackupDelaySeconds: 600 },
   obBackupServiceStorageConfig: {
     configName: 'nightly',
@@ -32,14 +32,14 @@ const strategyWith = ({ plan = {}, target = {}, more = {} }: Change = {}) => ({
     obBackupStorageBaseInfo: {
       backupStorageType: 'BACKUP_STORAGE_FILE',
       storageUrl: '/obbackup/pay',
-      ...target,
+      ...storage,
     },
   },
-  ...more,
+  ...fields,
 });
 
-describe('a strategy in words', () => {
-  it.each<[string, Change]>([
+describe('the summary of a backup strategy', () => {
+  it.each<[string, StrategyOverrides]>([
     ['full on Tuesday, 02:15 +08:00, NFS /obbackup/pay', {}],
     [
       'full on Tuesday, Thursday and Sunday, incremental on Saturday, 02:15 +08:00, NFS /obbackup/pay',
@@ -69,15 +69,15 @@ describe('a strategy in words', () => {
     [
       'full on Tuesday, 02:15 +08:00, S3 bucket/pay',
       {
-        target: {
+        storage: {
           backupStorageType: 'BACKUP_STORAGE_S3',
           storageUrl: `bucket/pay?access_key=${KEY.accessKeySecret}`,
           s3AccessKey: KEY,
         },
       },
     ],
-  ])('%s', (words, change) => {
-    expect(parseBackupStrategy(strategyWith(change), 'pay').strategies[0]?.summary).toBe(words);
+  ])('reads "%s"', (summary, overrides) => {
+    expect(parseBackupStrategy(buildStrategy(overrides), 'pay').strategies[0]?.summary).toBe(summary);
   });
 });
 
@@ -89,8 +89,8 @@ it.each([
   ['bucket?access_key=K@EY', '***'],
   ['//ops:KEY@nas/share', 'nas/share'],
   ['/obbackup/pay@fra', '/obbackup/pay@fra'],
-])('The address %s is shown without keys, as %s', (storageUrl, shown) => {
-  const [strategy] = parseBackupStrategy(strategyWith({ target: { storageUrl } }), 'pay').strategies;
+])('shows the storage URL %s without keys, as %s', (storageUrl, shown) => {
+  const [strategy] = parseBackupStrategy(buildStrategy({ storage: { storageUrl } }), 'pay').strategies;
   expect(strategy?.summary.split(' NFS ')[1]).toBe(shown);
 });
 
@@ -99,24 +99,24 @@ it.each<[string, readonly string[]]>([
   ['file:///obbackup/pay', []],
   ['bucket/pay?access_key=KEY', ['bucket/pay', 'access_key', 'KEY']],
   ['s3://AK:KEY@bucket', ['s3', '', 'AK', 'KEY', 'bucket']],
-])('Where OCP refuses the address %s nobody reads %j', (storageUrl, secrets) => {
-  expect(extractSecrets(strategyWith({ target: { storageUrl } }))).toEqual(secrets);
+])('extracts the secrets to redact from the storage URL %s: %j', (storageUrl, secrets) => {
+  expect(extractSecrets(buildStrategy({ storage: { storageUrl } }))).toEqual(secrets);
 });
 
-it('A second copy must be written down, since OCP does not tell how it is made', () => {
-  const { unread } = parseBackupStrategy(strategyWith({ more: { secondaryBackupEnabled: true } }), 'pay');
+it('reports a secondary backup as unread, because OCP does not return its settings', () => {
+  const { unread } = parseBackupStrategy(buildStrategy({ fields: { secondaryBackupEnabled: true } }), 'pay');
   expect(unread).toEqual([expect.stringContaining('pay')]);
 });
 
-it('Another OCP gets what it needs, without the ids of this one', () => {
-  const { strategies } = parseBackupStrategy(strategyWith());
+it("keeps the settings that another OCP needs, and drops the source's IDs", () => {
+  const { strategies } = parseBackupStrategy(buildStrategy());
   expect(strategies[0]).toMatchObject({
     tenant: '',
     summary: expect.stringMatching(/^full/),
   });
   expect(strategies[0]?.settings).toEqual({
     backupMode: 'PHYSICAL_BACKUP',
-    obBackupScheduleConfig: PLAN,
+    obBackupScheduleConfig: SCHEDULE,
     obBackupThresholdConfig: { logBackupDelaySeconds: 600 },
     obBackupServiceStorageConfig: {
       configName: 'nightly',
@@ -126,28 +126,28 @@ it('Another OCP gets what it needs, without the ids of this one', () => {
 });
 
 it.each<[string, boolean, object]>([
-  ['in clear', false, { s3AccessKey: KEY }],
+  ['in plain text', false, { s3AccessKey: KEY }],
   ['masked', true, { s3AccessKey: { ...KEY, accessKeySecret: '******' } }],
-  ['masked in part', true, { s3AccessKey: { ...KEY, accessKeyId: 'AK****77' } }],
+  ['partly masked', true, { s3AccessKey: { ...KEY, accessKeyId: 'AK****77' } }],
   ['empty', true, { s3AccessKey: { ...KEY, accessKeySecret: '' } }],
-  ['left out', true, {}],
-  ['of another storage', true, { ossAccessKey: KEY }],
-])('Storage keys that come %s: missing is %s', (_how, isKeyMissing, keys) => {
-  const target = { backupStorageType: 'BACKUP_STORAGE_S3', storageUrl: 'bucket', ...keys };
-  expect(parseBackupStrategy(strategyWith({ target })).strategies).toMatchObject([{ isKeyMissing }]);
+  ['absent', true, {}],
+  ['for another storage type', true, { ossAccessKey: KEY }],
+])('detects missing storage keys when they are %s (missing: %s)', (_name, isKeyMissing, keys) => {
+  const storage = { backupStorageType: 'BACKUP_STORAGE_S3', storageUrl: 'bucket', ...keys };
+  expect(parseBackupStrategy(buildStrategy({ storage })).strategies).toMatchObject([{ isKeyMissing }]);
 });
 
 it.each<[string, unknown, readonly string[]]>([
-  ['nothing', undefined, []],
+  ['no data', undefined, []],
   ['a record without an id', { backupEnabled: false, tenantBackupStrategyList: [] }, []],
-  ['backups that are on, in another shape', { backupEnabled: true, retainMode: 'RESERVE_ALL' }, ['pay']],
-  ['the strategy of its cluster', strategyWith({ more: { backupDimension: 'CLUSTER' } }), []],
-  ['a missing block', strategyWith({ more: { obBackupThresholdConfig: undefined } }), ['pay']],
-  ['half a record', { obBackupScheduleConfig: PLAN }, ['pay']],
-  ['half a record that is off', { id: 7, backupEnabled: false }, ['pay']],
-  ['an odd time', strategyWith({ plan: { backupScheduleTime: 215 } }), ['pay']],
+  ['enabled backups in an unknown format', { backupEnabled: true, retainMode: 'RESERVE_ALL' }, ['pay']],
+  ['the strategy of its cluster', buildStrategy({ fields: { backupDimension: 'CLUSTER' } }), []],
+  ['a missing block', buildStrategy({ fields: { obBackupThresholdConfig: undefined } }), ['pay']],
+  ['a partial record', { obBackupScheduleConfig: SCHEDULE }, ['pay']],
+  ['a partial, disabled record', { id: 7, backupEnabled: false }, ['pay']],
+  ['a malformed time', buildStrategy({ plan: { backupScheduleTime: 215 } }), ['pay']],
   ['a list', { contents: [] }, ['pay']],
-  ['a text', 'none', ['pay']],
-])('A tenant has no strategy with %s, or OCP does not tell it', (_what, data, unread) => {
+  ['a string', 'none', ['pay']],
+])('returns no tenant strategy for %s', (_name, data, unread) => {
   expect(parseBackupStrategy(data, 'pay')).toMatchObject({ strategies: [], unread });
 });

@@ -4,9 +4,9 @@ import type { FailureKind } from '../../../src/domain/migration/failure.ts';
 import { classifyError, guessFromText } from '../../../src/ocp/error-classifier.ts';
 
 /** The old and new codes of one error, its meaning, and the expected kind. */
-type Row = readonly [codes: string, meaning: string, kind?: FailureKind];
+type ErrorCase = readonly [codes: string, meaning: string, kind?: FailureKind];
 
-const DEFINITE: readonly Row[] = [
+const DEFINITE: readonly ErrorCase[] = [
   ['3000 IAM10000', 'Nobody is logged in', 'login-rejected'],
   ['3001 IAM10001', 'This account was switched off', 'login-rejected'],
   ['3002 IAM10002', 'This account is past its end date', 'login-rejected'],
@@ -47,7 +47,7 @@ const DEFINITE: readonly Row[] = [
   ['20300 BAK30002', 'The database is too old to back up single tenants', 'no-backup-strategy'],
 ];
 
-const PROBABLE: readonly Row[] = [
+const PROBABLE: readonly ErrorCase[] = [
   ['11100 11101 OBE11101 OBE12000', 'No connection: password, allowlist or network', 'wrong-password'],
   ['OBE10002', 'SQL error: Access denied for user root', 'wrong-password'],
   [
@@ -68,7 +68,7 @@ const PROBABLE: readonly Row[] = [
   ['ODP21011', 'An OBProxy cannot log in to the cluster', 'wrong-proxyro-password'],
 ];
 
-const UNCLASSIFIED: readonly Row[] = [
+const UNCLASSIFIED: readonly ErrorCase[] = [
   ['3009 IAM10009', "An OCP user's new password is too weak"],
   ['3011 3021 IAM10011 IAM10021', "An OCP user's password change was not accepted"],
   ['3012 IAM10012', 'Malformed ID of a password'],
@@ -116,8 +116,8 @@ describe.each([
   ['definite', DEFINITE],
   ['probable', PROBABLE],
   ['unclassified', UNCLASSIFIED],
-])('%s codes', (certainty, rows) => {
-  it.for(rows)('%s: %s', ([codes, meaning, kind]) => {
+])('%s codes', (certainty, cases) => {
+  it.for(cases)('%s: %s', ([codes, meaning, kind]) => {
     for (const code of codes.split(' '))
       expect(classifyError({ status: 400, code, messages: [meaning] }), code).toEqual(
         kind && { kind, certainty },
