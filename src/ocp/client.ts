@@ -1,4 +1,7 @@
-/** Implements the port `Ocp` with calls to OCP's API. Copies and local OCPs use it, too, with another transport. */
+/**
+ * Implements the `OcpClient` port on top of OCP's HTTP API. Practice mode and the simulator use the same
+ * client with an in-process transport.
+ */
 import { z } from 'zod';
 import { cacheResult } from '../lib/cache.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
@@ -15,42 +18,43 @@ import { INFO_PATH } from './http/response.ts';
 import { parseResponse } from './schemas.ts';
 
 const LIST_CACHE_MS = 2_000;
-/** An OCP may be upgraded. */
+/** The version is cached only briefly, because an OCP may be upgraded while Moveout runs. */
 const VERSION_CACHE_MS = 5 * 60_000;
 
-/** V4.3.5, by OCP's page "Move out a cluster". */
+/** V4.3.5, the first version whose move-out accepts per-host options (OCP docs, "Move out a cluster"). */
 const MIN_MOVE_OUT_OPTIONS_VERSION = 4_003_005;
 
+/** An `OcpClient` together with its diagnostic helper and a function that closes its connections. */
 export type OcpClientHandle = ReturnType<typeof createOcpClient>;
 
-/** Connects only with the first call, so that Moveout also starts while an OCP is down. */
+/** Creates the client for one OCP. It connects lazily, so that Moveout can start while an OCP is down. */
 export function createOcpClient(connection: OcpConnection, options: OcpHttpOptions) {
   const { monotonicClock } = options;
   const api = createOcpHttpClient(connection, options);
-  const shared = <T>(ms: number, read: () => Promise<T>) =>
-    cacheResult(ms, read, () => monotonicClock.now().getTime());
-  const version = shared(VERSION_CACHE_MS, () => fetchVersion(api));
-  const hasMoveOutOptions = async () => (await version()) >= MIN_MOVE_OUT_OPTIONS_VERSION;
+  const withCache = <T>(ttlMs: number, load: () => Promise<T>) =>
+    cacheResult(ttlMs, load, () => monotonicClock.now().getTime());
+  const fetchCachedVersion = withCache(VERSION_CACHE_MS, () => fetchVersion(api));
+  const hasMoveOutOptions = async () => (await fetchCachedVersion()) >= MIN_MOVE_OUT_OPTIONS_VERSION;
   const lists = createListFetchers(api);
-  const clustersWithin = (ms: number) =>
+  const createCachedClusterApi = (ttlMs: number) =>
     createClusterApi(api, {
-      clusters: shared(ms, lists.clusters),
-      hosts: shared(ms, lists.hosts),
-      proxies: shared(ms, lists.proxies),
+      clusters: withCache(ttlMs, lists.clusters),
+      hosts: withCache(ttlMs, lists.hosts),
+      proxies: withCache(ttlMs, lists.proxies),
     });
   const ocp: OcpClient = {
     name: connection.name,
     ...createClusterApi(api, lists),
     recent: {
-      ...clustersWithin(LIST_CACHE_MS),
-      withCachedLists: () => clustersWithin(Number.POSITIVE_INFINITY),
+      ...createCachedClusterApi(LIST_CACHE_MS),
+      withCachedLists: () => createCachedClusterApi(Number.POSITIVE_INFINITY),
     },
     ...createCredentialApi(api),
     hasMoveOutOptions,
     ...createHostApi(api, lists),
     ...createTaskApi(api, hasMoveOutOptions),
     ...createTakeoverApi(api, lists),
-    ...createBackupApi(api, version),
+    ...createBackupApi(api, fetchCachedVersion),
   };
   return { ocp, fetchExportHint: () => fetchExportHint(api), close: api.close };
 }
@@ -58,13 +62,13 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
 const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });
 
 /**
- * Reads OCP's version as a number: `4.3.5-2025…` is 4003005.
+ * Fetches OCP's version as a comparable number: `4.3.5-2025…` becomes 4003005.
  *
- * @throws OcpFault if it is unreadable, because the version decides what a move-out sends.
+ * @throws {@link OcpError} if the version cannot be parsed, because it determines the move-out request.
  */
 async function fetchVersion(api: OcpHttpClient): Promise<number> {
   const { buildVersion } = parseResponse(api, INFO_PATH, apiInfoSchema, await api.get(INFO_PATH));
-  const numbers = buildVersion.replace(/^v|[^\d.].*$/gi, '');
-  const [major = 0, minor = 0, patch = 0] = numbers.split('.').map(Number);
+  const dottedVersion = buildVersion.replace(/^v|[^\d.].*$/gi, '');
+  const [major = 0, minor = 0, patch = 0] = dottedVersion.split('.').map(Number);
   return major * 1_000_000 + minor * 1_000 + patch;
 }

@@ -57,7 +57,7 @@ const CLUSTER_PHRASE = String.raw`(?:(?:the|this) )?(?:primary |standby )?(?:oce
 const PRIMARY_PHRASE = String.raw`(?:the|its) primary(?: cluster)?(?: \S+)?`;
 
 /**
- * The two objections that a migration resolves by itself, and that may therefore be waived.
+ * The two objections that a migration resolves automatically, and that may therefore be waived.
  * Each pattern covers a whole sentence, so that a second problem cannot hide behind the first.
  */
 const WAIVABLE_SENTENCES: Partial<Record<FailureKind, readonly string[]>> = {
@@ -76,7 +76,7 @@ const WAIVABLE_SENTENCES: Partial<Record<FailureKind, readonly string[]>> = {
 /** What OCP puts before the cause of a failed precheck. */
 const PRECHECK_PREAMBLE = /^(?:cluster takeover precheck|precheck of the cluster[a-z ]*) failed\. cause: ?/i;
 
-/** Patterns that only choose advice. The first match wins. */
+/** Patterns that only select the advice shown to the user. The first match wins. */
 const ADVICE_PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
   ['record-exists', /to be taken over already exists(?! in ocp)/i],
   ['clock-skew', /\bclock ?diff/i],
@@ -87,10 +87,13 @@ const ADVICE_PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
   ['host-check-failed', /\bpre check for create host\b/i],
 ];
 
-/** Names are removed before the search, because a cluster may be called `password-vault`. */
+/**
+ * Matches cluster and host names. They are removed before matching, because a cluster may be named
+ * `password-vault`.
+ */
 const NAME_PATTERN = /[\w.-]+:\d+|\w+(?:-\w+)+/g;
 
-/** An error response of OCP. */
+/** The parts of an OCP error response that are used to classify it. */
 export interface ErrorResponse {
   readonly status: number;
   /** Empty or `0` if OCP sent none. */
@@ -104,30 +107,30 @@ export function classifyError({ status, code, messages }: ErrorResponse): Failur
   if (status === 401) return { kind: 'login-rejected', certainty: 'definite' };
 
   const reasons = [...new Set(messages)].filter((message) => message !== '');
-  const definite = findKind(DEFINITE_CODES, code);
-  if (definite !== undefined) {
+  const definiteKind = findKind(DEFINITE_CODES, code);
+  if (definiteKind !== undefined) {
     // The code names only the first problem, and waiving it would waive the others too.
     const hasOtherProblem =
-      definite in WAIVABLE_SENTENCES && reasons.length > 1 && !isOnlyObjection(definite, reasons);
-    return hasOtherProblem ? undefined : { kind: definite, certainty: 'definite' };
+      definiteKind in WAIVABLE_SENTENCES && reasons.length > 1 && !isOnlyObjection(definiteKind, reasons);
+    return hasOtherProblem ? undefined : { kind: definiteKind, certainty: 'definite' };
   }
 
-  const ambiguous = findKind(AMBIGUOUS_CODES, code);
-  if (ambiguous !== undefined) return { kind: ambiguous, certainty: 'probable' };
+  const ambiguousKind = findKind(AMBIGUOUS_CODES, code);
+  if (ambiguousKind !== undefined) return { kind: ambiguousKind, certainty: 'probable' };
 
-  const byStatus = STATUS_KINDS[status];
-  if (byStatus !== undefined) return { kind: byStatus, certainty: 'definite' };
+  const statusKind = STATUS_KINDS[status];
+  if (statusKind !== undefined) return { kind: statusKind, certainty: 'definite' };
 
   return UNRELATED_CODES.includes(code) ? undefined : guessFromText(...reasons);
 }
 
 /** Guesses the meaning of text that has no code: a precheck message, or the name or log of a subtask. */
 export function guessFromText(...messages: readonly string[]): FailureClassification | undefined {
-  const waivable = (['still-managed', 'primary-first'] as const).find((kind) =>
+  const waivableKind = (['still-managed', 'primary-first'] as const).find((kind) =>
     isOnlyObjection(kind, messages),
   );
   const text = messages.join(' ').replaceAll(NAME_PATTERN, '');
-  const kind = waivable ?? ADVICE_PATTERNS.find(([, pattern]) => pattern.test(text))?.[0];
+  const kind = waivableKind ?? ADVICE_PATTERNS.find(([, pattern]) => pattern.test(text))?.[0];
   return kind && { kind, certainty: 'probable' };
 }
 

@@ -7,37 +7,46 @@ import { parseResponse } from './schemas.ts';
 const unpagedListSchema = z.object({ contents: z.array(z.looseObject({})) });
 const pagedListSchema = unpagedListSchema.extend({ page: z.object({ totalElements: z.int() }) });
 
-/** Every record of a list, each once. Throws when it changes between two pages. */
+/**
+ * Fetches every record of a paginated list.
+ *
+ * @throws {@link OcpError} if a record is invalid, or if the list is incomplete or changed between pages.
+ */
 export async function fetchAllPages<T>(
   api: OcpHttpClient,
   path: string,
-  record: z.ZodType<T>,
+  schema: z.ZodType<T>,
 ): Promise<readonly T[]> {
-  const all: { readonly id?: unknown }[] = [];
+  const records: { readonly id?: unknown }[] = [];
   const totals = new Set<number>();
-  for (let page = 1, left = 1; left > 0; page += 1) {
+  for (let page = 1, remaining = 1; remaining > 0; page += 1) {
     const { data } = pagedListSchema.safeParse(await api.get(path, { page, size: api.limits.pageSize }));
     if (data === undefined) throw createIncompleteListError(api, path);
-    all.push(...data.contents);
+    records.push(...data.contents);
     totals.add(data.page.totalElements);
-    left = data.contents.length === 0 ? 0 : data.page.totalElements - all.length;
+    remaining = data.contents.length === 0 ? 0 : data.page.totalElements - records.length;
   }
-  const ids = all.flatMap(({ id }) => id ?? []);
-  if (totals.size > 1 || !totals.has(all.length) || new Set(ids).size < ids.length)
-    throw createIncompleteListError(api, path);
-  return all.map((one) => parseResponse(api, path, record, one));
+  const ids = records.flatMap(({ id }) => id ?? []);
+  const isCountConsistent = totals.size === 1 && totals.has(records.length);
+  const hasDuplicates = new Set(ids).size < ids.length;
+  if (!isCountConsistent || hasDuplicates) throw createIncompleteListError(api, path);
+  return records.map((record) => parseResponse(api, path, schema, record));
 }
 
-/** The records of a list that OCP gives without pages, such as the servers of a cluster, or of its first page. */
+/**
+ * Parses an unpaginated list, such as the servers of a cluster, or a single page of a paginated one.
+ *
+ * @throws {@link OcpError} if the data is not a list or a record is invalid.
+ */
 export function parseList<T>(
   api: OcpHttpClient,
   path: string,
-  record: z.ZodType<T>,
+  schema: z.ZodType<T>,
   data: unknown,
 ): readonly T[] {
-  const read = unpagedListSchema.safeParse(data);
-  if (!read.success) throw createIncompleteListError(api, path);
-  return read.data.contents.map((one) => parseResponse(api, path, record, one));
+  const parsed = unpagedListSchema.safeParse(data);
+  if (!parsed.success) throw createIncompleteListError(api, path);
+  return parsed.data.contents.map((record) => parseResponse(api, path, schema, record));
 }
 
 /** Creates the error for a list that is incomplete or changed while it was read. */

@@ -1,4 +1,6 @@
-/** Schemas for OCP's records and lists, in all its versions. Only fields that Moveout cannot do without are required. */
+/**
+ * Schemas for the records of all supported OCP versions. Only fields that Moveout depends on are required.
+ */
 import { z } from 'zod';
 import { UNREPORTED_SERVICES } from '../domain/cluster/cluster.ts';
 import { OcpError } from '../ports/ocp-client.ts';
@@ -6,23 +8,31 @@ import type { OcpHttpClient } from './http/http-client.ts';
 
 const nonEmptyStringSchema = z.string().min(1);
 const idSchema = z.int();
-/** One word, such as a status. Anything else becomes UNKNOWN: people see this text, and it might be markup. */
+/**
+ * A single word, such as a status. Anything else becomes UNKNOWN, because it is shown to users and could
+ * contain markup.
+ */
 const wordSchema = nonEmptyStringSchema.transform((value) => (/^\w+$/.test(value) ? value : 'UNKNOWN'));
 
-/** A list that Moveout can do without: if it cannot be read, it counts as absent. */
-function createOptionalListSchema<T>(record: z.ZodType<T>) {
-  return z.array(record).optional().catch(undefined);
+/** Creates the schema of a nonessential list, which is treated as absent if it cannot be parsed. */
+function createOptionalListSchema<T>(schema: z.ZodType<T>) {
+  return z.array(schema).optional().catch(undefined);
 }
 
+/** An OBServer process, as listed under a zone of its cluster. */
 export const apiServerSchema = z.object({
   ip: nonEmptyStringSchema,
   hostId: idSchema.optional(),
   sqlPort: idSchema.optional(),
 });
 
+/** An OBServer process, as returned by a cluster's `/servers` endpoint. */
 export const apiZonedServerSchema = apiServerSchema.extend({ zoneName: nonEmptyStringSchema });
 
-/** A standby, as its primary lists it: with its id, or with name and obClusterId. A record without either is a fault, and not skipped. */
+/**
+ * A standby as listed by its primary, identified by `id` or by `name` and `obClusterId`. A record with
+ * neither is an error rather than being skipped.
+ */
 const apiStandbySchema = z
   .object({
     id: idSchema.optional(),
@@ -31,10 +41,14 @@ const apiStandbySchema = z
   })
   .refine((standby) => (standby.id ?? (standby.name && standby.obClusterId)) !== undefined);
 
+/** An entry of OCP's cluster list. */
 export const apiClusterSchema = z.object({
   id: idSchema,
   name: nonEmptyStringSchema,
-  /** The id inside OceanBase; with the name it is the true identity. 0 on a cluster that was moved out, when OCP forgot it. */
+  /**
+   * OceanBase's own ID, which together with the name identifies the cluster across OCPs. It is 0 for a
+   * moved-out cluster whose ID OCP has discarded.
+   */
   obClusterId: idSchema,
   type: wordSchema,
   status: wordSchema,
@@ -49,24 +63,29 @@ export const apiClusterSchema = z.object({
   obproxyClusters: createOptionalListSchema(z.object({ name: nonEmptyStringSchema })),
   standbyClusters: z.array(apiStandbySchema).optional(),
 });
+/** A cluster as OCP reports it. */
 export type ApiCluster = z.infer<typeof apiClusterSchema>;
 
+/** An entry of a cluster's tenant list. */
 export const apiTenantSchema = z.object({
   id: idSchema,
   name: nonEmptyStringSchema,
   status: wordSchema.optional(),
   obVersion: z.string().optional(),
-  /** `PRIMARY`, or `STANDBY` of one in another cluster. */
+  /** `PRIMARY`, or `STANDBY` if it replicates a tenant of another cluster. */
   role: z.string().optional(),
 });
+/** A tenant as OCP reports it. */
 export type ApiTenant = z.infer<typeof apiTenantSchema>;
 
+/** A service that runs on a host, such as an OceanBase cluster, an OBProxy or the OCP agent. */
 export const apiServiceSchema = z.object({
   type: nonEmptyStringSchema,
   /** A service without a name is never the cluster itself, so its host is retained. */
   name: z.string().default(''),
 });
 
+/** An entry of OCP's host list. */
 export const apiHostSchema = z.object({
   id: idSchema,
   name: nonEmptyStringSchema,
@@ -76,13 +95,19 @@ export const apiHostSchema = z.object({
   status: wordSchema,
   services: z.array(apiServiceSchema),
 });
+/** A host as OCP reports it. */
 export type ApiHost = z.infer<typeof apiHostSchema>;
 
+/** A record of which only the ID and name are used, such as a host type. */
 export const apiNamedItemSchema = z.object({ id: idSchema, name: z.string() });
 
-/** A record without a type is trusted to match the query's filter. It only becomes an option in the form. */
+/**
+ * An entry of OCP's credential list. A record without a type is assumed to match the query's filter, which
+ * is safe because it only becomes an option in the form.
+ */
 export const apiCredentialSchema = apiNamedItemSchema.extend({ targetType: z.string().default('HOST') });
 
+/** An OBProxy cluster. `obLinks` lists the OceanBase clusters it serves, if OCP reports them. */
 export const apiProxyClusterSchema = z.object({
   name: nonEmptyStringSchema,
   obLinks: z
@@ -90,9 +115,13 @@ export const apiProxyClusterSchema = z.object({
     .optional(),
 });
 
-/** Lists have it in lower case, or not at all. A rollback taken for a success is caught by the cluster list. */
+/**
+ * The direction of a task or subtask. Task lists report it in lower case or omit it. If the default makes a
+ * rollback appear successful, the cluster list reveals the mistake.
+ */
 const taskOperationSchema = z.string().toUpperCase().default('EXECUTE');
 
+/** A subtask of an OCP task. `upstreams` holds the IDs of the subtasks it depends on. */
 export const apiSubtaskSchema = z.object({
   id: idSchema,
   name: z.string(),
@@ -101,7 +130,7 @@ export const apiSubtaskSchema = z.object({
   runTime: z.int().default(0),
   /** In seconds. */
   timeout: z.int().positive().optional().catch(undefined),
-  /** -1 when it is not one of several that run in parallel. */
+  /** Position among parallel subtasks, or -1 if it runs alone. */
   parallelIdx: z.int().default(-1),
   upstreams: z.array(idSchema).default([]),
   /** Older versions omit it. OCP rejects a skip that it prohibits (TSK10010). */
@@ -110,13 +139,15 @@ export const apiSubtaskSchema = z.object({
   startTime: z.string().optional(),
   finishTime: z.string().optional(),
 });
+/** A subtask as OCP reports it. */
 export type ApiSubtask = z.infer<typeof apiSubtaskSchema>;
 
+/** An OCP task, such as a move-out or a takeover. */
 export const apiTaskSchema = z.object({
   id: idSchema,
   name: z.string(),
   clusterId: idSchema.optional(),
-  /** Has the cluster's id if `clusterId` is missing. If this is missing, too, the first of `tags` has it. */
+  /** Fallback for `clusterId`. If both are missing, the first entry of `tags` has the ID. */
   cluster: z.object({ id: idSchema }).optional().catch(undefined),
   tags: createOptionalListSchema(z.object({ clusterId: idSchema.optional() })),
   status: wordSchema.catch('UNKNOWN'),
@@ -127,54 +158,68 @@ export const apiTaskSchema = z.object({
   startTime: z.string().optional(),
   finishTime: z.string().optional(),
 });
+/** A task as OCP reports it. */
 export type ApiTask = z.infer<typeof apiTaskSchema>;
 
 type RawFields = Readonly<Record<string, unknown>>;
 
-function withNormalizer<T>(record: z.ZodType<T>, normal: (fields: RawFields) => RawFields): z.ZodType<T> {
+function withNormalizer<T>(schema: z.ZodType<T>, normalize: (fields: RawFields) => RawFields): z.ZodType<T> {
   return z.preprocess((data) => {
     const fields = z.looseObject({}).safeParse(data);
-    return fields.success ? normal(fields.data) : data;
-  }, record);
+    return fields.success ? normalize(fields.data) : data;
+  }, schema);
 }
 
-export function withClusterNormalizer<T>(record: z.ZodType<T>): z.ZodType<T> {
-  return withNormalizer(record, (fields) => {
+/** Wraps a cluster schema so that it accepts moved-out clusters and each way of reporting arbitration. */
+export function withClusterNormalizer<T>(schema: z.ZodType<T>): z.ZodType<T> {
+  return withNormalizer(schema, (fields) => {
     const { id, name, status, obVersion, obClusterId, type } = fields;
-    // OCP keeps little of a cluster that left it; the rest is empty in one way or another.
+    // OCP keeps only a few fields of a moved-out cluster. The others may be null, empty or missing.
     if (status === 'MOVED_OUT')
       return { id, name, status, obVersion, obClusterId: obClusterId || 0, type: type || 'UNKNOWN' };
     const hasArbitration = fields.arbitrationServiceGroup ?? fields.obArbitrationStatus === 'ENABLED';
     return { arbitrationServiceInfo: hasArbitration || undefined, ...fields };
   });
 }
+/** Parses a cluster from any supported OCP version. */
 export const normalizedClusterSchema = withClusterNormalizer(apiClusterSchema);
 
-/** A host that comes without its services may run any, unless its status says that it is idle. */
-export function withHostNormalizer<T>(record: z.ZodType<T>): z.ZodType<T> {
-  return withNormalizer(record, (fields) => ({
+/**
+ * Wraps a host schema with defaults for a missing name and service list.
+ *
+ * A host without a service list is assumed to run unknown services, unless its status says it is idle.
+ */
+export function withHostNormalizer<T>(schema: z.ZodType<T>): z.ZodType<T> {
+  return withNormalizer(schema, (fields) => ({
     name: fields.innerIpAddress,
     services: fields.status === 'AVAILABLE' ? [] : [UNREPORTED_SERVICES],
     ...fields,
   }));
 }
+/** Parses a host from any supported OCP version. */
 export const normalizedHostSchema = withHostNormalizer(apiHostSchema);
 
+/** Parses a task whose subtasks are listed under either `subtasks` or `tasks`. */
 export const normalizedTaskSchema = withNormalizer(apiTaskSchema, (fields) => ({
   subtasks: fields.tasks,
   ...fields,
 }));
 
-/** Throws OcpFault, which names the call and the field, and never a value: people put it into bug reports. */
+/**
+ * Validates the data of an OCP response against a schema.
+ *
+ * @throws {@link OcpError} if it does not match. The message names the path and the field but never a
+ * value, because users paste it into bug reports.
+ */
 export function parseResponse<T>(
   { connection }: OcpHttpClient,
   path: string,
-  record: z.ZodType<T>,
+  schema: z.ZodType<T>,
   data: unknown,
 ): T {
-  const read = record.safeParse(data);
-  if (read.success) return read.data;
-  const field = z.core.toDotPath(read.error.issues[0]?.path ?? []);
+  const parsed = schema.safeParse(data);
+  if (parsed.success) return parsed.data;
+  const field = z.core.toDotPath(parsed.error.issues[0]?.path ?? []);
   const message = `Moveout does not understand OCP ${connection.name}: ${path}${field === '' ? '' : `, ${field}`}.`;
   throw new OcpError({ message }, { unanswered: true });
 }

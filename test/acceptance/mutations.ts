@@ -123,8 +123,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: 'A wrong setting stops the start, with its name; an odd answer of OCP is an error, not a guess',
     file: 'ocp/schemas.ts',
-    search: 'const read = record.safeParse(data);',
-    replacement: 'const read = { success: true, data };',
+    search: 'const parsed = schema.safeParse(data);',
+    replacement: 'const parsed = { success: true, data };',
   },
   {
     title:

@@ -1,4 +1,4 @@
-/** Reads OCP's record of a backup strategy: the settings that another OCP accepts, and a summary for people. */
+/** Parses OCP's backup strategies into settings that another OCP accepts and a summary for users. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { encodeUnreadScope, isClusterScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
@@ -21,7 +21,10 @@ const backupStorageSchema = z.looseObject({
   storageUrl: z.string(),
 });
 
-/** What an OCP needs for a new strategy. The schema drops the ids of the storage, which mean nothing to another OCP. */
+/**
+ * The settings needed to create a backup strategy. Storage IDs are dropped, because they are specific to
+ * one OCP.
+ */
 export const backupSettingsSchema = z.object({
   backupMode: z.string(),
   obBackupScheduleConfig: backupScheduleSchema,
@@ -38,19 +41,28 @@ const apiStrategySchema = backupSettingsSchema.extend({
   secondaryBackupEnabled: z.boolean().optional(),
 });
 
-/** There is no strategy: OCP gives no record, or one without an id where backups are off (seen with V4.4.1). */
+/**
+ * Matches a response that means "no strategy": either no record, or a disabled one without an ID (seen in
+ * V4.4.1).
+ */
 const noStrategySchema = z.object({ id: z.never().optional(), backupEnabled: z.literal(false) }).optional();
 
-/** The strategy in an answer of OCP: the cluster's, unless a tenant is named. */
+/**
+ * Parses OCP's response to a backup strategy request. An invalid response is reported as unread, not
+ * thrown.
+ *
+ * @param tenant The tenant whose strategy was requested, or the empty string for the cluster's.
+ */
 export function parseBackupStrategy(data: unknown, tenant = ''): BackupReport {
   if (noStrategySchema.safeParse(data).success) return mergeBackups([]);
-  const read = apiStrategySchema.safeParse(data);
-  if (!read.success)
-    return createUnreadableBackups(tenant, z.core.toDotPath(read.error.issues[0]?.path ?? []));
-  const { backupDimension, secondaryBackupEnabled, ...settings } = read.data;
+  const parsed = apiStrategySchema.safeParse(data);
+  if (!parsed.success)
+    return createUnreadableBackups(tenant, z.core.toDotPath(parsed.error.issues[0]?.path ?? []));
+  const { backupDimension, secondaryBackupEnabled, ...settings } = parsed.data;
+  // A tenant that only inherits the cluster's strategy has none of its own.
   if (!isClusterScope(tenant) && backupDimension === 'CLUSTER') return mergeBackups([]);
   const isKeyMissing = !hasStorageKey(settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo);
-  // OCP does not tell how its second copy is made.
+  // OCP does not expose the settings of a secondary backup.
   const unread =
     secondaryBackupEnabled === true
       ? [encodeUnreadScope({ kind: 'second-copy', of: parseBackupScope(tenant) })]
@@ -61,11 +73,15 @@ export function parseBackupStrategy(data: unknown, tenant = ''): BackupReport {
   };
 }
 
-export function createUnreadableBackups(tenant: string, fault?: string): BackupReport {
-  return { strategies: [], unread: [encodeUnreadScope(parseBackupScope(tenant))], fault };
+/** Creates a report stating that the strategy of a tenant or other backup scope could not be read. */
+export function createUnreadableBackups(tenant: string, reason?: string): BackupReport {
+  return { strategies: [], unread: [encodeUnreadScope(parseBackupScope(tenant))], fault: reason };
 }
 
-/** Whether two strategies have the same schedule and storage. OCP may mask keys and rename the storage, so those do not count. */
+/**
+ * Whether two strategies have the same schedule and storage. Keys and the storage name are ignored, because
+ * OCP may mask or change them.
+ */
 export function isSameStrategy(first: BackupStrategy, second: BackupStrategy): boolean {
   const identity = getStrategyIdentity(first);
   return identity !== undefined && isDeepStrictEqual(identity, getStrategyIdentity(second));
@@ -74,15 +90,15 @@ export function isSameStrategy(first: BackupStrategy, second: BackupStrategy): b
 function getStrategyIdentity({ settings }: BackupStrategy) {
   const parsed = backupSettingsSchema.safeParse(settings);
   if (!parsed.success) return undefined;
-  const { obBackupScheduleConfig: plan, obBackupServiceStorageConfig } = parsed.data;
+  const { obBackupScheduleConfig: schedule, obBackupServiceStorageConfig } = parsed.data;
   const { backupStorageType, storageUrl } = obBackupServiceStorageConfig.obBackupStorageBaseInfo;
   return {
-    scheduleMode: plan.backupScheduleMode,
-    days: plan.dayAndDataBackupModelMap,
-    time: stripSeconds(plan.backupScheduleTime),
-    hasLogBackup: plan.startLogBackup === true,
-    retentionDays: plan.cleanEnabled ? plan.backupDataRetentionDays : undefined,
-    isPaused: plan.backupScheduleEnabled === false,
+    scheduleMode: schedule.backupScheduleMode,
+    days: schedule.dayAndDataBackupModelMap,
+    time: stripSeconds(schedule.backupScheduleTime),
+    hasLogBackup: schedule.startLogBackup === true,
+    retentionDays: schedule.cleanEnabled ? schedule.backupDataRetentionDays : undefined,
+    isPaused: schedule.backupScheduleEnabled === false,
     storage: [backupStorageType, stripStorageKeys(storageUrl)],
   };
 }
@@ -91,11 +107,12 @@ function stripSeconds(time: string): string {
   return time.replace(/^(\d\d:\d\d)[\d:.]*/, '$1 ').trim();
 }
 
-export function mergeBackups(all: readonly BackupReport[]): BackupReport {
+/** Combines backup reports, keeping the first error. An empty list gives a report without strategies. */
+export function mergeBackups(reports: readonly BackupReport[]): BackupReport {
   return {
-    strategies: all.flatMap(({ strategies }) => strategies),
-    unread: all.flatMap(({ unread }) => unread),
-    fault: all.find(({ fault }) => fault !== undefined)?.fault,
+    strategies: reports.flatMap(({ strategies }) => strategies),
+    unread: reports.flatMap(({ unread }) => unread),
+    fault: reports.find(({ fault }) => fault !== undefined)?.fault,
   };
 }
 
@@ -105,6 +122,7 @@ const accessKeySchema = z.object({
   accessKeySecret: unmaskedStringSchema,
 });
 
+/** Whether the storage needs no access key, or OCP returned the key unmasked. */
 function hasStorageKey({ backupStorageType, ...info }: z.infer<typeof backupStorageSchema>): boolean {
   const kind = formatStorageType(backupStorageType);
   return kind === 'NFS' || accessKeySchema.safeParse(info[`${kind.toLowerCase()}AccessKey`]).success;
@@ -114,33 +132,42 @@ function formatStorageType(storageType: string): string {
   return storageType.replace('BACKUP_STORAGE_', '').replace('FILE', 'NFS');
 }
 
-/** Keys may stand before an `@` or behind a `?`. In the path of a folder, an `@` is part of the name. */
+/**
+ * Removes access keys from a storage URL. Returns `***` if they cannot be separated from the location.
+ *
+ * Keys may appear before an `@` or after a `?`. In a file system path, an `@` is part of the name.
+ */
 export function stripStorageKeys(address: string): string {
-  const place = /^\/(?!\/)[^?]*|^(?:[^?]*@)?([^?@]*)(?:\?[^@]*)?$/s.exec(address);
-  return place?.[1] ?? place?.[0] ?? '***';
+  const match = /^\/(?!\/)[^?]*|^(?:[^?]*@)?([^?@]*)(?:\?[^@]*)?$/s.exec(address);
+  return match?.[1] ?? match?.[0] ?? '***';
 }
 
 const WEEKDAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
 const LIST_FORMAT = new Intl.ListFormat('en-GB');
 
-/** `full on Tuesday and Thursday, incremental on Saturday, 02:15 +08:00, logs, kept 7 days, NFS /obbackup/pay` */
+/**
+ * Summarizes a strategy in one line, for example: `full on Tuesday and Thursday, incremental on Saturday,
+ * 02:15 +08:00, logs, kept 7 days, NFS /obbackup/pay`.
+ */
 function formatStrategySummary(settings: z.infer<typeof backupSettingsSchema>): string {
-  const { obBackupScheduleConfig: plan, obBackupServiceStorageConfig } = settings;
+  const { obBackupScheduleConfig: schedule, obBackupServiceStorageConfig } = settings;
   const { backupStorageType, storageUrl } = obBackupServiceStorageConfig.obBackupStorageBaseInfo;
-  const week = plan.backupScheduleMode === 'WEEK' ? WEEKDAY_NAMES : [];
-  const days = Object.entries(plan.dayAndDataBackupModelMap);
-  const daysOf = (mode: string) =>
-    days.flatMap(([day, itsMode]) => (itsMode === mode ? (week[Number(day) - 1] ?? `day ${day}`) : []));
+  const dayNames = schedule.backupScheduleMode === 'WEEK' ? WEEKDAY_NAMES : [];
+  const days = Object.entries(schedule.dayAndDataBackupModelMap);
+  const listDays = (mode: string) =>
+    days.flatMap(([day, dayMode]) => (dayMode === mode ? (dayNames[Number(day) - 1] ?? `day ${day}`) : []));
   const modes = [...new Set(days.map(([, mode]) => mode))];
   return [
     ...modes.map(
-      (mode) => `${mode.replace('_BACKUP', '').toLowerCase()} on ${LIST_FORMAT.format(daysOf(mode))}`,
+      (mode) => `${mode.replace('_BACKUP', '').toLowerCase()} on ${LIST_FORMAT.format(listDays(mode))}`,
     ),
-    stripSeconds(plan.backupScheduleTime),
-    plan.startLogBackup && 'logs',
-    plan.cleanEnabled && plan.backupDataRetentionDays && `kept ${plan.backupDataRetentionDays} days`,
+    stripSeconds(schedule.backupScheduleTime),
+    schedule.startLogBackup && 'logs',
+    schedule.cleanEnabled &&
+      schedule.backupDataRetentionDays &&
+      `kept ${schedule.backupDataRetentionDays} days`,
     `${formatStorageType(backupStorageType)} ${stripStorageKeys(storageUrl)}`,
-    plan.backupScheduleEnabled === false && 'paused',
+    schedule.backupScheduleEnabled === false && 'paused',
   ]
     .filter(Boolean)
     .join(', ');

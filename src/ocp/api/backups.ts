@@ -1,4 +1,4 @@
-/** Reads the backup strategies of a cluster and its tenants, and sets them again after a move. */
+/** Reads the backup strategies of a cluster and its tenants, and recreates them after a migration. */
 import PQueue from 'p-queue';
 import { z } from 'zod';
 import { encodeBackupScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
@@ -23,60 +23,78 @@ import {
   parseBackupStrategy,
 } from './backup-strategy.ts';
 
+/** V4.3.2, the first OCP version whose API exposes the backup strategies of tenants. */
 const MIN_TENANT_STRATEGY_VERSION = 4_003_002;
-/** By its release notes it runs a tenant's new strategy only after a backup by hand. */
+/** V4.3.5 runs a tenant's new strategy only after a first manual backup, according to its release notes. */
 const MANUAL_FIRST_BACKUP_VERSION = 4_003_005;
 const READ_CONCURRENCY = 5;
 
-export function createBackupApi(api: OcpHttpClient, readVersion: () => Promise<number>) {
+/**
+ * Creates the `OcpClient` methods that read and create backup strategies.
+ *
+ * @param fetchVersion Returns OCP's version as a number, such as 4003005 for V4.3.5.
+ */
+export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<number>) {
   const { name: ocp } = api.connection;
 
-  async function readTenants(clusterId: number, withNewest: boolean): Promise<BackupReport> {
-    const all = await fetchTenants(api, clusterId);
-    const tenants = all.filter(canHaveOwnStrategy);
-    const version = await readVersion();
+  async function fetchTenantBackups(clusterId: number, includeLatestBackup: boolean): Promise<BackupReport> {
+    const allTenants = await fetchTenants(api, clusterId);
+    const tenants = allTenants.filter(canHaveOwnStrategy);
+    const version = await fetchVersion();
     const queue = new PQueue({ concurrency: READ_CONCURRENCY });
-    const read = async ({ id, name }: ApiTenant) =>
+    const fetchTenantStrategy = async ({ id, name }: ApiTenant) =>
       version < MIN_TENANT_STRATEGY_VERSION
         ? createUnreadableBackups(name)
         : fetchStrategy(api, getBackupPath(clusterId, id), name);
-    const found = mergeBackups(await queue.addAll(tenants.map((tenant) => () => read(tenant))));
-    const running = tenants.filter(({ name }) => found.strategies.some(({ tenant }) => tenant === name));
-    const waiting = withNewest && version === MANUAL_FIRST_BACKUP_VERSION ? running : [];
+    const report = mergeBackups(
+      await queue.addAll(tenants.map((tenant) => () => fetchTenantStrategy(tenant))),
+    );
+    const tenantsWithStrategy = tenants.filter(({ name }) =>
+      report.strategies.some(({ tenant }) => tenant === name),
+    );
+    const tenantsToCheck =
+      includeLatestBackup && version === MANUAL_FIRST_BACKUP_VERSION ? tenantsWithStrategy : [];
     return {
-      ...found,
-      followers: all.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
-      coversAllTenants: tenants.length > 0 && running.length === tenants.length,
-      waiting: await queue.addAll(waiting.map((tenant) => () => fetchLatestBackup(api, clusterId, tenant))),
+      ...report,
+      followers: allTenants.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
+      coversAllTenants: tenants.length > 0 && tenantsWithStrategy.length === tenants.length,
+      waiting: await queue.addAll(
+        tenantsToCheck.map((tenant) => () => fetchLatestBackup(api, clusterId, tenant)),
+      ),
     };
   }
 
-  async function create(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
+  async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
     const { tenant, isKeyMissing } = strategy;
     if (isKeyMissing) return { refused: 'The storage key must be typed there.' };
     if (isClusterScope(tenant)) return postStrategy(api, getBackupPath(clusterId), strategy);
-    if ((await readVersion()) < MIN_TENANT_STRATEGY_VERSION)
+    if ((await fetchVersion()) < MIN_TENANT_STRATEGY_VERSION)
       return { refused: `Before V4.3.2, OCP ${ocp} takes strategies of tenants in its console only.` };
-    const found = (await fetchTenants(api, clusterId)).find(({ name }) => name === tenant);
-    if (found?.status !== 'NORMAL')
-      return { notReady: `Tenant ${tenant} is ${found?.status ?? 'not listed'} in OCP ${ocp}.` };
-    return postStrategy(api, getBackupPath(clusterId, found.id), strategy);
+    const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === tenant);
+    if (targetTenant?.status !== 'NORMAL')
+      return { notReady: `Tenant ${tenant} is ${targetTenant?.status ?? 'not listed'} in OCP ${ocp}.` };
+    return postStrategy(api, getBackupPath(clusterId, targetTenant.id), strategy);
   }
 
   return {
-    async fetchBackups(clusterId: number, withNewest = false) {
-      const ofTenants = readTenants(clusterId, withNewest).catch((error: unknown) =>
+    async fetchBackups(clusterId: number, includeLatestBackup = false) {
+      const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
         createUnreadableBackups(encodeBackupScope({ kind: 'all-tenants' }), requireRejection(error).message),
       );
-      const all = await Promise.all([fetchStrategy(api, getBackupPath(clusterId)), ofTenants]);
-      return { ...all[1], ...mergeBackups(all) };
+      const [clusterReport, tenantReport] = await Promise.all([
+        fetchStrategy(api, getBackupPath(clusterId)),
+        pendingTenantReport,
+      ]);
+      return { ...tenantReport, ...mergeBackups([clusterReport, tenantReport]) };
     },
     createBackupStrategy: (clusterId: number, strategy: BackupStrategy) =>
-      create(clusterId, strategy).catch((error: unknown) => ({ refused: requireRejection(error).message })),
+      createStrategy(clusterId, strategy).catch((error: unknown) => ({
+        refused: requireRejection(error).message,
+      })),
   };
 }
 
-/** Before OceanBase 4.0 no tenant has. */
+/** User tenants have their own backup strategies only from OceanBase 4.0. */
 function canHaveOwnStrategy({ name, obVersion }: ApiTenant): boolean {
   return name !== 'sys' && !/^[1-3]\./.test(obVersion ?? '');
 }
@@ -92,23 +110,26 @@ function getBackupPath(clusterId: number, tenantId?: number): string {
 const backupTaskSchema = z.object({ status: z.string(), finishTime: z.coerce.date().optional() });
 const backupTaskListSchema = z.object({ contents: z.array(backupTaskSchema) });
 
+/** Fetches the time at which a tenant's latest successful data backup finished, if there is one. */
 async function fetchLatestBackup(api: OcpHttpClient, clusterId: number, { id, name: tenant }: ApiTenant) {
   const path = `${getBackupPath(clusterId, id)}/task/dataBackupTasks`;
   const query = { page: 1, size: api.limits.pageSize };
-  const read = backupTaskListSchema.safeParse(await ignoreRejection(api.get(path, query)));
-  if (!read.success) return { tenant, newest: 'unread' as const };
-  const done = read.data.contents.filter(({ status }) => status === 'DONE');
-  const ends = done.flatMap(({ finishTime }) => finishTime ?? []);
-  ends.sort((one, other) => other.getTime() - one.getTime());
-  return { tenant, newest: { newest: ends[0] } };
+  const parsed = backupTaskListSchema.safeParse(await ignoreRejection(api.get(path, query)));
+  if (!parsed.success) return { tenant, newest: 'unread' as const };
+  const completed = parsed.data.contents.filter(({ status }) => status === 'DONE');
+  const finishTimes = completed.flatMap(({ finishTime }) => finishTime ?? []);
+  finishTimes.sort((a, b) => b.getTime() - a.getTime());
+  return { tenant, newest: { newest: finishTimes[0] } };
 }
 
 const STRATEGY_PATH = 'config/backupStrategy';
 
 async function fetchStrategy(api: OcpHttpClient, path: string, tenant = ''): Promise<BackupReport> {
   try {
-    const read = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`), tenant);
-    return read.fault === undefined ? read : { ...read, fault: `${path}/${STRATEGY_PATH}, ${read.fault}` };
+    const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`), tenant);
+    return report.fault === undefined
+      ? report
+      : { ...report, fault: `${path}/${STRATEGY_PATH}, ${report.fault}` };
   } catch (error) {
     const { kind, message } = requireRejection(error);
     return kind === 'no-backup-strategy' ? mergeBackups([]) : createUnreadableBackups(tenant, message);
@@ -117,7 +138,7 @@ async function fetchStrategy(api: OcpHttpClient, path: string, tenant = ''): Pro
 
 const operationResultSchema = z.object({
   beSuccessful: z.boolean(),
-  /** Without a task there is only nothing to wait for. */
+  /** If the list is missing, there is simply no task to wait for. */
   taskIdList: z.array(z.int()).catch([]),
   errorCode: lenientStringSchema,
   hint: lenientStringSchema,
@@ -126,19 +147,22 @@ const createStrategyResponseSchema = z.object({
   backupObjectOpsResultList: z.array(operationResultSchema).min(1),
 });
 
-/** Sends the strategy once. After a refusal or a lost answer, it still counts as set if OCP lists it. */
+/**
+ * Sends a strategy once. After a rejection or a lost response, it still counts as created if OCP now lists
+ * it.
+ */
 async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupStrategy) {
   const { tenant, settings } = strategy;
-  const call = { method: 'POST', path: `${path}/${STRATEGY_PATH}` } as const;
+  const request = { method: 'POST', path: `${path}/${STRATEGY_PATH}` } as const;
   try {
-    const done = createStrategyResponseSchema.safeParse(await api.post(call.path, settings)).data
-      ?.backupObjectOpsResultList[0];
-    if (done?.beSuccessful === true) return { set: { taskId: done.taskIdList[0] } };
-    // OCP also refuses with HTTP 200.
-    const reasons = done === undefined ? ['Its answer cannot be read'] : [done.hint, done.errorCode];
-    const said = { status: 200, reasons: reasons.map(createMasker(extractSecrets(settings))) };
+    const response = createStrategyResponseSchema.safeParse(await api.post(request.path, settings));
+    const result = response.data?.backupObjectOpsResultList[0];
+    if (result?.beSuccessful === true) return { set: { taskId: result.taskIdList[0] } };
+    // OCP can also reject a strategy with HTTP 200.
+    const reasons = result === undefined ? ['Its answer cannot be read'] : [result.hint, result.errorCode];
+    const rejection = { status: 200, reasons: reasons.map(createMasker(extractSecrets(settings))) };
     throw new OcpError(
-      { message: formatRejectionMessage(api.connection, call, said) },
+      { message: formatRejectionMessage(api.connection, request, rejection) },
       { unanswered: false },
     );
   } catch (error) {

@@ -1,3 +1,4 @@
+/** Reads the clusters of an OCP, together with their hosts and OBProxy clusters. */
 import type { Cluster, ClusterSummary } from '../../domain/cluster/cluster.ts';
 import { getClusterKey, hasStableStatus, isMovedOut } from '../../domain/cluster/cluster.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
@@ -13,10 +14,13 @@ import {
 } from '../schemas.ts';
 
 const CLUSTERS_PATH = '/api/v2/ob/clusters';
+/** The endpoint that lists all hosts of an OCP. */
 export const HOSTS_PATH = '/api/v2/compute/hosts';
 
+/** Functions that fetch an OCP's complete lists of clusters, hosts and OBProxy clusters. */
 export type OcpListFetchers = ReturnType<typeof createListFetchers>;
 
+/** Creates list fetchers that query OCP on every call, without caching. */
 export function createListFetchers(api: OcpHttpClient) {
   return {
     clusters: () => fetchAllPages(api, CLUSTERS_PATH, normalizedClusterSchema),
@@ -25,6 +29,7 @@ export function createListFetchers(api: OcpHttpClient) {
   };
 }
 
+/** Creates the `OcpClient` methods that read clusters and hosts from the given, possibly cached, lists. */
 export function createClusterApi(
   api: OcpHttpClient,
   lists: OcpListFetchers,
@@ -39,25 +44,29 @@ export function createClusterApi(
       return (await lists.hosts()).map((host) => ({ ...host, address: host.innerIpAddress }));
     },
     async fetchCluster(id) {
-      // Searches the list: OCP documents that one, but not the call for a single cluster.
+      // OCP documents the list endpoint, but not the one for a single cluster.
       const clusters = await lists.clusters();
-      const record = clusters.find((one) => one.id === id);
-      if (record === undefined || isMovedOut(record))
-        return record && toCluster(ocp, record, { clusters, hosts: [] });
-      const [data, hosts, proxyClusters] = await Promise.all([
+      const record = clusters.find((cluster) => cluster.id === id);
+      if (record === undefined) return undefined;
+      if (isMovedOut(record)) return toCluster(ocp, record, { clusters, hosts: [] });
+      const [serverList, hosts, proxyClusters] = await Promise.all([
         api.find(`${CLUSTERS_PATH}/${id}/servers`),
         lists.hosts(),
         fetchLinkedProxyNames(lists, record),
       ]);
-      if (data === undefined) return undefined;
-      const servers = parseList(api, `${CLUSTERS_PATH}/{id}/servers`, apiZonedServerSchema, data);
-      // Otherwise an empty host list would mean that there is no host to delete. Only a task removes hosts.
+      if (serverList === undefined) return undefined;
+      const servers = parseList(api, `${CLUSTERS_PATH}/{id}/servers`, apiZonedServerSchema, serverList);
+      // Only a running task removes hosts, so otherwise a missing host means that the list is incomplete.
+      // Accepting it would suggest that there are no hosts to delete.
       const isHostMissing = servers.some(
         ({ hostId }) => hostId !== undefined && !hosts.some((host) => host.id === hostId),
       );
       if (hasStableStatus(record) && isHostMissing) throw createIncompleteListError(api, HOSTS_PATH);
-      const names = [...new Set(servers.map(({ zoneName }) => zoneName))];
-      const zones = names.map((name) => ({ name, servers: servers.filter((one) => one.zoneName === name) }));
+      const zoneNames = [...new Set(servers.map(({ zoneName }) => zoneName))];
+      const zones = zoneNames.map((name) => ({
+        name,
+        servers: servers.filter((server) => server.zoneName === name),
+      }));
       return { ...toCluster(ocp, { ...record, zones }, { clusters, hosts }), proxyClusters };
     },
   };
@@ -72,19 +81,28 @@ async function fetchProxies(api: OcpHttpClient) {
   }));
 }
 
-/** Undefined if OCP does not report them. Form and card then warn as if there were some. */
+/**
+ * Fetches the names of the OBProxy clusters that serve a cluster.
+ *
+ * @returns undefined if OCP does not report them. The form and the card then warn as if there were some.
+ */
 async function fetchLinkedProxyNames(
   lists: OcpListFetchers,
   cluster: ApiCluster,
 ): Promise<readonly string[] | undefined> {
   if (cluster.obproxyClusters !== undefined) return cluster.obproxyClusters.map(({ name }) => name);
-  const all = await lists.proxies().catch(ignoreOperationalError);
-  if (all?.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
-  return all?.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);
+  const proxies = await lists.proxies().catch(ignoreOperationalError);
+  if (proxies?.some(({ areLinksUnknown }) => areLinksUnknown)) return undefined;
+  return proxies?.filter(({ serves }) => serves.includes(getClusterKey(cluster))).map(({ name }) => name);
 }
 
-/** A cluster without its hosts. `known` are the clusters of the same OCP: a primary may name a standby by its id alone. */
-function toClusterSummary(ocp: string, record: ApiCluster, known: readonly ApiCluster[]) {
+/**
+ * Converts a cluster record to a summary without hosts.
+ *
+ * @param allClusters All clusters of the same OCP, needed because a primary may refer to a standby by ID
+ * only.
+ */
+function toClusterSummary(ocp: string, record: ApiCluster, allClusters: readonly ApiCluster[]) {
   const { id, name, obClusterId, type, status, obVersion } = record;
   return {
     ocp,
@@ -94,21 +112,21 @@ function toClusterSummary(ocp: string, record: ApiCluster, known: readonly ApiCl
     type,
     status,
     obVersion,
-    standbys: listStandbys(record, known),
+    standbys: listStandbys(record, allClusters),
     addresses: listServerAddresses(record),
   };
 }
 
-/** Older lists have the root servers only. */
+/** Lists the IP addresses of a cluster's servers. Older OCP versions report only the root servers. */
 function listServerAddresses({ zones, rootServers }: ApiCluster): readonly string[] {
   const servers = zones.flatMap((zone) => zone.servers.map(({ ip }) => ip));
-  const roots = (rootServers ?? []).map(({ address }) => address.replace(/^\[?(.*?)\]?:\d+$/, '$1'));
-  return [...new Set([...servers, ...roots])];
+  const rootAddresses = (rootServers ?? []).map(({ address }) => address.replace(/^\[?(.*?)\]?:\d+$/, '$1'));
+  return [...new Set([...servers, ...rootAddresses])];
 }
 
-function listStandbys(record: ApiCluster, known: readonly ApiCluster[]): ClusterSummary['standbys'] {
+function listStandbys(record: ApiCluster, allClusters: readonly ApiCluster[]): ClusterSummary['standbys'] {
   return (record.standbyClusters ?? []).flatMap((standby) => {
-    const listed = known.find(({ id }) => id === standby.id);
+    const listed = allClusters.find(({ id }) => id === standby.id);
     const { name, obClusterId } = { ...listed, ...standby };
     if (listed !== undefined && isMovedOut(listed)) return [];
     // A standby that cannot be identified is left out. OCP itself rejects the move-out of its primary (OBE11015).
@@ -116,26 +134,31 @@ function listStandbys(record: ApiCluster, known: readonly ApiCluster[]): Cluster
   });
 }
 
-/** A host is of the cluster when a server names its id, or when the host names the cluster as its service. */
+/**
+ * Converts OCP's cluster record to a domain `Cluster` with its hosts.
+ *
+ * A host belongs to the cluster if one of its servers has the host's ID, or if the host lists the cluster
+ * as a service.
+ */
 export function toCluster(
   ocp: string,
   record: ApiCluster,
-  listed: { readonly clusters: readonly ApiCluster[]; readonly hosts: readonly ApiHost[] },
+  lists: { readonly clusters: readonly ApiCluster[]; readonly hosts: readonly ApiHost[] },
 ): Cluster {
   const { zones, arbitrationServiceInfo } = record;
   const key = getClusterKey(record);
   const servers = zones.flatMap((zone) => zone.servers.map((server) => ({ ...server, zone: zone.name })));
   // The default ports are OCP's own. The precheck catches a wrong SQL port, and OCP rejects a wrong SSH port.
-  const hosts = listed.hosts.flatMap(({ innerIpAddress: address, sshPort = 22, ...host }) => {
+  const hosts = lists.hosts.flatMap(({ innerIpAddress: address, sshPort = 22, ...host }) => {
     const server = servers.find(({ hostId, ip }) =>
       hostId === undefined ? ip === address : hostId === host.id,
     );
     const { zone = 'no zone', sqlPort = 2_881, hostId } = server ?? {};
-    const isNamed = host.services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key);
-    return isNamed || hostId !== undefined ? [{ ...host, address, zone, sqlPort, sshPort }] : [];
+    const listsCluster = host.services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key);
+    return listsCluster || hostId !== undefined ? [{ ...host, address, zone, sqlPort, sshPort }] : [];
   });
   return {
-    ...toClusterSummary(ocp, record, listed.clusters),
+    ...toClusterSummary(ocp, record, lists.clusters),
     zones: zones.map(({ name }) => name),
     hosts,
     hasArbitration: arbitrationServiceInfo !== undefined,

@@ -1,4 +1,8 @@
-/** Finds the call by which the console exports credentials. Not tried with a real OCP: what is guessed of its audit log is all here. */
+/**
+ * Discovers the endpoint that OCP's console uses to export credentials, by reading OCP's audit log.
+ *
+ * This has not been tested against a real OCP. All assumptions about the audit log are in this file.
+ */
 import { z } from 'zod';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { getOcpSettingName } from '../http/connection.ts';
@@ -15,34 +19,41 @@ const RECENT_EXPORTS_QUERY = {
 
 const exportEventSchema = z.object({
   requestUrl: z.string(),
-  /** The parameters of the call, as JSON. */
+  /** The request parameters, as JSON. */
   eventInfo: z.string().default('{}'),
 });
 
-/** A hint for doctor; undefined before somebody has exported credentials in the console. */
+/**
+ * Fetches a hint for `doctor` on how to configure the automatic credential export.
+ *
+ * @returns undefined if the export is already configured, or if no export is found in the audit log.
+ */
 export async function fetchExportHint(api: OcpHttpClient): Promise<string | undefined> {
   const { name: ocp, credentialExport } = api.connection;
   if (credentialExport !== 'console') return undefined;
-  // Our user may not read it. If OCP does not answer, doctor says so anyway.
-  const answer = (await api.get(AUDIT_EVENTS_PATH, RECENT_EXPORTS_QUERY).catch(ignoreOperationalError)) ?? {
+  // Moveout's user may lack access to the audit log, and `doctor` reports an unreachable OCP separately.
+  const response = (await api.get(AUDIT_EVENTS_PATH, RECENT_EXPORTS_QUERY).catch(ignoreOperationalError)) ?? {
     contents: [],
   };
-  const calls = parseList(api, AUDIT_EVENTS_PATH, exportEventSchema, answer).map(toExportTemplate);
-  const call = calls.find((one) => one.includes('{')) ?? calls[0];
-  if (call === undefined) return undefined;
-  return call.includes('{')
-    ? `Moveout can export the credentials of OCP ${ocp}: set ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')}="${call}".`
-    : `OCP ${ocp} exports credentials by ${call}. That names no cluster, so Moveout cannot use it.`;
+  const templates = parseList(api, AUDIT_EVENTS_PATH, exportEventSchema, response).map(toExportTemplate);
+  const template = templates.find((candidate) => candidate.includes('{')) ?? templates[0];
+  if (template === undefined) return undefined;
+  return template.includes('{')
+    ? `Moveout can export the credentials of OCP ${ocp}: set ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')}="${template}".`
+    : `OCP ${ocp} exports credentials by ${template}. That names no cluster, so Moveout cannot use it.`;
 }
 
-/** The call as the setting CREDENTIAL_EXPORT wants it, with `{clusterId}` in place of the number. */
+/**
+ * Converts an audited request to the format of the CREDENTIAL_EXPORT setting, with placeholders for the
+ * cluster.
+ */
 function toExportTemplate({ requestUrl, eventInfo }: z.infer<typeof exportEventSchema>): string {
-  // A query could hold the key.
+  // The query is dropped, because it could contain the encryption key.
   const path = requestUrl
     .replace(/^https?:\/\/[^/]+|\?.*/g, '')
     .replace(/(\/clusters\/)\d+/, '$1{clusterId}');
-  const given = z.looseObject({}).safeParse(tryParseJson(Buffer.from(eventInfo))).data ?? {};
-  const named = ['clusterId', 'clusterName', 'obClusterId'].filter((name) => name in given);
-  const query = named.map((name) => `${name}={${name}}`).join('&');
+  const params = z.looseObject({}).safeParse(tryParseJson(Buffer.from(eventInfo))).data ?? {};
+  const clusterParams = ['clusterId', 'clusterName', 'obClusterId'].filter((name) => name in params);
+  const query = clusterParams.map((name) => `${name}={${name}}`).join('&');
   return query === '' ? path : `${path}?${query}`;
 }

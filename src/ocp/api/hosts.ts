@@ -7,12 +7,17 @@ import { fetchAllPages } from '../pagination.ts';
 import type { OcpListFetchers } from './clusters.ts';
 import { HOSTS_PATH } from './clusters.ts';
 
-export function createHostApi(api: OcpHttpClient, { hosts, proxies }: OcpListFetchers) {
+/** Creates the `OcpClient` methods that list an OCP's remaining resources and delete hosts. */
+export function createHostApi(api: OcpHttpClient, lists: OcpListFetchers) {
   return {
     async fetchResources(): Promise<OcpResources> {
-      const all = await Promise.all([proxies(), hosts(), fetchArbitrationServices(api)]);
-      const withAddress = all[1].map((host) => ({ ...host, address: host.innerIpAddress }));
-      return { proxies: all[0], hosts: withAddress, arbitration: all[2] };
+      const [proxies, hostRecords, arbitration] = await Promise.all([
+        lists.proxies(),
+        lists.hosts(),
+        fetchArbitrationServices(api),
+      ]);
+      const hosts = hostRecords.map((host) => ({ ...host, address: host.innerIpAddress }));
+      return { proxies, hosts, arbitration };
     },
     async deleteHosts(hostIdList: readonly number[]) {
       await api.post(`${HOSTS_PATH}/batchDelete`, { hostIdList });
@@ -22,9 +27,10 @@ export function createHostApi(api: OcpHttpClient, { hosts, proxies }: OcpListFet
 
 const arbitrationServiceSchema = z.object({ svrIp: z.string(), svrPort: z.int() });
 
+/** Fetches the `ip:port` of each arbitration service. Returns undefined if OCP rejects the request. */
 async function fetchArbitrationServices(api: OcpHttpClient): Promise<readonly string[] | undefined> {
-  const found = await ignoreRejection(
+  const services = await ignoreRejection(
     fetchAllPages(api, '/api/v2/arbitration/services', arbitrationServiceSchema),
   );
-  return found?.map(({ svrIp, svrPort }) => `${svrIp}:${svrPort}`);
+  return services?.map(({ svrIp, svrPort }) => `${svrIp}:${svrPort}`);
 }

@@ -1,4 +1,7 @@
-/** Takes clusters over. Both calls and their answers hold passwords: nothing of them is logged, and no fault repeats one. */
+/**
+ * Prechecks and starts takeovers. These requests and their responses contain passwords, so they are never
+ * logged and errors never quote a password.
+ */
 import { z } from 'zod';
 import { createMasker } from '../../lib/redaction.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
@@ -22,13 +25,13 @@ const precheckServerSchema = z.object({
 const precheckFieldsSchema = z.object({
   clusterName: z.string().optional(),
   obClusterId: z.int().optional(),
-  /** Service names of tenants that this OCP has already. Older versions have no service names. */
+  /** Tenant service names that already exist in this OCP. Older versions have no service names. */
   conflictServiceNames: z.array(z.string()).default([]),
   result: precheckResultSchema,
   servers: z.array(precheckServerSchema).default([]),
 });
 
-/** Without servers, a passed precheck would claim that the OCP knows every host. */
+/** A passed precheck must list servers, or it would wrongly imply that the OCP knows every host. */
 const precheckResponseSchema = precheckFieldsSchema.refine(
   ({ result, servers }) => !result.valid || servers.length > 0,
   {
@@ -42,35 +45,36 @@ function listServerMessages({ ip, result }: z.infer<typeof precheckServerSchema>
   return result.valid || result.messages.length > 0 ? result.messages : [`Server ${ip} failed the precheck.`];
 }
 
+/** Creates the `OcpClient` methods that precheck and start a takeover and list the options for new hosts. */
 export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
   return {
-    async precheckTakeover(order: TakeoverParams): Promise<PrecheckResult> {
+    async precheckTakeover(params: TakeoverParams): Promise<PrecheckResult> {
       const path = `${CLUSTERS_PATH}/takeOverPreCheck`;
-      const record = parseResponse(
+      const precheck = parseResponse(
         api,
         path,
         precheckResponseSchema,
-        await api.post(path, buildTakeoverBody(order)),
+        await api.post(path, buildTakeoverBody(params)),
       );
-      const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = record;
+      const { clusterName: name, obClusterId, result, servers, conflictServiceNames: conflicts } = precheck;
       const messages = [...result.messages, ...servers.flatMap(listServerMessages)];
-      const unknown = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
-      const masked = createMasker(extractSecrets(order));
+      const unknownAddresses = servers.filter(({ host }) => host === undefined).map(({ ip }) => ip);
+      const mask = createMasker(extractSecrets(params));
       return {
         valid: result.valid,
         objections: [...new Set(messages)].map((text) => ({
-          message: masked(text),
+          message: mask(text),
           ...guessFromText(text),
         })),
-        unknownHosts: [...new Set(unknown)],
+        unknownHosts: [...new Set(unknownAddresses)],
         conflicts,
         cluster: name === undefined || obClusterId === undefined ? undefined : { name, obClusterId },
       };
     },
-    async takeOver(order: TakeoverParams) {
-      const { typeId: hostTypeId, ...access } = order.newHosts ?? {};
-      const hostInfo = order.newHosts && { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId, ...access };
-      const body = { ...buildTakeoverBody(order), switchConfigUrl: true, hostInfo };
+    async takeOver(params: TakeoverParams) {
+      const { typeId: hostTypeId, ...sshAccess } = params.newHosts ?? {};
+      const hostInfo = params.newHosts && { kind: 'DEDICATED_PHYSICAL_MACHINE', hostTypeId, ...sshAccess };
+      const body = { ...buildTakeoverBody(params), switchConfigUrl: true, hostInfo };
       const data = await api.post(`${CLUSTERS_PATH}/takeOver`, body);
       return toTask(parseResponse(api, `${CLUSTERS_PATH}/takeOver`, normalizedTaskSchema, data));
     },
@@ -87,14 +91,19 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
 
 const CREDENTIALS_PATH = '/api/v2/profiles/me/credentials';
 
-/** Not documented, but used by OceanBase's own tools. Undefined where this OCP does not tell. */
+/**
+ * Fetches the SSH credentials stored in OCP. The endpoint is undocumented, but OceanBase's own tools use
+ * it.
+ *
+ * @returns undefined if the request fails.
+ */
 async function fetchSshCredentials(api: OcpHttpClient): Promise<readonly NamedResource[] | undefined> {
   const query = { targetType: 'HOST', page: 1, size: api.limits.pageSize };
-  const read = async () =>
+  const fetchCredentials = async () =>
     parseList(api, CREDENTIALS_PATH, apiCredentialSchema, await api.get(CREDENTIALS_PATH, query));
-  const all = await read().catch(ignoreOperationalError);
+  const credentials = await fetchCredentials().catch(ignoreOperationalError);
   // OCP may ignore the filter in the query.
-  return all?.flatMap(({ targetType, ...named }) => (targetType === 'HOST' ? [named] : []));
+  return credentials?.flatMap(({ targetType, ...credential }) => (targetType === 'HOST' ? [credential] : []));
 }
 
 function buildTakeoverBody({ address, port, rootSysPassword, proxyroPassword }: TakeoverParams): object {

@@ -13,32 +13,39 @@ const TASKS_PATH = '/api/v2/tasks/instances';
 /** A subtask that has not run may have no log yet. */
 const subtaskLogSchema = z.object({ log: z.string() }).catch({ log: '' });
 
-export function createTaskApi(api: OcpHttpClient, hasOptions: () => Promise<boolean>) {
-  const taskIn = (data: unknown): Task => toTask(parseResponse(api, TASKS_PATH, normalizedTaskSchema, data));
-  // The answer is not used: the next look at the task shows what has happened.
-  const steer = async (path: string) => void (await api.post(`${TASKS_PATH}/${path}`));
+/**
+ * Creates the `OcpClient` methods that start a move-out and that read and control tasks.
+ *
+ * @param hasMoveOutOptions Whether this OCP version accepts per-host options for a move-out.
+ */
+export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promise<boolean>) {
+  const parseTask = (data: unknown): Task =>
+    toTask(parseResponse(api, TASKS_PATH, normalizedTaskSchema, data));
+  // The response is ignored, because the next observation of the task shows the effect.
+  const postTaskAction = async (path: string) => void (await api.post(`${TASKS_PATH}/${path}`));
   return {
-    async moveOut(clusterId: number, order: MoveOutParams) {
+    async moveOut(clusterId: number, params: MoveOutParams) {
       const options = {
-        deleteHostIds: order.deleteHostIds,
-        skipOperationHostIds: order.skipHostIds,
-        retainClusterInfo: order.keepClusterInfo === true,
+        deleteHostIds: params.deleteHostIds,
+        skipOperationHostIds: params.skipHostIds,
+        retainClusterInfo: params.keepClusterInfo === true,
       };
-      // The default of `deleteHost` is not documented, and true would delete all.
-      const body = (await hasOptions()) ? options : { deleteHost: false };
-      return taskIn(await api.post(`/api/v2/ob/clusters/${clusterId}/moveOut`, body));
+      // Older versions only have `deleteHost`. Its default is undocumented, and true would delete every
+      // host.
+      const body = (await hasMoveOutOptions()) ? options : { deleteHost: false };
+      return parseTask(await api.post(`/api/v2/ob/clusters/${clusterId}/moveOut`, body));
     },
     async listTasks(clusterId: number) {
-      // The rest may be thousands.
-      const newest = await api.get(TASKS_PATH, { clusterId, sort: 'id,desc', page: 1, size: 50 });
-      return parseList(api, TASKS_PATH, normalizedTaskSchema, newest)
+      // Only the newest page is fetched, because a cluster may have thousands of tasks.
+      const newestPage = await api.get(TASKS_PATH, { clusterId, sort: 'id,desc', page: 1, size: 50 });
+      return parseList(api, TASKS_PATH, normalizedTaskSchema, newestPage)
         .map(toTask)
         .filter((task) => mayBelongToCluster(task, clusterId))
         .toSorted((a, b) => b.id - a.id);
     },
     async fetchTask(taskId: number) {
       const data = await api.find(`${TASKS_PATH}/${taskId}`);
-      return data === undefined ? undefined : taskIn(data);
+      return data === undefined ? undefined : parseTask(data);
     },
     async fetchSubtaskFailure(taskId: number, subtaskId: number, secrets: readonly string[] = []) {
       const { log } = subtaskLogSchema.parse(
@@ -47,26 +54,33 @@ export function createTaskApi(api: OcpHttpClient, hasOptions: () => Promise<bool
       const message = extractFailureReason(log, createMasker(secrets));
       return message === undefined ? undefined : { message, ...guessFromText(message) };
     },
-    retryTask: (taskId: number) => steer(`${taskId}/retry`),
-    skipSubtask: (taskId: number, subtaskId: number) => steer(`${taskId}/subtasks/${subtaskId}/skip`),
-    rollBackTask: (taskId: number) => steer(`${taskId}/rollback`),
-    abortTask: (taskId: number) => steer(`${taskId}/abort`),
+    retryTask: (taskId: number) => postTaskAction(`${taskId}/retry`),
+    skipSubtask: (taskId: number, subtaskId: number) =>
+      postTaskAction(`${taskId}/subtasks/${subtaskId}/skip`),
+    rollBackTask: (taskId: number) => postTaskAction(`${taskId}/rollback`),
+    abortTask: (taskId: number) => postTaskAction(`${taskId}/abort`),
   };
 }
 
-/** The context in a subtask's log, which may hold passwords. It may have several lines, so it ends at the next line with a time. */
+/**
+ * Matches the context dump in a subtask log, which may contain passwords. It can span several lines, and
+ * ends at the next timestamp or run separator.
+ */
 const LOG_CONTEXT_PATTERN = /^.*\bcontext=Context\([\s\S]*?(?=^\d{4}-|^####|(?![\s\S]))/gm;
 const LOG_SECRET_PATTERN =
   /((?:password|passwd|pwd|secret|access_?key)\w*["']?\s*[=:]\s*|\s-p(?=\S))(?:"[^"]*"|'[^']*'|\\.|[^\s,;)}\]])+/gi;
-/** What may follow the reason: places in OCP's program, and its note that the subtask has failed. */
+/**
+ * Matches lines that may follow the failure reason: stack frames, separators and OCP's state change notice.
+ */
 const LOG_NOISE_PATTERN = /^\s*(at |\.\.\. \d+ more|$)|\bSet state for subtask: |^####/;
-/** Time, level, thread and class. */
+/** Matches the timestamp, level, thread and class at the start of a log line. */
 const LOG_PREFIX_PATTERN = /^\d{4}-\d\d-\d\d[T ]\S+\s+(?:[A-Z]+\s+)?(?:\d+ --- \[.*?\] \S+ *: )?/;
 
+/** Returns the last meaningful line of a subtask log, with secrets masked, or undefined if there is none. */
 function extractFailureReason(log: string, mask: (text: string) => string): string | undefined {
   const lines = mask(log.replace(LOG_CONTEXT_PATTERN, '')).replace(LOG_SECRET_PATTERN, '$1***').split('\n');
-  const last = lines.findLast((line) => !LOG_NOISE_PATTERN.test(line));
-  return last?.trim().replace(LOG_PREFIX_PATTERN, '').slice(0, 300);
+  const lastLine = lines.findLast((line) => !LOG_NOISE_PATTERN.test(line));
+  return lastLine?.trim().replace(LOG_PREFIX_PATTERN, '').slice(0, 300);
 }
 
 const TASK_STATES: Readonly<Record<string, Task['state']>> = {
@@ -80,6 +94,7 @@ const TASK_STATES: Readonly<Record<string, Task['state']>> = {
   CANCELED: 'aborted',
 };
 
+/** Converts OCP's task record to a domain `Task`, with its subtasks in execution order. */
 export function toTask({ operation, subtasks, cluster, tags, ...record }: ApiTask): Task {
   const state = TASK_STATES[record.status] ?? 'unknown';
   const isRollback = operation === 'ROLLBACK' || (state === 'succeeded' && isRolledBack(subtasks));
@@ -94,32 +109,35 @@ export function toTask({ operation, subtasks, cluster, tags, ...record }: ApiTas
 
 /** Recognizes a rollback that OCP still reports as "execute": subtasks are pending again, and none has succeeded. */
 function isRolledBack(subtasks: readonly ApiSubtask[]): boolean {
-  const isAny = (status: string) => subtasks.some((subtask) => subtask.status === status);
-  return isAny('PENDING') && !isAny('SUCCESSFUL');
+  const hasSubtaskWithStatus = (status: string) => subtasks.some((subtask) => subtask.status === status);
+  return hasSubtaskWithStatus('PENDING') && !hasSubtaskWithStatus('SUCCESSFUL');
 }
 
 function toSubtask({ tags = [], timeout: limitS, ...record }: ApiSubtask): Subtask {
   // Only a subtask that works on a single host gets a `host`.
-  const [host, ...others] = tags.flatMap(({ svrIp }) => svrIp ?? []);
+  const [host, ...otherHosts] = tags.flatMap(({ svrIp }) => svrIp ?? []);
   return {
     ...record,
     ...(record.status === 'DISREGARDED' && { status: 'SUCCESSFUL', operation: 'SKIP' }),
     limitS,
-    host: others.length === 0 ? host : undefined,
+    host: otherHosts.length === 0 ? host : undefined,
     failureKind: record.status === 'FAILED' ? guessFromText(record.name)?.kind : undefined,
   };
 }
 
-/** Each after its upstreams: neither `seriesId` nor OCP's array has the order of running. */
+/**
+ * Sorts each subtask after its upstreams. Neither `seriesId` nor OCP's array order reflects execution
+ * order.
+ */
 function sortTopologically(subtasks: readonly ApiSubtask[]): readonly ApiSubtask[] {
-  const seen = new Set<ApiSubtask>();
+  const visited = new Set<ApiSubtask>();
   const ordered: ApiSubtask[] = [];
-  const place = (one: ApiSubtask) => {
-    if (seen.has(one)) return;
-    seen.add(one);
-    subtasks.filter(({ id }) => one.upstreams.includes(id)).forEach(place);
-    ordered.push(one);
+  const visit = (subtask: ApiSubtask) => {
+    if (visited.has(subtask)) return;
+    visited.add(subtask);
+    subtasks.filter(({ id }) => subtask.upstreams.includes(id)).forEach(visit);
+    ordered.push(subtask);
   };
-  subtasks.toSorted((a, b) => a.parallelIdx - b.parallelIdx).forEach(place);
+  subtasks.toSorted((a, b) => a.parallelIdx - b.parallelIdx).forEach(visit);
   return ordered;
 }

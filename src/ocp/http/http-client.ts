@@ -1,4 +1,4 @@
-/** Sends the calls to one OCP. Pauses them when OCP refuses the login or gets too many. */
+/** Sends requests to one OCP, and backs off after a rejected login or a rate limit response. */
 import { OcpError, requireRejection } from '../../ports/ocp-client.ts';
 import type { Clock } from '../../ports/runtime.ts';
 import { wrapTransportError } from '../errors.ts';
@@ -6,95 +6,110 @@ import type { OcpConnection, OcpHttpRequest } from './connection.ts';
 import { createResponseParser, isOcpResponse } from './response.ts';
 import { createTransport, type RawResponse, type Transport } from './transport.ts';
 
+/** The default timeouts and size limits for requests to OCP. */
 export const DEFAULT_HTTP_LIMITS = {
   readTimeoutMs: 20_000,
-  /** For a call that changes something: OCP may encrypt a file meanwhile. */
+  /** Longer than the read timeout, because OCP may encrypt a file before it responds. */
   writeTimeoutMs: 120_000,
   maxResponseBytes: 16 * 1_048_576,
   readRetryDelayMs: 250,
-  /** Records on a page: the most that OCP takes, so that few lists change while they are read. */
+  /** OCP's maximum page size. Fewer pages make it less likely that a list changes while it is read. */
   pageSize: 2_000,
 };
+/** Timeouts and size limits for requests to OCP. */
 export type OcpHttpLimits = typeof DEFAULT_HTTP_LIMITS;
 
-/** OCP locks an account after a few refused passwords, so the next one waits. */
+/** The backoff after a rejected password. OCP locks an account after a few failed logins. */
 const LOGIN_BACKOFF_MS = 5 * 60_000;
-/** The pause after "too many calls": OCP counts them in windows of 10 s or longer. */
+/** The backoff after HTTP 429. OCP counts requests in windows of 10 seconds or longer. */
 const RATE_LIMIT_BACKOFF_MS = 10_000;
 
-/** A call as it went, for the log: nothing of what was sent or answered. */
+/** A log record of one request. It never includes the query or the request or response body. */
 export interface OcpCallLogEntry {
   readonly ocp: string;
   readonly method: OcpHttpRequest['method'];
   readonly path: string;
+  /** The HTTP status, or undefined if there was no response. */
   readonly status?: number | undefined;
+  /** The duration of the request in milliseconds. */
   readonly ms: number;
 }
 
+/** The low-level client that the modules in `ocp/api` send their requests through. */
 export type OcpHttpClient = ReturnType<typeof createOcpHttpClient>;
 
+/** The dependencies and optional overrides of an {@link OcpHttpClient}. */
 export interface OcpHttpOptions {
-  /** Measures pauses. It does not jump when somebody sets the system time. */
+  /** Measures backoffs and durations, unaffected by changes to the system time. */
   readonly monotonicClock: Clock;
   readonly limits?: OcpHttpLimits;
-  readonly onCall?: (call: OcpCallLogEntry) => void;
+  /** Called after every attempted request, whether or not it succeeded. */
+  readonly onCall?: (entry: OcpCallLogEntry) => void;
+  /** Replaces the network, for example with a simulator. */
   readonly transport?: Transport;
 }
 
-/** Every method throws {@link OcpError}. */
+/**
+ * Creates the HTTP client for one OCP.
+ *
+ * `get`, `find` and `post` return the data inside OCP's response envelope, and `send` returns the raw
+ * response. All four throw {@link OcpError}.
+ */
 export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpOptions) {
-  const { monotonicClock, limits = DEFAULT_HTTP_LIMITS, onCall: seen } = options;
+  const { monotonicClock, limits = DEFAULT_HTTP_LIMITS, onCall } = options;
   const { name: ocp, login } = connection;
   const transport = options.transport ?? createTransport(connection, limits);
-  const dataOf = createResponseParser(connection);
-  const now = () => monotonicClock.now().getTime();
-  /** Until then every call ends with this fault, and nothing is sent. */
-  let held: { readonly fault: OcpError; readonly until: number } | undefined;
+  const parseData = createResponseParser(connection);
+  const nowMs = () => monotonicClock.now().getTime();
+  /** While a backoff lasts, every request fails with its error and nothing is sent. */
+  let backoff: { readonly error: OcpError; readonly untilMs: number } | undefined;
 
-  async function send(call: OcpHttpRequest): Promise<RawResponse> {
-    if (held !== undefined && now() < held.until) throw held.fault;
-    const { method, path } = call;
-    const begun = now();
+  async function send(request: OcpHttpRequest): Promise<RawResponse> {
+    if (backoff !== undefined && nowMs() < backoff.untilMs) throw backoff.error;
+    const { method, path } = request;
+    const startMs = nowMs();
     let status: number | undefined;
     try {
-      const answer = await transport.send(
-        call,
-        method === 'GET' ? limits.readTimeoutMs : limits.writeTimeoutMs,
-      );
-      status = answer.status;
-      if (status !== 429 || !isOcpResponse(answer.body)) return answer;
+      const timeoutMs = method === 'GET' ? limits.readTimeoutMs : limits.writeTimeoutMs;
+      const response = await transport.send(request, timeoutMs);
+      status = response.status;
+      if (status !== 429 || !isOcpResponse(response.body)) return response;
       const message = `OCP ${ocp} got too many calls. Moveout tries again in ${RATE_LIMIT_BACKOFF_MS / 1_000} s.`;
-      const fault = new OcpError({ message, ocp }, { unanswered: false, nextTryMs: RATE_LIMIT_BACKOFF_MS });
-      held = { fault, until: now() + RATE_LIMIT_BACKOFF_MS };
-      throw fault;
+      const rateLimitError = new OcpError(
+        { message, ocp },
+        { unanswered: false, nextTryMs: RATE_LIMIT_BACKOFF_MS },
+      );
+      backoff = { error: rateLimitError, untilMs: nowMs() + RATE_LIMIT_BACKOFF_MS };
+      throw rateLimitError;
     } catch (error) {
       throw error instanceof OcpError ? error : wrapTransportError(connection, error);
     } finally {
-      seen?.({ ocp, method, path, status, ms: now() - begun });
+      onCall?.({ ocp, method, path, status, ms: nowMs() - startMs });
     }
   }
 
-  async function ask(call: OcpHttpRequest): Promise<unknown> {
-    const answer = await send(call);
+  async function fetchData(request: OcpHttpRequest): Promise<unknown> {
+    const response = await send(request);
     try {
-      return dataOf(call, answer);
+      return parseData(request, response);
     } catch (error) {
       if (login.kind === 'user' && error instanceof OcpError && error.failure.kind === 'login-rejected')
-        held = { fault: error, until: now() + LOGIN_BACKOFF_MS };
+        backoff = { error, untilMs: nowMs() + LOGIN_BACKOFF_MS };
       throw error;
     }
   }
 
-  const get = (path: string, query?: OcpHttpRequest['query']) => ask({ method: 'GET', path, query });
+  const get = (path: string, query?: OcpHttpRequest['query']) => fetchData({ method: 'GET', path, query });
   return {
     connection,
     limits,
     get,
+    /** Like `get`, but resolves to undefined if the resource does not exist. */
     find: (path: string) =>
       get(path).catch((error: unknown) => {
         if (requireRejection(error).kind !== 'not-found') throw error;
       }),
-    post: (path: string, body?: unknown) => ask({ method: 'POST', path, body }),
+    post: (path: string, body?: unknown) => fetchData({ method: 'POST', path, body }),
     send,
     close: transport.close,
   };

@@ -1,4 +1,4 @@
-/** Opens the envelope of OCP's answers: gives the data, or throws the reason of a refusal. */
+/** Unwraps OCP's response envelope: returns its data, or throws the error it contains. */
 import { z } from 'zod';
 import { createMasker } from '../../lib/redaction.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
@@ -9,14 +9,15 @@ import type { OcpHttpRequest } from './connection.ts';
 import { getOcpSettingName, type OcpConnection } from './connection.ts';
 import type { RawResponse } from './transport.ts';
 
+/** Accepts a string or a number as a string. Anything else becomes the empty string. */
 export const lenientStringSchema = z.union([z.string(), z.number()]).transform(String).catch('');
 
 /** The defaults only affect how a failure is described. `successful` alone decides whether there is one. */
 const apiErrorSchema = z.object({
-  /** A number up to V4.2.1, a text after. */
+  /** A number up to V4.2.1, and a string in later versions. */
   code: lenientStringSchema,
   message: lenientStringSchema,
-  /** The real reasons. */
+  /** The underlying causes, which are usually more specific than `message`. */
   subErrors: z.array(z.object({ message: lenientStringSchema }).catch({ message: '' })).catch([]),
 });
 
@@ -28,79 +29,104 @@ const envelopeSchema = z.object({
   error: apiErrorSchema.catch({ code: '', message: '', subErrors: [] }),
 });
 
-/** The one call whose answer has no envelope. */
+/** The version endpoint, which is the only one whose response has no envelope. */
 export const INFO_PATH = '/api/v2/info';
 
-/** Gives the data of an answer. Throws {@link OcpError} when OCP refused, or when it is no answer of OCP's API. */
+/**
+ * Creates a function that extracts the data from the responses of one OCP.
+ *
+ * That function throws {@link OcpError} if OCP reported an error or the response is not from OCP's API.
+ * Secrets from the login and the request are masked in the error.
+ */
 export function createResponseParser(connection: OcpConnection) {
   const { name: ocp, login } = connection;
-  const own = login.kind === 'user' ? [login.password, encodeBasicAuth(login)] : [login.id, login.secret];
-  const answeredCalls = new Set<string>();
-  return (call: OcpHttpRequest, { status, body }: RawResponse): unknown => {
-    const name = `${call.method} ${call.path.replaceAll(/\d+/g, '*')}`;
+  const loginSecrets =
+    login.kind === 'user' ? [login.password, encodeBasicAuth(login)] : [login.id, login.secret];
+  // Endpoints that have returned an envelope, with IDs replaced by `*`.
+  const knownEndpoints = new Set<string>();
+  return (request: OcpHttpRequest, { status, body }: RawResponse): unknown => {
+    const endpoint = `${request.method} ${request.path.replaceAll(/\d+/g, '*')}`;
     const json = tryParseJson(body);
-    const { data: read } = envelopeSchema.safeParse(json);
-    if (read === undefined && call.path === INFO_PATH && status === 200 && json) return json;
-    if (read !== undefined) {
-      answeredCalls.add(name);
-      const masked = createMasker([...own, ...extractSecrets(call.body)]);
-      return unwrapEnvelope({ ...read, status: Math.max(status, read.status) }, connection, call, masked);
+    const { data: envelope } = envelopeSchema.safeParse(json);
+    if (envelope === undefined && request.path === INFO_PATH && status === 200 && json) return json;
+    if (envelope !== undefined) {
+      knownEndpoints.add(endpoint);
+      const mask = createMasker([...loginSecrets, ...extractSecrets(request.body)]);
+      return unwrapEnvelope(
+        { ...envelope, status: Math.max(status, envelope.status) },
+        connection,
+        request,
+        mask,
+      );
     }
     const isPage = isHtml(body);
-    // OCP answers unknown paths with its console's page. So may a gateway that has passed the call on: a POST may have had an effect.
-    if (isPage && status === 200 && answeredCalls.size > 0 && !answeredCalls.has(name)) {
-      const message = `OCP ${ocp} has no call ${call.method} ${call.path}.`;
-      throw new OcpError({ message }, { unanswered: call.method !== 'GET' });
+    const isUnknownEndpoint = knownEndpoints.size > 0 && !knownEndpoints.has(endpoint);
+    // OCP serves its console page for unknown paths. A gateway may also return a page after forwarding the
+    // request, so a POST may still have taken effect.
+    if (isPage && status === 200 && isUnknownEndpoint) {
+      const message = `OCP ${ocp} has no call ${request.method} ${request.path}.`;
+      throw new OcpError({ message }, { unanswered: request.method !== 'GET' });
     }
-    const what = isPage ? 'a web page' : 'something else';
-    const message = `OCP ${ocp} did not answer as OCP's API does, but with ${what} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}.`;
+    const bodyDescription = isPage ? 'a web page' : 'something else';
+    const message = `OCP ${ocp} did not answer as OCP's API does, but with ${bodyDescription} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}.`;
     throw new OcpError({ message }, { unanswered: true });
   };
 }
 
-/** Passwords and storage keys in what is sent. An address may hold some, too, behind a `?` or before an `@`. */
-export function extractSecrets(sent: unknown): readonly string[] {
-  const found: string[] = [];
-  JSON.stringify(sent, (name, value: unknown) => {
-    if (typeof value === 'string' && /password|key/i.test(name)) found.push(value);
+/**
+ * Collects the passwords and storage keys in a request body, so that they can be masked.
+ *
+ * A URL may also contain secrets, after a `?` or before an `@`. All parts of such a URL are included.
+ */
+export function extractSecrets(requestBody: unknown): readonly string[] {
+  const secrets: string[] = [];
+  // The replacer is used only to visit every nested value.
+  JSON.stringify(requestBody, (name, value: unknown) => {
+    if (typeof value === 'string' && /password|key/i.test(name)) secrets.push(value);
     if (typeof value === 'string' && /url/i.test(name) && /[?@]/.test(value))
-      found.push(...value.split(/[?@:&=]|\/\//));
+      secrets.push(...value.split(/[?@:&=]|\/\//));
     return value;
   });
-  return found;
+  return secrets;
 }
 
 function unwrapEnvelope(
   { successful, data, error, status }: z.infer<typeof envelopeSchema>,
   connection: OcpConnection,
-  call: OcpHttpRequest,
-  masked: (words: string) => string,
+  request: OcpHttpRequest,
+  mask: (text: string) => string,
 ): unknown {
   if (status < 300 && successful) return data;
-  const said = [...error.subErrors, error].map(({ message }) => message);
-  const classification = classifyError({ status, code: error.code, messages: said });
-  const code = masked(error.code);
+  const messages = [...error.subErrors, error].map(({ message }) => message);
+  const classification = classifyError({ status, code: error.code, messages });
+  const code = mask(error.code);
   const failure = {
-    message: formatRejectionMessage(connection, call, {
+    message: formatRejectionMessage(connection, request, {
       status,
       kind: classification?.kind,
-      reasons: said.map(masked),
+      reasons: messages.map(mask),
     }),
     ...classification,
     ocp: connection.name,
     ...(/^[\w.-]{1,64}$/.test(code) && { code }),
   };
-  // A reason makes it a refusal, whatever the status. A 5xx without one leaves open whether OCP did something.
+  // An error with a reason is a rejection, whatever its status. After a 5xx without one, it is unknown
+  // whether OCP executed the request.
   const isReason = (text: string) => !['', '0'].includes(text);
-  throw new OcpError(failure, { unanswered: status >= 500 && ![error.code, ...said].some(isReason) });
+  const hasReason = [error.code, ...messages].some(isReason);
+  throw new OcpError(failure, { unanswered: status >= 500 && !hasReason });
 }
 
-/** Whether OCP itself answered, and no gateway in its place. */
+/** Whether a body has OCP's envelope, and so came from OCP rather than from a gateway. */
 export function isOcpResponse(body: Buffer): boolean {
   return envelopeSchema.safeParse(tryParseJson(body)).success;
 }
 
-/** Undefined if the body is not JSON. Drops fields that are null; a body that is only `null` stays null. */
+/**
+ * Parses a JSON body and drops fields that are null. A body that is just `null` stays null.
+ *
+ * @returns undefined if the body is not JSON.
+ */
 export function tryParseJson(body: Buffer): unknown {
   try {
     return stripNulls(JSON.parse(body.toString())) ?? null;
@@ -110,15 +136,16 @@ export function tryParseJson(body: Buffer): unknown {
   }
 }
 
-/** Several times as quick as a reviver: lists of an OCP are long. */
+/** Removes null fields recursively. On OCP's long lists, this is several times faster than a JSON reviver. */
 function stripNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(stripNulls);
   if (typeof value !== 'object' || value === null) return value ?? undefined;
-  const kept: Record<string, unknown> = {};
-  for (const [key, one] of Object.entries(value)) if (one !== null) kept[key] = stripNulls(one);
-  return kept;
+  const stripped: Record<string, unknown> = {};
+  for (const [key, field] of Object.entries(value)) if (field !== null) stripped[key] = stripNulls(field);
+  return stripped;
 }
 
+/** Whether a body starts like an HTML page. */
 export function isHtml(body: Buffer): boolean {
   return /^\s*</.test(body.toString('latin1', 0, 200));
 }

@@ -1,4 +1,4 @@
-/** Sends one request to an OCP and takes its answer as it comes, in a bounded time and size. */
+/** Sends a single HTTP request to an OCP and returns the raw response, within a time and size limit. */
 
 import { rootCertificates } from 'node:tls';
 import pTimeout from 'p-timeout';
@@ -9,60 +9,79 @@ import { RequestNotSentError } from '../errors.ts';
 import { buildRequestHeaders, toCanonicalQuery } from './auth.ts';
 import type { OcpConnection, OcpHttpRequest } from './connection.ts';
 
+/** An HTTP response whose body has been read but not parsed. */
 export interface RawResponse {
   readonly status: number;
   readonly body: Buffer;
 }
 
+/** Carries requests to an OCP. The simulator provides an in-process implementation. */
 export type Transport = ReturnType<typeof createTransport>;
 
 const CONNECT_TIMEOUT_MS = 5_000;
 
 type TransportLimits = Readonly<Record<'maxResponseBytes' | 'readRetryDelayMs', number>>;
 
+/**
+ * Creates the network transport for one OCP. It retries GET requests after transient errors, but never
+ * POSTs.
+ */
 export function createTransport(
   connection: OcpConnection,
   { maxResponseBytes, readRetryDelayMs }: TransportLimits,
 ) {
-  // OCP may close a kept connection while a request is sent, and nobody knows whether it arrived. So each write gets a new connection.
-  const reads = createDispatcher(connection, 1, maxResponseBytes);
-  const writes = createDispatcher(connection, 0, maxResponseBytes);
-  const tries = { maxRetries: 2, minTimeout: readRetryDelayMs, throwOnError: false };
-  const patientReads = reads.compose(interceptors.retry({ ...tries, statusCodes: [502, 503, 504] }));
+  // OCP may close a keep-alive connection just as a request is sent, which leaves the outcome unknown. Each
+  // write therefore uses a new connection.
+  const readDispatcher = createDispatcher(connection, 1, maxResponseBytes);
+  const writeDispatcher = createDispatcher(connection, 0, maxResponseBytes);
+  const retryOptions = { maxRetries: 2, minTimeout: readRetryDelayMs, throwOnError: false };
+  const retryingReadDispatcher = readDispatcher.compose(
+    interceptors.retry({ ...retryOptions, statusCodes: [502, 503, 504] }),
+  );
 
   return {
-    /** Rejects when no whole answer comes within `limitMs`. A redirect is an answer like any other, and not followed. */
-    async send(call: OcpHttpRequest, limitMs: number): Promise<RawResponse> {
-      const { method } = call;
-      // All calls to OCPs pass here.
+    /**
+     * Sends a request. Redirects are returned like any other response, not followed.
+     *
+     * @throws {@link RequestNotSentError} if the request failed before it was written to a connection.
+     * @throws if the complete response does not arrive within `timeoutMs`.
+     */
+    async send(ocpRequest: OcpHttpRequest, timeoutMs: number): Promise<RawResponse> {
+      const { method } = ocpRequest;
+      // Every request to a real OCP passes through here, so this is where read-only mode is enforced.
       assertMethodAllowed(connection, method);
-      const { url, body, headers } = buildRequest(connection, call);
-      const signal = AbortSignal.timeout(limitMs);
+      const { url, body, headers } = buildRequest(connection, ocpRequest);
+      const signal = AbortSignal.timeout(timeoutMs);
       let isConnected = false;
-      const noted = withRequestStartHook(method === 'GET' ? patientReads : writes, () => {
-        isConnected = true;
-      });
+      const dispatcher = withRequestStartHook(
+        method === 'GET' ? retryingReadDispatcher : writeDispatcher,
+        () => {
+          isConnected = true;
+        },
+      );
       try {
-        const sent = request(url, { dispatcher: noted, method, headers, body, signal });
-        // undici ignores the signal until it has a connection, and a proxy may delay that. So pTimeout watches the signal, too.
-        const answer = await pTimeout(sent, { milliseconds: Number.POSITIVE_INFINITY, signal });
-        return { status: answer.statusCode, body: Buffer.from(await answer.body.arrayBuffer()) };
+        const pendingResponse = request(url, { dispatcher, method, headers, body, signal });
+        // undici ignores the signal until it is connected, which a proxy can delay, so pTimeout also watches
+        // it.
+        const response = await pTimeout(pendingResponse, { milliseconds: Number.POSITIVE_INFINITY, signal });
+        return { status: response.statusCode, body: Buffer.from(await response.body.arrayBuffer()) };
       } catch (cause) {
-        throw isConnected ? cause : new RequestNotSentError('OCP got nothing.', { cause });
+        throw isConnected ? cause : new RequestNotSentError('The request was not sent to OCP.', { cause });
       }
     },
-    close: async () => void (await Promise.all([reads.destroy(), writes.destroy()])),
+    close: async () => void (await Promise.all([readDispatcher.destroy(), writeDispatcher.destroy()])),
   };
 }
 
 /** @throws {@link RequestNotBuiltError}, for example in FIPS mode, which lacks the MD5 that OCP's signature needs. */
 function buildRequest(connection: OcpConnection, { method, path, query = {}, body: data }: OcpHttpRequest) {
-  const { url: base } = connection;
-  const prefix = base.pathname.replace(/\/+$/, '');
+  const { url: baseUrl } = connection;
+  const prefix = baseUrl.pathname.replace(/\/+$/, '');
   try {
     const search = toCanonicalQuery(query);
-    // Put together, not resolved: a path that begins with two slashes would lead to another host.
-    const url = new URL(`${base.origin}${prefix}${path}${search === '' ? '' : `?${search}`}`);
+    // The URL is concatenated rather than resolved, because a path starting with `//` would resolve to
+    // another host.
+    const url = new URL(`${baseUrl.origin}${prefix}${path}${search === '' ? '' : `?${search}`}`);
     const body = data === undefined ? null : Buffer.from(JSON.stringify(data));
     const headers = buildRequestHeaders(connection, {
       method,
@@ -75,7 +94,7 @@ function buildRequest(connection: OcpConnection, { method, path, query = {}, bod
   }
 }
 
-/** `pipelining` 0 closes every connection after its request. */
+/** Creates a connection pool. With `pipelining` 0, each connection is closed after one request. */
 function createDispatcher(
   { ca, proxy }: OcpConnection,
   pipelining: 0 | 1,
@@ -85,27 +104,31 @@ function createDispatcher(
     timeout: CONNECT_TIMEOUT_MS,
     ...(ca === undefined ? {} : { ca: [...rootCertificates, ca] }),
   };
-  // The signal of the call limits the time.
-  const common = { pipelining, maxResponseSize, headersTimeout: 0, bodyTimeout: 0 };
-  if (proxy === undefined) return new Agent({ connect, ...common });
+  // undici's own timeouts are disabled, because each request has an abort signal.
+  const commonOptions = { pipelining, maxResponseSize, headersTimeout: 0, bodyTimeout: 0 };
+  if (proxy === undefined) return new Agent({ connect, ...commonOptions });
   const tls = { requestTls: connect, proxyTls: connect };
-  return new ProxyAgent({ ...common, ...tls, uri: proxy.href, proxyTunnel: true });
+  return new ProxyAgent({ ...commonOptions, ...tls, uri: proxy.href, proxyTunnel: true });
 }
 
-/** Calls `begins` right before a request is written to its connection. */
-function withRequestStartHook(dispatcher: Dispatcher, begins: () => void): Dispatcher {
+/** Calls `onStart` right before a request is written to its connection. */
+function withRequestStartHook(dispatcher: Dispatcher, onStart: () => void): Dispatcher {
   return dispatcher.compose((dispatch) => (options, handler) => {
-    const next: Dispatcher.DispatchHandler = new DecoratorHandler(handler);
-    const start = next.onRequestStart?.bind(next);
-    next.onRequestStart = (...args) => {
-      begins();
-      start?.(...args);
+    const decorated: Dispatcher.DispatchHandler = new DecoratorHandler(handler);
+    const originalOnStart = decorated.onRequestStart?.bind(decorated);
+    decorated.onRequestStart = (...args) => {
+      onStart();
+      originalOnStart?.(...args);
     };
-    return dispatch(options, next);
+    return dispatch(options, decorated);
   });
 }
 
-/** Throws before anything is sent that could change this OCP. */
+/**
+ * Prevents changes to a read-only OCP.
+ *
+ * @throws {@link OcpError} if the connection is read-only and the method is not GET.
+ */
 export function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
   if (isReadOnly && method !== 'GET')
     throw new OcpError({ message: `OCP ${name} is only read: nothing is sent.` }, { unanswered: false });
