@@ -1,4 +1,4 @@
-/** What a local OCP does, behind its API. It touches no real cluster. */
+/** The state and behavior of a simulated OCP, independent of its HTTP API. It touches no real cluster. */
 import type { Clock } from '../../ports/runtime.ts';
 import { formatOcpTime } from './errors.ts';
 import { createCredentialFile, withExportAuditEvent } from './operations/credentials.ts';
@@ -10,53 +10,55 @@ import { type OcpStateStoreOptions, openOcpStateStore } from './state/store.ts';
 import { createTaskRunner } from './tasks/task-runner.ts';
 
 export interface OcpBackendOptions extends OcpStateStoreOptions {
-  /** `hz` if absent. */
+  /** Defaults to `hz`. */
   readonly name?: string | undefined;
   /** How long a subtask takes, in milliseconds. */
   readonly subtaskDurationMs: number;
   readonly clock: Clock;
-  /** Hears of writes that failed while a task runs; they are tried again. */
+  /** Called when the state of a running task cannot be saved. The write is retried. */
   readonly onWriteError: (error: unknown) => void;
-  /** The other OCPs in this process: this one can take over what they let go. */
+  /** Returns the other simulated OCPs, whose released clusters this one can take over. */
   readonly getPeers?: (() => readonly { state(): OcpSimulatorState }[]) | undefined;
 }
 
-/** Every method throws OcpFault when OCP refuses. */
+/** A simulated OCP. Its methods throw `OcpError` where a real OCP would reject the request. */
 export type OcpBackend = Awaited<ReturnType<typeof openOcpBackend>>;
 
-/** Throws when the stored state or the inventory cannot be read. */
+/** Opens a simulated OCP. Throws if its stored state or inventory cannot be read. */
 export async function openOcpBackend(options: OcpBackendOptions) {
-  const { name = 'hz', clock, getPeers: others = () => [] } = options;
+  const { name = 'hz', clock, getPeers = () => [] } = options;
   const store = await openOcpStateStore(options);
-  const engine = createTaskRunner({ ...options, store });
-  const around = (state: OcpSimulatorState): SimulatedTakeoverContext => ({
+  const taskRunner = createTaskRunner({ ...options, store });
+  const toTakeoverContext = (state: OcpSimulatorState): SimulatedTakeoverContext => ({
     state,
-    peers: others().map((one) => one.state()),
+    peers: getPeers().map((peer) => peer.state()),
   });
   return {
     name,
     state: store.state,
-    /** For a precheck. */
-    getTakeoverContext: () => around(store.state()),
-    /** Applies a change about a task, and lets the task go on. `now` is as OCP writes times. */
+    /** Returns the current state of this OCP and its peers, for a precheck. */
+    getTakeoverContext: () => toTakeoverContext(store.state()),
+    /** Applies a change that creates or modifies a task, then runs the task. `now` is an OCP timestamp. */
     async applyTaskChange(
-      next: (at: SimulatedTakeoverContext, now: string) => TaskChange,
+      change: (context: SimulatedTakeoverContext, now: string) => TaskChange,
     ): Promise<SimulatedTask> {
-      const task = await store.update((own) => next(around(own), formatOcpTime(clock.now())));
-      engine.enqueue(task.id);
+      const task = await store.update((state) =>
+        change(toTakeoverContext(state), formatOcpTime(clock.now())),
+      );
+      taskRunner.enqueue(task.id);
       return task;
     },
     async exportCredentials(clusterId: number, key: string): Promise<Uint8Array> {
       const file = await createCredentialFile(store.state(), clusterId, key);
-      await store.update((own) => [
-        withExportAuditEvent(own, clusterId, formatOcpTime(clock.now())),
+      await store.update((state) => [
+        withExportAuditEvent(state, clusterId, formatOcpTime(clock.now())),
         undefined,
       ]);
       return file;
     },
-    /** Goes on with the tasks that were running when the process ended. */
-    start: engine.resume,
-    stop: engine.stop,
+    /** Resumes the tasks that were running when the process last stopped. */
+    start: taskRunner.resume,
+    stop: taskRunner.stop,
     ...createOperatorActions(store, clock),
   };
 }

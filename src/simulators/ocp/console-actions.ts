@@ -1,4 +1,4 @@
-/** What people do in the consoles of local OCPs and to their hosts, as buttons: a trial needs it beside Slack. */
+/** Demo buttons that stand in for what an operator would do in OCP's console or on a host. */
 import { isOffline } from '../../domain/cluster/cluster.ts';
 import type { OcpBackend } from './backend.ts';
 import { listTenantsWithoutBackup } from './operations/backups.ts';
@@ -8,84 +8,95 @@ import type { SimulatorBehavior } from './state/state.ts';
 
 export interface ConsoleAction {
   readonly label: string;
-  /** It is not needed at once. */
+  /** Marks a secondary action, which the demo shows in its sidebar. */
   readonly isAside?: true;
   run(): Promise<unknown>;
 }
 
-export function listConsoleActions(all: readonly OcpBackend[]): readonly ConsoleAction[] {
-  const down = all.flatMap((ocp) =>
+/** Lists the manual fixes that currently apply to the simulated OCPs. */
+export function listConsoleActions(ocps: readonly OcpBackend[]): readonly ConsoleAction[] {
+  const offlineHostNames = ocps.flatMap((ocp) =>
     ocp
       .state()
       .hosts.filter(isOffline)
       .map(({ name }) => name),
   );
-  const bringBack = () => Promise.all(all.map((ocp) => ocp.bringHostsOnline()));
+  const bringHostsOnline = () => Promise.all(ocps.map((ocp) => ocp.bringHostsOnline()));
   return [
-    ...(down.length === 0 ? [] : [{ label: `Bring ${summarizeNames(down)} back`, run: bringBack }]),
-    ...all.flatMap((ocp) => listRepairActions(ocp, all)),
+    ...(offlineHostNames.length === 0
+      ? []
+      : [{ label: `Bring ${summarizeNames(offlineHostNames)} back`, run: bringHostsOnline }]),
+    ...ocps.flatMap((ocp) => listRepairActions(ocp, ocps)),
   ];
 }
 
-/** One button for each thing to do. */
-function listRepairActions(ocp: OcpBackend, all: readonly OcpBackend[]): readonly ConsoleAction[] {
+/** Lists one button for each manual fix that applies to `ocp`. */
+function listRepairActions(ocp: OcpBackend, ocps: readonly OcpBackend[]): readonly ConsoleAction[] {
   const { clusters, proxyClusters, hosts } = ocp.state();
-  const places = mapIdcsByAddress(
-    all.filter((other) => other !== ocp).flatMap((other) => other.state().clusters),
+  const idcByAddress = mapIdcsByAddress(
+    ocps.filter((other) => other !== ocp).flatMap((other) => other.state().clusters),
   );
-  const misplaced = hosts.filter(
-    ({ innerIpAddress, idcName }) => (places.get(innerIpAddress) ?? idcName) !== idcName,
+  const hostsWithWrongIdc = hosts.filter(
+    ({ innerIpAddress, idcName }) => (idcByAddress.get(innerIpAddress) ?? idcName) !== idcName,
   );
-  const left = clusters.filter((one) => isAbortedTakeover(ocp.state(), one));
-  const inState = (state: string) => clusters.filter(({ status }) => status === state);
-  const todo = [
-    { what: 'OBProxy: Migrate', those: proxyClusters, run: ocp.moveProxiesOut },
-    { what: 'Clusters: Start', those: inState('STOPPED'), run: () => ocp.markClustersRunning('STOPPED') },
+  const abortedTakeovers = clusters.filter((cluster) => isAbortedTakeover(ocp.state(), cluster));
+  const filterByStatus = (wanted: string) => clusters.filter(({ status }) => status === wanted);
+  const repairs = [
+    { action: 'OBProxy: Migrate', targets: proxyClusters, run: ocp.moveProxiesOut },
     {
-      what: 'Clusters: Delete the record of',
-      those: left,
-      run: () => Promise.all(left.map(({ id }) => ocp.deleteClusterRecord(id))),
+      action: 'Clusters: Start',
+      targets: filterByStatus('STOPPED'),
+      run: () => ocp.markClustersRunning('STOPPED'),
     },
     {
-      what: 'Tasks: End the task of',
-      those: inState('OPERATING'),
+      action: 'Clusters: Delete the record of',
+      targets: abortedTakeovers,
+      run: () => Promise.all(abortedTakeovers.map(({ id }) => ocp.deleteClusterRecord(id))),
+    },
+    {
+      action: 'Tasks: End the task of',
+      targets: filterByStatus('OPERATING'),
       run: () => ocp.markClustersRunning('OPERATING'),
     },
-    // As in a real console: one press for each tenant.
+    // As in the real console, each tenant needs its own click.
     ...listTenantsWithoutBackup(ocp.state()).map((owner) => ({
-      what: 'Backup & Recovery: Back Up Now for',
-      those: [{ name: `${owner.tenantName} of ${owner.clusterName}:${owner.obClusterId}` }],
+      action: 'Backup & Recovery: Back Up Now for',
+      targets: [{ name: `${owner.tenantName} of ${owner.clusterName}:${owner.obClusterId}` }],
       run: () => ocp.setUpBackups([owner]),
     })),
-    { what: 'Hosts: Correct the IDC of', those: misplaced, run: () => ocp.correctHostIdcs(places) },
+    {
+      action: 'Hosts: Correct the IDC of',
+      targets: hostsWithWrongIdc,
+      run: () => ocp.correctHostIdcs(idcByAddress),
+    },
   ];
-  return todo
-    .filter(({ those }) => those.length > 0)
-    .map(({ what, those, run }) => {
-      const label = `OCP ${ocp.name}, ${what} ${summarizeNames(those.map(({ name }) => name))}`;
+  return repairs
+    .filter(({ targets }) => targets.length > 0)
+    .map(({ action, targets, run }) => {
+      const label = `OCP ${ocp.name}, ${action} ${summarizeNames(targets.map(({ name }) => name))}`;
       return { label, isAside: true, run };
     });
 }
 
-function summarizeNames([first = '', second, ...more]: readonly string[]): string {
+function summarizeNames([first = '', second, ...rest]: readonly string[]): string {
   if (second === undefined) return first;
-  return more.length === 0 ? `${first} and ${second}` : `${first} and ${more.length + 1} more`;
+  return rest.length === 0 ? `${first} and ${second}` : `${first} and ${rest.length + 1} more`;
 }
 
-/** Each trouble with its end. docs/on-call.md says what follows. */
+/** Each injectable fault, with the labels that turn it on and off. docs/on-call.md describes the effects. */
 const FAULT_TOGGLES: readonly (readonly [keyof SimulatorBehavior, string, string])[] = [
   ['losesHost', 'Break the Next Host', 'Break No Host'],
   ['checksClocks', 'Block ICMP', 'Set ocp.host.check.clock-diff.enable to false'],
   ['isOff', 'Switch Off', 'Switch On'],
 ];
 
-/** What can be broken, to see what the card says then. */
-export function listFaultToggles(all: readonly OcpBackend[]): readonly ConsoleAction[] {
-  return all.flatMap(({ name, state, setBehavior: behave }) =>
-    FAULT_TOGGLES.map(([habit, begin, end]) => {
-      const isOn = state().habits[habit];
-      const label = `OCP ${name}: ${isOn ? end : begin}`;
-      return { label, isAside: true, run: () => behave({ [habit]: !isOn }) };
+/** Lists the buttons that inject or clear a fault, to show how Moveout reacts. */
+export function listFaultToggles(ocps: readonly OcpBackend[]): readonly ConsoleAction[] {
+  return ocps.flatMap(({ name, state, setBehavior }) =>
+    FAULT_TOGGLES.map(([flag, enableLabel, disableLabel]) => {
+      const isOn = state().habits[flag];
+      const label = `OCP ${name}: ${isOn ? disableLabel : enableLabel}`;
+      return { label, isAside: true, run: () => setBehavior({ [flag]: !isOn }) };
     }),
   );
 }

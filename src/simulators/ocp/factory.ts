@@ -1,3 +1,4 @@
+/** Creates the pair of simulated OCPs, `hz` and `sh`, that the demo and the tests migrate between. */
 import { join } from 'node:path';
 import { Memory } from 'lowdb';
 import { JSONFile } from 'lowdb/node';
@@ -11,85 +12,90 @@ import { createExampleInventory } from './state/example-inventory.ts';
 import { type Inventory, loadInventory } from './state/inventory.ts';
 
 interface OcpSimulatorPairOptions {
-  /** Where the state is stored; in memory when absent. */
+  /** The directory for the state files. If undefined, the state is kept in memory. */
   readonly folder: string | undefined;
-  /** The file that MOVEOUT_INVENTORY names; the example when absent. Read when nothing is stored yet. */
+  /** The MOVEOUT_INVENTORY file, or undefined for the example. It is read only if no state is stored yet. */
   readonly inventory: string | undefined;
+  /** How long each subtask takes. */
   readonly ocpPaceMs: number;
   readonly clock: Clock;
   readonly log: Logger;
 }
 
-/** `hz` has the clusters of the inventory; `sh` knows their hosts, and can take over what leaves `hz`. */
+/** Opens both simulators. `hz` manages the inventory's clusters, and `sh` starts with only idle hosts. */
 export async function openOcpSimulators(
   options: OcpSimulatorPairOptions,
 ): Promise<{ hz: OcpSimulator; sh: OcpSimulator }> {
-  const hz: OcpSimulator = await openPersistentSimulator({ ...options, name: 'hz', others: () => [sh] });
-  const sh: OcpSimulator = await openPersistentSimulator({ ...options, name: 'sh', others: () => [hz] });
+  const hz: OcpSimulator = await openPersistentSimulator({ ...options, name: 'hz', getPeers: () => [sh] });
+  const sh: OcpSimulator = await openPersistentSimulator({ ...options, name: 'sh', getPeers: () => [hz] });
   return { hz, sh };
 }
 
-/** Both at work, with what people do in their consoles. */
+/** Opens and starts both simulators, and returns their clients and demo controls. */
 export async function startOcpSimulators(options: OcpSimulatorPairOptions) {
-  const both = Object.values(await openOcpSimulators(options));
-  for (const one of both) one.start();
+  const simulators = Object.values(await openOcpSimulators(options));
+  for (const simulator of simulators) simulator.start();
   return {
-    ocps: both.map(({ ocp }) => ocp),
-    stop: async () => void (await Promise.all(both.map((one) => one.stop()))),
-    listConsoleActions: () => [...listConsoleActions(both), ...listFaultToggles(both)],
-    readPassword: createInventoryPasswordReader(both),
+    ocps: simulators.map(({ ocp }) => ocp),
+    stop: async () => void (await Promise.all(simulators.map((simulator) => simulator.stop()))),
+    listConsoleActions: () => [...listConsoleActions(simulators), ...listFaultToggles(simulators)],
+    readPassword: createInventoryPasswordReader(simulators),
   };
 }
 
-/** Knows the passwords of the inventory, as the program of MOVEOUT_PASSWORD_COMMAND knows real ones. */
+/** Creates a stand-in for MOVEOUT_PASSWORD_COMMAND that returns the passwords from the inventory. */
 function createInventoryPasswordReader(ocps: readonly OcpSimulator[]): PasswordProvider {
   return async (ocp, cluster, user) => {
-    const known = ocps
+    const sysCredential = ocps
       .flatMap(({ state }) => state().credentials)
-      .find((one) => one.tenantName === 'sys' && belongsToCluster(cluster, one));
-    if (known !== undefined) return known.password;
+      .find((credential) => credential.tenantName === 'sys' && belongsToCluster(cluster, credential));
+    if (sysCredential !== undefined) return sysCredential.password;
     throw new PreconditionError(
       `The inventory has no password of ${user} in ${getClusterKey(cluster)} of OCP ${ocp}.`,
     );
   };
 }
 
-/** One of the two, with its stored state. */
+/** Opens one simulator of the pair from its stored state. */
 async function openPersistentSimulator(
   options: OcpSimulatorPairOptions & {
     readonly name: 'hz' | 'sh';
-    readonly others: () => readonly OcpSimulator[];
+    readonly getPeers: () => readonly OcpSimulator[];
   },
 ): Promise<OcpSimulator> {
-  const { name, folder, inventory, ocpPaceMs: paceMs, clock, log, others } = options;
+  const { name, folder, inventory, ocpPaceMs, clock, log, getPeers } = options;
   const file = join(folder ?? '', name === 'hz' ? 'ocp.json' : 'ocp-sh.json');
   return openOcpSimulator({
     name,
-    getPeers: others,
+    getPeers,
     file,
-    subtaskDurationMs: paceMs,
+    subtaskDurationMs: ocpPaceMs,
     clock,
     async inventory() {
-      const read = inventory === undefined ? createExampleInventory() : await loadInventory(inventory);
-      return name === 'hz' ? read : toIdleHostInventory(read);
+      const sourceInventory =
+        inventory === undefined ? createExampleInventory() : await loadInventory(inventory);
+      return name === 'hz' ? sourceInventory : toIdleHostInventory(sourceInventory);
     },
-    // Survives a killed process, not a power cut: nothing here is real, and the disk is slow.
+    // This survives a killed process but not a power failure. Simulated data is not worth a slow fsync.
     adapter: folder === undefined ? new Memory() : new JSONFile<unknown>(file),
     notice: 'Local OCP, no real cluster is touched.',
-    // So that both ways can be tried.
+    // One OCP exports through the API and the other manually, so that the demo covers both.
     isExportedInConsole: name === 'sh',
-    onWriteError: (error) => log.warn('the local OCP could not save its state', { error: String(error) }),
+    onWriteError: (error) => log.warn('the OCP simulator could not save its state', { error: String(error) }),
   });
 }
 
 /** Clusters of the example whose hosts `sh` does not know. */
 const CLUSTERS_UNKNOWN_TO_TARGET = ['orders:1002', 'orders:1003', 'logistics:1005'];
 
-/** What `sh` begins with: most hosts of the others, idle. */
+/**
+ * Derives the inventory of a target OCP: no clusters, and most of the source's database hosts as idle
+ * hosts.
+ */
 export function toIdleHostInventory({ hosts }: Inventory): Inventory {
-  const idle = hosts
+  const idleHosts = hosts
     .filter(({ services }) => services.some(({ type }) => type === 'OB_CLUSTER'))
     .filter(({ services }) => !services.some(({ name }) => CLUSTERS_UNKNOWN_TO_TARGET.includes(name)))
     .map(({ goesDown: _goesDown, ...host }) => ({ ...host, status: 'AVAILABLE', services: [] }));
-  return { clusters: [], hosts: idle, credentials: [] };
+  return { clusters: [], hosts: idleHosts, credentials: [] };
 }

@@ -1,4 +1,4 @@
-/** Serves the two local OCPs over HTTP, and prints the settings with which Moveout reaches them. */
+/** Serves the two simulated OCPs over HTTP, and prints the settings that connect Moveout to them. */
 import { mkdir } from 'node:fs/promises';
 import { createLogger, writeToStderr } from '../../observability/logger.ts';
 import { getOcpSettingName } from '../../ocp/http/connection.ts';
@@ -20,23 +20,23 @@ async function main(): Promise<void> {
     log: createLogger('info', writeToStderr),
   });
   const settings = ['OCP_NAMES=hz,sh'];
-  for (const [at, local] of [hz, sh].entries()) {
-    local.start();
+  for (const [index, simulator] of [hz, sh].entries()) {
+    simulator.start();
     const { url } = await startOcpServer({
-      local,
+      local: simulator,
       logins: { user: { username, password } },
       host: config.OCP_HOST,
-      port: port === 0 ? 0 : port + at,
+      port: port === 0 ? 0 : port + index,
       rateLimit: config.OCP_RATE_LIMIT,
     });
-    const own = {
+    const ocpSettings = {
       URL: url,
       USERNAME: username,
       PASSWORD: password,
       CREDENTIAL_EXPORT: `${CREDENTIAL_EXPORT_PATH}?clusterId={clusterId}`,
     };
-    for (const [name, value] of Object.entries(own))
-      settings.push(`${getOcpSettingName(local.name, name)}=${value}`);
+    for (const [name, value] of Object.entries(ocpSettings))
+      settings.push(`${getOcpSettingName(simulator.name, name)}=${value}`);
   }
   process.stdout.write(`${settings.join('\n')}\n`);
 }

@@ -1,4 +1,4 @@
-/** What people do to an OCP, its hosts and its console, and Moveout does not. */
+/** Changes that an operator makes to an OCP or its hosts, outside of Moveout. */
 import { isOffline } from '../../domain/cluster/cluster.ts';
 import type { Clock } from '../../ports/runtime.ts';
 import { listTenantsWithoutBackup, withCompletedBackups } from './operations/backups.ts';
@@ -7,52 +7,58 @@ import { type OcpSimulatorState, type SimulatorBehavior, withHost } from './stat
 import type { OcpStateStore } from './state/store.ts';
 
 export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
-  const change = (next: (own: OcpSimulatorState) => OcpSimulatorState) =>
-    update((own) => [next(own), undefined]);
+  const updateState = (change: (state: OcpSimulatorState) => OcpSimulatorState) =>
+    update((state) => [change(state), undefined]);
   return {
-    updateState: change,
-    /** Lets a host go down (`OFFLINE`) or come back (`ONLINE`). */
+    updateState,
+    /** Takes a host down (`OFFLINE`) or brings it back (`ONLINE`). */
     setHostStatus: (hostId: number, status: string) =>
-      change((own) => withHost(own, hostId, { status, goesDown: undefined })),
-    /** Every host that is down. */
+      updateState((state) => withHost(state, hostId, { status, goesDown: undefined })),
+    /** Brings every offline host back online. */
     bringHostsOnline: () =>
-      change((own) => ({
-        ...own,
-        hosts: own.hosts.map((host) => (isOffline(host) ? { ...host, status: 'ONLINE' } : host)),
+      updateState((state) => ({
+        ...state,
+        hosts: state.hosts.map((host) => (isOffline(host) ? { ...host, status: 'ONLINE' } : host)),
       })),
-    /** The clusters in this state run: somebody starts them, or the operations on them come to their end. */
+    /**
+     * Sets all clusters with this status to RUNNING, as if they were started or their operation had
+     * finished.
+     */
     markClustersRunning: (status: 'STOPPED' | 'OPERATING') =>
-      change((own) => ({
-        ...own,
-        clusters: own.clusters.map((one) => (one.status === status ? { ...one, status: 'RUNNING' } : one)),
+      updateState((state) => ({
+        ...state,
+        clusters: state.clusters.map((cluster) =>
+          cluster.status === status ? { ...cluster, status: 'RUNNING' } : cluster,
+        ),
       })),
-    /** Hosts get the IDC that their cluster says. */
-    correctHostIdcs: (places: IdcByAddress) =>
-      change((own) => ({
-        ...own,
-        hosts: own.hosts.map((host) => ({
+    /** Sets the IDC of each host to the one that its cluster reports. */
+    correctHostIdcs: (idcByAddress: IdcByAddress) =>
+      updateState((state) => ({
+        ...state,
+        hosts: state.hosts.map((host) => ({
           ...host,
-          idcName: places.get(host.innerIpAddress) ?? host.idcName,
+          idcName: idcByAddress.get(host.innerIpAddress) ?? host.idcName,
         })),
       })),
-    moveProxiesOut: () => change(withoutProxies),
-    /** By default those of all tenants that have none. */
+    moveProxiesOut: () => updateState(withoutProxies),
+    /** Configures and completes a backup of the given tenants, by default of all that lack one. */
     setUpBackups: (owners?: ReturnType<typeof listTenantsWithoutBackup>) =>
-      change((own) =>
-        withCompletedBackups(own, owners ?? listTenantsWithoutBackup(own), clock.now().toISOString()),
+      updateState((state) =>
+        withCompletedBackups(state, owners ?? listTenantsWithoutBackup(state), clock.now().toISOString()),
       ),
-    /** Of a cluster that was moved out, or whose task was given up. */
-    deleteClusterRecord: (clusterId: number) => change((own) => withoutClusterRecord(own, clusterId)),
-    /** Changes what this OCP does as real ones were seen to. */
-    setBehavior: (habits: Partial<SimulatorBehavior>) =>
-      change((own) => ({ ...own, habits: { ...own.habits, ...habits } })),
+    /** Deletes the record of a cluster that was moved out or whose takeover was aborted. */
+    deleteClusterRecord: (clusterId: number) =>
+      updateState((state) => withoutClusterRecord(state, clusterId)),
+    /** Turns simulated faults and quirks on or off. */
+    setBehavior: (behavior: Partial<SimulatorBehavior>) =>
+      updateState((state) => ({ ...state, habits: { ...state.habits, ...behavior } })),
   };
 }
 
 /** The IDCs of servers by their addresses. */
 type IdcByAddress = ReadonlyMap<string, unknown>;
 
-/** Where clusters say that their servers are. */
+/** Maps each server address to the IDC that its cluster reports for it. */
 export function mapIdcsByAddress(clusters: OcpSimulatorState['clusters']): IdcByAddress {
   const zones = clusters.flatMap((cluster) => cluster.zones);
   return new Map(zones.flatMap(({ servers, idcName }) => servers.map(({ ip }) => [ip, idcName] as const)));
@@ -62,7 +68,7 @@ function withoutProxies(state: OcpSimulatorState): OcpSimulatorState {
   return {
     ...state,
     proxyClusters: [],
-    clusters: state.clusters.map(({ obproxyClusters: _gone, ...cluster }) => cluster),
+    clusters: state.clusters.map(({ obproxyClusters: _removed, ...cluster }) => cluster),
     hosts: state.hosts.map((host) => ({
       ...host,
       services: host.services.filter(({ type }) => type !== 'OB_PROXY'),

@@ -1,4 +1,4 @@
-/** An OCP inside this process. Moveout talks to it as to a real one, but for the network. */
+/** An in-process OCP. Moveout uses its regular OCP client with it, and only the network is replaced. */
 
 import { createOcpClient } from '../../ocp/client.ts';
 import { toCanonicalQuery } from '../../ocp/http/auth.ts';
@@ -13,16 +13,16 @@ import { routeOcpRequest } from './server/routes.ts';
 export type OcpSimulator = OcpBackend & { readonly ocp: OcpClient };
 
 export interface OcpSimulatorOptions extends OcpBackendOptions, Pick<OcpClient, 'notice'> {
-  /** People export the credentials themselves, as with a real OCP whose call is not known. */
+  /** If true, users export credentials manually, as with a real OCP whose export endpoint is unknown. */
   readonly isExportedInConsole?: boolean;
 }
 
-/** Throws when the stored state or the inventory cannot be read. */
+/** Opens a simulated OCP and a client for it. Throws if its stored state or inventory cannot be read. */
 export async function openOcpSimulator(options: OcpSimulatorOptions): Promise<OcpSimulator> {
   const { notice, isExportedInConsole } = options;
-  const backEnd = await openOcpBackend(options);
+  const backend = await openOcpBackend(options);
   const connection: OcpConnection = {
-    name: backEnd.name,
+    name: backend.name,
     url: new URL('http://local'),
     login: { kind: 'user', username: 'admin', password: '' },
     credentialExport: isExportedInConsole
@@ -31,35 +31,39 @@ export async function openOcpSimulator(options: OcpSimulatorOptions): Promise<Oc
   };
   const { ocp } = createOcpClient(connection, {
     monotonicClock: options.clock,
-    transport: createInProcessTransport(backEnd),
+    transport: createInProcessTransport(backend),
   });
-  // It is asked so quickly that nothing needs to be kept.
-  const { recent: _recent, ...fresh } = ocp;
-  return { ...backEnd, ocp: { ...fresh, notice, importInstructions: DECRYPTION_INSTRUCTIONS } };
+  // In-process requests are fast enough that the cached view is not needed.
+  const { recent: _recent, ...uncachedClient } = ocp;
+  return { ...backend, ocp: { ...uncachedClient, notice, importInstructions: DECRYPTION_INSTRUCTIONS } };
 }
 
-/** `elsewhere` may answer in its place. */
+/**
+ * Creates a transport that passes requests directly to a simulated OCP.
+ *
+ * @param intercept Sees each request first. If it returns a response, the simulator is bypassed.
+ */
 export function createInProcessTransport(
-  local: OcpBackend,
-  elsewhere: (call: OcpHttpRequest) => Promise<SerializedResponse | undefined> = async () => undefined,
+  backend: OcpBackend,
+  intercept: (request: OcpHttpRequest) => Promise<SerializedResponse | undefined> = async () => undefined,
 ): Transport {
   return {
-    async send(call) {
-      const { method, path, query = {}, body = {} } = call;
-      if (local.state().habits.isOff)
+    async send(request) {
+      const { method, path, query = {}, body = {} } = request;
+      if (backend.state().habits.isOff)
         throw new OcpError(
-          { message: `OCP ${local.name} does not answer.`, ocp: local.name },
+          { message: `OCP ${backend.name} does not answer.`, ocp: backend.name },
           { unanswered: true },
         );
-      const exchange = {
-        local,
+      const context = {
+        local: backend,
         query: new URLSearchParams(toCanonicalQuery(query)),
         body,
       };
-      const answered = (await elsewhere(call)) ?? (await routeOcpRequest(method, path, exchange));
+      const response = (await intercept(request)) ?? (await routeOcpRequest(method, path, context));
       return {
-        status: answered.status,
-        body: Buffer.from(answered.body),
+        status: response.status,
+        body: Buffer.from(response.body),
       };
     },
     close: async () => undefined,

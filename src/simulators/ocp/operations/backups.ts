@@ -1,4 +1,4 @@
-/** The backup strategies of the local OCP. */
+/** Reads and creates the backup strategies of a simulated OCP. */
 
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { backupSettingsSchema } from '../../../ocp/api/backup-strategy.ts';
@@ -8,7 +8,7 @@ import type { SimulatedCluster } from '../state/schemas.ts';
 import type { OcpSimulatorState, StoredBackup } from '../state/state.ts';
 import { belongsToCluster, listClusterTenants } from './clusters.ts';
 
-/** The cluster's, unless a tenant is named. */
+/** Finds the strategy of a tenant, or the cluster's own if no tenant is given. */
 export function findBackup(
   { backups }: OcpSimulatorState,
   cluster: SimulatedCluster,
@@ -19,7 +19,12 @@ export function findBackup(
   );
 }
 
-/** Throws OcpFault when OCP refuses. Nothing can be written in folders under `/unmounted/`. */
+/**
+ * Adds a backup strategy.
+ *
+ * @throws `OcpError` if one already exists, the settings are incomplete, or the storage is under
+ * `/unmounted/`, which simulates an unreachable directory.
+ */
 export function withBackupStrategy(
   state: OcpSimulatorState,
   cluster: SimulatedCluster,
@@ -46,17 +51,19 @@ export function withBackupStrategy(
 
 type BackupOwner = Pick<StoredBackup, 'clusterName' | 'obClusterId' | 'tenantName'>;
 
-/** The tenants that this OCP has taken over, and does not back up yet. */
+/** Lists the user tenants of taken-over clusters that have no completed backup yet. */
 export function listTenantsWithoutBackup(state: OcpSimulatorState): readonly BackupOwner[] {
-  const taken = state.clusters.filter(({ isTakenOver, status }) => isTakenOver && status === 'RUNNING');
-  return taken.flatMap((cluster) =>
+  const takenOverClusters = state.clusters.filter(
+    ({ isTakenOver, status }) => isTakenOver && status === 'RUNNING',
+  );
+  return takenOverClusters.flatMap((cluster) =>
     listClusterTenants(cluster)
       .filter(({ name }) => name !== 'sys' && findBackup(state, cluster, name)?.newestBackup == null)
       .map(({ name }) => ({ clusterName: cluster.name, obClusterId: cluster.obClusterId, tenantName: name })),
   );
 }
 
-/** Somebody sets up the backups of these tenants in the console, and presses Back Up Now. */
+/** Simulates an operator who configures backups for these tenants in the console and clicks Back Up Now. */
 export function withCompletedBackups(
   state: OcpSimulatorState,
   owners: readonly BackupOwner[],
@@ -66,8 +73,9 @@ export function withCompletedBackups(
     ...createBackupStrategy(owner, createFileStorage(`/obbackup/${owner.tenantName}`)),
     newestBackup,
   }));
-  const idOf = ({ clusterName, obClusterId, tenantName }: BackupOwner) =>
+  const getOwnerKey = ({ clusterName, obClusterId, tenantName }: BackupOwner) =>
     `${clusterName}:${obClusterId} ${tenantName}`;
-  const isNew = (one: BackupOwner) => added.some((two) => idOf(one) === idOf(two));
-  return { ...state, backups: [...state.backups.filter((one) => !isNew(one)), ...added] };
+  const addedKeys = new Set(added.map(getOwnerKey));
+  const unchanged = state.backups.filter((backup) => !addedKeys.has(getOwnerKey(backup)));
+  return { ...state, backups: [...unchanged, ...added] };
 }

@@ -1,4 +1,4 @@
-/** What the local OCP knows of a cluster. */
+/** Queries on the clusters of a simulated OCP. */
 
 import { getClusterKey, isMovedOut } from '../../../domain/cluster/cluster.ts';
 import { toCluster } from '../../../ocp/api/clusters.ts';
@@ -13,13 +13,13 @@ export function requireSimulatedCluster(state: OcpSimulatorState, id: number): S
   return record;
 }
 
-/** A take-over that was given up leaves its record in the list. */
+/** Whether a cluster record was left behind by an aborted takeover. */
 export function isAbortedTakeover({ tasks }: OcpSimulatorState, { id, status }: SimulatedCluster): boolean {
-  const last = tasks.findLast(({ record }) => record.clusterId === id);
-  return status === 'TAKINGOVER' && last?.record.status === 'ABORTED';
+  const lastTask = tasks.findLast(({ record }) => record.clusterId === id);
+  return status === 'TAKINGOVER' && lastTask?.record.status === 'ABORTED';
 }
 
-/** Of its sys tenant and of its user tenants. */
+/** Lists the credentials of a cluster's sys tenant and user tenants. */
 export function listClusterCredentials(
   { credentials }: OcpSimulatorState,
   cluster: SimulatedCluster,
@@ -27,7 +27,7 @@ export function listClusterCredentials(
   return credentials.filter((credential) => belongsToCluster(cluster, credential));
 }
 
-/** A credential or a backup strategy names the cluster that it is for. */
+/** Whether a credential or backup strategy belongs to the cluster. */
 export function belongsToCluster(
   cluster: Pick<SimulatedCluster, 'name' | 'obClusterId'>,
   { clusterName: name, obClusterId }: Pick<SimulatedCredential, 'clusterName' | 'obClusterId'>,
@@ -39,29 +39,32 @@ export function listClusterTenants({ tenants }: SimulatedCluster): NonNullable<S
   return tenants ?? [];
 }
 
-/** What another OCP would find there. */
+/** Describes a cluster as another OCP would find it when connecting to it. */
 export function toRunningCluster(state: OcpSimulatorState, cluster: SimulatedCluster): RunningCluster {
-  const own = new Set(toCluster('', cluster, state).hosts.map(({ id }) => id));
-  const sys = listClusterCredentials(state, cluster).find(({ tenantName }) => tenantName === 'sys');
+  const hostIds = new Set(toCluster('', cluster, state).hosts.map(({ id }) => id));
+  const sysCredential = listClusterCredentials(state, cluster).find(({ tenantName }) => tenantName === 'sys');
   const primary = state.clusters.find(({ standbyClusters }) =>
     standbyClusters?.some((standby) => matchesStandbyRecord(standby, cluster)),
   );
   return {
     cluster,
-    hosts: state.hosts.filter(({ id }) => own.has(id)),
-    rootSysPassword: sys?.password ?? '',
+    hosts: state.hosts.filter(({ id }) => hostIds.has(id)),
+    rootSysPassword: sysCredential?.password ?? '',
     primary: primary && { name: primary.name, obClusterId: primary.obClusterId },
   };
 }
 
-/** Two OCPs may each have a cluster of that name and number. */
+/**
+ * Whether two records describe the same database. They must share a server, because unrelated clusters can
+ * have the same name and ID.
+ */
 export function isSameDatabase(a: SimulatedCluster, b: SimulatedCluster): boolean {
   const addresses = a.zones.flatMap(({ servers }) => servers.map(({ ip }) => ip));
-  const isShared = b.zones.some(({ servers }) => servers.some(({ ip }) => addresses.includes(ip)));
-  return isShared && getClusterKey(a) === getClusterKey(b);
+  const sharesServer = b.zones.some(({ servers }) => servers.some(({ ip }) => addresses.includes(ip)));
+  return sharesServer && getClusterKey(a) === getClusterKey(b);
 }
 
-/** The standbys of a cluster that this OCP still manages. */
+/** Lists the standbys of a cluster that this OCP still manages. */
 export function listManagedStandbys(
   state: OcpSimulatorState,
   cluster: SimulatedCluster,

@@ -1,19 +1,22 @@
-/** The encrypted file in which the credentials of a cluster leave the local OCP. */
+/** Exports the credentials of a simulated cluster as an encrypted file. */
 import { Encrypter } from 'age-encryption';
 import type { OcpSimulatorState } from '../state/state.ts';
 import { listClusterCredentials, requireSimulatedCluster } from './clusters.ts';
 
-/** OCP documents no call for the export, so this one is our own. */
+/** This path is specific to the simulator, because OCP documents no export endpoint. */
 export const CREDENTIAL_EXPORT_PATH = '/api/v2/profiles/me/credentials/export';
 
-/** How a person opens the file, in Slack's mrkdwn. */
+/** Tells users how to decrypt the file, in Slack mrkdwn. */
 export const DECRYPTION_INSTRUCTIONS =
   'Open the file with your key: `age -d -o credentials.json FILE` (see age-encryption.org).';
 
-/** The base-2 logarithm of scrypt's work: little, since it holds up this process, and the clusters are not real. */
+/**
+ * The base-2 logarithm of the scrypt cost. It is low because scrypt blocks the process and the data is not
+ * real.
+ */
 const SCRYPT_WORK_FACTOR = 12;
 
-/** Throws OcpFault when OCP lists no such cluster. */
+/** Encrypts a cluster's credentials with `key`. Throws `OcpError` if the cluster does not exist. */
 export async function createCredentialFile(
   state: OcpSimulatorState,
   clusterId: number,
@@ -26,7 +29,7 @@ export async function createCredentialFile(
   return encrypter.encrypt(`${JSON.stringify(listClusterCredentials(state, cluster), undefined, 2)}\n`);
 }
 
-/** OCP's audit log names the call, with its secrets masked. */
+/** Records an export in the audit log, with the key masked as OCP does. */
 export function withExportAuditEvent(
   state: OcpSimulatorState,
   clusterId: number,

@@ -1,4 +1,4 @@
-/** What each subtask of a move-out does to the records of the local OCP, and how a rollback undoes it. */
+/** The effect of each move-out subtask on the simulator's state, and how a rollback undoes it. */
 import { getClusterKey, isMovedOut, listOtherServices } from '../../../domain/cluster/cluster.ts';
 import { createOcpRejection } from '../errors.ts';
 import type { SimulatedCluster, SimulatedHost } from '../state/schemas.ts';
@@ -19,7 +19,7 @@ import {
   requireSimulatedCluster,
 } from './clusters.ts';
 
-/** By the name of the subtask. */
+/** Handlers by subtask name. */
 export const MOVE_OUT_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Prepare move out cluster': ({ state }) => succeedSubtask(state, 'the cluster is MOVINGOUT'),
   'Inactive agent modules': stopMonitoring,
@@ -45,48 +45,55 @@ function stopMonitoring({ state, task, subtask }: SubtaskContext): SubtaskResult
   return contactHost(state, host);
 }
 
-/** A host that other services hold is not deleted, whatever was ordered: they would lose their manager. */
+/** Deletes the requested hosts. Fails if one runs other services, because they would become unmanaged. */
 function deleteHosts({ state, task }: SubtaskContext): SubtaskResult {
   const { record, subject, deleteHostIds, skipHostIds } = task;
-  const chosen = state.hosts.filter(({ id }) => deleteHostIds.includes(id));
-  const used = chosen.find((host) => listOtherServices(host, subject.cluster).length > 0);
-  if (used !== undefined) return failSubtask(state, `host ${used.name} also carries something else`);
-  // There is no way back from the first one.
-  let left = withTask(state, record.id, { record: { ...record, prohibitRollback: true } });
-  for (const host of chosen) {
-    const reached = contactHost(left, host);
-    if (!reached.ok && !skipHostIds.includes(host.id)) return reached;
-    left = { ...left, hosts: left.hosts.filter(({ id }) => id !== host.id) };
+  const hostsToDelete = state.hosts.filter(({ id }) => deleteHostIds.includes(id));
+  const sharedHost = hostsToDelete.find((host) => listOtherServices(host, subject.cluster).length > 0);
+  if (sharedHost !== undefined)
+    return failSubtask(state, `host ${sharedHost.name} also carries something else`);
+  // Deleting a host cannot be undone, so the task can no longer be rolled back.
+  let nextState = withTask(state, record.id, { record: { ...record, prohibitRollback: true } });
+  for (const host of hostsToDelete) {
+    const contact = contactHost(nextState, host);
+    if (!contact.ok && !skipHostIds.includes(host.id)) return contact;
+    nextState = { ...nextState, hosts: nextState.hosts.filter(({ id }) => id !== host.id) };
   }
-  return succeedSubtask(left, `${chosen.length} hosts are deleted`);
+  return succeedSubtask(nextState, `${hostsToDelete.length} hosts are deleted`);
 }
 
-/** Forgets the cluster with its credentials, backup strategies and services. What OCP keeps of one that is MOVED_OUT is little. */
+/**
+ * Removes the cluster and its related records. With `keepClusterInfo`, a minimal MOVED_OUT record remains.
+ */
 function removeRecords({ state, task }: SubtaskContext): SubtaskResult {
   const cluster = state.clusters.find(({ id }) => id === task.record.clusterId);
   if (cluster === undefined) return succeedSubtask(state, 'OCP no longer knows the cluster');
-  const left = releaseCluster(state, cluster, task.subject);
-  if (!task.keepClusterInfo) return succeedSubtask(left, `OCP no longer knows ${getClusterKey(cluster)}`);
+  const nextState = releaseCluster(state, cluster, task.subject);
+  if (!task.keepClusterInfo)
+    return succeedSubtask(nextState, `OCP no longer knows ${getClusterKey(cluster)}`);
   const { id, name, obClusterId, type, obVersion } = cluster;
-  const kept = { id, name, obClusterId, type, obVersion, status: 'MOVED_OUT', zones: [] };
+  const movedOutRecord = { id, name, obClusterId, type, obVersion, status: 'MOVED_OUT', zones: [] };
   return succeedSubtask(
-    { ...left, clusters: [...left.clusters, kept] },
+    { ...nextState, clusters: [...nextState.clusters, movedOutRecord] },
     `${getClusterKey(cluster)} is MOVED_OUT`,
   );
 }
 
-/** Without anything about the cluster, which runs on as another OCP would find it. */
+/** Removes every record of the cluster and lists it as unmanaged, so that another OCP can take it over. */
 function releaseCluster(
   state: OcpSimulatorState,
   cluster: SimulatedCluster,
-  runsOn: RunningCluster,
+  runningCluster: RunningCluster,
 ): OcpSimulatorState {
   return {
     ...state,
     credentials: state.credentials.filter((credential) => !belongsToCluster(cluster, credential)),
     backups: state.backups.filter((backup) => !belongsToCluster(cluster, backup)),
     hosts: state.hosts.map((host) => withoutService(host, getClusterKey(cluster))),
-    unmanaged: [...state.unmanaged.filter((other) => !isSameDatabase(other.cluster, runsOn.cluster)), runsOn],
+    unmanaged: [
+      ...state.unmanaged.filter((other) => !isSameDatabase(other.cluster, runningCluster.cluster)),
+      runningCluster,
+    ],
     clusters: state.clusters
       .filter(({ id }) => id !== cluster.id)
       .map(({ standbyClusters, ...other }) => ({
@@ -96,7 +103,11 @@ function releaseCluster(
   };
 }
 
-/** Somebody deletes the record of a cluster that was moved out, or whose task was given up. Throws OcpFault when OCP refuses. */
+/**
+ * Deletes the record of a cluster that was moved out or whose takeover was aborted.
+ *
+ * @throws `OcpError` for any other cluster.
+ */
 export function withoutClusterRecord(state: OcpSimulatorState, clusterId: number): OcpSimulatorState {
   const cluster = requireSimulatedCluster(state, clusterId);
   const task = state.tasks.findLast(({ record }) => record.clusterId === clusterId);

@@ -8,26 +8,31 @@ import { listManagedStandbys, requireSimulatedCluster, toRunningCluster } from '
 
 const MOVABLE_STATUSES = ['STOPPED', 'RUNNING', 'UNAVAILABLE'];
 
-/** Throws OcpFault when OCP refuses. `now` is as OCP writes times. */
+/**
+ * Starts a move-out task. `now` is an OCP timestamp.
+ *
+ * @throws `OcpError` if the cluster cannot be moved out, or if a listed host does not belong to it.
+ */
 export function startMoveOutTask(
   state: OcpSimulatorState,
   clusterId: number,
-  order: MoveOutParams,
+  params: MoveOutParams,
   now: string,
 ): TaskChange {
   const cluster = requireSimulatedCluster(state, clusterId);
   assertMovable(state, cluster);
   const subject = toRunningCluster(state, cluster);
   const { hosts } = subject;
-  const foreign = [...order.deleteHostIds, ...order.skipHostIds].find(
-    (id) => !hosts.some((one) => one.id === id),
+  const foreignHostId = [...params.deleteHostIds, ...params.skipHostIds].find(
+    (id) => !hosts.some((host) => host.id === id),
   );
-  if (foreign !== undefined)
+  if (foreignHostId !== undefined)
     throw createOcpRejection(
       'illegalArgument',
-      `No host of cluster ${getClusterKey(cluster)} has the id ${foreign}.`,
+      `No host of cluster ${getClusterKey(cluster)} has the id ${foreignHostId}.`,
     );
-  // The documentation does not show what follows "Unreserve host"; that name is the take-over's.
+  // OCP's documentation does not show the subtask after "Unreserve host", so its name is taken from the
+  // takeover.
   const steps = [
     { name: 'Prepare move out cluster' },
     { name: 'Inactive agent modules', hosts },
@@ -36,8 +41,8 @@ export function startMoveOutTask(
     { name: 'Mc unlock ob clusters' },
   ];
   const name = `Move out ${cluster.type.toLowerCase()} OB cluster`;
-  const leaving = withCluster(state, clusterId, { status: 'MOVINGOUT' });
-  return createTask(leaving, { name, clusterId, steps, subject, ...order }, now);
+  const nextState = withCluster(state, clusterId, { status: 'MOVINGOUT' });
+  return createTask(nextState, { name, clusterId, steps, subject, ...params }, now);
 }
 
 function assertMovable(state: OcpSimulatorState, cluster: SimulatedCluster): void {

@@ -1,4 +1,4 @@
-/** What each subtask of a take-over does to the records of the local OCP, and how a rollback undoes it. */
+/** The effect of each takeover subtask on the simulator's state, and how a rollback undoes it. */
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import type { SimulatedHost } from '../state/schemas.ts';
 import { findHostByAddress, withCluster, withHost } from '../state/state.ts';
@@ -12,7 +12,7 @@ import {
 } from '../tasks/subtask-outcome.ts';
 import { isSameDatabase } from './clusters.ts';
 
-/** By the name of the subtask. */
+/** Handlers by subtask name. */
 export const TAKEOVER_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Pre check for create host': ({ state }) =>
     state.habits.checksClocks
@@ -32,19 +32,21 @@ export const TAKEOVER_ROLLBACK_HANDLERS: Readonly<Record<string, SubtaskHandler>
   'Refresh ocp agent config': releaseHost,
 };
 
-/** A host that is unknown here gets a record. */
-function takeOverHost(place: SubtaskContext): SubtaskResult {
-  const { state, task } = place;
-  const address = getSubtaskAddress(place);
+/**
+ * Registers the cluster as a service on the subtask's host, and adds the host if this OCP does not know it.
+ */
+function takeOverHost(context: SubtaskContext): SubtaskResult {
+  const { state, task } = context;
+  const address = getSubtaskAddress(context);
   const service = { type: 'OB_CLUSTER', name: getClusterKey(task.subject.cluster) };
-  const known = findHostByAddress(state, address);
-  if (known !== undefined) {
-    const reached = contactHost(state, known);
-    if (!reached.ok) return reached;
-    const services = [...listOtherServices(known, service.name), service];
+  const knownHost = findHostByAddress(state, address);
+  if (knownHost !== undefined) {
+    const contact = contactHost(state, knownHost);
+    if (!contact.ok) return contact;
+    const services = [...listOtherServices(knownHost, service.name), service];
     return succeedSubtask(
-      withHost(state, known.id, { status: 'ONLINE', services }),
-      `host ${known.name} is known`,
+      withHost(state, knownHost.id, { status: 'ONLINE', services }),
+      `host ${knownHost.name} is known`,
     );
   }
   const id = state.lastAddedId + 1;
@@ -57,9 +59,9 @@ function takeOverHost(place: SubtaskContext): SubtaskResult {
   );
 }
 
-function releaseHost(place: SubtaskContext): SubtaskResult {
-  const { state, task } = place;
-  const host = findHostByAddress(state, getSubtaskAddress(place));
+function releaseHost(context: SubtaskContext): SubtaskResult {
+  const { state, task } = context;
+  const host = findHostByAddress(state, getSubtaskAddress(context));
   if (host === undefined) return succeedSubtask(state, 'nothing to undo');
   const services = listOtherServices(host, getClusterKey(task.subject.cluster));
   return succeedSubtask(
@@ -76,11 +78,11 @@ function listOtherServices({ services }: SimulatedHost, name: string): Simulated
   return services.filter((service) => service.name !== name);
 }
 
-/** From here on the cluster is this OCP's, which keeps the password that it was given. */
+/** Marks the cluster as RUNNING, stores its root@sys password, and links a standby to its primary. */
 function completeTakeover({ state, task }: SubtaskContext): SubtaskResult {
   const { cluster, primary, rootSysPassword: password } = task.subject;
   const { name, obClusterId } = cluster;
-  const sys = {
+  const sysCredential = {
     targetType: 'OB',
     clusterName: name,
     obClusterId,
@@ -88,13 +90,13 @@ function completeTakeover({ state, task }: SubtaskContext): SubtaskResult {
     username: 'root',
     password,
   };
-  const clusters = state.clusters.map((one) =>
-    primary !== undefined && getClusterKey(one) === getClusterKey(primary)
-      ? { ...one, standbyClusters: [...(one.standbyClusters ?? []), { name, obClusterId }] }
-      : one,
+  const clusters = state.clusters.map((record) =>
+    primary !== undefined && getClusterKey(record) === getClusterKey(primary)
+      ? { ...record, standbyClusters: [...(record.standbyClusters ?? []), { name, obClusterId }] }
+      : record,
   );
   const unmanaged = state.unmanaged.filter((other) => !isSameDatabase(other.cluster, cluster));
-  const next = { ...state, clusters, unmanaged, credentials: [...state.credentials, sys] };
+  const next = { ...state, clusters, unmanaged, credentials: [...state.credentials, sysCredential] };
   return succeedSubtask(
     withCluster(next, task.record.clusterId ?? 0, { status: 'RUNNING' }),
     `${getClusterKey(cluster)} is RUNNING`,

@@ -1,18 +1,21 @@
-/** OCP's limit of calls, for each path in windows of ten seconds. */
+/** OCP limits the requests to each path in fixed windows of ten seconds. */
 const WINDOW_MS = 10_000;
 
-/** Counts a call; gives the seconds until the next window when it is one too many. */
+/**
+ * Creates a function that counts a request to a path. It returns the seconds until the next window if the
+ * limit is exceeded, and undefined otherwise.
+ */
 export function createRateLimiter(limit = Number.POSITIVE_INFINITY): (path: string) => number | undefined {
-  let calls = new Map<string, number>();
-  let end = 0;
+  let countByPath = new Map<string, number>();
+  let windowEndMs = 0;
   return (path) => {
-    const now = Date.now();
-    if (now >= end) {
-      calls = new Map();
-      end = now + WINDOW_MS;
+    const nowMs = Date.now();
+    if (nowMs >= windowEndMs) {
+      countByPath = new Map();
+      windowEndMs = nowMs + WINDOW_MS;
     }
-    const count = (calls.get(path) ?? 0) + 1;
-    calls.set(path, count);
-    return count > limit ? Math.ceil((end - now) / 1_000) : undefined;
+    const count = (countByPath.get(path) ?? 0) + 1;
+    countByPath.set(path, count);
+    return count > limit ? Math.ceil((windowEndMs - nowMs) / 1_000) : undefined;
   };
 }

@@ -1,29 +1,29 @@
-/** Answers as OCP writes them: in its envelope, with a page of a list, or as they are. */
+/** Serializes route results and errors in OCP's response format. */
 import type { OcpError } from '../../../ports/ocp-client.ts';
 import { createOcpRejection, getHttpStatus } from '../errors.ts';
 
-/** Data for OCP's envelope; a `list`, of which the page that was asked for is cut out; or an answer without an envelope. */
+/** What a route returns: `data` to wrap in OCP's envelope, a `list` to paginate, or a raw response. */
 export type RouteResult =
   | { readonly data: unknown }
   | { readonly list: readonly unknown[] }
   | SerializedResponse;
 
-/** What goes over the wire. */
+/** An HTTP response that is ready to send. */
 export interface SerializedResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array | string;
 }
 
-/** Throws OcpFault when the page that was asked for is none. */
-export function serializeResult(reply: RouteResult, query: URLSearchParams): SerializedResponse {
-  if ('body' in reply) return reply;
-  return wrapInEnvelope(200, { data: 'list' in reply ? paginate(reply.list, query) : reply.data });
+/** Converts a route result to a response. Throws `OcpError` if the pagination parameters are invalid. */
+export function serializeResult(result: RouteResult, query: URLSearchParams): SerializedResponse {
+  if ('body' in result) return result;
+  return wrapInEnvelope(200, { data: 'list' in result ? paginate(result.list, query) : result.data });
 }
 
-export function serializeOcpError(fault: OcpError): SerializedResponse {
-  const { code, message } = fault.failure;
-  return wrapInEnvelope(getHttpStatus(fault), { error: { code, message } });
+export function serializeOcpError(error: OcpError): SerializedResponse {
+  const { code, message } = error.failure;
+  return wrapInEnvelope(getHttpStatus(error), { error: { code, message } });
 }
 
 function wrapInEnvelope(status: number, content: object): SerializedResponse {

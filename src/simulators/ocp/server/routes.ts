@@ -1,4 +1,4 @@
-/** The calls of OCP's API that Moveout makes. */
+/** Implements the endpoints of OCP's API that Moveout uses. */
 import { z } from 'zod';
 import { OcpError } from '../../../ports/ocp-client.ts';
 import type { OcpBackend } from '../backend.ts';
@@ -19,23 +19,23 @@ import { applyTaskAction, requireTask } from '../tasks/task-recovery.ts';
 import { applyAbort, applyRetry, applyRollback, applySkip } from '../tasks/task-states.ts';
 import { type RouteResult, type SerializedResponse, serializeOcpError, serializeResult } from './reply.ts';
 
-/** A request whose login was checked. */
+/** An authenticated request, and the simulated OCP that handles it. */
 export interface OcpRouteContext {
   readonly local: OcpBackend;
-  /** The numbers in the path. */
+  /** The numeric path segments, in order. */
   readonly ids: readonly number[];
   readonly query: URLSearchParams;
   /** Parsed JSON. */
   readonly body: unknown;
 }
 
-type OcpRouteHandler = (exchange: OcpRouteContext) => RouteResult | Promise<RouteResult>;
+type OcpRouteHandler = (context: OcpRouteContext) => RouteResult | Promise<RouteResult>;
 
 const CLUSTERS_PATH = '/api/v2/ob/clusters';
 const TASKS_PATH = '/api/v2/tasks/instances';
 const BACKUP_STRATEGY_PATH = 'backup/config/backupStrategy';
 
-/** By method and path, with `*` for a number. */
+/** Handlers by method and path, where `*` matches a numeric ID. */
 const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
   'GET /api/v2/info': () => ({
     status: 200,
@@ -52,26 +52,29 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
   [`GET ${CLUSTERS_PATH}/*/tenants/*/backup/task/dataBackupTasks`]: handleListBackupTasks,
   [`POST ${CLUSTERS_PATH}/*/${BACKUP_STRATEGY_PATH}`]: handleCreateBackupStrategy,
   [`POST ${CLUSTERS_PATH}/*/tenants/*/${BACKUP_STRATEGY_PATH}`]: handleCreateBackupStrategy,
-  [`POST ${CLUSTERS_PATH}/*/moveOut`]: (exchange) => {
-    const order = parseBody(exchange, moveOutBodySchema);
-    return respondWithTask(exchange, ({ state }, now) =>
-      startMoveOutTask(state, exchange.ids[0] ?? 0, order, now),
+  [`POST ${CLUSTERS_PATH}/*/moveOut`]: (context) => {
+    const params = parseBody(context, moveOutBodySchema);
+    return respondWithTask(context, ({ state }, now) =>
+      startMoveOutTask(state, context.ids[0] ?? 0, params, now),
     );
   },
-  [`POST ${CLUSTERS_PATH}/takeOverPreCheck`]: (exchange) => ({
-    data: simulatePrecheck(exchange.local.getTakeoverContext(), parseBody(exchange, takeoverBodySchema)),
+  [`POST ${CLUSTERS_PATH}/takeOverPreCheck`]: (context) => ({
+    data: simulatePrecheck(context.local.getTakeoverContext(), parseBody(context, takeoverBodySchema)),
   }),
-  [`POST ${CLUSTERS_PATH}/takeOver`]: (exchange) => {
-    const order = parseBody(exchange, takeoverBodySchema);
-    return respondWithTask(exchange, (at, now) => startTakeoverTask(at, order, now));
+  [`POST ${CLUSTERS_PATH}/takeOver`]: (context) => {
+    const params = parseBody(context, takeoverBodySchema);
+    return respondWithTask(context, (takeoverContext, now) =>
+      startTakeoverTask(takeoverContext, params, now),
+    );
   },
   'GET /api/v2/compute/hosts': ({ local }) => ({ list: local.state().hosts }),
-  'POST /api/v2/compute/hosts/batchDelete': async (exchange) => {
-    const { hostIdList } = parseBody(exchange, z.object({ hostIdList: z.array(z.int()) }));
-    return { data: await exchange.local.updateState((state) => withoutHosts(state, hostIdList)) };
+  'POST /api/v2/compute/hosts/batchDelete': async (context) => {
+    const { hostIdList } = parseBody(context, z.object({ hostIdList: z.array(z.int()) }));
+    return { data: await context.local.updateState((state) => withoutHosts(state, hostIdList)) };
   },
   'GET /api/v2/compute/hostTypes': () => ({ list: [{ id: 1, name: 'default' }] }),
-  // This OCP does not heed the query, so databases are among them.
+  // The simulator ignores the `targetType` filter, as a real OCP may, so the list includes a database
+  // credential.
   'GET /api/v2/profiles/me/credentials': () => ({
     list: [{ id: 3, name: 'orders sys', targetType: 'OB' }, ...SSH_CREDENTIALS],
   }),
@@ -91,8 +94,8 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
       .toReversed(),
   }),
   [`GET ${TASKS_PATH}/*`]: ({ local, ids: [id = 0] }) => ({ data: requireTask(local.state(), id).record }),
-  [`GET ${TASKS_PATH}/*/subtasks/*/log`]: ({ local, ids: [id = 0, subtask = 0] }) => ({
-    data: { log: requireTask(local.state(), id).logs[subtask] ?? '' },
+  [`GET ${TASKS_PATH}/*/subtasks/*/log`]: ({ local, ids: [id = 0, subtaskId = 0] }) => ({
+    data: { log: requireTask(local.state(), id).logs[subtaskId] ?? '' },
   }),
   [`POST ${TASKS_PATH}/*/retry`]: createTaskActionHandler(applyRetry),
   [`POST ${TASKS_PATH}/*/rollback`]: createTaskActionHandler(applyRollback),
@@ -101,23 +104,26 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
   [`POST ${CREDENTIAL_EXPORT_PATH}`]: handleExportCredentials,
 };
 
-/** What OCP answers to a call that it does not have. */
+/** OCP serves its console page for unknown paths. */
 const CONSOLE_PAGE: RouteResult = {
   status: 200,
   headers: { 'content-type': 'text/html' },
   body: '<!DOCTYPE html>\n<title>OceanBase Cloud Platform</title>',
 };
 
-/** The answer of OCP, which may be a refusal. Rejects when there is none. */
+/**
+ * Dispatches a request to its handler. An `OcpError` becomes an error response, and other errors are
+ * rethrown.
+ */
 export async function routeOcpRequest(
   method: string,
   path: string,
-  exchange: Omit<OcpRouteContext, 'ids'>,
+  context: Omit<OcpRouteContext, 'ids'>,
 ): Promise<SerializedResponse> {
   const handler = ROUTES[`${method} ${path.replaceAll(/\/\d+(?=\/|$)/g, '/*')}`];
   const ids = (path.match(/(?<=\/)\d+(?=\/|$)/g) ?? []).map(Number);
   try {
-    return serializeResult((await handler?.({ ...exchange, ids })) ?? CONSOLE_PAGE, exchange.query);
+    return serializeResult((await handler?.({ ...context, ids })) ?? CONSOLE_PAGE, context.query);
   } catch (error) {
     if (error instanceof OcpError) return serializeOcpError(error);
     throw error;
@@ -126,7 +132,7 @@ export async function routeOcpRequest(
 
 async function respondWithTask(
   { local }: OcpRouteContext,
-  change: (at: SimulatedTakeoverContext, now: string) => TaskChange,
+  change: (takeoverContext: SimulatedTakeoverContext, now: string) => TaskChange,
 ): Promise<RouteResult> {
   return { data: await local.applyTaskChange(change) };
 }
@@ -134,9 +140,9 @@ async function respondWithTask(
 function createTaskActionHandler(
   change: (task: SimulatedTask, subtaskId: number, now: string) => SimulatedTask,
 ): OcpRouteHandler {
-  return (exchange) => {
-    const [id = 0, subtaskId = 0] = exchange.ids;
-    return respondWithTask(exchange, ({ state }, now) =>
+  return (context) => {
+    const [id = 0, subtaskId = 0] = context.ids;
+    return respondWithTask(context, ({ state }, now) =>
       applyTaskAction(state, id, (task) => change(task, subtaskId, now)),
     );
   };
@@ -155,11 +161,12 @@ function handleListServers({ local, ids: [id = 0] }: OcpRouteContext): RouteResu
   return { data: { contents } };
 }
 
-/** Refused while anything but OCP's own agent runs on one. */
+/** Deletes hosts. Throws `OcpError` if any of them runs a service other than the OCP agent. */
 function withoutHosts(state: OcpSimulatorState, ids: readonly number[]): OcpSimulatorState {
   const deleted = state.hosts.filter(({ id }) => ids.includes(id));
-  const used = deleted.find(({ services }) => services.some(({ type }) => type !== 'OCP_AGENT'));
-  if (used !== undefined) throw createOcpRejection('illegalArgument', `Host ${used.name} is in use.`);
+  const hostInUse = deleted.find(({ services }) => services.some(({ type }) => type !== 'OCP_AGENT'));
+  if (hostInUse !== undefined)
+    throw createOcpRejection('illegalArgument', `Host ${hostInUse.name} is in use.`);
   return { ...state, hosts: state.hosts.filter((host) => !deleted.includes(host)) };
 }
 
@@ -183,12 +190,12 @@ const takeoverBodySchema = z
     proxyroPassword: z.string().optional(),
     hostInfo: z.object({ hostTypeId: z.int(), credentialId: z.int(), sshPort: z.int() }).optional(),
   })
-  .transform(({ hostInfo, ...order }) => ({
-    ...order,
+  .transform(({ hostInfo, ...params }) => ({
+    ...params,
     newHosts: hostInfo && { ...hostInfo, typeId: hostInfo.hostTypeId },
   }));
 
-/** The cluster in the path and, for its own strategy, the tenant. */
+/** Resolves the cluster in the path, and the tenant if the path has one. */
 function resolveBackupOwner({ local, ids: [clusterId = 0, tenantId] }: OcpRouteContext) {
   const cluster = requireSimulatedCluster(local.state(), clusterId);
   const tenant = listClusterTenants(cluster).find(({ id }) => id === tenantId)?.name;
@@ -197,36 +204,36 @@ function resolveBackupOwner({ local, ids: [clusterId = 0, tenantId] }: OcpRouteC
   return { cluster, tenant };
 }
 
-function handleGetBackupStrategy(exchange: OcpRouteContext): RouteResult {
-  const { cluster, tenant } = resolveBackupOwner(exchange);
-  const data = findBackup(exchange.local.state(), cluster, tenant);
+function handleGetBackupStrategy(context: OcpRouteContext): RouteResult {
+  const { cluster, tenant } = resolveBackupOwner(context);
+  const data = findBackup(context.local.state(), cluster, tenant);
   if (data === undefined) throw createOcpRejection('noBackup', 'There is no backup strategy.');
   return { data };
 }
 
-function handleListBackupTasks(exchange: OcpRouteContext): RouteResult {
-  const { cluster, tenant } = resolveBackupOwner(exchange);
-  const finishTime = findBackup(exchange.local.state(), cluster, tenant)?.newestBackup;
+function handleListBackupTasks(context: OcpRouteContext): RouteResult {
+  const { cluster, tenant } = resolveBackupOwner(context);
+  const finishTime = findBackup(context.local.state(), cluster, tenant)?.newestBackup;
   return { data: { contents: finishTime == null ? [] : [{ status: 'DONE', finishTime }] } };
 }
 
-async function handleCreateBackupStrategy(exchange: OcpRouteContext): Promise<RouteResult> {
-  const { cluster, tenant } = resolveBackupOwner(exchange);
-  await exchange.local.updateState((state) => withBackupStrategy(state, cluster, tenant, exchange.body));
+async function handleCreateBackupStrategy(context: OcpRouteContext): Promise<RouteResult> {
+  const { cluster, tenant } = resolveBackupOwner(context);
+  await context.local.updateState((state) => withBackupStrategy(state, cluster, tenant, context.body));
   return { data: { backupObjectOpsResultList: [{ beSuccessful: true }] } };
 }
 
-async function handleExportCredentials(exchange: OcpRouteContext): Promise<RouteResult> {
-  const { secret } = parseBody(exchange, z.object({ secret: z.string() }));
-  const body = await exchange.local.exportCredentials(Number(exchange.query.get('clusterId')), secret);
+async function handleExportCredentials(context: OcpRouteContext): Promise<RouteResult> {
+  const { secret } = parseBody(context, z.object({ secret: z.string() }));
+  const body = await context.local.exportCredentials(Number(context.query.get('clusterId')), secret);
   return { status: 200, headers: { 'content-type': 'application/octet-stream' }, body };
 }
 
 function parseBody<T>({ body }: OcpRouteContext, schema: z.ZodType<T>): T {
-  const read = schema.safeParse(body);
-  if (read.success) return read.data;
+  const parsed = schema.safeParse(body);
+  if (parsed.success) return parsed.data;
   throw createOcpRejection(
     'illegalArgument',
-    `The parameter ${read.error.issues[0]?.path.join('.')} is not valid.`,
+    `The parameter ${parsed.error.issues[0]?.path.join('.')} is not valid.`,
   );
 }

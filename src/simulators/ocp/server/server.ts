@@ -1,4 +1,4 @@
-/** Serves a local OCP over HTTP, with the part of OCP's API that Moveout uses. */
+/** Serves a simulated OCP over HTTP. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
@@ -14,24 +14,26 @@ import { routeOcpRequest } from './routes.ts';
 export interface OcpServerOptions {
   readonly local: OcpBackend;
   readonly logins: AcceptedCredentials;
-  /** An address of this machine. */
+  /** The address to listen on. */
   readonly host: string;
-  /** 0 takes any free one. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** How many calls of one path it takes in ten seconds; any number when absent. */
+  /** The maximum number of requests per path in ten seconds. Unlimited if undefined. */
   readonly rateLimit?: number | undefined;
 }
 
-/** Rejects when the port cannot be had. */
+/** Starts the HTTP server. Rejects if it cannot listen on the port. */
 export async function startOcpServer(options: OcpServerOptions) {
-  const waitS = createRateLimiter(options.rateLimit);
+  const checkRateLimit = createRateLimiter(options.rateLimit);
   const server = createServer((request, response) => {
-    const seconds = waitS(request.url?.split('?')[0] ?? '');
-    const answered =
-      seconds === undefined ? handleRequest(request, options) : createRateLimitResponse(seconds);
-    Promise.resolve(answered).then(
+    const retryAfterSeconds = checkRateLimit(request.url?.split('?')[0] ?? '');
+    const result =
+      retryAfterSeconds === undefined
+        ? handleRequest(request, options)
+        : createRateLimitResponse(retryAfterSeconds);
+    Promise.resolve(result).then(
       ({ status, headers, body }) => response.writeHead(status, headers).end(body),
-      // Nobody knows what a disk holds that has refused.
+      // After a failed write the outcome is unknown, so the client gets no response.
       () => response.destroy(),
     );
   });
@@ -50,9 +52,13 @@ export async function startOcpServer(options: OcpServerOptions) {
   };
 }
 
-function createRateLimitResponse(seconds: number): SerializedResponse {
+function createRateLimitResponse(retryAfterSeconds: number): SerializedResponse {
   const body = { successful: false, error: { code: 0, message: 'Too many requests.' } };
-  return { status: 429, headers: { 'RateLimit-Reset': String(seconds) }, body: JSON.stringify(body) };
+  return {
+    status: 429,
+    headers: { 'RateLimit-Reset': String(retryAfterSeconds) },
+    body: JSON.stringify(body),
+  };
 }
 
 async function handleRequest(

@@ -1,4 +1,7 @@
-/** The backup strategies of the example: on a file system, in a cloud whose keys are masked, and where no host can write. */
+/**
+ * The backup strategies of the example inventory: on a file system, on S3 with masked keys, and on a path
+ * that no host can write to.
+ */
 import type { StoredBackup } from './state.ts';
 
 type BackupStorageInfo = Readonly<Record<string, unknown>>;

@@ -1,4 +1,6 @@
-/** The inventory of a local OCP that was given none: the clusters of an invented shop, one for each thing worth trying. */
+/**
+ * The default inventory: the clusters of a fictional shop, each of which demonstrates a different scenario.
+ */
 import { EXAMPLE_BACKUPS } from './example-backups.ts';
 import type { Inventory } from './inventory.ts';
 import type { SimulatedCluster, SimulatedCredential, SimulatedHost } from './schemas.ts';
@@ -9,21 +11,21 @@ interface ClusterTemplate {
   readonly type?: string;
   readonly status?: string;
   readonly obVersion?: string;
-  /** How many hosts each zone has; one each in three zones if absent. */
+  /** The number of hosts in each zone. Defaults to three zones with one host each. */
   readonly zoneSizes?: readonly number[];
   readonly tenants: readonly string[];
   readonly metaDb?: true;
   /** The `name:obClusterId` of its standbys. */
   readonly standbys?: readonly string[];
-  /** What hosts carry beside the cluster, by their place among its hosts. */
+  /** Other services on the cluster's hosts, by host index. */
   readonly extraServices?: Readonly<Record<number, { readonly type: string; readonly name: string }>>;
-  /** The place of a host that goes down when a task first works on it. */
+  /** The index of a host that goes down when a task first works on it. */
   readonly failingHostIndex?: number;
-  /** The IDC of its second host, where that is not what the cluster says: no other OCP takes it over so. */
+  /** An IDC for the second host that differs from its zone's, which makes the takeover precheck fail. */
   readonly mismatchedIdc?: string;
-  /** Where its servers answer; 2881 if absent. */
+  /** Defaults to 2881. */
   readonly sqlPort?: number;
-  /** Runs a server on a host of another cluster: its own first host is that one. */
+  /** The `name:obClusterId` of a cluster whose first host is also this cluster's first host. */
   readonly sharesHostWith?: string;
 }
 
@@ -63,7 +65,7 @@ const CLUSTER_TEMPLATES: readonly ClusterTemplate[] = [
   { name: 'billing', obClusterId: 1010, tenants: ['invoices', 'ledger'] },
 ];
 
-/** One has a host of its own, the other one runs on a host of the cluster that it links to. */
+/** The first has a dedicated host, and the second runs on a host of the cluster that it serves. */
 const PROXY_CLUSTERS = [
   { id: 1, name: 'obproxy_orders', obLinks: [{ clusterName: 'orders', obClusterId: 1002 }] },
   { id: 2, name: 'obproxy_history', obLinks: [{ clusterName: 'archive_2024', obClusterId: 1004 }] },
@@ -78,19 +80,21 @@ const PROXY_HOST: SimulatedHost = {
   services: [{ type: 'OB_PROXY', name: 'obproxy_orders' }, AGENT_SERVICE],
 };
 
-/** A fresh copy of the example inventory. */
+/** Creates a new copy of the example inventory. */
 export function createExampleInventory(): Inventory {
   const clusters: SimulatedCluster[] = [];
   const hosts: SimulatedHost[] = [structuredClone(PROXY_HOST)];
-  for (const [index, sketch] of CLUSTER_TEMPLATES.entries()) {
-    const zones = buildHostsByZone(sketch, index);
-    const shared = hosts.find((host) => host.services.some(({ name }) => name === sketch.sharesHostWith));
-    if (shared !== undefined) {
-      shared.services.push(toClusterService(sketch));
-      zones[0] = [shared];
+  for (const [clusterIndex, template] of CLUSTER_TEMPLATES.entries()) {
+    const zones = buildHostsByZone(template, clusterIndex);
+    const sharedHost = hosts.find((host) =>
+      host.services.some(({ name }) => name === template.sharesHostWith),
+    );
+    if (sharedHost !== undefined) {
+      sharedHost.services.push(toClusterService(template));
+      zones[0] = [sharedHost];
     }
-    hosts.push(...zones.flat().filter((host) => host !== shared));
-    clusters.push(buildCluster(zones, sketch, index));
+    hosts.push(...zones.flat().filter((host) => host !== sharedHost));
+    clusters.push(buildCluster(zones, template, clusterIndex));
   }
   return {
     clusters,
@@ -101,31 +105,24 @@ export function createExampleInventory(): Inventory {
   };
 }
 
-function buildHostsByZone(sketch: ClusterTemplate, index: number): SimulatedHost[][] {
-  const {
-    name,
-    type,
-    extraServices: alsoOn,
-    failingHostIndex: goesDown,
-    mismatchedIdc: hostIdc,
-    zoneSizes = [1, 1, 1],
-  } = sketch;
+function buildHostsByZone(template: ClusterTemplate, clusterIndex: number): SimulatedHost[][] {
+  const { name, type, extraServices, failingHostIndex, mismatchedIdc, zoneSizes = [1, 1, 1] } = template;
   // Two clusters of one name still need different host names.
   const prefix = `${name.replace('_', '-')}${type === 'STANDBY' ? '-dr' : ''}`;
-  let next = 0;
-  return zoneSizes.map((size, zone) =>
-    Array.from({ length: size }, (_, at) => {
-      const place = next++;
-      const extra = alsoOn?.[place];
+  let nextHostIndex = 0;
+  return zoneSizes.map((size, zoneIndex) =>
+    Array.from({ length: size }, (_, indexInZone) => {
+      const hostIndex = nextHostIndex++;
+      const extraService = extraServices?.[hostIndex];
       return {
-        id: 4000 + index * 100 + place,
-        name: `${prefix}-${'abc'[zone]}${at + 1}`,
-        innerIpAddress: `10.20.${index + 1}.${place + 11}`,
+        id: 4000 + clusterIndex * 100 + hostIndex,
+        name: `${prefix}-${'abc'[zoneIndex]}${indexInZone + 1}`,
+        innerIpAddress: `10.20.${clusterIndex + 1}.${hostIndex + 11}`,
         sshPort: 22,
-        idcName: (place === 1 ? hostIdc : undefined) ?? `fra${zone + 1}`,
+        idcName: (hostIndex === 1 ? mismatchedIdc : undefined) ?? `fra${zoneIndex + 1}`,
         status: 'ONLINE',
-        goesDown: place === goesDown,
-        services: [toClusterService(sketch), AGENT_SERVICE, ...(extra ? [extra] : [])],
+        goesDown: hostIndex === failingHostIndex,
+        services: [toClusterService(template), AGENT_SERVICE, ...(extraService ? [extraService] : [])],
       };
     }),
   );
@@ -137,35 +134,35 @@ function toClusterService({ name, obClusterId }: ClusterTemplate) {
 
 function buildCluster(
   zones: readonly SimulatedHost[][],
-  sketch: ClusterTemplate,
-  index: number,
+  template: ClusterTemplate,
+  clusterIndex: number,
 ): SimulatedCluster {
-  const { name, obClusterId, type = 'PRIMARY', status = 'RUNNING', obVersion = '4.2.5.3', metaDb } = sketch;
+  const { name, obClusterId, type = 'PRIMARY', status = 'RUNNING', obVersion = '4.2.5.3', metaDb } = template;
   return {
-    id: index + 2,
+    id: clusterIndex + 2,
     name,
     obClusterId,
     type,
     status,
     obVersion,
     metaDb,
-    tenants: ['sys', ...sketch.tenants].map((tenant, at) => ({
-      id: (index + 2) * 100 + at,
+    tenants: ['sys', ...template.tenants].map((tenant, tenantIndex) => ({
+      id: (clusterIndex + 2) * 100 + tenantIndex,
       name: tenant,
       status: 'NORMAL',
     })),
-    zones: zones.map((hosts, zone) => ({
-      name: `zone${zone + 1}`,
-      idcName: `fra${zone + 1}`,
-      servers: hosts.map(({ innerIpAddress: ip }) => ({ ip, sqlPort: sketch.sqlPort ?? 2881 })),
+    zones: zones.map((hosts, zoneIndex) => ({
+      name: `zone${zoneIndex + 1}`,
+      idcName: `fra${zoneIndex + 1}`,
+      servers: hosts.map(({ innerIpAddress: ip }) => ({ ip, sqlPort: template.sqlPort ?? 2881 })),
     })),
     standbyClusters: CLUSTER_TEMPLATES.filter((other) =>
-      sketch.standbys?.includes(toClusterService(other).name),
+      template.standbys?.includes(toClusterService(other).name),
     ).map((other) => ({ name: other.name, obClusterId: other.obClusterId })),
   };
 }
 
-/** The passwords are as invented as the shop. */
+/** Builds fictional root credentials for each tenant of a cluster. */
 function buildCredentials({ name, obClusterId, tenants }: ClusterTemplate): SimulatedCredential[] {
   return ['sys', ...tenants].map((tenantName) => ({
     targetType: 'OB',

@@ -1,4 +1,4 @@
-/** The inventory with which a local OCP begins: the file that MOVEOUT_INVENTORY names. */
+/** The initial data of a simulated OCP, loaded from the MOVEOUT_INVENTORY file. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { tryParseJson } from '../../../ocp/http/response.ts';
@@ -23,7 +23,11 @@ const inventorySchema = z.looseObject({
 /** The clusters, hosts and credentials of an OCP, in the shapes of its records. */
 export type Inventory = z.infer<typeof inventorySchema>;
 
-/** Throws an error that names every mistake and its place, and never a value, which may be a password. */
+/**
+ * Loads and validates an inventory file.
+ *
+ * @throws {@link SetupError} listing each invalid field, but never its value, which may be a password.
+ */
 export async function loadInventory(file: string): Promise<Inventory> {
   const { data, error } = inventorySchema.safeParse(tryParseJson(await readFile(file)));
   if (data !== undefined) return data;

@@ -1,30 +1,33 @@
-/** The records that the local OCP keeps: what is read of OCP's own, what the engine needs, and whatever else an inventory has. */
+/**
+ * The records of a simulated OCP. They extend the client's schemas with the fields that the simulator
+ * needs, and preserve any other fields of an inventory.
+ */
 import { z } from 'zod';
-import * as read from '../../../ocp/schemas.ts';
+import * as api from '../../../ocp/schemas.ts';
 
 const nonEmptyString = z.string().min(1);
 const id = z.int();
 
-const simulatedServerSchema = z.looseObject(read.apiServerSchema.shape);
+const simulatedServerSchema = z.looseObject(api.apiServerSchema.shape);
 export const zonedServerSchema = simulatedServerSchema.extend({ zoneName: nonEmptyString });
 
-export const simulatedTenantSchema = z.looseObject(read.apiTenantSchema.shape);
+export const simulatedTenantSchema = z.looseObject(api.apiTenantSchema.shape);
 
 export const simulatedClusterSchema = z.looseObject({
-  ...read.apiClusterSchema.shape,
+  ...api.apiClusterSchema.shape,
   zones: z
     .array(z.looseObject({ name: nonEmptyString, servers: z.array(simulatedServerSchema).default([]) }))
     .default([]),
   tenants: z.array(simulatedTenantSchema).nullish(),
-  /** Ours, not OCP's: true on OCP's own metadata cluster. */
+  /** Simulator-only field that marks OCP's metadata cluster. */
   metaDb: z.boolean().nullish(),
 });
 export type SimulatedCluster = z.infer<typeof simulatedClusterSchema>;
 
 export const simulatedHostSchema = z.looseObject({
-  ...read.apiHostSchema.shape,
-  services: z.array(z.looseObject(read.apiServiceSchema.shape)),
-  /** Ours, not OCP's: the host goes OFFLINE when a task first works on it. */
+  ...api.apiHostSchema.shape,
+  services: z.array(z.looseObject(api.apiServiceSchema.shape)),
+  /** Simulator-only field: the host goes OFFLINE when a task first works on it. */
   goesDown: z.boolean().nullish(),
 });
 export type SimulatedHost = z.infer<typeof simulatedHostSchema>;
@@ -40,7 +43,7 @@ export const simulatedCredentialSchema = z.looseObject({
 });
 export type SimulatedCredential = z.infer<typeof simulatedCredentialSchema>;
 
-/** Something that was changed in the console, or by a call. */
+/** An entry of OCP's audit log. */
 export const simulatedAuditEventSchema = z.looseObject({
   id,
   operationEvent: nonEmptyString,
@@ -48,17 +51,17 @@ export const simulatedAuditEventSchema = z.looseObject({
   eventInfo: z.string(),
 });
 
-export const simulatedProxyClusterSchema = z.looseObject({ ...read.apiProxyClusterSchema.shape, id });
+export const simulatedProxyClusterSchema = z.looseObject({ ...api.apiProxyClusterSchema.shape, id });
 
 const simulatedSubtaskSchema = z.looseObject({
-  ...read.apiSubtaskSchema.shape,
+  ...api.apiSubtaskSchema.shape,
   downstreams: z.array(id).default([]),
   tags: z.array(z.looseObject({ hostId: id.nullish(), svrIp: z.string().nullish() })).nullish(),
 });
 export type SimulatedSubtask = z.infer<typeof simulatedSubtaskSchema>;
 
 export const simulatedTaskSchema = z.looseObject({
-  ...read.apiTaskSchema.shape,
+  ...api.apiTaskSchema.shape,
   subtasks: z.array(simulatedSubtaskSchema).default([]),
 });
 export type SimulatedTask = z.infer<typeof simulatedTaskSchema>;

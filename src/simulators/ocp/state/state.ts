@@ -1,4 +1,4 @@
-/** What the local OCP remembers, as one plain JSON value, and the small replacements that make a new one of it. */
+/** The state of a simulated OCP as one JSON value, with helpers that update it immutably. */
 import { z } from 'zod';
 import {
   type SimulatedCluster,
@@ -14,12 +14,14 @@ import {
 
 export const STATE_VERSION = 1;
 
-/** A cluster as it runs, whichever OCP manages it, with what a take-over finds there. */
+/**
+ * The database itself, regardless of which OCP manages it. This is what a takeover finds when it connects.
+ */
 export const runningClusterSchema = z.object({
   cluster: simulatedClusterSchema,
   hosts: z.array(simulatedHostSchema),
   rootSysPassword: z.string(),
-  /** Of a standby. */
+  /** The primary of this cluster, if it is a standby. */
   primary: z.object({ name: z.string(), obClusterId: z.int() }).optional(),
 });
 export type RunningCluster = z.infer<typeof runningClusterSchema>;
@@ -28,35 +30,40 @@ export type RunningCluster = z.infer<typeof runningClusterSchema>;
 export const storedBackupSchema = z.looseObject({
   clusterName: z.string(),
   obClusterId: z.int(),
-  /** Absent when it is the cluster's. */
+  /** Absent for the cluster's own strategy. */
   tenantName: z.string().nullish(),
-  /** When the newest backup under it ended. */
+  /** When the latest backup under this strategy finished. */
   newestBackup: z.string().nullish(),
 });
 export type StoredBackup = z.infer<typeof storedBackupSchema>;
 
 export const storedTaskSchema = z.object({
   record: simulatedTaskSchema,
-  /** The cluster as it was when the task began. */
+  /** A snapshot of the cluster from when the task started. */
   subject: runningClusterSchema,
-  /** The logs of the subtasks by their ids. */
+  /** Subtask logs by subtask ID. */
   logs: z.record(z.string(), z.string()).default({}),
   deleteHostIds: z.array(z.int()).default([]),
   skipHostIds: z.array(z.int()).default([]),
   keepClusterInfo: z.boolean().default(false),
 });
-/** A task with what is needed to run it. */
+/** OCP's task record, together with the data that the simulator needs to run it. */
 export type StoredTask = z.infer<typeof storedTaskSchema>;
 
-/** What real OCPs were seen to do, and this one does only if that is switched on. */
+/** Faults and quirks of real OCPs that the simulator can reproduce. All are off by default. */
 const behaviorSchema = z.object({
-  /** `ocp.host.check.clock-diff.enable`: a take-over fails at hosts that are new here, as where a firewall drops ICMP. */
+  /**
+   * Fails the takeover of new hosts, as `ocp.host.check.clock-diff.enable` does when a firewall drops ICMP.
+   */
   checksClocks: z.boolean().default(false),
-  /** It answers nobody. */
+  /** Makes the OCP unreachable. */
   isOff: z.boolean().default(false),
-  /** The next host that a task works on goes down. */
+  /** Takes down the next host that a task works on. */
   losesHost: z.boolean().default(false),
-  /** Any password and SSH credential will do: nobody knows the real ones. */
+  /**
+   * Accepts any password and SSH credential. Practice mode needs this, because it does not have the real
+   * ones.
+   */
   takesAnyLogin: z.boolean().default(false),
 });
 export type SimulatorBehavior = z.infer<typeof behaviorSchema>;
@@ -68,22 +75,22 @@ export const ocpSimulatorStateSchema = z.object({
   credentials: z.array(simulatedCredentialSchema),
   proxyClusters: z.array(simulatedProxyClusterSchema).default([]),
   backups: z.array(storedBackupSchema).default([]),
-  /** Exports of credentials; oldest first. */
+  /** Audit events for credential exports, oldest first. */
   audit: z.array(simulatedAuditEventSchema).default([]),
   habits: behaviorSchema.prefault({}),
-  /** Clusters that left this OCP, or that the inventory names for a take-over. */
+  /** Clusters that were moved out of this OCP, or that the inventory lists as available for takeover. */
   unmanaged: z.array(runningClusterSchema).default([]),
   /** Oldest first. */
   tasks: z.array(storedTaskSchema).default([]),
   lastTaskId: z.int().default(1_000),
   lastSubtaskId: z.int().default(100_000),
-  /** The last id of a cluster or host that a take-over added. */
+  /** The last ID that a takeover assigned to a cluster or host. */
   lastAddedId: z.int().default(100_000),
 });
-/** Immutable: a change makes a new one. */
+/** The complete state of a simulated OCP. It is never mutated; each change creates a new value. */
 export type OcpSimulatorState = z.infer<typeof ocpSimulatorStateSchema>;
 
-/** The new state, and the task in it that goes on. */
+/** The new state, and the task that was created or changed. */
 export type TaskChange = readonly [state: OcpSimulatorState, task: SimulatedTask];
 
 export function findHostByAddress({ hosts }: OcpSimulatorState, address: string): SimulatedHost | undefined {
@@ -123,7 +130,7 @@ export function withTask(
   return { ...state, tasks };
 }
 
-/** Older ones are forgotten. */
+/** The oldest tasks are dropped beyond this limit. */
 const MAX_STORED_TASKS = 50;
 
 export function withNewTask(state: OcpSimulatorState, task: StoredTask): OcpSimulatorState {

@@ -1,4 +1,4 @@
-/** Keeps the state of the local OCP: in memory, and replaced only after the new one is on disk. */
+/** Holds the state of a simulated OCP in memory. A change becomes visible only after it has been saved. */
 import type { Adapter } from 'lowdb';
 import PQueue from 'p-queue';
 import { z } from 'zod';
@@ -8,17 +8,17 @@ import type { Inventory } from './inventory.ts';
 import { type OcpSimulatorState, ocpSimulatorStateSchema, STATE_VERSION } from './state.ts';
 
 export interface OcpStateStoreOptions {
-  /** The name of the stored state, for errors. */
+  /** The name of the state file, used in error messages. */
   readonly file: string;
-  /** `write` must resolve only when it is safe. */
+  /** Its `write` must resolve only once the state is saved. */
   readonly adapter: Adapter<unknown>;
-  /** Read only when nothing is stored yet. */
+  /** Loads the initial data. It is called only if no state is stored yet. */
   readonly inventory: () => Promise<Inventory>;
 }
 
 export type OcpStateStore = Awaited<ReturnType<typeof openOcpStateStore>>;
 
-/** Throws when the stored state or the inventory cannot be read. */
+/** Loads the stored state, or creates it from the inventory. Throws if either cannot be read. */
 export async function openOcpStateStore({ file, adapter, inventory }: OcpStateStoreOptions) {
   const stored = await adapter.read();
   let state = parseState(file, stored ?? { ...(await inventory()), version: STATE_VERSION });
@@ -26,7 +26,10 @@ export async function openOcpStateStore({ file, adapter, inventory }: OcpStateSt
   const queue = new PQueue({ concurrency: 1 });
   return {
     state: () => state,
-    /** Applies a change to the newest state; resolves when that is on disk. A change that throws changes nothing. */
+    /**
+     * Applies a change to the latest state and resolves once it is saved. If it throws, the state is
+     * unchanged.
+     */
     update: <T>(change: (state: OcpSimulatorState) => readonly [OcpSimulatorState, T]): Promise<T> =>
       queue.add(async () => {
         const [next, result] = change(state);
@@ -38,7 +41,7 @@ export async function openOcpStateStore({ file, adapter, inventory }: OcpStateSt
 }
 
 function parseState(file: string, stored: unknown): OcpSimulatorState {
-  // Without nulls, as an OCP's own answers are read.
+  // The round trip through JSON drops null fields, as the client does for OCP's responses.
   const { data, error } = ocpSimulatorStateSchema.safeParse(
     tryParseJson(Buffer.from(JSON.stringify(stored))),
   );

@@ -2,36 +2,39 @@ import { isOffline } from '../../../domain/cluster/cluster.ts';
 import type { SimulatedHost, SimulatedSubtask } from '../state/schemas.ts';
 import { type OcpSimulatorState, type StoredTask, withHost } from '../state/state.ts';
 
-/** The end of one run. `line` is for the log: it says why it failed. */
+/** The result of running a subtask once. If it failed, `logLine` gives the reason. */
 export interface SubtaskResult {
   readonly state: OcpSimulatorState;
   readonly ok: boolean;
   readonly logLine: string;
 }
 
-/** Where a subtask runs. */
+/** The subtask to run, with its task and the current state. */
 export interface SubtaskContext {
   readonly state: OcpSimulatorState;
   readonly task: StoredTask;
   readonly subtask: SimulatedSubtask;
 }
 
-/** May be repeated: a subtask that ran when the process died is run again. */
-export type SubtaskHandler = (at: SubtaskContext) => SubtaskResult;
+/**
+ * Does the work of a subtask. It must be repeatable, because an interrupted subtask runs again after a
+ * restart.
+ */
+export type SubtaskHandler = (context: SubtaskContext) => SubtaskResult;
 
-export function succeedSubtask(state: OcpSimulatorState, line: string): SubtaskResult {
-  return { state, ok: true, logLine: `INFO ${line}` };
+export function succeedSubtask(state: OcpSimulatorState, message: string): SubtaskResult {
+  return { state, ok: true, logLine: `INFO ${message}` };
 }
 
-export function failSubtask(state: OcpSimulatorState, line: string): SubtaskResult {
-  return { state, ok: false, logLine: `ERROR ${line}` };
+export function failSubtask(state: OcpSimulatorState, message: string): SubtaskResult {
+  return { state, ok: false, logLine: `ERROR ${message}` };
 }
 
-/** Tries to work on a host. */
+/** Simulates contacting a host. This fails if the host is offline or is set to go down now. */
 export function contactHost(state: OcpSimulatorState, host: SimulatedHost): SubtaskResult {
-  const { habits } = state;
-  if (!isOffline(host) && host.goesDown !== true && !habits.losesHost)
-    return succeedSubtask(state, 'the host answers');
+  const { habits: behavior } = state;
+  const isReachable = !isOffline(host) && host.goesDown !== true && !behavior.losesHost;
+  if (isReachable) return succeedSubtask(state, 'the host answers');
   const next = withHost(state, host.id, { status: 'OFFLINE', goesDown: undefined });
-  return failSubtask({ ...next, habits: { ...habits, losesHost: false } }, `${host.name} does not answer`);
+  return failSubtask({ ...next, habits: { ...behavior, losesHost: false } }, `${host.name} does not answer`);
 }

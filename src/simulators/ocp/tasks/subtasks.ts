@@ -1,4 +1,4 @@
-/** Runs the subtasks of a task in the state of the local OCP: their work, their logs, and what comes next. */
+/** Advances a simulated task: runs a subtask's handler, records its log, and starts the next subtasks. */
 import { MOVE_OUT_HANDLERS, MOVE_OUT_ROLLBACK_HANDLERS } from '../operations/move-out-subtasks.ts';
 import { TAKEOVER_HANDLERS, TAKEOVER_ROLLBACK_HANDLERS } from '../operations/takeover-subtasks.ts';
 import type { SimulatedSubtask } from '../state/schemas.ts';
@@ -10,10 +10,10 @@ const SUBTASK_HANDLERS = { ...MOVE_OUT_HANDLERS, ...TAKEOVER_HANDLERS };
 const ROLLBACK_HANDLERS = { ...MOVE_OUT_ROLLBACK_HANDLERS, ...TAKEOVER_ROLLBACK_HANDLERS };
 const noopHandler: SubtaskHandler = ({ state }) => succeedSubtask(state, 'nothing to do');
 
-/** A state, and the subtasks that began to run with it. */
+/** The new state, and the IDs of the subtasks that were just started. */
 export type TaskTickResult = readonly [state: OcpSimulatorState, started: readonly number[]];
 
-/** Starts what may run, or ends the task. `now` is as OCP writes times. */
+/** Starts the runnable subtasks, or finishes the task if none is left. `now` is an OCP timestamp. */
 export function tickTask(state: OcpSimulatorState, taskId: number, now: string): TaskTickResult {
   const stored = findStoredTask(state, taskId);
   if (stored === undefined) return [state, []];
@@ -21,7 +21,7 @@ export function tickTask(state: OcpSimulatorState, taskId: number, now: string):
   return [withTask(state, taskId, { record }), started];
 }
 
-/** Does the work of a running subtask and goes one beat further. */
+/** Executes a running subtask, records its result, and advances the task. */
 export function runSubtask(
   state: OcpSimulatorState,
   taskId: number,
@@ -31,19 +31,19 @@ export function runSubtask(
   const task = findStoredTask(state, taskId);
   const subtask = task?.record.subtasks.find(({ id }) => id === subtaskId);
   if (task === undefined || subtask?.status !== 'RUNNING') return [state, []];
-  const actions = task.record.operation === 'ROLLBACK' ? ROLLBACK_HANDLERS : SUBTASK_HANDLERS;
-  const outcome = (actions[subtask.name] ?? noopHandler)({ state, task, subtask });
-  const noted = withLog(outcome.state, taskId, subtask, `${now} ${outcome.logLine}`);
+  const handlers = task.record.operation === 'ROLLBACK' ? ROLLBACK_HANDLERS : SUBTASK_HANDLERS;
+  const result = (handlers[subtask.name] ?? noopHandler)({ state, task, subtask });
+  const loggedState = withLog(result.state, taskId, subtask, `${now} ${result.logLine}`);
   const record = finishSubtask(
-    findStoredTask(noted, taskId)?.record ?? task.record,
+    findStoredTask(loggedState, taskId)?.record ?? task.record,
     subtaskId,
-    outcome.ok,
+    result.ok,
     now,
   );
-  return tickTask(withTask(noted, taskId, { record }), taskId, now);
+  return tickTask(withTask(loggedState, taskId, { record }), taskId, now);
 }
 
-/** Adds one more run to the log of a subtask, as OCP separates them. */
+/** Appends one run to a subtask's log, with the separator that OCP uses. */
 function withLog(
   state: OcpSimulatorState,
   taskId: number,

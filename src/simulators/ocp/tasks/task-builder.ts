@@ -5,27 +5,29 @@ interface TaskPlan extends Readonly<Record<string, unknown>> {
   readonly name: string;
   readonly clusterId: number;
   readonly prohibitRollback?: boolean;
-  /** Each awaits the one before it. With `hosts` it is a subtask for each of them, and these run in parallel. */
+  /** The steps, which run in order. A step with `hosts` becomes one parallel subtask per host. */
   readonly steps: readonly { readonly name: string; readonly hosts?: readonly SimulatedHost[] }[];
 }
 
-/** Begins a task `now`, as OCP writes times. */
+/** Adds a running task whose subtasks are all pending. `now` is an OCP timestamp. */
 export function createTask(
   state: OcpSimulatorState,
-  { name, clusterId, steps, prohibitRollback = false, ...order }: TaskPlan,
+  { name, clusterId, steps, prohibitRollback = false, ...taskData }: TaskPlan,
   now: string,
 ): TaskChange {
-  let id = state.lastSubtaskId;
+  let lastSubtaskId = state.lastSubtaskId;
   const stages = steps
-    .map((step) => (step.hosts ?? [undefined]).map((host) => ({ id: ++id, name: step.name, host })))
+    .map((step) =>
+      (step.hosts ?? [undefined]).map((host) => ({ id: ++lastSubtaskId, name: step.name, host })),
+    )
     .filter((stage) => stage.length > 0);
-  const idsOf = (depth: number) => (stages[depth] ?? []).map((one) => one.id);
-  const subtasks = stages.flatMap((stage, depth) =>
+  const listStageIds = (stageIndex: number) => (stages[stageIndex] ?? []).map((subtask) => subtask.id);
+  const subtasks = stages.flatMap((stage, stageIndex) =>
     stage.map(({ host, ...subtask }) => ({
       ...subtask,
       status: 'PENDING',
-      upstreams: idsOf(depth - 1),
-      downstreams: idsOf(depth + 1),
+      upstreams: listStageIds(stageIndex - 1),
+      downstreams: listStageIds(stageIndex + 1),
       tags: host && [{ hostId: host.id, svrIp: host.innerIpAddress }],
     })),
   );
@@ -38,6 +40,6 @@ export function createTask(
     prohibitRollback,
     subtasks,
   };
-  const task = storedTaskSchema.parse({ ...order, record });
+  const task = storedTaskSchema.parse({ ...taskData, record });
   return [withNewTask(state, task), task.record];
 }

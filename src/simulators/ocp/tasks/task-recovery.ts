@@ -8,19 +8,19 @@ import {
   withTask,
 } from '../state/state.ts';
 
-/** Throws OcpFault when OCP has no such task. */
+/** Returns a stored task. Throws `OcpError` if it does not exist. */
 export function requireTask(state: OcpSimulatorState, taskId: number): StoredTask {
   const task = findStoredTask(state, taskId);
   if (task === undefined) throw createOcpRejection('taskNotFound', `There is no task ${taskId}.`);
   return task;
 }
 
-/** What people do to a task. Throws OcpFault when OCP refuses. */
+/** Applies a retry, skip, rollback or abort to a task. Throws `OcpError` if that is not allowed. */
 export function applyTaskAction(
   state: OcpSimulatorState,
   taskId: number,
-  steer: (task: SimulatedTask) => SimulatedTask,
+  action: (task: SimulatedTask) => SimulatedTask,
 ): TaskChange {
-  const record = steer(requireTask(state, taskId).record);
+  const record = action(requireTask(state, taskId).record);
   return [withTask(state, taskId, { record }), record];
 }

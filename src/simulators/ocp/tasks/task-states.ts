@@ -1,26 +1,28 @@
 /**
- * The states of a task and its subtasks, as pure functions on the task's record:
- * - A subtask runs when all its upstreams are over, at most ten at once, and becomes SUCCESSFUL or FAILED. A failed one
- *   does not stop those that do not depend on it; when nothing runs any more, one failed subtask makes the task FAILED.
- * - Retry takes a FAILED task; all its FAILED subtasks run again, in the direction in which the task went.
- * - Skip takes one FAILED subtask: it is DISREGARDED, or undone (PENDING) when it failed in a rollback.
- * - Rollback takes a FAILED task unless it is prohibited, and goes backwards: what is undone is PENDING again. A finished
- *   rollback is a SUCCESSFUL task with the operation ROLLBACK.
- * - Abort ends a RUNNING or FAILED task for good.
+ * The state transitions of a task and its subtasks, as pure functions on the task record.
+ *
+ * - A subtask runs once all its upstreams have finished, and becomes SUCCESSFUL or FAILED. A failure does
+ *   not stop independent subtasks. When nothing is left to run, any failed subtask makes the task FAILED.
+ * - Retry reruns all FAILED subtasks of a FAILED task, in the task's current direction.
+ * - Skip marks one FAILED subtask as DISREGARDED, or as undone (PENDING) during a rollback.
+ * - Rollback runs a FAILED task in reverse, unless that is prohibited. Undone subtasks become PENDING
+ *   again. A finished rollback is a SUCCESSFUL task with the operation ROLLBACK.
+ * - Abort permanently ends a RUNNING or FAILED task.
+ *
+ * Every `now` parameter is an OCP timestamp.
  */
 
 import { createOcpRejection } from '../errors.ts';
 import type { SimulatedSubtask, SimulatedTask } from '../state/schemas.ts';
 
-/** So many subtasks run at once. */
 const MAX_CONCURRENT_SUBTASKS = 10;
 
-/** The task with all its failed subtasks to be run again. Throws OcpFault when OCP refuses that. */
+/** Queues all failed subtasks to run again. Throws `OcpError` unless the task has failed. */
 export function applyRetry(task: SimulatedTask): SimulatedTask {
   return resumeTask(task, task.operation === 'ROLLBACK' ? 'ROLLBACK' : 'RETRY');
 }
 
-/** The task going backwards. Throws OcpFault when OCP refuses that. */
+/** Starts rolling back a failed task. Throws `OcpError` if the task cannot be rolled back. */
 export function applyRollback(task: SimulatedTask): SimulatedTask {
   const next = resumeTask(task, 'ROLLBACK');
   if (task.operation === 'ROLLBACK')
@@ -30,7 +32,7 @@ export function applyRollback(task: SimulatedTask): SimulatedTask {
   return next;
 }
 
-/** The task with one failed subtask passed over. Throws OcpFault when OCP refuses that. */
+/** Skips a subtask and resumes the task. Throws `OcpError` unless the subtask has failed. */
 export function applySkip(task: SimulatedTask, subtaskId: number): SimulatedTask {
   const { status } = requireSubtask(task, subtaskId);
   if (status !== 'FAILED')
@@ -38,11 +40,11 @@ export function applySkip(task: SimulatedTask, subtaskId: number): SimulatedTask
       'taskStateInvalid',
       `Subtask ${subtaskId} is ${status}; only a failed one can be skipped.`,
     );
-  const passed = task.operation === 'ROLLBACK' ? 'PENDING' : 'DISREGARDED';
-  return { ...withSubtask(task, subtaskId, { status: passed, operation: 'SKIP' }), status: 'RUNNING' };
+  const skippedStatus = task.operation === 'ROLLBACK' ? 'PENDING' : 'DISREGARDED';
+  return { ...withSubtask(task, subtaskId, { status: skippedStatus, operation: 'SKIP' }), status: 'RUNNING' };
 }
 
-/** The task given up as it is, at `now` (as OCP writes times). Throws OcpFault when OCP refuses that. */
+/** Aborts a task without undoing anything. Throws `OcpError` unless it is running or has failed. */
 export function applyAbort(task: SimulatedTask, now: string): SimulatedTask {
   if (task.status !== 'RUNNING' && task.status !== 'FAILED')
     throw createOcpRejection('taskStateInvalid', `Task ${task.id} is ${task.status}; it cannot be aborted.`);
@@ -59,25 +61,25 @@ function requireSubtask(task: SimulatedTask, subtaskId: number): SimulatedSubtas
   return subtask;
 }
 
-/** The task after one of its running subtasks came to its end at `now` (as OCP writes times). */
+/** Records the result of a running subtask. */
 export function finishSubtask(
   task: SimulatedTask,
   subtaskId: number,
   ok: boolean,
   now: string,
 ): SimulatedTask {
-  const done = task.operation === 'ROLLBACK' ? 'PENDING' : 'SUCCESSFUL';
-  return withSubtask(task, subtaskId, { status: ok ? done : 'FAILED', finishTime: now });
+  const successStatus = task.operation === 'ROLLBACK' ? 'PENDING' : 'SUCCESSFUL';
+  return withSubtask(task, subtaskId, { status: ok ? successStatus : 'FAILED', finishTime: now });
 }
 
-/** The task one beat further: what may run is started, and when nothing runs the task ends. `started` are those that now run. */
+/** Starts the runnable subtasks and returns their IDs. Finishes the task if no subtask is active. */
 export function startRunnableSubtasks(
   task: SimulatedTask,
   now: string,
 ): { task: SimulatedTask; started: readonly number[] } {
   if (task.status !== 'RUNNING') return { task, started: [] };
-  const running = task.subtasks.filter(({ status }) => status === 'RUNNING').length;
-  const started = listRunnableSubtaskIds(task).slice(0, MAX_CONCURRENT_SUBTASKS - running);
+  const runningCount = task.subtasks.filter(({ status }) => status === 'RUNNING').length;
+  const started = listRunnableSubtaskIds(task).slice(0, MAX_CONCURRENT_SUBTASKS - runningCount);
   const subtasks = task.subtasks.map((subtask) =>
     started.includes(subtask.id) ? startSubtask(subtask, task, now) : subtask,
   );
@@ -98,19 +100,20 @@ function resumeTask(task: SimulatedTask, operation: string): SimulatedTask {
   return { ...task, subtasks, status: 'RUNNING', operation, finishTime: undefined };
 }
 
-/** The subtasks for which nothing has to be awaited any more. */
+/** Lists the subtasks that are queued for a retry or whose dependencies have finished. */
 function listRunnableSubtaskIds({ subtasks, operation }: SimulatedTask): readonly number[] {
-  const idsIn = (...states: readonly string[]) =>
-    new Set(subtasks.filter(({ status }) => states.includes(status)).map(({ id }) => id));
-  const [over, pending] = [idsIn('SUCCESSFUL', 'DISREGARDED'), idsIn('PENDING')];
-  const isDue = ({ id, upstreams, downstreams }: SimulatedSubtask) =>
+  const getIdsWithStatus = (...statuses: readonly string[]) =>
+    new Set(subtasks.filter(({ status }) => statuses.includes(status)).map(({ id }) => id));
+  const finishedIds = getIdsWithStatus('SUCCESSFUL', 'DISREGARDED');
+  const pendingIds = getIdsWithStatus('PENDING');
+  const isUnblocked = ({ id, upstreams, downstreams }: SimulatedSubtask) =>
     operation === 'ROLLBACK'
-      ? over.has(id) && downstreams.every((one) => pending.has(one))
-      : pending.has(id) && upstreams.every((one) => over.has(one));
-  return subtasks.filter((one) => one.status === 'READY' || isDue(one)).map(({ id }) => id);
+      ? finishedIds.has(id) && downstreams.every((dependencyId) => pendingIds.has(dependencyId))
+      : pendingIds.has(id) && upstreams.every((dependencyId) => finishedIds.has(dependencyId));
+  return subtasks.filter((subtask) => subtask.status === 'READY' || isUnblocked(subtask)).map(({ id }) => id);
 }
 
-/** The start time is that of the first run, as OCP reckons durations. */
+/** Marks a subtask as running. A rerun keeps the first start time, as in OCP. */
 function startSubtask(subtask: SimulatedSubtask, task: SimulatedTask, now: string): SimulatedSubtask {
   const runTime = subtask.runTime + 1;
   const startTime = subtask.startTime ?? now;
