@@ -163,7 +163,7 @@ const migrationEventSchemas = [
     credentialId: z.number().optional(),
     /** The hosts that the move-out itself deletes. */
     hostsToDelete: z.array(deletionRequestSchema).optional(),
-    /** The source has no hosts other than those that are to be deleted with this cluster. */
+    /** The source has no hosts other than those to be deleted with this cluster, or by other open requests. */
     hasOnlyTheseHosts: z.literal(true).optional(),
   }),
   /** OCP has accepted the call. `clusterId`: of the cluster in that OCP. */

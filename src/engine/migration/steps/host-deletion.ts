@@ -10,7 +10,12 @@ import {
   toDeletionRequests,
 } from '../../../domain/hosts/deletion.ts';
 import type { Failure } from '../../../domain/migration/failure.ts';
-import { listClustersForHostCheck, type MigrationState } from '../../../domain/migration/migration.ts';
+import type { Migration } from '../../../domain/migration/history.ts';
+import {
+  isPending,
+  listClustersForHostCheck,
+  type MigrationState,
+} from '../../../domain/migration/migration.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
 import { OcpError } from '../../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../../context.ts';
@@ -59,9 +64,10 @@ export async function observeHosts(
 }
 
 async function fetchInventory(
-  { engine, request, migration }: StepContext,
+  context: StepContext,
   observation: DetailedObservation,
 ): Promise<{ readonly hosts?: readonly InventoryHost[]; readonly failure?: Failure }> {
+  const { engine, request, migration } = context;
   const source = getOcpByRole(engine, request, 'source');
   const unreadable = (message: string) => ({ failure: { message, ocp: source.name } });
   // Hosts are deleted only while the source confirms that it has released their cluster.
@@ -77,7 +83,7 @@ async function fetchInventory(
         `OCP ${source.name} returned an empty cluster list, but its hosts still run the cluster.`,
       );
     // An OCP that is restarting, or has revoked our role, also returns an empty list.
-    if (hosts.length > 0 || isEmptyInventoryExpected(migration)) return { hosts };
+    if (hosts.length > 0 || (await isEmptyInventoryExpected(context))) return { hosts };
     return unreadable(`OCP ${source.name} returned an empty host list.`);
   } catch (error) {
     return { failure: toFailure(error) };
@@ -91,10 +97,20 @@ function runsMovedOutCluster({ services }: InventoryHost, migration: MigrationSt
   return services.some(({ type, name }) => type === 'OB_CLUSTER' && clusters.includes(name));
 }
 
-function isEmptyInventoryExpected(migration: MigrationState): boolean {
+/** Lists the unfinished migrations of other open requests with the same source. They delete hosts from it too. */
+export async function listConcurrentMigrations({ engine, request }: StepContext): Promise<Migration[]> {
+  return (await engine.requestStore.listActive())
+    .filter(({ request: other }) => other.id !== request.id && other.spec.source === request.spec.source)
+    .flatMap(({ request: other }) => other.migrations.filter(({ outcome }) => outcome === undefined));
+}
+
+/** Whether the source may have no hosts left, because this migration and concurrent ones have deleted them all. */
+async function isEmptyInventoryExpected(context: StepContext): Promise<boolean> {
+  const { migration } = context;
   const { mayInventoryBeEmpty = false, requests } = migration.hostDeletion;
   const isRequested = (key: string) => requests.some(({ cluster }) => cluster === key);
-  return mayInventoryBeEmpty && listClustersForHostCheck(migration).every(isRequested);
+  if (!mayInventoryBeEmpty || !listClustersForHostCheck(migration).every(isRequested)) return false;
+  return !(await listConcurrentMigrations(context)).some(isPending);
 }
 
 async function fetchOtherListings(context: StepContext): Promise<OcpListing[]> {

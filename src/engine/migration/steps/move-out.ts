@@ -3,7 +3,11 @@
 import { getClusterKey, isOffline } from '../../../domain/cluster/cluster.ts';
 import { shouldKeepClusterInfo } from '../../../domain/cluster/cluster-plan.ts';
 import type { ClusterFacts } from '../../../domain/cluster/preflight.ts';
-import { listRemainingHosts, retainHostsInUse } from '../../../domain/hosts/approved-hosts.ts';
+import {
+  listApprovedHosts,
+  listRemainingHosts,
+  retainHostsInUse,
+} from '../../../domain/hosts/approved-hosts.ts';
 import { omitUnreadableThirdOcps } from '../../../domain/hosts/classification.ts';
 import { toDeletionRequests } from '../../../domain/hosts/deletion.ts';
 import { mayHaveLeftSource } from '../../../domain/migration/migration.ts';
@@ -15,6 +19,7 @@ import { fetchClusterFacts } from '../../observation/cluster-facts.ts';
 import { requireListedCluster } from '../../observation/cluster-lookup.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { getTimeAfter } from '../../time.ts';
+import { listConcurrentMigrations } from './host-deletion.ts';
 import { prepareMigration } from './preflight.ts';
 import { sendOnce } from './send-once.ts';
 
@@ -49,9 +54,12 @@ export async function startMoveOut(context: StepContext, operation: Operation): 
   for (const member of migration.clusterSpecs)
     if (migration.knownLocations[getClusterKey(member)] === 'source')
       await trackCluster(engine, request, ocp, member);
+  const otherHostIds = (await listConcurrentMigrations(context))
+    .flatMap(({ clusterSpecs }) => clusterSpecs.flatMap(listApprovedHosts))
+    .map(({ id }) => id);
   const details = {
     hostsToDelete: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
-    hasOnlyTheseHosts: isWholeInventory(params.deleteHostIds, facts) || undefined,
+    hasOnlyTheseHosts: isWholeInventory([...params.deleteHostIds, ...otherHostIds], facts) || undefined,
   };
   return sendOnce(context, operation, { record: facts.cluster, details }, () =>
     ocp.moveOut(facts.cluster.id, params),
