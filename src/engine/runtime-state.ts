@@ -6,6 +6,17 @@ import type { MigrationRequest } from '../domain/request/request.ts';
 import type { BackupOutcome } from '../ports/ocp-client.ts';
 import type { TimedCondition } from './time.ts';
 
+/** A series of attempts at a write, none of which was sent. Times are from the monotonic clock. */
+export interface UnsentWrite {
+  readonly firstAttemptAt: Date;
+  readonly lastAttemptAt: Date;
+  /** The backoff after the last attempt. */
+  readonly delayMs: number;
+  readonly failure: Failure;
+  /** How many operator decisions the migration had. A new decision ends the series. */
+  readonly decisionCount: number;
+}
+
 /** What was last seen of a part. In memory only: it is read again after a restart. */
 export interface RuntimeState {
   /** As Moveout itself recorded it last. Messages that wait for Slack read it. */
@@ -31,7 +42,7 @@ export interface RuntimeState {
   /** Since when hosts in the source have delayed the migration. */
   hostWait?: TimedCondition | undefined;
   /** The last write was not sent, and is not repeated before `delayMs` has passed. */
-  unsentWrite?: { readonly at: Date; readonly delayMs: number; readonly failure: Failure } | undefined;
+  unsentWrite?: UnsentWrite | undefined;
   recoverySentAt?: Date | undefined;
   recheckTimerStartedAt?: Date | undefined;
   /** `answers`: by cluster and tenant. */

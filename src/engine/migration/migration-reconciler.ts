@@ -282,7 +282,9 @@ async function enrichEvents(
     if (operation.kind === 'task' && runtime.task !== undefined)
       return { events: [{ ...event, ...(await fetchTaskFailure(context, runtime.task, operation.intent)) }] };
   }
-  if (event?.type === 'stall-cleared') return { events: [event, ...(await recheckAfterOutage(context))] };
+  // Successful reads do not show that writes can be sent again, so the stall lasts until the next attempt.
+  if (event?.type === 'stall-cleared')
+    return waitToResend(context) ?? { events: [event, ...(await recheckAfterOutage(context))] };
   if (event?.type === 'ended') {
     // Follow-ups are checked first, so that the message about the outcome can list them.
     await checkFollowUps(engine, request, { ...migration, ...foldMigration(migration, event) });

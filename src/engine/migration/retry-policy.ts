@@ -6,6 +6,7 @@ import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { OcpError } from '../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../context.ts';
 import { toFailure } from '../failure-mapping.ts';
+import type { UnsentWrite } from '../runtime-state.ts';
 import { getTimeAfter, hasElapsed } from '../time.ts';
 
 /** Notes an error in memory, and returns when the errors began. Errors with the same cause share a `key`. */
@@ -31,11 +32,13 @@ function recordTransientError(
  * Schedules a retry, or stalls the migration if it has been failing for too long.
  *
  * @param failure The underlying failure, if one is known.
+ * @param failingSince When it began, if events have been stored since then.
  */
 export function retryOrStall(
   context: StepContext,
   reason: StallReason,
   failure: Failure = { message: '' },
+  failingSince?: Date,
 ): StepResult {
   const { engine, request, migration } = context;
   const { timeouts } = engine;
@@ -48,7 +51,7 @@ export function retryOrStall(
   const stallAfterMs = hasUnmanagedCluster(migration)
     ? timeouts.unmanagedStallAfterMs
     : timeouts.stallAfterMs;
-  if (hasElapsed(engine, since, stallAfterMs) && migration.stallReason !== reason)
+  if (hasElapsed(engine, failingSince ?? since, stallAfterMs) && migration.stallReason !== reason)
     return { events: [{ type: 'stalled', reason, failure: { message, ocp, ...(origin && { origin }) } }] };
   return {
     requeueAt: getTimeAfter(
@@ -64,23 +67,39 @@ function findResponsibleRole({ operation }: MigrationState, reason: StallReason)
   return reason === 'listing-mismatch' ? 'target' : 'source';
 }
 
-const MAX_RESEND_DELAY_MS = 60_000;
+const MAX_RESEND_DELAY_MS = 5 * 60_000;
 
-/** Notes that a write was not sent. Each further attempt doubles the delay, because every attempt stores events. */
-export function recordUnsentWrite(
-  { engine, runtime }: StepContext,
-  { failure, nextTryMs = 0 }: OcpError,
-): void {
-  const backoffMs = Math.min(2 * (runtime.unsentWrite?.delayMs ?? 0), MAX_RESEND_DELAY_MS);
-  runtime.unsentWrite = { at: engine.monotonicClock.now(), delayMs: Math.max(nextTryMs, backoffMs), failure };
+function findUnsentWrite({ migration, runtime: { unsentWrite } }: StepContext): UnsentWrite | undefined {
+  return unsentWrite?.decisionCount === migration.history.decisions.length ? unsentWrite : undefined;
+}
+
+/**
+ * Notes that a write was not sent, and schedules the next attempt or stalls the migration.
+ * Each further attempt doubles the delay, because every attempt stores events.
+ *
+ * @param ocp The name of the OCP that the write was meant for.
+ */
+export function deferUnsentWrite(context: StepContext, ocp: string, error: OcpError): StepResult {
+  const previous = findUnsentWrite(context);
+  const now = context.engine.monotonicClock.now();
+  const backoffMs = Math.min(2 * (previous?.delayMs ?? 0), MAX_RESEND_DELAY_MS);
+  const unsentWrite = {
+    firstAttemptAt: previous?.firstAttemptAt ?? now,
+    lastAttemptAt: now,
+    delayMs: Math.max(error.nextTryMs ?? 0, backoffMs),
+    failure: { ocp, ...error.failure },
+    decisionCount: context.migration.history.decisions.length,
+  };
+  context.runtime.unsentWrite = unsentWrite;
+  return retryOrStall(context, 'unreachable', unsentWrite.failure, unsentWrite.firstAttemptAt);
 }
 
 /** Waits out the backoff after a write that was not sent; `undefined` once it may be repeated. */
 export function waitToResend(context: StepContext): StepResult | undefined {
-  const { unsentWrite } = context.runtime;
-  if (unsentWrite === undefined || hasElapsed(context.engine, unsentWrite.at, unsentWrite.delayMs))
+  const unsentWrite = findUnsentWrite(context);
+  if (unsentWrite === undefined || hasElapsed(context.engine, unsentWrite.lastAttemptAt, unsentWrite.delayMs))
     return undefined;
-  return retryOrStall(context, 'unreachable', unsentWrite.failure);
+  return retryOrStall(context, 'unreachable', unsentWrite.failure, unsentWrite.firstAttemptAt);
 }
 
 /** Schedules the next read of the source's hosts. If the last one failed, the card says so until the migration stalls. */

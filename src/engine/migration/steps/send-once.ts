@@ -14,7 +14,7 @@ import { observeMigration } from '../../observation/observer.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { deleteRejectedSecret, type SentSecrets } from '../../secrets/request-secrets.ts';
 import { explainStaleRecord } from '../../takeover/precheck.ts';
-import { recordUnsentWrite } from '../retry-policy.ts';
+import { deferUnsentWrite } from '../retry-policy.ts';
 
 type IntentEvent = Extract<MigrationEvent, { type: 'operation-intended' }>;
 
@@ -65,11 +65,10 @@ export async function sendOnce(
     // The intent is stored, so the next reconciliation finds out whether OCP received the call.
     if (!(error instanceof OcpError)) throw error;
     if (error.nextTryMs !== undefined) {
-      recordUnsentWrite(context, error);
       await context.record({ type: 'operation-deferred' });
-      // The retry policy repeats the call, and stalls the migration if the error persists.
-      throw error;
+      return deferUnsentWrite(context, ocp.name, error);
     }
+    context.runtime.unsentWrite = undefined;
     // A gateway may have sent the call twice, in which case OCP rejects only the duplicate.
     if (!isRejection(error) || (await mayHaveBeenAccepted(context, intent))) return requeueNow;
     if (sent !== undefined) await deleteRejectedSecret(engine.secretStore, request.id, sent, error.failure);

@@ -15,7 +15,7 @@ import { getOcpByRole } from '../../ocp-lookup.ts';
 import { loadRequestSecrets } from '../../secrets/request-secrets.ts';
 import { precheckWithStoredSecrets } from '../../takeover/precheck.ts';
 import { getTimeAfter } from '../../time.ts';
-import { recordUnsentWrite } from '../retry-policy.ts';
+import { deferUnsentWrite } from '../retry-policy.ts';
 
 type TaskOperationState = Extract<OperationState, { kind: 'task' }>;
 
@@ -90,32 +90,24 @@ export async function recoverTask(context: StepContext): Promise<StepResult> {
   const precheckFailure = await precheckBeforeAbort(context, operation, task).catch(toFailure);
   if (!(await context.record({ type: 'task-recovery-sent' }))) return pollAgain;
   context.runtime.recoverySentAt = engine.monotonicClock.now();
-  const failure =
-    precheckFailure ??
-    (await sendTaskRecovery(ocp, task, operation).then(noop, (error: unknown) =>
-      handleRecoveryError(context, operation, error),
-    ));
+  let failure = precheckFailure;
+  try {
+    if (failure === undefined) await sendTaskRecovery(ocp, task, operation);
+  } catch (error) {
+    if (error instanceof OcpError && error.nextTryMs !== undefined) {
+      const { pendingAction, skip } = operation;
+      context.runtime.recoverySentAt = undefined;
+      await context.record({ type: 'operation-deferred', pendingAction, skip: skip && [...skip] });
+      return deferUnsentWrite(context, ocp.name, error);
+    }
+    failure = requireRejection(error);
+  }
+  context.runtime.unsentWrite = undefined;
   if (failure === undefined) return pollAgain;
   context.runtime.recoverySentAt = undefined;
   return {
     events: [{ type: 'stalled', reason: 'task-failed', failure, task: migration.history.stall?.task }],
   };
-}
-
-const noop = () => undefined;
-
-/** Returns OCP's rejection and rethrows other errors. A call that was not sent is first recorded as deferred. */
-async function handleRecoveryError(
-  context: StepContext,
-  { pendingAction, skip }: TaskOperationState,
-  error: unknown,
-): Promise<Failure> {
-  if (error instanceof OcpError && error.nextTryMs !== undefined) {
-    context.runtime.recoverySentAt = undefined;
-    recordUnsentWrite(context, error);
-    await context.record({ type: 'operation-deferred', pendingAction, skip: skip && [...skip] });
-  }
-  return requireRejection(error);
 }
 
 /** Aborting a takeover is irreversible, so the source must first confirm that it can take the cluster back. */
