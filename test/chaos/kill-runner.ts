@@ -41,8 +41,8 @@ export async function runChaosTest(
   const perRound = database === undefined ? 5 : 1;
   const rounds = Math.ceil(kills / perRound);
   const random = createSeededRandom(seed);
-  // One cluster stays, as an OCP's metadata cluster would. If concurrent requests emptied the source,
-  // Moveout could not tell its empty lists from an outage, and would ask an operator.
+  // One cluster stays, as an OCP's metadata cluster would. If a kill loses the response to the very last
+  // move-out, an empty source looks like an outage, and Moveout rightly asks an operator.
   const harness = await startChaosHarness(rounds * CLUSTERS_PER_ROUND + 1, database);
   const disruptions = [harness.killAndRestart];
   if (database !== undefined)
