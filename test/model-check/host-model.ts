@@ -1,4 +1,4 @@
-/** The model checker's hosts. Each cluster has one, which the real classification judges. */
+/** The model checker's hosts. Each cluster has one host, which the production code classifies. */
 
 import type { InventoryHost, OcpListing } from '../../src/domain/cluster/cluster.ts';
 import { listRemainingHosts } from '../../src/domain/hosts/approved-hosts.ts';
@@ -8,7 +8,7 @@ import { type MigrationState, mayHaveLeftSource } from '../../src/domain/migrati
 import type { OcpRole } from '../../src/domain/request/events.ts';
 import { buildClusterSpec } from '../fixtures/requests.ts';
 
-/** What may happen to the hosts; each number is how often. */
+/** The host faults that may occur in a scenario. Each number is how often the fault may occur. */
 export interface HostFaults {
   /** The source's host list is unreadable for a while. */
   readonly hostOutages: number;
@@ -35,7 +35,7 @@ interface ModelHost {
   readonly sharedWith?: 'source' | 'third';
   /** Whether Moveout has received a response that shows the sharing. */
   readonly isReported?: true;
-  /** It was deleted, and Moveout has not seen yet that it is back. */
+  /** Set if the host was deleted and added again, and Moveout has not observed that yet. */
   readonly isReadded?: true | undefined;
 }
 
@@ -54,7 +54,7 @@ export function createHostModel(clusters: readonly string[], faults: HostFaults)
 
 export const getHostName = (cluster: string) => `${cluster}-host`;
 
-/** The source has taken the cluster back. */
+/** Adds a cluster's host to the source again, after the source has taken the cluster back. */
 export function withHost(model: HostModel, cluster: string): HostModel {
   const listed = { ...model.listed, [cluster]: model.listed[cluster] ?? { isReadded: true } };
   return { ...model, listed };
@@ -69,15 +69,15 @@ export function withoutHosts(model: HostModel, clusters: readonly string[]): Hos
  * The takeover invariant: whether the source has an online host that nothing else uses and nobody has overridden.
  * A source that was seen without the host need not respond, so Moveout cannot know if it is added again.
  */
-export function mustBeDeleted(model: HostModel, cluster: string, silent?: OcpRole): boolean {
+export function mustBeDeleted(model: HostModel, cluster: string, unreachableOcp?: OcpRole): boolean {
   const host = model.listed[cluster];
   if (host === undefined || model.overridden.includes(cluster)) return false;
-  if (host.isReadded && !isInventoryReadable(model, silent)) return false;
+  if (host.isReadded && !isInventoryReadable(model, unreachableOcp)) return false;
   return !host.isOffline && host.sharedWith === undefined;
 }
 
-const isInventoryReadable = (model: HostModel, silent?: OcpRole) =>
-  model.unreadable !== 'inventory' && silent !== 'source';
+const isInventoryReadable = (model: HostModel, unreachableOcp?: OcpRole) =>
+  model.unreadable !== 'inventory' && unreachableOcp !== 'source';
 
 /**
  * The deletion invariant: only an online host that nothing else uses is deleted.
@@ -107,10 +107,10 @@ export function withReported(model: HostModel, observed: readonly RemainingHost[
 export function observeHost(
   model: HostModel,
   cluster: string,
-  part: MigrationState,
-  silent?: OcpRole,
+  migration: MigrationState,
+  unreachableOcp?: OcpRole,
 ): RemainingHost[] {
-  const ref = {
+  const hostRef = {
     id: 1,
     name: getHostName(cluster),
     address: cluster,
@@ -118,31 +118,39 @@ export function observeHost(
     sqlPort: 2881,
     sshPort: 22,
   };
-  const move = buildClusterSpec({
+  const clusterSpec = buildClusterSpec({
     name: cluster,
     hostsToDelete: [],
-    retainedHosts: [{ ...ref, deleteIfOnline: true }],
+    retainedHosts: [{ ...hostRef, deleteIfOnline: true }],
   });
   const host = model.listed[cluster];
-  const listIn = (ocp: 'source' | 'third'): InventoryHost[] => {
+  const listInventory = (ocp: 'source' | 'third'): InventoryHost[] => {
     if (host === undefined) return [];
     const services = host.sharedWith === ocp ? [{ type: 'OB_CLUSTER', name: 'guest:1' }] : [];
-    return [{ ...ref, status: host.isOffline ? 'OFFLINE' : 'ONLINE', services }];
+    return [{ ...hostRef, status: host.isOffline ? 'OFFLINE' : 'ONLINE', services }];
   };
   const third: OcpListing =
     model.unreadable === 'third'
       ? { ocp: 'third', unreadable: 'It is down.' }
-      : { ocp: 'third', clusters: [], hosts: listIn('third') };
+      : { ocp: 'third', clusters: [], hosts: listInventory('third') };
   const facts = {
-    cluster: { ...move, ocp: 'source' },
-    listings: mayHaveLeftSource(part) ? omitUnreadableThirdOcps([third], 'target') : [third],
+    cluster: { ...clusterSpec, ocp: 'source' },
+    listings: mayHaveLeftSource(migration) ? omitUnreadableThirdOcps([third], 'target') : [third],
   };
-  const inventory = isInventoryReadable(model, silent) ? listIn('source') : undefined;
-  const remaining = listRemainingHosts({ ...part, clusterSpecs: [move] }, move, inventory, facts);
-  return remaining.map((found) => ({ ...found, cluster }));
+  const inventory = isInventoryReadable(model, unreachableOcp) ? listInventory('source') : undefined;
+  const remaining = listRemainingHosts(
+    { ...migration, clusterSpecs: [clusterSpec] },
+    clusterSpec,
+    inventory,
+    facts,
+  );
+  return remaining.map((remainingHost) => ({ ...remainingHost, cluster }));
 }
 
-/** Everything that can happen to the hosts next. `released` are the clusters that the source no longer manages. */
+/**
+ * Yields everything that can happen to the hosts next. `released` lists the clusters that the source no
+ * longer manages.
+ */
 export function* generateHostTransitions(
   model: HostModel,
   released: readonly string[],
@@ -158,19 +166,22 @@ export function* generateHostTransitions(
   if (unreadable === undefined && thirdOutages > 0)
     yield ['the third OCP is unreachable', { ...model, unreadable: 'third', thirdOutages: thirdOutages - 1 }];
   for (const [cluster, host] of Object.entries(model.listed)) {
-    const change = (next: ModelHost) => ({
+    const withChange = (next: ModelHost) => ({
       ...model,
       listed: { ...model.listed, [cluster]: { ...host, ...next } },
     });
     if (hostChanges > 0) {
-      const what = `the host of ${cluster} is ${host.isOffline ? 'online' : 'offline'}`;
-      yield [what, { ...change({ isOffline: !host.isOffline || undefined }), hostChanges: hostChanges - 1 }];
+      const label = `the host of ${cluster} is ${host.isOffline ? 'online' : 'offline'}`;
+      yield [
+        label,
+        { ...withChange({ isOffline: !host.isOffline || undefined }), hostChanges: hostChanges - 1 },
+      ];
     }
     if (hostSharings > 0 && unreadable === undefined)
       for (const sharedWith of ['source', 'third'] as const)
         yield [
           `the ${sharedWith} shares the host of ${cluster}`,
-          { ...change({ sharedWith }), hostSharings: hostSharings - 1 },
+          { ...withChange({ sharedWith }), hostSharings: hostSharings - 1 },
         ];
     if (model.hasSlowDeletion && released.includes(cluster))
       yield [`the host of ${cluster} disappears`, withoutHosts(model, [cluster])];

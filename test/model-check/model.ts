@@ -1,6 +1,10 @@
 /**
- * Walks every way that a part can go: two OCPs that take, refuse, lose, delay and fail calls, people who press every
- * button, and others who work in the consoles meanwhile. Gives the shortest story for each promise that does not hold.
+ * An explicit-state model checker for one migration.
+ *
+ * It runs the real state machine against a model of its environment: two OCPs that accept, reject, lose,
+ * delay or fail operations, operators who choose every available recovery action, and manual changes in the
+ * OCP consoles. The search is breadth-first, so a violated invariant is reported with its shortest trace.
+ * The model's transitions also check invariants, and throw when one is violated.
  */
 
 import { listRecoveryActions } from '../../src/domain/actions/available-actions.ts';
@@ -49,90 +53,86 @@ import {
   withReported,
 } from './host-model.ts';
 
+/** The faults that may occur in a scenario. Each number is a budget: how often the fault may occur. */
 export interface ModelFaults extends Partial<HostFaults> {
-  /** How often somebody does something in a console. */
+  /** Manual changes in an OCP console. */
   readonly consoleActions?: number;
-  /** What they begin there takes its time, and may fail. */
+  /** Whether a manual takeover runs as a task, which takes time and may fail. */
   readonly hasSlowConsoleTasks?: boolean;
-  /** How often a cluster is busy in the new OCP, though it is listed there. */
+  /** Periods in which the target lists a cluster but reports it as busy. */
   readonly busyPeriods?: number;
-  /** There is a third OCP, and somebody may take a cluster over in it. */
+  /** Whether a third OCP exists, in which someone may take a cluster over. */
   readonly hasThirdOcp?: boolean;
-  /** This OCP does not show us what it has; its hosts tell. */
+  /** The OCP that omits its clusters from its cluster list. Only its host list reveals them. */
   readonly hidingOcp?: OcpRole | 'none';
-  /** How often an OCP cannot be read for a while. */
+  /** Temporary outages of the source or the target. */
   readonly outages?: number;
-  /** This OCP is switched off for good while it has none of the clusters. */
+  /** The OCP that may be shut down permanently while it manages none of the clusters. */
   readonly decommissionedOcp?: OcpRole | 'none';
-  /** How often an OCP answers with an old list. */
+  /** Periods in which an OCP returns a stale cluster list. */
   readonly staleLists?: number;
-  /** How often an OCP is set up anew, and knows no task any more. */
+  /** Reinstallations of an OCP, after which it has forgotten its tasks. */
   readonly ocpResets?: number;
-  /** How often primary and standby change roles. */
+  /** Role switches between primary and standby. */
   readonly roleSwitches?: number;
 }
 interface ModelTask {
   readonly id: number;
   readonly intent: Operation;
   readonly kind: 'running' | 'rolling-back' | 'failed' | 'succeeded' | 'rolled-back';
-  /** It has failed since people last decided, so none of them knows. */
+  /** Set if the task failed after the last recovery action, so no operator has seen the failure. */
   readonly hasUnseenFailure?: true | undefined;
 }
+/** The migration's state, the true state of its environment, and the remaining fault budgets. */
 export interface ModelState extends Required<Omit<ModelFaults, keyof HostFaults>> {
   readonly migration: MigrationState;
-  /** Which OCPs have each cluster. */
+  /** The OCPs that manage each cluster. */
   readonly managedBy: Readonly<Record<string, readonly (OcpRole | 'third')[]>>;
   readonly tasks: readonly ModelTask[];
-  /** A call that may still arrive, for five minutes. */
+  /** An operation that was sent and may still reach its OCP, for up to five minutes. */
   readonly delayedOperation?: Operation | undefined;
-  /** The steps that OCPs took since people last decided. */
+  /** The calls that the OCPs have accepted since the last recovery action. */
   readonly acceptedCalls: readonly string[];
   readonly unreachableOcp?: OcpRole | undefined;
-  /** The silent OCP had a cluster when people last decided, and the question did not name it. */
+  /**
+   * Set if the unreachable OCP managed a cluster at the last recovery action, and the confirmation did not
+   * name it.
+   */
   readonly isOutageUndisclosed?: true | undefined;
   readonly primary: string;
-  /** What changed last in an OCP's list. */
+  /** The most recent change to an OCP's cluster list. */
   readonly lastListChange?: { readonly cluster: string; readonly ocp: OcpRole } | undefined;
-  /** That is not in the list that it gives. */
+  /** Set while the OCP's cluster list does not yet reflect `lastListChange`. */
   readonly isListStale?: true | undefined;
-  /** What was seen a minute ago, and still is. */
+  /** The key of an observation that has been stable for a minute. */
   readonly confirmedObservation?: string | undefined;
   readonly isBusy?: true | undefined;
-  /** Somebody has moved a cluster in a console. */
+  /** Whether someone has moved a cluster in a console. */
   readonly wasMovedManually?: boolean;
   readonly hosts: HostModel;
-  /** The clusters whose backups were set where they are. */
+  /** The clusters whose backup strategies have been recreated. */
   readonly backups: readonly string[];
-  /** The clusters whose password is known, for an OCP that takes them over. */
+  /** The clusters whose password is available for a takeover. */
   readonly passwords: readonly string[];
 }
-/** A test breaks them. */
+/** The transitions under test. The mutation test replaces them. */
 export const transitionTable = { transitions: TRANSITIONS };
 
-type Successors = Generator<readonly [what: string, next: ModelState]>;
+type Successors = Generator<readonly [label: string, next: ModelState]>;
 
 const formatOperation = ({ kind, cluster, ocp }: Operation) => `${kind} ${cluster} ${ocp}`;
-const isManagedBy = ({ managedBy: has }: ModelState, { cluster, ocp }: Operation) =>
-  has[cluster]?.includes(ocp) ?? false;
-const managesAnyCluster = ({ managedBy: has }: ModelState, ocp?: OcpRole) =>
-  ocp !== undefined && Object.values(has).flat().includes(ocp);
-/** As the OCP lists it; undefined when that cannot be known. */
-function observeListing(state: ModelState, step: Operation): boolean | undefined {
-  const {
-    unreachableOcp: silent,
-    hidingOcp: hides,
-    isListStale: isOld,
-    lastListChange: changed,
-    migration: part,
-  } = state;
-  if (silent === step.ocp) return undefined;
-  const isChanged = changed?.cluster === step.cluster && changed.ocp === step.ocp;
-  const isIn = isManagedBy(state, step) !== (isOld === true && isChanged);
-  return isIn && hides === step.ocp
-    ? shouldListCluster(part, step.cluster, step.ocp)
-      ? undefined
-      : false
-    : isIn;
+const isManagedBy = ({ managedBy }: ModelState, { cluster, ocp }: Operation) =>
+  managedBy[cluster]?.includes(ocp) ?? false;
+const managesAnyCluster = ({ managedBy }: ModelState, ocp?: OcpRole) =>
+  ocp !== undefined && Object.values(managedBy).flat().includes(ocp);
+/** Whether the operation's OCP appears to list its cluster, or undefined if Moveout cannot tell. */
+function observeListing(state: ModelState, operation: Operation): boolean | undefined {
+  const { unreachableOcp, hidingOcp, isListStale, lastListChange, migration } = state;
+  if (unreachableOcp === operation.ocp) return undefined;
+  const isLastChange = lastListChange?.cluster === operation.cluster && lastListChange.ocp === operation.ocp;
+  const isListed = isManagedBy(state, operation) !== (isListStale === true && isLastChange);
+  if (!isListed || hidingOcp !== operation.ocp) return isListed;
+  return shouldListCluster(migration, operation.cluster, operation.ocp) ? undefined : false;
 }
 const applyEvents = (state: ModelState, ...events: readonly MigrationEvent[]): ModelState => ({
   ...state,
@@ -140,26 +140,27 @@ const applyEvents = (state: ModelState, ...events: readonly MigrationEvent[]): M
 });
 
 function observeLocations(state: ModelState): ClusterLocations {
-  const seen = (cluster: string, ocp: OcpRole) => observeListing(state, { kind: 'move-out', cluster, ocp });
+  const isListedIn = (cluster: string, ocp: OcpRole) =>
+    observeListing(state, { kind: 'move-out', cluster, ocp });
   return Object.fromEntries(
     state.migration.clusters.map((cluster) => [
       cluster,
       resolveLocation(state.migration, cluster, {
-        source: seen(cluster, 'source'),
-        target: seen(cluster, 'target'),
+        source: isListedIn(cluster, 'source'),
+        target: isListedIn(cluster, 'target'),
         other: state.migration.destination !== 'none' && state.managedBy[cluster]?.includes('third') === true,
       }),
     ]),
   );
 }
 
-// ---- what OCPs do
+// ---- The environment: OCPs and their consoles
 
-function setListed(state: ModelState, { cluster, ocp }: Operation, isIn: boolean): ModelState {
-  const others = (state.managedBy[cluster] ?? []).filter((side) => side !== ocp);
-  const has = { ...state.managedBy, [cluster]: isIn ? [...others, ocp].toSorted() : others };
-  const hosts = isIn && ocp === 'source' ? withHost(state.hosts, cluster) : state.hosts;
-  return { ...state, managedBy: has, hosts, lastListChange: { cluster, ocp }, isListStale: undefined };
+function setListed(state: ModelState, { cluster, ocp }: Operation, isListed: boolean): ModelState {
+  const others = (state.managedBy[cluster] ?? []).filter((manager) => manager !== ocp);
+  const managedBy = { ...state.managedBy, [cluster]: isListed ? [...others, ocp].toSorted() : others };
+  const hosts = isListed && ocp === 'source' ? withHost(state.hosts, cluster) : state.hosts;
+  return { ...state, managedBy, hosts, lastListChange: { cluster, ocp }, isListStale: undefined };
 }
 const setTaskStatus = (state: ModelState, id: number, kind: ModelTask['kind']): ModelState => ({
   ...state,
@@ -169,7 +170,9 @@ const setTaskStatus = (state: ModelState, id: number, kind: ModelTask['kind']): 
 });
 
 const isLatestTask = ({ tasks }: ModelState, { id, intent }: ModelTask) =>
-  !tasks.some((one) => one.id > id && one.intent.cluster === intent.cluster && one.intent.ocp === intent.ocp);
+  !tasks.some(
+    (other) => other.id > id && other.intent.cluster === intent.cluster && other.intent.ocp === intent.ocp,
+  );
 export const isTaskRunning = ({ kind }: ModelTask) => kind === 'running' || kind === 'rolling-back';
 const isTaskBlocking = (state: ModelState, task: ModelTask) =>
   isTaskRunning(task) || (task.kind === 'failed' && isLatestTask(state, task));
@@ -178,22 +181,25 @@ const hasBlockingTask = (state: ModelState, { cluster, ocp }: Operation) =>
     (task) => task.intent.cluster === cluster && task.intent.ocp === ocp && isTaskBlocking(state, task),
   );
 
-/** No call is sent twice, unless people decide again. */
+/** Records a call, and throws if it was already sent since the last recovery action. */
 function recordSentOnce(state: ModelState, call: string): ModelState {
-  if (state.acceptedCalls.includes(call)) throw new Error(`${call}: sent again, and nobody asked for it`);
+  if (state.acceptedCalls.includes(call)) throw new Error(`${call}: sent again without a recovery action`);
   return { ...state, acceptedCalls: [...state.acceptedCalls, call] };
 }
 
-/** A primary leaves after its standbys, and arrives before them. */
+/** A primary is moved out after its standbys, and taken over before them. */
 function isInRoleOrder(state: ModelState, { kind, cluster, ocp }: Operation): boolean {
   const others = state.migration.clusters.filter(
-    (one) => one !== cluster && state.managedBy[one]?.includes(ocp),
+    (other) => other !== cluster && state.managedBy[other]?.includes(ocp),
   );
   if (kind === 'move-out') return cluster !== state.primary || others.length === 0;
   return cluster === state.primary || others.includes(state.primary);
 }
 
-/** It looks at its own list only: it takes over what the other OCP still has. */
+/**
+ * Starts a task for the operation, or returns undefined if the OCP would not accept it. An OCP checks only
+ * its own cluster list, so it takes over a cluster even if another OCP still manages it.
+ */
 function acceptOperation(state: ModelState, intent: Operation): ModelState | undefined {
   if (hasBlockingTask(state, intent) || isManagedBy(state, intent) !== (intent.kind === 'move-out'))
     return undefined;
@@ -206,45 +212,49 @@ function acceptOperation(state: ModelState, intent: Operation): ModelState | und
 }
 
 function* generateOcpTransitions(state: ModelState): Successors {
-  const { migration: part } = state;
+  const { migration } = state;
   if (state.delayedOperation !== undefined) {
-    const took = acceptOperation({ ...state, delayedOperation: undefined }, state.delayedOperation);
-    if (took !== undefined) yield [`the late call arrives: ${formatOperation(state.delayedOperation)}`, took];
+    const accepted = acceptOperation({ ...state, delayedOperation: undefined }, state.delayedOperation);
+    if (accepted !== undefined)
+      yield [`the delayed call arrives: ${formatOperation(state.delayedOperation)}`, accepted];
   }
-  if (state.isListStale) yield ['the list is new again', { ...state, isListStale: undefined }];
+  if (state.isListStale) yield ['the cluster list is current again', { ...state, isListStale: undefined }];
   else if (state.lastListChange !== undefined && state.staleLists > 0)
-    yield ['an old list', { ...state, isListStale: true, staleLists: state.staleLists - 1 }];
-  if (state.isBusy) yield ['it is at rest again', { ...state, isBusy: undefined }];
+    yield ['the cluster list is stale', { ...state, isListStale: true, staleLists: state.staleLists - 1 }];
+  if (state.isBusy) yield ['the cluster is idle again', { ...state, isBusy: undefined }];
   else if (state.busyPeriods > 0 && Object.values(state.managedBy).some((ocps) => ocps.includes('target')))
-    yield ['it is busy', { ...state, isBusy: true, busyPeriods: state.busyPeriods - 1 }];
+    yield ['the cluster is busy', { ...state, isBusy: true, busyPeriods: state.busyPeriods - 1 }];
   if (state.ocpResets > 0)
     for (const ocp of ['source', 'target'] as const) {
       const tasks = state.tasks.filter(({ intent }) => intent.ocp !== ocp);
-      yield [`${ocp} is set up anew`, { ...state, tasks, ocpResets: state.ocpResets - 1 }];
+      yield [`${ocp} is reinstalled`, { ...state, tasks, ocpResets: state.ocpResets - 1 }];
     }
   for (const { id, intent, kind } of state.tasks) {
     if (kind === 'rolling-back') {
-      const undone = setListed(state, intent, intent.kind === 'move-out');
-      // The hosts that it had added go, too.
+      const rolledBack = setListed(state, intent, intent.kind === 'move-out');
+      // Rolling back a takeover also removes the hosts that it added.
       const hosts =
         intent.kind === 'takeover' && intent.ocp === 'source'
-          ? withoutHosts(undone.hosts, [intent.cluster])
-          : undone.hosts;
-      yield [`is undone: ${formatOperation(intent)}`, setTaskStatus({ ...undone, hosts }, id, 'rolled-back')];
-      yield [`cannot be undone: ${formatOperation(intent)}`, setTaskStatus(state, id, 'failed')];
+          ? withoutHosts(rolledBack.hosts, [intent.cluster])
+          : rolledBack.hosts;
+      yield [
+        `rollback succeeds: ${formatOperation(intent)}`,
+        setTaskStatus({ ...rolledBack, hosts }, id, 'rolled-back'),
+      ];
+      yield [`rollback fails: ${formatOperation(intent)}`, setTaskStatus(state, id, 'failed')];
     }
     if (kind !== 'running') continue;
-    // Moveout sees that somebody goes on with it before it fails again.
+    // The model assumes that Moveout observes a manually retried task before it ends again.
     if (
-      part.operation.kind === 'task' &&
-      part.operation.id === id &&
-      part.operation.pendingAction === 'retry'
+      migration.operation.kind === 'task' &&
+      migration.operation.id === id &&
+      migration.operation.pendingAction === 'retry'
     )
       continue;
-    const done = setListed(state, intent, intent.kind === 'takeover');
-    yield [`succeeds: ${formatOperation(intent)}`, setTaskStatus(done, id, 'succeeded')];
+    const completed = setListed(state, intent, intent.kind === 'takeover');
+    yield [`succeeds: ${formatOperation(intent)}`, setTaskStatus(completed, id, 'succeeded')];
     yield [`fails: ${formatOperation(intent)}`, setTaskStatus(state, id, 'failed')];
-    yield [`fails at its last subtask: ${formatOperation(intent)}`, setTaskStatus(done, id, 'failed')];
+    yield [`fails at its last subtask: ${formatOperation(intent)}`, setTaskStatus(completed, id, 'failed')];
   }
 }
 
@@ -256,24 +266,25 @@ function* generateRoleSwitches(state: ModelState): Successors {
 }
 
 function* generateOutages(state: ModelState): Successors {
-  const { unreachableOcp: silent, decommissionedOcp: dies } = state;
+  const { unreachableOcp, decommissionedOcp } = state;
   if (state.migration.outcome !== undefined) return;
-  if (silent !== undefined && silent !== dies)
+  if (unreachableOcp !== undefined && unreachableOcp !== decommissionedOcp)
     yield [
-      `${silent} answers again`,
+      `${unreachableOcp} is reachable again`,
       { ...state, unreachableOcp: undefined, isOutageUndisclosed: undefined },
     ];
-  if (silent !== undefined) return;
+  if (unreachableOcp !== undefined) return;
   for (const ocp of ['source', 'target'] as const) {
     const { operation } = state.migration;
-    const isUsed =
+    const isInUse =
       (operation.kind !== 'none' && operation.intent.ocp === ocp) ||
       state.delayedOperation?.ocp === ocp ||
       state.tasks.some((task) => task.intent.ocp === ocp && isTaskRunning(task)) ||
       managesAnyCluster(state, ocp);
-    if (ocp === dies && !isUsed) yield [`${ocp} is switched off`, { ...state, unreachableOcp: ocp }];
-    if (ocp !== dies && state.outages > 0)
-      yield [`${ocp} cannot be read`, { ...state, unreachableOcp: ocp, outages: state.outages - 1 }];
+    if (ocp === decommissionedOcp && !isInUse)
+      yield [`${ocp} is decommissioned`, { ...state, unreachableOcp: ocp }];
+    if (ocp !== decommissionedOcp && state.outages > 0)
+      yield [`${ocp} is unreachable`, { ...state, unreachableOcp: ocp, outages: state.outages - 1 }];
   }
 }
 
@@ -281,14 +292,14 @@ const MANUAL_CHANGE = { wasMovedManually: true, lastListChange: undefined } as c
 
 /** In the console, hosts are deleted with their cluster, unless the scenario is about hosts that remain. */
 function applyConsoleMoveOut(state: ModelState): ModelState {
-  const released = state.hosts.hasSlowDeletion ? [] : listReleased(state);
+  const released = state.hosts.hasSlowDeletion ? [] : listReleasedClusters(state);
   return { ...state, ...MANUAL_CHANGE, hosts: withoutHosts(state.hosts, released) };
 }
 
-const listReleased = ({ migration: part, managedBy: has }: ModelState) =>
-  part.clusters.filter((cluster) => !has[cluster]?.includes('source'));
+const listReleasedClusters = ({ migration, managedBy }: ModelState) =>
+  migration.clusters.filter((cluster) => !managedBy[cluster]?.includes('source'));
 
-/** It takes so long that no call is late any more. */
+/** Starts a manual task. This takes long enough that a delayed operation can no longer arrive. */
 function startConsoleTask(state: ModelState, intent: Operation): ModelState {
   const id = Math.max(0, ...state.tasks.map((task) => task.id)) + 1;
   return { ...state, tasks: [...state.tasks, { id, intent, kind: 'running' }], delayedOperation: undefined };
@@ -296,7 +307,7 @@ function startConsoleTask(state: ModelState, intent: Operation): ModelState {
 
 function* generateConsoleActions(state: ModelState): Successors {
   if (state.consoleActions === 0 || state.migration.outcome !== undefined) return;
-  // An old list at that very moment would be two accidents.
+  // The model excludes a stale list at the moment of a console action, which would be a double fault.
   const next = {
     ...state,
     consoleActions: state.consoleActions - 1,
@@ -308,54 +319,61 @@ function* generateConsoleActions(state: ModelState): Successors {
       continue;
     yield [`console: retries ${formatOperation(intent)}`, setTaskStatus(next, id, 'running')];
     yield [`console: aborts ${formatOperation(intent)}`, setTaskStatus(next, id, 'rolled-back')];
-    const undone = setTaskStatus(setListed(next, intent, intent.kind === 'move-out'), id, 'rolled-back');
-    yield [`console: undoes ${formatOperation(intent)}`, applyConsoleMoveOut(undone)];
+    const rolledBack = setTaskStatus(setListed(next, intent, intent.kind === 'move-out'), id, 'rolled-back');
+    yield [`console: rolls back ${formatOperation(intent)}`, applyConsoleMoveOut(rolledBack)];
   }
   for (const cluster of state.migration.clusters)
     for (const ocp of ['source', 'target'] as const) {
       if (state.unreachableOcp === ocp && state.decommissionedOcp === ocp) continue;
-      const step = { kind: 'move-out', cluster, ocp } as const;
-      if (isManagedBy(state, step))
-        yield [`console: moves ${cluster} out of ${ocp}`, applyConsoleMoveOut(setListed(next, step, false))];
-      else if (state.managedBy[cluster]?.length === 0 && !hasBlockingTask(state, step)) {
-        const taken = state.hasSlowConsoleTasks
-          ? startConsoleTask(next, { ...step, kind: 'takeover' })
-          : { ...setListed(next, step, true), delayedOperation: undefined };
-        yield [`console: takes ${cluster} over in ${ocp}`, { ...taken, ...MANUAL_CHANGE }];
+      const operation = { kind: 'move-out', cluster, ocp } as const;
+      if (isManagedBy(state, operation))
+        yield [
+          `console: moves ${cluster} out of ${ocp}`,
+          applyConsoleMoveOut(setListed(next, operation, false)),
+        ];
+      else if (state.managedBy[cluster]?.length === 0 && !hasBlockingTask(state, operation)) {
+        const takenOver = state.hasSlowConsoleTasks
+          ? startConsoleTask(next, { ...operation, kind: 'takeover' })
+          : { ...setListed(next, operation, true), delayedOperation: undefined };
+        yield [`console: takes ${cluster} over in ${ocp}`, { ...takenOver, ...MANUAL_CHANGE }];
       }
     }
   if (!state.hasThirdOcp) return;
   for (const cluster of state.migration.clusters) {
     const isThird = state.managedBy[cluster]?.includes('third');
     if (!isThird && state.managedBy[cluster]?.length !== 0) continue;
-    const has = { ...state.managedBy, [cluster]: isThird ? [] : (['third'] as const) };
+    const managedBy = { ...state.managedBy, [cluster]: isThird ? [] : (['third'] as const) };
     yield [
-      `console: the third OCP ${isThird ? 'lets' : 'takes'} ${cluster}`,
-      { ...next, managedBy: has, ...MANUAL_CHANGE },
+      `console: the third OCP ${isThird ? 'moves out' : 'takes over'} ${cluster}`,
+      { ...next, managedBy, ...MANUAL_CHANGE },
     ];
   }
 }
 
-// ---- what Moveout does: one pass. What it owes is decided by the real rules.
+// ---- The reconciler
 
 /** An operation is complete only when the OCP's cluster list shows its result. */
 function checkConfirmation(
   { migration: { operation } }: ModelState,
-  seen: Observation,
+  observation: Observation,
   events: readonly MigrationEvent[],
 ): void {
   if (operation.kind === 'none' || events.every(({ type }) => type !== 'operation-confirmed')) return;
-  if (seen.isListed !== (operation.intent.kind === 'takeover'))
+  if (observation.isListed !== (operation.intent.kind === 'takeover'))
     throw new Error('an operation is confirmed, but the cluster list does not show it');
 }
 
 /** Moveout waits only for deletions that it has requested, and a stalled migration resumes when the hosts are gone. */
-function checkHostWait({ migration }: ModelState, seen: Observation, hosts: readonly RemainingHost[]): void {
+function checkHostWait(
+  { migration }: ModelState,
+  observation: Observation,
+  hosts: readonly RemainingHost[],
+): void {
   const isWhereExpected = (cluster: string) => {
-    const location = seen.locations[cluster];
+    const location = observation.locations[cluster];
     return location === migration.knownLocations[cluster] && (location === 'none' || location === 'source');
   };
-  if (seen.task !== undefined || !migration.clusters.every(isWhereExpected)) return;
+  if (observation.task !== undefined || !migration.clusters.every(isWhereExpected)) return;
   const isRequested = ({ name }: RemainingHost) =>
     migration.hostDeletion.requests.some((request) => request.name === name);
   if (hosts.some((host) => host.disposition.kind === 'delete' && !isRequested(host)))
@@ -364,39 +382,40 @@ function checkHostWait({ migration }: ModelState, seen: Observation, hosts: read
     throw new Error('the hosts are gone, but the migration stays stalled');
 }
 
+/** Yields every possible result of one reconciler tick. The real state machine decides the next step. */
 export function* generateReconcilerTransitions(before: ModelState): Successors {
-  const { migration: part } = before;
-  if (part.outcome !== undefined) return;
+  const { migration } = before;
+  if (migration.outcome !== undefined) return;
   const hosts = observeHosts(before);
   const state =
     hosts === undefined ? before : { ...before, hosts: withReported(before.hosts, hosts.remaining) };
-  const seen = observeDebounced(state);
-  const duty = decideNextStep(part, { ...seen, hosts }, transitionTable.transitions);
+  const observation = observeDebounced(state);
+  const nextStep = decideNextStep(migration, { ...observation, hosts }, transitionTable.transitions);
   // A host that has reappeared is recorded even while the cluster's location is unconfirmed.
-  const isHostNews = duty.kind === 'record' && duty.events[0]?.type === 'hosts-reappeared';
-  if (seen.isUnconfirmed && !isHostNews) return yield ['a minute goes by', advanceOneMinute(state)];
-  const isStaying = part.stallReason !== undefined && canEndUnmigrated(part, seen);
-  if (isStaying && duty.kind === 'wait' && !state.isListStale)
+  const hasHostReappeared = nextStep.kind === 'record' && nextStep.events[0]?.type === 'hosts-reappeared';
+  if (observation.isUnconfirmed && !hasHostReappeared)
+    return yield ['one minute passes', advanceOneMinute(state)];
+  const canExpire = migration.stallReason !== undefined && canEndUnmigrated(migration, observation);
+  if (canExpire && nextStep.kind === 'wait' && !state.isListStale)
     yield ['ends after two hours', applyEvents(state, { type: 'ended', outcome: 'not-migrated' })];
-  // People are told of these after five minutes.
-  if (state.isListStale && duty.kind === 'record' && duty.events.some((event) => isTimeoutStall(event)))
-    return yield ['five minutes go by', advanceOneMinute(state)];
-  if (duty.kind === 'record') checkHostEvents(state, duty.events);
-  if (duty.kind === 'record') checkConfirmation(state, seen, duty.events);
-  if (duty.kind === 'wait' && hosts !== undefined) checkHostWait(state, seen, hosts.remaining);
-  if (duty.kind === 'record')
-    yield [
-      duty.events.map(formatEvent).join(),
-      dropExpiredCall(applyEvents(state, ...duty.events), duty.events),
-    ];
-  if (duty.kind === 'send') yield* generateSendOutcomes(state, duty.intent);
-  if (duty.kind === 'recover-task') yield* generateTaskActionOutcomes(state);
-  if (duty.kind === 'delete-hosts') yield* generateHostDeletions(state, duty.hosts);
-  // Time may run out whenever the state machine waits for hosts.
-  if (duty.kind === 'wait' && hosts !== undefined) {
+  // These stalls are recorded only after five minutes, and no list stays stale for that long.
+  if (state.isListStale && nextStep.kind === 'record' && nextStep.events.some(isTimeoutStall))
+    return yield ['five minutes pass', advanceOneMinute(state)];
+  if (nextStep.kind === 'record') {
+    const { events } = nextStep;
+    checkHostEvents(state, events);
+    checkConfirmation(state, observation, events);
+    yield [events.map(formatEvent).join(), dropExpiredCall(applyEvents(state, ...events), events)];
+  }
+  if (nextStep.kind === 'send') yield* generateSendOutcomes(state, nextStep.intent);
+  if (nextStep.kind === 'recover-task') yield* generateTaskActionOutcomes(state);
+  if (nextStep.kind === 'delete-hosts') yield* generateHostDeletions(state, nextStep.hosts);
+  if (nextStep.kind === 'wait' && hosts !== undefined) {
+    checkHostWait(state, observation, hosts.remaining);
+    // Time may run out whenever the state machine waits for hosts.
     const overdue = decideNextStep(
-      part,
-      { ...seen, hosts: { ...hosts, isOverdue: true } },
+      migration,
+      { ...observation, hosts: { ...hosts, isOverdue: true } },
       transitionTable.transitions,
     );
     if (overdue.kind === 'record')
@@ -405,18 +424,18 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
         applyEvents(state, ...overdue.events),
       ];
   }
-  if (duty.kind === 'recreate-backups')
+  if (nextStep.kind === 'recreate-backups')
     yield [
-      'sets their backups',
-      applyEvents({ ...state, backups: part.clusters.toSorted() }, { type: 'backups-recreated' }),
+      'recreates the backup strategies',
+      applyEvents({ ...state, backups: migration.clusters.toSorted() }, { type: 'backups-recreated' }),
     ];
 }
 
-function observeHosts({ migration: part, hosts, unreachableOcp: silent }: ModelState): Observation['hosts'] {
-  const clusters = listClustersForHostCheck(part);
+function observeHosts({ migration, hosts, unreachableOcp }: ModelState): Observation['hosts'] {
+  const clusters = listClustersForHostCheck(migration);
   if (clusters.length === 0) return undefined;
   return {
-    remaining: clusters.flatMap((cluster) => observeHost(hosts, cluster, part, silent)),
+    remaining: clusters.flatMap((cluster) => observeHost(hosts, cluster, migration, unreachableOcp)),
     isOverdue: false,
   };
 }
@@ -438,28 +457,28 @@ function* generateHostDeletions(state: ModelState, hosts: readonly RemainingHost
     applyEvents({ ...state, hosts: withoutHosts(state.hosts, clusters) }, requested),
   ];
   if (!state.hosts.hasSlowDeletion) return;
-  const asked = clusters.reduce(
+  const sent = clusters.reduce(
     (next, cluster) => recordSentOnce(next, `delete the host of ${cluster}`),
     state,
   );
-  yield ['the deletion is requested, and nothing happens', applyEvents(asked, requested)];
+  yield ['the deletion is requested, and nothing happens', applyEvents(sent, requested)];
   yield [
     'the deletion is rejected',
-    applyEvents(asked, { ...requested, rejection: { message: 'Rejected.' } }),
+    applyEvents(sent, { ...requested, rejection: { message: 'Rejected.' } }),
   ];
 }
 
 /** The transitions that happen without a timeout must have a cause. */
 function checkHostEvents(
-  { migration: part, hosts, unreachableOcp: silent }: ModelState,
+  { migration, hosts, unreachableOcp }: ModelState,
   events: readonly MigrationEvent[],
 ): void {
-  const isRejected = part.hostDeletion.rejection !== undefined;
+  const isRejected = migration.hostDeletion.rejection !== undefined;
   for (const event of events) {
     if (event.type === 'stalled' && event.reason === 'hosts-not-deleted' && !isRejected)
       throw new Error('the migration stalls for hosts before the timeout');
-    if (event.type !== 'hosts-deleted' || (isRejected && part.approvedDestination === 'none')) continue;
-    if (event.clusters?.some((cluster) => mustBeDeleted(hosts, cluster, silent)))
+    if (event.type !== 'hosts-deleted' || (isRejected && migration.approvedDestination === 'none')) continue;
+    if (event.clusters?.some((cluster) => mustBeDeleted(hosts, cluster, unreachableOcp)))
       throw new Error('the hosts count as deleted, but the source still has one');
     if (
       event.remainingHosts.length > 0 &&
@@ -473,21 +492,26 @@ const isTimeoutStall = (event: MigrationEvent) =>
   event.type === 'stalled' && ['unreachable', 'outcome-unknown', 'listing-mismatch'].includes(event.reason);
 
 function formatEvent(event: MigrationEvent): string {
-  if (event.type === 'stalled') return `stops: ${event.reason}`;
+  if (event.type === 'stalled') return `stalls: ${event.reason}`;
   return event.type === 'ended' ? `ends: ${event.outcome}` : event.type;
 }
 
-/** Who is told that no answer came waits so long that no late call can arrive any more. */
+/** A migration stalls with `outcome-unknown` only after a delayed operation can no longer arrive. */
 function dropExpiredCall(state: ModelState, events: readonly MigrationEvent[]): ModelState {
-  const isTold = events.some((event) => event.type === 'stalled' && event.reason === 'outcome-unknown');
-  return isTold ? { ...state, delayedOperation: undefined } : state;
+  const isOutcomeUnknown = events.some(
+    (event) => event.type === 'stalled' && event.reason === 'outcome-unknown',
+  );
+  return isOutcomeUnknown ? { ...state, delayedOperation: undefined } : state;
 }
 
-/** What is not expected is believed when it is seen twice. */
+/** Observes the OCPs. An unexpected observation counts only once it has been made twice. */
 function observeDebounced(state: ModelState): Observation & { readonly isUnconfirmed?: true } {
-  const seen = observeOnce(state);
-  if (isObservationExpected(state.migration, seen) || state.confirmedObservation === toObservationKey(seen))
-    return seen;
+  const observation = observeOnce(state);
+  if (
+    isObservationExpected(state.migration, observation) ||
+    state.confirmedObservation === toObservationKey(observation)
+  )
+    return observation;
   const locations = Object.fromEntries(
     state.migration.clusters.map((cluster) => [cluster, 'unknown' as const]),
   );
@@ -499,8 +523,8 @@ const toObservationKey = ({ locations, isListed, task }: Observation) =>
 
 function advanceOneMinute(state: ModelState): ModelState {
   const next = { ...state, lastListChange: undefined, isListStale: undefined };
-  const [before, now] = [state, next].map((one) => toObservationKey(observeOnce(one)));
-  return { ...next, confirmedObservation: before === now ? now : undefined };
+  const [previous, current] = [state, next].map((candidate) => toObservationKey(observeOnce(candidate)));
+  return { ...next, confirmedObservation: previous === current ? current : undefined };
 }
 
 function observeOnce(state: ModelState): Observation {
@@ -509,7 +533,7 @@ function observeOnce(state: ModelState): Observation {
     observeListing(state, { kind: 'move-out', cluster, ocp: 'source' }),
   );
   const locations = observeLocations(state);
-  const isSilent = (ocp: OcpRole) => state.unreachableOcp === ocp;
+  const isUnreachable = (ocp: OcpRole) => state.unreachableOcp === ocp;
   if (operation.kind === 'none')
     return {
       locations,
@@ -518,22 +542,23 @@ function observeOnce(state: ModelState): Observation {
       task: findRelevantTask(
         state.migration,
         locations,
-        state.tasks.filter((one) => isTaskBlocking(state, one) && !isSilent(one.intent.ocp)),
+        state.tasks.filter((task) => isTaskBlocking(state, task) && !isUnreachable(task.intent.ocp)),
       ),
     };
   const { intent } = operation;
-  if (isSilent(intent.ocp)) return { locations };
+  if (isUnreachable(intent.ocp)) return { locations };
   const isListed = observeListing(state, intent);
   if (operation.kind === 'task') {
     const task = state.tasks.find(({ id }) => id === operation.id);
     return { locations, isListed, task: task ?? inferTask(operation.id, intent, isListed) };
   }
-  const ours = state.tasks.find(
-    (one) => isTaskBlocking(state, one) && formatOperation(one.intent) === formatOperation(intent),
+  const matchingTask = state.tasks.find(
+    (task) => isTaskBlocking(state, task) && formatOperation(task.intent) === formatOperation(intent),
   );
-  return { locations, isListed, task: operation.kind === 'sent' ? ours : undefined };
+  return { locations, isListed, task: operation.kind === 'sent' ? matchingTask : undefined };
 }
 
+/** Checks that the operation is safe to send, and yields every way in which the call can end. */
 function* generateSendOutcomes(state: ModelState, intent: Operation): Successors {
   // The preflight checks classify the hosts. The first move-out waits for every OCP.
   if (intent.kind === 'move-out') {
@@ -552,41 +577,44 @@ function* generateSendOutcomes(state: ModelState, intent: Operation): Successors
         applyEvents({ ...state, hosts: withReported(state.hosts, remaining) }, retention),
       ];
   }
-  const isInTheWay = (task: ModelTask) =>
+  const isConflicting = (task: ModelTask) =>
     task.intent.cluster === intent.cluster &&
     task.intent.ocp !== state.unreachableOcp &&
     (isTaskRunning(task) ||
       (formatOperation(task.intent) === formatOperation(intent) && isTaskBlocking(state, task)));
-  if (state.tasks.some(isInTheWay))
-    throw new Error(`${formatOperation(intent)}: a task works on it, or has failed`);
+  if (state.tasks.some(isConflicting))
+    throw new Error(`${formatOperation(intent)}: a running or failed task conflicts with it`);
   if (intent.kind === 'takeover') {
-    // Nobody can know what a silent OCP has. But people must have read its name before they decided.
-    const unknown = state.isOutageUndisclosed ? undefined : state.unreachableOcp;
+    // Moveout cannot know what an unreachable OCP manages, but the confirmation must have named that OCP.
+    const disclosedOcp = state.isOutageUndisclosed ? undefined : state.unreachableOcp;
     const others =
-      state.managedBy[intent.cluster]?.filter((ocp) => ocp !== intent.ocp && ocp !== unknown) ?? [];
-    if (others.length > 0) throw new Error(`${formatOperation(intent)}: the other OCP has it`);
+      state.managedBy[intent.cluster]?.filter((ocp) => ocp !== intent.ocp && ocp !== disclosedOcp) ?? [];
+    if (others.length > 0) throw new Error(`${formatOperation(intent)}: another OCP manages the cluster`);
     if (intent.ocp === 'target' && mustBeDeleted(state.hosts, intent.cluster, state.unreachableOcp))
       throw new Error(
         `${formatOperation(intent)}: the source still has an online host that should be deleted`,
       );
     if (state.migration.approvedDestination === 'target' && !state.passwords.includes(intent.cluster))
-      throw new Error(`${formatOperation(intent)}: its password was thrown away`);
+      throw new Error(`${formatOperation(intent)}: the password was deleted`);
   }
-  const isSilent = state.unreachableOcp === intent.ocp;
+  const isUnreachable = state.unreachableOcp === intent.ocp;
   const sent = applyEvents(state, { type: 'operation-intended', intent, lastTaskId: 0 });
-  const took = acceptOperation(sent, intent);
-  const what = `sends: ${formatOperation(intent)}`;
-  yield [`${what}, and nothing arrives`, sent];
-  yield [`${what}, and it comes late`, { ...sent, delayedOperation: intent }];
-  yield [`${what}, and OCP puts it off`, applyEvents(sent, { type: 'operation-deferred' })];
-  if (took !== undefined) yield [`${what}, and the answer is lost`, took];
-  if (isSilent) return;
-  if (took !== undefined)
-    yield [what, applyEvents(took, { type: 'operation-accepted', taskId: took.tasks.at(-1)?.id ?? 0 })];
-  // "Already exists" is no refusal, nor is "it has a task": that one is found.
+  const accepted = acceptOperation(sent, intent);
+  const label = `sends: ${formatOperation(intent)}`;
+  yield [`${label}, and the call is lost`, sent];
+  yield [`${label}, and the call is delayed`, { ...sent, delayedOperation: intent }];
+  yield [`${label}, and OCP defers it`, applyEvents(sent, { type: 'operation-deferred' })];
+  if (accepted !== undefined) yield [`${label}, and the response is lost`, accepted];
+  if (isUnreachable) return;
+  if (accepted !== undefined)
+    yield [
+      label,
+      applyEvents(accepted, { type: 'operation-accepted', taskId: accepted.tasks.at(-1)?.id ?? 0 }),
+    ];
+  // "Already exists" and "has a task" do not count as rejections, because Moveout then finds the result or the task.
   if (!hasBlockingTask(sent, intent) && isManagedBy(sent, intent) === (intent.kind === 'move-out'))
     yield [
-      `${what}, and it is refused`,
+      `${label}, and OCP rejects it`,
       applyEvents(sent, { type: 'operation-rejected', failure: { message: '' } }),
     ];
 }
@@ -596,12 +624,12 @@ function* generateTaskActionOutcomes(state: ModelState): Successors {
   if (operation.kind !== 'task' || operation.pendingAction === undefined) return;
   const { pendingAction, intent, id } = operation;
   if (pendingAction === 'retry' && state.tasks.some((task) => task.id === id && task.hasUnseenFailure))
-    throw new Error(`${formatOperation(intent)}: retried, and nobody was asked`);
+    throw new Error(`${formatOperation(intent)}: retried before an operator saw the failure`);
   const other = intent.ocp === 'source' ? 'target' : 'source';
-  const isTaken = other !== state.unreachableOcp && state.managedBy[intent.cluster]?.includes(other);
-  if (pendingAction === 'retry' && intent.kind === 'takeover' && isTaken)
-    throw new Error(`${formatOperation(intent)}: retried, and another OCP has it`);
-  // The intent is written first, and takes the wish away: it is sent once, whatever comes of it.
+  const isManagedByOther = other !== state.unreachableOcp && state.managedBy[intent.cluster]?.includes(other);
+  if (pendingAction === 'retry' && intent.kind === 'takeover' && isManagedByOther)
+    throw new Error(`${formatOperation(intent)}: retried while another OCP manages the cluster`);
+  // The event is recorded first and clears the pending action, so the call is sent at most once.
   const sent = applyEvents(state, { type: 'task-recovery-sent' });
   yield [`${pendingAction}: the call is lost`, sent];
   yield [
@@ -614,13 +642,17 @@ function* generateTaskActionOutcomes(state: ModelState): Successors {
   ];
 }
 
-// ---- what people do in Slack
+// ---- Operators in Slack
 
-/** "OCP sh does not answer. If it takes fx over, two OCPs manage it." People look, and go on only if it does not. */
+/**
+ * Models an operator who inspects an unreachable OCP because the confirmation modal asks for it, and aborts
+ * its failed tasks. Returns undefined if the operator would not proceed: the OCP manages a cluster or runs
+ * a task.
+ */
 function applyOperatorCheck(state: ModelState, ocp: OcpRole): ModelState | undefined {
-  const those = state.tasks.filter(({ intent }) => intent.ocp === ocp);
-  if (managesAnyCluster(state, ocp) || those.some(isTaskRunning)) return undefined;
-  return those.reduce(
+  const ocpTasks = state.tasks.filter(({ intent }) => intent.ocp === ocp);
+  if (managesAnyCluster(state, ocp) || ocpTasks.some(isTaskRunning)) return undefined;
+  return ocpTasks.reduce(
     (next, { id, kind }) => (kind === 'failed' ? setTaskStatus(next, id, 'rolled-back') : next),
     state,
   );
@@ -631,56 +663,68 @@ const hasUnknownListing = (state: ModelState, ocp: OcpRole) =>
     (cluster) => observeListing(state, { kind: 'move-out', cluster, ocp }) === undefined,
   );
 
-/** The operator has read that hosts may remain: on the Take Over Anyway confirmation, or when giving up on the source. */
-function listOverridden(
-  { migration: part, managedBy: has }: ModelState,
-  way: RecoveryAction,
-  isCallUnread: boolean,
+/**
+ * Lists the clusters whose hosts the operator allows to remain, with Take Over Anyway or by abandoning the
+ * source.
+ */
+function listOverriddenClusters(
+  { migration, managedBy }: ModelState,
+  action: RecoveryAction,
+  isOperationUnobservable: boolean,
 ): readonly string[] {
-  if (way === 'retry')
-    return isStalledOnHosts(part) ? part.clusters.filter((key) => !has[key]?.includes('source')) : [];
-  return way === 'roll-forward' && isCallUnread && part.operation.kind !== 'none'
-    ? [part.operation.intent.cluster]
+  if (action === 'retry')
+    return isStalledOnHosts(migration)
+      ? migration.clusters.filter((key) => !managedBy[key]?.includes('source'))
+      : [];
+  return action === 'roll-forward' && isOperationUnobservable && migration.operation.kind !== 'none'
+    ? [migration.operation.intent.cluster]
     : [];
 }
 
+/** Yields the result of each recovery action that is available to an operator. */
 export function* generateOperatorActions(state: ModelState): Successors {
-  const { migration: part } = state;
-  if (part.outcome !== undefined) return;
+  const { migration } = state;
+  if (migration.outcome !== undefined) return;
   const { locations, isUnconfirmed } = observeDebounced(state);
-  // Moveout refuses, and looks once more.
+  // Moveout denies recovery actions until the observation is confirmed.
   if (isUnconfirmed) return;
-  const clusters = [...part.clusters.filter((cluster) => cluster !== state.primary), state.primary];
-  for (const action of listRecoveryActions(part, locations)) {
-    const other = findCompetingOcp(part, action);
-    const asked =
-      other !== undefined && hasUnknownListing(state, other) ? applyOperatorCheck(state, other) : state;
-    if (asked === undefined) continue;
-    // Where an OCP is to take something over, people are asked for what it needs.
-    const isTyped =
-      !(action === 'retry' && part.operation.kind === 'task') &&
-      Object.values(part.knownLocations).includes('none');
-    const tasks = asked.tasks.map(({ hasUnseenFailure: _, ...task }) => task);
-    const passwords = isTyped ? part.clusters.toSorted() : state.passwords;
-    const isUnread =
-      part.operation.kind !== 'none' &&
-      other === part.operation.intent.ocp &&
-      hasUnknownListing(state, other);
-    const isGivenUp = isUnread && action !== 'retry' ? ({ isOcpAbandoned: true } as const) : {};
-    const decided = { type: 'recovery-chosen', action, locations, clusters, ...isGivenUp } as const;
+  const clusters = [...migration.clusters.filter((cluster) => cluster !== state.primary), state.primary];
+  for (const action of listRecoveryActions(migration, locations)) {
+    const competingOcp = findCompetingOcp(migration, action);
+    const checked =
+      competingOcp !== undefined && hasUnknownListing(state, competingOcp)
+        ? applyOperatorCheck(state, competingOcp)
+        : state;
+    if (checked === undefined) continue;
+    // The modal asks for passwords when the action leads to a takeover.
+    const arePasswordsEntered =
+      !(action === 'retry' && migration.operation.kind === 'task') &&
+      Object.values(migration.knownLocations).includes('none');
+    const tasks = checked.tasks.map(({ hasUnseenFailure: _, ...task }) => task);
+    const passwords = arePasswordsEntered ? migration.clusters.toSorted() : state.passwords;
+    const isOperationUnobservable =
+      migration.operation.kind !== 'none' &&
+      competingOcp === migration.operation.intent.ocp &&
+      hasUnknownListing(state, competingOcp);
+    const abandonment =
+      isOperationUnobservable && action !== 'retry' ? ({ isOcpAbandoned: true } as const) : {};
+    const recoveryChosen = { type: 'recovery-chosen', action, locations, clusters, ...abandonment } as const;
     const hosts = {
-      ...asked.hosts,
+      ...checked.hosts,
       overridden: [
-        ...new Set([...asked.hosts.overridden, ...listOverridden(asked, action, isUnread)]),
+        ...new Set([
+          ...checked.hosts.overridden,
+          ...listOverriddenClusters(checked, action, isOperationUnobservable),
+        ]),
       ].toSorted(),
     };
     const isOutageUndisclosed =
-      (other !== state.unreachableOcp && managesAnyCluster(state, state.unreachableOcp)) || undefined;
+      (competingOcp !== state.unreachableOcp && managesAnyCluster(state, state.unreachableOcp)) || undefined;
     yield [
-      `people: ${action}`,
+      `operator: ${action}`,
       applyEvents(
         {
-          ...asked,
+          ...checked,
           tasks,
           passwords,
           hosts,
@@ -688,56 +732,65 @@ export function* generateOperatorActions(state: ModelState): Successors {
           acceptedCalls: [],
           delayedOperation: undefined,
         },
-        decided,
+        recoveryChosen,
       ),
     ];
   }
 }
 
-// ---- the walk
+// ---- Invariants and state exploration
 
+/** Compares a stall or an outcome with the true state. `label` names the transition that led to it. */
 function findMigrationViolation(
-  { migration: part, managedBy: has, unreachableOcp: silent, backups, isBusy }: ModelState,
-  what: string,
+  { migration, managedBy, unreachableOcp, backups, isBusy }: ModelState,
+  label: string,
   { consoleActions = 0, staleLists = 0 }: ModelFaults,
 ): string | undefined {
-  const sides = part.clusters.map((cluster) => has[cluster]?.join() ?? '');
-  if (consoleActions === 0 && sides.includes('source,target')) return 'two OCPs have it';
-  if (consoleActions === 0 && what === 'stops: moved-externally') return 'nobody has moved it';
-  if (what.endsWith('hosts-not-deleted') && part.approvedDestination === 'none')
-    return 'it stalls for hosts without a target';
-  if (part.outcome === undefined || !what.startsWith('ends')) return undefined;
-  const isThere = part.outcome === 'migrated' || part.outcome === 'rolled-back';
-  if (isBusy && part.outcome === 'migrated') return 'it is not at rest';
-  if (isThere && part.clusters.some((cluster) => !backups.includes(cluster)))
-    return 'it ends without its backups';
-  // Moved out alone, it may have been taken over anywhere.
-  const truth: Record<MigrationOutcome, readonly string[]> = {
+  const managers = migration.clusters.map((cluster) => managedBy[cluster]?.join() ?? '');
+  if (consoleActions === 0 && managers.includes('source,target')) return 'two OCPs manage the cluster';
+  if (consoleActions === 0 && label === 'stalls: moved-externally')
+    return 'an external move is reported, but none happened';
+  if (label.endsWith('hosts-not-deleted') && migration.approvedDestination === 'none')
+    return 'the migration stalls for hosts without a target';
+  if (migration.outcome === undefined || !label.startsWith('ends')) return undefined;
+  const endsManaged = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
+  if (isBusy && migration.outcome === 'migrated') return 'the migration ends while the cluster is busy';
+  if (endsManaged && migration.clusters.some((cluster) => !backups.includes(cluster)))
+    return 'the migration ends without recreating the backup strategies';
+  // After a move-out without a target, someone may have taken the cluster over manually.
+  const managersByOutcome: Record<MigrationOutcome, readonly string[]> = {
     migrated: ['target'],
     'rolled-back': ['source'],
     'not-migrated': ['source'],
     'moved-out': ['', 'target'],
     'handed-off': [],
   };
-  // After the end all OCPs are looked at, and people read that two have it.
-  const isTold = consoleActions > 0 && staleLists > 0 ? ['source,target'] : [];
-  const may = [...truth[part.outcome], ...isTold, 'target,third', 'source,third'];
-  // What an OCP that cannot be read got from somebody's hand, nobody can know.
-  const known = (side: string) => (silent === undefined ? side : side.replace(silent, '').replace(',', ''));
-  return sides.every((side) => may.includes(side) || may.includes(known(side)))
-    ? undefined
-    : 'that is not so';
+  // A stale list may hide a manual takeover. The follow-up check reports that after the migration ends.
+  const toleratedDuplicates = consoleActions > 0 && staleLists > 0 ? ['source,target'] : [];
+  const allowed = [
+    ...managersByOutcome[migration.outcome],
+    ...toleratedDuplicates,
+    'target,third',
+    'source,third',
+  ];
+  // Moveout cannot know about a manual takeover in an unreachable OCP.
+  const omitUnreachable = (manager: string) =>
+    unreachableOcp === undefined ? manager : manager.replace(unreachableOcp, '').replace(',', '');
+  const isOutcomeTrue = managers.every(
+    (manager) => allowed.includes(manager) || allowed.includes(omitUnreachable(manager)),
+  );
+  return isOutcomeTrue ? undefined : 'the outcome does not match the true location';
 }
 
-/** No OCP has it, no task of ours either, and the others go on. */
-const isUnmanagedButNotStarted = ({ migration: part, managedBy: has, wasMovedManually }: ModelState) =>
+/** Whether a cluster is unmanaged while its migration counts as not started, which lets the next one start. */
+const isUnmanagedButNotStarted = ({ migration, managedBy, wasMovedManually }: ModelState) =>
   wasMovedManually !== true &&
-  part.outcome === undefined &&
-  !mayHaveLeftSource(part) &&
-  part.stallReason !== undefined &&
-  part.clusters.some((cluster) => has[cluster]?.length === 0);
+  migration.outcome === undefined &&
+  !mayHaveLeftSource(migration) &&
+  migration.stallReason !== undefined &&
+  migration.clusters.some((cluster) => managedBy[cluster]?.length === 0);
 
-/** It stands still for an OCP that answers again, and nobody need press a button. */
+/** Whether the migration stays stalled although the OCP is reachable again. */
 const isStalledAfterOutage = (state: ModelState) =>
   state.migration.stallReason === 'unreachable' &&
   state.migration.outcome === undefined &&
@@ -746,36 +799,32 @@ const isStalledAfterOutage = (state: ModelState) =>
   !state.tasks.some(isTaskRunning) &&
   generateReconcilerTransitions(state).next().done === true;
 
-/** Nothing goes on by itself, and people do not know. */
+/** Whether the migration can make no progress, but has not stalled, so that nobody is alerted. */
 const isSilentlyStuck = (state: ModelState) =>
   state.migration.outcome === undefined &&
   state.migration.stallReason === undefined &&
   !state.tasks.some(isTaskRunning) &&
   generateReconcilerTransitions(state).next().done === true;
 
-/** Only people who look into the consoles can go on from here. */
-const needsConsole = ({
-  migration: part,
-  managedBy: has,
-  hidingOcp: hides,
-  unreachableOcp: silent,
-  decommissionedOcp: dies,
-}: ModelState) =>
-  Object.values(has).some((ocps) => ocps.length > 1 || ocps.includes('third')) ||
-  (hides !== 'none' && part.stallReason !== undefined) ||
-  (part.stallReason === 'listing-mismatch' &&
-    part.operation.kind === 'succeeded' &&
-    part.operation.intent.kind === 'move-out') ||
-  // Somebody has moved it out of an OCP that was switched off before anybody could look.
-  (silent !== undefined && silent === dies && Object.values(part.knownLocations).includes(silent));
+/** Whether only manual work in the OCP consoles can resolve this state. */
+const needsConsole = ({ migration, managedBy, hidingOcp, unreachableOcp, decommissionedOcp }: ModelState) =>
+  Object.values(managedBy).some((ocps) => ocps.length > 1 || ocps.includes('third')) ||
+  (hidingOcp !== 'none' && migration.stallReason !== undefined) ||
+  (migration.stallReason === 'listing-mismatch' &&
+    migration.operation.kind === 'succeeded' &&
+    migration.operation.intent.kind === 'move-out') ||
+  // The OCP that last managed the cluster was decommissioned before Moveout observed a manual move-out.
+  (unreachableOcp !== undefined &&
+    unreachableOcp === decommissionedOcp &&
+    Object.values(migration.knownLocations).includes(unreachableOcp));
 
-/** Forgets what no longer matters, so that ways meet again. */
+/** Drops the details that no longer affect behavior, so that equivalent states are explored only once. */
 export function normalizeState(state: ModelState): ModelState {
   const { operation, clusters, approvedDestination, outcome } = state.migration;
-  const { lastListChange: changed, isListStale: isOld, ...others } = state;
+  const { lastListChange, isListStale, ...rest } = state;
   if (outcome !== undefined)
     return {
-      ...others,
+      ...rest,
       tasks: [],
       acceptedCalls: [],
       hosts: createHostModel([], NO_HOST_FAULTS),
@@ -788,13 +837,13 @@ export function normalizeState(state: ModelState): ModelState {
       (operation.kind === 'task' && operation.id === task.id) ||
       (isLatestTask(state, task) && (isTaskRunning(task) || task.kind === 'failed')),
   );
-  const numbered = tasks.map((task, place) => ({ ...task, id: place + 1 }));
+  const numbered = tasks.map((task, index) => ({ ...task, id: index + 1 }));
   const id = operation.kind === 'task' ? tasks.findIndex((task) => task.id === operation.id) + 1 : 0;
   const knownLocations = Object.fromEntries(Object.entries(state.migration.knownLocations).toSorted());
-  const isLive = isOld || state.staleLists > 0;
+  const canListBeStale = isListStale || state.staleLists > 0;
   return {
-    ...others,
-    ...(isLive ? { lastListChange: changed, isListStale: isOld } : {}),
+    ...rest,
+    ...(canListBeStale ? { lastListChange, isListStale } : {}),
     confirmedObservation:
       state.confirmedObservation === toObservationKey(observeOnce(state))
         ? state.confirmedObservation
@@ -810,84 +859,88 @@ export function normalizeState(state: ModelState): ModelState {
   };
 }
 const stateKeyCache = new WeakMap<object, string>();
-/** The same text for the same state, whatever the order of its fields. */
+/** Serializes a state canonically, regardless of the order of its fields. */
 function toStateKey(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? '';
-  const known = stateKeyCache.get(value);
-  if (known !== undefined) return known;
+  const cached = stateKeyCache.get(value);
+  if (cached !== undefined) return cached;
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  const sorted = Array.isArray(value) ? fields : fields.toSorted(([one], [other]) => (one < other ? -1 : 1));
+  const sorted = Array.isArray(value)
+    ? fields
+    : fields.toSorted(([left], [right]) => (left < right ? -1 : 1));
   const text = `{${sorted.map(([name, field]) => `${name}:${toStateKey(field)}`).join()}}`;
   stateKeyCache.set(value, text);
   return text;
 }
 
+/** A transition system for {@link exploreStates}. Each transition has a label, which appears in traces. */
 export interface CheckedModel<S> {
   readonly initial: S;
-  readonly getSuccessors: (state: S) => Iterable<readonly [what: string, next: S]>;
-  /** What is wrong with a state, or with the way that led to it. */
-  readonly findViolation: (state: S, what: string, before: S) => string | undefined;
+  readonly getSuccessors: (state: S) => Iterable<readonly [label: string, next: S]>;
+  /** Describes the invariant that a state or its incoming transition violates, if any. */
+  readonly findViolation: (state: S, label: string, previous: S) => string | undefined;
   readonly isTerminal: (state: S) => boolean;
 }
 interface VisitedState<S> {
   readonly state: S;
   readonly label: string;
   readonly parentKey?: string;
-  /** All states from which one comes here. */
+  /** The keys of all states with a transition to this one. */
   readonly predecessorKeys: string[];
 }
 
-/** Every state that can be reached, and the shortest story of the first fault. From everywhere there must be a way to an end. */
-export function exploreStates<S>({
-  initial: first,
-  getSuccessors: next,
-  findViolation: faultIn,
-  isTerminal: isOver,
-}: CheckedModel<S>) {
-  const known = new Map<string, VisitedState<S>>([
-    [toStateKey(first), { state: first, label: 'begins', predecessorKeys: [] }],
+/**
+ * Explores the reachable states breadth-first, and checks that each can reach a terminal state. Returns the
+ * visited states and, in `violations`, the first violation with its shortest trace.
+ */
+export function exploreStates<S>({ initial, getSuccessors, findViolation, isTerminal }: CheckedModel<S>) {
+  const visited = new Map<string, VisitedState<S>>([
+    [toStateKey(initial), { state: initial, label: 'initial state', predecessorKeys: [] }],
   ]);
-  const states = () => [...known.values()].map(({ state }) => state);
-  const storyOf = (key: string | undefined): string[] => {
-    const at = key === undefined ? undefined : known.get(key);
-    return at === undefined ? [] : [...storyOf(at.parentKey), at.label];
+  const listStates = () => [...visited.values()].map(({ state }) => state);
+  const getTrace = (key: string | undefined): string[] => {
+    const node = key === undefined ? undefined : visited.get(key);
+    return node === undefined ? [] : [...getTrace(node.parentKey), node.label];
   };
-  const fault = (what: string, ...story: string[]) => ({
-    states: states(),
-    faults: [[what, ...story].join('\n  ')],
+  const reportViolation = (description: string, ...trace: string[]) => ({
+    states: listStates(),
+    violations: [[description, ...trace].join('\n  ')],
   });
-  for (const [key, { state }] of known) {
+  for (const [key, { state }] of visited) {
     try {
-      for (const [what, after] of next(state)) {
-        const nextKey = toStateKey(after);
-        const wrong = faultIn(after, what, state);
-        if (wrong !== undefined) return fault(wrong, ...storyOf(key), what);
-        const met = known.get(nextKey);
-        if (met === undefined)
-          known.set(nextKey, { state: after, label: what, parentKey: key, predecessorKeys: [key] });
-        else met.predecessorKeys.push(key);
+      for (const [label, successor] of getSuccessors(state)) {
+        const nextKey = toStateKey(successor);
+        const violation = findViolation(successor, label, state);
+        if (violation !== undefined) return reportViolation(violation, ...getTrace(key), label);
+        const existing = visited.get(nextKey);
+        if (existing === undefined)
+          visited.set(nextKey, { state: successor, label, parentKey: key, predecessorKeys: [key] });
+        else existing.predecessorKeys.push(key);
       }
     } catch (error) {
-      return fault(String(error), ...storyOf(key));
+      return reportViolation(String(error), ...getTrace(key));
     }
   }
-  const hasWayOut = new Set([...known].filter(([, { state }]) => isOver(state)).map(([key]) => key));
-  for (const key of hasWayOut)
-    for (const before of known.get(key)?.predecessorKeys ?? []) hasWayOut.add(before);
-  const stuck = [...known.keys()].find((key) => !hasWayOut.has(key));
-  return stuck === undefined ? { states: states(), faults: [] } : fault('no way out', ...storyOf(stuck));
+  const canTerminate = new Set([...visited].filter(([, { state }]) => isTerminal(state)).map(([key]) => key));
+  for (const key of canTerminate)
+    for (const predecessorKey of visited.get(key)?.predecessorKeys ?? []) canTerminate.add(predecessorKey);
+  const stuck = [...visited.keys()].find((key) => !canTerminate.has(key));
+  return stuck === undefined
+    ? { states: listStates(), violations: [] }
+    : reportViolation('no terminal state is reachable', ...getTrace(stuck));
 }
 
+/** Creates the state in which the source manages all clusters. The last cluster is the primary. */
 export const createInitialState = (
   clusters: readonly string[],
-  approved: MigrationState['approvedDestination'],
+  approvedDestination: MigrationState['approvedDestination'],
   {
     hostOutages = 0,
     hostChanges = 0,
     thirdOutages = 0,
     hostSharings = 0,
     hasSlowDeletion = false,
-    ...meanwhile
+    ...modelFaults
   }: ModelFaults = {},
 ): ModelState => ({
   consoleActions: 0,
@@ -900,51 +953,53 @@ export const createInitialState = (
   roleSwitches: 0,
   staleLists: 0,
   ocpResets: 0,
-  ...meanwhile,
-  migration: createMigrationState(clusters, approved),
+  ...modelFaults,
+  migration: createMigrationState(clusters, approvedDestination),
   managedBy: Object.fromEntries(clusters.map((cluster) => [cluster, ['source']])),
   tasks: [],
   acceptedCalls: [],
   hosts: createHostModel(clusters, { hostOutages, hostChanges, thirdOutages, hostSharings, hasSlowDeletion }),
   backups: [],
-  passwords: approved === 'target' ? clusters.toSorted() : [],
+  passwords: approvedDestination === 'target' ? clusters.toSorted() : [],
   primary: clusters.at(-1) ?? '',
 });
 
+/** Yields everything that can happen independently of Moveout and its operators. */
 export function* generateEnvironmentTransitions(state: ModelState): Successors {
   yield* generateOcpTransitions(state);
   yield* generateConsoleActions(state);
   yield* generateOutages(state);
   yield* generateRoleSwitches(state);
   if (state.migration.outcome !== undefined) return;
-  for (const [what, hosts] of generateHostTransitions(state.hosts, listReleased(state)))
-    yield [what, { ...state, hosts }];
+  for (const [label, hosts] of generateHostTransitions(state.hosts, listReleasedClusters(state)))
+    yield [label, { ...state, hosts }];
 }
 
+/** Checks one migration exhaustively. Returns the number of states, the reachable outcomes, and any violation. */
 export function checkMigrationModel(
   clusters: readonly string[],
-  approved: MigrationState['approvedDestination'],
-  meanwhile: ModelFaults = {},
+  approvedDestination: MigrationState['approvedDestination'],
+  modelFaults: ModelFaults = {},
 ) {
-  const { states, faults } = exploreStates<ModelState>({
-    initial: createInitialState(clusters, approved, meanwhile),
+  const { states, violations } = exploreStates<ModelState>({
+    initial: createInitialState(clusters, approvedDestination, modelFaults),
     *getSuccessors(state) {
-      for (const ways of [
+      for (const generate of [
         generateReconcilerTransitions,
         generateOperatorActions,
         generateEnvironmentTransitions,
       ])
-        for (const [what, after] of ways(state)) yield [what, normalizeState(after)];
+        for (const [label, successor] of generate(state)) yield [label, normalizeState(successor)];
     },
-    findViolation(state, what) {
-      if (isUnmanagedButNotStarted(state)) return 'it is in no OCP, and counts as not begun';
-      if (isStalledAfterOutage(state)) return 'it does not continue by itself';
-      return isSilentlyStuck(state)
-        ? 'it waits, and nobody is told'
-        : findMigrationViolation(state, what, meanwhile);
+    findViolation(state, label) {
+      if (isUnmanagedButNotStarted(state))
+        return 'a cluster is unmanaged, but its migration counts as not started';
+      if (isStalledAfterOutage(state)) return 'the migration does not resume after the outage';
+      if (isSilentlyStuck(state)) return 'the migration is stuck without an alert';
+      return findMigrationViolation(state, label, modelFaults);
     },
     isTerminal: (state) => state.migration.outcome !== undefined || needsConsole(state),
   });
-  const ends = new Set(states.flatMap(({ migration: part }) => part.outcome ?? []));
-  return { states: states.length, ends: [...ends].toSorted(), faults };
+  const outcomes = new Set(states.flatMap(({ migration }) => migration.outcome ?? []));
+  return { states: states.length, outcomes: [...outcomes].toSorted(), violations };
 }

@@ -1,52 +1,54 @@
-/** Breaks the table of moves, one row after the other. A story of the walk must notice. */
+/** Mutates each transition of the state machine in turn. The model checker must detect every mutant. */
 import { expect, it } from 'vitest';
 import { TRANSITIONS, type Transition } from '../../src/domain/migration/state-machine.ts';
 import { checkMigrationModel, type ModelFaults, transitionTable } from './model.ts';
 
-const ARRIVES = 'migrated,not-migrated,rolled-back';
+const MIGRATION_OUTCOMES = 'migrated,not-migrated,rolled-back';
 
-/** Short ones first: the first story that notices is enough. */
-const STORIES: readonly (readonly [string[], 'target' | 'none', ModelFaults, ends: string])[] = [
-  [['a'], 'target', {}, ARRIVES],
+/** The small scenarios come first, because the search stops at the first one that detects a mutant. */
+const SCENARIOS: readonly (readonly [string[], 'target' | 'none', ModelFaults, outcomes: string])[] = [
+  [['a'], 'target', {}, MIGRATION_OUTCOMES],
   [['a'], 'none', {}, 'moved-out,not-migrated,rolled-back'],
-  [['a'], 'target', { hostOutages: 1, hasSlowDeletion: true }, ARRIVES],
+  [['a'], 'target', { hostOutages: 1, hasSlowDeletion: true }, MIGRATION_OUTCOMES],
   [['a'], 'none', { hasSlowDeletion: true }, 'moved-out,not-migrated,rolled-back'],
-  [['a'], 'target', { hostSharings: 1, thirdOutages: 1 }, ARRIVES],
-  [['a'], 'target', { outages: 1 }, ARRIVES],
-  [['a'], 'target', { staleLists: 1 }, ARRIVES],
-  [['a'], 'target', { busyPeriods: 1, consoleActions: 1 }, ARRIVES],
-  [['a'], 'target', { consoleActions: 1, hasSlowConsoleTasks: true }, ARRIVES],
-  [['a'], 'target', { consoleActions: 1 }, ARRIVES],
-  [['a'], 'target', { consoleActions: 2, hasThirdOcp: true }, ARRIVES],
-  [['a'], 'target', { consoleActions: 1, outages: 1 }, ARRIVES],
-  [['standby', 'primary'], 'target', { consoleActions: 1 }, ARRIVES],
+  [['a'], 'target', { hostSharings: 1, thirdOutages: 1 }, MIGRATION_OUTCOMES],
+  [['a'], 'target', { outages: 1 }, MIGRATION_OUTCOMES],
+  [['a'], 'target', { staleLists: 1 }, MIGRATION_OUTCOMES],
+  [['a'], 'target', { busyPeriods: 1, consoleActions: 1 }, MIGRATION_OUTCOMES],
+  [['a'], 'target', { consoleActions: 1, hasSlowConsoleTasks: true }, MIGRATION_OUTCOMES],
+  [['a'], 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
+  [['a'], 'target', { consoleActions: 2, hasThirdOcp: true }, MIGRATION_OUTCOMES],
+  [['a'], 'target', { consoleActions: 1, outages: 1 }, MIGRATION_OUTCOMES],
+  [['standby', 'primary'], 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
   [['standby', 'primary'], 'none', { consoleActions: 2 }, 'migrated,moved-out,not-migrated,rolled-back'],
 ];
 
-function isNoticed(rows: readonly Transition[]): boolean {
-  return STORIES.some(([clusters, destination, meanwhile, right]) => {
-    transitionTable.transitions = rows;
-    const { ends, faults } = checkMigrationModel(clusters, destination, meanwhile);
+function isDetected(transitions: readonly Transition[]): boolean {
+  return SCENARIOS.some(([clusters, destination, modelFaults, expectedOutcomes]) => {
+    transitionTable.transitions = transitions;
+    const { outcomes, violations } = checkMigrationModel(clusters, destination, modelFaults);
     transitionTable.transitions = TRANSITIONS;
-    return faults.length > 0 || String(ends) !== right;
+    return violations.length > 0 || String(outcomes) !== expectedOutcomes;
   });
 }
 
-const cases = TRANSITIONS.flatMap((row, at) => {
-  const [call, sees, , then] = row;
-  const always: Transition = [call, sees, () => true, then];
-  const isLast = TRANSITIONS.findLast(([other]) => other === call) === row;
+const mutants = TRANSITIONS.flatMap((transition, index) => {
+  const [operationKind, condition, , effect] = transition;
+  const unguarded: Transition = [operationKind, condition, () => true, effect];
+  const isLast = TRANSITIONS.findLast(([kind]) => kind === operationKind) === transition;
   return [
-    [`${call}: ${sees}: taken out`, TRANSITIONS.toSpliced(at, 1)] as const,
-    // The last row of a call takes what is left anyway.
-    ...(isLast ? [] : [[`${call}: ${sees}: whatever is seen`, TRANSITIONS.with(at, always)] as const]),
+    [`${operationKind}: ${condition}: removed`, TRANSITIONS.toSpliced(index, 1)] as const,
+    // The last transition for an operation state is its fallback, so removing its guard changes nothing.
+    ...(isLast
+      ? []
+      : [[`${operationKind}: ${condition}: guard always true`, TRANSITIONS.with(index, unguarded)] as const]),
   ];
 });
 
-it('the table as it is keeps all promises', { timeout: 600_000 }, () => {
-  expect(isNoticed(TRANSITIONS)).toBe(false);
+it('finds no violation in the unmodified state machine', { timeout: 600_000 }, () => {
+  expect(isDetected(TRANSITIONS)).toBe(false);
 });
 
-it.each(cases)('%s', { timeout: 600_000 }, (_, rows) => {
-  expect(isNoticed(rows)).toBe(true);
+it.each(mutants)('detects the mutant %s', { timeout: 600_000 }, (_, transitions) => {
+  expect(isDetected(transitions)).toBe(true);
 });

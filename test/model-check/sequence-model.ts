@@ -1,4 +1,4 @@
-/** Walks every way that a row of parts can go, with Pause, Resume and Cancel at any moment. */
+/** A model of a request with several migrations, which an operator may pause, resume or cancel at any time. */
 
 import { foldMigration, mayHaveLeftSource } from '../../src/domain/migration/migration.ts';
 import {
@@ -25,38 +25,42 @@ interface RequestModelState {
   readonly flags: Omit<MigrationSequence, 'migrations'>;
   readonly migrationStates: readonly ModelState[];
 }
-const toRequestState = ({ flags: vote, migrationStates: row }: RequestModelState): MigrationSequence => ({
-  ...vote,
-  migrations: row.map(({ migration: part }) => part),
+const toSequence = ({ flags, migrationStates }: RequestModelState): MigrationSequence => ({
+  ...flags,
+  migrations: migrationStates.map(({ migration }) => migration),
 });
 function withMigrationState(
-  { flags: vote, migrationStates: row }: RequestModelState,
-  place: number,
+  { flags, migrationStates }: RequestModelState,
+  index: number,
   state: ModelState,
 ): RequestModelState {
-  const was = row[place];
-  const isPaused = vote.isPaused || (was !== undefined && shouldPauseRequest(was.migration, state.migration));
-  return { flags: { ...vote, isPaused }, migrationStates: row.with(place, normalizeState(state)) };
+  const previous = migrationStates[index];
+  const isPaused =
+    flags.isPaused || (previous !== undefined && shouldPauseRequest(previous.migration, state.migration));
+  return {
+    flags: { ...flags, isPaused },
+    migrationStates: migrationStates.with(index, normalizeState(state)),
+  };
 }
 
 function* generateRequestActions({
-  flags: vote,
-  migrationStates: row,
+  flags,
+  migrationStates,
 }: RequestModelState): Generator<readonly [string, RequestModelState]> {
-  const { isClosed, isApproved, isPaused } = vote;
-  if (isClosed || row.every(({ migration: part }) => part.outcome !== undefined)) return;
-  if (!isApproved) yield ['people: approve', { migrationStates: row, flags: { ...vote, isApproved: true } }];
+  const { isClosed, isApproved, isPaused } = flags;
+  if (isClosed || migrationStates.every(({ migration }) => migration.outcome !== undefined)) return;
+  if (!isApproved) yield ['operator: approve', { migrationStates, flags: { ...flags, isApproved: true } }];
   yield [
-    isPaused ? 'people: continue' : 'people: pause',
-    { migrationStates: row, flags: { ...vote, isPaused: !isPaused } },
+    isPaused ? 'operator: resume' : 'operator: pause',
+    { migrationStates, flags: { ...flags, isPaused: !isPaused } },
   ];
-  yield ['people: cancel', { migrationStates: row, flags: { ...vote, isClosed: true } }];
+  yield ['operator: cancel', { migrationStates, flags: { ...flags, isClosed: true } }];
 }
 
-/** It ends without its cluster's being anywhere. */
+/** Yields the hand-off of a stalled migration, which ends it wherever its clusters are. */
 function* generateHandOff(
-  all: RequestModelState,
-  place: number,
+  requestState: RequestModelState,
+  index: number,
   state: ModelState,
 ): Generator<readonly [string, RequestModelState]> {
   if (
@@ -65,135 +69,150 @@ function* generateHandOff(
     !mayHaveLeftSource(state.migration)
   )
     return;
-  const part = foldMigration(state.migration, { type: 'ended', outcome: 'handed-off' });
-  yield ['people: finish by hand', withMigrationState(all, place, { ...state, migration: part })];
+  const migration = foldMigration(state.migration, { type: 'ended', outcome: 'handed-off' });
+  yield ['operator: hand-off', withMigrationState(requestState, index, { ...state, migration })];
 }
 
-function settleIfClosed(all: RequestModelState): RequestModelState {
-  const parts = endWaitingIfClosed(toRequestState(all).migrations, all.flags.isClosed);
-  if (!all.flags.isClosed) return all;
+function settleIfClosed(requestState: RequestModelState): RequestModelState {
+  const migrations = endWaitingIfClosed(toSequence(requestState).migrations, requestState.flags.isClosed);
+  if (!requestState.flags.isClosed) return requestState;
   return {
-    ...all,
-    migrationStates: all.migrationStates.map((state, at) =>
-      normalizeState({ ...state, migration: parts[at] ?? state.migration }),
+    ...requestState,
+    migrationStates: requestState.migrationStates.map((state, index) =>
+      normalizeState({ ...state, migration: migrations[index] ?? state.migration }),
     ),
   };
 }
 
-function* generateSuccessors(all: RequestModelState): Generator<readonly [string, RequestModelState]> {
-  for (const [what, after] of generateRequestTransitions(all)) yield [what, settleIfClosed(after)];
+function* generateSuccessors(
+  requestState: RequestModelState,
+): Generator<readonly [string, RequestModelState]> {
+  for (const [label, successor] of generateRequestTransitions(requestState))
+    yield [label, settleIfClosed(successor)];
 }
 
 function* generateRequestTransitions(
-  all: RequestModelState,
+  requestState: RequestModelState,
 ): Generator<readonly [string, RequestModelState]> {
-  yield* generateRequestActions(all);
-  for (const [place, state] of all.migrationStates.entries()) {
-    const mine = [
-      ...(shouldReconcile(toRequestState(all), place) ? generateReconcilerTransitions(state) : []),
+  yield* generateRequestActions(requestState);
+  for (const [index, state] of requestState.migrationStates.entries()) {
+    const transitions = [
+      ...(shouldReconcile(toSequence(requestState), index) ? generateReconcilerTransitions(state) : []),
       ...generateOperatorActions(state),
       ...generateEnvironmentTransitions(state),
     ];
-    yield* generateHandOff(all, place, state);
-    for (const [what, after] of mine) yield [`${place + 1}: ${what}`, withMigrationState(all, place, after)];
+    yield* generateHandOff(requestState, index, state);
+    for (const [label, successor] of transitions)
+      yield [`${index + 1}: ${label}`, withMigrationState(requestState, index, successor)];
   }
 }
 
-/** In no OCP, and not at its end. */
-const hasUnmanagedCluster = ({ migration: part, managedBy: has, wasMovedManually }: ModelState) =>
+/** Whether Moveout has moved a cluster out of the source and its migration has not ended. */
+const isInFlight = ({ migration, managedBy, wasMovedManually }: ModelState) =>
   wasMovedManually !== true &&
-  part.outcome === undefined &&
-  part.clusters.some((cluster) => has[cluster]?.includes('source') !== true);
+  migration.outcome === undefined &&
+  migration.clusters.some((cluster) => managedBy[cluster]?.includes('source') !== true);
 
 function findRequestViolation(
-  all: RequestModelState,
-  what: string,
+  requestState: RequestModelState,
+  label: string,
   before: RequestModelState,
 ): string | undefined {
   const { isClosed, isApproved, isPaused } = before.flags;
-  const begun = all.migrationStates.findIndex(({ migration: part }, place) => {
-    const was = before.migrationStates[place]?.migration;
+  const startedIndex = requestState.migrationStates.findIndex(({ migration }, index) => {
+    const previous = before.migrationStates[index]?.migration;
     return (
-      was !== undefined &&
-      !mayHaveLeftSource(was) &&
-      part.operation.kind !== 'none' &&
-      was.operation.kind === 'none'
+      previous !== undefined &&
+      !mayHaveLeftSource(previous) &&
+      migration.operation.kind !== 'none' &&
+      previous.operation.kind === 'none'
     );
   });
-  if (begun >= 0) {
-    if (isClosed || !isApproved || isPaused) return 'it begins, and should not';
-    if (all.migrationStates.some((state, place) => place !== begun && hasUnmanagedCluster(state)))
-      return 'two are on their way';
+  if (startedIndex >= 0) {
+    if (isClosed || !isApproved || isPaused)
+      return 'a migration starts while the request is closed, unapproved or paused';
+    if (requestState.migrationStates.some((state, index) => index !== startedIndex && isInFlight(state)))
+      return 'two migrations are in progress at once';
   }
-  const at = selectNextMigration(toRequestState(all));
-  const isOver = at === 'nothing';
-  const canGoOn = (state: ModelState) => generateReconcilerTransitions(state).next().done !== true;
-  const now = typeof at === 'number' ? all.migrationStates[at] : undefined;
+  const next = selectNextMigration(toSequence(requestState));
+  const isFinished = next === 'nothing';
+  const canProgress = (state: ModelState) => generateReconcilerTransitions(state).next().done !== true;
+  const current = typeof next === 'number' ? requestState.migrationStates[next] : undefined;
   if (
-    now !== undefined &&
-    !canGoOn(now) &&
-    now.migration.stallReason === undefined &&
-    !now.tasks.some(isTaskRunning)
+    current !== undefined &&
+    !canProgress(current) &&
+    current.migration.stallReason === undefined &&
+    !current.tasks.some(isTaskRunning)
   )
-    return 'it waits, and nobody is told';
-  const isHeld = all.migrationStates.some(
-    ({ migration: part }, place) =>
-      part.outcome === undefined && mayHaveLeftSource(part) && !shouldReconcile(toRequestState(all), place),
+    return 'the migration is stuck without an alert';
+  const isStarved = requestState.migrationStates.some(
+    ({ migration }, index) =>
+      migration.outcome === undefined &&
+      mayHaveLeftSource(migration) &&
+      !shouldReconcile(toSequence(requestState), index),
   );
-  if (isHeld) return 'one is on its way, and another one holds it up';
-  if (isOver && all.migrationStates.some(hasUnmanagedCluster))
-    return 'it is over, and a cluster is in no OCP';
+  if (isStarved) return 'a migration in progress is not being reconciled';
+  if (isFinished && requestState.migrationStates.some(isInFlight))
+    return 'the request has ended while a cluster is unmanaged';
   if (
-    isOver &&
-    what.includes('people: retry') &&
-    all.migrationStates.every((state) => state.wasMovedManually !== true)
+    isFinished &&
+    label.includes('operator: retry') &&
+    requestState.migrationStates.every((state) => state.wasMovedManually !== true)
   )
-    return 'a button that does nothing';
+    return 'a retry has no effect';
   return undefined;
 }
 
-function createInitialRequestState(length: number, meanwhile: ModelFaults): RequestModelState {
-  const names = ['a', 'b', 'c', 'd', 'e'].slice(0, length);
+function createInitialRequestState(migrationCount: number, modelFaults: ModelFaults): RequestModelState {
+  const names = ['a', 'b', 'c', 'd', 'e'].slice(0, migrationCount);
   return {
     flags: { isApproved: false, isPaused: false, isClosed: false },
-    migrationStates: names.map((name) => createInitialState([name], 'target', meanwhile)),
+    migrationStates: names.map((name) => createInitialState([name], 'target', modelFaults)),
   };
 }
 
-export function checkRequestModel(length: number, meanwhile: ModelFaults = {}) {
-  const { states, faults } = exploreStates<RequestModelState>({
-    initial: createInitialRequestState(length, meanwhile),
+/** Checks a request exhaustively. Returns the number of states and any violation. */
+export function checkRequestModel(migrationCount: number, modelFaults: ModelFaults = {}) {
+  const { states, violations } = exploreStates<RequestModelState>({
+    initial: createInitialRequestState(migrationCount, modelFaults),
     getSuccessors: generateSuccessors,
     findViolation: findRequestViolation,
-    isTerminal: (all) => selectNextMigration(toRequestState(all)) === 'nothing',
+    isTerminal: (requestState) => selectNextMigration(toSequence(requestState)) === 'nothing',
   });
-  return { states: states.length, faults };
+  return { states: states.length, violations };
 }
 
-/** A row that is too long to be walked through: `stories` random ways to its end. People press a button now and then. `seed` repeats those of an earlier run. */
+/**
+ * Checks random traces of a request that is too large to explore exhaustively. Operators intervene only
+ * occasionally. Pass the `seed` from a reported violation to reproduce it.
+ */
 export function sampleRequestModel(
-  length: number,
-  stories: number,
-  meanwhile: ModelFaults = {},
+  migrationCount: number,
+  sampleCount: number,
+  modelFaults: ModelFaults = {},
   seed = createSeed(),
 ) {
   const random = createSeededRandom(seed);
-  const below = (limit: number) => Math.floor(random() * limit);
-  const isCalm = ([what]: readonly [string, RequestModelState]) =>
-    !what.startsWith('people: ') || what.endsWith('approve');
-  for (let story = 0; story < stories; story++) {
-    const told: string[] = [];
-    let all = createInitialRequestState(length, meanwhile);
-    while (told.length < 400 && selectNextMigration(toRequestState(all)) !== 'nothing') {
-      const ways = [...generateSuccessors(all)];
-      const calm = ways.filter(isCalm);
-      const among = calm.length > 0 && below(30) > 0 ? calm : ways;
-      const [what, after] = among[below(among.length)] ?? ['nothing can happen', all];
-      told.push(what);
-      const wrong = findRequestViolation(after, what, all);
-      if (wrong !== undefined) return { faults: [[`seed ${seed}: ${wrong}`, ...told].join('\n  ')] };
-      all = after;
+  const randomBelow = (limit: number) => Math.floor(random() * limit);
+  const isUninterrupted = ([label]: readonly [string, RequestModelState]) =>
+    !label.startsWith('operator: ') || label.endsWith('approve');
+  for (let sample = 0; sample < sampleCount; sample++) {
+    const trace: string[] = [];
+    let requestState = createInitialRequestState(migrationCount, modelFaults);
+    while (trace.length < 400 && selectNextMigration(toSequence(requestState)) !== 'nothing') {
+      const successors = [...generateSuccessors(requestState)];
+      const uninterrupted = successors.filter(isUninterrupted);
+      const candidates = uninterrupted.length > 0 && randomBelow(30) > 0 ? uninterrupted : successors;
+      const [label, successor] = candidates[randomBelow(candidates.length)] ?? [
+        'no transition is possible',
+        requestState,
+      ];
+      trace.push(label);
+      const violation = findRequestViolation(successor, label, requestState);
+      if (violation !== undefined)
+        return { violations: [[`seed ${seed}: ${violation}`, ...trace].join('\n  ')] };
+      requestState = successor;
     }
   }
-  return { faults: [] };
+  return { violations: [] };
 }

@@ -1,112 +1,160 @@
-/** Rows of parts, in more ways than every day has time for. */
+/**
+ * The model-check scenarios that are too slow for the regular test run, including requests with several
+ * migrations.
+ */
 import { expect, it } from 'vitest';
 import { checkMigrationModel, type ModelFaults } from './model.ts';
 import { checkRequestModel, sampleRequestModel } from './sequence-model.ts';
 
-const arrives = ['migrated', 'not-migrated', 'rolled-back'];
-const a = ['a'];
-const pair = ['standby', 'primary'];
-const [CONSOLES, SILENT] = [{ consoleActions: 1 }, { outages: 1 }] as const;
+const MIGRATION_OUTCOMES = ['migrated', 'not-migrated', 'rolled-back'];
+const SINGLE = ['a'];
+const PAIR = ['standby', 'primary'];
+const CONSOLE_ACTION = { consoleActions: 1 } as const;
+const OUTAGE = { outages: 1 } as const;
 
 it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
   [
-    'a pair alone, and consoles',
-    pair,
+    'a move-out of a pair with console actions',
+    PAIR,
     'none',
     { consoleActions: 2 },
     ['migrated', 'moved-out', 'not-migrated', 'rolled-back'],
   ],
-  ['a pair alone, and silences', pair, 'none', { outages: 2 }, ['moved-out', 'not-migrated', 'rolled-back']],
   [
-    'a pair alone that changes roles',
-    pair,
+    'a move-out of a pair with outages',
+    PAIR,
+    'none',
+    { outages: 2 },
+    ['moved-out', 'not-migrated', 'rolled-back'],
+  ],
+  [
+    'a move-out of a pair that switches roles',
+    PAIR,
     'none',
     { roleSwitches: 2 },
     ['moved-out', 'not-migrated', 'rolled-back'],
   ],
-  ['consoles', a, 'target', { consoleActions: 2 }, arrives],
-  ['a pair, and consoles', pair, 'target', CONSOLES, arrives],
-  ['silences', a, 'target', { outages: 2 }, arrives],
-  ['a pair, and a silence', pair, 'target', SILENT, arrives],
-  ['a pair, and old lists', pair, 'target', { staleLists: 1 }, arrives],
-  ['old lists and consoles', a, 'target', { ...CONSOLES, staleLists: 1 }, arrives],
-  ['a silence after somebody worked in the console', a, 'target', { ...CONSOLES, ...SILENT }, arrives],
+  ['console actions', SINGLE, 'target', { consoleActions: 2 }, MIGRATION_OUTCOMES],
+  ['a pair with a console action', PAIR, 'target', CONSOLE_ACTION, MIGRATION_OUTCOMES],
+  ['repeated outages', SINGLE, 'target', { outages: 2 }, MIGRATION_OUTCOMES],
+  ['a pair with an outage', PAIR, 'target', OUTAGE, MIGRATION_OUTCOMES],
+  ['a pair with a stale list', PAIR, 'target', { staleLists: 1 }, MIGRATION_OUTCOMES],
   [
-    'consoles, and the old OCP is switched off',
-    a,
+    'a stale list and a console action',
+    SINGLE,
     'target',
-    { ...CONSOLES, decommissionedOcp: 'source' },
-    arrives,
+    { ...CONSOLE_ACTION, staleLists: 1 },
+    MIGRATION_OUTCOMES,
+  ],
+  ['an outage and a console action', SINGLE, 'target', { ...CONSOLE_ACTION, ...OUTAGE }, MIGRATION_OUTCOMES],
+  [
+    'a console action and a decommissioned source',
+    SINGLE,
+    'target',
+    { ...CONSOLE_ACTION, decommissionedOcp: 'source' },
+    MIGRATION_OUTCOMES,
   ],
   [
-    'consoles, and the new OCP is switched off',
-    a,
+    'a console action and a decommissioned target',
+    SINGLE,
     'target',
-    { ...CONSOLES, decommissionedOcp: 'target' },
-    arrives,
+    { ...CONSOLE_ACTION, decommissionedOcp: 'target' },
+    MIGRATION_OUTCOMES,
   ],
-  ['a silence, and then an old list', a, 'target', { ...SILENT, staleLists: 1 }, arrives],
-  ['consoles that take their time', a, 'target', { ...CONSOLES, hasSlowConsoleTasks: true }, arrives],
-  ['a cluster that is busy where it has arrived', a, 'target', { ...CONSOLES, busyPeriods: 1 }, arrives],
-  ['a third OCP', a, 'target', { consoleActions: 2, hasThirdOcp: true }, arrives],
-  ['a pair that changes roles', pair, 'target', { roleSwitches: 2 }, arrives],
-  ['a pair whose hosts are not deleted', pair, 'target', { hasSlowDeletion: true }, arrives],
-  ['a pair whose hosts go offline and come back', pair, 'target', { hostChanges: 2 }, arrives],
+  ['an outage and a stale list', SINGLE, 'target', { ...OUTAGE, staleLists: 1 }, MIGRATION_OUTCOMES],
+  [
+    'a slow console task',
+    SINGLE,
+    'target',
+    { ...CONSOLE_ACTION, hasSlowConsoleTasks: true },
+    MIGRATION_OUTCOMES,
+  ],
+  [
+    'a cluster that is busy in the target',
+    SINGLE,
+    'target',
+    { ...CONSOLE_ACTION, busyPeriods: 1 },
+    MIGRATION_OUTCOMES,
+  ],
+  ['a third OCP', SINGLE, 'target', { consoleActions: 2, hasThirdOcp: true }, MIGRATION_OUTCOMES],
+  ['a pair that switches roles', PAIR, 'target', { roleSwitches: 2 }, MIGRATION_OUTCOMES],
+  ['a pair whose hosts are not deleted', PAIR, 'target', { hasSlowDeletion: true }, MIGRATION_OUTCOMES],
+  ['a pair whose hosts go offline and come back', PAIR, 'target', { hostChanges: 2 }, MIGRATION_OUTCOMES],
   [
     'a host that changes state while the host list is unreadable',
-    a,
+    SINGLE,
     'target',
     { hostChanges: 2, hostOutages: 1, hasSlowDeletion: true },
-    arrives,
+    MIGRATION_OUTCOMES,
   ],
   [
     'a host that changes state while an OCP is unreachable',
-    a,
+    SINGLE,
     'target',
-    { hostChanges: 2, ...SILENT },
-    arrives,
+    { hostChanges: 2, ...OUTAGE },
+    MIGRATION_OUTCOMES,
   ],
   [
     'hosts that are not deleted while an OCP is unreachable',
-    a,
+    SINGLE,
     'target',
-    { hasSlowDeletion: true, ...SILENT },
-    arrives,
+    { hasSlowDeletion: true, ...OUTAGE },
+    MIGRATION_OUTCOMES,
   ],
-  ['hosts that are not deleted, and consoles', a, 'target', { hasSlowDeletion: true, ...CONSOLES }, arrives],
+  [
+    'hosts that are not deleted, and a console action',
+    SINGLE,
+    'target',
+    { hasSlowDeletion: true, ...CONSOLE_ACTION },
+    MIGRATION_OUTCOMES,
+  ],
   [
     'a shared host that changes state, and a third OCP that fails',
-    a,
+    SINGLE,
     'target',
     { hostSharings: 1, thirdOutages: 1, hostChanges: 2 },
-    arrives,
+    MIGRATION_OUTCOMES,
   ],
-])('%s: every way keeps the promises', { timeout: 120_000 }, (_, clusters, destination, meanwhile, ends) => {
-  const { states, ...seen } = checkMigrationModel(clusters, destination, meanwhile);
-  expect(seen).toEqual({ ends, faults: [] });
+])('holds all invariants for %s', { timeout: 120_000 }, (_, clusters, destination, modelFaults, outcomes) => {
+  const { states, ...result } = checkMigrationModel(clusters, destination, modelFaults);
+  expect(result).toEqual({ outcomes, violations: [] });
   expect(states).toBeGreaterThan(30);
 });
 
 it.each<[string, ModelFaults]>([
-  ['consoles', CONSOLES],
-  ['a silence', SILENT],
-])('one part with buttons at any moment, and %s', { timeout: 120_000 }, (_, also) => {
-  expect(checkRequestModel(1, also).faults).toEqual([]);
+  ['console actions', CONSOLE_ACTION],
+  ['an outage', OUTAGE],
+])(
+  'holds the request invariants for one migration with operator actions at any time and %s',
+  { timeout: 120_000 },
+  (_, modelFaults) => {
+    expect(checkRequestModel(1, modelFaults).violations).toEqual([]);
+  },
+);
+
+it('holds the request invariants for two migrations with pause, resume, cancel and hand-off at any time', {
+  timeout: 120_000,
+}, () => {
+  expect(checkRequestModel(2, {}).violations).toEqual([]);
 });
 
-it('two parts, with Pause, Resume, Cancel and Finish by Hand at any moment', { timeout: 120_000 }, () => {
-  expect(checkRequestModel(2, {}).faults).toEqual([]);
-});
-
-it('a pair, while others work in the consoles again and again', { timeout: 300_000 }, () => {
-  expect(checkMigrationModel(['standby', 'primary'], 'target', { consoleActions: 2 }).faults).toEqual([]);
+it('holds all invariants for a pair with repeated console actions', { timeout: 300_000 }, () => {
+  expect(checkMigrationModel(['standby', 'primary'], 'target', { consoleActions: 2 }).violations).toEqual([]);
 });
 
 it.each<[string, number, ModelFaults]>([
-  ['three parts', 3, {}],
-  ['three parts, while others work in the consoles', 3, { consoleActions: 3 }],
-  ['three parts, and OCPs that cannot be read for a while', 3, { consoleActions: 1, outages: 2 }],
-  ['five parts', 5, { consoleActions: 2, outages: 2, staleLists: 1 }],
-])('%s, on 1,000 random ways', { timeout: 120_000 }, (_, length, also) => {
-  expect(sampleRequestModel(length, 1_000, also).faults).toEqual([]);
-});
+  ['three migrations', 3, {}],
+  ['three migrations with console actions', 3, { consoleActions: 3 }],
+  ['three migrations with a console action and outages', 3, { consoleActions: 1, outages: 2 }],
+  [
+    'five migrations with console actions, outages and a stale list',
+    5,
+    { consoleActions: 2, outages: 2, staleLists: 1 },
+  ],
+])(
+  'holds the request invariants on 1,000 random traces of %s',
+  { timeout: 120_000 },
+  (_, migrationCount, modelFaults) => {
+    expect(sampleRequestModel(migrationCount, 1_000, modelFaults).violations).toEqual([]);
+  },
+);

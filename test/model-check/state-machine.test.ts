@@ -1,60 +1,74 @@
-/** Every way that a part can go, in small worlds. */
+/** Checks the state machine exhaustively in small scenarios. The larger ones are in state-machine.long.test.ts. */
 import { expect, it } from 'vitest';
 import { checkMigrationModel, type ModelFaults } from './model.ts';
 
-const arrives = ['migrated', 'not-migrated', 'rolled-back'];
-const a = ['a'];
-const pair = ['standby', 'primary'];
+const MIGRATION_OUTCOMES = ['migrated', 'not-migrated', 'rolled-back'];
+const SINGLE = ['a'];
+const PAIR = ['standby', 'primary'];
 
-/** The worlds that are walked through in a moment. Larger ones are in test/model-check/state-machine.long.test.ts. */
 it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
-  ['a cluster that moves out alone', a, 'none', {}, ['moved-out', 'not-migrated', 'rolled-back']],
-  ['a pair that moves out alone', pair, 'none', {}, ['moved-out', 'not-migrated', 'rolled-back']],
+  ['a move-out without a target', SINGLE, 'none', {}, ['moved-out', 'not-migrated', 'rolled-back']],
+  ['a move-out of a pair without a target', PAIR, 'none', {}, ['moved-out', 'not-migrated', 'rolled-back']],
   [
-    'and it is switched off',
-    pair,
+    'a move-out of a pair whose source is decommissioned',
+    PAIR,
     'none',
     { decommissionedOcp: 'source' },
     ['moved-out', 'not-migrated', 'rolled-back'],
   ],
-  ['a cluster into another OCP', a, 'target', {}, arrives],
-  ['a pair into another OCP', pair, 'target', {}, arrives],
-  ['while others work in the consoles', a, 'target', { consoleActions: 1 }, arrives],
+  ['a migration of one cluster', SINGLE, 'target', {}, MIGRATION_OUTCOMES],
+  ['a migration of a pair', PAIR, 'target', {}, MIGRATION_OUTCOMES],
+  ['a manual change in a console', SINGLE, 'target', { consoleActions: 1 }, MIGRATION_OUTCOMES],
   [
-    'into an OCP that does not show what it has',
-    a,
+    'a target that hides its clusters',
+    SINGLE,
     'target',
     { hidingOcp: 'target' },
     ['not-migrated', 'rolled-back'],
   ],
-  ['a pair into such an OCP', pair, 'target', { hidingOcp: 'target' }, ['not-migrated', 'rolled-back']],
-  ['an OCP that cannot be read for a while', a, 'target', { outages: 1 }, arrives],
-  ['the old OCP is switched off', pair, 'target', { decommissionedOcp: 'source' }, arrives],
-  ['the new OCP is switched off', pair, 'target', { decommissionedOcp: 'target' }, arrives],
-  ['old lists', a, 'target', { staleLists: 2 }, arrives],
-  ['an OCP is set up anew', a, 'target', { ocpResets: 1 }, arrives],
-  ['a host list that is unreadable', a, 'target', { hostOutages: 1, hasSlowDeletion: true }, arrives],
-  ['a host that goes offline and comes back', a, 'target', { hostChanges: 2 }, arrives],
+  [
+    'a pair and a target that hides its clusters',
+    PAIR,
+    'target',
+    { hidingOcp: 'target' },
+    ['not-migrated', 'rolled-back'],
+  ],
+  ['an OCP outage', SINGLE, 'target', { outages: 1 }, MIGRATION_OUTCOMES],
+  ['a decommissioned source', PAIR, 'target', { decommissionedOcp: 'source' }, MIGRATION_OUTCOMES],
+  ['a decommissioned target', PAIR, 'target', { decommissionedOcp: 'target' }, MIGRATION_OUTCOMES],
+  ['stale cluster lists', SINGLE, 'target', { staleLists: 2 }, MIGRATION_OUTCOMES],
+  ['a reinstalled OCP', SINGLE, 'target', { ocpResets: 1 }, MIGRATION_OUTCOMES],
+  [
+    'a host list that is unreadable',
+    SINGLE,
+    'target',
+    { hostOutages: 1, hasSlowDeletion: true },
+    MIGRATION_OUTCOMES,
+  ],
+  ['a host that goes offline and comes back', SINGLE, 'target', { hostChanges: 2 }, MIGRATION_OUTCOMES],
   [
     'a third OCP that shares a host and becomes unreachable',
-    a,
+    SINGLE,
     'target',
     { hostSharings: 1, thirdOutages: 1 },
-    arrives,
+    MIGRATION_OUTCOMES,
   ],
   [
     'hosts that are not deleted, without a target',
-    a,
+    SINGLE,
     'none',
     { hostOutages: 1, hasSlowDeletion: true },
     ['moved-out', 'not-migrated', 'rolled-back'],
   ],
-])('%s: every way keeps the promises', { timeout: 60_000 }, (_, clusters, destination, meanwhile, ends) => {
-  const { states, ...seen } = checkMigrationModel(clusters, destination, meanwhile);
-  expect(seen).toEqual({ ends, faults: [] });
+])('holds all invariants for %s', { timeout: 60_000 }, (_, clusters, destination, modelFaults, outcomes) => {
+  const { states, ...result } = checkMigrationModel(clusters, destination, modelFaults);
+  expect(result).toEqual({ outcomes, violations: [] });
   expect(states).toBeGreaterThan(30);
 });
 
-it('what its OCP hides from us by now is not moved, and nobody says that it stays', () => {
-  expect(checkMigrationModel(a, 'target', { hidingOcp: 'source' })).toMatchObject({ ends: [], faults: [] });
+it('reaches no outcome for a cluster that its source hides', () => {
+  expect(checkMigrationModel(SINGLE, 'target', { hidingOcp: 'source' })).toMatchObject({
+    outcomes: [],
+    violations: [],
+  });
 });

@@ -1,4 +1,4 @@
-/** After a gap nothing begins by itself. What is between two OCPs goes on. */
+/** After downtime, no migration starts automatically. A migration that is in progress continues. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { pauseAfterDowntime } from '../../../src/engine/request/downtime-guard.ts';
@@ -15,59 +15,59 @@ import { moveOutManually, takeOverManually } from '../../support/scenarios.ts';
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness({ calendar: createTestCalendar('Mon-Sun 22:00-06:00') });
+  harness = await createEngineHarness({ calendar: createTestCalendar('Mon-Sun 22:00-06:00') });
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
-const tonight = { start: { kind: 'off-peak' } } as const;
+const OFF_PEAK_START = { start: { kind: 'off-peak' } } as const;
 
 it.each([
-  ['Moveout was away in the evening', 13 * HOUR_MS, 'Continue'],
-  ['the clock is eight hours ahead', 8 * HOUR_MS, 'Continue'],
-  ['the clock was set back', -8 * HOUR_MS, 'Continue'],
-  ['Moveout was started again', 14 * MINUTE_MS, 'migrated'],
-])('%s', async (_, awayMs, expected) => {
-  const id = await world.submitApprovedMigration(['payments'], {}, tonight);
-  await world.tick(id);
-  world.simulateDowntime(awayMs);
-  expect(summarizeState(await world.run(id))).toBe(expected);
+  ['pauses a scheduled request after 13 hours of downtime', 13 * HOUR_MS, 'Continue'],
+  ['pauses a scheduled request when the clock jumps eight hours ahead', 8 * HOUR_MS, 'Continue'],
+  ['pauses a scheduled request when the clock is set back', -8 * HOUR_MS, 'Continue'],
+  ['does not pause a scheduled request after a short restart', 14 * MINUTE_MS, 'migrated'],
+])('%s', async (_, downtimeMs, expected) => {
+  const id = await harness.submitApprovedMigration(['payments'], {}, OFF_PEAK_START);
+  await harness.tick(id);
+  harness.simulateDowntime(downtimeMs);
+  expect(summarizeState(await harness.run(id))).toBe(expected);
   if (expected === 'migrated') return;
-  expect(world.listAcceptedOperations()).toEqual([]);
-  await world.click(id, ADA, 'resume');
-  expect(summarizeState(await world.run(id))).toBe('migrated');
+  expect(harness.listAcceptedOperations()).toEqual([]);
+  await harness.click(id, ADA, 'resume');
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
 it.each([
-  ['had left OCP hz', 'moved-externally', []],
-  ['was in OCP sh', 'migrated', ['10.20.1.11']],
+  ['has left the source', 'moved-externally', []],
+  ['has reached the target', 'migrated', ['10.20.1.11']],
 ])(
-  'the data are an old copy, and since then the cluster %s: people need not press Continue to read it',
-  async (_, expected, takenOver) => {
-    const id = await world.submitApprovedMigration(['payments'], {}, tonight);
-    await world.tick(id);
-    await moveOutManually(world.hz, 'payments:1001');
-    for (const address of takenOver) await takeOverManually(world.sh, address);
-    world.simulateDowntime(HOUR_MS);
-    const isFound = (request: MigrationRequest) => summarizeState(request) === expected;
-    expect(summarizeState(await world.run(id, isFound))).toBe(expected);
-    expect(world.listAcceptedOperations()).toEqual([]);
+  'detects without a resume, after old data is restored, that the cluster %s',
+  async (_, expected, takeoverAddresses) => {
+    const id = await harness.submitApprovedMigration(['payments'], {}, OFF_PEAK_START);
+    await harness.tick(id);
+    await moveOutManually(harness.hz, 'payments:1001');
+    for (const address of takeoverAddresses) await takeOverManually(harness.sh, address);
+    harness.simulateDowntime(HOUR_MS);
+    const hasExpectedState = (request: MigrationRequest) => summarizeState(request) === expected;
+    expect(summarizeState(await harness.run(id, hasExpectedState))).toBe(expected);
+    expect(harness.listAcceptedOperations()).toEqual([]);
   },
 );
 
-it('a cluster between two OCPs goes on, and the next one waits', async () => {
-  const id = await world.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
-  world.beforeNextCall('sh.takeOver', () => world.simulateDowntime(HOUR_MS));
-  expect(summarizeState(await world.run(id))).toBe('Continue');
-  expect(world.listAcceptedOperations()).toEqual(['ocp.moveOut', 'sh.takeOver']);
+it('finishes the migration in progress after downtime, and pauses before the next one', async () => {
+  const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
+  harness.beforeNextCall('sh.takeOver', () => harness.simulateDowntime(HOUR_MS));
+  expect(summarizeState(await harness.run(id))).toBe('Continue');
+  expect(harness.listAcceptedOperations()).toEqual(['ocp.moveOut', 'sh.takeOver']);
 });
 
-it('who approves after the gap decides about it now', async () => {
-  const id = await world.submitMoveOut('payments');
-  world.simulateDowntime(HOUR_MS);
-  // As at the start, and every minute.
-  await pauseAfterDowntime(world.engine());
-  await world.click(id, GRACE, 'approve');
-  expect(summarizeState(await world.run(id))).toBe('moved-out');
+it('does not pause a request that is approved after the downtime', async () => {
+  const id = await harness.submitMoveOut('payments');
+  harness.simulateDowntime(HOUR_MS);
+  // The app runs this check at startup and every minute.
+  await pauseAfterDowntime(harness.engine());
+  await harness.click(id, GRACE, 'approve');
+  expect(summarizeState(await harness.run(id))).toBe('moved-out');
 });

@@ -12,103 +12,103 @@ import { moveOutManually, takeOverManually } from '../../support/scenarios.ts';
 const PAYMENTS = 'payments:1001';
 const NEXT_WEEK = { start: { kind: 'at', at: '2026-11-09T10:00:00.000Z' } } as const;
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness();
+  harness = await createEngineHarness();
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
 async function moveInConsoles(): Promise<void> {
-  await moveOutManually(world.hz, PAYMENTS);
-  await takeOverManually(world.sh);
-  await expect.poll(() => world.fetchClusterStatus(world.sh, PAYMENTS)).toBe('RUNNING');
+  await moveOutManually(harness.hz, PAYMENTS);
+  await takeOverManually(harness.sh);
+  await expect.poll(() => harness.fetchClusterStatus(harness.sh, PAYMENTS)).toBe('RUNNING');
 }
 
-async function schedule(): Promise<string> {
-  const id = await world.submitApprovedMigration(['payments'], {}, NEXT_WEEK);
-  await world.tick(id);
+async function scheduleMigration(): Promise<string> {
+  const id = await harness.submitApprovedMigration(['payments'], {}, NEXT_WEEK);
+  await harness.tick(id);
   return id;
 }
 
 async function observeTwice(id: string): Promise<void> {
-  await world.tick(id);
-  world.advanceClock(60_000);
-  await world.tick(id);
+  await harness.tick(id);
+  harness.advanceClock(60_000);
+  await harness.tick(id);
 }
 
 const listFollowUps = () =>
-  listClusterFollowUps(world.engine()).flatMap(({ followUps: needs }) => needs.map(({ kind }) => kind));
-const describeCard = async (id: string) =>
-  formatRequestStatus(await world.loadRequest(id), createRenderContext(world.engine()));
+  listClusterFollowUps(harness.engine()).flatMap(({ followUps }) => followUps.map(({ kind }) => kind));
+const loadCardStatus = async (id: string) =>
+  formatRequestStatus(await harness.loadRequest(id), createRenderContext(harness.engine()));
 
 it('reports the real location and the missing backups of a canceled cluster', async () => {
-  const id = await schedule();
+  const id = await scheduleMigration();
   await moveInConsoles();
-  await world.click(id, ADA, 'cancel');
-  await world.tick(id);
-  expect((await describeCard(id)).headline).not.toContain('stays in');
+  await harness.click(id, ADA, 'cancel');
+  await harness.tick(id);
+  expect((await loadCardStatus(id)).headline).not.toContain('stays in');
   await observeTwice(id);
   expect(listFollowUps()).toContain('backups-off');
-  expect(await describeCard(id)).toMatchObject({ icon: '⚠', headline: expect.stringContaining('OCP sh') });
-  expect(listUnmigratedClusters(await world.loadRequest(id), createRenderContext(world.engine()))).toEqual(
-    [],
-  );
+  expect(await loadCardStatus(id)).toMatchObject({ icon: '⚠', headline: expect.stringContaining('OCP sh') });
+  expect(
+    listUnmigratedClusters(await harness.loadRequest(id), createRenderContext(harness.engine())),
+  ).toEqual([]);
 
   // The request stays active for its morning reminders.
-  const { requestStore: store } = world.engine();
-  await store.saveCursor(id, { postedSeq: (await world.loadRequest(id)).seq });
-  await world.tick(id);
-  expect(await store.listActive()).toHaveLength(1);
+  const { requestStore } = harness.engine();
+  await requestStore.saveCursor(id, { postedSeq: (await harness.loadRequest(id)).seq });
+  await harness.tick(id);
+  expect(await requestStore.listActive()).toHaveLength(1);
 });
 
 it('reports a cluster that was moved out while its request expired without approval', async () => {
-  const id = await world.submitMoveOut('payments');
-  await moveOutManually(world.hz, PAYMENTS);
-  world.advanceClock(DAY_MS);
+  const id = await harness.submitMoveOut('payments');
+  await moveOutManually(harness.hz, PAYMENTS);
+  harness.advanceClock(DAY_MS);
   await observeTwice(id);
-  expect((await world.loadRequest(id)).closed?.outcome).toBe('expired');
+  expect((await harness.loadRequest(id)).closed?.outcome).toBe('expired');
   expect(listFollowUps()).toEqual(['unmanaged']);
-  expect((await describeCard(id)).headline).not.toContain('stays in');
+  expect((await loadCardStatus(id)).headline).not.toContain('stays in');
 });
 
 it('reports on the latest request when an earlier one for the cluster was canceled too', async () => {
-  const earlier = await schedule();
-  await world.click(earlier, ADA, 'cancel');
+  const earlier = await scheduleMigration();
+  await harness.click(earlier, ADA, 'cancel');
   await observeTwice(earlier);
-  const id = await schedule();
+  const id = await scheduleMigration();
   await moveInConsoles();
-  await world.click(id, ADA, 'cancel');
+  await harness.click(id, ADA, 'cancel');
   await observeTwice(id);
-  expect((await describeCard(id)).headline).toContain('OCP sh');
+  expect((await loadCardStatus(id)).headline).toContain('OCP sh');
 });
 
 it('creates no follow-up for a canceled cluster that is still in its source', async () => {
-  const id = await schedule();
-  await world.click(id, ADA, 'cancel');
+  const id = await scheduleMigration();
+  await harness.click(id, ADA, 'cancel');
   await observeTwice(id);
   expect(listFollowUps()).toEqual([]);
-  expect((await describeCard(id)).icon).toBe('🚫');
+  expect((await loadCardStatus(id)).icon).toBe('🚫');
 });
 
 it('repeats an unconfirmed observation after a minute when the request is archived', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  const { seq } = await world.run(id);
-  const { requestStore: store, scheduler: jobs } = world.engine();
-  await store.saveCursor(id, { postedSeq: seq, areRemindersDone: true });
-  await world.tick(id);
-  expect(await store.listActive()).toEqual([]);
+  const id = await harness.submitApprovedMigration(['payments']);
+  const { seq } = await harness.run(id);
+  const { requestStore, scheduler } = harness.engine();
+  await requestStore.saveCursor(id, { postedSeq: seq, areRemindersDone: true });
+  await harness.tick(id);
+  expect(await requestStore.listActive()).toEqual([]);
 
-  await moveOutManually(world.sh, PAYMENTS);
-  world.stubResponse<object[]>(
+  await moveOutManually(harness.sh, PAYMENTS);
+  harness.stubResponse<object[]>(
     'sh.listClusters',
     () => [{ name: 'other', obClusterId: 1, addresses: [] }],
     99,
   );
-  const wake = vi.spyOn(jobs, 'enqueue');
-  await checkAllClusters(world.engine());
-  expect(wake).toHaveBeenCalledWith(id);
-  expect(await reconcileRequest(world.engine(), id)).toEqual(new Date(world.now().getTime() + 60_000));
-  world.advanceClock(60_000);
-  expect(await reconcileRequest(world.engine(), id)).toBeUndefined();
+  const enqueue = vi.spyOn(scheduler, 'enqueue');
+  await checkAllClusters(harness.engine());
+  expect(enqueue).toHaveBeenCalledWith(id);
+  expect(await reconcileRequest(harness.engine(), id)).toEqual(new Date(harness.now().getTime() + 60_000));
+  harness.advanceClock(60_000);
+  expect(await reconcileRequest(harness.engine(), id)).toBeUndefined();
   expect(listFollowUps()).toEqual(['unmanaged']);
 });

@@ -11,28 +11,28 @@ import {
 import { alterResponse, NO_RESPONSE } from '../../support/fault-injector.ts';
 import { makeUnreachable, takeOverManually } from '../../support/scenarios.ts';
 
-const empty = alterResponse(() => []);
+const EMPTY_LIST = alterResponse(() => []);
 
-let world: EngineHarness;
-afterEach(() => world.close());
+let harness: EngineHarness;
+afterEach(() => harness.close());
 
-const countCalls = (name: string) => world.faults.calls.filter((call) => call.name === name).length;
+const countCalls = (name: string) => harness.faults.calls.filter((call) => call.name === name).length;
 
-/** Moves `payments` out, interrupts the migration at the `interrupted` call, and takes the cluster over in a console. */
+/** Moves `payments` out, interrupts the migration at the `interruptedCall`, and takes the cluster over in a console. */
 async function takeOverInConsole(
   name: 'ocp' | 'bj',
-  interrupted = 'sh.precheckTakeover',
+  interruptedCall = 'sh.precheckTakeover',
   wrapOcp = (ocp: OcpClient) => ocp,
 ): Promise<string> {
-  world = await createEngineHarness({ thirdOcpName: 'bj', wrapOcp });
-  const id = await world.submitApprovedMigration(['payments']);
-  world.beforeNextCall('ocp.moveOut', () => world.faults.inject(interrupted, NO_RESPONSE, 9_999));
-  await world.run(id, ({ migrations }) => migrations[0]?.knownLocations['payments:1001'] === 'none');
-  const owner = (name === 'bj' && world.thirdOcp) || world.hz;
+  harness = await createEngineHarness({ thirdOcpName: 'bj', wrapOcp });
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.beforeNextCall('ocp.moveOut', () => harness.faults.inject(interruptedCall, NO_RESPONSE, 9_999));
+  await harness.run(id, ({ migrations }) => migrations[0]?.knownLocations['payments:1001'] === 'none');
+  const owner = (name === 'bj' && harness.thirdOcp) || harness.hz;
   await takeOverManually(owner);
-  await expect.poll(() => world.fetchClusterStatus(owner, 'payments:1001')).toBe('RUNNING');
-  world.faults.clear();
-  world.faults.calls.length = 0;
+  await expect.poll(() => harness.fetchClusterStatus(owner, 'payments:1001')).toBe('RUNNING');
+  harness.faults.clear();
+  harness.faults.calls.length = 0;
   return id;
 }
 
@@ -42,8 +42,8 @@ describe.each(['bj', 'ocp'] as const)('when %s has taken the cluster over', (nam
     ['are missing', alterResponse(() => undefined)],
   ])('no takeover is prepared while its details %s', async (_, fault) => {
     const id = await takeOverInConsole(name);
-    world.faults.inject(`${name}.fetchCluster`, fault, 9_999);
-    expect([summarizeState(await world.run(id)), countCalls('sh.precheckTakeover')]).toEqual([
+    harness.faults.inject(`${name}.fetchCluster`, fault, 9_999);
+    expect([summarizeState(await harness.run(id)), countCalls('sh.precheckTakeover')]).toEqual([
       'unreachable',
       0,
     ]);
@@ -51,30 +51,31 @@ describe.each(['bj', 'ocp'] as const)('when %s has taken the cluster over', (nam
 
   it.each([
     ['times out', NO_RESPONSE],
-    ['is empty', empty],
-  ])('no takeover is prepared if its list showed that once and then %s', async (_, fault) => {
+    ['is empty', EMPTY_LIST],
+  ])('no takeover is prepared if its cluster list showed the cluster once and then %s', async (_, fault) => {
     const id = await takeOverInConsole(name);
-    await world.tick(id);
-    world.faults.inject(`${name}.listClusters`, fault, 9_999);
-    expect([summarizeState(await world.run(id)), countCalls('sh.precheckTakeover')]).toEqual([
+    await harness.tick(id);
+    harness.faults.inject(`${name}.listClusters`, fault, 9_999);
+    expect([summarizeState(await harness.run(id)), countCalls('sh.precheckTakeover')]).toEqual([
       'unreachable',
       0,
     ]);
   });
 
-  it('no takeover is prepared if only its hosts show that', async () => {
+  it('no takeover is prepared if only its host list shows the cluster', async () => {
     const id = await takeOverInConsole(name);
-    world.faults.inject(`${name}.listClusters`, empty, 9_999);
-    await world.run(id);
+    harness.faults.inject(`${name}.listClusters`, EMPTY_LIST, 9_999);
+    await harness.run(id);
     expect(countCalls('sh.precheckTakeover')).toBe(0);
   });
 });
 
 it('waits while a third OCP is still taking the cluster over', async () => {
   const id = await takeOverInConsole('bj');
-  const asTakingOver = (all: ClusterSummary[]) => all.map((one) => ({ ...one, status: 'TAKINGOVER' }));
-  world.stubResponse('bj.listClusters', asTakingOver, 9_999);
-  expect([summarizeState(await world.run(id)), countCalls('sh.precheckTakeover')]).toEqual([
+  const asTakingOver = (clusters: ClusterSummary[]) =>
+    clusters.map((cluster) => ({ ...cluster, status: 'TAKINGOVER' }));
+  harness.stubResponse('bj.listClusters', asTakingOver, 9_999);
+  expect([summarizeState(await harness.run(id)), countCalls('sh.precheckTakeover')]).toEqual([
     'unreachable',
     0,
   ]);
@@ -82,11 +83,11 @@ it('waits while a third OCP is still taking the cluster over', async () => {
 
 it('lets an operator continue without an OCP that listed the cluster and then became unreachable', async () => {
   const id = await takeOverInConsole('bj');
-  await world.tick(id);
-  makeUnreachable(world, 'bj');
-  expect(summarizeState(await world.run(id))).toBe('unreachable');
-  await world.click(id, GRACE, 'retry');
-  expect(summarizeState(await world.run(id))).toBe('migrated');
+  await harness.tick(id);
+  makeUnreachable(harness, 'bj');
+  expect(summarizeState(await harness.run(id))).toBe('unreachable');
+  await harness.click(id, GRACE, 'retry');
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
 it('deletes no hosts from a source that has taken the cluster back and returns an empty cluster list', async () => {
@@ -95,16 +96,23 @@ it('deletes no hosts from a source that has taken the cluster back and returns a
     hasMoveOutOptions: async () => false,
     moveOut: (cluster, order) => ocp.moveOut(cluster, { ...order, deleteHostIds: [] }),
   }));
-  world.faults.inject('ocp.listClusters', empty, 9_999);
-  await world.run(id);
+  harness.faults.inject('ocp.listClusters', EMPTY_LIST, 9_999);
+  await harness.run(id);
   expect([countCalls('ocp.deleteHosts'), countCalls('sh.precheckTakeover')]).toEqual([0, 0]);
 });
 
 it('does not start while a third OCP lists clusters but no hosts', async () => {
-  world = await createEngineHarness({ thirdOcpName: 'bj' });
-  const id = await world.submitApprovedMigration(['payments']);
-  const [guest] = await world.hz.ocp.listClusters();
-  world.stubResponse('bj.listClusters', () => [{ ...guest, ocp: 'bj', name: 'guest', addresses: [] }], 9_999);
-  world.faults.inject('bj.listHosts', empty, 9_999);
-  expect([summarizeState(await world.run(id)), world.listAcceptedOperations()]).toEqual(['unreachable', []]);
+  harness = await createEngineHarness({ thirdOcpName: 'bj' });
+  const id = await harness.submitApprovedMigration(['payments']);
+  const [guest] = await harness.hz.ocp.listClusters();
+  harness.stubResponse(
+    'bj.listClusters',
+    () => [{ ...guest, ocp: 'bj', name: 'guest', addresses: [] }],
+    9_999,
+  );
+  harness.faults.inject('bj.listHosts', EMPTY_LIST, 9_999);
+  expect([summarizeState(await harness.run(id)), harness.listAcceptedOperations()]).toEqual([
+    'unreachable',
+    [],
+  ]);
 });

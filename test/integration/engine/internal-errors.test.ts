@@ -5,7 +5,7 @@ import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { deriveWarnings } from '../../../src/engine/migration/warnings.ts';
 import { SlackError } from '../../../src/ports/errors.ts';
 import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
-import { formatRequestStatus as describeRequest } from '../../../src/slack/messages/status.ts';
+import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
 import { listDueAlerts } from '../../../src/slack/thread/alerts.ts';
 import {
   ADA,
@@ -17,35 +17,37 @@ import {
 import { type InjectedFault, NO_RESPONSE } from '../../support/fault-injector.ts';
 
 const BUG_TEXT = 'Cannot destructure property';
-const bug: InjectedFault = { kind: 'throws', error: new TypeError(BUG_TEXT) };
+const BUG: InjectedFault = { kind: 'throws', error: new TypeError(BUG_TEXT) };
 const ALWAYS = 10_000;
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness();
+  harness = await createEngineHarness();
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
-const listErrorLines = () => world.logEntries.filter(({ level }) => level === 'error');
+const listErrorLines = () => harness.logEntries.filter(({ level }) => level === 'error');
 const listWarnings = (request: MigrationRequest) =>
-  deriveWarnings(world.engine(), request).map(({ kind }) => kind);
+  deriveWarnings(harness.engine(), request).map(({ kind }) => kind);
 
 /** Reconciles once a minute, for longer than any stall takes. */
 async function runForTwentyMinutes(id: string): Promise<MigrationRequest> {
   for (let minute = 0; minute < 20; minute += 1) {
-    await world.tick(id);
-    world.advanceClock(60_000);
+    await harness.tick(id);
+    harness.advanceClock(60_000);
   }
-  return world.loadRequest(id);
+  return harness.loadRequest(id);
 }
 
 /** Runs a migration until its cluster is unmanaged. From then on, `call` throws a TypeError. */
 async function breakWhileUnmanaged(call: string): Promise<string> {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.beforeNextCall('ocp.moveOut', () => world.faults.inject('sh.precheckTakeover', NO_RESPONSE, ALWAYS));
-  await world.run(id, ({ migrations }) => migrations.some(hasUnmanagedCluster));
-  world.faults.clear();
-  world.faults.inject(call, bug, ALWAYS);
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.beforeNextCall('ocp.moveOut', () =>
+    harness.faults.inject('sh.precheckTakeover', NO_RESPONSE, ALWAYS),
+  );
+  await harness.run(id, ({ migrations }) => migrations.some(hasUnmanagedCluster));
+  harness.faults.clear();
+  harness.faults.inject(call, BUG, ALWAYS);
   return id;
 }
 
@@ -58,38 +60,38 @@ it.each([
   'sh.createBackupStrategy',
   'delivery.deliver',
 ])('reports a TypeError in %s as an internal error, and recovers when it stops', async (call) => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject(call, bug, ALWAYS);
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject(call, BUG, ALWAYS);
   await runForTwentyMinutes(id);
   const request = await runForTwentyMinutes(id);
 
   expect(request.migrations.map(({ stallReason, outcome }) => stallReason ?? outcome)).toEqual([undefined]);
   expect(listWarnings(request)).toEqual(['internal-error']);
   expect(
-    JSON.stringify([request, describeRequest(request, createRenderContext(world.engine()))]),
+    JSON.stringify([request, formatRequestStatus(request, createRenderContext(harness.engine()))]),
   ).not.toContain(BUG_TEXT);
   expect(listErrorLines()[0]).toMatchObject({ request: id, stack: expect.stringContaining(BUG_TEXT) });
   expect(listErrorLines().length).toBeLessThan(15);
-  expect(world.engine().internalErrors.isRecent()).toBe(true);
+  expect(harness.engine().internalErrors.isRecent()).toBe(true);
 
-  world.faults.clear();
-  expect(summarizeState(await world.run(id))).toBe('migrated');
-  expect(world.engine().internalErrors.isBlocking(id)).toBe(false);
-  world.advanceClock(5 * 60_000);
-  expect(world.engine().internalErrors.isRecent()).toBe(false);
+  harness.faults.clear();
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
+  expect(harness.engine().internalErrors.isBlocking(id)).toBe(false);
+  harness.advanceClock(5 * 60_000);
+  expect(harness.engine().internalErrors.isRecent()).toBe(false);
 });
 
 it('logs a TypeError in the move-out call, and does not send the call again', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject('ocp.moveOut', bug);
-  expect(summarizeState(await world.run(id))).toBe('outcome-unknown');
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject('ocp.moveOut', BUG);
+  expect(summarizeState(await harness.run(id))).toBe('outcome-unknown');
   expect(listErrorLines()).toHaveLength(1);
-  expect(world.faults.calls.filter(({ name }) => name === 'ocp.moveOut')).toHaveLength(1);
+  expect(harness.faults.calls.filter(({ name }) => name === 'ocp.moveOut')).toHaveLength(1);
 });
 
 it('mentions the operators when an internal error leaves a cluster unmanaged', async () => {
   const request = await runForTwentyMinutes(await breakWhileUnmanaged('sh.precheckTakeover'));
-  const alerts = listDueAlerts(request, createRenderContext(world.engine()), new Map(), []).map(
+  const alerts = listDueAlerts(request, createRenderContext(harness.engine()), new Map(), []).map(
     ({ text }) => text,
   );
   expect(alerts).toEqual([expect.stringMatching(new RegExp(`<@${ADA}>.*no OCP.*internal error`))]);
@@ -98,25 +100,25 @@ it('mentions the operators when an internal error leaves a cluster unmanaged', a
 it('lets an operator hand off a migration whose observation throws', async () => {
   const id = await breakWhileUnmanaged('sh.listClusters');
   await runForTwentyMinutes(id);
-  await world.click(id, GRACE, 'hand-off');
-  expect(summarizeState(await world.loadRequest(id))).toBe('handed-off');
+  await harness.click(id, GRACE, 'hand-off');
+  expect(summarizeState(await harness.loadRequest(id))).toBe('handed-off');
 });
 
-it('does not wait for an OCP when Slack does not take the credential file', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject(
+it('does not blame an OCP when Slack rejects the credential file', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject(
     'delivery.deliver',
     { kind: 'throws', error: new SlackError('Slack is down.') },
     ALWAYS,
   );
-  const { migrations } = await world.run(id);
+  const { migrations } = await harness.run(id);
   expect(migrations.map(getStallMessage)).toEqual([STALL_MESSAGES['non-ocp-failure']]);
   expect(listErrorLines()).toEqual([]);
 });
 
 it('does not report an OCP outage as an internal error', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject('ocp.listClusters', NO_RESPONSE, ALWAYS);
-  expect(summarizeState(await world.run(id))).toBe('unreachable');
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject('ocp.listClusters', NO_RESPONSE, ALWAYS);
+  expect(summarizeState(await harness.run(id))).toBe('unreachable');
   expect(listErrorLines()).toEqual([]);
 });

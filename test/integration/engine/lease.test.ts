@@ -2,24 +2,24 @@ import { expect, it, onTestFinished } from 'vitest';
 import { guardWithLease, interceptOcpCalls } from '../../../src/app/ocp-factory.ts';
 import { createEngineHarness, summarizeState } from '../../support/engine-harness.ts';
 
-it('while another Moveout may be at work no OCP is asked anything; later the run goes on', async () => {
-  let isOurs = true;
-  const guarded = guardWithLease(
-    () => isOurs,
-    (_to, _what, call) => call(),
+it('sends no operation to an OCP without the leader lease, and continues once it holds the lease again', async () => {
+  let holdsLease = true;
+  const leaseGuard = guardWithLease(
+    () => holdsLease,
+    (_ocpName, _method, call) => call(),
   );
-  const world = await createEngineHarness({ wrapOcp: (ocp) => interceptOcpCalls(guarded, ocp) });
-  onTestFinished(() => world.close());
-  const id = await world.submitMoveOut('payments');
-  await world.approve(id);
-  isOurs = false;
-  for (let pass = 0; pass < 20; pass += 1) {
-    const due = await world.tick(id);
-    world.advanceClock(Math.max(0, (due ?? world.now()).getTime() - world.now().getTime()));
+  const harness = await createEngineHarness({ wrapOcp: (ocp) => interceptOcpCalls(leaseGuard, ocp) });
+  onTestFinished(() => harness.close());
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
+  holdsLease = false;
+  for (let tick = 0; tick < 20; tick += 1) {
+    const nextTickAt = await harness.tick(id);
+    harness.advanceClock(Math.max(0, (nextTickAt ?? harness.now()).getTime() - harness.now().getTime()));
   }
-  expect(summarizeState(await world.loadRequest(id))).toBe('moves');
-  expect(world.listAcceptedOperations()).toEqual([]);
-  isOurs = true;
-  expect(summarizeState(await world.run(id))).toBe('moved-out');
-  expect(world.listAcceptedOperations()).toEqual(['ocp.moveOut']);
+  expect(summarizeState(await harness.loadRequest(id))).toBe('moves');
+  expect(harness.listAcceptedOperations()).toEqual([]);
+  holdsLease = true;
+  expect(summarizeState(await harness.run(id))).toBe('moved-out');
+  expect(harness.listAcceptedOperations()).toEqual(['ocp.moveOut']);
 });

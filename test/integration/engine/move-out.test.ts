@@ -1,4 +1,4 @@
-/** A cluster leaves OCP: its move-out is sent at most once, whatever OCP answers, and people hear what OCP said. */
+/** A move-out is sent at most once, however OCP responds, and OCP's reason for a rejection is reported. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../src/domain/cluster/cluster.ts';
 import { loadRequestSecrets } from '../../../src/engine/secrets/request-secrets.ts';
@@ -20,124 +20,128 @@ import {
   THROTTLED,
 } from '../../support/fault-injector.ts';
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness();
+  harness = await createEngineHarness();
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
-async function approved(cluster = 'payments'): Promise<string> {
-  const id = await world.submitMoveOut(cluster);
-  await world.approve(id);
+async function submitApprovedMoveOut(cluster = 'payments'): Promise<string> {
+  const id = await harness.submitMoveOut(cluster);
+  await harness.approve(id);
   return id;
 }
 
 it.each<[string, InjectedFault, Record<string, InjectedFault>]>([
-  ['OCP took it', RESPONSE_LOST, {}],
+  ['OCP accepted it', RESPONSE_LOST, {}],
   [
-    'OCP took it, and is silent for a while',
+    'OCP accepted it and is then unreachable for a while',
     RESPONSE_LOST,
     { listClusters: NO_RESPONSE, listTasks: NO_RESPONSE },
   ],
-  ['OCP takes it later', DELAYED, {}],
-  ['OCP never got it', NO_RESPONSE, {}],
-])('the answer is lost: %s', async (_, fault, more) => {
-  const id = await approved();
-  world.faults.inject('ocp.moveOut', fault);
-  world.beforeNextCall('ocp.moveOut', () => {
-    for (const [call, also] of Object.entries(more)) world.faults.inject(`ocp.${call}`, also, 20);
+  ['OCP receives it late', DELAYED, {}],
+  ['OCP never received it', NO_RESPONSE, {}],
+])('performs a move-out exactly once when it gets no response and %s', async (_, fault, readFaults) => {
+  const id = await submitApprovedMoveOut();
+  harness.faults.inject('ocp.moveOut', fault);
+  harness.beforeNextCall('ocp.moveOut', () => {
+    for (const [call, readFault] of Object.entries(readFaults))
+      harness.faults.inject(`ocp.${call}`, readFault, 20);
   });
-  const request = await world.run(id);
+  const request = await harness.run(id);
   if (fault !== RESPONSE_LOST) {
     expect(summarizeState(request)).toBe('outcome-unknown');
-    await world.faults.deliverDelayedCalls();
-    if (fault === NO_RESPONSE) await world.click(id, GRACE, 'retry');
+    await harness.faults.deliverDelayedCalls();
+    if (fault === NO_RESPONSE) await harness.click(id, GRACE, 'retry');
   }
-  // What came late is found.
-  expect(summarizeState(await world.run(id, () => false))).toBe('moved-out');
-  expect(world.countCalls('ocp.moveOut')).toBe(1);
+  // The reconciler also detects a move-out that arrived late.
+  expect(summarizeState(await harness.run(id, () => false))).toBe('moved-out');
+  expect(harness.countCalls('ocp.moveOut')).toBe(1);
 });
 
-it('a refusal that speaks of a password means none that people typed: they are kept for the new OCP', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject('ocp.moveOut', rejectWith('The password of root@sys is wrong.', 'wrong-password'));
-  expect(summarizeState(await world.run(id))).toBe('rejected');
-  expect(await loadRequestSecrets(world.engine().secretStore, id)).toHaveProperty('passwords');
+it('keeps the takeover passwords when the source rejects the move-out with a password error', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject('ocp.moveOut', rejectWith('The password of root@sys is wrong.', 'wrong-password'));
+  expect(summarizeState(await harness.run(id))).toBe('rejected');
+  expect(await loadRequestSecrets(harness.engine().secretStore, id)).toHaveProperty('passwords');
 });
 
-it('it fails half-way, and Back leaves it where it was', async () => {
-  const id = await approved('logistics');
-  expect(summarizeState(await world.run(id))).toBe('task-failed');
-  await world.click(id, GRACE, 'roll-back');
-  expect(summarizeState(await world.run(id))).toBe('rolled-back');
-  expect(await world.fetchClusterStatus(world.hz, 'logistics:1005')).toBe('RUNNING');
+it('leaves the cluster in the source when a failed move-out is rolled back', async () => {
+  const id = await submitApprovedMoveOut('logistics');
+  expect(summarizeState(await harness.run(id))).toBe('task-failed');
+  await harness.click(id, GRACE, 'roll-back');
+  expect(summarizeState(await harness.run(id))).toBe('rolled-back');
+  expect(await harness.fetchClusterStatus(harness.hz, 'logistics:1005')).toBe('RUNNING');
 });
 
-it('a gateway sent it twice: the task of the first call is found', async () => {
-  const id = await approved();
-  world.faults.inject('ocp.moveOut', rejectAsDuplicate('It is MOVINGOUT.'));
-  expect(summarizeState(await world.run(id))).toBe('moved-out');
-  expect(world.countCalls('ocp.moveOut')).toBe(1);
+it('finds the original task when a gateway duplicates the move-out', async () => {
+  const id = await submitApprovedMoveOut();
+  harness.faults.inject('ocp.moveOut', rejectAsDuplicate('It is MOVINGOUT.'));
+  expect(summarizeState(await harness.run(id))).toBe('moved-out');
+  expect(harness.countCalls('ocp.moveOut')).toBe(1);
 });
 
-it('the name server fails once, at the move-out: nobody is asked, and the next cluster follows', async () => {
-  const id = await world.submitApprovedMigration([['payments'], ['analytics']]);
-  world.faults.inject('ocp.moveOut', NOT_SENT);
-  expect(summarizeState(await world.run(id))).toBe('migrated,migrated');
-  expect(await world.loadEventTypes(id)).not.toContain('stalled');
+it('retries a move-out that was never sent without stalling, and continues with the next cluster', async () => {
+  const id = await harness.submitApprovedMigration([['payments'], ['analytics']]);
+  harness.faults.inject('ocp.moveOut', NOT_SENT);
+  expect(summarizeState(await harness.run(id))).toBe('migrated,migrated');
+  expect(await harness.loadEventTypes(id)).not.toContain('stalled');
 });
 
 it.each(['fetchCluster', 'listClusters', 'exportCredentials', 'listTasks', 'moveOut', 'fetchTask'])(
-  'OCP has too many calls at %s: it goes on later, and nothing stopped',
+  'finishes a move-out without stalling when OCP throttles %s',
   async (call) => {
-    const id = await approved();
-    world.faults.inject(`ocp.${call}`, THROTTLED, 2);
-    expect(summarizeState(await world.run(id))).toBe('moved-out');
-    expect(await world.loadEventTypes(id)).not.toContain('stalled');
-    expect(world.countCalls('ocp.moveOut')).toBe(1);
+    const id = await submitApprovedMoveOut();
+    harness.faults.inject(`ocp.${call}`, THROTTLED, 2);
+    expect(summarizeState(await harness.run(id))).toBe('moved-out');
+    expect(await harness.loadEventTypes(id)).not.toContain('stalled');
+    expect(harness.countCalls('ocp.moveOut')).toBe(1);
   },
 );
 
-describe('right before it begins OCP is read again', () => {
-  const inStatus = (status: string) => alterResponse<Cluster>((cluster) => ({ ...cluster, status }));
-  const hostDown = alterResponse<Cluster>((cluster) => ({
+describe('the preflight immediately before a move-out', () => {
+  const withStatus = (status: string) => alterResponse<Cluster>((cluster) => ({ ...cluster, status }));
+  const withOfflineHost = alterResponse<Cluster>((cluster) => ({
     ...cluster,
-    hosts: cluster.hosts.map((host, at) => (at === 0 ? { ...host, status: 'OFFLINE' } : host)),
+    hosts: cluster.hosts.map((host, index) => (index === 0 ? { ...host, status: 'OFFLINE' } : host)),
   }));
 
   it.each<[string, InjectedFault, string]>([
-    ['another operation runs', inStatus('OPERATING'), 'blocked'],
-    ['somebody moved it out', inStatus('MOVED_OUT'), 'blocked'],
-    ['it is gone', alterResponse(() => undefined), 'blocked'],
-    ['it was stopped, which is no rule', inStatus('STOPPED'), 'moved-out'],
-    ['a host went offline, which nobody need approve', hostDown, 'moved-out'],
+    ['blocks a cluster on which another operation is running', withStatus('OPERATING'), 'blocked'],
+    ['blocks a cluster that was already moved out', withStatus('MOVED_OUT'), 'blocked'],
+    ['blocks a cluster that no longer exists', alterResponse(() => undefined), 'blocked'],
+    ['allows a stopped cluster', withStatus('STOPPED'), 'moved-out'],
+    ['allows a cluster whose host went offline after the approval', withOfflineHost, 'moved-out'],
   ])('%s', async (_, fault, expected) => {
-    const id = await approved();
-    world.faults.inject('ocp.fetchCluster', fault, 99);
-    expect(summarizeState(await world.run(id))).toBe(expected);
-    expect(world.listAcceptedOperations()).toHaveLength(expected === 'moved-out' ? 1 : 0);
+    const id = await submitApprovedMoveOut();
+    harness.faults.inject('ocp.fetchCluster', fault, 99);
+    expect(summarizeState(await harness.run(id))).toBe(expected);
+    expect(harness.listAcceptedOperations()).toHaveLength(expected === 'moved-out' ? 1 : 0);
   });
 
-  it('a host that carries something else by now stays, and is named', async () => {
-    const id = await approved();
-    const host = (await world.loadRequest(id)).migrations[0]?.clusterSpecs[0]?.hostsToDelete[0];
-    const busy = alterResponse<Cluster>((cluster) => ({
+  it('retains and records a host that has gained another service', async () => {
+    const id = await submitApprovedMoveOut();
+    const host = (await harness.loadRequest(id)).migrations[0]?.clusterSpecs[0]?.hostsToDelete[0];
+    const withSharedHost = alterResponse<Cluster>((cluster) => ({
       ...cluster,
-      hosts: cluster.hosts.map((one) =>
-        one.id === host?.id ? { ...one, services: [{ type: 'OMS', name: 'oms' }] } : one,
+      hosts: cluster.hosts.map((candidate) =>
+        candidate.id === host?.id ? { ...candidate, services: [{ type: 'OMS', name: 'oms' }] } : candidate,
       ),
     }));
-    world.faults.inject('ocp.fetchCluster', busy, 99);
-    const request = await world.run(id);
+    harness.faults.inject('ocp.fetchCluster', withSharedHost, 99);
+    const request = await harness.run(id);
     expect([summarizeState(request), request.migrations[0]?.history.remainingHosts]).toEqual([
       'moved-out',
       [host?.name],
     ]);
   });
 
-  it.each(['fetchCluster', 'exportCredentials', 'listTasks'])('%s fails for a while', async (call) => {
-    const id = await approved();
-    world.faults.inject(`ocp.${call}`, NO_RESPONSE, 20);
-    expect(summarizeState(await world.run(id))).toBe('moved-out');
-  });
+  it.each(['fetchCluster', 'exportCredentials', 'listTasks'])(
+    'recovers when %s fails temporarily',
+    async (call) => {
+      const id = await submitApprovedMoveOut();
+      harness.faults.inject(`ocp.${call}`, NO_RESPONSE, 20);
+      expect(summarizeState(await harness.run(id))).toBe('moved-out');
+    },
+  );
 });

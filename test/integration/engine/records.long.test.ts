@@ -1,4 +1,4 @@
-/** What Moveout has learnt of a cluster or an OCP, it knows the next time: in another request, and after a restart. */
+/** What Moveout records about a cluster or an OCP carries over to other requests and survives a restart. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { runPreflight } from '../../../src/domain/cluster/preflight.ts';
@@ -16,106 +16,110 @@ import {
 } from '../../support/engine-harness.ts';
 import { NO_RESPONSE } from '../../support/fault-injector.ts';
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness();
+  harness = await createEngineHarness();
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
 const PAIR = ['orders:1003', 'orders:1002'];
 
-it("OCP's own metadata cluster is blocked from then on, also after a restart", async () => {
-  const asked = await world.submitMoveOut('ocp_meta');
-  await world.approve(asked);
-  const request = await world.run(asked);
+it('blocks a metadata cluster once OCP has rejected its move-out, also after a restart', async () => {
+  const requestId = await harness.submitMoveOut('ocp_meta');
+  await harness.approve(requestId);
+  const request = await harness.run(requestId);
   expect(summarizeState(request)).toBe('not-migrated');
-  await world.restart();
-  // Nobody is offered to ask for it again.
-  expect(listUnmigratedClusters(request, createRenderContext(world.engine()))).toEqual([]);
-  const [hz] = world.engine().ocps;
-  const listed = await hz?.listClusters();
-  const id = listed?.find(({ name }) => name === 'ocp_meta')?.id ?? 0;
-  const facts = hz && (await fetchClusterFacts(world.engine(), hz, id));
+  await harness.restart();
+  // The card does not offer to request the cluster again.
+  expect(listUnmigratedClusters(request, createRenderContext(harness.engine()))).toEqual([]);
+  const [hz] = harness.engine().ocps;
+  const clusters = await hz?.listClusters();
+  const id = clusters?.find(({ name }) => name === 'ocp_meta')?.id ?? 0;
+  const facts = hz && (await fetchClusterFacts(harness.engine(), hz, id));
   expect(facts && runPreflight(facts, { together: [] }).map(({ level }) => level)).toEqual(['blocker']);
 });
 
-it('it is known, too, if its standby had left before OCP refused', async () => {
-  const primary = world.hz.state().clusters.find(({ obClusterId }) => obClusterId === 1002);
+it('records a metadata cluster even if its standby was moved out before the rejection', async () => {
+  const primary = harness.hz.state().clusters.find(({ obClusterId }) => obClusterId === 1002);
   Object.assign(primary ?? {}, { metaDb: true });
-  const id = await world.submitApprovedMigration(PAIR);
-  expect(summarizeState(await world.run(id))).toBe('rejected');
-  await world.click(id, GRACE, 'roll-back');
-  const request = await world.run(id);
+  const id = await harness.submitApprovedMigration(PAIR);
+  expect(summarizeState(await harness.run(id))).toBe('rejected');
+  await harness.click(id, GRACE, 'roll-back');
+  const request = await harness.run(id);
   expect(summarizeState(request)).toBe('rolled-back');
-  expect(listUnmigratedClusters(request, createRenderContext(world.engine())).map(getClusterKey)).toEqual([
+  expect(listUnmigratedClusters(request, createRenderContext(harness.engine())).map(getClusterKey)).toEqual([
     'orders:1003',
   ]);
 });
 
-/** Hosts that the new OCP does not know are added there, with a check of their clocks. */
-function forgetHosts(name: string): void {
-  const { hosts } = world.sh.state();
-  for (const host of hosts.filter((one) => one.name.startsWith(name)))
+/** Removes hosts from the target, so that a takeover must add them and check their clocks. */
+function removeTargetHosts(name: string): void {
+  const { hosts } = harness.sh.state();
+  for (const host of hosts.filter((candidate) => candidate.name.startsWith(name)))
     (hosts as unknown[]).splice(hosts.indexOf(host), 1);
 }
 
-it('an OCP that cannot compare clocks is named until it has added hosts', async () => {
-  for (const name of ['payments', 'loyalty', 'billing']) forgetHosts(name);
-  await world.sh.setBehavior({ checksClocks: true });
-  const id = await world.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
-  const ahead = async () =>
-    formatKnownRisks(await world.loadRequest(id), createRenderContext(world.engine())).join();
-  expect(summarizeState(await world.run(id))).toBe('task-failed');
-  // The card says it already.
-  expect(await ahead()).toBe('');
-  await world.click(id, GRACE, 'roll-back');
-  expect(summarizeState(await world.run(id))).toBe('Continue');
-  await world.restart();
-  expect(await ahead()).toMatch(/hosts of payments:1001.* loyalty /);
-  // In other requests, too, but not if OCP sh knows the hosts already.
-  const start = { kind: 'at', at: new Date(world.now().getTime() + 3_600_000).toISOString() } as const;
-  const other = await world.submitApprovedMigration([['analytics:1009'], ['billing:1010']], {}, { start });
-  const question = async () =>
-    formatKnownRisks(await world.loadRequest(other), createRenderContext(world.engine())).join();
-  expect(await question()).toMatch(/hosts of payments:1001.* billing /);
-  await world.sh.setBehavior({ checksClocks: false });
-  await world.click(id, GRACE, 'resume');
-  expect(summarizeState(await world.run(id))).toBe('rolled-back,migrated');
-  expect(await question()).toBe('');
+it('warns about a target whose clock check failed until it has added hosts successfully', async () => {
+  for (const name of ['payments', 'loyalty', 'billing']) removeTargetHosts(name);
+  await harness.sh.setBehavior({ checksClocks: true });
+  const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
+  const loadRisks = async () =>
+    formatKnownRisks(await harness.loadRequest(id), createRenderContext(harness.engine())).join();
+  expect(summarizeState(await harness.run(id))).toBe('task-failed');
+  // The card already shows the failure, so there is no separate warning.
+  expect(await loadRisks()).toBe('');
+  await harness.click(id, GRACE, 'roll-back');
+  expect(summarizeState(await harness.run(id))).toBe('Continue');
+  await harness.restart();
+  expect(await loadRisks()).toMatch(/hosts of payments:1001.* loyalty /);
+  // Other requests get the warning too, except for clusters whose hosts the target already has.
+  const start = { kind: 'at', at: new Date(harness.now().getTime() + 3_600_000).toISOString() } as const;
+  const otherId = await harness.submitApprovedMigration(
+    [['analytics:1009'], ['billing:1010']],
+    {},
+    { start },
+  );
+  const loadOtherRisks = async () =>
+    formatKnownRisks(await harness.loadRequest(otherId), createRenderContext(harness.engine())).join();
+  expect(await loadOtherRisks()).toMatch(/hosts of payments:1001.* billing /);
+  await harness.sh.setBehavior({ checksClocks: false });
+  await harness.click(id, GRACE, 'resume');
+  expect(summarizeState(await harness.run(id))).toBe('rolled-back,migrated');
+  expect(await loadOtherRisks()).toBe('');
 });
 
-it('an SSH credential that an OCP refused is known until hosts were added with it', () => {
+it('remembers a rejected SSH credential until hosts are added with it', () => {
   const failure = { message: 'No.', kind: 'wrong-ssh-credential' } as const;
-  const refused = applyHostAdditionResult(undefined, 'OCP-sh', {
+  const record = applyHostAdditionResult(undefined, 'OCP-sh', {
     cluster: 'fx:1',
     credentialId: 17,
     failure,
   });
   const afterSuccessWith = (credentialId: number) =>
-    applyHostAdditionResult(refused, 'OCP-sh', { cluster: 'fx:1', credentialId }).rejectedCredentials;
+    applyHostAdditionResult(record, 'OCP-sh', { cluster: 'fx:1', credentialId }).rejectedCredentials;
   expect(afterSuccessWith(7)).toEqual({ 17: 'No.' });
   expect(afterSuccessWith(17)).toEqual({});
 });
 
-it('primary and standby change roles between approval and start: they go in the order of today', async () => {
-  const id = await world.submitApprovedMigration(
+it('uses the current order when primary and standby switch roles between approval and start', async () => {
+  const id = await harness.submitApprovedMigration(
     PAIR,
     {},
-    { start: { kind: 'at', at: new Date(world.now().getTime() + 3_600_000).toISOString() } },
+    { start: { kind: 'at', at: new Date(harness.now().getTime() + 3_600_000).toISOString() } },
   );
   const [standby, primary] = PAIR.map((key) => {
-    const found = world.hz.state().clusters.find((one) => getClusterKey(one) === key);
-    if (found === undefined) throw new Error(`There is no ${key}.`);
-    return found;
+    const cluster = harness.hz.state().clusters.find((candidate) => getClusterKey(candidate) === key);
+    if (cluster === undefined) throw new Error(`There is no ${key}.`);
+    return cluster;
   });
   Object.assign(standby ?? {}, { type: 'PRIMARY', standbyClusters: [{ name: 'orders', obClusterId: 1002 }] });
   Object.assign(primary ?? {}, { type: 'STANDBY', standbyClusters: [] });
-  expect(summarizeState(await world.run(id, () => false))).toBe('migrated');
+  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
 });
 
-it('the reason names the OCP that gave it', async () => {
-  const id = await world.submitApprovedMigration([['payments:1001']]);
-  world.stubResponse(
+it('records which OCP reported a failure', async () => {
+  const id = await harness.submitApprovedMigration([['payments:1001']]);
+  harness.stubResponse(
     'sh.precheckTakeover',
     (check: object) => ({
       ...check,
@@ -124,52 +128,62 @@ it('the reason names the OCP that gave it', async () => {
     }),
     200,
   );
-  const { migrations } = await world.run(id);
+  const { migrations } = await harness.run(id);
   expect(migrations[0]?.history.stall?.failure?.ocp).toBe('sh');
 });
 
-it('an OCP that is silent before the start is named', async () => {
-  const id = await world.submitApprovedMigration([['payments:1001']]);
-  await world.sh.setBehavior({ isOff: true });
-  const { migrations } = await world.run(id);
+it('records which OCP is unreachable before the start', async () => {
+  const id = await harness.submitApprovedMigration([['payments:1001']]);
+  await harness.sh.setBehavior({ isOff: true });
+  const { migrations } = await harness.run(id);
   expect(migrations[0]?.history.stall).toMatchObject({ reason: 'unreachable', failure: { ocp: 'sh' } });
 });
 
-describe('two clusters share a host, and one has moved: the other one must follow', () => {
-  const needs = () => listClusterFollowUps(world.engine()).flatMap((one) => one.followUps);
-  const neighbour = { kind: 'shared-host', neighbor: 'coupons:1008' };
+describe('the shared-host follow-up of a migrated cluster', () => {
+  const listFollowUps = () => listClusterFollowUps(harness.engine()).flatMap(({ followUps }) => followUps);
+  const sharedHost = { kind: 'shared-host', neighbor: 'coupons:1008' };
 
-  it('until it has', async () => {
-    forgetHosts('coupons');
-    await world.run(await world.submitApprovedMigration(['loyalty:1007']));
-    expect(needs()).toContainEqual(neighbour);
-    await world.run(await world.submitApprovedMigration(['coupons:1008']));
-    expect(needs()).not.toContainEqual(neighbour);
+  it('remains until the neighboring cluster has migrated too', async () => {
+    removeTargetHosts('coupons');
+    await harness.run(await harness.submitApprovedMigration(['loyalty:1007']));
+    expect(listFollowUps()).toContainEqual(sharedHost);
+    await harness.run(await harness.submitApprovedMigration(['coupons:1008']));
+    expect(listFollowUps()).not.toContainEqual(sharedHost);
   });
 
-  it('also if it was to follow in the same request, and stays', async () => {
-    const id = await world.submitApprovedMigration([['loyalty:1007'], ['coupons:1008']]);
-    await world.run(id, ({ migrations }) => migrations[0]?.outcome !== undefined);
-    expect(needs()).not.toContainEqual(neighbour);
-    await world.click(id, GRACE, 'cancel');
-    expect(summarizeState(await world.run(id))).toBe('migrated,not-migrated');
-    expect(needs()).toContainEqual(neighbour);
+  it("appears only once the neighbor's migration in the same request is canceled", async () => {
+    const id = await harness.submitApprovedMigration([['loyalty:1007'], ['coupons:1008']]);
+    await harness.run(id, ({ migrations }) => migrations[0]?.outcome !== undefined);
+    expect(listFollowUps()).not.toContainEqual(sharedHost);
+    await harness.click(id, GRACE, 'cancel');
+    expect(summarizeState(await harness.run(id))).toBe('migrated,not-migrated');
+    expect(listFollowUps()).toContainEqual(sharedHost);
   });
 });
 
-describe('OCP hz is switched off after the move-out, and the reason names OCP sh', () => {
+describe('when the source goes offline after the move-out', () => {
   it.each([
-    ['its answer to the take-over is missing', 'outcome-unknown', NO_RESPONSE, {}],
-    ['it falls silent, too', 'unreachable', NO_RESPONSE, { isOff: true }],
-  ])('%s', async (_, reason, fault, habits) => {
-    const id = await world.submitApprovedMigration([['payments:1001']]);
-    const by = async () => {
-      await world.hz.setBehavior({ isOff: true });
-      await world.sh.setBehavior(habits);
+    [
+      'attributes the stall to the target if the takeover gets no response',
+      'outcome-unknown',
+      NO_RESPONSE,
+      {},
+    ],
+    [
+      'attributes the stall to the target if that goes offline too',
+      'unreachable',
+      NO_RESPONSE,
+      { isOff: true },
+    ],
+  ])('%s', async (_, reason, fault, targetBehavior) => {
+    const id = await harness.submitApprovedMigration([['payments:1001']]);
+    const switchOffSource = async () => {
+      await harness.hz.setBehavior({ isOff: true });
+      await harness.sh.setBehavior(targetBehavior);
       if (fault.kind === 'throws') throw fault.error;
     };
-    world.faults.inject('sh.takeOver', { kind: 'preceded', action: by });
-    const { migrations } = await world.run(id);
+    harness.faults.inject('sh.takeOver', { kind: 'preceded', action: switchOffSource });
+    const { migrations } = await harness.run(id);
     expect(migrations[0]?.history.stall).toMatchObject({ reason, failure: { ocp: 'sh' } });
   });
 });

@@ -1,4 +1,4 @@
-/** What an OCP's word is worth: old lists, an OCP that was set up anew, a user who sees half. No cluster is lost by it. */
+/** No cluster is lost to misleading OCP data: stale lists, a reinstalled OCP, or missing permissions. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import { type ClusterSummary, getClusterKey } from '../../../src/domain/cluster/cluster.ts';
@@ -14,77 +14,80 @@ import { moveOutManually, stallOnFailedTakeover, stallOnRejectedTakeover } from 
 
 const PAYMENTS = 'payments:1001';
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness();
+  harness = await createEngineHarness();
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
-const places = async (id: string) => world.engine().runtimeStates.get(id, 0).locations;
-const ofPayments = (change: object) =>
-  alterResponse<ClusterSummary[]>((all) =>
-    all.map((one) => (getClusterKey(one) === PAYMENTS ? { ...one, ...change } : one)),
+const getLocations = async (id: string) => harness.engine().runtimeStates.get(id, 0).locations;
+const alterPaymentsSummary = (change: object) =>
+  alterResponse<ClusterSummary[]>((listed) =>
+    listed.map((cluster) => (getClusterKey(cluster) === PAYMENTS ? { ...cluster, ...change } : cluster)),
   );
 
-/** Each id belongs to the next cluster then, and no task is known. */
-function setUpAnew(own: OcpSimulatorState): OcpSimulatorState {
-  const ids = own.clusters.map(({ id }) => id);
-  const clusters = own.clusters.map((one, at) => ({ ...one, id: ids.at(at - 1) ?? one.id }));
-  return { ...own, clusters, tasks: [] };
+/** Simulates a reinstalled OCP: each cluster ID now belongs to the next cluster, and all tasks are gone. */
+function reinstallOcp(state: OcpSimulatorState): OcpSimulatorState {
+  const ids = state.clusters.map(({ id }) => id);
+  const clusters = state.clusters.map((cluster, index) => ({
+    ...cluster,
+    id: ids.at(index - 1) ?? cluster.id,
+  }));
+  return { ...state, clusters, tasks: [] };
 }
 
-it('an OCP was set up anew, and its clusters have other ids: the right one moves', async () => {
-  const id = await world.submitMoveOut('payments');
-  await world.approve(id);
-  world.faults.inject('ocp.moveOut', NO_RESPONSE);
-  world.beforeNextCall('ocp.moveOut', () => undefined);
-  expect(summarizeState(await world.run(id))).toBe('outcome-unknown');
-  const before = (await world.hz.ocp.listClusters()).length;
-  await world.hz.updateState(setUpAnew);
-  await world.click(id, GRACE, 'retry');
-  expect(summarizeState(await world.run(id, () => false))).toBe('moved-out');
-  const left = await world.hz.ocp.listClusters();
-  expect(left.map(getClusterKey)).not.toContain(PAYMENTS);
-  expect(left).toHaveLength(before - 1);
+it('moves out the right cluster after a reinstalled OCP has reassigned the cluster IDs', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
+  harness.faults.inject('ocp.moveOut', NO_RESPONSE);
+  harness.beforeNextCall('ocp.moveOut', () => undefined);
+  expect(summarizeState(await harness.run(id))).toBe('outcome-unknown');
+  const countBefore = (await harness.hz.ocp.listClusters()).length;
+  await harness.hz.updateState(reinstallOcp);
+  await harness.click(id, GRACE, 'retry');
+  expect(summarizeState(await harness.run(id, () => false))).toBe('moved-out');
+  const remaining = await harness.hz.ocp.listClusters();
+  expect(remaining.map(getClusterKey)).not.toContain(PAYMENTS);
+  expect(remaining).toHaveLength(countBefore - 1);
 });
 
-it('another cluster of that name and number, on other machines, is never moved', async () => {
-  const id = await world.submitMoveOut('payments');
-  await world.approve(id);
-  world.faults.inject('ocp.listClusters', ofPayments({ addresses: ['10.99.0.1'] }), 9999);
-  expect(summarizeState(await world.run(id))).toBe('unreachable');
-  expect(world.listAcceptedOperations()).toEqual([]);
+it('never moves out a cluster with the same name and ID on different hosts', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
+  harness.faults.inject('ocp.listClusters', alterPaymentsSummary({ addresses: ['10.99.0.1'] }), 9999);
+  expect(summarizeState(await harness.run(id))).toBe('unreachable');
+  expect(harness.listAcceptedOperations()).toEqual([]);
 });
 
-it('one old list of the old OCP ends nothing', async () => {
-  const old = await world.hz.ocp.listClusters();
-  // It has no backups, which would be set again first.
-  const id = await stallOnRejectedTakeover(world, { name: 'analytics' });
-  world.stubResponse('ocp.listClusters', () => old, 20);
-  for (let pass = 0; pass < 6; pass += 1) await world.tick(id);
-  expect(summarizeState(await world.loadRequest(id))).toBe('rejected');
+it('does not end a stalled migration because of a briefly stale list from the source', async () => {
+  const staleList = await harness.hz.ocp.listClusters();
+  // This cluster has no backup strategies, whose recreation would delay the end and hide a wrong decision.
+  const id = await stallOnRejectedTakeover(harness, { name: 'analytics' });
+  harness.stubResponse('ocp.listClusters', () => staleList, 20);
+  for (let tick = 0; tick < 6; tick += 1) await harness.tick(id);
+  expect(summarizeState(await harness.loadRequest(id))).toBe('rejected');
 });
 
-it('nor does a click go by one: Moveout looks once more', async () => {
-  const old = await world.hz.ocp.listClusters();
-  const id = await stallOnRejectedTakeover(world);
-  world.stubResponse('ocp.listClusters', () => old);
-  await world.provideSecrets(id);
-  expect(await world.click(id, GRACE, 'retry', [])).toHaveProperty('denial');
-  await world.click(id, GRACE, 'retry');
-  expect(summarizeState(await world.run(id))).toBe('migrated');
+it('denies a retry while a stale list is unconfirmed, and allows it after the next observation', async () => {
+  const staleList = await harness.hz.ocp.listClusters();
+  const id = await stallOnRejectedTakeover(harness);
+  harness.stubResponse('ocp.listClusters', () => staleList);
+  await harness.provideSecrets(id);
+  expect(await harness.click(id, GRACE, 'retry', [])).toHaveProperty('denial');
+  await harness.click(id, GRACE, 'retry');
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
-it('somebody moves it out and back again before its night: it has another id, and moves', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  await world.hz.updateState(setUpAnew);
-  expect(summarizeState(await world.run(id))).toBe('migrated');
+it('migrates a cluster whose ID in the source changed before the start', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  await harness.hz.updateState(reinstallOcp);
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
-it('somebody moves it out before its night: people are told that no OCP has it', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  await moveOutManually(world.hz, PAYMENTS);
-  const request = await world.run(id);
+it('reports a cluster as unmanaged when it is moved out manually before the start', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  await moveOutManually(harness.hz, PAYMENTS);
+  const request = await harness.run(id);
   expect([summarizeState(request), request.migrations[0]?.knownLocations]).toEqual([
     'moved-externally',
     { [PAYMENTS]: 'none' },
@@ -92,89 +95,89 @@ it('somebody moves it out before its night: people are told that no OCP has it',
   expect(getAvailableActions(request)).toEqual(['retry', 'roll-back', 'hand-off']);
 });
 
-it('what our user may not see any more is not gone', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  const without = alterResponse<ClusterSummary[]>((all) =>
-    all.filter((one) => getClusterKey(one) !== PAYMENTS),
+it('does not treat a cluster as moved out when the OCP user can no longer see it', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  const withoutPayments = alterResponse<ClusterSummary[]>((listed) =>
+    listed.filter((cluster) => getClusterKey(cluster) !== PAYMENTS),
   );
-  world.faults.inject('ocp.listClusters', without, 9999);
-  expect(summarizeState(await world.run(id))).toBe('unreachable');
-  expect(world.listAcceptedOperations()).toEqual([]);
+  harness.faults.inject('ocp.listClusters', withoutPayments, 9999);
+  expect(summarizeState(await harness.run(id))).toBe('unreachable');
+  expect(harness.listAcceptedOperations()).toEqual([]);
 });
 
-it('a new OCP that lists servers by name has it all the same', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
+it('recognizes the cluster in a target that lists servers by host name', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
   const names = ['payments-a1', 'payments-b1', 'payments-c1'];
-  world.faults.inject('sh.listClusters', ofPayments({ addresses: names }), 9999);
-  expect(summarizeState(await world.run(id))).toBe('migrated');
+  harness.faults.inject('sh.listClusters', alterPaymentsSummary({ addresses: names }), 9999);
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
-it('busy right after it has arrived: it is there, and the next one waits until it rests', async () => {
-  const id = await stallOnRejectedTakeover(world);
-  const sh = await world.sh.ocp.listClusters();
-  const own = {
-    ...(await world.loadRequest(id)).migrations[0]?.clusterSpecs[0],
+it('does not end a migration while its cluster is busy in the target', async () => {
+  const id = await stallOnRejectedTakeover(harness);
+  const targetClusters = await harness.sh.ocp.listClusters();
+  const spec = {
+    ...(await harness.loadRequest(id)).migrations[0]?.clusterSpecs[0],
     standbys: [],
     addresses: ['10.20.1.11'],
   };
-  const busy = alterResponse(() => [...sh, { ...own, ocp: 'sh', id: 77, status: 'OPERATING' }]);
-  world.faults.inject('sh.listClusters', busy, 20);
-  world.stubResponse('sh.fetchCluster', () => ({ ...own, hosts: [{ status: 'ONLINE' }] }), 20);
-  for (let pass = 0; pass < 8; pass += 1) {
-    world.advanceClock(15_000);
-    await world.tick(id);
+  const busy = alterResponse(() => [...targetClusters, { ...spec, ocp: 'sh', id: 77, status: 'OPERATING' }]);
+  harness.faults.inject('sh.listClusters', busy, 20);
+  harness.stubResponse('sh.fetchCluster', () => ({ ...spec, hosts: [{ status: 'ONLINE' }] }), 20);
+  for (let tick = 0; tick < 8; tick += 1) {
+    harness.advanceClock(15_000);
+    await harness.tick(id);
   }
-  expect([summarizeState(await world.loadRequest(id)), await places(id)]).toEqual([
+  expect([summarizeState(await harness.loadRequest(id)), await getLocations(id)]).toEqual([
     'rejected',
     { [PAYMENTS]: 'target' },
   ]);
 });
 
-it('a user who may not read tasks: the lists tell', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
+it('falls back to the cluster list when the OCP user may not read tasks', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
   for (const call of ['fetchTask', 'listTasks'])
-    world.faults.inject(`sh.${call}`, rejectWith('No permission.', 'permission-denied'), 9999);
-  expect(summarizeState(await world.run(id))).toBe('migrated');
+    harness.faults.inject(`sh.${call}`, rejectWith('No permission.', 'permission-denied'), 9999);
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
-it('a backup that begins right before the move-out is not taken for it', async () => {
-  const id = await world.submitMoveOut('payments');
-  await world.approve(id);
+it('does not mistake a backup task that starts just before the move-out for the move-out task', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
   const backup = { id: 9_999, name: 'Backup', state: 'running', isRollback: false, subtasks: [] };
-  world.faults.inject('ocp.moveOut', rejectWith('A backup runs.'));
-  world.beforeNextCall('ocp.moveOut', () => undefined);
-  world.stubResponse<object[]>('ocp.listTasks', (all) => all, 1);
-  world.stubResponse<object[]>('ocp.listTasks', (all) => [backup, ...all], 99);
-  const request = await world.run(id);
+  harness.faults.inject('ocp.moveOut', rejectWith('A backup runs.'));
+  harness.beforeNextCall('ocp.moveOut', () => undefined);
+  harness.stubResponse<object[]>('ocp.listTasks', (listed) => listed, 1);
+  harness.stubResponse<object[]>('ocp.listTasks', (listed) => [backup, ...listed], 99);
+  const request = await harness.run(id);
   expect([summarizeState(request), request.migrations[0]?.history.stall?.failure?.message]).toEqual([
     'rejected',
     'A backup runs.',
   ]);
 });
 
-it('OCP sh was set up anew during a take-over: Retry sends it again', async () => {
-  const id = await stallOnFailedTakeover(world);
-  const [begun] = world.sh.state().tasks;
-  await world.sh.ocp.abortTask(begun?.record.id ?? 0);
-  await world.sh.deleteClusterRecord(begun?.record.clusterId ?? 0);
-  await world.sh.updateState(setUpAnew);
-  await world.sh.setBehavior({ checksClocks: false });
-  await world.run(id, (one) => summarizeState(one) === 'task-rolled-back');
-  await world.provideSecrets(id);
-  await world.click(id, GRACE, 'retry');
-  expect(summarizeState(await world.run(id, () => false))).toBe('migrated');
+it('sends the takeover again on retry after the target was reinstalled', async () => {
+  const id = await stallOnFailedTakeover(harness);
+  const [failedTask] = harness.sh.state().tasks;
+  await harness.sh.ocp.abortTask(failedTask?.record.id ?? 0);
+  await harness.sh.deleteClusterRecord(failedTask?.record.clusterId ?? 0);
+  await harness.sh.updateState(reinstallOcp);
+  await harness.sh.setBehavior({ checksClocks: false });
+  await harness.run(id, (request) => summarizeState(request) === 'task-rolled-back');
+  await harness.provideSecrets(id);
+  await harness.click(id, GRACE, 'retry');
+  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
 });
 
-it('the old record stands in the way back: people read which one to delete', async () => {
-  const id = await stallOnRejectedTakeover(world);
-  const all = await world.hz.ocp.listClusters();
-  const own = (await world.loadRequest(id)).migrations[0]?.clusterSpecs[0];
-  const record = { ...own, id: 2, obClusterId: 0, status: 'MOVED_OUT', standbys: [], addresses: [] };
-  world.stubResponse('ocp.listClusters', () => [...all, record], 999);
-  world.faults.inject('ocp.takeOver', rejectWith('It exists already.', 'record-exists'));
-  await world.provideSecrets(id);
-  await world.click(id, GRACE, 'roll-back');
-  const request = await world.run(id);
+it("names the source's leftover cluster record when it blocks a rollback", async () => {
+  const id = await stallOnRejectedTakeover(harness);
+  const listed = await harness.hz.ocp.listClusters();
+  const spec = (await harness.loadRequest(id)).migrations[0]?.clusterSpecs[0];
+  const record = { ...spec, id: 2, obClusterId: 0, status: 'MOVED_OUT', standbys: [], addresses: [] };
+  harness.stubResponse('ocp.listClusters', () => [...listed, record], 999);
+  harness.faults.inject('ocp.takeOver', rejectWith('It exists already.', 'record-exists'));
+  await harness.provideSecrets(id);
+  await harness.click(id, GRACE, 'roll-back');
+  const request = await harness.run(id);
   expect(summarizeState(request)).toBe('rejected');
   expect(request.migrations[0]?.history.stall?.failure?.message).toMatch(/Moved Out/);
   expect(getAvailableActions(request)).toEqual(['retry', 'roll-forward', 'hand-off']);

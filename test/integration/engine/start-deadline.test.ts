@@ -16,37 +16,37 @@ import { rejectWith } from '../../support/fault-injector.ts';
 
 const MINUTE_MS = 60_000;
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness({
+  harness = await createEngineHarness({
     timeouts: { stalledPollMs: 10 * MINUTE_MS, retryDelayMs: 5 * MINUTE_MS },
   });
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
 function rejectWithNewNumbers(call: string, times: number): void {
   for (let index = 0; index < times; index += 1)
-    world.faults.inject(call, rejectWith(`Backup task ${7001 + index} is running.`));
+    harness.faults.inject(call, rejectWith(`Backup task ${7001 + index} is running.`));
 }
 
 /** Each attempt at the move-out takes five minutes and is never sent. */
 function failToConnect(times: number): void {
   for (let index = 0; index < times; index += 1)
-    world.beforeNextCall('ocp.moveOut', () => {
-      world.advanceClock(5 * MINUTE_MS);
+    harness.beforeNextCall('ocp.moveOut', () => {
+      harness.advanceClock(5 * MINUTE_MS);
       throw new OcpError({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 });
     });
 }
 
-/** The request after each of its failures, with the thread message about that failure. */
+/** Lists each failure with the request's state at that time and the thread message about it. */
 async function listFailures(id: string) {
-  const { requestStore: store, schedulePolicy: times } = world.engine();
-  const events = (await store.read(id))?.events ?? [];
+  const { requestStore, schedulePolicy } = harness.engine();
+  const events = (await requestStore.read(id))?.events ?? [];
   return events.flatMap((event, index) => {
     if (event.type !== 'operation-rejected' && event.type !== 'stalled') return [];
     const request = foldRequest(id, events.slice(0, index + 1));
-    const line = formatEventMessage(event, request, { times, now: new Date(event.at) });
-    return { request, at: event.at, line, isAlert: line?.includes(ADA) === true };
+    const message = formatEventMessage(event, request, { times: schedulePolicy, now: new Date(event.at) });
+    return { request, at: event.at, line: message, isAlert: message?.includes(ADA) === true };
   });
 }
 
@@ -58,9 +58,9 @@ function expectEndAfterTwoHours(request: MigrationRequest, firstFailureAt = ''):
 }
 
 it('alerts once and ends after two hours when each rejection has a new task number', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
+  const id = await harness.submitApprovedMigration(['payments']);
   rejectWithNewNumbers('ocp.moveOut', 20);
-  const request = await world.run(id, hasEnded);
+  const request = await harness.run(id, hasEnded);
   const failures = await listFailures(id);
   expectEndAfterTwoHours(request, failures[0]?.at);
   expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
@@ -68,15 +68,15 @@ it('alerts once and ends after two hours when each rejection has a new task numb
 });
 
 it('keeps the deadline when a migration is blocked, rejected and unreachable in turn', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject('sh.precheckTakeover', rejectWith('It is full.'), 99);
-  await world.run(id);
-  world.faults.clear();
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject('sh.precheckTakeover', rejectWith('It is full.'), 99);
+  await harness.run(id);
+  harness.faults.clear();
   rejectWithNewNumbers('ocp.moveOut', 2);
   failToConnect(2);
   rejectWithNewNumbers('ocp.moveOut', 3);
   failToConnect(20);
-  const request = await world.run(id, hasEnded);
+  const request = await harness.run(id, hasEnded);
   const failures = await listFailures(id);
   const reasons = new Set(failures.map((failure) => failure.request.migrations[0]?.stallReason));
   expect(reasons).toEqual(new Set(['blocked', 'rejected', 'unreachable']));
@@ -85,31 +85,35 @@ it('keeps the deadline when a migration is blocked, rejected and unreachable in 
 });
 
 it('alerts again and restarts the two hours after an operator retries', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
+  const id = await harness.submitApprovedMigration(['payments']);
   rejectWithNewNumbers('ocp.moveOut', 20);
-  await world.run(id);
-  world.advanceClock(HOUR_MS);
-  expect(await world.click(id, GRACE, 'retry-blocked')).toHaveProperty('done');
-  const request = await world.run(id, hasEnded);
+  await harness.run(id);
+  harness.advanceClock(HOUR_MS);
+  expect(await harness.click(id, GRACE, 'retry-blocked')).toHaveProperty('done');
+  const request = await harness.run(id, hasEnded);
   const alerts = (await listFailures(id)).filter(({ isAlert }) => isAlert);
   expect(alerts).toHaveLength(2);
   expectEndAfterTwoHours(request, alerts[1]?.at);
 });
 
 it('waits instead of starting when the OBProxies of a cluster cannot be read', async () => {
-  const id = await world.submitApprovedMigration(['loyalty']);
-  world.stubResponse<object>('ocp.fetchCluster', (cluster) => ({ ...cluster, proxyClusters: undefined }), 99);
-  expect(summarizeState(await world.run(id))).toBe('unreachable');
-  expect(world.listAcceptedOperations()).toEqual([]);
+  const id = await harness.submitApprovedMigration(['loyalty']);
+  harness.stubResponse<object>(
+    'ocp.fetchCluster',
+    (cluster) => ({ ...cluster, proxyClusters: undefined }),
+    99,
+  );
+  expect(summarizeState(await harness.run(id))).toBe('unreachable');
+  expect(harness.listAcceptedOperations()).toEqual([]);
 });
 
 it('mentions users once when several clusters are rejected together, and posts each reason', async () => {
-  const id = await world.submitApprovedMigration([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
+  const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
   rejectWithNewNumbers('ocp.moveOut', 3);
-  await world.run(id);
+  await harness.run(id);
   const failures = await listFailures(id);
   expect(failures.map(({ isAlert }) => isAlert)).toEqual([true, false, false]);
-  expect(failures.map(({ line }) => /\d{4}(?= is running)/.exec(line ?? '')?.[0])).toEqual([
+  expect(failures.map(({ line: message }) => /\d{4}(?= is running)/.exec(message ?? '')?.[0])).toEqual([
     '7001',
     '7002',
     '7003',

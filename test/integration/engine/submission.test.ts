@@ -1,4 +1,4 @@
-/** A form that was submitted is one request, with its key sealed, or nothing at all. */
+/** A form submission is atomic: it stores exactly one request with its encrypted key, or nothing. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { handleAction } from '../../../src/engine/request/action-handler.ts';
 import { submitRequest } from '../../../src/engine/request/submission.ts';
@@ -10,84 +10,84 @@ import { createEngineHarness, type EngineHarness, GRACE } from '../../support/en
 const KEY = 'Correct-Horse-7-Battery';
 const LOYALTY = { ...EXAMPLE_SPEC, migrations: [[buildClusterSpec({ name: 'loyalty' })]] };
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness();
+  harness = await createEngineHarness();
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
 const submit = (viewId: string, spec = EXAMPLE_SPEC) =>
-  submitRequest(world.engine(), { viewId, spec, secrets: { key: KEY } });
-const sealed = () => world.engine().secretStore.listIds();
+  submitRequest(harness.engine(), { viewId, spec, secrets: { key: KEY } });
+const listSecretIds = () => harness.engine().secretStore.listIds();
 
-it('the same form submitted twice, even at once, is one request', async () => {
+it('creates one request when the same form is submitted repeatedly or concurrently', async () => {
   const results = [...(await Promise.all([submit('V1'), submit('V1')])), await submit('V1')];
   const ids = results.map((result) => 'opened' in result && result.opened.request.id);
   expect(new Set(ids).size).toBe(1);
-  expect(await sealed()).toEqual([ids[0]]);
+  expect(await listSecretIds()).toEqual([ids[0]]);
 });
 
-it('a cluster has one open request', async () => {
+it('allows only one open request per cluster', async () => {
   const first = await submit('V1');
   const second = await submit('V2');
   expect('busy' in second && second.busy.request).toEqual('opened' in first && first.opened.request);
   expect(await submit('V3', LOYALTY)).toHaveProperty('opened');
-  expect(await sealed()).toHaveLength(2);
+  expect(await listSecretIds()).toHaveLength(2);
 });
 
-it('keeps nothing when the disk refuses', async () => {
+it('leaves no secret behind when the request cannot be stored', async () => {
   const error = new StorageError('The disk is full.');
-  world.faults.inject('store.open', { kind: 'throws', error });
+  harness.faults.inject('store.open', { kind: 'throws', error });
   await expect(submit('V1')).rejects.toBe(error);
-  expect(await sealed()).toEqual([]);
+  expect(await listSecretIds()).toEqual([]);
   expect(await submit('V1')).toHaveProperty('opened');
 });
 
-it('nobody approves it once its time is over, though it still stands there', async () => {
-  const id = await world.submitMoveOut('payments');
-  world.advanceClock(25 * 3_600_000);
-  expect(await world.click(id, GRACE, 'approve')).toMatchObject({ denial: 'action-unavailable' });
+it('denies an approval after the deadline, even before the request is marked as expired', async () => {
+  const id = await harness.submitMoveOut('payments');
+  harness.advanceClock(25 * 3_600_000);
+  expect(await harness.click(id, GRACE, 'approve')).toMatchObject({ denial: 'action-unavailable' });
 });
 
-it('what people do about a request that cannot be found is not taken for done', async () => {
+it('throws a StorageError for an action on an unknown request', async () => {
   await expect(
-    handleAction(world.engine(), 'MO-ZZZZZZ', GRACE, { kind: 'cancel', versionToken: '' }),
+    handleAction(harness.engine(), 'MO-ZZZZZZ', GRACE, { kind: 'cancel', versionToken: '' }),
   ).rejects.toBeInstanceOf(StorageError);
 });
 
-it('forgets at the start the secrets that no open request needs', async () => {
-  const id = await world.submitMoveOut('payments');
-  await world.engine().secretStore.put('MO-000000', KEY);
-  await deleteStaleSecrets(world.engine());
-  expect(await sealed()).toEqual([id]);
-  await world.click(id, GRACE, 'cancel');
-  await deleteStaleSecrets(world.engine());
-  expect(await sealed()).toEqual([]);
+it('deletes the secrets that no open request needs', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.engine().secretStore.put('MO-000000', KEY);
+  await deleteStaleSecrets(harness.engine());
+  expect(await listSecretIds()).toEqual([id]);
+  await harness.click(id, GRACE, 'cancel');
+  await deleteStaleSecrets(harness.engine());
+  expect(await listSecretIds()).toEqual([]);
 });
 
-it('keeps the backup strategies of a cluster whose record cannot be used: it may come back', async () => {
-  await world.engine().secretStore.put('CL-0123456789ab', '[]');
-  await deleteStaleSecrets(world.engine());
-  expect(await sealed()).toEqual(['CL-0123456789ab']);
+it('keeps the backup strategies of a cluster whose record is unreadable, since it may be restored', async () => {
+  await harness.engine().secretStore.put('CL-0123456789ab', '[]');
+  await deleteStaleSecrets(harness.engine());
+  expect(await listSecretIds()).toEqual(['CL-0123456789ab']);
 });
 
-it('keeps what another bot token has sealed, until its request has ended', async () => {
-  const id = await world.submitMoveOut('payments');
-  const secretStore = { ...world.engine().secretStore, get: async () => undefined };
-  await world.engine().secretStore.put('MO-000000', KEY);
-  await deleteStaleSecrets({ ...world.engine(), secretStore });
-  expect(await sealed()).toEqual(['MO-000000', id]);
-  await world.click(id, GRACE, 'cancel');
-  await world.tick(id);
-  expect(await sealed()).toEqual(['MO-000000']);
+it('keeps secrets that were encrypted with another bot token until their request ends', async () => {
+  const id = await harness.submitMoveOut('payments');
+  const secretStore = { ...harness.engine().secretStore, get: async () => undefined };
+  await harness.engine().secretStore.put('MO-000000', KEY);
+  await deleteStaleSecrets({ ...harness.engine(), secretStore });
+  expect(await listSecretIds()).toEqual(['MO-000000', id]);
+  await harness.click(id, GRACE, 'cancel');
+  await harness.tick(id);
+  expect(await listSecretIds()).toEqual(['MO-000000']);
 });
 
-it('of two clicks at once one counts, and the other is judged by what is true then', async () => {
-  const id = await world.submitMoveOut('payments');
-  const answers = await Promise.all([world.approve(id), world.click(id, GRACE, 'cancel')]);
-  const events = await world.loadEventTypes(id);
-  expect(answers.filter((answer) => answer !== undefined && 'done' in answer)).toHaveLength(
+it('records exactly one event for each accepted action when two clicks race', async () => {
+  const id = await harness.submitMoveOut('payments');
+  const results = await Promise.all([harness.approve(id), harness.click(id, GRACE, 'cancel')]);
+  const events = await harness.loadEventTypes(id);
+  expect(results.filter((result) => result !== undefined && 'done' in result)).toHaveLength(
     events.length - 1,
   );
-  expect(await world.click('MO-ZZZZZZ', GRACE, 'cancel')).toBeUndefined();
+  expect(await harness.click('MO-ZZZZZZ', GRACE, 'cancel')).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** Everything that waits has an end, and somebody hears of it in time. */
+/** Every wait has a timeout, and leads to a warning or a stall in time. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import type { Task } from '../../../src/domain/cluster/task.ts';
@@ -8,169 +8,172 @@ import { createEngineHarness, type EngineHarness, summarizeState } from '../../s
 import { alterResponse, NO_RESPONSE, NOT_SENT, RESPONSE_LOST } from '../../support/fault-injector.ts';
 import { makeUnreachable, stallOnFailedTakeover } from '../../support/scenarios.ts';
 
-let world: EngineHarness;
+let harness: EngineHarness;
 beforeEach(async () => {
-  world = await createEngineHarness();
+  harness = await createEngineHarness();
 });
-afterEach(() => world.close());
+afterEach(() => harness.close());
 
-const warnings = async (id: string) =>
-  deriveWarnings(world.engine(), await world.loadRequest(id)).map(({ kind }) => kind);
-/** The steps of a task stay as they are, though none may take longer than ten minutes. */
-const hangs = (status: string, more: Partial<Task> = {}) =>
+const loadWarningKinds = async (id: string) =>
+  deriveWarnings(harness.engine(), await harness.loadRequest(id)).map(({ kind }) => kind);
+/** Freezes all subtasks in `status`, each with a time limit of ten minutes. */
+const hangTask = (status: string, overrides: Partial<Task> = {}) =>
   alterResponse<Task>(({ subtasks, ...task }) => ({
     ...task,
     state: 'running',
-    ...more,
-    subtasks: subtasks.map((one) => ({ ...one, limitS: 600, status })),
+    ...overrides,
+    subtasks: subtasks.map((subtask) => ({ ...subtask, limitS: 600, status })),
   }));
-const minutes = (from: Date) => (world.now().getTime() - from.getTime()) / 60_000;
+const minutesSince = (start: Date) => (harness.now().getTime() - start.getTime()) / 60_000;
 
-it('the new OCP is silent while no OCP has the cluster: the card says so in seconds, and people hear of it after two minutes', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
+it('warns within a minute and stalls within three when the target is unreachable and the cluster unmanaged', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
   const logged: unknown[] = [];
-  Object.assign(world.engine(), {
+  Object.assign(harness.engine(), {
     logTransition: ({ transition }: { transition: unknown }) => logged.push(transition),
   });
-  let since = world.now();
-  world.beforeNextCall('ocp.fetchTask', () => {
-    since = world.now();
+  let outageStart = harness.now();
+  harness.beforeNextCall('ocp.fetchTask', () => {
+    outageStart = harness.now();
     for (const call of ['listClusters', 'precheckTakeover'])
-      world.faults.inject(`sh.${call}`, NO_RESPONSE, 900);
+      harness.faults.inject(`sh.${call}`, NO_RESPONSE, 900);
   });
-  const told: string[] = [];
-  const request = await world.run(id, (one) => {
-    const [first] = deriveWarnings(world.engine(), one);
-    if (first !== undefined && told.length === 0) told.push(`${first.kind} ${Math.ceil(minutes(since))}`);
-    return summarizeState(one) === 'unreachable';
+  const reported: string[] = [];
+  const request = await harness.run(id, (current) => {
+    const [firstWarning] = deriveWarnings(harness.engine(), current);
+    if (firstWarning !== undefined && reported.length === 0)
+      reported.push(`${firstWarning.kind} ${Math.ceil(minutesSince(outageStart))}`);
+    return summarizeState(current) === 'unreachable';
   });
-  expect(told).toEqual(['unmanaged 1']);
-  expect(minutes(since)).toBeLessThan(3);
+  expect(reported).toEqual(['unmanaged 1']);
+  expect(minutesSince(outageStart)).toBeLessThan(3);
   expect(getAvailableActions(request)).toEqual(['retry', 'roll-back', 'hand-off']);
-  world.faults.clear();
-  expect(summarizeState(await world.run(id, () => false))).toBe('migrated');
-  expect(logged.filter((row, at) => row === logged[at - 1])).toEqual([]);
+  harness.faults.clear();
+  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
+  expect(logged.filter((transition, index) => transition === logged[index - 1])).toEqual([]);
 });
 
-it('so they do after a restart, when the first of two has arrived before it', async () => {
-  const id = await world.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
+it('stalls the second migration on an unreachable target after the runtime state was lost', async () => {
+  const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
   const restart = () => {
-    world.engine().runtimeStates.delete(id);
+    harness.engine().runtimeStates.delete(id);
     for (const call of ['listClusters', 'precheckTakeover'])
-      world.faults.inject(`sh.${call}`, NO_RESPONSE, 900);
+      harness.faults.inject(`sh.${call}`, NO_RESPONSE, 900);
   };
-  world.beforeNextCall('sh.takeOver', () => world.beforeNextCall('ocp.fetchTask', restart));
-  const request = await world.run(id);
+  harness.beforeNextCall('sh.takeOver', () => harness.beforeNextCall('ocp.fetchTask', restart));
+  const request = await harness.run(id);
   expect(request.migrations.map(({ outcome, stallReason }) => outcome ?? stallReason)).toEqual([
     'migrated',
     'unreachable',
   ]);
 });
 
-it('an OCP that has just come back speaks of a wrong password: that is asked for only when it says so again', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.beforeNextCall('ocp.fetchTask', () => world.faults.inject('sh.precheckTakeover', NO_RESPONSE, 900));
-  expect(summarizeState(await world.run(id))).toBe('unreachable');
-  world.faults.clear();
+it('ignores a single wrong-password objection from a target that has just recovered', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.beforeNextCall('ocp.fetchTask', () =>
+    harness.faults.inject('sh.precheckTakeover', NO_RESPONSE, 900),
+  );
+  expect(summarizeState(await harness.run(id))).toBe('unreachable');
+  harness.faults.clear();
   const objections = [{ message: 'Check its password.', kind: 'wrong-password' }];
-  world.stubResponse('sh.precheckTakeover', (verdict) => ({
-    ...(verdict as object),
+  harness.stubResponse('sh.precheckTakeover', (precheck) => ({
+    ...(precheck as object),
     valid: false,
     objections,
   }));
-  expect(summarizeState(await world.run(id, () => false))).toBe('migrated');
+  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
 });
 
-it('an OCP lists it, and Moveout looks once more: nobody reads meanwhile that no OCP has it', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject('sh.takeOver', RESPONSE_LOST);
-  world.stubResponse('sh.listTasks', () => [], 900);
-  const told: string[] = [];
-  const request = await world.run(id, (one) => {
-    told.push(...deriveWarnings(world.engine(), one).map(({ detail: why }) => why));
+it('does not warn about an unmanaged cluster while its arrival in the target is being confirmed', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject('sh.takeOver', RESPONSE_LOST);
+  harness.stubResponse('sh.listTasks', () => [], 900);
+  const reported: string[] = [];
+  const request = await harness.run(id, (current) => {
+    reported.push(...deriveWarnings(harness.engine(), current).map(({ detail }) => detail));
     return false;
   });
-  expect([summarizeState(request), ...told]).toEqual(['migrated']);
+  expect([summarizeState(request), ...reported]).toEqual(['migrated']);
 });
 
-it('a step of a task that takes longer than it may is a warning, and the part goes on', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject('ocp.fetchTask', hangs('RUNNING'), 9999);
-  const begin = world.now();
-  await world.run(id, () => minutes(begin) > 9);
-  expect(await warnings(id)).toEqual([]);
-  await world.run(id, () => minutes(begin) > 11);
-  expect(await warnings(id)).toEqual(['slow-subtask']);
-  world.faults.clear();
-  expect(summarizeState(await world.run(id))).toBe('migrated');
+it('warns about a subtask that exceeds its time limit, and continues the migration', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject('ocp.fetchTask', hangTask('RUNNING'), 9999);
+  const start = harness.now();
+  await harness.run(id, () => minutesSince(start) > 9);
+  expect(await loadWarningKinds(id)).toEqual([]);
+  await harness.run(id, () => minutesSince(start) > 11);
+  expect(await loadWarningKinds(id)).toEqual(['slow-subtask']);
+  harness.faults.clear();
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
-it('a task whose steps do not even begin is a warning, too, also where an answer is missing now and then', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  for (let times = 0; times < 20; times += 1) {
-    world.faults.inject('ocp.fetchTask', hangs('READY'), 100);
-    world.faults.inject('ocp.fetchTask', NO_RESPONSE);
+it('warns about a task whose subtasks never start, even if some polls fail', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  for (let round = 0; round < 20; round += 1) {
+    harness.faults.inject('ocp.fetchTask', hangTask('READY'), 100);
+    harness.faults.inject('ocp.fetchTask', NO_RESPONSE);
   }
-  const begin = world.now();
-  await world.run(id, () => minutes(begin) > 11);
-  expect(await warnings(id)).toEqual(['slow-subtask']);
+  const start = harness.now();
+  await harness.run(id, () => minutesSince(start) > 11);
+  expect(await loadWarningKinds(id)).toEqual(['slow-subtask']);
 });
 
-it('the reason of a refusal is not lost when the list cannot be read right after it', async () => {
-  await world.close();
+it('keeps the reason for a rejection when the cluster list is unreadable right after it', async () => {
+  await harness.close();
   const takeOver = async () => {
-    world.faults.inject('sh.listClusters', NO_RESPONSE);
+    harness.faults.inject('sh.listClusters', NO_RESPONSE);
     throw new OcpError({ message: 'The data directories differ.' }, { unanswered: false });
   };
-  world = await createEngineHarness({ wrapOcp: (ocp) => (ocp.name === 'sh' ? { ...ocp, takeOver } : ocp) });
-  const id = await world.submitApprovedMigration(['payments']);
-  const request = await world.run(id);
+  harness = await createEngineHarness({ wrapOcp: (ocp) => (ocp.name === 'sh' ? { ...ocp, takeOver } : ocp) });
+  const id = await harness.submitApprovedMigration(['payments']);
+  const request = await harness.run(id);
   expect(request.migrations[0]?.history.stall?.failure?.message).toMatch(/data directories/);
 });
 
-it('somebody takes it over in the old OCP while a colleague presses Retry: Moveout waits for the end of that', async () => {
-  const id = await stallOnFailedTakeover(world);
-  await world.provideSecrets(id);
-  const all = await world.hz.ocp.listClusters();
-  const own = (await world.loadRequest(id)).migrations[0]?.clusterSpecs[0];
-  const begun = { ...own, id: 77, status: 'TAKINGOVER', standbys: [], addresses: ['10.20.5.11'] };
-  world.stubResponse('ocp.listClusters', () => [...all, begun], 99);
-  world.stubResponse('ocp.listTasks', () => [{ id: 5, state: 'running', subtasks: [] }], 99);
-  expect(await world.click(id, 'U0GRACE', 'retry')).toMatchObject({ denial: 'observation-unconfirmed' });
+it('denies a retry while a manual takeover in the source is unconfirmed', async () => {
+  const id = await stallOnFailedTakeover(harness);
+  await harness.provideSecrets(id);
+  const clusters = await harness.hz.ocp.listClusters();
+  const spec = (await harness.loadRequest(id)).migrations[0]?.clusterSpecs[0];
+  const takingOver = { ...spec, id: 77, status: 'TAKINGOVER', standbys: [], addresses: ['10.20.5.11'] };
+  harness.stubResponse('ocp.listClusters', () => [...clusters, takingOver], 99);
+  harness.stubResponse('ocp.listTasks', () => [{ id: 5, state: 'running', subtasks: [] }], 99);
+  expect(await harness.click(id, 'U0GRACE', 'retry')).toMatchObject({ denial: 'observation-unconfirmed' });
 });
 
-it('a rollback that hangs is a warning, too, and how long its task had failed before is none', async () => {
-  const id = await stallOnFailedTakeover(world);
-  await world.provideSecrets(id);
-  world.advanceClock(3_600_000);
-  await world.click(id, 'U0GRACE', 'roll-back');
-  expect(await warnings(id)).toEqual([]);
-  await world.tick(id);
-  world.faults.inject('sh.fetchTask', hangs('RUNNING', { isRollback: true }), 9999);
-  const begin = world.now();
-  await world.run(id, () => minutes(begin) > 11);
-  expect(await warnings(id)).toEqual(['slow-subtask']);
+it('warns about a hanging rollback, without counting the time for which the task had been failed', async () => {
+  const id = await stallOnFailedTakeover(harness);
+  await harness.provideSecrets(id);
+  harness.advanceClock(3_600_000);
+  await harness.click(id, 'U0GRACE', 'roll-back');
+  expect(await loadWarningKinds(id)).toEqual([]);
+  await harness.tick(id);
+  harness.faults.inject('sh.fetchTask', hangTask('RUNNING', { isRollback: true }), 9999);
+  const start = harness.now();
+  await harness.run(id, () => minutesSince(start) > 11);
+  expect(await loadWarningKinds(id)).toEqual(['slow-subtask']);
 });
 
-it('the old OCP falls silent right after Back: it stands still once, with a way on', async () => {
-  const id = await stallOnFailedTakeover(world);
-  await world.provideSecrets(id);
-  await world.click(id, 'U0GRACE', 'roll-back');
-  makeUnreachable(world, 'ocp');
-  const begin = world.now();
-  const request = await world.run(id, () => minutes(begin) > 30);
-  const stops = (await world.loadEventTypes(id)).filter((type) => type === 'stalled');
-  expect([stops.length, getAvailableActions(request).includes('retry')]).toEqual([2, true]);
+it('stalls once more and offers a retry when the source becomes unreachable during a rollback', async () => {
+  const id = await stallOnFailedTakeover(harness);
+  await harness.provideSecrets(id);
+  await harness.click(id, 'U0GRACE', 'roll-back');
+  makeUnreachable(harness, 'ocp');
+  const start = harness.now();
+  const request = await harness.run(id, () => minutesSince(start) > 30);
+  const stalls = (await harness.loadEventTypes(id)).filter((type) => type === 'stalled');
+  expect([stalls.length, getAvailableActions(request).includes('retry')]).toEqual([2, true]);
 });
 
 it('backs off, and then stalls, when a move-out can never be sent although reads succeed', async () => {
-  const id = await world.submitApprovedMigration(['payments']);
-  world.faults.inject('ocp.moveOut', NOT_SENT, 900);
-  const begin = world.now();
-  const countAttempts = () => world.faults.calls.filter(({ name }) => name === 'ocp.moveOut').length;
-  await world.run(id, () => minutes(begin) > 6 || countAttempts() > 20);
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject('ocp.moveOut', NOT_SENT, 900);
+  const start = harness.now();
+  const countAttempts = () => harness.faults.calls.filter(({ name }) => name === 'ocp.moveOut').length;
+  await harness.run(id, () => minutesSince(start) > 6 || countAttempts() > 20);
   expect(countAttempts()).toBeLessThan(15);
-  expect(await world.loadEventTypes(id)).toContain('stalled');
-  world.faults.clear();
-  expect(summarizeState(await world.run(id, () => false))).toBe('migrated');
+  expect(await harness.loadEventTypes(id)).toContain('stalled');
+  harness.faults.clear();
+  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
 });
