@@ -12,45 +12,49 @@ import { createRenderContext } from './messages/render-context.ts';
 import { formatRequestLine } from './messages/request-line.ts';
 import { checkViewAccess } from './users/view-access.ts';
 
-export function registerHomeListener(app: App, bot: SlackContext): void {
+export function registerHomeListener(app: App, slack: SlackContext): void {
   app.event('app_home_opened', async ({ event: { tab, user } }) => {
     if (tab !== 'home') return;
-    const blocks = await renderHome(bot, user);
-    await bot.clients.interactive.views.publish({ user_id: user, view: { type: 'home', blocks } });
+    const blocks = await renderHome(slack, user);
+    await slack.clients.interactive.views.publish({ user_id: user, view: { type: 'home', blocks } });
   });
 }
 
-async function renderHome(bot: SlackContext, person: string): Promise<KnownBlock[]> {
-  const { requestStore: store, users: people } = bot.engine;
-  const first = buildButtonRow([
+async function renderHome(slack: SlackContext, userId: string): Promise<KnownBlock[]> {
+  const { requestStore, users } = slack.engine;
+  const newRequestButton = buildButtonRow([
     buildButton('Move Out a Cluster', `${OPEN_FORM_ACTION_ID}.home`, encodeSelection(''), {
       style: 'primary',
     }),
   ]);
-  const because = await checkViewAccess(bot, person);
-  if (because !== undefined) return [...first, buildSection(because)];
-  const open = await loadOpenRequests(bot);
-  const mayApprove = (await people.checkRole(person, 'approver')) === undefined;
-  const isOwn = ({ spec }: MigrationRequest) => spec.requester === person;
-  const waitsForMe = (request: MigrationRequest) =>
-    !request.isApproved && mayApprove && !isOwn(request) && !hasApproved(request, person);
-  const others = open.filter((request) => !waitsForMe(request));
-  const ended = (await store.listEnded(100)).map(({ request }) => request);
+  const denial = await checkViewAccess(slack, userId);
+  if (denial !== undefined) return [...newRequestButton, buildSection(denial)];
+  const openRequests = await loadOpenRequests(slack);
+  const mayApprove = (await users.checkRole(userId, 'approver')) === undefined;
+  const isRequester = ({ spec }: MigrationRequest) => spec.requester === userId;
+  const awaitsUser = (request: MigrationRequest) =>
+    !request.isApproved && mayApprove && !isRequester(request) && !hasApproved(request, userId);
+  const otherRequests = openRequests.filter((request) => !awaitsUser(request));
+  const endedRequests = (await requestStore.listEnded(100)).map(({ request }) => request);
   return [
-    ...first,
-    ...renderFollowUps(createRenderContext(bot.engine)),
-    ...(await renderRequestSection(bot, 'Waits for you', open.filter(waitsForMe))),
-    ...(await renderRequestSection(bot, 'Open', others)),
-    ...(await renderRequestSection(bot, 'Your last requests', ended.filter(isOwn).slice(0, 5))),
+    ...newRequestButton,
+    ...renderFollowUps(createRenderContext(slack.engine)),
+    ...(await renderRequestSection(slack, 'Waits for you', openRequests.filter(awaitsUser))),
+    ...(await renderRequestSection(slack, 'Open', otherRequests)),
+    ...(await renderRequestSection(
+      slack,
+      'Your last requests',
+      endedRequests.filter(isRequester).slice(0, 5),
+    )),
   ];
 }
 
 async function renderRequestSection(
-  bot: SlackContext,
+  slack: SlackContext,
   title: string,
   requests: readonly MigrationRequest[],
 ): Promise<KnownBlock[]> {
   if (requests.length === 0) return [];
-  const texts = await Promise.all(requests.slice(0, 30).map((request) => formatRequestLine(bot, request)));
-  return buildSections([`*${title}*`, ...texts], { maxBlocks: 5 });
+  const lines = await Promise.all(requests.slice(0, 30).map((request) => formatRequestLine(slack, request)));
+  return buildSections([`*${title}*`, ...lines], { maxBlocks: 5 });
 }

@@ -1,5 +1,5 @@
 /** How Slack's payloads reach Moveout: Bolt in Socket Mode. */
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { App, type Context, SocketModeReceiver } from '@slack/bolt';
 import { formatError } from '../lib/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
@@ -29,13 +29,13 @@ const SOCKET_FAILED_MESSAGE =
 const RECONNECT_POLICY = { forever: true, factor: 1.3, maxTimeout: 30_000 };
 
 /** The start of the app rejects with a sentence that names the setting that is wrong. */
-export function createBoltApp(access: BoltAppOptions) {
-  const { logger, botToken, identity } = access;
-  const receiver = createReceiver(access);
+export function createBoltApp(options: BoltAppOptions) {
+  const { logger, botToken, identity } = options;
+  const receiver = createReceiver(options);
   const app = new App({
     receiver,
     logger,
-    clientOptions: createClientOptions(access),
+    clientOptions: createClientOptions(options),
     extendedErrorHandler: true,
     convoStore: false,
     // Known already, so Bolt need not ask while somebody waits.
@@ -44,22 +44,22 @@ export function createBoltApp(access: BoltAppOptions) {
   return { app, socketMonitor: createSocketMonitor(receiver.client) };
 }
 
-function createReceiver(access: BoltAppOptions): SocketModeReceiver {
-  const dispatcher = createProxyDispatcher(access.proxy);
+function createReceiver(options: BoltAppOptions): SocketModeReceiver {
+  const dispatcher = createProxyDispatcher(options.proxy);
   const receiver = new SocketModeReceiver({
-    appToken: access.appToken,
-    logger: access.logger,
+    appToken: options.appToken,
+    logger: options.logger,
     ...(dispatcher && { dispatcher }),
     installerOptions: {
       clientOptions: {
-        ...createClientOptions(access),
+        ...createClientOptions(options),
         retryConfig: RECONNECT_POLICY,
         rejectRateLimitedCalls: false,
       },
     },
   });
-  receiver.client.on('error', () => access.log.warn(SOCKET_FAILED_MESSAGE));
-  retryReconnectForever(receiver.client, access.log);
+  receiver.client.on('error', () => options.log.warn(SOCKET_FAILED_MESSAGE));
+  retryReconnectForever(receiver.client, options.log);
   const start = receiver.start.bind(receiver);
   receiver.start = () =>
     start().catch((error: unknown) => {
@@ -71,32 +71,30 @@ function createReceiver(access: BoltAppOptions): SocketModeReceiver {
 /** Slack may refuse one reconnect and take the next. Without this the first refusal would end the process. */
 function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger): void {
   const connect = client.start.bind(client);
-  let isWanted = false;
-  client.on('connected', () => (isWanted = true));
-  client.on('disconnecting', () => (isWanted = false));
+  let shouldReconnect = false;
+  client.on('connected', () => (shouldReconnect = true));
+  client.on('disconnecting', () => (shouldReconnect = false));
   client.start = async () => {
     for (;;) {
       try {
         return await connect();
       } catch (error) {
-        if (!isWanted) throw error;
+        if (!shouldReconnect) throw error;
         log.warn('Slack refused a connection, will be tried again', { error: formatError(error) });
-        await pause(10_000, undefined, { ref: false });
+        await sleep(10_000, undefined, { ref: false });
       }
     }
   };
 }
 
-export function registerErrorHandler(app: App, bot: SlackContext): void {
+export function registerErrorHandler(app: App, slack: SlackContext): void {
   app.error(async ({ error, context }: { error: Error; context: Context }) => {
     const thrown = 'original' in error ? error.original : error;
-    const person = context.userId;
-    reportError(bot, 'listener', thrown, { person });
-    if (person === undefined || isTokenError(error)) return;
-    await sendPrivateMessage(
-      bot.clients,
-      { userId: person },
-      formatActionError(wrapSlackError(thrown)),
-    ).catch((failed: unknown) => reportError(bot, 'error notification', failed, { person }));
+    const userId = context.userId;
+    reportError(slack, 'listener', thrown, { person: userId });
+    if (userId === undefined || isTokenError(error)) return;
+    await sendPrivateMessage(slack.clients, { userId }, formatActionError(wrapSlackError(thrown))).catch(
+      (sendError: unknown) => reportError(slack, 'error notification', sendError, { person: userId }),
+    );
   });
 }

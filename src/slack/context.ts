@@ -42,9 +42,9 @@ export interface SlackContext extends SlackAppConfig, SlackAppState {
 
 /** Loads the requests that have not ended, oldest first. */
 export async function loadOpenRequests({
-  engine: world,
+  engine,
 }: Pick<SlackContext, 'engine'>): Promise<MigrationRequest[]> {
-  return (await world.requestStore.listActive())
+  return (await engine.requestStore.listActive())
     .map(({ request }) => request)
     .filter((request) => !hasEnded(request));
 }

@@ -9,13 +9,13 @@ import { INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
 
 /** Logs an error, and returns a sentence for the user. The message of an internal error is never part of it. */
 export function reportError(
-  { engine: world }: Pick<SlackContext, 'engine'>,
+  { engine }: Pick<SlackContext, 'engine'>,
   operation: string,
   thrown: unknown,
   fields?: LogFields,
 ): string {
   const error = wrapSlackError(thrown);
-  world.internalErrors.report(operation, error, fields);
+  engine.internalErrors.report(operation, error, fields);
   if (error instanceof OcpError) return error.message;
   return error instanceof OperationalError ? formatError(error) : INTERNAL_ERROR_MESSAGE;
 }

@@ -6,9 +6,9 @@ import { buildMrkdwn, getTextLength, SLACK_LIMITS, toSingleLine, truncate } from
 
 function buildPlainText(text: string, limit: number): slack.PlainTextElement {
   const line = toSingleLine(text);
-  const shown = truncate(line === '' ? '(no name)' : line, limit);
+  const truncated = truncate(line === '' ? '(no name)' : line, limit);
   // `emoji` only where it matters: in a view with hundreds of options it would take a sixth of the size that Slack allows.
-  return { type: 'plain_text', text: shown, ...(shown.includes(':') ? { emoji: false } : {}) };
+  return { type: 'plain_text', text: truncated, ...(truncated.includes(':') ? { emoji: false } : {}) };
 }
 
 /** A paragraph. `text` is mrkdwn and must fit; see `lines` for texts of any length. */
@@ -24,14 +24,14 @@ export function buildButton(
   label: string,
   actionId: string,
   value: string,
-  look: Pick<slack.Button, 'style' | 'confirm'> = {},
+  appearance: Pick<slack.Button, 'style' | 'confirm'> = {},
 ): slack.Button {
   return {
     type: 'button',
     text: buildPlainText(label, SLACK_LIMITS.buttonText),
     action_id: actionId,
     value,
-    ...look,
+    ...appearance,
   };
 }
 
@@ -50,24 +50,24 @@ export function buildOption(text: string, value: string, description?: string): 
 export function buildSelectOptions(options: slack.PlainTextOption[]) {
   const size = SLACK_LIMITS.selectOptions;
   if (options.length <= size) return { options };
-  const pages = options.flatMap((first, at) =>
-    at % size === 0 ? [{ label: first.text, options: options.slice(at, at + size) }] : [],
+  const groups = options.flatMap((first, index) =>
+    index % size === 0 ? [{ label: first.text, options: options.slice(index, index + size) }] : [],
   );
-  return { option_groups: pages };
+  return { option_groups: groups };
 }
 
 /** Those that `chosen` accepts, by value, are ticked at first. Slack refuses an empty list of ticked ones. */
 export function buildCheckboxes(
   actionId: string,
   options: readonly slack.PlainTextOption[],
-  chosen: (value: string) => boolean,
+  isChecked: (value: string) => boolean,
 ): slack.Checkboxes {
-  const ticked = options.filter((one) => chosen(one.value ?? ''));
+  const checked = options.filter((option) => isChecked(option.value ?? ''));
   return {
     type: 'checkboxes',
     action_id: actionId,
     options: [...options],
-    ...(ticked.length === 0 ? {} : { initial_options: ticked }),
+    ...(checked.length === 0 ? {} : { initial_options: checked }),
   };
 }
 
@@ -79,14 +79,14 @@ export interface InputOptions {
   readonly optional?: boolean;
 }
 
-export function buildInput(asked: InputOptions, element: slack.InputBlock['element']): slack.InputBlock {
+export function buildInput(field: InputOptions, element: slack.InputBlock['element']): slack.InputBlock {
   return {
     type: 'input',
-    block_id: asked.id,
-    label: buildPlainText(asked.label, SLACK_LIMITS.inputLabel),
+    block_id: field.id,
+    label: buildPlainText(field.label, SLACK_LIMITS.inputLabel),
     element,
-    optional: asked.optional ?? false,
-    ...(asked.hint === undefined ? {} : { hint: buildPlainText(asked.hint, SLACK_LIMITS.inputHint) }),
+    optional: field.optional ?? false,
+    ...(field.hint === undefined ? {} : { hint: buildPlainText(field.hint, SLACK_LIMITS.inputHint) }),
   };
 }
 
@@ -94,20 +94,20 @@ export function buildInput(asked: InputOptions, element: slack.InputBlock['eleme
 export function buildTextInput({
   multiline,
   max_length,
-  initialValue: typed,
-  ...asked
+  initialValue,
+  ...field
 }: InputOptions &
   Pick<slack.PlainTextInput, 'multiline' | 'max_length'> & { readonly initialValue?: string | undefined }) {
-  return buildInput(asked, {
+  return buildInput(field, {
     type: 'plain_text_input',
-    action_id: asked.id,
+    action_id: field.id,
     ...(multiline && { multiline }),
     ...(max_length && { max_length }),
-    ...(typed && { initial_value: typed }),
+    ...(initialValue && { initial_value: initialValue }),
   });
 }
 
-export function buildModal(parts: {
+export function buildModal(options: {
   readonly title?: string;
   readonly callbackId: string;
   readonly blocks: slack.ModalView['blocks'];
@@ -118,12 +118,14 @@ export function buildModal(parts: {
 }): slack.ModalView {
   return {
     type: 'modal',
-    callback_id: parts.callbackId,
-    title: buildPlainText(parts.title ?? 'Move Out Cluster', SLACK_LIMITS.viewTitle),
-    close: buildPlainText(parts.close ?? 'Close', SLACK_LIMITS.viewButton),
-    blocks: parts.blocks,
-    ...(parts.submit === undefined ? {} : { submit: buildPlainText(parts.submit, SLACK_LIMITS.viewButton) }),
-    ...(parts.notifyOnClose && { notify_on_close: true }),
+    callback_id: options.callbackId,
+    title: buildPlainText(options.title ?? 'Move Out Cluster', SLACK_LIMITS.viewTitle),
+    close: buildPlainText(options.close ?? 'Close', SLACK_LIMITS.viewButton),
+    blocks: options.blocks,
+    ...(options.submit === undefined
+      ? {}
+      : { submit: buildPlainText(options.submit, SLACK_LIMITS.viewButton) }),
+    ...(options.notifyOnClose && { notify_on_close: true }),
   };
 }
 
@@ -150,31 +152,31 @@ const WORD_PATTERN = /(?:`[^`]*`|<[^>]*>|\S)+\s*/g;
 
 /** The lines in as few sections as possible, and no more than `blocks`. */
 export function buildSections(
-  given: readonly string[],
-  { maxBlocks: blocks }: { readonly maxBlocks: number },
+  lines: readonly string[],
+  { maxBlocks }: { readonly maxBlocks: number },
 ): SectionBlock[] {
-  const texts = given.flatMap((line) =>
+  const texts = lines.flatMap((line) =>
     getTextLength(line) <= MAX_SECTION_LENGTH ? [line] : packIntoChunks(line.match(WORD_PATTERN) ?? [], ''),
   );
-  const pages = packIntoChunks(texts, '\n');
-  const shown = pages.slice(0, blocks);
-  const hidden = pages.slice(blocks).join('\n').split('\n').length;
-  if (pages.length > blocks) shown.push(`${shown.pop()}\n… and ${hidden} more`);
-  return shown.map(buildSection);
+  const chunks = packIntoChunks(texts, '\n');
+  const visible = chunks.slice(0, maxBlocks);
+  const hiddenCount = chunks.slice(maxBlocks).join('\n').split('\n').length;
+  if (chunks.length > maxBlocks) visible.push(`${visible.pop()}\n… and ${hiddenCount} more`);
+  return visible.map(buildSection);
 }
 
-function packIntoChunks(pieces: readonly string[], joint: string): string[] {
-  const pages: string[] = [];
+function packIntoChunks(pieces: readonly string[], separator: string): string[] {
+  const chunks: string[] = [];
   for (const piece of pieces) {
-    const longer = `${pages.at(-1)}${joint}${piece}`;
-    if (pages.length > 0 && getTextLength(longer) <= MAX_SECTION_LENGTH) pages.splice(-1, 1, longer);
-    else pages.push(truncate(piece, MAX_SECTION_LENGTH));
+    const joined = `${chunks.at(-1)}${separator}${piece}`;
+    if (chunks.length > 0 && getTextLength(joined) <= MAX_SECTION_LENGTH) chunks.splice(-1, 1, joined);
+    else chunks.push(truncate(piece, MAX_SECTION_LENGTH));
   }
-  return pages;
+  return chunks;
 }
 
-export function buildMessage(text: string, rest: readonly string[] = []): MessageContent {
-  return { text, blocks: [buildSection(text), ...buildSections(rest, { maxBlocks: 20 })] };
+export function buildMessage(text: string, lines: readonly string[] = []): MessageContent {
+  return { text, blocks: [buildSection(text), ...buildSections(lines, { maxBlocks: 20 })] };
 }
 
 export function pluralize(count: number, noun: string): string {
@@ -182,23 +184,23 @@ export function pluralize(count: number, noun: string): string {
 }
 
 export function buildSelect(
-  asked: InputOptions,
+  field: InputOptions,
   options: PlainTextOption[],
-  chosen: string | number | undefined,
+  selectedValue: string | number | undefined,
 ) {
-  const initial = options.find(({ value }) => value === String(chosen));
-  return buildInput(asked, {
+  const initial = options.find(({ value }) => value === String(selectedValue));
+  return buildInput(field, {
     type: 'static_select',
-    action_id: asked.id,
+    action_id: field.id,
     options,
     ...(initial && { initial_option: initial }),
   });
 }
 
 /** One box. Slack itself wants the tick where it is not optional. */
-export function buildCheckbox(asked: InputOptions, text: string, isOn = false) {
+export function buildCheckbox(field: InputOptions, text: string, isChecked = false) {
   return buildInput(
-    asked,
-    buildCheckboxes(asked.id, [buildOption(text, 'yes')], () => isOn),
+    field,
+    buildCheckboxes(field.id, [buildOption(text, 'yes')], () => isChecked),
   );
 }

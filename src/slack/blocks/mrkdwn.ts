@@ -18,14 +18,14 @@ const FORMATTING_PATTERN = /(?<![\p{L}\p{N}])[*_~]|[*_~](?![\p{L}\p{N}])|`|:(?=[
 
 /** Text from outside in one line of mrkdwn, shown and copied as it is; at most `limit` characters of it. */
 export function escapeText(text: string, limit: number = SLACK_LIMITS.sectionText): string {
-  const shown = truncate(toSingleLine(text), limit);
+  const line = truncate(toSingleLine(text), limit);
   // mrkdwn cannot escape its format characters, so such a text is shown as code.
-  return FORMATTING_PATTERN.test(shown) ? formatCode(shown, limit) : escapeEntities(shown);
+  return FORMATTING_PATTERN.test(line) ? formatCode(line, limit) : escapeEntities(line);
 }
 
 export function formatCode(text: string, limit = 80): string {
-  const shown = toSingleLine(text).replaceAll('`', "'");
-  return `\`${escapeEntities(truncate(shown, limit) || '(no name)')}\``;
+  const line = toSingleLine(text).replaceAll('`', "'");
+  return `\`${escapeEntities(truncate(line, limit) || '(no name)')}\``;
 }
 
 function escapeEntities(text: string): string {
@@ -62,11 +62,11 @@ export function getTextLength(text: string): number {
 
 /** At most `limit` code points, with a mark where it was cut. Escape afterwards: a cut could tear an entity. */
 export function truncate(text: string, limit: number): string {
-  const points = Array.from(text);
-  return points.length <= limit ? text : `${points.slice(0, limit - 1).join('')}…`;
+  const codePoints = Array.from(text);
+  return codePoints.length <= limit ? text : `${codePoints.slice(0, limit - 1).join('')}…`;
 }
 
 /** What is there, so that a list can have `isNew && 'It is new.'` in it. */
-export function compact<T>(all: readonly (T | false | '' | undefined)[]): T[] {
-  return all.flatMap((one) => (one === false || one === '' || one === undefined ? [] : [one]));
+export function compact<T>(items: readonly (T | false | '' | undefined)[]): T[] {
+  return items.flatMap((item) => (item === false || item === '' || item === undefined ? [] : [item]));
 }

@@ -24,23 +24,24 @@ export function toCardActionId(action: CardAction): string {
   return `card.${encodeCardAction(action).replaceAll(' ', '-')}`;
 }
 
-export function createLabelContext(request: MigrationRequest, about: RenderContext) {
+export function createLabelContext(request: MigrationRequest, context: RenderContext) {
   const { spec, migrations } = request;
-  const part = findActiveMigration(request);
-  const step = part === undefined || part.operation.kind === 'none' ? undefined : part.operation.intent;
+  const migration = findActiveMigration(request);
+  const operation =
+    migration === undefined || migration.operation.kind === 'none' ? undefined : migration.operation.intent;
   const source = formatOcpName(spec.source);
-  const other = spec.target === undefined ? 'its new OCP' : formatOcpName(spec.target);
-  const next = migrations.find(isReadyToStart);
+  const targetName = spec.target === undefined ? 'its new OCP' : formatOcpName(spec.target);
+  const nextMigration = migrations.find(isReadyToStart);
   return {
     request,
-    renderContext: about,
-    migration: part,
+    renderContext: context,
+    migration,
     source,
-    targetName: other,
-    migrationName: formatMigrationName(spec, part?.clusterSpecs ?? []),
-    nextMigrationName: formatMigrationName(spec, next?.clusterSpecs ?? []),
-    operationOcpName: formatOcpByRole(spec, step?.ocp),
-    isUnmanaged: part !== undefined && listUnmanagedClusters(request, part, about).length > 0,
+    targetName,
+    migrationName: formatMigrationName(spec, migration?.clusterSpecs ?? []),
+    nextMigrationName: formatMigrationName(spec, nextMigration?.clusterSpecs ?? []),
+    operationOcpName: formatOcpByRole(spec, operation?.ocp),
+    isUnmanaged: migration !== undefined && listUnmanagedClusters(request, migration, context).length > 0,
   };
 }
 export type LabelContext = ReturnType<typeof createLabelContext>;
@@ -49,26 +50,26 @@ export type LabelContext = ReturnType<typeof createLabelContext>;
 export function formatButtonLabel(
   action: CardAction,
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
 ): string {
   const label = BUTTON_LABELS[action];
-  return typeof label === 'string' ? label : label(createLabelContext(request, about));
+  return typeof label === 'string' ? label : label(createLabelContext(request, context));
 }
 
 /** On the button of a window, which takes 24 characters. */
 export function formatShortButtonLabel(
   action: CardAction,
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
 ): string {
-  const label = formatButtonLabel(action, request, about);
+  const label = formatButtonLabel(action, request, context);
   return label.length <= SLACK_LIMITS.viewButton
     ? label
-    : (SHORT_BUTTON_LABELS[action]?.(createLabelContext(request, about)) ?? label);
+    : (SHORT_BUTTON_LABELS[action]?.(createLabelContext(request, context)) ?? label);
 }
 
 /** For the labels that have a name in them. */
-const SHORT_BUTTON_LABELS: Readonly<Partial<Record<CardAction, (scene: LabelContext) => string>>> = {
+const SHORT_BUTTON_LABELS: Readonly<Partial<Record<CardAction, (labels: LabelContext) => string>>> = {
   cancel: ({ request }) => (listWaitingClusters(request).length === 1 ? 'Keep It There' : 'Keep Them There'),
   'roll-back': ({ isUnmanaged }) => (isUnmanaged ? 'Back to the Old OCP' : 'Keep It There'),
   'roll-forward': () => 'On to the New OCP',
@@ -80,12 +81,14 @@ const SHORT_BUTTON_LABELS: Readonly<Partial<Record<CardAction, (scene: LabelCont
 
 function formatNameOrCount(
   { spec }: MigrationRequest,
-  moves: Parameters<typeof formatClusterNames>[1],
+  clusterSpecs: Parameters<typeof formatClusterNames>[1],
 ): string {
-  return moves.length === 1 ? formatClusterNames(spec, moves) : `${moves.length} Clusters`;
+  return clusterSpecs.length === 1
+    ? formatClusterNames(spec, clusterSpecs)
+    : `${clusterSpecs.length} Clusters`;
 }
 
-const BUTTON_LABELS: Readonly<Record<CardAction, string | ((scene: LabelContext) => string)>> = {
+const BUTTON_LABELS: Readonly<Record<CardAction, string | ((labels: LabelContext) => string)>> = {
   approve: 'Approve',
   reject: 'Reject',
   skip: 'Skip This Step',
@@ -99,25 +102,28 @@ const BUTTON_LABELS: Readonly<Record<CardAction, string | ((scene: LabelContext)
     const waiting = listWaitingClusters(request);
     return `Keep ${waiting.length === 1 ? formatClusterNames(request.spec, waiting) : waiting.length} in ${source}`;
   },
-  pause: ({ migrationName: name }) => `Pause After ${name}`,
-  resume: ({ nextMigrationName: next }) => (next === '' ? 'Continue' : `Continue with ${next}`),
-  retry: ({ migration: part }) => {
-    if (isStalledOnHosts(part)) return 'Take Over Anyway';
-    return part?.stallReason === 'outcome-unknown' ? 'Send Again' : 'Retry';
+  pause: ({ migrationName }) => `Pause After ${migrationName}`,
+  resume: ({ nextMigrationName }) =>
+    nextMigrationName === '' ? 'Continue' : `Continue with ${nextMigrationName}`,
+  retry: ({ migration }) => {
+    if (isStalledOnHosts(migration)) return 'Take Over Anyway';
+    return migration?.stallReason === 'outcome-unknown' ? 'Send Again' : 'Retry';
   },
-  'roll-back': ({ request, migration: part, renderContext: about }) =>
-    part ? formatRollbackLabel(request, part, about) : '',
-  'roll-forward': ({ request, targetName: other }) =>
-    request.spec.target === undefined ? 'Move Out After All' : `On to ${other}`,
+  'roll-back': ({ request, migration, renderContext }) =>
+    migration ? formatRollbackLabel(request, migration, renderContext) : '',
+  'roll-forward': ({ request, targetName }) =>
+    request.spec.target === undefined ? 'Move Out After All' : `On to ${targetName}`,
   'retry-blocked': ({ request }) => {
-    const held = listBlockedIndexes(request).flatMap((at) => request.migrations[at]?.clusterSpecs ?? []);
-    return request.migrations.length === 1 ? 'Retry' : `Retry ${formatNameOrCount(request, held)}`;
+    const blocked = listBlockedIndexes(request).flatMap(
+      (index) => request.migrations[index]?.clusterSpecs ?? [],
+    );
+    return request.migrations.length === 1 ? 'Retry' : `Retry ${formatNameOrCount(request, blocked)}`;
   },
-  'request-again': ({ request, renderContext: about }) => {
+  'request-again': ({ request, renderContext }) => {
     const { migrations, excluded } = request.spec;
-    const staying = listUnmigratedClusters(request, about);
-    const isAll = staying.length === migrations.flat().length + excluded.length;
-    return isAll ? 'Ask Again' : `Ask Again for ${formatNameOrCount(request, staying)}`;
+    const unmigrated = listUnmigratedClusters(request, renderContext);
+    const isAll = unmigrated.length === migrations.flat().length + excluded.length;
+    return isAll ? 'Ask Again' : `Ask Again for ${formatNameOrCount(request, unmigrated)}`;
   },
 };
 

@@ -21,7 +21,7 @@ import {
   buildContextBlock,
   buildOption,
   type MessageContent,
-  buildSections as packed,
+  buildSections,
   pluralize,
 } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
@@ -49,19 +49,19 @@ interface CardContext extends RenderContext {
   readonly isPrivate?: true;
 }
 
-export function renderCard(request: MigrationRequest, shown: CardContext): MessageContent {
-  const { icon: mark, headline, lines, details: more } = formatRequestStatus(request, shown);
+export function renderCard(request: MigrationRequest, context: CardContext): MessageContent {
+  const { icon, headline, lines, details } = formatRequestStatus(request, context);
   const { spec, id } = request;
-  const isQuestion = !request.isApproved && !hasEnded(request);
-  const rest = [...(isQuestion ? formatSpecLines(spec, MAX_LISTED_NAMES) : []), ...lines, ...more];
-  const title = `${mark} ${rest.length > 0 ? `*${headline}*` : headline}`;
-  const small = isQuestion ? formatApprovalStatus(request, shown) : formatReasonAndApprovers(request);
+  const awaitsApproval = !request.isApproved && !hasEnded(request);
+  const body = [...(awaitsApproval ? formatSpecLines(spec, MAX_LISTED_NAMES) : []), ...lines, ...details];
+  const title = `${icon} ${body.length > 0 ? `*${headline}*` : headline}`;
+  const footer = awaitsApproval ? formatApprovalStatus(request, context) : formatReasonAndApprovers(request);
   return {
     text: title,
     blocks: [
-      ...packed([title, ...rest], { maxBlocks: 10 }),
-      renderCardButtons(request, shown),
-      buildContextBlock([...small, id].join(' · ')),
+      ...buildSections([title, ...body], { maxBlocks: 10 }),
+      renderCardButtons(request, context),
+      buildContextBlock([...footer, id].join(' · ')),
     ],
   };
 }
@@ -72,29 +72,29 @@ const NO_OTHER_CLUSTERS = { migrations: [], excluded: [] };
  * What people approve. Each cluster has its number here: the OCP may have another cluster with the same name.
  * If there are more than `most`, their names are behind Details and Approve.
  */
-export function formatSpecLines(spec: RequestSpec, most = Number.POSITIVE_INFINITY): string[] {
+export function formatSpecLines(spec: RequestSpec, maxNames = Number.POSITIVE_INFINITY): string[] {
   const { migrations, excluded, requester, reason, hours, start } = spec;
-  const all = migrations.flat();
-  const isRow = migrations.length > 1;
-  const isNamed = all.length + excluded.length > 1;
-  const factsOf = (move: ClusterSpec) =>
+  const clusters = migrations.flat();
+  const isBatch = migrations.length > 1;
+  const isNamed = clusters.length + excluded.length > 1;
+  const formatFacts = (clusterSpec: ClusterSpec) =>
     compact([
-      isNamed && formatClusterKey(move),
-      escapeText(`${move.type}, ${move.status}`, 40),
-      formatHostCount([move]),
+      isNamed && formatClusterKey(clusterSpec),
+      escapeText(`${clusterSpec.type}, ${clusterSpec.status}`, 40),
+      formatHostCount([clusterSpec]),
     ]).join(' · ');
-  const nameOf = (part: readonly ClusterSpec[]) =>
-    formatMigrationName(NO_OTHER_CLUSTERS, part).replace(' with ', ', with its standby ');
-  const who = compact([
+  const formatName = (migration: readonly ClusterSpec[]) =>
+    formatMigrationName(NO_OTHER_CLUSTERS, migration).replace(' with ', ', with its standby ');
+  const summary = compact([
     `${formatMention(requester)} asks`,
-    !isRow && all.toReversed().map(factsOf).join('\n'),
-    all.every(({ status }) => status === 'RUNNING') &&
-      (all.length === 1 ? 'the database keeps running' : 'the databases keep running'),
+    !isBatch && clusters.toReversed().map(formatFacts).join('\n'),
+    clusters.every(({ status }) => status === 'RUNNING') &&
+      (clusters.length === 1 ? 'the database keeps running' : 'the databases keep running'),
   ]);
   return compact([
     `> ${escapeText(reason, 600)}`,
-    who.join(' · '),
-    isRow && migrations.length <= most && migrations.map(nameOf).join(' · '),
+    summary.join(' · '),
+    isBatch && migrations.length <= maxNames && migrations.map(formatName).join(' · '),
     ...formatExcludedClusters(spec),
     formatProxyWarning(spec),
     mayMissOffPeak(start, hours?.offPeak) && OUTSIDE_OFF_PEAK_WARNING,
@@ -104,47 +104,47 @@ export function formatSpecLines(spec: RequestSpec, most = Number.POSITIVE_INFINI
 
 /** Requester and approvers read the same ones. */
 export function formatPreflightWarnings(spec: RequestSpec): string[] {
-  const moves = spec.migrations.flat();
-  return [...new Set(moves.flatMap(({ warnings }) => warnings))].map((text) => {
-    const those = moves.filter(({ warnings }) => warnings.includes(text));
-    return `⚠ ${moves.length === 1 ? '' : `${formatClusterNames(spec, those)}: `}${escapeText(text, 1_000)}`;
+  const clusterSpecs = spec.migrations.flat();
+  return [...new Set(clusterSpecs.flatMap(({ warnings }) => warnings))].map((text) => {
+    const affected = clusterSpecs.filter(({ warnings }) => warnings.includes(text));
+    return `⚠ ${clusterSpecs.length === 1 ? '' : `${formatClusterNames(spec, affected)}: `}${escapeText(text, 1_000)}`;
   });
 }
 
 /** `Change 4900 · asked by Ada, approved by Grace` */
 function formatReasonAndApprovers({ spec, approvals }: MigrationRequest): string[] {
-  const people = approvals.map((approval) => formatMention(approval.user)).join(', ');
-  const by = people === '' ? '' : `, approved by ${people}`;
-  return [escapeText(spec.reason, 100), `asked by ${formatMention(spec.requester)}${by}`];
+  const approvers = approvals.map((approval) => formatMention(approval.user)).join(', ');
+  const approvedBy = approvers === '' ? '' : `, approved by ${approvers}`;
+  return [escapeText(spec.reason, 100), `asked by ${formatMention(spec.requester)}${approvedBy}`];
 }
 
 function formatProxyWarning({ migrations, keepClusterInfo }: RequestSpec): string | undefined {
   const names = listLinkedProxies(migrations.flat()) ?? ['OBProxies'];
   if (keepClusterInfo === true || names.length === 0) return undefined;
-  const which = escapeText(formatSortedList(names), 200);
-  return `⚠ Applications behind ${which} may lose the database, unless that was moved out first.`;
+  const proxyNames = escapeText(formatSortedList(names), 200);
+  return `⚠ Applications behind ${proxyNames} may lose the database, unless that was moved out first.`;
 }
 
-function formatApprovalStatus(request: MigrationRequest, shown: CardContext): string[] {
+function formatApprovalStatus(request: MigrationRequest, context: CardContext): string[] {
   const { spec, requestedAt } = request;
-  const begin = formatStartTime(request, shown);
-  const when = begin === 'now' ? 'starts when approved' : `starts ${begin}`;
-  const closes = getApprovalDeadline(new Date(requestedAt), spec.start, shown.times.approvalTtlMs);
+  const startTime = formatStartTime(request, context);
+  const when = startTime === 'now' ? 'starts when approved' : `starts ${startTime}`;
+  const deadline = getApprovalDeadline(new Date(requestedAt), spec.start, context.times.approvalTtlMs);
   return compact([
     spec.migrations.length > 1 ? `one after another, ${when}` : when,
-    `open until ${formatDayAndTime(closes, shown)}`,
+    `open until ${formatDayAndTime(deadline, context)}`,
     spec.requiredApprovals > 1 && `${pluralize(countMissingApprovals(request), 'more approval')} needed`,
-    shown.notice && escapeText(shown.notice, 300),
+    context.notice && escapeText(context.notice, 300),
   ]);
 }
 
 /** The candidates for the green button, which is what most people need now. The first one that is offered gets it. */
-function listPrimaryActions(moving: Migration | undefined): readonly ActionKind[] {
-  if (moving === undefined) return ['approve', 'resume', 'retry-blocked'];
+function listPrimaryActions(migration: Migration | undefined): readonly ActionKind[] {
+  if (migration === undefined) return ['approve', 'resume', 'retry-blocked'];
   // A button that overrides a check is never green.
-  if (isStalledOnHosts(moving)) return [];
-  const reason = moving.stallReason === undefined ? undefined : getStallMessage(moving);
-  return reason === undefined || reason.lasts ? [] : [reason.green ?? 'retry', 'retry'];
+  if (isStalledOnHosts(migration)) return [];
+  const stallMessage = migration.stallReason === undefined ? undefined : getStallMessage(migration);
+  return stallMessage === undefined || stallMessage.lasts ? [] : [stallMessage.green ?? 'retry', 'retry'];
 }
 
 const APPROVAL_ACTIONS: readonly CardAction[] = ['approve', 'reject'];
@@ -162,43 +162,43 @@ const MAX_MENU_ITEMS = 5;
 const LOW_PRIORITY_ACTIONS: readonly CardAction[] = ['details', 'pause', 'skip'];
 
 /** What is possible: domain/actions/available-actions.ts. People vote in the channel alone, where they see what was said. */
-function renderCardButtons(request: MigrationRequest, about: CardContext): ActionsBlock {
+function renderCardButtons(request: MigrationRequest, context: CardContext): ActionsBlock {
   const { migrations } = request;
-  const at = findActiveMigrationIndex(request) ?? -1;
-  const moving = migrations[at];
-  const isOver = hasEnded(request);
+  const index = findActiveMigrationIndex(request) ?? -1;
+  const migration = migrations[index];
+  const isEnded = hasEnded(request);
   const hasTask = migrations.some(({ history }) => history.task !== undefined);
-  const all = compact<CardAction>([
+  const actions = compact<CardAction>([
     hasTask && 'task',
-    ...getAvailableActions(request, about.getRuntime?.(request, at).locations),
-    isOver &&
-      listOpenFollowUps(request, about).some(({ followUp: need }) => need.kind === 'unmanaged') &&
+    ...getAvailableActions(request, context.getRuntime?.(request, index).locations),
+    isEnded &&
+      listOpenFollowUps(request, context).some(({ followUp }) => followUp.kind === 'unmanaged') &&
       'mark-taken-over',
-    isOver && listUnmigratedClusters(request, about).length > 0 && 'request-again',
-    isOver && getRequestStartTime(request) !== undefined && 'summary',
+    isEnded && listUnmigratedClusters(request, context).length > 0 && 'request-again',
+    isEnded && getRequestStartTime(request) !== undefined && 'summary',
     'details',
-  ]).filter((action) => !about.isPrivate || !APPROVAL_ACTIONS.includes(action));
-  const green = listPrimaryActions(moving).find((kind) => all.includes(kind));
-  const others = all.filter((kind) => kind !== green);
-  const isCalm = green === undefined && moving?.stallReason === undefined && !isOver;
-  const calm: CardAction = moving === undefined && !hasTask ? 'cancel' : 'task';
-  const beside = isStalledOnHosts(moving) ? ['retry'] : SECONDARY_ACTIONS;
-  const shown = isCalm ? [calm] : others.filter((kind) => beside.includes(kind));
-  const rest = others.filter((kind) => !shown.includes(kind));
-  const least = LOW_PRIORITY_ACTIONS.filter((kind) => rest.includes(kind)).slice(
+  ]).filter((action) => !context.isPrivate || !APPROVAL_ACTIONS.includes(action));
+  const primary = listPrimaryActions(migration).find((kind) => actions.includes(kind));
+  const others = actions.filter((kind) => kind !== primary);
+  const isRoutine = primary === undefined && migration?.stallReason === undefined && !isEnded;
+  const routineAction: CardAction = migration === undefined && !hasTask ? 'cancel' : 'task';
+  const secondaryCandidates = isStalledOnHosts(migration) ? ['retry'] : SECONDARY_ACTIONS;
+  const secondary = isRoutine ? [routineAction] : others.filter((kind) => secondaryCandidates.includes(kind));
+  const remaining = others.filter((kind) => !secondary.includes(kind));
+  const omitted = LOW_PRIORITY_ACTIONS.filter((kind) => remaining.includes(kind)).slice(
     0,
-    Math.max(0, rest.length - MAX_MENU_ITEMS),
+    Math.max(0, remaining.length - MAX_MENU_ITEMS),
   );
-  const menu = rest.filter((kind) => !least.includes(kind)).slice(0, MAX_MENU_ITEMS);
-  const label = (action: CardAction) => formatButtonLabel(action, request, about);
-  const cardButton = (action: CardAction, look = {}) =>
-    buildButton(label(action), toCardActionId(action), encodeButtonValue(request, action), look);
-  const options = menu.map((action) => buildOption(label(action), encodeButtonValue(request, action)));
+  const menu = remaining.filter((kind) => !omitted.includes(kind)).slice(0, MAX_MENU_ITEMS);
+  const formatLabel = (action: CardAction) => formatButtonLabel(action, request, context);
+  const renderButton = (action: CardAction, appearance = {}) =>
+    buildButton(formatLabel(action), toCardActionId(action), encodeButtonValue(request, action), appearance);
+  const options = menu.map((action) => buildOption(formatLabel(action), encodeButtonValue(request, action)));
   const overflow = { type: 'overflow' as const, action_id: 'card.menu', options };
   // With an id of its own an open menu stays open when the card is edited.
   const elements = [
-    green && cardButton(green, { style: 'primary' }),
-    ...shown.map((action) => cardButton(action)),
+    primary && renderButton(primary, { style: 'primary' }),
+    ...secondary.map((action) => renderButton(action)),
     overflow,
   ];
   return { type: 'actions', block_id: 'card.row', elements: compact(elements) };

@@ -80,7 +80,7 @@ const REASON_BLOCK_ID = 'reason';
 
 type CardClick = BlockAction<ButtonAction | OverflowAction>;
 
-export function registerCardListeners(app: App, bot: SlackContext): void {
+export function registerCardListeners(app: App, slack: SlackContext): void {
   app.action<CardClick>(
     { type: 'block_actions', action_id: CARD_ACTION_PATTERN },
     async ({ ack, body, action }) => {
@@ -91,71 +91,72 @@ export function registerCardListeners(app: App, bot: SlackContext): void {
       // No card of ours is in a modal.
       if (value === undefined || body.view !== undefined) return;
       await withRequestId(value.id, async () => {
-        const { request } = await requireRequest(bot.engine, value.id);
-        if (!(await redirectStaleCard(bot, body, value.id))) await handleCardClick(bot, body, request, value);
+        const { request } = await requireRequest(slack.engine, value.id);
+        if (!(await redirectStaleCard(slack, body, value.id)))
+          await handleCardClick(slack, body, request, value);
       });
     },
   );
 
   app.view<ViewSubmitAction>(CARD_ACTION_PATTERN, async ({ ack, body, view }) => {
-    const asked = bot.modalSessions.get(view.id);
-    if (asked === undefined || !('onSubmit' in asked)) return ack(buildErrorAction(view));
-    await handleModalSubmission(bot, { ack, body, view }, asked.onSubmit);
+    const session = slack.modalSessions.get(view.id);
+    if (session === undefined || !('onSubmit' in session)) return ack(buildErrorAction(view));
+    await handleModalSubmission(slack, { ack, body, view }, session.onSubmit);
   });
 
-  registerFollowUpListeners(app, bot);
+  registerFollowUpListeners(app, slack);
 }
 
 async function handleCardClick(
-  bot: SlackContext,
+  slack: SlackContext,
   click: CardClick,
   request: MigrationRequest,
   value: CardButtonValue,
 ): Promise<void> {
   const { action, id, versionToken } = value;
   const { user, trigger_id: triggerId } = click;
-  const person = user.id;
-  const about = createRenderContext(bot.engine);
+  const userId = user.id;
+  const context = createRenderContext(slack.engine);
   if (action === 'request-again') {
     const { spec } = request;
-    const target = {
+    const selection = {
       ocp: spec.source,
-      clusters: listUnmigratedClusters(request, about).map(getClusterKey),
+      clusters: listUnmigratedClusters(request, context).map(getClusterKey),
       withStandbys: true,
     };
-    return openForm(bot, triggerId, {
-      userId: person,
-      selection: target,
-      values: toFormValues(spec, about.now),
+    return openForm(slack, triggerId, {
+      userId,
+      selection,
+      values: toFormValues(spec, context.now),
     });
   }
-  const head = {
-    title: formatButtonLabel(action, request, about),
-    submit: formatShortButtonLabel(action, request, about),
+  const header = {
+    title: formatButtonLabel(action, request, context),
+    submit: formatShortButtonLabel(action, request, context),
     callbackId: toCardActionId(action),
   };
   if (!isDecision(action))
-    return openModal(bot, triggerId, head, async () => {
-      const because =
-        request.spec.requester === person ? undefined : await authorizeViewer(bot, person, action);
-      if (because !== undefined) return [because];
-      if (action === 'task') return fetchTaskLines(bot, request, about);
-      if (action === 'summary') return formatSummary(request, about);
-      if (action === 'details') return formatDetails(request, about);
-      const alone = listOpenFollowUps(request, about).filter(
-        ({ followUp: need }) => need.kind === 'unmanaged',
+    return openModal(slack, triggerId, header, async () => {
+      const denial =
+        request.spec.requester === userId ? undefined : await authorizeViewer(slack, userId, action);
+      if (denial !== undefined) return [denial];
+      if (action === 'task') return fetchTaskLines(slack, request, context);
+      if (action === 'summary') return formatSummary(request, context);
+      if (action === 'details') return formatDetails(request, context);
+      const unmanaged = listOpenFollowUps(request, context).filter(
+        ({ followUp }) => followUp.kind === 'unmanaged',
       );
-      const ids = alone.map(({ cluster: kept }) => kept.id);
-      return renderDismissalModal(bot, person, ids);
+      const ids = unmanaged.map(({ cluster }) => cluster.id);
+      return renderDismissalModal(slack, userId, ids);
     });
-  const decision = { userId: person, id, kind: action, versionToken };
+  const decision = { userId, id, kind: action, versionToken };
   if (!needsConfirmation(request, action)) {
-    const refusal = await recordDecision(bot, decision);
-    return refusal && replyPrivately(bot, click, refusal.text);
+    const denial = await recordDecision(slack, decision);
+    return denial && replyPrivately(slack, click, denial.text);
   }
-  const opening = needsOcpCheck(request, action) ? 'Asking the OCPs …' : undefined;
-  return openModal(bot, triggerId, { ...head, loadingText: opening }, () =>
-    prepareConfirmation(bot, request, { header: head, decision }),
+  const loadingText = needsOcpCheck(request, action) ? 'Asking the OCPs …' : undefined;
+  return openModal(slack, triggerId, { ...header, loadingText }, () =>
+    prepareConfirmation(slack, request, { header, decision }),
   );
 }
 
@@ -173,19 +174,19 @@ function needsConfirmation(request: MigrationRequest, kind: ActionKind): boolean
 }
 
 /** After a crash, or in another channel, a card may be there twice: the wrong one becomes a link to the right one. */
-async function redirectStaleCard(bot: SlackContext, click: CardClick, id: string): Promise<boolean> {
+async function redirectStaleCard(slack: SlackContext, click: CardClick, id: string): Promise<boolean> {
   const { message, channel } = click;
-  const { card } = await bot.engine.requestStore.loadCursor(id);
+  const { card } = await slack.engine.requestStore.loadCursor(id);
   const ts = message?.ts;
   // A card that only one person sees has no `ts`. One that is newer than ours was posted a moment ago, and is not saved yet.
   if (ts === undefined || card === undefined || ts >= card.ts) return false;
-  const text = `This one is old. See ${formatLink(await bot.fetchCardLink(id), `the card of ${id}`)}.`;
-  await bot.clients.interactive.chat
+  const text = `This one is old. See ${formatLink(await slack.fetchCardLink(id), `the card of ${id}`)}.`;
+  await slack.clients.interactive.chat
     .update({ channel: channel?.id ?? '', ts, text, blocks: [buildSection(text)] })
     // A workspace may forbid edits.
     .catch((error: unknown) => {
-      reportError(bot, 'card update', error, { request: id });
-      return replyPrivately(bot, click, text);
+      reportError(slack, 'card update', error, { request: id });
+      return replyPrivately(slack, click, text);
     });
   return true;
 }
@@ -213,111 +214,132 @@ interface PendingConfirmation {
 
 /** The question, or why this person is not asked. Throws when the OCP that needs something does not answer. */
 async function prepareConfirmation(
-  bot: SlackContext,
+  slack: SlackContext,
   request: MigrationRequest,
-  { decision: click, ...about }: PendingConfirmation,
+  { decision: click, ...pending }: PendingConfirmation,
 ) {
-  const { engine: world } = bot;
-  const { kind, userId: person } = click;
-  const refusal =
-    checkPermission(request.spec.requester, kind, await fetchActor(world, person)) ??
-    (await checkRequester(world, request, kind));
-  if (refusal !== undefined) return [reportDenial(bot, click, refusal, request)];
+  const { engine } = slack;
+  const { kind, userId } = click;
+  const denial =
+    checkPermission(request.spec.requester, kind, await fetchActor(engine, userId)) ??
+    (await checkRequester(engine, request, kind));
+  if (denial !== undefined) return [reportDenial(slack, click, denial, request)];
   const unreachableOcps = needsOcpCheck(request, kind)
-    ? await findUnreachableOcps(world, request, kind)
+    ? await findUnreachableOcps(engine, request, kind)
     : undefined;
-  const text = formatConfirmation(kind, request, createRenderContext(world), unreachableOcps);
+  const text = formatConfirmation(kind, request, createRenderContext(engine), unreachableOcps);
   // The decision carries what the person reads now. If that has changed before the submission, Moveout refuses it.
   const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
-  const asked = { ...about, decision, text };
-  const needed = findTakeoverNeedingInput(kind, request);
-  if (needed === undefined) return renderConfirmation(bot, asked);
-  const { side, clusterSpecs } = needed;
-  const known = {
+  const confirmation = { ...pending, decision, text };
+  const takeover = findTakeoverNeedingInput(kind, request);
+  if (takeover === undefined) return renderConfirmation(slack, confirmation);
+  const { side, clusterSpecs } = takeover;
+  const options = {
     proxied: request.spec.proxied ?? [],
-    arePasswordsProvided: world.readPassword !== undefined,
+    arePasswordsProvided: engine.readPassword !== undefined,
   };
-  const takeOver = await fetchTakeoverRequirements(getOcpByRole(world, request, side), clusterSpecs, known);
-  const questions = deriveTakeoverPrompts(
-    takeOver,
-    await loadRequestSecrets(world.secretStore, request.id),
+  const requirements = await fetchTakeoverRequirements(
+    getOcpByRole(engine, request, side),
+    clusterSpecs,
+    options,
+  );
+  const prompts = deriveTakeoverPrompts(
+    requirements,
+    await loadRequestSecrets(engine.secretStore, request.id),
     true,
   );
-  return renderConfirmation(bot, { ...asked, prompts: questions, clusters: clusterSpecs });
+  return renderConfirmation(slack, { ...confirmation, prompts, clusters: clusterSpecs });
 }
 
-function renderConfirmation(bot: SlackContext, asked: PendingConfirmation): RenderedModal {
-  const { header: head, decision, text = '', prompts: questions } = asked;
-  const why = buildTextInput({ id: REASON_BLOCK_ID, label: 'Why?', multiline: true, max_length: 500 });
+function renderConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {
+  const { header, decision, text = '', prompts } = confirmation;
+  const reasonInput = buildTextInput({
+    id: REASON_BLOCK_ID,
+    label: 'Why?',
+    multiline: true,
+    max_length: 500,
+  });
   const blocks = [
     ...(text === '' ? [] : [buildSection(escapeText(text))]),
     ...buildSections(decision.spec ? formatSpecLines(decision.spec) : [], { maxBlocks: 10 }),
-    ...(decision.kind === 'reject' ? [why] : []),
-    ...renderTakeoverFields(questions, true),
+    ...(decision.kind === 'reject' ? [reasonInput] : []),
+    ...renderTakeoverFields(prompts, true),
   ];
-  const answer = (state: ViewState) =>
+  const onSubmit = (state: ViewState) =>
     withRequestId(decision.id, async () => {
-      const answers = mergeSecrets(asked.enteredSecrets ?? {}, parseTakeoverSecrets(questions, state));
-      const wrong = await validateConfirmation(bot, state, { ...asked, enteredSecrets: answers });
+      const enteredSecrets = mergeSecrets(
+        confirmation.enteredSecrets ?? {},
+        parseTakeoverSecrets(prompts, state),
+      );
+      const errorResponse = await validateConfirmation(slack, state, { ...confirmation, enteredSecrets });
       return (
-        wrong ??
+        errorResponse ??
         recordDecision(
-          bot,
+          slack,
           { ...decision, reason: getTextValue(state, REASON_BLOCK_ID) },
-          questions && answers,
+          prompts && enteredSecrets,
         )
       );
     });
-  return renderConfirmationModal(head, blocks, { userId: decision.userId, onSubmit: answer });
+  return renderConfirmationModal(header, blocks, { userId: decision.userId, onSubmit });
 }
 
 /** Asks the OCP whether the typed answers are right. If it does not answer, the run will find out. */
 async function validateConfirmation(
-  bot: SlackContext,
+  slack: SlackContext,
   state: ViewState,
-  asked: PendingConfirmation,
+  confirmation: PendingConfirmation,
 ): Promise<ModalResponse | undefined> {
-  const { prompts: questions, clusters: moves = [], enteredSecrets: answers = {}, decision } = asked;
-  if (questions === undefined) return undefined;
-  const fault = validateCredential(questions, state);
-  if (fault !== undefined) return { text: fault, errors: { [CREDENTIAL_BLOCK_ID]: fault } };
-  const isTyped = (key: string) =>
-    answers.passwords?.[key] !== undefined || answers.proxyro?.[key] !== undefined;
-  const migrations = [moves.filter((move) => isTyped(getClusterKey(move)))];
-  const secrets = mergeSecrets(await loadRequestSecrets(bot.engine.secretStore, decision.id), answers);
-  const given = { userId: decision.userId, ocp: questions.ocp, migrations, secrets };
-  const checked = await checkCredentials(bot, given).catch((error: unknown) => {
+  const { prompts, clusters = [], enteredSecrets = {}, decision } = confirmation;
+  if (prompts === undefined) return undefined;
+  const credentialError = validateCredential(prompts, state);
+  if (credentialError !== undefined)
+    return { text: credentialError, errors: { [CREDENTIAL_BLOCK_ID]: credentialError } };
+  const hasEnteredPassword = (key: string) =>
+    enteredSecrets.passwords?.[key] !== undefined || enteredSecrets.proxyro?.[key] !== undefined;
+  const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
+  const secrets = mergeSecrets(
+    await loadRequestSecrets(slack.engine.secretStore, decision.id),
+    enteredSecrets,
+  );
+  const checkInput = { userId: decision.userId, ocp: prompts.ocp, migrations, secrets };
+  const result = await checkCredentials(slack, checkInput).catch((error: unknown) => {
     // The answers are checked again before the takeover, so an unreachable OCP does not block the decision.
     if (!(error instanceof OcpError)) throw error;
   });
-  const [first] = checked?.wrongPasswords ?? [];
-  if (checked === undefined || first === undefined) return undefined;
-  const { wrongPasswords: wrong, verifiedSecrets: right } = checked;
-  const next = deriveTakeoverPrompts(questions, right, true);
+  const [firstWrong] = result?.wrongPasswords ?? [];
+  if (result === undefined || firstWrong === undefined) return undefined;
+  const { wrongPasswords, verifiedSecrets } = result;
+  const nextPrompts = deriveTakeoverPrompts(prompts, verifiedSecrets, true);
   return {
-    ...renderConfirmation(bot, { ...asked, text: first.reason, prompts: next, enteredSecrets: right }),
-    text: escapeText(first.reason),
-    errors: toPasswordFieldErrors(questions, next, wrong),
+    ...renderConfirmation(slack, {
+      ...confirmation,
+      text: firstWrong.reason,
+      prompts: nextPrompts,
+      enteredSecrets: verifiedSecrets,
+    }),
+    text: escapeText(firstWrong.reason),
+    errors: toPasswordFieldErrors(prompts, nextPrompts, wrongPasswords),
   };
 }
 
 /** Gives the refusal, if there is one. `answers`: what an OCP needs for it. */
 async function recordDecision(
-  bot: SlackContext,
+  slack: SlackContext,
   decision: CardDecision,
-  answers?: RequestSecrets,
+  enteredSecrets?: RequestSecrets,
 ): Promise<ModalResponse | undefined> {
-  const acted = await handleAction(bot.engine, decision.id, decision.userId, decision, answers);
-  if ('done' in acted) return undefined;
-  return { text: reportDenial(bot, decision, acted.denial, acted.request) };
+  const result = await handleAction(slack.engine, decision.id, decision.userId, decision, enteredSecrets);
+  if ('done' in result) return undefined;
+  return { text: reportDenial(slack, decision, result.denial, result.request) };
 }
 
 function reportDenial(
-  bot: SlackContext,
-  { kind: what, id, userId: person }: CardDecision,
-  refusal: Denial,
+  slack: SlackContext,
+  { kind, id, userId }: CardDecision,
+  denial: Denial,
   request: MigrationRequest,
 ) {
-  bot.log.warn('refused', { request: id, person, what, why: refusal });
-  return formatDenial(refusal, request, formatChannel(bot.channel));
+  slack.log.warn('refused', { request: id, person: userId, what: kind, why: denial });
+  return formatDenial(denial, request, formatChannel(slack.channel));
 }

@@ -12,43 +12,45 @@ import { getDisplayedMigrationIndex } from '../thread/progress.ts';
 
 /** As OCP shows the task now; as it was seen last where OCP does not answer. */
 export async function fetchTaskLines(
-  bot: SlackContext,
+  slack: SlackContext,
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
 ): Promise<string[]> {
-  const { engine: world } = bot;
+  const { engine } = slack;
   const { spec, migrations } = request;
-  const at = getDisplayedMigrationIndex(request);
-  const part = migrations[at];
-  const call = part?.history.task;
-  let fault = '';
-  const last = (error: unknown) => {
-    fault = `⚠ ${escapeText(reportError(bot, 'task view', error), 1_000)}`;
-    return world.runtimeStates.get(request.id, at).task;
+  const index = getDisplayedMigrationIndex(request);
+  const migration = migrations[index];
+  const operation = migration?.history.task;
+  let errorLine = '';
+  const getLastObservedTask = (error: unknown) => {
+    errorLine = `⚠ ${escapeText(reportError(slack, 'task view', error), 1_000)}`;
+    return engine.runtimeStates.get(request.id, index).task;
   };
   const task =
-    part && call && (await fetchOperationTask({ engine: world, request, migration: part }, call).catch(last));
-  const there = migrations
+    migration &&
+    operation &&
+    (await fetchOperationTask({ engine, request, migration }, operation).catch(getLastObservedTask));
+  const migrated = migrations
     .filter(({ outcome }) => outcome === 'migrated')
     .flatMap(({ clusterSpecs }) => clusterSpecs);
   return compact([
     // If there are several parts, the card only counts these clusters. Here are their names.
     migrations.length > 1 &&
-      there.length > 0 &&
-      `In ${formatOcpName(spec.target)}: ${formatClusterNames(spec, there, there.length)}`,
-    `*${formatMigrationName(spec, part?.clusterSpecs ?? [])}*${task ? ` · OCP task ${task.id}` : ''}`,
-    fault,
-    ...(task ? [task, ...task.subtasks] : []).map((one) => formatTaskLine(one, about.now)),
-    !task && !fault && 'Moveout knows of no OCP task yet.',
+      migrated.length > 0 &&
+      `In ${formatOcpName(spec.target)}: ${formatClusterNames(spec, migrated, migrated.length)}`,
+    `*${formatMigrationName(spec, migration?.clusterSpecs ?? [])}*${task ? ` · OCP task ${task.id}` : ''}`,
+    errorLine,
+    ...(task ? [task, ...task.subtasks] : []).map((step) => formatTaskLine(step, context.now)),
+    !task && !errorLine && 'Moveout knows of no OCP task yet.',
   ]);
 }
 
 const TASK_STATUS_ICONS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAILED: '❌', RUNNING: '▶' };
 
 /** `✓ Unreserve host on payments-b1 · SUCCESSFUL · 3s` */
-function formatTaskLine(one: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
-  const { name, status, startTime, finishTime } = one;
-  const on = 'host' in one && one.host !== undefined ? ` on ${formatCode(one.host, 60)}` : '';
-  const took = startTime === undefined ? '' : ` · ${formatElapsed(startTime, finishTime ?? now)}`;
-  return `${TASK_STATUS_ICONS[status] ?? '·'} ${escapeText(name, 120)}${on} · ${escapeText(status, 40)}${took}`;
+function formatTaskLine(task: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
+  const { name, status, startTime, finishTime } = task;
+  const hostSuffix = 'host' in task && task.host !== undefined ? ` on ${formatCode(task.host, 60)}` : '';
+  const duration = startTime === undefined ? '' : ` · ${formatElapsed(startTime, finishTime ?? now)}`;
+  return `${TASK_STATUS_ICONS[status] ?? '·'} ${escapeText(name, 120)}${hostSuffix} · ${escapeText(status, 40)}${duration}`;
 }

@@ -29,8 +29,8 @@ export function wrapSlackError(error: unknown): unknown {
 const CONNECT_ERROR_CODES = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
 
 export function isResponseLost(error: unknown): boolean {
-  const isSilent = error instanceof WebAPIRequestError || error instanceof WebAPIHTTPError;
-  return isSilent && !CONNECT_ERROR_CODES.includes(getErrorCode(findRootCause(error)));
+  const isTransportError = error instanceof WebAPIRequestError || error instanceof WebAPIHTTPError;
+  return isTransportError && !CONNECT_ERROR_CODES.includes(getErrorCode(findRootCause(error)));
 }
 
 const TRANSIENT_ERROR_CODES = [
@@ -51,16 +51,16 @@ export function isTokenError(error: unknown): boolean {
 
 /** Whether Slack refused this call for good, so that trying it again as it is will not help. */
 export function isPermanentSlackError(error: unknown): boolean {
-  const name = getPlatformErrorCode(error);
-  return name !== undefined && !TRANSIENT_ERROR_CODES.includes(name) && !isTokenError(error);
+  const code = getPlatformErrorCode(error);
+  return code !== undefined && !TRANSIENT_ERROR_CODES.includes(code) && !isTokenError(error);
 }
 
 export function createInvalidTokenError(
   setting: 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN',
   error: unknown,
 ): Error {
-  const why = `Slack does not take this token (${getPlatformErrorCode(error) ?? formatError(error)})`;
+  const reason = `Slack does not take this token (${getPlatformErrorCode(error) ?? formatError(error)})`;
   return new SetupError(
-    `${setting}: ${why}. Copy it again from the app at api.slack.com/apps, and start again.`,
+    `${setting}: ${reason}. Copy it again from the app at api.slack.com/apps, and start again.`,
   );
 }

@@ -1,5 +1,5 @@
 /** Sends messages and edits no faster than Slack allows: about one message a second in a channel, 50 edits a minute in a workspace. */
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { WebClient } from '@slack/web-api';
 import { SlackError } from '../../ports/errors.ts';
 import type { MessageContent } from '../blocks/builders.ts';
@@ -22,62 +22,62 @@ interface EditTarget {
 
 /** For messages that answer no click. Each one is built when its turn comes, so it is up to date. `minuteMs`: shorter in tests. */
 export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
-  const stopped = new AbortController();
-  const { signal } = stopped;
+  const controller = new AbortController();
+  const { signal } = controller;
   // All cards and their threads are in one channel.
   const sendPost = createRateLimiter(minuteMs / POSTS_PER_MINUTE, signal, minuteMs);
   const sendEdit = createRateLimiter(minuteMs / EDITS_PER_MINUTE, signal);
   return {
-    post: (channel: string, message: () => MessageContent, thread?: string, isUrgent?: UrgencyCheck) =>
+    post: (channel: string, render: () => MessageContent, threadTs?: string, isUrgent?: UrgencyCheck) =>
       sendPost(async () => {
-        const quiet = { unfurl_links: false, unfurl_media: false };
-        const place = thread === undefined ? { channel } : { channel, thread_ts: thread };
-        const { ts } = await client.chat.postMessage({ ...place, ...message(), ...quiet });
+        const noUnfurl = { unfurl_links: false, unfurl_media: false };
+        const destination = threadTs === undefined ? { channel } : { channel, thread_ts: threadTs };
+        const { ts } = await client.chat.postMessage({ ...destination, ...render(), ...noUnfurl });
         if (ts === undefined) throw new SlackError('Slack did not say where it put the message.');
         return ts;
       }, isUrgent),
-    edit: ({ isUrgent, ...at }: EditTarget, message: () => MessageContent) =>
-      sendEdit(() => client.chat.update({ ...at, ...message() }), isUrgent),
-    stop: () => stopped.abort(),
+    edit: ({ isUrgent, ...messageRef }: EditTarget, render: () => MessageContent) =>
+      sendEdit(() => client.chat.update({ ...messageRef, ...render() }), isUrgent),
+    stop: () => controller.abort(),
   };
 }
 
 /** One call at a time, and one in `ms` milliseconds. Not with p-queue: its limit goes wrong when the clock is set. */
-function createRateLimiter(ms: number, signal: AbortSignal, lostMs = ms) {
-  const waiting: { readonly isUrgent: UrgencyCheck; send(): Promise<void> }[] = [];
-  let turn: Promise<unknown> = Promise.resolve();
-  let freeAt = 0;
-  const untilFree = () =>
-    pause(Math.max(0, freeAt - performance.now()), undefined, { signal, ref: false }).catch(
+function createRateLimiter(intervalMs: number, signal: AbortSignal, lostResponseDelayMs = intervalMs) {
+  const pending: { readonly isUrgent: UrgencyCheck; send(): Promise<void> }[] = [];
+  let queueTail: Promise<unknown> = Promise.resolve();
+  let nextSlotAt = 0;
+  const waitForSlot = () =>
+    sleep(Math.max(0, nextSlotAt - performance.now()), undefined, { signal, ref: false }).catch(
       (cause: unknown) => {
         throw new SlackError('Moveout is shutting down.', { cause });
       },
     );
 
-  async function sent<T>(call: () => Promise<T>): Promise<T> {
-    await untilFree();
-    freeAt = performance.now() + ms;
+  async function sendWithRetry<T>(call: () => Promise<T>): Promise<T> {
+    await waitForSlot();
+    nextSlotAt = performance.now() + intervalMs;
     try {
       return await call();
     } catch (error) {
       // Slack has probably done it, and the caller will try again. This wait keeps the same message from appearing many times.
-      if (isResponseLost(error)) freeAt = performance.now() + lostMs;
+      if (isResponseLost(error)) nextSlotAt = performance.now() + lostResponseDelayMs;
       const seconds = getRetryAfterSeconds(error);
       if (seconds === undefined) throw error;
-      freeAt = performance.now() + seconds * 1_000;
-      return sent(call);
+      nextSlotAt = performance.now() + seconds * 1_000;
+      return sendWithRetry(call);
     }
   }
   async function sendNext(): Promise<void> {
     // When the queue has stopped, `send` says so.
-    await untilFree().catch(() => undefined);
-    const urgent = waiting.findIndex(({ isUrgent }) => isUrgent());
-    const [next] = waiting.splice(Math.max(0, urgent), 1);
+    await waitForSlot().catch(() => undefined);
+    const urgentIndex = pending.findIndex(({ isUrgent }) => isUrgent());
+    const [next] = pending.splice(Math.max(0, urgentIndex), 1);
     await next?.send();
   }
   return <T>(call: () => Promise<T>, isUrgent: UrgencyCheck = () => false) =>
     new Promise<T>((resolve, reject) => {
-      waiting.push({ isUrgent, send: () => sent(call).then(resolve, reject) });
-      turn = turn.then(sendNext);
+      pending.push({ isUrgent, send: () => sendWithRetry(call).then(resolve, reject) });
+      queueTail = queueTail.then(sendNext);
     });
 }

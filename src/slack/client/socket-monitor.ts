@@ -6,26 +6,26 @@ const DUPLICATE_INSTANCE_MESSAGE =
   'Another Moveout is connected to this Slack app, and takes half of the clicks and commands. Stop the one that is a try-out, or give it an app of its own.';
 
 export function createSocketMonitor(client: SocketModeReceiver['client']) {
-  const own = new Set<object>();
+  const ownSockets = new Set<object>();
   /** All connections of the app, as Slack counted them when it greeted our newest. */
-  let all = 0;
-  client.on('close', (socket: object) => own.delete(socket));
+  let connectionCount = 0;
+  client.on('close', (socket: object) => ownSockets.delete(socket));
   client.on('ws_message', (message: unknown, _: boolean, socket: object) => {
-    if (own.has(socket)) return;
-    own.add(socket);
-    all = Number(/"num_connections":\s*(\d+)/.exec(String(message))?.[1] ?? 0);
+    if (ownSockets.has(socket)) return;
+    ownSockets.add(socket);
+    connectionCount = Number(/"num_connections":\s*(\d+)/.exec(String(message))?.[1] ?? 0);
   });
   return {
     async assertConnected(): Promise<void> {
-      if (own.size === 0) throw new CheckFailedError('No connection to Slack stands.');
+      if (ownSockets.size === 0) throw new CheckFailedError('No connection to Slack stands.');
     },
     /** Slack counts only when it greets a new connection, so ours is renewed. */
     async assertSoleInstance(): Promise<undefined> {
-      const old = client.websocket;
-      if (old?.isActive() !== true) return;
+      const previousSocket = client.websocket;
+      if (previousSocket?.isActive() !== true) return;
       await client.start();
-      const isShared = all > own.size;
-      old.disconnect();
+      const isShared = connectionCount > ownSockets.size;
+      previousSocket.disconnect();
       if (isShared) throw new CheckFailedError(DUPLICATE_INSTANCE_MESSAGE);
     },
   };

@@ -1,5 +1,5 @@
 /** The clients for Slack's Web API, and what its errors mean. */
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Logger as BoltLogger, LogLevel } from '@slack/logger';
 import type { ModalView } from '@slack/types';
 import { WebAPIRequestError, WebClient, type WebClientOptions } from '@slack/web-api';
@@ -27,7 +27,7 @@ export interface SlackConnectionConfig {
 export type SlackClientConfig = SlackConnectionConfig & { readonly logger: BoltLogger };
 
 /** Makes a call, such as `chat.postMessage` to `slack` or `listClusters` to `hz`. It may refuse: another Moveout may be at work. */
-export type CallInterceptor = <T>(to: string, what: string, call: () => Promise<T>) => Promise<T>;
+export type CallInterceptor = <T>(to: string, what: string, args: () => Promise<T>) => Promise<T>;
 
 /** After this time Moveout acknowledges without the result: Slack waits only three seconds. */
 export const ACK_DEADLINE_MS = 2_300;
@@ -36,13 +36,13 @@ export const ACK_DEADLINE_MS = 2_300;
 export class InterceptedWebClient extends WebClient {
   readonly #make: CallInterceptor;
 
-  constructor(access: SlackClientConfig, make: CallInterceptor, timeout?: number) {
-    super(access.botToken, createClientOptions(access, timeout));
-    this.#make = make;
+  constructor(config: SlackClientConfig, intercept: CallInterceptor, timeout?: number) {
+    super(config.botToken, createClientOptions(config, timeout));
+    this.#make = intercept;
   }
 
-  override apiCall(...call: Parameters<WebClient['apiCall']>) {
-    return this.#make('slack', call[0], () => super.apiCall(...call).catch(rethrowAsRequestError));
+  override apiCall(...args: Parameters<WebClient['apiCall']>) {
+    return this.#make('slack', args[0], () => super.apiCall(...args).catch(rethrowAsRequestError));
   }
 }
 
@@ -55,9 +55,9 @@ function rethrowAsRequestError(error: unknown): never {
 
 export function createProxyDispatcher(proxy: SlackConnectionConfig['proxy']): Dispatcher | undefined {
   if (proxy === undefined) return undefined;
-  const { url: httpProxy, except: noProxy = '' } = proxy;
+  const { url, except = '' } = proxy;
   // A handshake that a proxy never answers is tried again soon.
-  return new EnvHttpProxyAgent({ httpProxy, httpsProxy: httpProxy, noProxy, headersTimeout: 30_000 });
+  return new EnvHttpProxyAgent({ httpProxy: url, httpsProxy: url, noProxy: except, headersTimeout: 30_000 });
 }
 
 /** A new object for each client: Bolt and the SDK write into the one they get. */
@@ -80,61 +80,63 @@ export function createClientOptions(
 
 /** Shows a view in an open modal; false when the person has closed it meanwhile. */
 export async function updateView({ interactive }: SlackClients, viewId: string, view: ModalView) {
-  const shown = await interactive.views.update({ view_id: viewId, view }).catch((error: unknown) => {
+  const response = await interactive.views.update({ view_id: viewId, view }).catch((error: unknown) => {
     if (getPlatformErrorCode(error) !== 'not_found') throw error;
   });
-  return shown !== undefined;
+  return response !== undefined;
 }
 
 /** An ephemeral message where the person is, or a direct message where Slack refuses that. */
 export async function sendPrivateMessage(
   { interactive }: SlackClients,
-  { userId: user, channel }: { readonly userId: string; readonly channel?: string | undefined },
+  { userId, channel }: { readonly userId: string; readonly channel?: string | undefined },
   text: string,
 ): Promise<void> {
   if (channel !== undefined) {
-    const shown = await interactive.chat.postEphemeral({ channel, user, text }).catch((error: unknown) => {
-      // If Slack rejects the ephemeral message, the direct message below replaces it.
-      if (getPlatformErrorCode(error) === undefined) throw error;
-    });
-    if (shown !== undefined) return;
+    const response = await interactive.chat
+      .postEphemeral({ channel, user: userId, text })
+      .catch((error: unknown) => {
+        // If Slack rejects the ephemeral message, the direct message below replaces it.
+        if (getPlatformErrorCode(error) === undefined) throw error;
+      });
+    if (response !== undefined) return;
   }
-  const direct = await interactive.conversations.open({ users: user });
-  await interactive.chat.postMessage({ channel: direct.channel?.id ?? user, text });
+  const conversation = await interactive.conversations.open({ users: userId });
+  await interactive.chat.postMessage({ channel: conversation.channel?.id ?? userId, text });
 }
 
 /** Drops the debug lines of Bolt and the SDK: they hold whole payloads, with the encryption key. */
 export function createBoltLogger(log: Logger): BoltLogger {
-  const nothing = () => undefined;
-  const line = (parts: unknown[]) => parts.map(formatLogArgument).join(' ');
+  const noop = () => undefined;
+  const formatLine = (args: unknown[]) => args.map(formatLogArgument).join(' ');
   return {
-    debug: nothing,
-    info: nothing,
-    setLevel: nothing,
-    setName: nothing,
+    debug: noop,
+    info: noop,
+    setLevel: noop,
+    setName: noop,
     getLevel: () => LogLevel.WARN,
-    warn: (...parts: unknown[]) => log.warn(line(parts)),
-    error: (...parts: unknown[]) => log.error(line(parts)),
+    warn: (...args: unknown[]) => log.warn(formatLine(args)),
+    error: (...args: unknown[]) => log.error(formatLine(args)),
   };
 }
 
 /** Logs only the message of an error: its other properties may hold a payload. */
-function formatLogArgument(part: unknown): string {
-  if (part instanceof Error) return part.message;
-  return typeof part === 'string' ? part : typeof part;
+function formatLogArgument(argument: unknown): string {
+  if (argument instanceof Error) return argument.message;
+  return typeof argument === 'string' ? argument : typeof argument;
 }
 
 /** Asks Slack who the bot token belongs to, until it answers. Throws when Slack refuses the token. */
 export async function fetchBotIdentity(client: WebClient, log: Logger, signal: AbortSignal) {
-  for (let count = 0; ; count += 1) {
+  for (let attempt = 0; ; attempt += 1) {
     try {
       const { team_id: teamId = '', bot_id: botId = '', user_id: botUserId = '' } = await client.auth.test();
       return { teamId, botId, botUserId };
     } catch (error) {
       if (isTokenError(error)) throw createInvalidTokenError('SLACK_BOT_TOKEN', error);
       const message = 'Slack does not answer yet. Check the network, HTTPS_PROXY and SLACK_API_URL';
-      if (count === 0) log.warn(message, { error: formatError(error) });
+      if (attempt === 0) log.warn(message, { error: formatError(error) });
     }
-    await pause(5_000, undefined, { signal });
+    await sleep(5_000, undefined, { signal });
   }
 }

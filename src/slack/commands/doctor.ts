@@ -8,27 +8,27 @@ import { checkViewAccess } from '../users/view-access.ts';
 
 /** What is wrong first, then how much else is fine. */
 export async function handleDoctorCommand(
-  bot: SlackContext,
+  slack: SlackContext,
   _: string,
-  person: string,
+  userId: string,
 ): Promise<MessageContent> {
-  const isMember = (await checkViewAccess(bot, person)) === undefined;
-  const diagnosticChecks = bot.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
-  const wrong: string[] = [];
+  const isMember = (await checkViewAccess(slack, userId)) === undefined;
+  const diagnosticChecks = slack.diagnosticChecks.filter(({ isMembersOnly }) => isMember || !isMembersOnly);
+  const failures: string[] = [];
   const hints: string[] = [];
-  const examine = async ({ name: about, run: look }: DiagnosticCheck) => {
+  const runCheck = async ({ name, run }: DiagnosticCheck) => {
     try {
-      const hint = await pTimeout(look(), {
+      const hint = await pTimeout(run(), {
         milliseconds: 8_000,
         message: new CheckFailedError('No answer within 8 s.'),
       });
-      if (hint !== undefined) hints.push(`💡 *${about}*: ${escapeText(hint, 700)}`);
+      if (hint !== undefined) hints.push(`💡 *${name}*: ${escapeText(hint, 700)}`);
     } catch (error) {
-      wrong.push(`❌ *${about}*: ${escapeText(reportError(bot, 'doctor', error), 2_000)}`);
+      failures.push(`❌ *${name}*: ${escapeText(reportError(slack, 'doctor', error), 2_000)}`);
     }
   };
-  await Promise.all(diagnosticChecks.map(examine));
-  const well = diagnosticChecks.length - wrong.length;
-  const lead = wrong.length === 0 ? '✓ All' : `❌ ${wrong.length} to mend, the other`;
-  return buildMessage(`${lead} ${well} checks are fine.`, [...wrong, ...hints]);
+  await Promise.all(diagnosticChecks.map(runCheck));
+  const passedCount = diagnosticChecks.length - failures.length;
+  const prefix = failures.length === 0 ? '✓ All' : `❌ ${failures.length} to mend, the other`;
+  return buildMessage(`${prefix} ${passedCount} checks are fine.`, [...failures, ...hints]);
 }

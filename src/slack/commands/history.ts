@@ -5,12 +5,12 @@ import { createRenderContext } from '../messages/render-context.ts';
 import { formatRequestLine } from '../messages/request-line.ts';
 import { handleStatusCommand, loadRequestById } from './status.ts';
 
-export async function handleHistoryCommand(bot: SlackContext, about: string): Promise<MessageContent> {
-  const named = await loadRequestById(bot, about);
-  if (named !== undefined)
-    return buildMessage('Summary', formatSummary(named, createRenderContext(bot.engine)));
-  const ended = await bot.engine.requestStore.listEnded(20, about === '' ? undefined : about);
-  if (ended.length === 0 && about !== '') return handleStatusCommand(bot, about);
-  const texts = await Promise.all(ended.map(({ request }) => formatRequestLine(bot, request, about)));
-  return buildMessage(pluralize(ended.length, 'ended request'), texts);
+export async function handleHistoryCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+  const request = await loadRequestById(slack, query);
+  if (request !== undefined)
+    return buildMessage('Summary', formatSummary(request, createRenderContext(slack.engine)));
+  const ended = await slack.engine.requestStore.listEnded(20, query === '' ? undefined : query);
+  if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
+  const lines = await Promise.all(ended.map(({ request }) => formatRequestLine(slack, request, query)));
+  return buildMessage(pluralize(ended.length, 'ended request'), lines);
 }

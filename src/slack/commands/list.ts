@@ -13,27 +13,30 @@ import { formatClusterKey, formatOcpName } from '../messages/names.ts';
 import { createRenderContext } from '../messages/render-context.ts';
 import { renderNoMatch } from './status.ts';
 
-export async function handleListCommand(bot: SlackContext, about: string): Promise<MessageContent> {
-  const listings = await fetchListings(bot.engine, COMMAND_TIMEOUT_MS);
-  const texts = listings.flatMap((listing) => formatOcpListing(listing, about.toLowerCase()));
-  if (about !== '' && texts.length === 0) return renderNoMatch(bot, about, listings);
-  const { text, blocks } = buildMessage('Clusters', texts);
+export async function handleListCommand(slack: SlackContext, query: string): Promise<MessageContent> {
+  const listings = await fetchListings(slack.engine, COMMAND_TIMEOUT_MS);
+  const lines = listings.flatMap((listing) => formatOcpListing(listing, query.toLowerCase()));
+  if (query !== '' && lines.length === 0) return renderNoMatch(slack, query, listings);
+  const { text, blocks } = buildMessage('Clusters', lines);
   return {
     text,
-    blocks: [...(about === '' ? renderFollowUps(createRenderContext(bot.engine)) : []), ...blocks],
+    blocks: [...(query === '' ? renderFollowUps(createRenderContext(slack.engine)) : []), ...blocks],
   };
 }
 
 /** RUNNING and PRIMARY go without saying. */
-function formatOcpListing(listing: OcpListing, wanted: string): string[] {
+function formatOcpListing(listing: OcpListing, query: string): string[] {
   if ('unreadable' in listing) return [`⚠ ${escapeText(listing.unreadable, 500)}`];
-  const isWell = ({ status }: ClusterSummary) => Number(status === 'RUNNING');
+  const rankRunning = ({ status }: ClusterSummary) => Number(status === 'RUNNING');
   const clusters = listing.clusters
-    .filter((one) => !isMovedOut(one) && `${one.ocp} ${getClusterKey(one)}`.toLowerCase().includes(wanted))
-    .sort((a, b) => isWell(a) - isWell(b) || a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const texts = clusters.map((one) => {
-    const status = isWell(one) ? '' : ` · ${escapeText(one.status, 40)}`;
-    return `${status && '⚠ '}${formatClusterKey(one)}${status}${one.type === 'PRIMARY' ? '' : ` · ${one.type}`}`;
+    .filter(
+      (cluster) =>
+        !isMovedOut(cluster) && `${cluster.ocp} ${getClusterKey(cluster)}`.toLowerCase().includes(query),
+    )
+    .sort((a, b) => rankRunning(a) - rankRunning(b) || a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const lines = clusters.map((cluster) => {
+    const status = rankRunning(cluster) ? '' : ` · ${escapeText(cluster.status, 40)}`;
+    return `${status && '⚠ '}${formatClusterKey(cluster)}${status}${cluster.type === 'PRIMARY' ? '' : ` · ${cluster.type}`}`;
   });
-  return texts.length === 0 ? [] : [`*${formatOcpName(listing.ocp)}*`, ...texts];
+  return lines.length === 0 ? [] : [`*${formatOcpName(listing.ocp)}*`, ...lines];
 }

@@ -21,65 +21,71 @@ import { formatOcpName } from '../messages/names.ts';
 import { createRenderContext } from '../messages/render-context.ts';
 import { formatStatusLines } from '../messages/request-line.ts';
 
-export async function handleOcpStatusCommand(bot: SlackContext, ocp: OcpClient): Promise<MessageContent> {
-  const [clusters, leftovers, listings] = await Promise.all([
+export async function handleOcpStatusCommand(slack: SlackContext, ocp: OcpClient): Promise<MessageContent> {
+  const [clusters, resources, listings] = await Promise.all([
     ocp.listClusters(),
     ocp.fetchResources(),
-    fetchListings(bot.engine, COMMAND_TIMEOUT_MS),
+    fetchListings(slack.engine, COMMAND_TIMEOUT_MS),
   ]);
-  const elsewhere = listManagedClusters(listings).filter((one) => one.ocp !== ocp.name);
-  const records = bot.engine.trackedClusters.list();
-  const left = listRemainingResources(clusters, leftovers, [...elsewhere, ...records]);
-  const about = createRenderContext(bot.engine);
-  const away = about.checkedClusters.filter(({ cluster: kept, followUps: needs }) =>
-    mayReturnToOcp(ocp.name, kept, needs),
+  const managedElsewhere = listManagedClusters(listings).filter((cluster) => cluster.ocp !== ocp.name);
+  const trackedClusters = slack.engine.trackedClusters.list();
+  const remaining = listRemainingResources(clusters, resources, [...managedElsewhere, ...trackedClusters]);
+  const context = createRenderContext(slack.engine);
+  const returningClusters = context.checkedClusters.filter(({ cluster, followUps }) =>
+    mayReturnToOcp(ocp.name, cluster, followUps),
   );
-  const open = (await loadOpenRequests(bot)).filter(({ spec }) =>
+  const openRequests = (await loadOpenRequests(slack)).filter(({ spec }) =>
     [spec.source, spec.target].includes(ocp.name),
   );
-  const can = assessDecommission(left, { openRequests: open.length, away: away.length });
-  const isUnsure = leftovers.arbitration === undefined;
-  const isOwn = (one: ClusterSummary) => isMetadataCluster(records, one);
-  const all = formatNameList(left.clusters.map(getClusterKey));
-  const answers = {
-    yes: `Yes${isUnsure ? ', if it has no arbitration service' : ''}: no cluster or OBProxy is left in it.`,
-    'one-cluster-left': left.clusters.some(isOwn)
-      ? `Yes: only ${all} is left, which holds the data of ${formatOcpName(ocp.name)} itself.`
-      : `Only ${all} is left. Yes, if it is the database of ${formatOcpName(ocp.name)} itself.`,
+  const verdict = assessDecommission(remaining, {
+    openRequests: openRequests.length,
+    away: returningClusters.length,
+  });
+  const isArbitrationUnknown = resources.arbitration === undefined;
+  const isMetadata = (cluster: ClusterSummary) => isMetadataCluster(trackedClusters, cluster);
+  const clusterNames = formatNameList(remaining.clusters.map(getClusterKey));
+  const verdictTexts = {
+    yes: `Yes${isArbitrationUnknown ? ', if it has no arbitration service' : ''}: no cluster or OBProxy is left in it.`,
+    'one-cluster-left': remaining.clusters.some(isMetadata)
+      ? `Yes: only ${clusterNames} is left, which holds the data of ${formatOcpName(ocp.name)} itself.`
+      : `Only ${clusterNames} is left. Yes, if it is the database of ${formatOcpName(ocp.name)} itself.`,
     no: 'Not yet. In this order:',
   };
-  const text = `*Can ${formatOcpName(ocp.name)} be switched off?* ${answers[can]}`;
-  const idle = left.idleHosts.flatMap(({ name, of }) => (of === undefined ? name : []));
-  const behind = left.idleHosts.flatMap(({ name, of }) => (of ? `${name} (of ${getClusterKey(of)})` : []));
-  const more = [
-    ...(can === 'no' ? [] : formatDecommissionAdvice(formatOcpName(ocp.name))),
-    isUnsure &&
+  const text = `*Can ${formatOcpName(ocp.name)} be switched off?* ${verdictTexts[verdict]}`;
+  const idleHosts = remaining.idleHosts.flatMap(({ name, of }) => (of === undefined ? name : []));
+  const orphanedHosts = remaining.idleHosts.flatMap(({ name, of }) =>
+    of ? `${name} (of ${getClusterKey(of)})` : [],
+  );
+  const notes = [
+    ...(verdict === 'no' ? [] : formatDecommissionAdvice(formatOcpName(ocp.name))),
+    isArbitrationUnknown &&
       `⚠ ${formatOcpName(ocp.name)} does not tell its arbitration services. Look there: Arbitration Service.`,
-    idle.length > 0 &&
-      `Not counted: ${pluralize(idle.length, 'host')} without a cluster: ${formatNameList(idle)}`,
-    behind.length > 0 && `Not counted: hosts of clusters that it does not have: ${formatNameList(behind)}`,
+    idleHosts.length > 0 &&
+      `Not counted: ${pluralize(idleHosts.length, 'host')} without a cluster: ${formatNameList(idleHosts)}`,
+    orphanedHosts.length > 0 &&
+      `Not counted: hosts of clusters that it does not have: ${formatNameList(orphanedHosts)}`,
   ].filter((text) => text !== false);
-  const free = partitionByEligibility(left.clusters, open, records).free.flat();
+  const eligible = partitionByEligibility(remaining.clusters, openRequests, trackedClusters).free.flat();
   const steps =
-    can === 'no'
+    verdict === 'no'
       ? renderDecommissionSteps(
           ocp,
-          { ...left, clusters: left.clusters.filter((one) => !isOwn(one)) },
-          free.length,
+          { ...remaining, clusters: remaining.clusters.filter((cluster) => !isMetadata(cluster)) },
+          eligible.length,
         )
       : [];
-  const moves = buildSections(await formatStatusLines(bot, open), { maxBlocks: 5 });
+  const requestBlocks = buildSections(await formatStatusLines(slack, openRequests), { maxBlocks: 5 });
   const blocks = [
     buildSection(text),
-    ...moves,
+    ...requestBlocks,
     ...steps,
-    ...renderFollowUps(about, away),
-    ...buildSections(more, { maxBlocks: 2 }),
+    ...renderFollowUps(context, returningClusters),
+    ...buildSections(notes, { maxBlocks: 2 }),
   ];
   return { text, blocks };
 }
 
-const formatNameList = (all: readonly string[]) => escapeText(formatSortedList(all), 500);
+const formatNameList = (names: readonly string[]) => escapeText(formatSortedList(names), 500);
 
 const formatDecommissionAdvice = (ocp: string) => [
   'Did you move OBProxies out? Take them over in their new OCP: OBProxy > Take Over.',
@@ -88,32 +94,35 @@ const formatDecommissionAdvice = (ocp: string) => [
 
 /** `free`: how many clusters can go now. */
 function renderDecommissionSteps(
-  { name: ocp }: OcpClient,
+  { name }: OcpClient,
   { proxies, arbitration, clusters, hidden }: RemainingResources,
-  free: number,
+  eligibleCount: number,
 ): KnownBlock[] {
-  const at = formatOcpName(ocp);
+  const ocpName = formatOcpName(name);
   const texts = [
     ...(hidden.length > 0
       ? [
-          `Look at ${formatNameList(hidden)}: hosts carry it, and Moveout's user does not see it.\n${at}, Hosts`,
+          `Look at ${formatNameList(hidden)}: hosts carry it, and Moveout's user does not see it.\n${ocpName}, Hosts`,
         ]
       : []),
     ...proxies.map(({ name, serves }) => {
-      const together =
+      const servedNote =
         serves.length > 0 ? ` It serves ${formatNameList(serves)}: move them in the same night.` : '';
-      return `In a quiet hour, move the OBProxy ${formatNameList([name])} out.${together}\n${at}, OBProxy > ${formatNameList([name])} > More > Migrate Cluster`;
+      return `In a quiet hour, move the OBProxy ${formatNameList([name])} out.${servedNote}\n${ocpName}, OBProxy > ${formatNameList([name])} > More > Migrate Cluster`;
     }),
     ...arbitration.map(
       (address) =>
-        `Move the arbitration service ${formatNameList([address])} into the new OCP, before the clusters that use it.\n${at}, Arbitration Service`,
+        `Move the arbitration service ${formatNameList([address])} into the new OCP, before the clusters that use it.\n${ocpName}, Arbitration Service`,
     ),
   ].map((text, index) => `${index + 1}. ${text}`);
-  const before = buildSections(texts, { maxBlocks: 10 });
-  if (clusters.length === 0) return before;
+  const earlierSteps = buildSections(texts, { maxBlocks: 10 });
+  if (clusters.length === 0) return earlierSteps;
   const keys = clusters.map(getClusterKey);
-  const last = buildSection(
+  const lastStep = buildSection(
     `${texts.length + 1}. Move ${pluralize(keys.length, 'cluster')}: ${formatNameList(keys)}`,
   );
-  return [...before, free === 0 ? last : { ...last, accessory: renderSelectAllButton(ocp, free) }];
+  return [
+    ...earlierSteps,
+    eligibleCount === 0 ? lastStep : { ...lastStep, accessory: renderSelectAllButton(name, eligibleCount) },
+  ];
 }

@@ -16,7 +16,7 @@ interface Subcommand {
   readonly name: string;
   readonly usage?: string;
   readonly help: string;
-  handle(bot: SlackContext, typed: string, person: string): Promise<MessageContent> | MessageContent;
+  handle(slack: SlackContext, argument: string, userId: string): Promise<MessageContent> | MessageContent;
   /** Also for members of the workspace who are not in the channel. */
   readonly isOpenToWorkspace?: true;
 }
@@ -41,30 +41,29 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
 
 function renderHelp(): MessageContent {
   const commands = SUBCOMMANDS.map(
-    ({ name: word, usage: about = '', help }) => `\`/moveout ${`${word} ${about}`.trim()}\` ${help}`,
+    ({ name, usage = '', help }) => `\`/moveout ${`${name} ${usage}`.trim()}\` ${help}`,
   );
   const first = '`/moveout [cluster]` asks for a move-out';
   return buildMessage('Move an OceanBase cluster out of OCP, with approval.', [first, ...commands]);
 }
 
-export function registerCommands(app: App, bot: SlackContext): void {
+export function registerCommands(app: App, slack: SlackContext): void {
   // Any name: some teams rename the command in their Slack manifest.
   app.command(/^\//, async ({ command, ack, respond }) => {
     await ack();
-    const person = command.user_id;
+    const userId = command.user_id;
     // No name is longer, and an answer may repeat it.
-    const { subcommand: asked, argument: about } = parseCommand(
-      command.text.trim().slice(0, 300).split(/\s+/),
+    const { subcommand, argument } = parseCommand(command.text.trim().slice(0, 300).split(/\s+/));
+    if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
+    const denial = await authorizeViewer(
+      slack,
+      userId,
+      subcommand.name,
+      subcommand.isOpenToWorkspace ? 'member' : 'viewer',
     );
-    if (asked === undefined) return openForm(bot, command.trigger_id, { userId: person, selection: about });
-    const because = await authorizeViewer(
-      bot,
-      person,
-      asked.name,
-      asked.isOpenToWorkspace ? 'member' : 'viewer',
-    );
-    const answer = because === undefined ? await asked.handle(bot, about, person) : buildMessage(because);
-    await respond({ ...answer, response_type: 'ephemeral' }).catch((cause: unknown) => {
+    const response =
+      denial === undefined ? await subcommand.handle(slack, argument, userId) : buildMessage(denial);
+    await respond({ ...response, response_type: 'ephemeral' }).catch((cause: unknown) => {
       throw new SlackError('The response to a command could not be sent.', { cause });
     });
   });
@@ -76,10 +75,10 @@ function parseCommand(words: readonly string[]): {
   readonly argument: string;
 } {
   const [first = '', ...rest] = words;
-  const asked = SUBCOMMANDS.find(({ name: word }) => word === first.toLowerCase());
-  if (asked !== undefined) return { subcommand: asked, argument: rest.join(' ') };
+  const subcommand = SUBCOMMANDS.find(({ name }) => name === first.toLowerCase());
+  if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
   if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
   // `cancel payments` and the like show the card, which has the buttons.
-  const isButton = ACTION_KINDS.some((kind) => kind === first.toLowerCase());
-  return isButton && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
+  const isCardAction = ACTION_KINDS.some((kind) => kind === first.toLowerCase());
+  return isCardAction && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
 }

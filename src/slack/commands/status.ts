@@ -25,66 +25,75 @@ import { getStallTime } from '../thread/alerts.ts';
 import { handleOcpStatusCommand } from './ocp-status.ts';
 
 /** What clusters need, and the open requests. With the name of a cluster or request: its card, which only this person sees. */
-export async function handleStatusCommand(bot: SlackContext, about: string): Promise<MessageContent> {
+export async function handleStatusCommand(slack: SlackContext, query: string): Promise<MessageContent> {
   // If an OCP is slow, the answer says when it was seen last.
-  const look = checkOpenFollowUps(bot.engine).catch((error: unknown) =>
-    reportError(bot, 'follow-up check', error),
+  const followUpCheck = checkOpenFollowUps(slack.engine).catch((error: unknown) =>
+    reportError(slack, 'follow-up check', error),
   );
-  await pTimeout(look, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
-  const open = await loadOpenRequests(bot);
-  const now = createRenderContext(bot.engine);
-  if (about === '') {
+  await pTimeout(followUpCheck, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
+  const openRequests = await loadOpenRequests(slack);
+  const context = createRenderContext(slack.engine);
+  if (query === '') {
     const { text, blocks } = buildMessage(
-      pluralize(open.length, 'open request'),
-      await formatStatusLines(bot, open),
+      pluralize(openRequests.length, 'open request'),
+      await formatStatusLines(slack, openRequests),
     );
-    const needs = renderFollowUps(now);
+    const followUpBlocks = renderFollowUps(context);
     // Requests that have stopped come first.
-    return { text, blocks: open.some(getStallTime) ? [...blocks, ...needs] : [...needs, ...blocks] };
+    return {
+      text,
+      blocks: openRequests.some(getStallTime)
+        ? [...blocks, ...followUpBlocks]
+        : [...followUpBlocks, ...blocks],
+    };
   }
-  const typed = about.toLowerCase().replace(/^ocp /, '');
+  const ocpName = query.toLowerCase().replace(/^ocp /, '');
   // In practice people may leave out that it is a copy.
-  const ocp = bot.engine.ocps.find(({ name }) => [typed, `practice-${typed}`].includes(name));
+  const ocp = slack.engine.ocps.find(({ name }) => [ocpName, `practice-${ocpName}`].includes(name));
   if (ocp !== undefined)
-    return handleOcpStatusCommand(bot, ocp).catch((error: unknown) =>
-      buildMessage(`⚠ ${escapeText(reportError(bot, 'status command', error), 800)}`),
+    return handleOcpStatusCommand(slack, ocp).catch((error: unknown) =>
+      buildMessage(`⚠ ${escapeText(reportError(slack, 'status command', error), 800)}`),
     );
-  const named = await loadRequestById(bot, about);
-  const found = named
-    ? [named]
-    : open.filter((one) => one.spec.migrations.flat().some((move) => matchesClusterName(about, move)));
-  if (found.length > 1) return buildMessage('Which one?', await formatStatusLines(bot, found));
-  const [request] = found;
+  const requestById = await loadRequestById(slack, query);
+  const matches = requestById
+    ? [requestById]
+    : openRequests.filter((candidate) =>
+        candidate.spec.migrations.flat().some((clusterSpec) => matchesClusterName(query, clusterSpec)),
+      );
+  if (matches.length > 1) return buildMessage('Which one?', await formatStatusLines(slack, matches));
+  const [request] = matches;
   if (request !== undefined) {
-    const own = renderCard(request, { ...now, isPrivate: true });
-    const inChannel = buildSection(
-      formatLink(await bot.fetchCardLink(request.id), 'Its card in the channel'),
+    const card = renderCard(request, { ...context, isPrivate: true });
+    const cardLink = buildSection(
+      formatLink(await slack.fetchCardLink(request.id), 'Its card in the channel'),
     );
-    return { text: own.text, blocks: [...own.blocks, inChannel] };
+    return { text: card.text, blocks: [...card.blocks, cardLink] };
   }
   const { text, blocks } = await renderNoMatch(
-    bot,
-    about,
-    await fetchListings(bot.engine, COMMAND_TIMEOUT_MS),
+    slack,
+    query,
+    await fetchListings(slack.engine, COMMAND_TIMEOUT_MS),
   );
-  const own = now.checkedClusters.filter(({ cluster: kept }) => matchesClusterName(about, kept));
-  return { text, blocks: [...blocks, ...renderFollowUps(now, own)] };
+  const matchingClusters = context.checkedClusters.filter(({ cluster }) =>
+    matchesClusterName(query, cluster),
+  );
+  return { text, blocks: [...blocks, ...renderFollowUps(context, matchingClusters)] };
 }
 
 export async function loadRequestById(
-  { engine: world }: Pick<SlackContext, 'engine'>,
-  about: string,
+  { engine }: Pick<SlackContext, 'engine'>,
+  query: string,
 ): Promise<MigrationRequest | undefined> {
-  const id = about.toUpperCase();
-  return REQUEST_ID_PATTERN.test(id) ? (await world.requestStore.read(id))?.request : undefined;
+  const id = query.toUpperCase();
+  return REQUEST_ID_PATTERN.test(id) ? (await engine.requestStore.read(id))?.request : undefined;
 }
 
 export async function renderNoMatch(
-  bot: SlackContext,
-  about: string,
+  slack: SlackContext,
+  query: string,
   listings: readonly OcpListing[],
 ): Promise<MessageContent> {
-  const { text, suggestions: close } = await explainUnmatchedName(bot, about, listings);
-  const names = close.slice(0, 3).map(formatClusterKey).join(' or ');
+  const { text, suggestions } = await explainUnmatchedName(slack, query, listings);
+  const names = suggestions.slice(0, 3).map(formatClusterKey).join(' or ');
   return buildMessage(names === '' ? text : `${text} Did you mean ${names}?`);
 }

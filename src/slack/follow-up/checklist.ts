@@ -18,70 +18,72 @@ import {
 /** `needs`: what its clusters need, as it is said there. */
 export function formatChecklistItems(
   request: MigrationRequest,
-  about: RenderContext,
-  needs = formatFollowUpDetails(request, about),
+  context: RenderContext,
+  followUpLines = formatFollowUpDetails(request, context),
 ): string[] {
   const { spec, migrations } = request;
-  const [old, to] = [
+  const [sourceName, targetName] = [
     formatOcpName(spec.source),
     spec.target === undefined ? 'its new OCP' : formatOcpName(spec.target),
   ];
-  const gone = migrations.filter(hasSucceeded);
-  const proxies = listLinkedProxies(gone.flatMap(({ clusterSpecs }) => clusterSpecs)) ?? [];
-  const names = (all: readonly string[]) => escapeText(formatSortedList([...new Set(all)]), 400);
+  const succeeded = migrations.filter(hasSucceeded);
+  const proxies = listLinkedProxies(succeeded.flatMap(({ clusterSpecs }) => clusterSpecs)) ?? [];
+  const formatNames = (names: readonly string[]) => escapeText(formatSortedList([...new Set(names)]), 400);
   // Once a cluster's hosts were checked, `keptHosts` tells whether an offline one is still there.
-  const neverChosen = (part: Migration) =>
-    part.clusterSpecs.flatMap((move) => {
-      const isChecked = part.history.clustersWithDeletedHosts.includes(getClusterKey(move));
-      const hosts = move.retainedHosts.filter(({ deleteIfOnline }) => !(deleteIfOnline && isChecked));
-      return hosts.map((host) => getUniqueHostName(part, host));
+  const listRetainedHosts = (migration: Migration) =>
+    migration.clusterSpecs.flatMap((clusterSpec) => {
+      const isChecked = migration.history.clustersWithDeletedHosts.includes(getClusterKey(clusterSpec));
+      const hosts = clusterSpec.retainedHosts.filter(({ deleteIfOnline }) => !(deleteIfOnline && isChecked));
+      return hosts.map((host) => getUniqueHostName(migration, host));
     });
-  const listUnknownHosts = (part: Migration) =>
-    part.clusterSpecs
+  const listUnknownHosts = (migration: Migration) =>
+    migration.clusterSpecs
       .flatMap(({ retainedHosts }) => retainedHosts.filter(({ isUseUnknown }) => isUseUnknown))
-      .map((host) => getUniqueHostName(part, host));
-  const kept = gone.flatMap((part) => [
-    ...part.history.remainingHosts,
-    ...(spec.target === undefined ? listUnknownHosts(part) : neverChosen(part)),
+      .map((host) => getUniqueHostName(migration, host));
+  const retainedHosts = succeeded.flatMap((migration) => [
+    ...migration.history.remainingHosts,
+    ...(spec.target === undefined ? listUnknownHosts(migration) : listRetainedHosts(migration)),
   ]);
-  const hosts = new Set(kept).size === 1 ? 'that host' : 'these hosts';
+  const hosts = new Set(retainedHosts).size === 1 ? 'that host' : 'these hosts';
   // After an override Moveout no longer reads the source's inventory.
-  const isOverridden = gone.some(({ history }) =>
+  const isOverridden = succeeded.some(({ history }) =>
     history.decisions.some(({ action }) => action === 'take-over-anyway'),
   );
-  const files = gone.flatMap(({ history }) => history.files);
+  const files = succeeded.flatMap(({ history }) => history.files);
   return compact([
-    ...needs,
-    ...formatRememberedStrategies(request, about),
+    ...followUpLines,
+    ...formatRememberedStrategies(request, context),
     proxies.length > 0 &&
-      `In a quiet hour, move the OBProxy ${names(proxies)} from ${old} into ${to}, too: that restarts it, which breaks connections.`,
+      `In a quiet hour, move the OBProxy ${formatNames(proxies)} from ${sourceName} into ${targetName}, too: that restarts it, which breaks connections.`,
     spec.target !== undefined &&
       files.length > 0 &&
-      `${formatMention(spec.requester)}: import ${names(files)} from your direct messages, with your key: ${to}, System Management > Credential Management > Import Credential.`,
-    kept.length > 0 &&
+      `${formatMention(spec.requester)}: import ${formatNames(files)} from your direct messages, with your key: ${targetName}, System Management > Credential Management > Import Credential.`,
+    retainedHosts.length > 0 &&
       (spec.target === undefined
-        ? `${old} still has ${names(kept)}. Delete ${hosts} there before another OCP takes the cluster over.`
-        : `${old} ${isOverridden ? 'may still have' : 'still has'} ${names(kept)}. Do not delete ${hosts} there: ${to} could lose ${hosts}, too.`),
+        ? `${sourceName} still has ${formatNames(retainedHosts)}. Delete ${hosts} there before another OCP takes the cluster over.`
+        : `${sourceName} ${isOverridden ? 'may still have' : 'still has'} ${formatNames(retainedHosts)}. Do not delete ${hosts} there: ${targetName} could lose ${hosts}, too.`),
   ]);
 }
 
 /** Backup strategies that Moveout knows only from an earlier move, since the old OCP did not tell them. Their storage may have changed. */
-function formatRememberedStrategies(request: MigrationRequest, about: RenderContext): string[] {
+function formatRememberedStrategies(request: MigrationRequest, context: RenderContext): string[] {
   const { spec } = request;
-  const own = listRequestClusters(request, about).filter(({ followUps: needs }) => needs.length === 0);
-  const those = own.flatMap(({ cluster: kept }) =>
-    kept.strategies
+  const clusters = listRequestClusters(request, context).filter(({ followUps }) => followUps.length === 0);
+  const lines = clusters.flatMap(({ cluster }) =>
+    cluster.strategies
       .filter(({ isFromEarlierMigration }) => isFromEarlierMigration)
-      .map((one) => formatPreviousStrategy(one, formatWithTenant(formatClusterName(spec, kept), one.tenant))),
+      .map((strategy) =>
+        formatPreviousStrategy(strategy, formatWithTenant(formatClusterName(spec, cluster), strategy.tenant)),
+      ),
   );
-  return those.length === 0
+  return lines.length === 0
     ? []
-    : ['These backups run as before an earlier move. Is their storage still the right one?', ...those];
+    : ['These backups run as before an earlier move. Is their storage still the right one?', ...lines];
 }
 
 /** What people must press in the OCPs. This message is edited: the list gets shorter by itself. */
-export function formatChecklist(request: MigrationRequest, about: RenderContext): string | undefined {
+export function formatChecklist(request: MigrationRequest, context: RenderContext): string | undefined {
   // For one cluster the last message says it.
-  const toDo = request.migrations.length === 1 ? [] : formatFollowUpDetails(request, about);
-  return toDo.length === 0 ? undefined : ['⚠ Left to do:', ...toDo.map((text) => `• ${text}`)].join('\n');
+  const items = request.migrations.length === 1 ? [] : formatFollowUpDetails(request, context);
+  return items.length === 0 ? undefined : ['⚠ Left to do:', ...items.map((text) => `• ${text}`)].join('\n');
 }

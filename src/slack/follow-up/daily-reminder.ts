@@ -10,31 +10,33 @@ import { formatFollowUpSummary, listRequestClusters } from './messages.ts';
 /** What the thread says this morning; undefined if that is not due, or not certain yet. `isLast`: no other morning follows. */
 export function getDailyReminder(
   request: MigrationRequest,
-  postedAt: string,
-  about: RenderContext,
+  lastCheckedAt: string,
+  context: RenderContext,
   admins: readonly string[],
 ) {
   const { spec, endedAt = '' } = request;
-  const morning = getLastMorning(about.now, about.times.calendar.timezone);
-  if (morning <= new Date(postedAt)) return undefined;
+  const morning = getLastMorning(context.now, context.times.calendar.timezone);
+  if (morning <= new Date(lastCheckedAt)) return undefined;
   // If a later request has moved a cluster, the thread of that request reports it.
-  const own = listRequestClusters(request, about);
+  const clusters = listRequestClusters(request, context);
   // An OCP has just changed what it says. Its list may be old, so wait for the second look.
-  if (own.some(({ isUnconfirmed }) => isUnconfirmed)) return undefined;
-  const toDo = formatFollowUpSummary(request, about).map((text) => `⚠ ${text}`);
-  if (toDo.length > 0) {
-    const isLate = morning.getTime() - Date.parse(endedAt) > 7 * DAY_MS;
+  if (clusters.some(({ isUnconfirmed }) => isUnconfirmed)) return undefined;
+  const warnings = formatFollowUpSummary(request, context).map((text) => `⚠ ${text}`);
+  if (warnings.length > 0) {
+    const isExpired = morning.getTime() - Date.parse(endedAt) > 7 * DAY_MS;
     return {
       isLast: false,
-      text: isLate ? undefined : [formatOperatorMentions(request, admins), ...toDo].join('\n'),
+      text: isExpired ? undefined : [formatOperatorMentions(request, admins), ...warnings].join('\n'),
     };
   }
   // Moveout has not asked the OCPs since it started.
-  if (own.some(({ observedAt: at }) => at === undefined)) return undefined;
+  if (clusters.some(({ observedAt }) => observedAt === undefined)) return undefined;
   // A person finishes the move by hand, and the old OCP still has the cluster.
-  if (own.some(({ cluster: kept }) => kept.handoff !== undefined && kept.locations[kept.source]))
+  if (clusters.some(({ cluster }) => cluster.handoff !== undefined && cluster.locations[cluster.source]))
     return { isLast: false };
-  const seen = own.map(({ cluster: kept }) => kept).filter(({ externalOcp }) => externalOcp === undefined);
-  const text = `✅ ${formatClusterNames(spec, seen)}: watched, and backed up as before.`;
-  return { isLast: true, text: seen.length === 0 ? undefined : text };
+  const managed = clusters
+    .map(({ cluster }) => cluster)
+    .filter(({ externalOcp }) => externalOcp === undefined);
+  const text = `✅ ${formatClusterNames(spec, managed)}: watched, and backed up as before.`;
+  return { isLast: true, text: managed.length === 0 ? undefined : text };
 }

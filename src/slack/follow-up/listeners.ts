@@ -37,60 +37,67 @@ const MAX_BUTTONS = 15;
 const MAX_MANAGED_ELSEWHERE = 5;
 
 /** `2 clusters need somebody (seen at 09:00)`, and a line for each need. */
-export function renderFollowUps(about: RenderContext, wanted = about.checkedClusters ?? []): KnownBlock[] {
-  const all = wanted.filter(({ followUps: needs }) => needs.length > 0);
-  const among = {
-    migrations: [(about.checkedClusters ?? []).map(({ cluster: kept }) => kept)],
+export function renderFollowUps(
+  context: RenderContext,
+  clusters = context.checkedClusters ?? [],
+): KnownBlock[] {
+  const withFollowUps = clusters.filter(({ followUps }) => followUps.length > 0);
+  const scope = {
+    migrations: [(context.checkedClusters ?? []).map(({ cluster }) => cluster)],
     excluded: [],
   };
-  const lacks = flattenFollowUps(all);
-  const shown = formatFollowUpRows(lacks, among, about);
-  const rows = shown.slice(0, MAX_BUTTONS).map(({ text, item: lack }): SectionBlock => {
-    const accessory = renderFollowUpButton(lack);
+  const items = flattenFollowUps(withFollowUps);
+  const followUpRows = formatFollowUpRows(items, scope, context);
+  const rows = followUpRows.slice(0, MAX_BUTTONS).map(({ text, item }): SectionBlock => {
+    const accessory = renderFollowUpButton(item);
     return { ...buildSection(`⚠ ${text}`), ...(accessory && { accessory }) };
   });
-  const said = wanted.filter(
-    ({ cluster: kept, followUps: needs, ocp }) => kept.externalOcp && needs.length === 0 && !ocp,
+  const managedElsewhere = clusters.filter(
+    ({ cluster, followUps, ocp }) => cluster.externalOcp && followUps.length === 0 && !ocp,
   );
-  const [oldest] = all.flatMap(({ observedAt: at }) => at ?? []).sort((a, b) => a.getTime() - b.getTime());
-  const when = oldest === undefined ? '' : ` (seen at ${formatTime(oldest, about)})`;
-  const verb = all.length === 1 ? 'needs' : 'need';
+  const [oldest] = withFollowUps
+    .flatMap(({ observedAt }) => observedAt ?? [])
+    .sort((a, b) => a.getTime() - b.getTime());
+  const observedNote = oldest === undefined ? '' : ` (seen at ${formatTime(oldest, context)})`;
+  const verb = withFollowUps.length === 1 ? 'needs' : 'need';
   return [
-    ...(all.length === 0
+    ...(withFollowUps.length === 0
       ? []
-      : [buildSection(`*${pluralize(all.length, 'cluster')} ${verb} somebody*${when}`)]),
+      : [buildSection(`*${pluralize(withFollowUps.length, 'cluster')} ${verb} somebody*${observedNote}`)]),
     ...rows,
     ...buildSections(
-      [...shown.slice(MAX_BUTTONS).map(({ text }) => text), ...formatFirstBackups(lacks, among)].map(
+      [...followUpRows.slice(MAX_BUTTONS).map(({ text }) => text), ...formatFirstBackups(items, scope)].map(
         (text) => `⚠ ${text}`,
       ),
       { maxBlocks: 5 },
     ),
-    ...said.slice(-MAX_MANAGED_ELSEWHERE).map(({ cluster: kept }) => ({
-      ...buildSection(formatManagedElsewhere(kept)),
-      accessory: buildButton('It Has Not', NOT_ELSEWHERE_ACTION_ID, kept.id),
+    ...managedElsewhere.slice(-MAX_MANAGED_ELSEWHERE).map(({ cluster }) => ({
+      ...buildSection(formatManagedElsewhere(cluster)),
+      accessory: buildButton('It Has Not', NOT_ELSEWHERE_ACTION_ID, cluster.id),
     })),
   ];
 }
 
-function renderFollowUpButton({ cluster: kept, followUp: need }: OpenFollowUp) {
-  if (need.kind === 'unmanaged') return buildButton(MANAGED_ELSEWHERE_LABEL, DISMISS_ACTION_ID, kept.id);
-  if (!('strategy' in need)) return undefined;
-  const { tenant } = need.strategy;
-  return buildButton(NOT_NEEDED_LABEL, DISMISS_ACTION_ID, `${kept.id}|${tenant}`);
+function renderFollowUpButton({ cluster, followUp }: OpenFollowUp) {
+  if (followUp.kind === 'unmanaged')
+    return buildButton(MANAGED_ELSEWHERE_LABEL, DISMISS_ACTION_ID, cluster.id);
+  if (!('strategy' in followUp)) return undefined;
+  const { tenant } = followUp.strategy;
+  return buildButton(NOT_NEEDED_LABEL, DISMISS_ACTION_ID, `${cluster.id}|${tenant}`);
 }
 
-export function registerFollowUpListeners(app: App, bot: SlackContext): void {
+export function registerFollowUpListeners(app: App, slack: SlackContext): void {
   app.action<BlockAction<ButtonAction>>(
     { type: 'block_actions', action_id: /^need\./ },
     async ({ ack, body, action }) => {
       await ack();
       const [id = '', tenant] = (action.value ?? '').split('|');
-      const person = body.user.id;
-      if (action.action_id === NOT_ELSEWHERE_ACTION_ID) return recordOverride(bot, person, id, NOT_ELSEWHERE);
-      const head = getDismissalHeader(tenant);
-      return openModal(bot, body.trigger_id, head, async () =>
-        renderDismissalModal(bot, person, [id], tenant),
+      const userId = body.user.id;
+      if (action.action_id === NOT_ELSEWHERE_ACTION_ID)
+        return recordOverride(slack, userId, id, NOT_ELSEWHERE);
+      const header = getDismissalHeader(tenant);
+      return openModal(slack, body.trigger_id, header, async () =>
+        renderDismissalModal(slack, userId, [id], tenant),
       );
     },
   );
@@ -105,76 +112,82 @@ function getDismissalHeader(tenant?: string): ModalHeader {
 
 /** Asks which OCP has these clusters, or whether a tenant needs no backups. `tenant` is empty for the backups of the cluster itself. */
 export function renderDismissalModal(
-  bot: SlackContext,
-  person: string,
+  slack: SlackContext,
+  userId: string,
   ids: readonly string[],
   tenant?: string,
 ) {
-  const all = bot.engine.trackedClusters.list().filter(({ id }) => ids.includes(id));
-  const names = all.map(formatClusterKey).join(', ');
-  const had = all.flatMap(({ strategies }) => strategies).find((one) => one.tenant === tenant);
-  const which = [
+  const clusters = slack.engine.trackedClusters.list().filter(({ id }) => ids.includes(id));
+  const names = clusters.map(formatClusterKey).join(', ');
+  const strategy = clusters
+    .flatMap(({ strategies }) => strategies)
+    .find((candidate) => candidate.tenant === tenant);
+  const ocpPrompt = [
     buildSection(`${names}: this takes nothing over, it only says so here.`),
     buildTextInput({ id: OCP_BLOCK_ID, label: 'Which one?', max_length: 100 }),
   ];
   const reminder = `Moveout will no longer remind you of the backups of ${formatWithTenant(names, tenant)}. It sets up nothing.`;
-  const blocks = had ? [buildSection(`${reminder} ${formatPreviousStrategy(had)}`)] : which;
-  const answer = async (state: ViewState) => {
+  const blocks = strategy ? [buildSection(`${reminder} ${formatPreviousStrategy(strategy)}`)] : ocpPrompt;
+  const onSubmit = async (state: ViewState) => {
     const ocp = getTextValue(state, OCP_BLOCK_ID).trim();
-    const statement =
+    const override =
       tenant === undefined
         ? {
             description: `in ${ocp}`,
-            apply: (kept: TrackedCluster) => ({ ...kept, externalOcp: { ocp, by: person } }),
+            apply: (cluster: TrackedCluster) => ({ ...cluster, externalOcp: { ocp, by: userId } }),
           }
         : {
             description: `no backups needed: ${tenant}`,
-            apply: (kept: TrackedCluster) => dismissBackupStrategy(kept, tenant),
+            apply: (cluster: TrackedCluster) => dismissBackupStrategy(cluster, tenant),
           };
-    for (const id of ids) await recordOverride(bot, person, id, statement);
+    for (const id of ids) await recordOverride(slack, userId, id, override);
     return undefined;
   };
-  return renderConfirmationModal(getDismissalHeader(tenant), blocks, { userId: person, onSubmit: answer });
+  return renderConfirmationModal(getDismissalHeader(tenant), blocks, { userId, onSubmit });
 }
 
 /** What a person says about a cluster: for the log, and how it changes the record. */
 interface FollowUpOverride {
   readonly description: string;
-  apply(kept: TrackedCluster): TrackedCluster;
+  apply(cluster: TrackedCluster): TrackedCluster;
 }
 
 const NOT_ELSEWHERE: FollowUpOverride = {
   description: 'not in another OCP',
-  apply: ({ externalOcp: _, ...kept }) => kept,
+  apply: ({ externalOcp: _, ...cluster }) => cluster,
 };
 
 /** Records what a person says about a cluster. That needs the same permission as Retry. */
 async function recordOverride(
-  bot: SlackContext,
-  person: string,
+  slack: SlackContext,
+  userId: string,
   id: string,
-  { description: what, apply: change }: FollowUpOverride,
+  { description, apply }: FollowUpOverride,
 ) {
-  const { requestStore: store, trackedClusters: clusters, scheduler: jobs } = bot.engine;
-  const tell = (text: string) =>
-    sendPrivateMessage(bot.clients, { userId: person, channel: bot.channel }, text);
-  const kept = clusters.list().find((one) => one.id === id);
-  if (kept === undefined) return tell('It needs nothing any more.');
-  const { request } = kept;
-  const stored = await store
+  const { requestStore, trackedClusters, scheduler } = slack.engine;
+  const reply = (text: string) => sendPrivateMessage(slack.clients, { userId, channel: slack.channel }, text);
+  const cluster = trackedClusters.list().find((candidate) => candidate.id === id);
+  if (cluster === undefined) return reply('It needs nothing any more.');
+  const { request } = cluster;
+  const stored = await requestStore
     .read(request)
-    .catch((error: unknown) => void reportError(bot, 'request lookup', error, { request }));
+    .catch((error: unknown) => void reportError(slack, 'request lookup', error, { request }));
   const { requester = '' } = stored?.request.spec ?? {};
-  const refusal = checkPermission(requester, 'retry', await fetchActor(bot.engine, person));
-  if (refusal !== undefined && refusal !== 'own-request') {
-    bot.log.warn('refused', { request, person, what, why: refusal });
-    return tell(formatAccessDenied(refusal, formatChannel(bot.channel)));
+  const denial = checkPermission(requester, 'retry', await fetchActor(slack.engine, userId));
+  if (denial !== undefined && denial !== 'own-request') {
+    slack.log.warn('refused', { request, person: userId, what: description, why: denial });
+    return reply(formatAccessDenied(denial, formatChannel(slack.channel)));
   }
   // Logged before it is saved, so the log has it even if that fails.
-  bot.log.info('decision', { request, person, what, clusters: getClusterKey(kept) });
-  await clusters.update(id, (known) => known && change(known));
-  jobs.enqueuePublish(request);
-  const changed = change(kept);
-  const noted = `Noted: \`/moveout status\` shows what ${formatClusterKey(kept)} needs.`;
-  return tell(changed.externalOcp ? `${formatManagedElsewhere(changed)}.` : noted);
+  slack.log.info('decision', {
+    request,
+    person: userId,
+    what: description,
+    clusters: getClusterKey(cluster),
+  });
+  await trackedClusters.update(id, (current) => current && apply(current));
+  scheduler.enqueuePublish(request);
+  const changed = apply(cluster);
+  const confirmation = `Noted: \`/moveout status\` shows what ${formatClusterKey(cluster)} needs.`;
+  return reply(changed.externalOcp ? `${formatManagedElsewhere(changed)}.` : confirmation);
 }

@@ -38,131 +38,139 @@ const FOLLOW_UP_TEXTS: Readonly<
 
 export type OpenFollowUp = ClusterFollowUps & { readonly followUp: FollowUp };
 
-export function flattenFollowUps(all: readonly ClusterFollowUps[]): readonly OpenFollowUp[] {
-  return all.flatMap((checked) => checked.followUps.map((need) => ({ ...checked, followUp: need })));
+export function flattenFollowUps(clusters: readonly ClusterFollowUps[]): readonly OpenFollowUp[] {
+  return clusters.flatMap((checked) => checked.followUps.map((followUp) => ({ ...checked, followUp })));
 }
 
 /** The clusters that this request has moved last. */
 export function listRequestClusters(
   { id }: MigrationRequest,
-  { checkedClusters: checked = [] }: RenderContext,
+  { checkedClusters = [] }: RenderContext,
 ): readonly ClusterFollowUps[] {
-  return checked.filter(({ cluster: kept }) => kept.request === id);
+  return checkedClusters.filter(({ cluster }) => cluster.request === id);
 }
 
 export function listOpenFollowUps(
   request: MigrationRequest,
-  about: RenderContext,
-  part?: Migration,
+  context: RenderContext,
+  migration?: Migration,
 ): readonly OpenFollowUp[] {
-  const isMeant = ({ cluster: kept }: ClusterFollowUps) =>
-    part === undefined || part.clusters.includes(getClusterKey(kept));
-  return flattenFollowUps(listRequestClusters(request, about).filter(isMeant));
+  const matches = ({ cluster }: ClusterFollowUps) =>
+    migration === undefined || migration.clusters.includes(getClusterKey(cluster));
+  return flattenFollowUps(listRequestClusters(request, context).filter(matches));
 }
 
 /** Names up to `most` clusters. */
 function formatFollowUpKind(
   kind: UrgentFollowUpKind,
-  all: readonly OpenFollowUp[],
-  among: NamingScope,
-  about: RenderContext,
-  most: number,
+  items: readonly OpenFollowUp[],
+  scope: NamingScope,
+  context: RenderContext,
+  maxNames: number,
 ): string[] {
-  const own = all.filter(({ followUp: need }) => need.kind === kind);
-  if (own.length === 0) return [];
-  const hidden = own.length - most;
-  const names = own.map(({ cluster: kept, followUp: need }) => {
-    if (need.kind === 'handoff-task-failed') return formatHandOff(kept, formatClusterName(among, kept));
-    if (need.kind === 'shared-host')
-      return `${escapeText(need.neighbor)} (shares it with ${formatClusterName(among, kept)})`;
-    const since = kind === 'unmanaged' && kept.leftAt ? ` (since ${formatTime(kept.leftAt, about)})` : '';
-    return formatWithTenant(formatClusterName(among, kept), getFollowUpTenant(need)) + since;
+  const matching = items.filter(({ followUp }) => followUp.kind === kind);
+  if (matching.length === 0) return [];
+  const hiddenCount = matching.length - maxNames;
+  const names = matching.map(({ cluster, followUp }) => {
+    if (followUp.kind === 'handoff-task-failed')
+      return formatHandOff(cluster, formatClusterName(scope, cluster));
+    if (followUp.kind === 'shared-host')
+      return `${escapeText(followUp.neighbor)} (shares it with ${formatClusterName(scope, cluster)})`;
+    const since =
+      kind === 'unmanaged' && cluster.leftAt ? ` (since ${formatTime(cluster.leftAt, context)})` : '';
+    return formatWithTenant(formatClusterName(scope, cluster), getFollowUpTenant(followUp)) + since;
   });
-  const shown = formatFollowUpOcps(own);
-  const shownNames = [...names.slice(0, most), ...(hidden > 0 ? [`${hidden} more`] : [])].join(', ');
-  const [tenant, ...others] = own.map(({ followUp: need }) => getFollowUpTenant(need));
-  const below =
+  const ocpNames = formatFollowUpOcps(matching);
+  const shownNames = [...names.slice(0, maxNames), ...(hiddenCount > 0 ? [`${hiddenCount} more`] : [])].join(
+    ', ',
+  );
+  const [tenant, ...others] = matching.map(({ followUp }) => getFollowUpTenant(followUp));
+  const tenantPath =
     tenant && parseBackupScope(tenant).kind === 'tenant' && others.length === 0
       ? ` > ${escapeText(tenant, 80)}`
       : '';
-  return [FOLLOW_UP_TEXTS[kind](shownNames, shown, `${shown}, Backup & Recovery${below}`)];
+  return [FOLLOW_UP_TEXTS[kind](shownNames, ocpNames, `${ocpNames}, Backup & Recovery${tenantPath}`)];
 }
 
-function formatFollowUpOcps(all: readonly OpenFollowUp[]): string {
-  const ocps = all.flatMap(({ cluster: kept, ocp, followUp: need }) => {
-    if (need.kind === 'shared-host') return kept.source;
-    return need.kind === 'managed-twice' ? need.ocps : (ocp ?? []);
+function formatFollowUpOcps(items: readonly OpenFollowUp[]): string {
+  const ocps = items.flatMap(({ cluster, ocp, followUp }) => {
+    if (followUp.kind === 'shared-host') return cluster.source;
+    return followUp.kind === 'managed-twice' ? followUp.ocps : (ocp ?? []);
   });
   return [...new Set(ocps)].map(formatOcpName).join(' and ') || 'each OCP';
 }
 
-const filterFirstBackups = (all: readonly OpenFollowUp[]) =>
-  all.filter(({ followUp: need }) => need.kind === 'first-backup');
+const filterFirstBackups = (items: readonly OpenFollowUp[]) =>
+  items.filter(({ followUp }) => followUp.kind === 'first-backup');
 
 /** What to press in the console, and a line for each tenant. */
-export function formatFirstBackups(all: readonly OpenFollowUp[], among: NamingScope): string[] {
-  const own = filterFirstBackups(all);
-  if (own.length === 0) return [];
-  const which = own.length === 1 ? 'this tenant' : `each of these ${own.length} tenants`;
-  const press = `Backups run only after a first one. In ${formatFollowUpOcps(own)}, Backup & Recovery, press Back Up Now for ${which}:`;
-  const names = own.map(
-    ({ cluster: kept, followUp: need }) =>
-      `◦ ${formatWithTenant(formatClusterName(among, kept), getFollowUpTenant(need))}`,
+export function formatFirstBackups(items: readonly OpenFollowUp[], scope: NamingScope): string[] {
+  const matching = filterFirstBackups(items);
+  if (matching.length === 0) return [];
+  const tenantText = matching.length === 1 ? 'this tenant' : `each of these ${matching.length} tenants`;
+  const instruction = `Backups run only after a first one. In ${formatFollowUpOcps(matching)}, Backup & Recovery, press Back Up Now for ${tenantText}:`;
+  const names = matching.map(
+    ({ cluster, followUp }) =>
+      `◦ ${formatWithTenant(formatClusterName(scope, cluster), getFollowUpTenant(followUp))}`,
   );
-  return [[press, ...names].join('\n')];
+  return [[instruction, ...names].join('\n')];
 }
 
 /** `Grace finishes the move of billing by hand: task 1001 in OCP hz has failed` */
 function formatHandOff({ handoff, source }: TrackedCluster, name: string): string {
   const { by = '', task } = handoff ?? {};
-  const why = task === undefined ? '' : `: task ${task} in ${formatOcpName(source)} has failed`;
-  return `${formatMention(by)} finishes the move of ${name} by hand${why}`;
+  const reason = task === undefined ? '' : `: task ${task} in ${formatOcpName(source)} has failed`;
+  return `${formatMention(by)} finishes the move of ${name} by hand${reason}`;
 }
 
 const URGENT_FOLLOW_UP_KINDS = Object.keys(FOLLOW_UP_TEXTS) as UrgentFollowUpKind[];
 
 /** For the card: a line for each kind of need. */
-export function formatFollowUpSummary(request: MigrationRequest, about: RenderContext): string[] {
-  const lacks = listOpenFollowUps(request, about);
-  const count = filterFirstBackups(lacks).length;
-  const need = count === 1 ? 'tenant needs' : 'tenants need';
+export function formatFollowUpSummary(request: MigrationRequest, context: RenderContext): string[] {
+  const items = listOpenFollowUps(request, context);
+  const count = filterFirstBackups(items).length;
+  const needText = count === 1 ? 'tenant needs' : 'tenants need';
   return [
     ...URGENT_FOLLOW_UP_KINDS.flatMap((kind) =>
-      formatFollowUpKind(kind, lacks, request.spec, about, MAX_LISTED_NAMES),
+      formatFollowUpKind(kind, items, request.spec, context, MAX_LISTED_NAMES),
     ),
-    ...(count === 0 ? [] : [`${count} ${need} a first backup: the thread says which.`]),
+    ...(count === 0 ? [] : [`${count} ${needText} a first backup: the thread says which.`]),
   ];
 }
 
 /** With every name, and with what the clusters had, to set it up again. */
-export function formatFollowUpDetails(request: MigrationRequest, about: RenderContext): string[] {
+export function formatFollowUpDetails(request: MigrationRequest, context: RenderContext): string[] {
   const { spec } = request;
-  const lacks = listOpenFollowUps(request, about);
-  const had = lacks.flatMap(({ cluster: kept, followUp: need }) => {
-    const own = 'strategy' in need && need.kind !== 'first-backup' ? [need.strategy] : [];
-    const lost = need.kind === 'unmanaged' ? kept.strategies : own;
-    return lost.map((one) =>
-      formatPreviousStrategy(one, formatWithTenant(formatClusterName(spec, kept), one.tenant)),
+  const items = listOpenFollowUps(request, context);
+  const previousStrategies = items.flatMap(({ cluster, followUp }) => {
+    const affected = 'strategy' in followUp && followUp.kind !== 'first-backup' ? [followUp.strategy] : [];
+    const lost = followUp.kind === 'unmanaged' ? cluster.strategies : affected;
+    return lost.map((strategy) =>
+      formatPreviousStrategy(strategy, formatWithTenant(formatClusterName(spec, cluster), strategy.tenant)),
     );
   });
-  const broken = URGENT_FOLLOW_UP_KINDS.flatMap((kind) =>
-    formatFollowUpKind(kind, lacks, spec, about, lacks.length),
+  const urgentLines = URGENT_FOLLOW_UP_KINDS.flatMap((kind) =>
+    formatFollowUpKind(kind, items, spec, context, items.length),
   );
-  return [...broken, ...had, ...formatFirstBackups(lacks, spec)];
+  return [...urgentLines, ...previousStrategies, ...formatFirstBackups(items, spec)];
 }
 
 /** A line for each need but first backups. */
-export function formatFollowUpRows(lacks: readonly OpenFollowUp[], among: NamingScope, about: RenderContext) {
-  return lacks.flatMap((lack) => {
-    const { kind } = lack.followUp;
+export function formatFollowUpRows(
+  items: readonly OpenFollowUp[],
+  scope: NamingScope,
+  context: RenderContext,
+) {
+  return items.flatMap((item) => {
+    const { kind } = item.followUp;
     return kind === 'first-backup'
       ? []
-      : { item: lack, text: formatFollowUpKind(kind, [lack], among, about, 1).join() };
+      : { item, text: formatFollowUpKind(kind, [item], scope, context, 1).join() };
   });
 }
 
-function getFollowUpTenant(need: FollowUp): string | undefined {
-  return 'strategy' in need ? need.strategy.tenant : undefined;
+function getFollowUpTenant(followUp: FollowUp): string | undefined {
+  return 'strategy' in followUp ? followUp.strategy.tenant : undefined;
 }
 
 /** `loyalty (tenant points)`, or `shop (every tenant)` if OCP does not tell the tenants one by one. */
@@ -176,12 +184,12 @@ export function formatWithTenant(name: string, tenant = ''): string {
 /** `It had these backups: full on Tuesday, 02:15.`, and why an OCP did not take that. */
 export function formatPreviousStrategy(
   { summary = 'what you wrote down', rejection = '' }: TrackedStrategy,
-  who = 'It',
+  subject = 'It',
 ): string {
-  return `${who} had these backups: ${escapeText(summary, 400)}. ${escapeText(rejection, 300)}`.trim();
+  return `${subject} had these backups: ${escapeText(summary, 400)}. ${escapeText(rejection, 300)}`.trim();
 }
 
-export function formatManagedElsewhere(kept: TrackedCluster): string {
-  const { ocp = '', by = '' } = kept.externalOcp ?? {};
-  return `${formatClusterKey(kept)} is in ${escapeText(ocp, 100)}, says ${formatMention(by)}`;
+export function formatManagedElsewhere(cluster: TrackedCluster): string {
+  const { ocp = '', by = '' } = cluster.externalOcp ?? {};
+  return `${formatClusterKey(cluster)} is in ${escapeText(ocp, 100)}, says ${formatMention(by)}`;
 }

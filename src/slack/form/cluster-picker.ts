@@ -14,44 +14,48 @@ const MAX_PICKER_OPTIONS = 1_000;
 /** `counts`: how many clusters of each OCP can go. */
 export function renderClusterPicker(
   clusters: readonly ClusterSummary[],
-  lead: string,
-  counts: ReadonlyMap<string, number> = new Map(),
+  intro: string,
+  eligibleCounts: ReadonlyMap<string, number> = new Map(),
 ): RenderedModal {
   const options = clusters
     .toSorted((a, b) => getClusterKey(a).localeCompare(getClusterKey(b), 'en', { numeric: true }))
     .slice(0, MAX_PICKER_OPTIONS)
-    .map((one) =>
+    .map((cluster) =>
       buildOption(
-        getClusterKey(one),
-        encodeSelection({ ocp: one.ocp, clusters: [getClusterKey(one)] }),
-        formatClusterDescription(one),
+        getClusterKey(cluster),
+        encodeSelection({ ocp: cluster.ocp, clusters: [getClusterKey(cluster)] }),
+        formatClusterDescription(cluster),
       ),
     );
   const hint =
     'Several move one after another, in the order in which you choose them. Standbys move with their primary.';
-  const asked = { id: PICKER_ID, label: `Clusters of one OCP, up to ${MAX_CLUSTERS_PER_REQUEST}`, hint };
-  const list = {
+  const field = { id: PICKER_ID, label: `Clusters of one OCP, up to ${MAX_CLUSTERS_PER_REQUEST}`, hint };
+  const select = {
     type: 'multi_static_select' as const,
     max_selected_items: MAX_CLUSTERS_PER_REQUEST,
     ...buildSelectOptions(options),
   };
-  const all = [...counts].flatMap(([ocp, count]) =>
+  const selectAllRows = [...eligibleCounts].flatMap(([ocp, count]) =>
     count > 1
       ? [{ ...buildSection(`Of ${formatOcpName(ocp)}:`), accessory: renderSelectAllButton(ocp, count) }]
       : [],
   );
-  const blocks = [buildSection(lead), ...all, buildInput(asked, { ...list, action_id: PICKER_ID })];
+  const blocks = [
+    buildSection(intro),
+    ...selectAllRows,
+    buildInput(field, { ...select, action_id: PICKER_ID }),
+  ];
   return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
 }
 
 /** The clusters that were chosen, or what is wrong with the choice. That Slack gives them in the order of the choice is not documented. */
 export function parsePickedClusters(state: ViewState): ClusterSelection | { readonly error: string } {
-  const chosen = getSelectedValues(state, PICKER_ID)
+  const selections = getSelectedValues(state, PICKER_ID)
     .map(parseSelection)
-    .filter((one) => typeof one !== 'string');
-  const [ocp = '', ...others] = new Set(chosen.map((one) => one.ocp));
-  if (ocp === '' || others.length > 0) return { error: 'Choose clusters of one OCP.' };
-  return { ocp, clusters: chosen.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
+    .filter((selection) => typeof selection !== 'string');
+  const [ocp = '', ...otherOcps] = new Set(selections.map((selection) => selection.ocp));
+  if (ocp === '' || otherOcps.length > 0) return { error: 'Choose clusters of one OCP.' };
+  return { ocp, clusters: selections.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
 }
 
 function formatClusterDescription({ ocp, status, type }: ClusterSummary): string {

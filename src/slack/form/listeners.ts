@@ -24,11 +24,11 @@ import {
 const FORM_LOADING_MESSAGE =
   'The form is being made for that choice. Look, and press Ask for Approval again.';
 
-export function registerFormListeners(app: App, bot: SlackContext): void {
+export function registerFormListeners(app: App, slack: SlackContext): void {
   /** The form in a modal, or its `Filling` until it is made. Undefined if Moveout does not remember the modal: then it shows no form there. */
-  const formIn = (viewId: string): FormModel | FormDraft | undefined => {
-    const open = bot.modalSessions.get(viewId);
-    return open && 'onSubmit' in open ? undefined : open;
+  const getFormSession = (viewId: string): FormModel | FormDraft | undefined => {
+    const session = slack.modalSessions.get(viewId);
+    return session && 'onSubmit' in session ? undefined : session;
   };
 
   app.action<BlockAction<ButtonAction>>(
@@ -37,30 +37,31 @@ export function registerFormListeners(app: App, bot: SlackContext): void {
       await ack();
       const { view } = body;
       if (view === undefined || view.type === 'home')
-        return openForm(bot, body.trigger_id, {
+        return openForm(slack, body.trigger_id, {
           userId: body.user.id,
           selection: parseSelection(action.value),
         });
-      const open = formIn(view.id);
+      const session = getFormSession(view.id);
       await updateModal(
-        bot,
+        slack,
         view.id,
-        open ? { view: renderLoadingView() } : renderNoticeModal(SESSION_EXPIRED_MESSAGE),
+        session ? { view: renderLoadingView() } : renderNoticeModal(SESSION_EXPIRED_MESSAGE),
       );
-      if (open === undefined) return;
-      const target =
-        action.action_id === CHECK_AGAIN_ACTION_ID ? open.selection : parseSelection(action.value);
-      await populateForm(bot, view.id, { ...open, selection: target });
+      if (session === undefined) return;
+      const selection =
+        action.action_id === CHECK_AGAIN_ACTION_ID ? session.selection : parseSelection(action.value);
+      await populateForm(slack, view.id, { ...session, selection });
     },
   );
 
   app.view<ViewSubmitAction>(PICKER_ID, async ({ ack, view }) => {
-    const open = formIn(view.id);
-    if (open === undefined) return ack(buildErrorAction(view));
-    const target = parsePickedClusters(view.state.values);
-    if ('error' in target) return ack({ response_action: 'errors', errors: { [PICKER_ID]: target.error } });
+    const session = getFormSession(view.id);
+    if (session === undefined) return ack(buildErrorAction(view));
+    const selection = parsePickedClusters(view.state.values);
+    if ('error' in selection)
+      return ack({ response_action: 'errors', errors: { [PICKER_ID]: selection.error } });
     await ack({ response_action: 'update', view: renderLoadingView() });
-    await populateForm(bot, view.id, { ...open, selection: target });
+    await populateForm(slack, view.id, { ...session, selection });
   });
 
   // What was typed stays in the fields, since they keep their ids.
@@ -68,41 +69,44 @@ export function registerFormListeners(app: App, bot: SlackContext): void {
     app.action<BlockAction>(actionId, async ({ ack, body: { view } }) => {
       await ack();
       if (view === undefined) return;
-      const open = formIn(view.id);
-      if (open === undefined)
-        return void (await updateModal(bot, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
+      const session = getFormSession(view.id);
+      if (session === undefined)
+        return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
       // The form is still being made. When it is submitted, Moveout reads this choice.
-      if (!('migrations' in open)) return;
-      const form = applyViewState(open, view.state.values, DYNAMIC_FIELD_IDS);
-      if (actionId === TARGET_OCP_BLOCK_ID) return populateForm(bot, view.id, form, form.loadedClusters);
-      await updateModal(bot, view.id, renderForm(form));
+      if (!('migrations' in session)) return;
+      const form = applyViewState(session, view.state.values, DYNAMIC_FIELD_IDS);
+      if (actionId === TARGET_OCP_BLOCK_ID) return populateForm(slack, view.id, form, form.loadedClusters);
+      await updateModal(slack, view.id, renderForm(form));
     });
 
   app.view<ViewClosedAction>({ callback_id: /(?:)/, type: 'view_closed' }, async ({ ack, view }) => {
     await ack();
-    bot.modalSessions.delete(view.id);
+    slack.modalSessions.delete(view.id);
   });
 
   app.view<ViewSubmitAction>(FORM_CALLBACK_ID, async ({ ack, body, view }) => {
-    const shown = formIn(view.id);
-    if (shown === undefined) return ack(buildErrorAction(view));
-    if (!('migrations' in shown)) return ack(buildErrorAction(view, FORM_LOADING_MESSAGE));
-    const chosen = applyViewState(shown, view.state.values, DYNAMIC_FIELD_IDS);
-    if (!isRenderedWithChoices(shown, chosen)) {
-      await ack(buildErrorAction(view, shown.targetError ?? FORM_LOADING_MESSAGE));
-      return populateForm(bot, view.id, chosen);
+    const rendered = getFormSession(view.id);
+    if (rendered === undefined) return ack(buildErrorAction(view));
+    if (!('migrations' in rendered)) return ack(buildErrorAction(view, FORM_LOADING_MESSAGE));
+    const updated = applyViewState(rendered, view.state.values, DYNAMIC_FIELD_IDS);
+    if (!isRenderedWithChoices(rendered, updated)) {
+      await ack(buildErrorAction(view, rendered.targetError ?? FORM_LOADING_MESSAGE));
+      return populateForm(slack, view.id, updated);
     }
-    await handleModalSubmission(bot, { ack, body, view }, (state) =>
-      submitForm(bot, view.id, applyViewState(shown, state), state),
+    await handleModalSubmission(slack, { ack, body, view }, (state) =>
+      submitForm(slack, view.id, applyViewState(rendered, state), state),
     );
   });
 }
 
 function isRenderedWithChoices(
-  { values: typed, takeoverRequirements: questions }: FormModel,
-  { values: { target, connectionMode: reached, start } }: FormModel,
+  { values, takeoverRequirements }: FormModel,
+  { values: { target, connectionMode, start } }: FormModel,
 ): boolean {
-  const isAnswered = questions !== undefined || target === undefined || target === MANUAL_TAKEOVER;
-  const isReached = (reached === 'proxy') === (typed.connectionMode === 'proxy');
-  return isAnswered && target === typed.target && isReached && start.kind === typed.start.kind;
+  const hasTargetFields =
+    takeoverRequirements !== undefined || target === undefined || target === MANUAL_TAKEOVER;
+  const hasConnectionFields = (connectionMode === 'proxy') === (values.connectionMode === 'proxy');
+  return (
+    hasTargetFields && target === values.target && hasConnectionFields && start.kind === values.start.kind
+  );
 }

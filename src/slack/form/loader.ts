@@ -48,12 +48,12 @@ import {
 } from './model.ts';
 import { FORM_CALLBACK_ID, renderForm, renderNoticeModal, renderStandbyButtons } from './view.ts';
 
-export async function openForm(bot: SlackContext, triggerId: string, filling: FormDraft): Promise<void> {
-  const { view } = await bot.clients.interactive.views.open({
+export async function openForm(slack: SlackContext, triggerId: string, draft: FormDraft): Promise<void> {
+  const { view } = await slack.clients.interactive.views.open({
     trigger_id: triggerId,
     view: renderLoadingView(),
   });
-  if (view?.id !== undefined) await populateForm(bot, view.id, filling);
+  if (view?.id !== undefined) await populateForm(slack, view.id, draft);
 }
 
 export function renderLoadingView(): ModalView {
@@ -65,103 +65,104 @@ export function renderLoadingView(): ModalView {
 
 /** Fills the open modal with the form, with a choice of clusters, or with the reason why there is no form. `read`: if its clusters need not be read again. */
 export async function populateForm(
-  bot: SlackContext,
+  slack: SlackContext,
   viewId: string,
-  filling: FormDraft,
-  read?: LoadedClusters,
+  draft: FormDraft,
+  preloaded?: LoadedClusters,
 ): Promise<void> {
-  const { userId: person, selection: target, values: typed } = filling;
-  const loading = { userId: person, selection: target, values: typed };
-  bot.modalSessions.set(viewId, loading);
-  const ocps = bot.engine.ocps.map((ocp) => ({ ...ocp, ...ocp.withCachedLists?.() }));
-  const made = await loadForm({ ...bot, engine: { ...bot.engine, ocps } }, filling, read).catch(
-    (error: unknown) => renderNoticeModal(`⚠ ${escapeText(reportError(bot, 'form', error), 1_000)}`, []),
+  const { userId, selection, values } = draft;
+  const loading = { userId, selection, values };
+  slack.modalSessions.set(viewId, loading);
+  const ocps = slack.engine.ocps.map((ocp) => ({ ...ocp, ...ocp.withCachedLists?.() }));
+  const modal = await loadForm({ ...slack, engine: { ...slack.engine, ocps } }, draft, preloaded).catch(
+    (error: unknown) => renderNoticeModal(`⚠ ${escapeText(reportError(slack, 'form', error), 1_000)}`, []),
   );
   // Unless something else was chosen meanwhile.
-  if (bot.modalSessions.get(viewId) === loading) await updateModal(bot, viewId, made);
+  if (slack.modalSessions.get(viewId) === loading) await updateModal(slack, viewId, modal);
 }
 
 async function loadForm(
-  bot: SlackContext,
-  { userId: person, values: typed, ...filling }: FormDraft,
-  read?: LoadedClusters,
+  slack: SlackContext,
+  { userId, values, ...draft }: FormDraft,
+  preloaded?: LoadedClusters,
 ): Promise<RenderedModal> {
-  const { engine: world, requiredApprovals: approvals, approvers } = bot;
-  const { schedulePolicy: times, users: people, ocps } = world;
-  const because = await people.checkRole(person, 'requester');
-  if (because !== undefined) {
-    bot.log.warn('refused', { person, what: 'open form', why: because });
-    return renderNoticeModal(formatAccessDenied(because, formatChannel(bot.channel)));
+  const { engine, requiredApprovals, approvers } = slack;
+  const { schedulePolicy, users, ocps } = engine;
+  const denial = await users.checkRole(userId, 'requester');
+  if (denial !== undefined) {
+    slack.log.warn('refused', { person: userId, what: 'open form', why: denial });
+    return renderNoticeModal(formatAccessDenied(denial, formatChannel(slack.channel)));
   }
-  const target =
-    typeof filling.selection === 'string'
-      ? await resolveClusterName(bot, filling.selection)
-      : filling.selection;
-  if ('view' in target) return target;
-  const ocp = getOcpByName(world, target.ocp);
-  const chosen = read ?? (await loadClusters(bot, ocp, target));
-  if ('view' in chosen) return chosen;
+  const selection =
+    typeof draft.selection === 'string' ? await resolveClusterName(slack, draft.selection) : draft.selection;
+  if ('view' in selection) return selection;
+  const ocp = getOcpByName(engine, selection.ocp);
+  const loaded = preloaded ?? (await loadClusters(slack, ocp, selection));
+  if ('view' in loaded) return loaded;
   const targetOcpNames = ocps.map(({ name }) => name).filter((name) => name !== ocp.name);
-  const to = typed?.target ?? getDefaultTargetOcp(targetOcpNames);
+  const target = values?.target ?? getDefaultTargetOcp(targetOcpNames);
   const form: FormModel = {
-    ...createRenderContext(world),
-    ...chosen,
-    loadedClusters: chosen,
-    selection: target,
-    userId: person,
+    ...createRenderContext(engine),
+    ...loaded,
+    loadedClusters: loaded,
+    selection,
+    userId,
     targetOcpNames,
-    requiredApprovals: approvals,
+    requiredApprovals,
     approverGroups: approvers?.groups ?? [],
-    values: { start: getDefaultStart(times), ...typed, target: to },
+    values: { start: getDefaultStart(schedulePolicy), ...values, target },
     ocp,
   };
   return renderForm(
-    to === undefined || to === MANUAL_TAKEOVER ? form : await loadTargetRequirements(bot, form, to),
+    target === undefined || target === MANUAL_TAKEOVER
+      ? form
+      : await loadTargetRequirements(slack, form, target),
   );
 }
 
 /** The cluster with the name that was typed, or what to say when it is not just one. */
 async function resolveClusterName(
-  bot: SlackContext,
-  typed: string,
+  slack: SlackContext,
+  query: string,
 ): Promise<ClusterSelection | RenderedModal> {
-  const listings = await fetchListings(bot.engine, COMMAND_TIMEOUT_MS);
+  const listings = await fetchListings(slack.engine, COMMAND_TIMEOUT_MS);
   const matches = listManagedClusters(listings).filter(
-    (one) => typed === '' || matchesClusterName(typed, one),
+    (cluster) => query === '' || matchesClusterName(query, cluster),
   );
   const [match, ...others] = matches;
   if (match !== undefined && others.length === 0) return { ocp: match.ocp, clusters: [getClusterKey(match)] };
   if (match !== undefined) {
-    const requests = await loadOpenRequests(bot);
-    const records = bot.engine.trackedClusters.list();
-    const countOf = (one: OcpListing) =>
-      partitionByEligibility(listManagedClusters([one]), requests, records).free.flat().length;
-    const counts = listings.map((one) => [one.ocp, countOf(one)] as const);
-    const lead = ['Which clusters?', ...formatUnreadableOcps(listings)].join('\n');
-    return renderClusterPicker(matches, lead, new Map(typed === '' ? counts : []));
+    const requests = await loadOpenRequests(slack);
+    const trackedClusters = slack.engine.trackedClusters.list();
+    const countEligible = (listing: OcpListing) =>
+      partitionByEligibility(listManagedClusters([listing]), requests, trackedClusters).free.flat().length;
+    const counts = listings.map((listing) => [listing.ocp, countEligible(listing)] as const);
+    const intro = ['Which clusters?', ...formatUnreadableOcps(listings)].join('\n');
+    return renderClusterPicker(matches, intro, new Map(query === '' ? counts : []));
   }
-  const { text, suggestions: close } = await explainUnmatchedName(bot, typed, listings);
-  if (close.length === 0) return renderNoticeModal(text, []);
-  return renderClusterPicker(close, `${text}\nDid you mean one of these?`);
+  const { text, suggestions } = await explainUnmatchedName(slack, query, listings);
+  if (suggestions.length === 0) return renderNoticeModal(text, []);
+  return renderClusterPicker(suggestions, `${text}\nDid you mean one of these?`);
 }
 
 /** A line about the request that has moved this cluster, or why there is none, in mrkdwn. `close`: clusters with similar names. */
 export async function explainUnmatchedName(
-  bot: SlackContext,
-  typed: string,
+  slack: SlackContext,
+  query: string,
   listings: readonly OcpListing[],
 ) {
   // It may be in the OCP that does not answer.
-  const none = formatUnreadableOcps(listings).join('\n') || `No cluster is called ${formatCode(typed)}.`;
-  const open = (await loadOpenRequests(bot)).find((request) =>
-    request.spec.migrations.flat().some((move) => matchesClusterName(typed, move)),
+  const notFoundText =
+    formatUnreadableOcps(listings).join('\n') || `No cluster is called ${formatCode(query)}.`;
+  const openRequest = (await loadOpenRequests(slack)).find((request) =>
+    request.spec.migrations.flat().some((clusterSpec) => matchesClusterName(query, clusterSpec)),
   );
-  const request = open ?? (await bot.engine.requestStore.listEnded(1, typed))[0]?.request;
-  if (request !== undefined) return { text: await formatRequestLine(bot, request, typed), suggestions: [] };
-  const listed = listManagedClusters(listings).find((one) => matchesClusterName(typed, one));
+  const request = openRequest ?? (await slack.engine.requestStore.listEnded(1, query))[0]?.request;
+  if (request !== undefined) return { text: await formatRequestLine(slack, request, query), suggestions: [] };
+  const listed = listManagedClusters(listings).find((cluster) => matchesClusterName(query, cluster));
   if (listed !== undefined)
     return { text: `No request has moved ${formatClusterKey(listed)}.`, suggestions: [] };
-  return { text: none, suggestions: findSimilarClusters(listings, typed) };
+  return { text: notFoundText, suggestions: findSimilarClusters(listings, query) };
 }
 
 function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
@@ -171,46 +172,53 @@ function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
 }
 
 async function loadClusters(
-  bot: SlackContext,
+  slack: SlackContext,
   ocp: OcpClient,
-  target: ClusterSelection,
+  selection: ClusterSelection,
 ): Promise<LoadedClusters | RenderedModal> {
-  const requests = await loadOpenRequests(bot);
-  const chosen = await fetchSelectedMigrations(bot, ocp, target, requests);
+  const requests = await loadOpenRequests(slack);
+  const selected = await fetchSelectedMigrations(slack, ocp, selection, requests);
   const queue = new PQueue({ concurrency: 4 });
-  const read = await queue.addAll(
-    chosen.map((part) => () => Promise.all(part.map(({ id }) => fetchClusterFacts(bot.engine, ocp, id)))),
+  const migrations = await queue.addAll(
+    selected.map(
+      (migration) => () => Promise.all(migration.map(({ id }) => fetchClusterFacts(slack.engine, ocp, id))),
+    ),
   );
-  const openFor = (part: readonly ClusterFacts[]) => findConflictingRequest(requests, part, ocp.name);
-  const left = excludeMigrations({ migrations: read, excluded: [] }, (part) => {
-    const open = openFor(part);
-    return open ? `Somebody has asked for it already (${open.id}).` : listBlockers(part)[0]?.text;
+  const findConflict = (migration: readonly ClusterFacts[]) =>
+    findConflictingRequest(requests, migration, ocp.name);
+  const loaded = excludeMigrations({ migrations, excluded: [] }, (migration) => {
+    const openRequest = findConflict(migration);
+    return openRequest
+      ? `Somebody has asked for it already (${openRequest.id}).`
+      : listBlockers(migration)[0]?.text;
   });
-  if (left.migrations.length > 0) return left;
-  const texts = read.map((part) => {
-    const [own] = part.slice(-1).map(({ cluster }) => cluster);
-    const open = openFor(part);
-    if (open) return formatRequestLine(bot, open, own && getClusterKey(own));
-    const lead = `🚫 *${own && formatClusterKey(own)} cannot move out of ${formatOcpName(ocp.name)} now.*`;
-    return [lead, ...listBlockers(part).map(({ text }) => escapeText(text, 600))].join('\n');
+  if (loaded.migrations.length > 0) return loaded;
+  const texts = migrations.map((migration) => {
+    const [primary] = migration.slice(-1).map(({ cluster }) => cluster);
+    const openRequest = findConflict(migration);
+    if (openRequest) return formatRequestLine(slack, openRequest, primary && getClusterKey(primary));
+    const intro = `🚫 *${primary && formatClusterKey(primary)} cannot move out of ${formatOcpName(ocp.name)} now.*`;
+    return [intro, ...listBlockers(migration).map(({ text }) => escapeText(text, 600))].join('\n');
   });
   const text = (await Promise.all(texts)).join('\n') || `${formatOcpName(ocp.name)} no longer lists it.`;
-  const standbys = read.flatMap((part) => listBlockers(part).flatMap(({ standby }) => standby ?? []));
-  return renderNoticeModal(text, renderStandbyButtons(target, standbys));
+  const standbys = migrations.flatMap((migration) =>
+    listBlockers(migration).flatMap(({ standby }) => standby ?? []),
+  );
+  return renderNoticeModal(text, renderStandbyButtons(selection, standbys));
 }
 
 /** The clusters that were chosen, or all that can go. Busy ones are there, too, so that the form says why they stay. */
 async function fetchSelectedMigrations(
-  { engine: world }: Pick<SlackContext, 'engine'>,
+  { engine }: Pick<SlackContext, 'engine'>,
   ocp: OcpClient,
   { clusters, withStandbys }: ClusterSelection,
   requests: readonly MigrationRequest[],
 ) {
-  const listed = (await ocp.listClusters()).filter((one) => !isMovedOut(one));
+  const listed = (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
   if (clusters === undefined) {
-    const { free, busy } = partitionByEligibility(listed, requests, world.trackedClusters.list());
+    const { free, busy } = partitionByEligibility(listed, requests, engine.trackedClusters.list());
     return [...selectFirstBatch(free, await ocp.fetchResources()), ...busy];
   }
-  const chosen = clusters.flatMap((key) => listed.filter((one) => getClusterKey(one) === key));
-  return groupWithStandbys(chosen, withStandbys ? listed : []);
+  const selected = clusters.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
+  return groupWithStandbys(selected, withStandbys ? listed : []);
 }

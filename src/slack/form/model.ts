@@ -36,8 +36,8 @@ export type ClusterSelection = Readonly<z.infer<typeof clusterSelectionSchema>>;
 /** Clusters, or a name as a person typed it. If the name is empty, Moveout asks which cluster. */
 export type FormSelection = ClusterSelection | string;
 
-export function encodeSelection(target: FormSelection): string {
-  return JSON.stringify(target);
+export function encodeSelection(selection: FormSelection): string {
+  return JSON.stringify(selection);
 }
 
 export function parseSelection(value = '""'): FormSelection {
@@ -90,17 +90,17 @@ export interface FormModel extends FormDraft, LoadedClusters, RenderContext {
 }
 
 export function getFormTakeoverPrompts({
-  takeoverRequirements: questions,
+  takeoverRequirements,
   migrations,
-  values: typed,
-  enteredSecrets: answers = {},
+  values,
+  enteredSecrets = {},
 }: FormModel): TakeoverPrompts | undefined {
-  if (questions === undefined) return undefined;
+  if (takeoverRequirements === undefined) return undefined;
   const clusters = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
-  const unlinked = questions.unlinked.filter((key) => clusters.includes(key));
-  const linked = questions.proxied.filter((key) => clusters.includes(key));
-  const proxied = typed.connectionMode === 'proxy' ? [...linked, ...unlinked] : linked;
-  return deriveTakeoverPrompts({ ...questions, clusters, proxied, unlinked }, answers);
+  const unlinked = takeoverRequirements.unlinked.filter((key) => clusters.includes(key));
+  const linked = takeoverRequirements.proxied.filter((key) => clusters.includes(key));
+  const proxied = values.connectionMode === 'proxy' ? [...linked, ...unlinked] : linked;
+  return deriveTakeoverPrompts({ ...takeoverRequirements, clusters, proxied, unlinked }, enteredSecrets);
 }
 
 export interface FormField {
@@ -114,19 +114,23 @@ export interface FormField {
 
 /** `whyOf`: why a part stays; undefined if it can go. */
 export function excludeMigrations<T extends LoadedClusters>(
-  from: T,
-  whyOf: (part: readonly ClusterFacts[]) => string | undefined,
+  loaded: T,
+  getExclusionReason: (migration: readonly ClusterFacts[]) => string | undefined,
 ): T {
-  const clustersOf = (part: readonly ClusterFacts[]) => part.map(({ cluster }) => cluster);
-  const stay = from.migrations.flatMap((part) => toExcludedClusters(clustersOf(part), whyOf(part)));
-  const migrations = from.migrations.filter((part) => whyOf(part) === undefined);
-  return { ...from, migrations, excluded: [...from.excluded, ...stay] };
+  const listClusters = (migration: readonly ClusterFacts[]) => migration.map(({ cluster }) => cluster);
+  const excluded = loaded.migrations.flatMap((migration) =>
+    toExcludedClusters(listClusters(migration), getExclusionReason(migration)),
+  );
+  const migrations = loaded.migrations.filter((migration) => getExclusionReason(migration) === undefined);
+  return { ...loaded, migrations, excluded: [...loaded.excluded, ...excluded] };
 }
 
 export function toFormValues(spec: RequestSpec, now: Date): FormValues {
   const { reason, approvers, start, keepClusterInfo, pauseAfterFirst = false, migrations, target } = spec;
-  const retainedHosts = migrations.flat().flatMap((move) => move.retainedHosts.map(({ address }) => address));
-  const isAhead = start.kind === 'at' && new Date(start.at) > now;
+  const retainedHosts = migrations
+    .flat()
+    .flatMap((clusterSpec) => clusterSpec.retainedHosts.map(({ address }) => address));
+  const isFutureStart = start.kind === 'at' && new Date(start.at) > now;
   return {
     reason,
     approvers,
@@ -134,27 +138,27 @@ export function toFormValues(spec: RequestSpec, now: Date): FormValues {
     target: target ?? MANUAL_TAKEOVER,
     keepClusterInfo,
     pauseAfterFirst,
-    ...(isAhead && { start }),
+    ...(isFutureStart && { start }),
   };
 }
 
 /** `parts`: all of the request. */
 function toPreflightPlan(
-  part: readonly ClusterFacts[],
+  migration: readonly ClusterFacts[],
   target?: string,
-  parts: FormModel['migrations'] = [part],
+  migrations: FormModel['migrations'] = [migration],
 ): MigrationPlan {
-  const keys = (all: readonly ClusterFacts[]) => all.map(({ cluster }) => getClusterKey(cluster));
-  return { together: keys(part), others: keys(parts.flat()), target };
+  const listKeys = (members: readonly ClusterFacts[]) => members.map(({ cluster }) => getClusterKey(cluster));
+  return { together: listKeys(migration), others: listKeys(migrations.flat()), target };
 }
 
 /** The rules that keep this part in its OCP now. */
-export function listBlockers(part: readonly ClusterFacts[], to?: string): Finding[] {
-  const plan = toPreflightPlan(part, to);
-  return part.flatMap((facts) =>
+export function listBlockers(migration: readonly ClusterFacts[], target?: string): Finding[] {
+  const plan = toPreflightPlan(migration, target);
+  return migration.flatMap((facts) =>
     runPreflight(facts, plan)
       .filter(({ level }) => level === 'blocker')
-      .map((one) => ({ ...one, text: prefixClusterKey(part, facts.cluster, one.text) })),
+      .map((finding) => ({ ...finding, text: prefixClusterKey(migration, facts.cluster, finding.text) })),
   );
 }
 
@@ -163,30 +167,28 @@ export function listFormHosts({ migrations }: FormModel): Host[] {
 }
 
 /** Into another OCP only offline hosts stay. */
-export function isHostRetained(
-  { takeoverRequirements: questions, values: typed }: FormModel,
-  host: Host,
-): boolean {
-  const isLeftOut = typed.retainedHosts?.includes(host.address) ?? isOffline(host);
-  return isLeftOut && (questions === undefined || isOffline(host));
+export function isHostRetained({ takeoverRequirements, values }: FormModel, host: Host): boolean {
+  const isDeselected = values.retainedHosts?.includes(host.address) ?? isOffline(host);
+  return isDeselected && (takeoverRequirements === undefined || isOffline(host));
 }
 
 /** Whether the others wait after the first one. By default only if there are many. */
-export function hasCanary({ migrations, values: typed }: FormModel): boolean {
+export function hasCanary({ migrations, values }: FormModel): boolean {
   return (
-    migrations.length > 1 && (typed.pauseAfterFirst ?? migrations.flat().length > MAX_CLUSTERS_WITHOUT_CANARY)
+    migrations.length > 1 &&
+    (values.pauseAfterFirst ?? migrations.flat().length > MAX_CLUSTERS_WITHOUT_CANARY)
   );
 }
 
 export function toRequestSpec(form: FormModel): RequestSpec {
-  const { userId: requester, values: typed, requiredApprovals, migrations, excluded, ocp } = form;
-  const { reason = '', approvers = [], start, keepClusterInfo } = typed;
+  const { userId, values, requiredApprovals, migrations, excluded, ocp } = form;
+  const { reason = '', approvers = [], start, keepClusterInfo } = values;
   const { timezone, offPeak = [] } = form.times.calendar;
-  const questions = getFormTakeoverPrompts(form);
-  const leaving = listFormHosts(form).filter((host) => !isHostRetained(form, host));
-  const hostIds = leaving.map(({ id }) => id);
+  const prompts = getFormTakeoverPrompts(form);
+  const hostsToDelete = listFormHosts(form).filter((host) => !isHostRetained(form, host));
+  const hostIds = hostsToDelete.map(({ id }) => id);
   return {
-    requester,
+    requester: userId,
     reason,
     approvers,
     start,
@@ -197,14 +199,18 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     ...(ocp.manualExportInstructions !== undefined && { exportedInConsole: true }),
     ...(hasCanary(form) && { pauseAfterFirst: true }),
     hours: { timezone, offPeak },
-    migrations: migrations.map((part) =>
-      part.map((facts) => {
-        const move = createClusterSpec(facts, hostIds, toPreflightPlan(part, questions?.ocp, migrations));
-        const isNew = ({ address }: Host) => questions?.newHosts.includes(address);
-        return facts.cluster.hosts.some(isNew) ? { ...move, addsHosts: true } : move;
+    migrations: migrations.map((migration) =>
+      migration.map((facts) => {
+        const clusterSpec = createClusterSpec(
+          facts,
+          hostIds,
+          toPreflightPlan(migration, prompts?.ocp, migrations),
+        );
+        const isNewHost = ({ address }: Host) => prompts?.newHosts.includes(address);
+        return facts.cluster.hosts.some(isNewHost) ? { ...clusterSpec, addsHosts: true } : clusterSpec;
       }),
     ),
-    ...(questions && { target: questions.ocp, proxied: [...questions.proxied] }),
+    ...(prompts && { target: prompts.ocp, proxied: [...prompts.proxied] }),
   };
 }
 
@@ -218,9 +224,9 @@ export function toPreviewRequest(form: FormModel): MigrationRequest {
 /** The request that has one of the clusters, or brings another one of its name and number. */
 export function findConflictingRequest(
   requests: readonly MigrationRequest[],
-  part: readonly ClusterFacts[],
+  migration: readonly ClusterFacts[],
   ocp: string,
 ) {
-  const claims = part.map(({ cluster }) => toLockKey(cluster, ocp));
-  return requests.find((request) => holdsAnyLock(request, claims));
+  const lockKeys = migration.map(({ cluster }) => toLockKey(cluster, ocp));
+  return requests.find((request) => holdsAnyLock(request, lockKeys));
 }

@@ -32,69 +32,78 @@ interface ClusterRejection {
 
 /** Asks the OCP whether the answers are right; throws if it is silent. `secrets`: also those from the program. `right`: not to be typed again. */
 export async function checkCredentials(
-  bot: Pick<SlackContext, 'engine' | 'log' | 'passwordAttempts'>,
-  answers: CredentialCheckInput,
+  slack: Pick<SlackContext, 'engine' | 'log' | 'passwordAttempts'>,
+  input: CredentialCheckInput,
 ) {
-  const { userId: person, migrations, spec } = answers;
-  const to = getOcpByName(bot.engine, answers.ocp);
-  const known = findOcpRecord(bot.engine.ocpRecords.list(), to.name);
-  const { readPassword } = bot.engine;
-  const read =
+  const { userId, migrations, spec } = input;
+  const target = getOcpByName(slack.engine, input.ocp);
+  const targetRecord = findOcpRecord(slack.engine.ocpRecords.list(), target.name);
+  const { readPassword } = slack.engine;
+  const provided =
     spec &&
     readPassword &&
-    (await fetchProvidedPasswords(readPassword, spec, migrations.flat(), answers.secrets));
-  const secrets = read?.secrets ?? answers.secrets;
-  const isStopped = read === undefined && bot.passwordAttempts.isBlocked(person);
-  if (isStopped) bot.log.warn('refused', { person, what: 'submit form', why: 'too many wrong passwords' });
-  const verdictOn = async (move: ClusterSpec, together: number): Promise<ClusterVerdict> => {
-    if (isStopped) return { kind: 'rejected', cluster: move, reason: LOCKOUT_MESSAGE, account: 'passwords' };
-    const missing = read?.missing[getClusterKey(move)];
+    (await fetchProvidedPasswords(readPassword, spec, migrations.flat(), input.secrets));
+  const secrets = provided?.secrets ?? input.secrets;
+  const isLockedOut = provided === undefined && slack.passwordAttempts.isBlocked(userId);
+  if (isLockedOut)
+    slack.log.warn('refused', { person: userId, what: 'submit form', why: 'too many wrong passwords' });
+  const checkCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
+    if (isLockedOut)
+      return { kind: 'rejected', cluster: clusterSpec, reason: LOCKOUT_MESSAGE, account: 'passwords' };
+    const missing = provided?.missing[getClusterKey(clusterSpec)];
     // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
-    const stage = { kind: 'before-move-out', clusterCount: together } as const;
-    const check = missing ?? (await runPrecheck(to, move, secrets, stage));
+    const stage = { kind: 'before-move-out', clusterCount } as const;
+    const check = missing ?? (await runPrecheck(target, clusterSpec, secrets, stage));
     if ('cannot' in check) {
-      const { kind, message: why } = check.cannot;
-      const answer = read || kind === undefined ? undefined : SECRET_FIELD_BY_FAILURE[kind];
+      const { kind, message } = check.cannot;
+      const secretField = provided || kind === undefined ? undefined : SECRET_FIELD_BY_FAILURE[kind];
       return {
         kind: 'rejected',
-        cluster: move,
-        reason: why,
-        account: answer === 'hosts' ? undefined : answer,
+        cluster: clusterSpec,
+        reason: message,
+        account: secretField === 'hosts' ? undefined : secretField,
       };
     }
     const { conflicts = [], newHosts } = check;
-    const lost = `Applications that log in by ${formatList(conflicts)} lose the database: OCP ${to.name} has that service name already.`;
-    const refusal = newHosts && known?.rejectedCredentials[newHosts.credentialId];
+    const conflictWarning = `Applications that log in by ${formatList(conflicts)} lose the database: OCP ${target.name} has that service name already.`;
+    const credentialRejection = newHosts && targetRecord?.rejectedCredentials[newHosts.credentialId];
     const warnings = [
-      ...(conflicts.length > 0 ? [lost] : []),
-      ...(refusal ? [`${refusal} Mend that SSH credential first, or this move stops half-way, too.`] : []),
+      ...(conflicts.length > 0 ? [conflictWarning] : []),
+      ...(credentialRejection
+        ? [`${credentialRejection} Mend that SSH credential first, or this move stops half-way, too.`]
+        : []),
     ];
-    return { kind: 'accepted', cluster: { ...move, warnings: [...move.warnings, ...warnings] } };
+    return {
+      kind: 'accepted',
+      cluster: { ...clusterSpec, warnings: [...clusterSpec.warnings, ...warnings] },
+    };
   };
   const queue = new PQueue({ concurrency: 4 });
-  const checked = await Promise.all(
-    migrations.map((part) => queue.addAll(part.map((move) => () => verdictOn(move, part.length)))),
+  const verdicts = await Promise.all(
+    migrations.map((migration) =>
+      queue.addAll(migration.map((clusterSpec) => () => checkCluster(clusterSpec, migration.length))),
+    ),
   );
-  const bad = checked.flat().filter((verdict) => verdict.kind === 'rejected');
-  const wrong = bad.filter(({ account }) => account !== undefined);
-  const accepted = checked
+  const rejections = verdicts.flat().filter((verdict) => verdict.kind === 'rejected');
+  const wrongPasswords = rejections.filter(({ account }) => account !== undefined);
+  const acceptedKeys = verdicts
     .flat()
-    .flatMap(({ kind, cluster: move }) => (kind === 'accepted' ? [getClusterKey(move)] : []));
+    .flatMap(({ kind, cluster }) => (kind === 'accepted' ? [getClusterKey(cluster)] : []));
   // A password that is right for another cluster is no guess.
-  const isGuess = ({ cluster: move, account = 'passwords' }: ClusterRejection) => {
+  const isGuess = ({ cluster, account = 'passwords' }: ClusterRejection) => {
     const passwords = secrets[account] ?? {};
-    return !accepted.some((key) => passwords[key] === passwords[getClusterKey(move)]);
+    return !acceptedKeys.some((key) => passwords[key] === passwords[getClusterKey(cluster)]);
   };
-  if (wrong.some(isGuess) && !isStopped) {
-    bot.passwordAttempts.recordFailure(person);
-    bot.log.warn('a wrong password of root@sys', { person });
+  if (wrongPasswords.some(isGuess) && !isLockedOut) {
+    slack.passwordAttempts.recordFailure(userId);
+    slack.log.warn('a wrong password of root@sys', { person: userId });
   }
   return {
     secrets,
-    wrongPasswords: wrong,
-    verifiedSecrets: omitWrongPasswords(answers.secrets, wrong),
-    migrations: checked.map((part) => part.map(({ cluster: move }) => move)),
-    rejections: bad.filter(({ account }) => account === undefined),
+    wrongPasswords,
+    verifiedSecrets: omitWrongPasswords(input.secrets, wrongPasswords),
+    migrations: verdicts.map((migration) => migration.map(({ cluster }) => cluster)),
+    rejections: rejections.filter(({ account }) => account === undefined),
   };
 }
 
@@ -102,31 +111,31 @@ export type CredentialCheckResult = Awaited<ReturnType<typeof checkCredentials>>
 
 function omitWrongPasswords(
   { key: _, ...secrets }: RequestSecrets,
-  wrong: readonly ClusterRejection[],
+  wrongPasswords: readonly ClusterRejection[],
 ): RequestSecrets {
-  let right: RequestSecrets = secrets;
-  for (const { cluster: move, account = 'passwords' } of wrong) {
-    const { [getClusterKey(move)]: _, ...others } = right[account] ?? {};
-    right = { ...right, [account]: others };
+  let verified: RequestSecrets = secrets;
+  for (const { cluster, account = 'passwords' } of wrongPasswords) {
+    const { [getClusterKey(cluster)]: _, ...others } = verified[account] ?? {};
+    verified = { ...verified, [account]: others };
   }
-  return right;
+  return verified;
 }
 
 /** The errors at the fields that the modal already shows. Undefined if it needs other fields. */
 export function toPasswordFieldErrors(
-  shown: TakeoverPrompts | undefined,
+  current: TakeoverPrompts | undefined,
   next: TakeoverPrompts | undefined,
-  wrong: readonly ClusterRejection[],
+  wrongPasswords: readonly ClusterRejection[],
 ): Record<string, string> | undefined {
-  const fields = shown?.passwords.map(getPasswordBlockId) ?? [];
-  const errors = (next?.passwords ?? []).flatMap((asked) => {
-    const first = wrong.find(
-      ({ account, cluster: move }) =>
-        account === asked.account && asked.clusters.includes(getClusterKey(move)),
+  const blockIds = current?.passwords.map(getPasswordBlockId) ?? [];
+  const errors = (next?.passwords ?? []).flatMap((prompt) => {
+    const rejection = wrongPasswords.find(
+      ({ account, cluster }) =>
+        account === prompt.account && prompt.clusters.includes(getClusterKey(cluster)),
     );
-    return first === undefined ? [] : [[getPasswordBlockId(asked), first.reason] as const];
+    return rejection === undefined ? [] : [[getPasswordBlockId(prompt), rejection.reason] as const];
   });
-  return errors.every(([field]) => fields.includes(field)) ? Object.fromEntries(errors) : undefined;
+  return errors.every(([field]) => blockIds.includes(field)) ? Object.fromEntries(errors) : undefined;
 }
 
 const LOCKOUT_MESSAGE = `Those were ${MAX_WRONG_PASSWORDS} wrong passwords. Try again in 15 minutes, or ask a colleague.`;

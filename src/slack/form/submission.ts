@@ -16,45 +16,45 @@ import { excludeMigrations, type FormModel, getFormTakeoverPrompts, toRequestSpe
 import { type CredentialCheckResult, checkCredentials, toPasswordFieldErrors } from './password-check.ts';
 import { renderForm, renderNoticeModal } from './view.ts';
 
-export async function submitForm(bot: SlackContext, viewId: string, form: FormModel, state: ViewState) {
-  const because = await bot.engine.users.checkRole(form.userId, 'requester');
-  if (because !== undefined) {
-    bot.log.warn('refused', { person: form.userId, what: 'submit form', why: because });
-    const text = formatAccessDenied(because, 'the channel');
+export async function submitForm(slack: SlackContext, viewId: string, form: FormModel, state: ViewState) {
+  const denial = await slack.engine.users.checkRole(form.userId, 'requester');
+  if (denial !== undefined) {
+    slack.log.warn('refused', { person: form.userId, what: 'submit form', why: denial });
+    const text = formatAccessDenied(denial, 'the channel');
     return { text, errors: { [PHRASE_BLOCK_ID]: text } };
   }
   const errors = validateFields(state, form);
   if (Object.keys(errors).length > 0) return { text: '', errors };
-  const unable = await validateApprovers(bot, form);
-  if (unable !== undefined) return rerenderForm(form, unable, { [APPROVERS_BLOCK_ID]: unable });
+  const approversError = await validateApprovers(slack, form);
+  if (approversError !== undefined)
+    return rerenderForm(form, approversError, { [APPROVERS_BLOCK_ID]: approversError });
 
   const spec = toRequestSpec(form);
   const secrets = parseFormSecrets(state, form);
-  const questions = getFormTakeoverPrompts(form);
-  if (questions === undefined) return submitOrReportConflict(bot, { viewId, spec, secrets });
-  const { requester: person, migrations } = spec;
-  const answers = { userId: person, ocp: questions.ocp, migrations, spec, secrets };
-  const checked = await checkCredentials(bot, answers).catch(toFailure);
-  if ('message' in checked)
-    return rerenderForm(form, checked.message, { [TARGET_OCP_BLOCK_ID]: checked.message });
-  if (checked.wrongPasswords.length + checked.rejections.length > 0)
-    return renderRemainingForm(form, checked);
-  return submitOrReportConflict(bot, {
+  const prompts = getFormTakeoverPrompts(form);
+  if (prompts === undefined) return submitOrReportConflict(slack, { viewId, spec, secrets });
+  const { requester, migrations } = spec;
+  const checkInput = { userId: requester, ocp: prompts.ocp, migrations, spec, secrets };
+  const result = await checkCredentials(slack, checkInput).catch(toFailure);
+  if ('message' in result)
+    return rerenderForm(form, result.message, { [TARGET_OCP_BLOCK_ID]: result.message });
+  if (result.wrongPasswords.length + result.rejections.length > 0) return renderRemainingForm(form, result);
+  return submitOrReportConflict(slack, {
     viewId,
-    spec: { ...spec, migrations: checked.migrations },
-    secrets: checked.secrets,
+    spec: { ...spec, migrations: result.migrations },
+    secrets: result.secrets,
   });
 }
 
 async function submitOrReportConflict(
-  bot: SlackContext,
-  asked: RequestSubmission,
+  slack: SlackContext,
+  submission: RequestSubmission,
 ): Promise<ModalResponse | undefined> {
-  const result = await submitRequest(bot.engine, asked);
+  const result = await submitRequest(slack.engine, submission);
   if ('opened' in result) return undefined;
-  const denial = { person: asked.spec.requester, what: 'submit form', why: 'cluster in open request' };
-  bot.log.warn('refused', { request: result.busy.request.id, ...denial });
-  const text = await formatRequestLine(bot, result.busy.request);
+  const denial = { person: submission.spec.requester, what: 'submit form', why: 'cluster in open request' };
+  slack.log.warn('refused', { request: result.busy.request.id, ...denial });
+  const text = await formatRequestLine(slack, result.busy.request);
   return { text, ...renderNoticeModal(text, []) };
 }
 
@@ -63,33 +63,42 @@ const DIFFERENT_PASSWORD_MESSAGE =
 
 function renderRemainingForm(
   form: FormModel,
-  { wrongPasswords: wrong, rejections: refused, verifiedSecrets: right }: CredentialCheckResult,
+  { wrongPasswords, rejections, verifiedSecrets }: CredentialCheckResult,
 ): ModalResponse {
-  const whyRefused = (part: readonly ClusterFacts[]) =>
-    refused.find(({ cluster: move }) =>
-      part.some(({ cluster }) => getClusterKey(cluster) === getClusterKey(move)),
+  const findRejectionReason = (migration: readonly ClusterFacts[]) =>
+    rejections.find(({ cluster: clusterSpec }) =>
+      migration.some(({ cluster }) => getClusterKey(cluster) === getClusterKey(clusterSpec)),
     )?.reason;
-  const taken = { ...excludeMigrations(form, whyRefused), enteredSecrets: right };
-  const tooMany =
-    getFormTakeoverPrompts(taken)?.passwords.flatMap((one) => (one.exceedsInputLimit ? one.clusters : [])) ??
-    [];
-  const next = excludeMigrations(taken, (part) =>
-    part.some(({ cluster }) => tooMany.includes(getClusterKey(cluster)))
+  const accepted = { ...excludeMigrations(form, findRejectionReason), enteredSecrets: verifiedSecrets };
+  const overLimitKeys =
+    getFormTakeoverPrompts(accepted)?.passwords.flatMap((prompt) =>
+      prompt.exceedsInputLimit ? prompt.clusters : [],
+    ) ?? [];
+  const remaining = excludeMigrations(accepted, (migration) =>
+    migration.some(({ cluster }) => overLimitKeys.includes(getClusterKey(cluster)))
       ? DIFFERENT_PASSWORD_MESSAGE
       : undefined,
   );
-  const why = refused[0]?.reason ?? '';
-  if (next.migrations.length === 0) return rerenderForm(form, why, { [TARGET_OCP_BLOCK_ID]: why });
-  const isWhole = next.migrations.length === form.migrations.length;
-  const errors = isWhole
-    ? toPasswordFieldErrors(getFormTakeoverPrompts(form), getFormTakeoverPrompts(next), wrong)
+  const reason = rejections[0]?.reason ?? '';
+  if (remaining.migrations.length === 0) return rerenderForm(form, reason, { [TARGET_OCP_BLOCK_ID]: reason });
+  const hasAllMigrations = remaining.migrations.length === form.migrations.length;
+  const errors = hasAllMigrations
+    ? toPasswordFieldErrors(getFormTakeoverPrompts(form), getFormTakeoverPrompts(remaining), wrongPasswords)
     : undefined;
-  const asked = wrong.find(({ cluster: move }) => !tooMany.includes(getClusterKey(move)));
-  return rerenderForm(next, asked?.reason, errors);
+  const wrongPassword = wrongPasswords.find(({ cluster }) => !overLimitKeys.includes(getClusterKey(cluster)));
+  return rerenderForm(remaining, wrongPassword?.reason, errors);
 }
 
 /** Shows the form again. `wrong`: why; not needed for clusters that stay, which the form names. `errors`: if the form needs no other fields. */
-function rerenderForm(form: FormModel, wrong?: string, errors?: ModalResponse['errors']): ModalResponse {
-  const why = wrong ?? form.excluded.at(-1)?.reason ?? '';
-  return { ...renderForm(form, wrong), text: `🚫 Nobody was asked. ${escapeText(why, 1_000)}`, errors };
+function rerenderForm(
+  form: FormModel,
+  errorMessage?: string,
+  errors?: ModalResponse['errors'],
+): ModalResponse {
+  const reason = errorMessage ?? form.excluded.at(-1)?.reason ?? '';
+  return {
+    ...renderForm(form, errorMessage),
+    text: `🚫 Nobody was asked. ${escapeText(reason, 1_000)}`,
+    errors,
+  };
 }

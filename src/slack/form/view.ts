@@ -34,24 +34,24 @@ export const FORM_CALLBACK_ID = 'form';
 export const OPEN_FORM_ACTION_ID = 'form.open';
 
 /** `wrong`: why the form comes back; a sentence. */
-export function renderForm(form: FormModel, wrong?: string): RenderedModal {
-  const { takeoverRequirements: questions, ocp, targetError: refusal } = form;
+export function renderForm(form: FormModel, errorMessage?: string): RenderedModal {
+  const { takeoverRequirements, ocp, targetError } = form;
   const request = toPreviewRequest(form);
   const duration = formatEstimatedDuration(request, form);
-  const first = compact([
+  const introLines = compact([
     ...formatFormHeader(form),
     duration && `If it is approved now, it takes ${duration}.`,
     ...formatPreflightWarnings(request.spec),
-    ...(questions?.isOcpEmpty ? formatEmptyTargetWarnings(questions) : []),
+    ...(takeoverRequirements?.isOcpEmpty ? formatEmptyTargetWarnings(takeoverRequirements) : []),
     ...formatKnownRisks(request, form).map((text) => `⚠ ${text}`),
   ]);
   const blocks: KnownBlock[] = [
-    ...buildSections(first, { maxBlocks: 20 }),
+    ...buildSections(introLines, { maxBlocks: 20 }),
     ...listVisibleFields(form).flatMap((field) => field.render(form)),
     ...(ocp.notice === undefined ? [] : [buildContextBlock(escapeText(ocp.notice, 1_000))]),
-    ...buildSections(formatFormFooter(form, request.spec, wrong), { maxBlocks: 5 }),
+    ...buildSections(formatFormFooter(form, request.spec, errorMessage), { maxBlocks: 5 }),
   ];
-  const buttons = { submit: refusal === undefined ? 'Ask for Approval' : 'Check Again', close: 'Cancel' };
+  const buttons = { submit: targetError === undefined ? 'Ask for Approval' : 'Check Again', close: 'Cancel' };
   return {
     view: buildModal({ callbackId: FORM_CALLBACK_ID, blocks, ...buttons, notifyOnClose: true }),
     session: form,
@@ -60,11 +60,11 @@ export function renderForm(form: FormModel, wrong?: string): RenderedModal {
 
 /** What people must set up once in a new OCP. */
 function formatEmptyTargetWarnings({ ocp, newHosts }: TakeoverRequirements): string[] {
-  const to = formatOcpName(ocp);
-  const clocks = `⚠ ${to} compares the clocks of new hosts by ping. Does your network block ping? ${formatClockCheckAdvice(to)} first.`;
+  const targetName = formatOcpName(ocp);
+  const clockWarning = `⚠ ${targetName} compares the clocks of new hosts by ping. Does your network block ping? ${formatClockCheckAdvice(targetName)} first.`;
   return [
-    `⚠ ${to} is new: set up its alert channels first (${to}, Alert Center), or nobody hears of alarms.`,
-    ...(newHosts.length > 0 ? [clocks] : []),
+    `⚠ ${targetName} is new: set up its alert channels first (${targetName}, Alert Center), or nobody hears of alarms.`,
+    ...(newHosts.length > 0 ? [clockWarning] : []),
   ];
 }
 
@@ -73,80 +73,82 @@ const CHECK_AGAIN_HINT = 'When that is mended, press Check Again. Or choose some
 
 /** Right above the button, where people look when the form comes back. */
 function formatFormFooter(
-  { targetError: refusal, migrations }: FormModel,
+  { targetError, migrations }: FormModel,
   spec: RequestSpec,
-  wrong?: string,
+  errorMessage?: string,
 ): string[] {
-  if (refusal !== undefined) return [];
-  const again = wrong === undefined ? [] : [`🚫 *${escapeText(wrong, 1_000)}*`, FILL_IN_HINT];
-  const stay = formatExcludedClusters(spec);
-  const [first = '', ...others] = migrations.flat().map(({ cluster }) => formatClusterKey(cluster));
-  const question = `Ask for ${others.length === 0 ? first : `the other ${others.length + 1}`}?`;
-  return [...again, ...stay.slice(0, -1), ...stay.slice(-1).map((last) => `${last} ${question}`)];
+  if (targetError !== undefined) return [];
+  const errorLines =
+    errorMessage === undefined ? [] : [`🚫 *${escapeText(errorMessage, 1_000)}*`, FILL_IN_HINT];
+  const excludedLines = formatExcludedClusters(spec);
+  const [firstName = '', ...otherNames] = migrations.flat().map(({ cluster }) => formatClusterKey(cluster));
+  const question = `Ask for ${otherNames.length === 0 ? firstName : `the other ${otherNames.length + 1}`}?`;
+  return [
+    ...errorLines,
+    ...excludedLines.slice(0, -1),
+    ...excludedLines.slice(-1).map((last) => `${last} ${question}`),
+  ];
 }
 
-function formatFormHeader({
-  migrations,
-  targetError: refusal,
-  ocp,
-  excluded,
-  values: typed,
-}: FormModel): string[] {
-  const spec = { migrations: migrations.map((part) => part.map(({ cluster }) => cluster)), excluded };
-  const all = spec.migrations.flat();
-  const names = spec.migrations.map((part) => formatMigrationName(spec, part));
-  const isRow = migrations.length > 1;
-  const factsOf = ({ type, status, obVersion, hosts, ...cluster }: Cluster) =>
+function formatFormHeader({ migrations, targetError, ocp, excluded, values }: FormModel): string[] {
+  const spec = {
+    migrations: migrations.map((migration) => migration.map(({ cluster }) => cluster)),
+    excluded,
+  };
+  const clusters = spec.migrations.flat();
+  const names = spec.migrations.map((migration) => formatMigrationName(spec, migration));
+  const isBatch = migrations.length > 1;
+  const formatFacts = ({ type, status, obVersion, hosts, ...cluster }: Cluster) =>
     compact([
-      all.length > 1 && formatClusterName(spec, cluster),
+      clusters.length > 1 && formatClusterName(spec, cluster),
       escapeText(`${type} · ${status}`, 40),
       obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
       pluralize(hosts.length, 'host'),
     ]).join(' · ');
   // The reason is right above the button, which may be out of sight.
-  const stay =
-    excluded.length === 0 || refusal !== undefined
+  const excludedLines =
+    excluded.length === 0 || targetError !== undefined
       ? []
       : [`Not ${formatClusterNames(spec, excluded)}: see the end of this form.`];
-  const below = [...(isRow ? [names.join(' · ')] : all.map(factsOf)), ...stay];
-  const what = isRow ? `${all.length} clusters` : names.join();
-  if (refusal !== undefined) {
-    const lead = `🚫 *${what} cannot move to ${formatOcpName(typed.target)} now.*`;
-    return [`${lead} ${escapeText(refusal, 1_000)}`, CHECK_AGAIN_HINT, ...below];
+  const detailLines = [...(isBatch ? [names.join(' · ')] : clusters.map(formatFacts)), ...excludedLines];
+  const subject = isBatch ? `${clusters.length} clusters` : names.join();
+  if (targetError !== undefined) {
+    const headline = `🚫 *${subject} cannot move to ${formatOcpName(values.target)} now.*`;
+    return [`${headline} ${escapeText(targetError, 1_000)}`, CHECK_AGAIN_HINT, ...detailLines];
   }
-  const keep = isRow ? 'The databases keep running.' : 'The database keeps running.';
-  const runs = all.every(({ status }) => status === 'RUNNING') ? ` ${keep}` : '';
-  return [`✓ *${what} can move out of ${formatOcpName(ocp.name)} now.*${runs}`, ...below];
+  const runningText = isBatch ? 'The databases keep running.' : 'The database keeps running.';
+  const runningNote = clusters.every(({ status }) => status === 'RUNNING') ? ` ${runningText}` : '';
+  return [`✓ *${subject} can move out of ${formatOcpName(ocp.name)} now.*${runningNote}`, ...detailLines];
 }
 
 /** The standbys that must go first: with their primary, or alone. */
 export function renderStandbyButtons(
-  target: ClusterSelection,
+  selection: ClusterSelection,
   standbys: readonly ClusterIdentity[],
 ): Button[] {
-  const alone = standbys.slice(0, 3).map((standby, at) => {
+  const standbyButtons = standbys.slice(0, 3).map((standby, index) => {
     const value = encodeSelection({ ocp: standby.ocp, clusters: [getClusterKey(standby)] });
-    return buildButton(`Move Out ${getClusterKey(standby)}`, `${OPEN_FORM_ACTION_ID}.${at}`, value);
+    return buildButton(`Move Out ${getClusterKey(standby)}`, `${OPEN_FORM_ACTION_ID}.${index}`, value);
   });
-  const canGoTogether = !target.withStandbys && standbys.some(({ ocp }) => ocp === target.ocp);
+  const canGoTogether = !selection.withStandbys && standbys.some(({ ocp }) => ocp === selection.ocp);
   const label = standbys.length === 1 ? 'Move Both' : 'Move All';
-  const together = buildButton(
+  const groupButton = buildButton(
     label,
     `${OPEN_FORM_ACTION_ID}.both`,
-    encodeSelection({ ...target, withStandbys: true }),
+    encodeSelection({ ...selection, withStandbys: true }),
   );
-  return canGoTogether ? [together, ...alone] : alone;
+  return canGoTogether ? [groupButton, ...standbyButtons] : standbyButtons;
 }
 
 /** Reads the clusters of its modal again. A button has no room for 50 names. */
 export const CHECK_AGAIN_ACTION_ID = `${OPEN_FORM_ACTION_ID}.again`;
 
 /** Shown instead of the form. `text` is mrkdwn; `helps`: buttons beside Check Again, which is there only with them. */
-export function renderNoticeModal(text: string, helps?: readonly Button[]): RenderedModal {
+export function renderNoticeModal(text: string, extraButtons?: readonly Button[]): RenderedModal {
   const row =
-    helps === undefined
+    extraButtons === undefined
       ? []
-      : buildButtonRow([...helps, buildButton('Check Again', CHECK_AGAIN_ACTION_ID, 'again')]);
+      : buildButtonRow([...extraButtons, buildButton('Check Again', CHECK_AGAIN_ACTION_ID, 'again')]);
   return {
     view: buildModal({
       callbackId: FORM_CALLBACK_ID,
@@ -157,7 +159,8 @@ export function renderNoticeModal(text: string, helps?: readonly Button[]): Rend
 
 /** Opens the form for all clusters that can go. Which ones is decided when it is pressed. */
 export function renderSelectAllButton(ocp: string, count: number): Button {
-  const all = count === 1 ? 'The one that can go' : `All ${count} that can go`;
-  const label = count > MAX_CLUSTERS_PER_REQUEST ? `The next ${MAX_CLUSTERS_PER_REQUEST} of ${count}` : all;
+  const allLabel = count === 1 ? 'The one that can go' : `All ${count} that can go`;
+  const label =
+    count > MAX_CLUSTERS_PER_REQUEST ? `The next ${MAX_CLUSTERS_PER_REQUEST} of ${count}` : allLabel;
   return buildButton(label, `${OPEN_FORM_ACTION_ID}.all`, encodeSelection({ ocp, withStandbys: true }));
 }

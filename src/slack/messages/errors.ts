@@ -13,11 +13,11 @@ const getAccessDeniedTexts = (channel: string): Readonly<Record<RoleDenial, stri
 });
 
 /** `channel`: a link to the channel of all cards. */
-export function formatAccessDenied(because: RoleDenial, channel: string): string {
-  return getAccessDeniedTexts(channel)[because];
+export function formatAccessDenied(denial: RoleDenial, channel: string): string {
+  return getAccessDeniedTexts(channel)[denial];
 }
 
-export function formatDenial(refusal: Denial, request: MigrationRequest, channel: string): string {
+export function formatDenial(denial: Denial, request: MigrationRequest, channel: string): string {
   const texts: Readonly<Record<Denial, string>> = {
     ...getAccessDeniedTexts(channel),
     'own-request': 'This is your own request. Somebody else must approve it.',
@@ -30,15 +30,15 @@ export function formatDenial(refusal: Denial, request: MigrationRequest, channel
     'reason-missing': 'Say why, so that the requester knows what to change.',
     'action-unavailable': formatActionUnavailable(request),
   };
-  return texts[refusal];
+  return texts[denial];
 }
 
 function formatActionUnavailable({ approvals, isApproved, migrations }: MigrationRequest): string {
-  const last = approvals.at(-1)?.user;
+  const lastApprover = approvals.at(-1)?.user;
   return isApproved &&
-    last !== undefined &&
+    lastApprover !== undefined &&
     migrations.every(({ history }) => history.startedAt === undefined)
-    ? `${formatMention(last)} approved it a moment ago.`
+    ? `${formatMention(lastApprover)} approved it a moment ago.`
     : 'That is not possible any more. The card shows where it stands.';
 }
 
@@ -49,7 +49,7 @@ export const INTERNAL_ERROR_MESSAGE =
 /** For a click or a form that has failed. After `NotKnown` it may have been saved, so the text does not deny that. */
 export function formatActionError(error: unknown): string {
   if (error instanceof StorageError) return `Nothing was saved: ${error.message} Try again.`;
-  const failed = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR_MESSAGE;
-  const lead = error instanceof WriteOutcomeUnknownError ? error.message : failed;
-  return `${lead} \`/moveout status\` shows what was saved.`;
+  const generalText = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR_MESSAGE;
+  const summary = error instanceof WriteOutcomeUnknownError ? error.message : generalText;
+  return `${summary} \`/moveout status\` shows what was saved.`;
 }

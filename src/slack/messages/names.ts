@@ -17,14 +17,14 @@ export function formatClusterKey(cluster: ClusterName): string {
 
 /** The shortest unambiguous name in a request, such as `payments`. If the request has only one cluster, it comes with its number. */
 export function formatClusterName({ migrations, excluded }: NamingScope, cluster: ClusterName): string {
-  const all = [...migrations.flat(), ...excluded];
-  const isClear = all.length > 1 && all.filter(({ name }) => name === cluster.name).length === 1;
-  return isClear ? escapeText(cluster.name) : formatClusterKey(cluster);
+  const clusters = [...migrations.flat(), ...excluded];
+  const isUnique = clusters.length > 1 && clusters.filter(({ name }) => name === cluster.name).length === 1;
+  return isUnique ? escapeText(cluster.name) : formatClusterKey(cluster);
 }
 
 /** What moves together: `orders`, or `orders with orders2`. */
-export function formatMigrationName(spec: NamingScope, moves: readonly ClusterName[]): string {
-  const names = moves.map((move) => formatClusterName(spec, move));
+export function formatMigrationName(spec: NamingScope, clusterSpecs: readonly ClusterName[]): string {
+  const names = clusterSpecs.map((clusterSpec) => formatClusterName(spec, clusterSpec));
   const standbys = names.slice(0, -1).join(' and ');
   return `${names.at(-1) ?? ''}${standbys === '' ? '' : ` with ${standbys}`}`;
 }
@@ -35,10 +35,10 @@ export const MAX_LISTED_NAMES = 8;
 export function formatClusterNames(
   spec: NamingScope,
   clusters: readonly ClusterName[],
-  most = MAX_LISTED_NAMES,
+  maxNames = MAX_LISTED_NAMES,
 ): string {
-  if (clusters.length > most) return `${clusters.length} clusters`;
-  return clusters.map((one) => formatClusterName(spec, one)).join(', ');
+  if (clusters.length > maxNames) return `${clusters.length} clusters`;
+  return clusters.map((cluster) => formatClusterName(spec, cluster)).join(', ');
 }
 
 export function formatOcpName(name = ''): string {
@@ -48,9 +48,9 @@ export function formatOcpName(name = ''): string {
 /** The OCP that the clusters leave, or the one that takes them over. */
 export function formatOcpByRole(
   { source, target }: Pick<RequestSpec, 'source' | 'target'>,
-  side: OcpRole = 'source',
+  role: OcpRole = 'source',
 ): string {
-  return formatOcpName(side === 'source' ? source : target);
+  return formatOcpName(role === 'source' ? source : target);
 }
 
 export function formatRoute({ source, target }: Pick<RequestSpec, 'source' | 'target'>): string {
@@ -65,9 +65,9 @@ export function formatHostNames(names: readonly string[]): string {
 }
 
 export function formatHostCount(
-  moves: readonly Pick<ClusterSpec, 'hostsToDelete' | 'retainedHosts'>[],
+  clusterSpecs: readonly Pick<ClusterSpec, 'hostsToDelete' | 'retainedHosts'>[],
 ): string {
-  const leaving = moves.flatMap(({ hostsToDelete }) => hostsToDelete).length;
-  const all = leaving + moves.flatMap(({ retainedHosts }) => retainedHosts).length;
-  return `with ${leaving === all ? '' : `${leaving} of `}${pluralize(all, 'host')}`;
+  const leaving = clusterSpecs.flatMap(({ hostsToDelete }) => hostsToDelete).length;
+  const total = leaving + clusterSpecs.flatMap(({ retainedHosts }) => retainedHosts).length;
+  return `with ${leaving === total ? '' : `${leaving} of `}${pluralize(total, 'host')}`;
 }

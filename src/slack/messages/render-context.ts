@@ -10,7 +10,7 @@ import type { Clocks } from '../../engine/time.ts';
 export interface RenderContext {
   readonly now: Date;
   readonly times: Pick<SchedulePolicy, 'calendar'>;
-  readonly getRuntime?: (request: MigrationRequest, part: number) => RuntimeState;
+  readonly getRuntime?: (request: MigrationRequest, index: number) => RuntimeState;
   readonly warnings?: (request: MigrationRequest) => readonly MigrationWarning[];
   /** The clusters of which Moveout keeps a record, with what they need now. */
   readonly checkedClusters?: readonly ClusterFollowUps[];
@@ -20,19 +20,20 @@ export interface RenderContext {
 }
 
 export function createRenderContext(
-  world: EngineCaches &
+  engine: EngineCaches &
     Clocks &
     Pick<EngineContext, 'trackedClusters' | 'ocpRecords' | 'schedulePolicy' | 'timeouts' | 'internalErrors'>,
 ) {
-  const seen = (request: MigrationRequest, part: number) => world.runtimeStates.get(request.id, part);
-  const warnings = (request: MigrationRequest) => deriveWarnings(world, request);
-  const { clock, schedulePolicy: times, ocpRecords, durationHistory } = world;
+  const getRuntime = (request: MigrationRequest, index: number) =>
+    engine.runtimeStates.get(request.id, index);
+  const warnings = (request: MigrationRequest) => deriveWarnings(engine, request);
+  const { clock, schedulePolicy, ocpRecords, durationHistory } = engine;
   return {
     now: clock.now(),
-    times,
-    getRuntime: seen,
+    times: schedulePolicy,
+    getRuntime,
     warnings,
-    checkedClusters: listClusterFollowUps(world),
+    checkedClusters: listClusterFollowUps(engine),
     ocpRecords: ocpRecords.list(),
     pastMigrations: durationHistory.list(),
   };

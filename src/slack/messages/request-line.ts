@@ -11,35 +11,37 @@ import { formatRequestStatus } from './status.ts';
 import { formatDayAndTime } from './time.ts';
 
 /** One line about a request: its state, and a link to its card. With `cluster`: the end of that cluster's move, if it has ended. */
-export async function formatRequestLine(bot: SlackContext, request: MigrationRequest, cluster?: string) {
+export async function formatRequestLine(slack: SlackContext, request: MigrationRequest, cluster?: string) {
   const { spec, id, endedAt, migrations } = request;
-  const about = createRenderContext(bot.engine);
-  const { icon: mark, headline } = formatRequestStatus(request, about);
-  const own = migrations.find(
+  const context = createRenderContext(slack.engine);
+  const { icon, headline } = formatRequestStatus(request, context);
+  const endedMigration = migrations.find(
     ({ outcome, clusterSpecs }) =>
-      outcome !== undefined && cluster && clusterSpecs.some((move) => matchesClusterName(cluster, move)),
+      outcome !== undefined &&
+      cluster &&
+      clusterSpecs.some((clusterSpec) => matchesClusterName(cluster, clusterSpec)),
   );
   const text =
-    own &&
-    `${getOutcomeIcon(request, own, about)} ${formatMigrationName(spec, own.clusterSpecs)} ${formatCurrentLocation(request, own, about)}`;
+    endedMigration &&
+    `${getOutcomeIcon(request, endedMigration, context)} ${formatMigrationName(spec, endedMigration.clusterSpecs)} ${formatCurrentLocation(request, endedMigration, context)}`;
   return [
-    (text ?? `${mark} ${headline}`).replace(/\.$/, ''),
+    (text ?? `${icon} ${headline}`).replace(/\.$/, ''),
     `asked by ${formatMention(spec.requester)}`,
-    ...(endedAt === undefined ? [] : [formatDayAndTime(endedAt, about)]),
-    formatLink(await bot.fetchCardLink(id), id),
+    ...(endedAt === undefined ? [] : [formatDayAndTime(endedAt, context)]),
+    formatLink(await slack.fetchCardLink(id), id),
   ].join(' · ');
 }
 
 /** The lines of the card for what runs or has stopped, and a line each for what waits. */
 export async function formatStatusLines(
-  bot: SlackContext,
-  open: readonly MigrationRequest[],
+  slack: SlackContext,
+  requests: readonly MigrationRequest[],
 ): Promise<string[]> {
   // Without the needs: `answerStatus` shows them separately, with their buttons.
-  const about = { ...createRenderContext(bot.engine), checkedClusters: [] };
-  const texts = open.map(async (request) => {
-    const { lines: why, details: more } = formatRequestStatus(request, about);
-    return [await formatRequestLine(bot, request), ...(request.isApproved ? [...why, ...more] : [])];
+  const context = { ...createRenderContext(slack.engine), checkedClusters: [] };
+  const texts = requests.map(async (request) => {
+    const { lines, details } = formatRequestStatus(request, context);
+    return [await formatRequestLine(slack, request), ...(request.isApproved ? [...lines, ...details] : [])];
   });
   return (await Promise.all(texts)).flat();
 }

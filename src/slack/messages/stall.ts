@@ -13,65 +13,76 @@ import { formatHostNames, formatMigrationName, formatOcpByRole, formatOcpName } 
 import type { RenderContext } from './render-context.ts';
 import { formatTime } from './time.ts';
 
-export function formatStall(request: MigrationRequest, part: Migration, about: RenderContext) {
-  const isUnclear = part.stallReason === 'unreachable' || part.stallReason === 'outcome-unknown';
+export function formatStall(request: MigrationRequest, migration: Migration, context: RenderContext) {
+  const isUnclear = migration.stallReason === 'unreachable' || migration.stallReason === 'outcome-unknown';
   return {
     icon: isUnclear ? '❓' : '❌',
-    texts: [formatStallHeadline(request, part, about), formatStallAdvice(request, part, about)],
+    texts: [formatStallHeadline(request, migration, context), formatStallAdvice(request, migration, context)],
   };
 }
 
-function formatStallHeadline(request: MigrationRequest, part: Migration, about: RenderContext): string {
+function formatStallHeadline(
+  request: MigrationRequest,
+  migration: Migration,
+  context: RenderContext,
+): string {
   const { spec } = request;
-  const { stallReason, knownLocations, history, clusterSpecs } = part;
+  const { stallReason, knownLocations, history, clusterSpecs } = migration;
   const name = formatMigrationName(spec, clusterSpecs);
-  const runs = areClustersRunning(request, part, about) ? ' Its database runs.' : '';
-  if (stallReason === 'managed-twice') return `Both OCPs list ${name}.${runs}`;
-  const alone = listUnmanagedClusters(request, part, about);
+  const runningNote = areClustersRunning(request, migration, context) ? ' Its database runs.' : '';
+  if (stallReason === 'managed-twice') return `Both OCPs list ${name}.${runningNote}`;
+  const unmanaged = listUnmanagedClusters(request, migration, context);
   // Somebody else has moved or deleted the cluster, so Moveout does not know whether its database runs.
-  if (alone.length > 0 && stallReason === 'moved-externally' && history.movedOutAt === undefined)
-    return `${formatOcpName(spec.source)} does not list ${formatMigrationName(spec, alone)} any more.`;
-  if (alone.length > 0) return `${formatUnmanaged(request, part, about)}: alarms and backups are off.`;
+  if (unmanaged.length > 0 && stallReason === 'moved-externally' && history.movedOutAt === undefined)
+    return `${formatOcpName(spec.source)} does not list ${formatMigrationName(spec, unmanaged)} any more.`;
+  if (unmanaged.length > 0)
+    return `${formatUnmanaged(request, migration, context)}: alarms and backups are off.`;
   if (stallReason === 'outcome-unknown')
-    return `It is not known whether the move of ${name} has begun.${runs}`;
-  const { locations = {}, inconclusiveOcps = [] } = getMigrationRuntime(request, part, about);
-  if (Object.values(locations).includes('other')) return `The move of ${name} stopped.${runs}`;
-  const isNew =
-    findSucceededTakeover(part)?.ocp === 'target' ||
+    return `It is not known whether the move of ${name} has begun.${runningNote}`;
+  const { locations = {}, inconclusiveOcps = [] } = getMigrationRuntime(request, migration, context);
+  if (Object.values(locations).includes('other')) return `The move of ${name} stopped.${runningNote}`;
+  const isInTarget =
+    findSucceededTakeover(migration)?.ocp === 'target' ||
     [...Object.values(locations), ...Object.values(knownLocations)].includes('target');
-  const ocp = formatOcpByRole(spec, isNew ? 'target' : 'source');
-  const when = formatTime(history.stall?.at ?? '', about);
+  const ocp = formatOcpByRole(spec, isInTarget ? 'target' : 'source');
+  const when = formatTime(history.stall?.at ?? '', context);
   const lead = inconclusiveOcps.map(formatOcpName).includes(ocp) ? 'It is not known whether ' : '';
-  return `The move of ${name} stopped at ${when}.${runs} ${lead}${ocp} still watches it.`;
+  return `The move of ${name} stopped at ${when}.${runningNote} ${lead}${ocp} still watches it.`;
 }
 
 /** `The database payments runs, but no OCP watches it`, or only what is known of that. */
 export function formatUnmanaged(
   request: MigrationRequest,
-  part: Migration,
-  about: RenderContext,
-  watches = 'watches',
+  migration: Migration,
+  context: RenderContext,
+  verb = 'watches',
 ) {
-  const names = formatMigrationName(request.spec, listUnmanagedClusters(request, part, about));
-  return areClustersRunning(request, part, about)
-    ? `The database ${names} runs, but no OCP ${watches} it`
-    : `No OCP ${watches} ${names}`;
+  const names = formatMigrationName(request.spec, listUnmanagedClusters(request, migration, context));
+  return areClustersRunning(request, migration, context)
+    ? `The database ${names} runs, but no OCP ${verb} it`
+    : `No OCP ${verb} ${names}`;
 }
 
-function getMigrationRuntime(request: MigrationRequest, part: Migration, about: RenderContext): RuntimeState {
-  return about.getRuntime?.(request, request.migrations.indexOf(part)) ?? {};
+function getMigrationRuntime(
+  request: MigrationRequest,
+  migration: Migration,
+  context: RenderContext,
+): RuntimeState {
+  return context.getRuntime?.(request, request.migrations.indexOf(migration)) ?? {};
 }
 
 /** Whether OCP last listed all clusters of the part as RUNNING. */
 export function areClustersRunning(
   request: MigrationRequest,
-  part: Migration,
-  about: RenderContext,
+  migration: Migration,
+  context: RenderContext,
 ): boolean {
-  const { clusterSummaries: records = {} } = getMigrationRuntime(request, part, about);
-  return part.clusterSpecs.every((move) => {
-    const key = getClusterKey(move);
-    return (records[key]?.status ?? part.history.statuses[key] ?? move.status) === 'RUNNING';
+  const { clusterSummaries = {} } = getMigrationRuntime(request, migration, context);
+  return migration.clusterSpecs.every((clusterSpec) => {
+    const key = getClusterKey(clusterSpec);
+    return (
+      (clusterSummaries[key]?.status ?? migration.history.statuses[key] ?? clusterSpec.status) === 'RUNNING'
+    );
   });
 }
 
@@ -85,19 +96,22 @@ function findSucceededTakeover({ operation }: Migration): Operation | undefined 
 /** The clusters that no OCP has, by the last look at the OCPs. If that did not tell, by what Moveout's calls have done. */
 export function listUnmanagedClusters(
   request: MigrationRequest,
-  part: Migration,
-  about: RenderContext,
+  migration: Migration,
+  context: RenderContext,
 ): readonly ClusterSpec[] {
-  const { knownLocations, operation, history, clusterSpecs } = part;
-  const { locations = {} } = getMigrationRuntime(request, part, about);
+  const { knownLocations, operation, history, clusterSpecs } = migration;
+  const { locations = {} } = getMigrationRuntime(request, migration, context);
   const isGone =
     operation.kind === 'succeeded' || (operation.kind === 'task' && history.stall?.task?.isGone === true);
-  const left = isGone && operation.intent.kind === 'move-out' ? operation.intent.cluster : undefined;
-  return clusterSpecs.filter((move) => {
-    const key = getClusterKey(move);
-    const place = locations[key] ?? 'unknown';
-    if (place !== 'unknown') return place === 'none';
-    return key === left || (knownLocations[key] === 'none' && findSucceededTakeover(part)?.cluster !== key);
+  const movedOutKey = isGone && operation.intent.kind === 'move-out' ? operation.intent.cluster : undefined;
+  return clusterSpecs.filter((clusterSpec) => {
+    const key = getClusterKey(clusterSpec);
+    const location = locations[key] ?? 'unknown';
+    if (location !== 'unknown') return location === 'none';
+    return (
+      key === movedOutKey ||
+      (knownLocations[key] === 'none' && findSucceededTakeover(migration)?.cluster !== key)
+    );
   });
 }
 
@@ -114,40 +128,44 @@ function createReasonContext(
   };
 }
 
-export function formatStallReason(request: Pick<MigrationRequest, 'spec'>, part: Migration): string {
-  return getStallMessage(part)?.says(createReasonContext(request, part)) ?? '';
+export function formatStallReason(request: Pick<MigrationRequest, 'spec'>, migration: Migration): string {
+  return getStallMessage(migration)?.says(createReasonContext(request, migration)) ?? '';
 }
 
-export function formatStallRemedy(request: Pick<MigrationRequest, 'spec'>, part: Migration): string {
-  return getStallMessage(part)?.helps(createReasonContext(request, part)) ?? '';
+export function formatStallRemedy(request: Pick<MigrationRequest, 'spec'>, migration: Migration): string {
+  return getStallMessage(migration)?.helps(createReasonContext(request, migration)) ?? '';
 }
 
-function formatStallAdvice(request: MigrationRequest, part: Migration, about: RenderContext): string {
-  const { history } = part;
+function formatStallAdvice(request: MigrationRequest, migration: Migration, context: RenderContext): string {
+  const { history } = migration;
   // The instruction about hosts must end the text: anything appended would read as part of "Do not delete the cluster".
-  if (isStalledOnHosts(part))
-    return `${formatStallReason(request, part)} ${formatStallRemedy(request, part)}.`;
-  const can = getAvailableActions(request, getMigrationRuntime(request, part, about).locations);
-  const on = can.includes('roll-forward') ? `On to ${formatOcpName(request.spec.target)}` : '';
-  const way = can.includes('roll-back') ? formatRollbackLabel(request, part, about) : on;
+  if (isStalledOnHosts(migration))
+    return `${formatStallReason(request, migration)} ${formatStallRemedy(request, migration)}.`;
+  const actions = getAvailableActions(request, getMigrationRuntime(request, migration, context).locations);
+  const rollForwardLabel = actions.includes('roll-forward')
+    ? `On to ${formatOcpName(request.spec.target)}`
+    : '';
+  const alternative = actions.includes('roll-back')
+    ? formatRollbackLabel(request, migration, context)
+    : rollForwardLabel;
   // Without this, Retry seems to have done nothing. If the cluster has left since, the trouble is another one.
-  const last = history.decisions.at(-1);
-  const again =
-    last?.action === 'retry' && (history.movedOutAt ?? '') < last.at
-      ? `Retried at ${formatTime(last.at, about)}. `
+  const lastDecision = history.decisions.at(-1);
+  const retryNote =
+    lastDecision?.action === 'retry' && (history.movedOutAt ?? '') < lastDecision.at
+      ? `Retried at ${formatTime(lastDecision.at, context)}. `
       : '';
-  return `${again}${formatStallReason(request, part)} ${formatStallRemedy(request, part)}${way && `, or press ${way}`}.`;
+  return `${retryNote}${formatStallReason(request, migration)} ${formatStallRemedy(request, migration)}${alternative && `, or press ${alternative}`}.`;
 }
 
 /** The label of the button that undoes a move. A cluster that has not left cannot go back, so there it says Keep. */
 export function formatRollbackLabel(
   request: MigrationRequest,
-  part: Migration,
-  about: RenderContext,
+  migration: Migration,
+  context: RenderContext,
 ): string {
   const { spec } = request;
-  const isOut = listUnmanagedClusters(request, part, about).length > 0;
-  return isOut
+  const isUnmanaged = listUnmanagedClusters(request, migration, context).length > 0;
+  return isUnmanaged
     ? `Back to ${formatOcpName(spec.source)}`
-    : `Keep ${formatMigrationName(spec, part.clusterSpecs)} in ${formatOcpName(spec.source)}`;
+    : `Keep ${formatMigrationName(spec, migration.clusterSpecs)} in ${formatOcpName(spec.source)}`;
 }

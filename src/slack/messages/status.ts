@@ -53,32 +53,40 @@ import {
 } from './time.ts';
 
 /** Texts of one line. The headline tells everything that matters by itself; `lines`: why, and what to do; `more`: where the clusters are, and what is at risk. */
-export function formatRequestStatus(request: MigrationRequest, about: RenderContext) {
+export function formatRequestStatus(request: MigrationRequest, context: RenderContext) {
   const { spec, migrations, isApproved } = request;
-  const { icon: mark, texts } = formatCurrentState(request, about);
-  const held = listBlockedIndexes(request).flatMap((at) => migrations[at] ?? []);
-  const heldTexts = formatGroupedLines(spec, held, (part) => formatBlockedMigration(request, part, about));
-  const [headline = '', ...lines] = [...texts, ...heldTexts];
-  const isRow = migrations.length > 1 && isApproved && !hasEnded(request);
+  const { icon, texts } = formatCurrentState(request, context);
+  const blocked = listBlockedIndexes(request).flatMap((index) => migrations[index] ?? []);
+  const blockedLines = formatGroupedLines(spec, blocked, (migration) =>
+    formatBlockedMigration(request, migration, context),
+  );
+  const [headline = '', ...lines] = [...texts, ...blockedLines];
+  const isBatch = migrations.length > 1 && isApproved && !hasEnded(request);
   const risks = [
-    ...formatKnownRisks(request, about),
-    ...listPersistentWarnings(request, about).map((one) => formatWarning(request, one, about)),
-    ...formatFollowUpSummary(request, about),
+    ...formatKnownRisks(request, context),
+    ...listPersistentWarnings(request, context).map((warning) => formatWarning(request, warning, context)),
+    ...formatFollowUpSummary(request, context),
   ];
-  const more = [...(isRow ? formatSequenceLines(request, about) : []), ...risks.map((text) => `⚠ ${text}`)];
-  const hasInternalError = about.warnings?.(request).some(({ kind }) => kind === 'internal-error');
-  return { icon: hasInternalError && mark === '▶' ? '⚠' : mark, headline, lines, details: more };
+  const details = [
+    ...(isBatch ? formatSequenceLines(request, context) : []),
+    ...risks.map((text) => `⚠ ${text}`),
+  ];
+  const hasInternalError = context.warnings?.(request).some(({ kind }) => kind === 'internal-error');
+  return { icon: hasInternalError && icon === '▶' ? '⚠' : icon, headline, lines, details };
 }
 
 /** Where the clusters of a request are, and why some are not where it should take them. */
-function formatSequenceLines(request: MigrationRequest, about: RenderContext): string[] {
+function formatSequenceLines(request: MigrationRequest, context: RenderContext): string[] {
   const { spec, migrations } = request;
-  const hasMovedAgain = (part: Migration) => hasSucceeded(part) && !isAtDestination(request, part, about);
-  const others = migrations.filter((part) => isAbandonedWithReason(part) || hasMovedAgain(part));
+  const hasMovedAgain = (migration: Migration) =>
+    hasSucceeded(migration) && !isAtDestination(request, migration, context);
+  const others = migrations.filter(
+    (migration) => isAbandonedWithReason(migration) || hasMovedAgain(migration),
+  );
   return compact([
-    formatOverviewLine(request, about),
+    formatOverviewLine(request, context),
     isCanaryPending(request) && migrations.some(isPending) && CANARY_NOTICE,
-    ...formatGroupedLines(spec, others, (part) => formatCurrentLocation(request, part, about)),
+    ...formatGroupedLines(spec, others, (migration) => formatCurrentLocation(request, migration, context)),
   ]);
 }
 
@@ -94,63 +102,66 @@ export function listPersistentWarnings(
   request: MigrationRequest,
   { warnings }: RenderContext,
 ): readonly MigrationWarning[] {
-  return warnings?.(request).filter((one) => !isUnreachableWarning(one)) ?? [];
+  return warnings?.(request).filter((warning) => !isUnreachableWarning(warning)) ?? [];
 }
 
 function formatCurrentState(
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
 ): { readonly icon: string; readonly texts: string[] } {
-  if (hasEnded(request)) return formatRequestOutcome(request, about);
+  if (hasEnded(request)) return formatRequestOutcome(request, context);
   const next = selectNextMigration(request);
-  const part = findActiveMigration(request);
+  const migration = findActiveMigration(request);
   if (next === 'approval') return { icon: '⏳', texts: [formatApprovalQuestion(request)] };
-  if (part?.stallReason !== undefined) return formatStall(request, part, about);
-  if (next === 'Continue') return { icon: '⏸', texts: [formatPause(request, about)] };
+  if (migration?.stallReason !== undefined) return formatStall(request, migration, context);
+  if (next === 'Continue') return { icon: '⏸', texts: [formatPause(request, context)] };
   // No text here: `describe` adds one for each part that could not begin.
   if (next === 'people') return { icon: '❌', texts: [] };
-  const silence = about.warnings?.(request).find(isUnreachableWarning);
-  if (silence !== undefined) return { icon: '⚠', texts: [formatWarning(request, silence, about)] };
-  if (part?.destination === 'source') {
+  const unreachableWarning = context.warnings?.(request).find(isUnreachableWarning);
+  if (unreachableWarning !== undefined)
+    return { icon: '⚠', texts: [formatWarning(request, unreachableWarning, context)] };
+  if (migration?.destination === 'source') {
     const [name, ocp] = [
-      formatMigrationName(request.spec, part.clusterSpecs),
+      formatMigrationName(request.spec, migration.clusterSpecs),
       formatOcpName(request.spec.source),
     ];
-    const isOut = part.history.movedOutAt !== undefined;
-    const text = isOut ? `${name} moves back to ${ocp}` : `${ocp} undoes the move of ${name}`;
+    const hasMovedOut = migration.history.movedOutAt !== undefined;
+    const text = hasMovedOut ? `${name} moves back to ${ocp}` : `${ocp} undoes the move of ${name}`;
     return { icon: '▶', texts: [text] };
   }
-  const begin = part === undefined ? getNextStartTime(request, about.now, about.times) : 'never';
-  if (begin === 'never' || begin <= about.now)
+  const startTime = migration === undefined ? getNextStartTime(request, context.now, context.times) : 'never';
+  if (startTime === 'never' || startTime <= context.now)
     return { icon: '▶', texts: [formatMigrationHeadline(request)] };
   const lead = request.migrations.some(({ outcome }) => outcome !== undefined) ? ', the next one' : '';
   return {
     icon: '🕙',
-    texts: [formatMigrationHeadline(request, `${lead} on ${formatDayAndTime(begin, about)}`)],
+    texts: [formatMigrationHeadline(request, `${lead} on ${formatDayAndTime(startTime, context)}`)],
   };
 }
 
 /** `The database prices runs, but no OCP has watched it since 13:48: OCP sh does not answer. Moveout tries again.` */
 export function formatWarning(
   request: MigrationRequest,
-  { kind, migrationIndex: at, detail: why }: MigrationWarning,
-  about: RenderContext,
+  { kind, migrationIndex, detail }: MigrationWarning,
+  context: RenderContext,
 ): string {
   const { spec, migrations } = request;
-  const part = migrations[at];
+  const migration = migrations[migrationIndex];
   const ocp = formatOcpByRole(
     spec,
-    part === undefined || part.operation.kind === 'none' ? 'target' : part.operation.intent.ocp,
+    migration === undefined || migration.operation.kind === 'none'
+      ? 'target'
+      : migration.operation.intent.ocp,
   );
-  const text = WARNING_MESSAGES[kind].says({ ocp, host: '', why: escapeText(why, 800) });
-  if (part === undefined) return text;
+  const text = WARNING_MESSAGES[kind].says({ ocp, host: '', why: escapeText(detail, 800) });
+  if (migration === undefined) return text;
   const isUnmanaged =
     kind === 'internal-error' &&
-    hasUnmanagedCluster(part) &&
-    listUnmanagedClusters(request, part, about).length > 0;
+    hasUnmanagedCluster(migration) &&
+    listUnmanagedClusters(request, migration, context).length > 0;
   if (kind !== 'unmanaged' && !isUnmanaged) return text;
-  const since = formatTime(part.history.movedOutAt ?? about.now, about);
-  return `${formatUnmanaged(request, part, about, 'has watched')} since ${since}: ${text}`;
+  const since = formatTime(migration.history.movedOutAt ?? context.now, context);
+  return `${formatUnmanaged(request, migration, context, 'has watched')} since ${since}: ${text}`;
 }
 
 function formatApprovalQuestion({ spec }: MigrationRequest): string {
@@ -162,24 +173,25 @@ function formatApprovalQuestion({ spec }: MigrationRequest): string {
 
 export function formatMigrationHeadline({ spec }: MigrationRequest, when = ''): string {
   const [only = [], ...others] = spec.migrations;
-  const isOne = others.length === 0;
-  const who = isOne
+  const isSingleMigration = others.length === 0;
+  const subject = isSingleMigration
     ? `${formatMigrationName(spec, only)} moves`
     : `${spec.migrations.flat().length} clusters move`;
-  return `${who} ${formatRoute(spec)}${when}`;
+  return `${subject} ${formatRoute(spec)}${when}`;
 }
 
 /** What the next cluster would meet in the new OCP, as others have. */
 export function formatKnownRisks(request: MigrationRequest, { ocpRecords = [] }: RenderContext): string[] {
   const { spec, migrations } = request;
   const next = migrations.find(
-    (part) => isPending(part) && part.clusterSpecs.some(({ addsHosts }) => addsHosts),
+    (migration) => isPending(migration) && migration.clusterSpecs.some(({ addsHosts }) => addsHosts),
   );
   const failedFor = findOcpRecord(ocpRecords, spec.target)?.clockCheckFailedFor;
-  const stopped = findActiveMigration(request);
+  const active = findActiveMigration(request);
   // The card says already why that one has stopped.
-  const isSaid = stopped?.stallReason !== undefined && stopped.history.stall?.failure?.kind === 'clock-skew';
-  if (next === undefined || failedFor === undefined || isSaid) return [];
+  const isAlreadyShown =
+    active?.stallReason !== undefined && active.history.stall?.failure?.kind === 'clock-skew';
+  if (next === undefined || failedFor === undefined || isAlreadyShown) return [];
   return [
     escapeText(
       formatClockWarning(formatOcpName(spec.target), failedFor, formatMigrationName(spec, next.clusterSpecs)),
@@ -209,81 +221,89 @@ export function formatWaitingNotice(request: MigrationRequest): string {
 /** `last`: the part after which the others wait, if that is the reason. */
 export function formatPause(
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
   last = request.migrations[request.paused?.migration ?? -1],
 ): string {
   if (last === undefined)
-    return `${formatPauseReason(request, about)} ${formatWaitingNotice(request)}`.trim();
-  const end = `${formatMigrationName(request.spec, last.clusterSpecs)} ${formatCurrentLocation(request, last, about)}`;
+    return `${formatPauseReason(request, context)} ${formatWaitingNotice(request)}`.trim();
+  const end = `${formatMigrationName(request.spec, last.clusterSpecs)} ${formatCurrentLocation(request, last, context)}`;
   // The first one has gone alone.
   if (hasSucceeded(last)) return `${end} Look at it, then press Continue: ${formatWaitingClusters(request)}.`;
   return `${end} ${formatWaitingNotice(request)}`.trim();
 }
 
-function formatPauseReason({ paused }: MigrationRequest, about: RenderContext): string {
+function formatPauseReason({ paused }: MigrationRequest, context: RenderContext): string {
   const { by = '', at = '', downSince } = paused ?? {};
   if (by !== 'moveout') return `${formatMention(by)} has paused the move.`;
-  const when = downSince && ` from ${formatTime(downSince, about)} to ${formatTime(at, about)}`;
+  const when = downSince && ` from ${formatTime(downSince, context)} to ${formatTime(at, context)}`;
   return `Paused: Moveout was away${when ?? ''}, or its data are an old copy.`;
 }
 
 /** `stays in OCP hz for now: another task works on it there.` The other parts go on. */
 export function formatBlockedMigration(
   request: MigrationRequest,
-  part: Migration,
-  about: RenderContext,
+  migration: Migration,
+  context: RenderContext,
 ): string {
   const { spec } = request;
-  const { stall } = part.history;
-  const why = lowercaseFirstWord(formatStallReason(request, part));
+  const { stall } = migration.history;
+  const reason = lowercaseFirstWord(formatStallReason(request, migration));
   const until = new Date(Date.parse(stall?.at ?? '') + MAX_START_DELAY_MS);
   // Waiting rarely fixes a wrong password or SSH credential, so the card points to Retry, which asks for another one.
-  const isLeftToPeople = part.stallReason === 'unreachable' || isCredentialFailure(stall?.failure);
+  const isLeftToPeople = migration.stallReason === 'unreachable' || isCredentialFailure(stall?.failure);
   const next = isLeftToPeople
-    ? `${formatStallRemedy(request, part)}.`
-    : `Moveout tries again until ${formatTime(until, about)}.`;
-  return `stays in ${formatOcpName(spec.source)} for now: ${why} ${next}`;
+    ? `${formatStallRemedy(request, migration)}.`
+    : `Moveout tries again until ${formatTime(until, context)}.`;
+  return `stays in ${formatOcpName(spec.source)} for now: ${reason} ${next}`;
 }
 
 /** `11 of 40 are in OCP sh · Now: loans, since 02:31 · Tonight: 7 more · Done on Thursday about 01:20`. View Task has the names of those that have arrived. */
-function formatOverviewLine(request: MigrationRequest, about: RenderContext): string {
+function formatOverviewLine(request: MigrationRequest, context: RenderContext): string {
   const { spec, migrations } = request;
-  const now = findActiveMigration(request);
-  const named = (label: string, isMeant: (part: Migration) => boolean) => {
-    const moves = migrations.filter(isMeant).flatMap((part) => part.clusterSpecs);
-    return moves.length > 0 && `${label}: ${formatClusterNames(spec, moves)}`;
+  const active = findActiveMigration(request);
+  const formatGroup = (label: string, matches: (migration: Migration) => boolean) => {
+    const clusterSpecs = migrations.filter(matches).flatMap((migration) => migration.clusterSpecs);
+    return clusterSpecs.length > 0 && `${label}: ${formatClusterNames(spec, clusterSpecs)}`;
   };
-  const since = formatTime(now?.history.startedAt ?? about.now, about);
-  const isBehind = ({ outcome }: Migration) => outcome === 'not-migrated' || outcome === 'rolled-back';
+  const since = formatTime(active?.history.startedAt ?? context.now, context);
+  const isInSource = ({ outcome }: Migration) => outcome === 'not-migrated' || outcome === 'rolled-back';
   // Those that have stopped, or stay for a reason, have a line of their own.
   return compact([
-    formatMigratedCount(request, about),
-    now !== undefined &&
-      !now.stallReason &&
-      `Now: ${formatMigrationName(spec, now.clusterSpecs)}, since ${since}`,
-    named('By hand', (part) => part.outcome === 'handed-off' && !isAtDestination(request, part, about)),
-    named(`Stays in ${formatOcpName(spec.source)}`, (part) => isBehind(part) && !isAbandonedWithReason(part)),
-    ...formatUpcoming(request, about, (label) => named(label, isReadyToStart)),
+    formatMigratedCount(request, context),
+    active !== undefined &&
+      !active.stallReason &&
+      `Now: ${formatMigrationName(spec, active.clusterSpecs)}, since ${since}`,
+    formatGroup(
+      'By hand',
+      (migration) => migration.outcome === 'handed-off' && !isAtDestination(request, migration, context),
+    ),
+    formatGroup(
+      `Stays in ${formatOcpName(spec.source)}`,
+      (migration) => isInSource(migration) && !isAbandonedWithReason(migration),
+    ),
+    ...formatUpcoming(request, context, (label) => formatGroup(label, isReadyToStart)),
   ]).join(' · ');
 }
 
 /** What follows, and when all is done. `waiting`: the names of those that wait, behind a label. */
 function formatUpcoming(
   request: MigrationRequest,
-  about: RenderContext,
-  waiting: (label: string) => string | false,
+  context: RenderContext,
+  formatWaiting: (label: string) => string | false,
 ) {
   const { isPaused } = request;
-  const now = findActiveMigration(request);
-  const isTrouble = now?.destination === 'source' || (about.warnings?.(request) ?? []).length > 0;
+  const active = findActiveMigration(request);
+  const hasProblem = active?.destination === 'source' || (context.warnings?.(request) ?? []).length > 0;
   const isHeld =
-    isPaused || isCanaryPending(request) || isTrouble || typeof selectNextMigration(request) !== 'number';
-  const plan = estimateRequestSchedule(request, about);
-  const [night, ...others] = plan?.nights ?? [];
-  const end = plan && `Done ${formatEstimatedEnd(plan.end, about)}${isHeld ? ' at the earliest' : ''}`;
+    isPaused || isCanaryPending(request) || hasProblem || typeof selectNextMigration(request) !== 'number';
+  const schedule = estimateRequestSchedule(request, context);
+  const [night, ...others] = schedule?.nights ?? [];
+  const end =
+    schedule && `Done ${formatEstimatedEnd(schedule.end, context)}${isHeld ? ' at the earliest' : ''}`;
   // Another line says who waits.
-  if (isCanaryPending(request) || (isPaused && now === undefined)) return [end];
-  if (isHeld || night === undefined || others.length === 0) return [waiting(isHeld ? 'Waits' : 'Then'), end];
-  const more = night.clusters - (now?.clusterSpecs.length ?? 0);
-  return [more > 0 && `${formatNight(night.begin, about)}: ${more} more`, end];
+  if (isCanaryPending(request) || (isPaused && active === undefined)) return [end];
+  if (isHeld || night === undefined || others.length === 0)
+    return [formatWaiting(isHeld ? 'Waits' : 'Then'), end];
+  const remainingCount = night.clusters - (active?.clusterSpecs.length ?? 0);
+  return [remainingCount > 0 && `${formatNight(night.begin, context)}: ${remainingCount} more`, end];
 }

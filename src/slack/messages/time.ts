@@ -10,12 +10,12 @@ export const OUTSIDE_OFF_PEAK_WARNING = '⚠ It may start outside of off-peak ho
 
 /** `Tuesday 22:00 UTC+8`, and with the date when it is more than six days away. */
 export function formatDayAndTime(
-  when: Date | string,
+  date: Date | string,
   { now, times }: RenderContext,
   format?: string,
 ): string {
   const zone = times.calendar.timezone;
-  const time = DateTime.fromJSDate(new Date(when), { zone });
+  const time = DateTime.fromJSDate(new Date(date), { zone });
   const daysAway = Math.abs(time.diff(DateTime.fromJSDate(now, { zone }), 'days').days);
   // Readers may live in another time zone.
   const offset = time.offset === 0 ? '' : time.toFormat('Z');
@@ -23,12 +23,12 @@ export function formatDayAndTime(
 }
 
 /** `02:41 UTC+8`, for what is less than twelve hours away; else with its day. */
-export function formatTime(when: Date | string, about: RenderContext): string {
-  return formatDayAndTime(when, about, isWithinHalfDay(when, about) ? 'HH:mm' : undefined);
+export function formatTime(date: Date | string, context: RenderContext): string {
+  return formatDayAndTime(date, context, isWithinHalfDay(date, context) ? 'HH:mm' : undefined);
 }
 
-function isWithinHalfDay(when: Date | string, { now }: RenderContext): boolean {
-  return Math.abs(now.getTime() - new Date(when).getTime()) < 12 * HOUR_MS;
+function isWithinHalfDay(date: Date | string, { now }: RenderContext): boolean {
+  return Math.abs(now.getTime() - new Date(date).getTime()) < 12 * HOUR_MS;
 }
 
 /** The time between two moments in at most two units, such as `3m 20s`. At least a second. */
@@ -45,30 +45,34 @@ const roundUpEstimate = (ms: number) => Math.ceil(ms / ESTIMATE_STEP_MS) * ESTIM
 /** Undefined before a cluster has moved between these OCPs. */
 export function estimateRequestSchedule(
   request: MigrationRequest,
-  { pastMigrations: past = [], now, times }: RenderContext,
+  { pastMigrations = [], now, times }: RenderContext,
 ) {
-  const ms = getMedianDurationMs(request.spec, [...past, ...listPastMigrations(request)]);
+  const ms = getMedianDurationMs(request.spec, [...pastMigrations, ...listPastMigrations(request)]);
   return ms === undefined ? undefined : estimateSchedule(request, ms, now, times);
 }
 
 /** `about 03:10`, or `on Thursday about 01:20`. */
-export function formatEstimatedEnd(end: Date, about: RenderContext): string {
+export function formatEstimatedEnd(end: Date, context: RenderContext): string {
   const roundedEnd = new Date(roundUpEstimate(end.getTime()));
-  const time = formatTime(roundedEnd, about);
-  return isWithinHalfDay(roundedEnd, about) ? `about ${time}` : `on ${time.replace(/(?=\d\d:)/, 'about ')}`;
+  const time = formatTime(roundedEnd, context);
+  return isWithinHalfDay(roundedEnd, context) ? `about ${time}` : `on ${time.replace(/(?=\d\d:)/, 'about ')}`;
 }
 
 /** It never says "tonight" of another day. */
-export function formatNight(begin: Date, about: RenderContext): string {
-  return isWithinHalfDay(begin, about) ? 'Tonight' : 'Next night';
+export function formatNight(startTime: Date, context: RenderContext): string {
+  return isWithinHalfDay(startTime, context) ? 'Tonight' : 'Next night';
 }
 
 /** `about 3 hours, 2 nights: done on Thursday about 01:20`, if it is approved now. Undefined for one cluster, and while nobody knows. */
-export function formatEstimatedDuration(request: MigrationRequest, about: RenderContext): string | undefined {
-  const plan = request.migrations.length === 1 ? undefined : estimateRequestSchedule(request, about);
-  if (plan === undefined) return undefined;
-  const hours = Math.round(plan.ms / HOUR_MS);
-  const long = hours < 2 ? prettyMilliseconds(roundUpEstimate(plan.ms), { verbose: true }) : `${hours} hours`;
-  const nights = plan.nights.length === 1 ? '' : `, ${plan.nights.length} nights`;
-  return `about ${long}${nights}: done ${formatEstimatedEnd(plan.end, about)}`;
+export function formatEstimatedDuration(
+  request: MigrationRequest,
+  context: RenderContext,
+): string | undefined {
+  const schedule = request.migrations.length === 1 ? undefined : estimateRequestSchedule(request, context);
+  if (schedule === undefined) return undefined;
+  const hours = Math.round(schedule.ms / HOUR_MS);
+  const duration =
+    hours < 2 ? prettyMilliseconds(roundUpEstimate(schedule.ms), { verbose: true }) : `${hours} hours`;
+  const nights = schedule.nights.length === 1 ? '' : `, ${schedule.nights.length} nights`;
+  return `about ${duration}${nights}: done ${formatEstimatedEnd(schedule.end, context)}`;
 }

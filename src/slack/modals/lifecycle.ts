@@ -31,46 +31,55 @@ function renderTextModal({ title, callbackId }: ModalHeader, ...texts: readonly 
 
 /** Opens the modal at once, since Slack's trigger expires after three seconds. Then shows what `make` gives: a view, or texts in mrkdwn. */
 export async function openModal(
-  bot: SlackContext,
+  slack: SlackContext,
   triggerId: string,
-  head: ModalHeader,
-  make: () => Promise<RenderedModal | readonly string[]>,
+  header: ModalHeader,
+  loadContent: () => Promise<RenderedModal | readonly string[]>,
 ): Promise<void> {
-  const opening = { trigger_id: triggerId, view: renderTextModal(head, head.loadingText ?? 'One moment …') };
-  const { view } = await bot.clients.interactive.views.open(opening);
+  const openArgs = {
+    trigger_id: triggerId,
+    view: renderTextModal(header, header.loadingText ?? 'One moment …'),
+  };
+  const { view } = await slack.clients.interactive.views.open(openArgs);
   if (view?.id === undefined) return;
-  const made = await make().catch((error: unknown) => [escapeText(reportError(bot, 'modal', error))]);
-  await updateModal(bot, view.id, 'view' in made ? made : { view: renderTextModal(head, ...made) });
+  const content = await loadContent().catch((error: unknown) => [
+    escapeText(reportError(slack, 'modal', error)),
+  ]);
+  await updateModal(
+    slack,
+    view.id,
+    'view' in content ? content : { view: renderTextModal(header, ...content) },
+  );
 }
 
 /** False if the person has closed the modal. */
 export function updateModal(
-  bot: Pick<SlackContext, 'clients' | 'modalSessions'>,
+  slack: Pick<SlackContext, 'clients' | 'modalSessions'>,
   viewId: string,
-  { view, session: open }: RenderedModal,
+  { view, session }: RenderedModal,
 ): Promise<boolean> {
   // First, since people may be quick.
-  if (open !== undefined) bot.modalSessions.set(viewId, open);
-  return updateView(bot.clients, viewId, view);
+  if (session !== undefined) slack.modalSessions.set(viewId, session);
+  return updateView(slack.clients, viewId, view);
 }
 
 /** Moveout keeps `asked` itself. So a program with our bot token can change what the modal says, but not what it does. */
 export function renderConfirmationModal(
-  head: ModalHeader,
+  header: ModalHeader,
   blocks: KnownBlock[],
-  open: ConfirmationSession,
+  session: ConfirmationSession,
 ): RenderedModal {
-  const { title, submit = title, callbackId } = head;
+  const { title, submit = title, callbackId } = header;
   return {
     view: buildModal({ title, submit, callbackId, close: 'Not Now', notifyOnClose: true, blocks }),
-    session: open,
+    session,
   };
 }
 
 /** At the last field, right above the button: what was typed stays, and can be copied. */
 function toErrorResponse({ blocks }: ViewOutput, text: string): ModalResponse {
-  const field = blocks.findLast(({ type }) => type === 'input')?.block_id;
-  return { text, errors: field === undefined ? undefined : { [field]: text } };
+  const blockId = blocks.findLast(({ type }) => type === 'input')?.block_id;
+  return { text, errors: blockId === undefined ? undefined : { [blockId]: text } };
 }
 
 function renderResponseView(
@@ -80,9 +89,9 @@ function renderResponseView(
   return view ?? renderTextModal({ title: title.text, callbackId }, text);
 }
 
-function toResponseAction(view: ViewOutput, outcome: ModalResponse): ViewResponseAction {
-  if (outcome.errors) return { response_action: 'errors', errors: { ...outcome.errors } };
-  return { response_action: 'update', view: renderResponseView(view, outcome) };
+function toResponseAction(view: ViewOutput, response: ModalResponse): ViewResponseAction {
+  if (response.errors) return { response_action: 'errors', errors: { ...response.errors } };
+  return { response_action: 'update', view: renderResponseView(view, response) };
 }
 
 /** By default the answer to a modal that nobody knows any more. */
@@ -93,35 +102,39 @@ export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAG
 type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
 
 export async function handleModalSubmission(
-  bot: SlackContext,
+  slack: SlackContext,
   { ack, body, view }: ViewSubmissionArgs,
-  answer: ConfirmationSession['onSubmit'],
+  onSubmit: ConfirmationSession['onSubmit'],
 ): Promise<void> {
-  const person = body.user.id;
-  if (bot.modalSessions.get(view.id)?.userId !== person) {
-    bot.log.warn('refused', { person, what: 'submit form', why: 'not their form' });
+  const userId = body.user.id;
+  if (slack.modalSessions.get(view.id)?.userId !== userId) {
+    slack.log.warn('refused', { person: userId, what: 'submit form', why: 'not their form' });
     return ack(buildErrorAction(view, WRONG_USER_MESSAGE));
   }
-  const work = async (): Promise<ModalResponse | undefined> => {
+  const submit = async (): Promise<ModalResponse | undefined> => {
     try {
-      const outcome = await answer(view.state.values);
-      if (outcome?.session !== undefined) bot.modalSessions.set(view.id, outcome.session);
-      return outcome;
+      const response = await onSubmit(view.state.values);
+      if (response?.session !== undefined) slack.modalSessions.set(view.id, response.session);
+      return response;
     } catch (error) {
-      reportError(bot, 'submission', error, { person });
+      reportError(slack, 'submission', error, { person: userId });
       return toErrorResponse(view, formatActionError(wrapSlackError(error)));
     }
   };
-  const worked = work();
-  const late: ModalResponse = { text: 'One moment …' };
-  const quick = await pTimeout(worked, { milliseconds: ACK_DEADLINE_MS, fallback: () => late });
-  await (quick === undefined ? ack() : ack(toResponseAction(view, quick)));
-  const outcome = await worked;
-  const done = { text: `✓ Saved: see ${formatChannel(bot.channel)}.` };
+  const submission = submit();
+  const pendingResponse: ModalResponse = { text: 'One moment …' };
+  const ackResponse = await pTimeout(submission, {
+    milliseconds: ACK_DEADLINE_MS,
+    fallback: () => pendingResponse,
+  });
+  await (ackResponse === undefined ? ack() : ack(toResponseAction(view, ackResponse)));
+  const response = await submission;
+  const savedResponse = { text: `✓ Saved: see ${formatChannel(slack.channel)}.` };
   const isOpen =
-    quick !== late || (await updateView(bot.clients, view.id, renderResponseView(view, outcome ?? done)));
-  if (!isOpen || !(outcome?.errors || outcome?.view)) bot.modalSessions.delete(view.id);
+    ackResponse !== pendingResponse ||
+    (await updateView(slack.clients, view.id, renderResponseView(view, response ?? savedResponse)));
+  if (!isOpen || !(response?.errors || response?.view)) slack.modalSessions.delete(view.id);
   // A person who has closed the modal believes that it worked.
-  if (!isOpen && outcome)
-    await sendPrivateMessage(bot.clients, { userId: person, channel: bot.channel }, outcome.text);
+  if (!isOpen && response)
+    await sendPrivateMessage(slack.clients, { userId, channel: slack.channel }, response.text);
 }

@@ -13,29 +13,32 @@ export function getStallTime(request: MigrationRequest): string | undefined {
   const next = selectNextMigration(request);
   // No alarm if a person pressed Pause: that was intended.
   if (next === 'Continue') return paused?.by === 'moveout' ? paused.at : undefined;
-  const part =
+  const migration =
     findActiveMigration(request) ?? migrations.findLast(({ stallReason }) => stallReason !== undefined);
-  return next === 'people' ? part?.history.stall?.at : undefined;
+  return next === 'people' ? migration?.history.stall?.at : undefined;
 }
 
 /** The alarms that are due now: warnings at once, a stop after 15 minutes, then both every hour. `postedAt`: the last time, by key. */
 export function listDueAlerts(
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
   postedAt: ReadonlyMap<string, Date>,
   admins: readonly string[],
 ): readonly { readonly key: string; readonly text: string }[] {
   // If the clock was set back, `at` is in the future. The alarm is due then, too: too early is better than never.
-  const isOver = (at: Date, ms: number) => at > about.now || about.now.getTime() - at.getTime() >= ms;
-  const since = getStallTime(request);
-  const isStopped = since !== undefined && isOver(new Date(since), 15 * 60_000);
-  const all = [
-    ...(isStopped ? [{ key: `${request.id} ${since}`, text: formatStallAlert(request, about, admins) }] : []),
-    ...listPersistentWarnings(request, about).map((warning) => {
+  const hasElapsed = (time: Date, durationMs: number) =>
+    time > context.now || context.now.getTime() - time.getTime() >= durationMs;
+  const stalledAt = getStallTime(request);
+  const isStallOverdue = stalledAt !== undefined && hasElapsed(new Date(stalledAt), 15 * 60_000);
+  const alerts = [
+    ...(isStallOverdue
+      ? [{ key: `${request.id} ${stalledAt}`, text: formatStallAlert(request, context, admins) }]
+      : []),
+    ...listPersistentWarnings(request, context).map((warning) => {
       const key = `${request.id} ${warning.migrationIndex} ${warning.kind}`;
-      const whom = formatOperatorMentions(request, postedAt.has(key) ? admins : []);
-      return { key, text: `⚠ ${whom} ${formatWarning(request, warning, about)}` };
+      const mentions = formatOperatorMentions(request, postedAt.has(key) ? admins : []);
+      return { key, text: `⚠ ${mentions} ${formatWarning(request, warning, context)}` };
     }),
   ];
-  return all.filter(({ key }) => isOver(postedAt.get(key) ?? new Date(0), 3_600_000));
+  return alerts.filter(({ key }) => hasElapsed(postedAt.get(key) ?? new Date(0), 3_600_000));
 }

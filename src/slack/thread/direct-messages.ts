@@ -17,49 +17,57 @@ import { formatClusterKey, formatClusterNames, formatOcpName } from '../messages
 
 /** To the requester, to administrators, to those who were asked and to those who have approved. Throws when nobody got it. */
 export async function notifyByDirectMessage(
-  bot: SlackContext,
+  slack: SlackContext,
   { spec, approvals, id }: MigrationRequest,
   texts: readonly string[],
-  refusal: unknown,
+  channelError: unknown,
 ): Promise<void> {
   const text = [
-    `${formatClusterNames(spec, spec.migrations.flat())}: Slack takes no messages of Moveout in ${formatChannel(bot.channel)} (${getPlatformErrorCode(refusal)}), so you get them here.`,
+    `${formatClusterNames(spec, spec.migrations.flat())}: Slack takes no messages of Moveout in ${formatChannel(slack.channel)} (${getPlatformErrorCode(channelError)}), so you get them here.`,
     ...texts,
     `\`/moveout status ${id}\` shows the card, and \`/moveout doctor\` says what to do.`,
   ].join('\n');
-  const ids = [spec.requester, ...bot.engine.admins, ...spec.approvers, ...approvals.map(({ user }) => user)];
-  const people = await bot.engine.users.expandGroups(ids);
-  const sent = await Promise.allSettled(
-    people.map((person) => sendPrivateMessage(bot.clients, { userId: person }, text)),
+  const ids = [
+    spec.requester,
+    ...slack.engine.admins,
+    ...spec.approvers,
+    ...approvals.map(({ user }) => user),
+  ];
+  const recipients = await slack.engine.users.expandGroups(ids);
+  const results = await Promise.allSettled(
+    recipients.map((userId) => sendPrivateMessage(slack.clients, { userId }, text)),
   );
-  for (const result of sent)
-    if (result.status === 'rejected') reportError(bot, 'direct message', result.reason, { request: id });
-  if (sent.every(({ status }) => status === 'rejected')) throw refusal;
+  for (const result of results)
+    if (result.status === 'rejected') reportError(slack, 'direct message', result.reason, { request: id });
+  if (results.every(({ status }) => status === 'rejected')) throw channelError;
 }
 
 /** Sends the file as a direct message: one message a request, and the files of several clusters as replies under it. */
 export function createCredentialDelivery(client: WebClient): CredentialDelivery {
   /** By request id. After a restart the next file begins a message of its own. */
-  const threads = new Map<string, string>();
+  const threadsByRequest = new Map<string, string>();
   return {
-    async deliver({ id, spec }, move, file, howToOpen) {
-      const count = spec.migrations.flat().length;
-      const leadOf = (what: string) =>
-        `🔑 Passwords of ${what}. ${formatOcpName(spec.source)} forgets them with the move.`;
+    async deliver({ id, spec }, clusterSpec, file, howToOpen) {
+      const clusterCount = spec.migrations.flat().length;
+      const formatIntro = (subject: string) =>
+        `🔑 Passwords of ${subject}. ${formatOcpName(spec.source)} forgets them with the move.`;
       try {
         const { channel: { id: channel } = {} } = await client.conversations.open({ users: spec.requester });
         if (channel === undefined) throw new SlackError('Slack opened no direct message with the requester.');
-        if (count > 1 && !threads.has(id)) {
-          const { ts = '' } = await client.chat.postMessage({ channel, text: leadOf(`${count} clusters`) });
-          threads.set(id, ts);
+        if (clusterCount > 1 && !threadsByRequest.has(id)) {
+          const { ts = '' } = await client.chat.postMessage({
+            channel,
+            text: formatIntro(`${clusterCount} clusters`),
+          });
+          threadsByRequest.set(id, ts);
         }
-        const thread = threads.get(id);
+        const threadTs = threadsByRequest.get(id);
         await client.filesUploadV2({
-          ...(thread ? { channel_id: channel, thread_ts: thread } : { channel_id: channel }),
+          ...(threadTs ? { channel_id: channel, thread_ts: threadTs } : { channel_id: channel }),
           filename: file.name,
           title: file.name,
           file: Buffer.from(file.bytes),
-          initial_comment: `${count > 1 ? `${formatClusterKey(move)}:` : leadOf(formatClusterKey(move))} ${howToOpen.replace('FILE', () => file.name)}`,
+          initial_comment: `${clusterCount > 1 ? `${formatClusterKey(clusterSpec)}:` : formatIntro(formatClusterKey(clusterSpec))} ${howToOpen.replace('FILE', () => file.name)}`,
         });
       } catch (error) {
         const seconds = getRetryAfterSeconds(error);

@@ -29,19 +29,19 @@ import { formatDayAndTime, formatElapsed } from '../messages/time.ts';
 export function formatEventMessage(
   event: RequestEvent,
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
 ): string | undefined {
   // The event that ends the request gets the closing message instead of a line of its own.
-  if (hasEnded(request) && request.endedAt === event.at) return formatClosingMessage(request, about);
+  if (hasEnded(request) && request.endedAt === event.at) return formatClosingMessage(request, context);
   return 'migration' in event
-    ? formatMigrationEvent(event, request, about)
-    : formatRequestEvent(event, request, about);
+    ? formatMigrationEvent(event, request, context)
+    : formatRequestEvent(event, request, context);
 }
 
 function formatRequestEvent(
   event: StoredLifecycleEvent,
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
 ): string {
   const { spec } = request;
   const actor = formatMention(event.actor);
@@ -57,7 +57,7 @@ function formatRequestEvent(
       return `${actor} keeps the others in ${formatOcpName(spec.source)}.`;
     case 'paused':
       // Only a person's pause was intended.
-      return `⏸ ${event.actor === 'moveout' ? `${formatOperatorMentions(request)} ` : ''}${formatPause(request, about)}`;
+      return `⏸ ${event.actor === 'moveout' ? `${formatOperatorMentions(request)} ` : ''}${formatPause(request, context)}`;
     case 'resumed':
       return `▶ ${actor} continues.`;
   }
@@ -67,43 +67,45 @@ function formatRequestEvent(
 function formatMigrationEvent(
   event: StoredMigrationEvent,
   request: MigrationRequest,
-  about: RenderContext,
+  context: RenderContext,
 ): string | undefined {
   const { spec, migrations } = request;
-  const part = migrations[event.migration];
-  if (part === undefined) return undefined;
+  const migration = migrations[event.migration];
+  if (migration === undefined) return undefined;
   const { type } = event;
-  const name = formatMigrationName(spec, part.clusterSpecs);
-  if (type === 'scheduled' && migrations.some(hasSucceeded)) return formatOffPeakEnded(request, about);
-  if (type === 'scheduled') return `🕙 ${name} moves on ${formatDayAndTime(event.until, about)}.`;
+  const name = formatMigrationName(spec, migration.clusterSpecs);
+  if (type === 'scheduled' && migrations.some(hasSucceeded)) return formatOffPeakEnded(request, context);
+  if (type === 'scheduled') return `🕙 ${name} moves on ${formatDayAndTime(event.until, context)}.`;
   if (type === 'started' && event.remainingHosts?.length)
     return formatRetainedHosts({ hosts: event.remainingHosts, reason: { code: 'in-use' } }, spec.source);
   if (type === 'hosts-retained') return formatRetainedHosts(event, spec.source);
   if (type === 'recovery-chosen') {
-    const what = RECOVERY_ACTION_VERBS[part.history.decisions.at(-1)?.action ?? event.action];
-    return `${formatMention(event.actor)} ${what} the move of ${name}.`;
+    const verb = RECOVERY_ACTION_VERBS[migration.history.decisions.at(-1)?.action ?? event.action];
+    return `${formatMention(event.actor)} ${verb} the move of ${name}.`;
   }
   if (type === 'ended') {
     // An arrival mentions nobody, unless the others wait: the list of what is left to do shows what it needs.
-    const isNews =
-      part.outcome === 'rolled-back' ||
-      part.outcome === 'handed-off' ||
+    const needsAttention =
+      migration.outcome === 'rolled-back' ||
+      migration.outcome === 'handed-off' ||
       request.paused?.migration === event.migration;
-    return isNews ? `⏸ ${formatOperatorMentions(request)} ${formatPause(request, about, part)}` : undefined;
+    return needsAttention
+      ? `⏸ ${formatOperatorMentions(request)} ${formatPause(request, context, migration)}`
+      : undefined;
   }
-  if (part.stallReason === undefined || !isStallEvent(event)) return undefined;
+  if (migration.stallReason === undefined || !isStallEvent(event)) return undefined;
   // OCP's own cluster: its part ends right after this event.
-  if (part.history.stall?.failure?.kind === 'metadata-cluster') return undefined;
+  if (migration.history.stall?.failure?.kind === 'metadata-cluster') return undefined;
   // An automatic retry has failed too. The card and the reminders show the latest reason.
-  if (part.history.stall?.isRepeat) return undefined;
+  if (migration.history.stall?.isRepeat) return undefined;
   // `stoppedText` repeats the card, whose headline may be about another part. So a part that has not left gets its own text.
-  if (mayHaveLeftSource(part)) return formatStallAlert(request, about);
-  const text = formatBlockedMigration(request, part, about);
-  const alerted = listRecentlyBlocked(request, part);
+  if (mayHaveLeftSource(migration)) return formatStallAlert(request, context);
+  const text = formatBlockedMigration(request, migration, context);
+  const alerted = listRecentlyBlocked(request, migration);
   if (alerted.length === 0) return `❌ ${formatOperatorMentions(request)} ${name} ${text}`;
   // Users have just been mentioned. A line that would only repeat an earlier one is left out.
   const isDuplicate = alerted.some(
-    (other) => formatStallReason(request, other) === formatStallReason(request, part),
+    (other) => formatStallReason(request, other) === formatStallReason(request, migration),
   );
   return isDuplicate ? undefined : `❌ ${name} ${text}`;
 }
@@ -112,16 +114,16 @@ function formatMigrationEvent(
 const SHARED_ALERT_MS = 5 * 60_000;
 
 /** The other migrations that failed to start just before this one, with the same type of failure. */
-function listRecentlyBlocked({ migrations }: MigrationRequest, part: Migration): readonly Migration[] {
-  const { stall } = part.history;
+function listRecentlyBlocked({ migrations }: MigrationRequest, migration: Migration): readonly Migration[] {
+  const { stall } = migration.history;
   if (stall === undefined) return [];
   return migrations.filter((other) => {
     const earlier = other.history.stall;
     if (
-      other === part ||
+      other === migration ||
       earlier === undefined ||
       !isPending(other) ||
-      other.stallReason !== part.stallReason
+      other.stallReason !== migration.stallReason
     )
       return false;
     const isRecent = Date.parse(stall.at) - Date.parse(earlier.at) <= SHARED_ALERT_MS;
@@ -135,63 +137,67 @@ type RetainedHostsNotice = Pick<
 >;
 
 function formatRetainedHosts({ hosts, reason }: RetainedHostsNotice, source: string): string {
-  const staying = `Staying in ${formatOcpName(source)}'s inventory: ${formatHostNames(hosts)}.`;
-  if (reason.code === 'in-use') return `${staying} Hosts that now run another service are not deleted.`;
+  const intro = `Staying in ${formatOcpName(source)}'s inventory: ${formatHostNames(hosts)}.`;
+  if (reason.code === 'in-use') return `${intro} Hosts that now run another service are not deleted.`;
   const ocps = formatSortedList(reason.unreadableOcps.map(formatOcpName));
-  return `${staying} Moveout could not check in ${ocps} whether other services use these hosts.`;
+  return `${intro} Moveout could not check in ${ocps} whether other services use these hosts.`;
 }
 
 const isStallEvent = ({ type }: RequestEvent) =>
   ['operation-rejected', 'stalled', 'operation-rolled-back'].includes(type);
 
 /** The others wait for the next night. */
-function formatOffPeakEnded(request: MigrationRequest, about: RenderContext): string {
-  const { icon: mark, headline, details: more } = formatRequestStatus(request, about);
-  return [`${mark} ${formatOperatorMentions(request)} ${headline}`, ...more].join('\n');
+function formatOffPeakEnded(request: MigrationRequest, context: RenderContext): string {
+  const { icon, headline, details } = formatRequestStatus(request, context);
+  return [`${icon} ${formatOperatorMentions(request)} ${headline}`, ...details].join('\n');
 }
 
 export function formatStallAlert(
   request: MigrationRequest,
-  about: RenderContext,
-  others: readonly string[] = [],
+  context: RenderContext,
+  extraUserIds: readonly string[] = [],
 ): string {
-  const { icon: mark, headline, lines } = formatRequestStatus(request, about);
-  return [`${mark} ${formatOperatorMentions(request, others)} ${headline}`, ...lines].join('\n');
+  const { icon, headline, lines } = formatRequestStatus(request, context);
+  return [`${icon} ${formatOperatorMentions(request, extraUserIds)} ${headline}`, ...lines].join('\n');
 }
 
 const formatMentions = (ids: readonly string[]) => ids.map(formatMention).join(' ');
 
 export function formatOperatorMentions(
   { spec, approvals }: MigrationRequest,
-  others: readonly string[] = [],
+  extraUserIds: readonly string[] = [],
 ): string {
-  return formatMentions([...new Set([spec.requester, ...approvals.map((one) => one.user), ...others])]);
+  return formatMentions([
+    ...new Set([spec.requester, ...approvals.map((approval) => approval.user), ...extraUserIds]),
+  ]);
 }
 
-function formatClosingMessage(request: MigrationRequest, about: RenderContext): string {
+function formatClosingMessage(request: MigrationRequest, context: RenderContext): string {
   const { migrations, endedAt = '' } = request;
-  const { icon: mark, headline, lines } = formatRequestStatus(request, about);
-  const begun = migrations.some(hasSucceeded) ? getRequestStartTime(request) : undefined;
-  const took = begun === undefined ? [] : [`It took ${formatElapsed(begun, endedAt)}.`];
-  const own = listRequestClusters(request, about).filter(({ cluster: kept }) => kept.strategies.length > 0);
+  const { icon, headline, lines } = formatRequestStatus(request, context);
+  const startedAt = migrations.some(hasSucceeded) ? getRequestStartTime(request) : undefined;
+  const durationNote = startedAt === undefined ? [] : [`It took ${formatElapsed(startedAt, endedAt)}.`];
+  const clusters = listRequestClusters(request, context).filter(
+    ({ cluster }) => cluster.strategies.length > 0,
+  );
   // Backups are checked only for clusters that have left their source.
   const isBackedUp =
-    own.some(({ cluster: kept }) => hasLeftDuring(request, kept)) &&
-    own.every(
-      ({ followUps: needs, ocp, isUnconfirmed }) => needs.length === 0 && ocp !== undefined && !isUnconfirmed,
+    clusters.some(({ cluster }) => hasLeftDuring(request, cluster)) &&
+    clusters.every(
+      ({ followUps, ocp, isUnconfirmed }) => followUps.length === 0 && ocp !== undefined && !isUnconfirmed,
     );
   return [
     [
-      mark,
+      icon,
       formatOperatorMentions(request),
       headline,
-      ...took,
+      ...durationNote,
       ...(isBackedUp ? ['Backups are on.'] : []),
     ].join(' '),
     ...formatChecklistItems(
       request,
-      about,
-      migrations.length === 1 ? undefined : formatFollowUpSummary(request, about),
+      context,
+      migrations.length === 1 ? undefined : formatFollowUpSummary(request, context),
     ).map((text) => `• ${text}`),
     ...lines,
   ].join('\n');

@@ -17,43 +17,46 @@ import { formatOcpName } from '../messages/names.ts';
 
 /** The part that is on its way; else the last one that has begun. */
 export function getDisplayedMigrationIndex(request: MigrationRequest): number {
-  const last = request.migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
-  return findActiveMigrationIndex(request) ?? Math.max(0, last);
+  const lastStarted = request.migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
+  return findActiveMigrationIndex(request) ?? Math.max(0, lastStarted);
 }
 
 /** `✓ Rules checked`, `▶ 7 of 10: Unreserve host on payments-b1`, `· In OCP sh`: a line each, in their order. */
 export function formatProgress(
   { spec, migrations }: MigrationRequest,
-  at: number,
-  seen: RuntimeState,
+  index: number,
+  runtime: RuntimeState,
 ): string[] {
-  const part = migrations[at];
-  if (part === undefined) return [];
-  const { clusters, destination, knownLocations, outcome, operation, stallReason, history } = part;
-  const [requester, old, to] = [
+  const migration = migrations[index];
+  if (migration === undefined) return [];
+  const { clusters, destination, knownLocations, outcome, operation, stallReason, history } = migration;
+  const [requester, sourceName, targetName] = [
     formatMention(spec.requester),
     formatOcpName(spec.source),
     formatOcpName(spec.target),
   ];
-  const isSent = mayHaveLeftSource(part) || history.delivered.length === clusters.length;
+  const isSent = mayHaveLeftSource(migration) || history.delivered.length === clusters.length;
   const hasArrived =
-    outcome === 'migrated' || Object.values(knownLocations).every((place) => place === 'target');
+    outcome === 'migrated' || Object.values(knownLocations).every((location) => location === 'target');
   const steps = compact([
     createProgressStep(history.startedAt !== undefined, 'Rules checked'),
     !spec.exportedInConsole &&
       createProgressStep(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
     ...(destination === 'source'
-      ? [createProgressStep(outcome === 'rolled-back', `Back in ${old}`, `Back to ${old}`)]
-      : listMoveOutSteps(part, old)),
-    destination === 'target' && createProgressStep(hasArrived, `In ${to}`, `Into ${to}`),
+      ? [createProgressStep(outcome === 'rolled-back', `Back in ${sourceName}`, `Back to ${sourceName}`)]
+      : listMoveOutSteps(migration, sourceName)),
+    destination === 'target' && createProgressStep(hasArrived, `In ${targetName}`, `Into ${targetName}`),
   ]);
-  const open = outcome === undefined ? steps.filter(({ isDone }) => !isDone) : [];
-  const now = open.find(({ isHosts }) => isHosts && stallReason === 'hosts-not-deleted') ?? open[0];
-  const mark = stallReason === undefined || history.startedAt === undefined ? '▶' : '❌';
+  const pendingSteps = outcome === undefined ? steps.filter(({ isDone }) => !isDone) : [];
+  const currentStep =
+    pendingSteps.find(({ isHosts }) => isHosts && stallReason === 'hosts-not-deleted') ?? pendingSteps[0];
+  const icon = stallReason === undefined || history.startedAt === undefined ? '▶' : '❌';
   const progress =
-    operation.kind === 'task' && seen.task?.id === operation.id ? formatTaskProgress(seen.task) : undefined;
-  return steps.map((one) =>
-    one === now ? `${mark} ${progress ?? one.doing}` : `${one.isDone ? '✓' : '·'} ${one.done}`,
+    operation.kind === 'task' && runtime.task?.id === operation.id
+      ? formatTaskProgress(runtime.task)
+      : undefined;
+  return steps.map((step) =>
+    step === currentStep ? `${icon} ${progress ?? step.doing}` : `${step.isDone ? '✓' : '·'} ${step.done}`,
   );
 }
 
@@ -62,39 +65,51 @@ function createProgressStep(isDone: boolean, done: string, doing = done) {
 }
 
 /** The clusters leave the list of the old OCP, and then their hosts. */
-function listMoveOutSteps(part: Migration, old: string) {
-  const { clusters, knownLocations, operation, clusterSpecs, history, hostDeletion } = part;
+function listMoveOutSteps(migration: Migration, sourceName: string) {
+  const { clusters, knownLocations, operation, clusterSpecs, history, hostDeletion } = migration;
   if (history.isMoveOutUnconfirmed) return [];
-  const hasLeft = (key: string) => hasSucceeded(part) || knownLocations[key] !== 'source';
-  const isOut = clusters.every(hasLeft);
+  const hasLeft = (key: string) => hasSucceeded(migration) || knownLocations[key] !== 'source';
+  const hasMovedOut = clusters.every(hasLeft);
   const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
   const isTakingOver = operation.kind !== 'none' && operation.intent.kind === 'takeover';
   const areHostsDone =
-    isOut && !isStalledOnHosts(part) && (hasSucceeded(part) || isTakingOver || clusters.every(isCleared));
-  const deleted = areHostsDone ? listDeletedHostNames(part) : [];
+    hasMovedOut &&
+    !isStalledOnHosts(migration) &&
+    (hasSucceeded(migration) || isTakingOver || clusters.every(isCleared));
+  const deleted = areHostsDone ? listDeletedHostNames(migration) : [];
   const hasHosts = areHostsDone ? deleted.length > 0 : clusterSpecs.flatMap(listApprovedHosts).length > 0;
   const names = areHostsDone ? `: ${escapeText(formatSortedList(deleted), 400)}` : '';
   return [
-    createProgressStep(isOut, `Gone from the cluster list of ${old}`, `Moving out of ${old}`),
+    createProgressStep(
+      hasMovedOut,
+      `Gone from the cluster list of ${sourceName}`,
+      `Moving out of ${sourceName}`,
+    ),
     hasHosts && {
-      ...createProgressStep(areHostsDone, `Hosts deleted in ${old}${names}`, `Deleting hosts in ${old}`),
+      ...createProgressStep(
+        areHostsDone,
+        `Hosts deleted in ${sourceName}${names}`,
+        `Deleting hosts in ${sourceName}`,
+      ),
       isHosts: true,
     },
   ];
 }
 
-function listDeletedHostNames(part: Migration): string[] {
-  const { clustersWithDeletedHosts, remainingHosts } = part.history;
-  const chosen = clustersWithDeletedHosts.flatMap((key) => listApprovedHosts(getClusterSpec(part, key)));
-  const names = new Set(chosen.map((host) => getUniqueHostName(part, host)));
+function listDeletedHostNames(migration: Migration): string[] {
+  const { clustersWithDeletedHosts, remainingHosts } = migration.history;
+  const approvedHosts = clustersWithDeletedHosts.flatMap((key) =>
+    listApprovedHosts(getClusterSpec(migration, key)),
+  );
+  const names = new Set(approvedHosts.map((host) => getUniqueHostName(migration, host)));
   return [...names].filter((name) => !remainingHosts.includes(name));
 }
 
 function formatTaskProgress({ subtasks }: Task): string | undefined {
-  const find = (wanted: string) => subtasks.find(({ status }) => status === wanted);
+  const find = (wantedStatus: string) => subtasks.find(({ status }) => status === wantedStatus);
   const current = find('FAILED') ?? find('RUNNING');
   if (current === undefined) return undefined;
   const host = current.host === undefined ? '' : ` on ${escapeText(current.host, 60)}`;
-  const place = subtasks.indexOf(current) + 1;
-  return `${place} of ${subtasks.length}: ${escapeText(current.name, 100)}${host}`;
+  const position = subtasks.indexOf(current) + 1;
+  return `${position} of ${subtasks.length}: ${escapeText(current.name, 100)}${host}`;
 }

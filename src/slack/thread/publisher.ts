@@ -41,30 +41,30 @@ const getChannelAlertKey = ({ id }: MigrationRequest) => `${id} no channel`;
 
 /** `publish` updates Slack for one request, and resolves to the time of its next call. After a crash a message may come twice; none is missing. */
 export function createPublisher(
-  bot: SlackContext,
+  slack: SlackContext,
   queue: MessageQueue,
 ): (id: string) => Promise<Date | undefined> {
-  const { engine: world } = bot;
+  const { engine } = slack;
   /** What each message shows, by its ts. Moveout skips an edit that changes nothing, but only up to `until`: somebody may have deleted it. */
-  const shown = new Map<string, { readonly text: string; readonly until: number }>();
+  const lastEdits = new Map<string, { readonly text: string; readonly until: number }>();
   /** Cursors that could not be saved yet. Without them Moveout would post the same lines again and again while the disk is full. */
-  const unsaved = new Map<string, Cursor>();
-  const postedAt = new Map<string, Date>();
+  const unsavedCursors = new Map<string, Cursor>();
+  const alertTimes = new Map<string, Date>();
 
-  async function cursorOf(id: string): Promise<Cursor> {
-    const known = unsaved.get(id);
-    return known === undefined ? world.requestStore.loadCursor(id) : save(id, known);
+  async function loadCursor(id: string): Promise<Cursor> {
+    const unsaved = unsavedCursors.get(id);
+    return unsaved === undefined ? engine.requestStore.loadCursor(id) : saveCursor(id, unsaved);
   }
   /** It may have stopped since this pass began. */
-  const isUrgent = (request: MigrationRequest) => () =>
+  const createUrgencyCheck = (request: MigrationRequest) => () =>
     getStallTime(request) !== undefined ||
-    deriveWarnings(world, request).length > 0 ||
+    deriveWarnings(engine, request).length > 0 ||
     request.migrations.some(
-      ({ outcome }, at) =>
-        outcome === undefined && world.runtimeStates.get(request.id, at).stallReason !== undefined,
+      ({ outcome }, index) =>
+        outcome === undefined && engine.runtimeStates.get(request.id, index).stallReason !== undefined,
     );
-  const alarms = (request: MigrationRequest) =>
-    listDueAlerts(request, createRenderContext(world), postedAt, world.admins);
+  const listAlerts = (request: MigrationRequest) =>
+    listDueAlerts(request, createRenderContext(engine), alertTimes, engine.admins);
 
   return (id) =>
     publish(id).catch((error: unknown) => {
@@ -72,45 +72,45 @@ export function createPublisher(
     });
 
   async function publish(id: string): Promise<Date | undefined> {
-    const stored = await world.requestStore.read(id);
+    const stored = await engine.requestStore.read(id);
     if (stored === undefined) return undefined;
     const { request } = stored;
     try {
-      if (await isLocationUnconfirmed(stored)) return getTimeAfter(world, world.timeouts.debounceMs);
-      await follow(stored);
-      postedAt.delete(getChannelAlertKey(request));
+      if (await isLocationUnconfirmed(stored)) return getTimeAfter(engine, engine.timeouts.debounceMs);
+      await syncThread(stored);
+      alertTimes.delete(getChannelAlertKey(request));
     } catch (error) {
-      if (isPermanentSlackError(error)) await sendDirectly(stored, error);
+      if (isPermanentSlackError(error)) await fallBackToDirectMessages(stored, error);
       if (!(wrapSlackError(error) instanceof OperationalError)) await alertInternalError(request);
       throw error;
     }
     if (hasEnded(request)) return undefined;
-    const isMoving = findActiveMigrationIndex(request) !== undefined;
+    const isMigrating = findActiveMigrationIndex(request) !== undefined;
     return getTimeAfter(
-      world,
-      isMoving
-        ? PROGRESS_INTERVAL_MS * Math.max(1, world.runtimeStates.countRequests())
-        : world.timeouts.cardRefreshMs,
+      engine,
+      isMigrating
+        ? PROGRESS_INTERVAL_MS * Math.max(1, engine.runtimeStates.countRequests())
+        : engine.timeouts.cardRefreshMs,
     );
   }
 
   /** Posts a fixed text once an hour, because a card that cannot be rendered would hide an unmanaged cluster. */
   async function alertInternalError(request: MigrationRequest): Promise<void> {
     const key = `${request.id} publisher error`;
-    const now = world.clock.now();
-    if (Math.abs(now.getTime() - (postedAt.get(key)?.getTime() ?? 0)) < HOUR_MS) return;
-    const text = `⚠ ${formatOperatorMentions(request, world.admins)} Moveout cannot update ${request.id} because of an internal error, so its card may be out of date. Check its clusters in OCP, and ask Moveout's administrator to check the log.`;
+    const now = engine.clock.now();
+    if (Math.abs(now.getTime() - (alertTimes.get(key)?.getTime() ?? 0)) < HOUR_MS) return;
+    const text = `⚠ ${formatOperatorMentions(request, engine.admins)} Moveout cannot update ${request.id} because of an internal error, so its card may be out of date. Check its clusters in OCP, and ask Moveout's administrator to check the log.`;
     try {
-      const { card: place } = await cursorOf(request.id);
+      const { card } = await loadCursor(request.id);
       await queue.post(
-        place?.channel ?? bot.channel,
-        () => replyOf(text),
-        place?.ts,
+        card?.channel ?? slack.channel,
+        () => renderReply(text),
+        card?.ts,
         () => true,
       );
-      postedAt.set(key, now);
+      alertTimes.set(key, now);
     } catch (error) {
-      reportError(bot, 'alert', error, { request: request.id });
+      reportError(slack, 'alert', error, { request: request.id });
     }
   }
 
@@ -118,68 +118,72 @@ export function createPublisher(
   async function isLocationUnconfirmed(stored: StoredRequest): Promise<boolean> {
     const { request } = stored;
     if (!request.isClosed || request.endedAt === undefined) return false;
-    const cursor = await cursorOf(request.id);
-    const isOverdue = world.clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
+    const cursor = await loadCursor(request.id);
+    const isOverdue = engine.clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
     if (cursor.postedSeq >= request.seq || isOverdue) return false;
     // The card must lose its buttons without waiting for an OCP.
-    const current = await showCard(stored, cursor);
-    if ((await checkLocations(world, request)) === 'checked') return false;
-    await showCard(stored, current);
+    const current = await syncCard(stored, cursor);
+    if ((await checkLocations(engine, request)) === 'checked') return false;
+    await syncCard(stored, current);
     return true;
   }
 
-  async function follow(stored: StoredRequest): Promise<void> {
+  async function syncThread(stored: StoredRequest): Promise<void> {
     const { request } = stored;
-    let cursor = await showCard(stored, await cursorOf(request.id));
-    const { card: place } = cursor;
-    if (place === undefined) return;
-    for (const { seq, text } of linesOf(stored, cursor.postedSeq)) {
-      if (text !== undefined) await say(request, text, place);
-      cursor = await save(request.id, { ...cursor, postedSeq: seq });
+    let cursor = await syncCard(stored, await loadCursor(request.id));
+    const { card } = cursor;
+    if (card === undefined) return;
+    for (const { seq, text } of listEventMessages(stored, cursor.postedSeq)) {
+      if (text !== undefined) await postReply(request, text, card);
+      cursor = await saveCursor(request.id, { ...cursor, postedSeq: seq });
     }
-    for (const { key, text } of alarms(request)) {
-      await say(request, text, place);
-      postedAt.set(key, world.clock.now());
+    for (const { key, text } of listAlerts(request)) {
+      await postReply(request, text, card);
+      alertTimes.set(key, engine.clock.now());
     }
-    for (const { key, isDue, text } of editedReplies(request)) {
+    for (const { key, isDue, text } of listLiveReplies(request)) {
       const ts = cursor[key];
-      if (ts !== undefined) await edited(request, { ...place, ts }, () => replyOf(text()));
+      if (ts !== undefined) await editMessage(request, { ...card, ts }, () => renderReply(text()));
       else if (isDue)
-        cursor = await save(request.id, { ...cursor, [key]: await say(request, text(), place) });
+        cursor = await saveCursor(request.id, { ...cursor, [key]: await postReply(request, text(), card) });
     }
     if (!hasEnded(request)) return;
-    await sayMorning(request, cursor, place);
-    for (const ts of [place.ts, cursor.progressTs ?? '', cursor.checklistTs ?? '']) shown.delete(ts);
+    await postDailyReminder(request, cursor, card);
+    for (const ts of [card.ts, cursor.progressTs ?? '', cursor.checklistTs ?? '']) lastEdits.delete(ts);
   }
 
-  async function sayMorning(request: MigrationRequest, cursor: Cursor, place: MessageRef): Promise<void> {
+  async function postDailyReminder(
+    request: MigrationRequest,
+    cursor: Cursor,
+    card: MessageRef,
+  ): Promise<void> {
     const { reminderCheckedAt = request.endedAt, areRemindersDone } = cursor;
-    if (areRemindersDone || reminderCheckedAt === undefined || !canHaveFollowUps(world, request)) return;
-    const about = createRenderContext(world);
-    const morning = getDailyReminder(request, reminderCheckedAt, about, world.admins);
-    if (morning === undefined) return;
-    if (morning.text !== undefined) await say(request, morning.text, place);
-    await save(request.id, {
+    if (areRemindersDone || reminderCheckedAt === undefined || !canHaveFollowUps(engine, request)) return;
+    const context = createRenderContext(engine);
+    const reminder = getDailyReminder(request, reminderCheckedAt, context, engine.admins);
+    if (reminder === undefined) return;
+    if (reminder.text !== undefined) await postReply(request, reminder.text, card);
+    await saveCursor(request.id, {
       ...cursor,
-      reminderCheckedAt: about.now.toISOString(),
-      areRemindersDone: morning.isLast,
+      reminderCheckedAt: context.now.toISOString(),
+      areRemindersDone: reminder.isLast,
     });
   }
 
   /** `lost`: the message is gone. `fixed`: the workspace forbids edits after some minutes, so news needs another message. */
-  async function edited(
+  async function editMessage(
     request: MigrationRequest,
     { channel, ts }: MessageRef,
-    make: () => MessageContent,
+    render: () => MessageContent,
   ): Promise<'shown' | 'lost' | 'fixed'> {
-    const { monotonicClock, timeouts } = world;
-    const known = shown.get(ts);
-    if (known?.text === JSON.stringify(make()) && monotonicClock.now().getTime() < known.until)
+    const { monotonicClock, timeouts } = engine;
+    const lastEdit = lastEdits.get(ts);
+    if (lastEdit?.text === JSON.stringify(render()) && monotonicClock.now().getTime() < lastEdit.until)
       return 'shown';
     try {
-      await queue.edit({ channel, ts, isUrgent: isUrgent(request) }, () => {
-        const message = make();
-        shown.set(ts, {
+      await queue.edit({ channel, ts, isUrgent: createUrgencyCheck(request) }, () => {
+        const message = render();
+        lastEdits.set(ts, {
           text: JSON.stringify(message),
           until: monotonicClock.now().getTime() + timeouts.cardRefreshMs,
         });
@@ -187,31 +191,33 @@ export function createPublisher(
       });
       return 'shown';
     } catch (error) {
-      const why = getPlatformErrorCode(error) ?? '';
-      if (why === 'edit_window_closed' || why === 'cant_update_message') return 'fixed';
-      shown.delete(ts);
-      if (why === 'message_not_found') return 'lost';
+      const code = getPlatformErrorCode(error) ?? '';
+      if (code === 'edit_window_closed' || code === 'cant_update_message') return 'fixed';
+      lastEdits.delete(ts);
+      if (code === 'message_not_found') return 'lost';
       throw error;
     }
   }
 
-  async function showCard(stored: StoredRequest, cursor: Cursor): Promise<Cursor> {
+  async function syncCard(stored: StoredRequest, cursor: Cursor): Promise<Cursor> {
     const { request } = stored;
-    const notice = world.ocps.find((ocp) => ocp.notice)?.notice;
-    const make = () => renderCard(request, { ...createRenderContext(world), notice });
-    const { channel } = bot;
+    const notice = engine.ocps.find((ocp) => ocp.notice)?.notice;
+    const render = () => renderCard(request, { ...createRenderContext(engine), notice });
+    const { channel } = slack;
     // MOVEOUT_CHANNEL may be another one now.
-    const isHere = cursor.card?.channel === channel;
-    const found = cursor.card !== undefined && isHere ? await edited(request, cursor.card, make) : 'lost';
+    const isInChannel = cursor.card?.channel === channel;
+    const editResult =
+      cursor.card !== undefined && isInChannel ? await editMessage(request, cursor.card, render) : 'lost';
     // If the card cannot be edited, Moveout posts another one only when there is news.
-    const isNews = () => linesOf(stored, cursor.postedSeq).some(({ text }) => text !== undefined);
-    if (found === 'shown' || (found === 'fixed' && !isNews())) return cursor;
+    const hasNewMessages = () =>
+      listEventMessages(stored, cursor.postedSeq).some(({ text }) => text !== undefined);
+    if (editResult === 'shown' || (editResult === 'fixed' && !hasNewMessages())) return cursor;
     // Forget the old card. Otherwise, if Slack refuses the new one, the next pass would take the old one for up to date.
-    shown.delete(cursor.card?.ts ?? '');
-    const ts = await queue.post(channel, make, undefined, isUrgent(request));
+    lastEdits.delete(cursor.card?.ts ?? '');
+    const ts = await queue.post(channel, render, undefined, createUrgencyCheck(request));
     // Who must approve is asked again in the new thread.
-    const postedSeq = found === 'lost' && !request.isApproved ? 0 : cursor.postedSeq;
-    return save(request.id, {
+    const postedSeq = editResult === 'lost' && !request.isApproved ? 0 : cursor.postedSeq;
+    return saveCursor(request.id, {
       ...cursor,
       postedSeq,
       card: { channel, ts },
@@ -221,64 +227,69 @@ export function createPublisher(
   }
 
   /** Replies that are edited as things change: the steps of the part that moves, and what is left to do. */
-  function editedReplies(request: MigrationRequest) {
+  function listLiveReplies(request: MigrationRequest) {
     const { spec, migrations } = request;
-    const at = getDisplayedMigrationIndex(request);
-    const title = `${formatMigrationName(spec, migrations[at]?.clusterSpecs ?? [])} moves ${formatRoute(spec)}`;
-    const toDo = () => formatChecklist(request, createRenderContext(world));
+    const index = getDisplayedMigrationIndex(request);
+    const title = `${formatMigrationName(spec, migrations[index]?.clusterSpecs ?? [])} moves ${formatRoute(spec)}`;
+    const getChecklist = () => formatChecklist(request, createRenderContext(engine));
     return [
       {
         key: 'progressTs',
         isDue: !hasEnded(request) && getRequestStartTime(request) !== undefined,
         text: () =>
-          [title, ...formatProgress(request, at, world.runtimeStates.get(request.id, at))].join('\n'),
+          [title, ...formatProgress(request, index, engine.runtimeStates.get(request.id, index))].join('\n'),
       },
       {
         key: 'checklistTs',
-        isDue: toDo() !== undefined,
-        text: () => toDo() ?? '✅ Nothing is left to press in the OCPs.',
+        isDue: getChecklist() !== undefined,
+        text: () => getChecklist() ?? '✅ Nothing is left to press in the OCPs.',
       },
     ] as const;
   }
 
-  function replyOf(text: string): MessageContent {
+  function renderReply(text: string): MessageContent {
     return { text: truncate(text, 3_000), blocks: buildSections(text.split('\n'), { maxBlocks: 40 }) };
   }
 
-  function say(request: MigrationRequest, text: string, { channel, ts }: MessageRef): Promise<string> {
-    return queue.post(channel, () => replyOf(text), ts, isUrgent(request));
+  function postReply(request: MigrationRequest, text: string, { channel, ts }: MessageRef): Promise<string> {
+    return queue.post(channel, () => renderReply(text), ts, createUrgencyCheck(request));
   }
 
-  function linesOf({ request: { id }, events }: StoredRequest, postedSeq: number) {
+  function listEventMessages({ request: { id }, events }: StoredRequest, postedSeq: number) {
     return events.slice(postedSeq).map((event, index) => {
       const seq = postedSeq + index + 1;
       return {
         seq,
-        text: formatEventMessage(event, foldRequest(id, events.slice(0, seq)), createRenderContext(world)),
+        text: formatEventMessage(event, foldRequest(id, events.slice(0, seq)), createRenderContext(engine)),
       };
     });
   }
 
   /** The channel takes no messages: those whom it concerns get them directly. */
-  async function sendDirectly(stored: StoredRequest, refusal: unknown): Promise<void> {
+  async function fallBackToDirectMessages(stored: StoredRequest, channelError: unknown): Promise<void> {
     const { request } = stored;
-    const cursor = await cursorOf(request.id);
-    const news = linesOf(stored, cursor.postedSeq).flatMap(({ text }) => text ?? []);
-    const lasting = alarms(request);
+    const cursor = await loadCursor(request.id);
+    const messages = listEventMessages(stored, cursor.postedSeq).flatMap(({ text }) => text ?? []);
+    const alerts = listAlerts(request);
     // Tell them once even without news: they cannot press a button in the channel.
-    const isNew = !postedAt.has(getChannelAlertKey(request)) && !hasEnded(request);
-    if (news.length + lasting.length === 0 && !isNew) return;
-    await notifyByDirectMessage(bot, request, [...news, ...lasting.map(({ text }) => text)], refusal);
-    for (const key of [getChannelAlertKey(request), ...lasting.map((one) => one.key)])
-      postedAt.set(key, world.clock.now());
-    await save(request.id, { ...cursor, postedSeq: request.seq });
+    const isFirstNotice = !alertTimes.has(getChannelAlertKey(request)) && !hasEnded(request);
+    if (messages.length + alerts.length === 0 && !isFirstNotice) return;
+    await notifyByDirectMessage(
+      slack,
+      request,
+      [...messages, ...alerts.map(({ text }) => text)],
+      channelError,
+    );
+    for (const key of [getChannelAlertKey(request), ...alerts.map((alert) => alert.key)])
+      alertTimes.set(key, engine.clock.now());
+    await saveCursor(request.id, { ...cursor, postedSeq: request.seq });
   }
 
-  async function save(id: string, cursor: Cursor): Promise<Cursor> {
-    unsaved.set(id, cursor);
+  async function saveCursor(id: string, cursor: Cursor): Promise<Cursor> {
+    unsavedCursors.set(id, cursor);
     try {
-      await world.requestStore.saveCursor(id, cursor);
-      unsaved.delete(id);
+      await engine.requestStore.saveCursor(id, cursor);
+      unsavedCursors.delete(id);
     } catch (error) {
       // The cursor stays in `unsaved`, and the health check reports the storage.
       if (!(error instanceof StorageError)) throw error;

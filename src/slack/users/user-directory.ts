@@ -20,21 +20,21 @@ export interface UserDirectoryOptions {
 /** One click asks several times. Older answers do not count: somebody who has just left must not approve. */
 const CACHE_TTL_MS = 1_000;
 
-export function createUserDirectory(client: WebClient, settings: UserDirectoryOptions): UserDirectory {
-  const members = cacheByKey(CACHE_TTL_MS, (channel) => fetchChannelMembers(client, channel));
-  const users = cacheByKey(CACHE_TTL_MS, async (id) => (await client.users.info({ user: id })).user);
-  const group = cacheByKey(CACHE_TTL_MS, (id) => fetchGroupMembers(client, id));
-  const checkRole = (person: string, role: UserRole) =>
-    checkRoleMembership(person, role, role === 'requester' ? settings.requesters : settings.approvers, {
-      isInChannel: async () => (await members(settings.channel)).includes(person),
-      isFullMember: async () => isFullMember(await users(person), await settings.identity),
-      isInGroup: async (id) => (await group(id)).includes(person),
+export function createUserDirectory(client: WebClient, options: UserDirectoryOptions): UserDirectory {
+  const getChannelMembers = cacheByKey(CACHE_TTL_MS, (channel) => fetchChannelMembers(client, channel));
+  const getUser = cacheByKey(CACHE_TTL_MS, async (id) => (await client.users.info({ user: id })).user);
+  const getGroupMembers = cacheByKey(CACHE_TTL_MS, (id) => fetchGroupMembers(client, id));
+  const checkRole = (userId: string, role: UserRole) =>
+    checkRoleMembership(userId, role, role === 'requester' ? options.requesters : options.approvers, {
+      isInChannel: async () => (await getChannelMembers(options.channel)).includes(userId),
+      isFullMember: async () => isFullMember(await getUser(userId), await options.identity),
+      isInGroup: async (id) => (await getGroupMembers(id)).includes(userId),
     });
   const reportAndReturn =
     <T>(fallback: T) =>
     (error: unknown) => {
       const isMalformed = error instanceof z.ZodError;
-      settings.onError?.(
+      options.onError?.(
         isMalformed
           ? new SlackError('Slack sent an incomplete response.', { cause: error })
           : wrapSlackError(error),
@@ -42,17 +42,17 @@ export function createUserDirectory(client: WebClient, settings: UserDirectoryOp
       return fallback;
     };
   return {
-    checkRole: (person, role) => checkRole(person, role).catch(reportAndReturn('unknown' as const)),
+    checkRole: (userId, role) => checkRole(userId, role).catch(reportAndReturn('unknown' as const)),
     async fetchAccountStatus(user) {
-      const account = await users(user).catch(reportAndReturn(undefined));
+      const account = await getUser(user).catch(reportAndReturn(undefined));
       if (account?.deleted === undefined) return 'unknown';
       return account.deleted ? 'deactivated' : 'active';
     },
     async expandGroups(ids) {
-      const people = await Promise.all(
-        ids.map((id) => (id.startsWith('S') ? group(id).catch(reportAndReturn([])) : [id])),
+      const userIds = await Promise.all(
+        ids.map((id) => (id.startsWith('S') ? getGroupMembers(id).catch(reportAndReturn([])) : [id])),
       );
-      return [...new Set(people.flat())];
+      return [...new Set(userIds.flat())];
     },
   };
 }
@@ -75,8 +75,8 @@ function isFullMember(account: UsersInfoResponse['user'], { teamId }: { readonly
   const user = userSchema.parse(account);
   // In an Enterprise Grid people belong to several workspaces.
   const teams = [user.team_id, ...(user.enterprise_user?.teams ?? [])];
-  const isOther = user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger;
-  return !isOther && teams.includes(teamId);
+  const isBotOrGuest = user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger;
+  return !isBotOrGuest && teams.includes(teamId);
 }
 
 async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
@@ -97,7 +97,7 @@ async function fetchGroupMembers(client: WebClient, usergroup: string): Promise<
 }
 
 /** For texts in which Slack shows no mentions, such as an error at a field. */
-export async function fetchUserName(client: WebClient, person: string): Promise<string> {
-  const { user } = await client.users.info({ user: person });
-  return user?.profile?.real_name ?? person;
+export async function fetchUserName(client: WebClient, userId: string): Promise<string> {
+  const { user } = await client.users.info({ user: userId });
+  return user?.profile?.real_name ?? userId;
 }

@@ -7,34 +7,30 @@ import { formatAccessDenied } from '../messages/errors.ts';
 type ViewerRole = 'viewer' | 'member';
 
 /** Why somebody may not look; a sentence. Administrators and people with an open request always may. */
-export async function checkViewAccess(bot: Pick<SlackContext, 'engine' | 'channel'>, person: string) {
-  const denial = await findViewDenial(bot, person, 'viewer');
-  return denial && formatAccessDenied(denial, formatChannel(bot.channel));
+export async function checkViewAccess(slack: Pick<SlackContext, 'engine' | 'channel'>, userId: string) {
+  const denial = await findViewDenial(slack, userId, 'viewer');
+  return denial && formatAccessDenied(denial, formatChannel(slack.channel));
 }
 
 /** Checks a command or click that only reads. A denial is logged, and its message is returned. */
 export async function authorizeViewer(
-  bot: Pick<SlackContext, 'engine' | 'channel' | 'log'>,
-  person: string,
-  what: string,
+  slack: Pick<SlackContext, 'engine' | 'channel' | 'log'>,
+  userId: string,
+  action: string,
   role: ViewerRole = 'viewer',
 ) {
-  const denial = await findViewDenial(bot, person, role);
+  const denial = await findViewDenial(slack, userId, role);
   if (denial === undefined) return undefined;
-  bot.log.warn('refused', { person, what, why: denial });
-  return formatAccessDenied(denial, formatChannel(bot.channel));
+  slack.log.warn('refused', { person: userId, what: action, why: denial });
+  return formatAccessDenied(denial, formatChannel(slack.channel));
 }
 
-async function findViewDenial(
-  { engine: world }: Pick<SlackContext, 'engine'>,
-  person: string,
-  role: ViewerRole,
-) {
-  if (world.admins.includes(person)) return undefined;
-  const because = await world.users.checkRole(person, role);
+async function findViewDenial({ engine }: Pick<SlackContext, 'engine'>, userId: string, role: ViewerRole) {
+  if (engine.admins.includes(userId)) return undefined;
+  const denial = await engine.users.checkRole(userId, role);
   // `doctor` must also work when Slack does not say who this is: it finds out why.
-  if (because === undefined || (role === 'member' && because === 'unknown')) return undefined;
-  const active = await world.requestStore.listActive();
-  const isRequester = active.some(({ request }) => request.spec.requester === person);
-  return isRequester ? undefined : because;
+  if (denial === undefined || (role === 'member' && denial === 'unknown')) return undefined;
+  const active = await engine.requestStore.listActive();
+  const isRequester = active.some(({ request }) => request.spec.requester === userId);
+  return isRequester ? undefined : denial;
 }

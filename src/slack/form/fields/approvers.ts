@@ -12,44 +12,44 @@ export const APPROVERS_BLOCK_ID = 'ask';
 
 export const APPROVERS_FIELD: FormField = {
   id: APPROVERS_BLOCK_ID,
-  render: ({ values: typed, approverGroups, requiredApprovals: approvals }) => {
-    const people = (typed.approvers ?? []).filter((id) => !id.startsWith('S'));
-    const label = approvals === 1 ? 'Ask' : `Ask (${approvals} must approve)`;
+  render: ({ values, approverGroups, requiredApprovals }) => {
+    const userIds = (values.approvers ?? []).filter((id) => !id.startsWith('S'));
+    const label = requiredApprovals === 1 ? 'Ask' : `Ask (${requiredApprovals} must approve)`;
     const placeholder = { type: 'plain_text' as const, text: 'Who should approve?' };
     const select = { type: 'multi_users_select' as const, action_id: APPROVERS_BLOCK_ID, placeholder };
-    const chosen = people.length === 0 ? {} : { initial_users: people };
+    const initialUsers = userIds.length === 0 ? {} : { initial_users: userIds };
     return [
       buildInput(
         { id: APPROVERS_BLOCK_ID, label, optional: approverGroups.length > 0 },
-        { ...select, ...chosen },
+        { ...select, ...initialUsers },
       ),
     ];
   },
   parse: (state, { approverGroups }) => {
-    const people = getElementState(state, APPROVERS_BLOCK_ID)?.selected_users ?? [];
-    return { approvers: people.length === 0 ? [...approverGroups] : people };
+    const userIds = getElementState(state, APPROVERS_BLOCK_ID)?.selected_users ?? [];
+    return { approvers: userIds.length === 0 ? [...approverGroups] : userIds };
   },
 };
 
 /** A sentence; undefined if everybody who was chosen can approve, and enough people of a group. */
-export async function validateApprovers(bot: SlackContext, form: FormModel): Promise<string | undefined> {
-  const { engine: world, clients } = bot;
-  const { userId: person, values: typed, requiredApprovals: approvals } = form;
-  const { approvers = [] } = typed;
-  const asked = await world.users.expandGroups(approvers);
-  const refusals = await Promise.all(
-    asked.map(async (id) => checkPermission(person, 'approve', await fetchActor(world, id))),
+export async function validateApprovers(slack: SlackContext, form: FormModel): Promise<string | undefined> {
+  const { engine, clients } = slack;
+  const { userId, values, requiredApprovals } = form;
+  const { approvers = [] } = values;
+  const candidates = await engine.users.expandGroups(approvers);
+  const denials = await Promise.all(
+    candidates.map(async (id) => checkPermission(userId, 'approve', await fetchActor(engine, id))),
   );
-  const able = asked.filter((_, at) => refusals[at] === undefined);
-  const unable = approvers.find((id) => asked.includes(id) && !able.includes(id));
-  if (unable !== undefined) {
-    const name = await fetchUserName(clients.interactive, unable).catch((error: unknown) => {
-      reportError(bot, 'user lookup', error);
+  const eligible = candidates.filter((_, index) => denials[index] === undefined);
+  const ineligibleId = approvers.find((id) => candidates.includes(id) && !eligible.includes(id));
+  if (ineligibleId !== undefined) {
+    const name = await fetchUserName(clients.interactive, ineligibleId).catch((error: unknown) => {
+      reportError(slack, 'user lookup', error);
       return 'One of them';
     });
     return `${name} cannot approve this. Ask another member of the channel.`;
   }
-  return able.length < approvals
-    ? `${able.length} of those who are asked can approve, and ${approvals} must.`
+  return eligible.length < requiredApprovals
+    ? `${eligible.length} of those who are asked can approve, and ${requiredApprovals} must.`
     : undefined;
 }

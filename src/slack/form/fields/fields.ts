@@ -74,8 +74,8 @@ const FORM_FIELDS: readonly FormField[] = [
   },
   {
     id: REASON_BLOCK_ID,
-    render: ({ values: typed }) => [
-      buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', max_length: 500, initialValue: typed.reason }),
+    render: ({ values }) => [
+      buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', max_length: 500, initialValue: values.reason }),
     ],
     parse: (state) => ({ reason: getTextValue(state, REASON_BLOCK_ID).trim() }),
     validate: (state, form) => {
@@ -109,8 +109,8 @@ const FORM_FIELDS: readonly FormField[] = [
 
 /** If the chosen OCP cannot take the clusters, people can only choose another one. */
 export function listVisibleFields(form: FormModel): readonly FormField[] {
-  return FORM_FIELDS.filter(({ id, isVisible: isShown }) =>
-    form.targetError === undefined ? (isShown?.(form) ?? true) : id === TARGET_OCP_BLOCK_ID,
+  return FORM_FIELDS.filter(({ id, isVisible }) =>
+    form.targetError === undefined ? (isVisible?.(form) ?? true) : id === TARGET_OCP_BLOCK_ID,
   );
 }
 
@@ -127,23 +127,23 @@ export function applyViewState(
   ids: readonly string[] = Object.keys(state),
 ): FormModel {
   const fields = FORM_FIELDS.filter(({ id }) => ids.includes(id) && id in state);
-  let { values: typed } = form;
-  for (const { parse: read } of fields) typed = { ...typed, ...read?.(state, form) };
-  return { ...form, values: typed };
+  let { values } = form;
+  for (const { parse } of fields) values = { ...values, ...parse?.(state, form) };
+  return { ...form, values };
 }
 
 export function parseFormSecrets(state: ViewState, form: FormModel): RequestSecrets {
-  const answers = mergeSecrets(
+  const secrets = mergeSecrets(
     form.enteredSecrets ?? {},
     parseTakeoverSecrets(getFormTakeoverPrompts(form), state),
   );
-  return { ...answers, key: getTextValue(state, KEY_BLOCK_ID) };
+  return { ...secrets, key: getTextValue(state, KEY_BLOCK_ID) };
 }
 
 export function validateFields(state: ViewState, form: FormModel): Record<string, string> {
-  const faults = listVisibleFields(form).flatMap(({ id, validate: fault }) => {
-    const text = fault?.(state, form);
+  const errors = listVisibleFields(form).flatMap(({ id, validate }) => {
+    const text = validate?.(state, form);
     return text === undefined ? [] : [[id, text] as const];
   });
-  return Object.fromEntries(faults);
+  return Object.fromEntries(errors);
 }

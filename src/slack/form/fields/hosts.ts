@@ -39,8 +39,8 @@ export function renderHostsField(form: FormModel): KnownBlock[] {
   const names = retained
     .filter(isFirst)
     .map(({ host, reason }) => `${formatHostName(host, listFormHosts(form))} (${reason})`);
-  const stay = `Stay in ${formatOcpName(form.ocp.name)}: ${escapeText(formatList(names), 1_000)}`;
-  return [...renderDeletableHosts(form), ...(names.length === 0 ? [] : [buildSection(stay)])];
+  const retainedText = `Stay in ${formatOcpName(form.ocp.name)}: ${escapeText(formatList(names), 1_000)}`;
+  return [...renderDeletableHosts(form), ...(names.length === 0 ? [] : [buildSection(retainedText)])];
 }
 
 const SERVICE_LABELS: Readonly<Record<string, string>> = { OB_PROXY: 'OBProxy', OB_CLUSTER: 'cluster' };
@@ -62,27 +62,28 @@ const MAX_LISTED_HOSTS = 1_000;
 function renderDeletableHosts(form: FormModel): KnownBlock[] {
   const hosts = listDeletableHosts(form);
   if (hosts.length === 0) return [];
-  const kept = hosts.filter((host) => isHostRetained(form, host)).map(({ address }) => address);
-  const leave = `leave ${formatOcpName(form.ocp.name)}, too (they keep running)`;
-  const count = `${pluralize(hosts.length - kept.length, 'host')} ${leave}`;
-  const isChoice = form.takeoverRequirements === undefined;
-  if ((!isChoice && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS)
-    return [buildSection(count)];
+  const retained = hosts.filter((host) => isHostRetained(form, host)).map(({ address }) => address);
+  const leaveText = `leave ${formatOcpName(form.ocp.name)}, too (they keep running)`;
+  const countText = `${pluralize(hosts.length - retained.length, 'host')} ${leaveText}`;
+  const isManualTakeover = form.takeoverRequirements === undefined;
+  if ((!isManualTakeover && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS)
+    return [buildSection(countText)];
   if (hosts.length <= SLACK_LIMITS.checkboxOptions) {
-    const boxes = buildCheckboxes(
+    const checkboxes = buildCheckboxes(
       HOSTS_BLOCK_ID,
       hosts.map(toHostOption),
-      (address) => !kept.includes(address),
+      (address) => !retained.includes(address),
     );
     // Slack wants a tick where it is not optional.
-    const optional = isChoice || hosts.every(isOffline);
-    return [buildInput({ id: HOSTS_BLOCK_ID, label: `These hosts ${leave}`, optional }, boxes)];
+    const optional = isManualTakeover || hosts.every(isOffline);
+    return [buildInput({ id: HOSTS_BLOCK_ID, label: `These hosts ${leaveText}`, optional }, checkboxes)];
   }
-  if (isChoice) return [buildSection(count), renderRetainedHostsSelect(form, hosts.map(toHostOption), kept)];
+  if (isManualTakeover)
+    return [buildSection(countText), renderRetainedHostsSelect(form, hosts.map(toHostOption), retained)];
   const names = hosts
-    .filter(({ address }) => !kept.includes(address))
+    .filter(({ address }) => !retained.includes(address))
     .map((host) => formatHostName(host, hosts));
-  return [buildSection(`${count}: ${escapeText(names.join(', '), 2_000)}`)];
+  return [buildSection(`${countText}: ${escapeText(names.join(', '), 2_000)}`)];
 }
 
 /** Some OCPs name hosts by their address. */
@@ -90,10 +91,14 @@ function toHostOption({ name, address }: Host): PlainTextOption {
   return buildOption(name === address ? name : `${name} ${address}`, address);
 }
 
-function renderRetainedHostsSelect({ ocp }: FormModel, options: PlainTextOption[], kept: readonly string[]) {
-  const chosen = options.filter(({ value = '' }) => kept.includes(value));
-  const initial = chosen.length === 0 ? {} : { initial_options: chosen };
-  const list = {
+function renderRetainedHostsSelect(
+  { ocp }: FormModel,
+  options: PlainTextOption[],
+  retained: readonly string[],
+) {
+  const selected = options.filter(({ value = '' }) => retained.includes(value));
+  const initial = selected.length === 0 ? {} : { initial_options: selected };
+  const select = {
     type: 'multi_static_select' as const,
     action_id: 'keep',
     ...buildSelectOptions(options),
@@ -101,25 +106,27 @@ function renderRetainedHostsSelect({ ocp }: FormModel, options: PlainTextOption[
   };
   return buildInput(
     { id: HOSTS_BLOCK_ID, label: `Keep these hosts in ${formatOcpName(ocp.name)}`, optional: true },
-    list,
+    select,
   );
 }
 
 export function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
   const addresses = listDeletableHosts(form).map(({ address }) => address);
-  const ticked = getSelectedValues(state, HOSTS_BLOCK_ID);
+  const selected = getSelectedValues(state, HOSTS_BLOCK_ID);
   return addresses.length > SLACK_LIMITS.checkboxOptions
-    ? ticked
-    : addresses.filter((one) => !ticked.includes(one));
+    ? selected
+    : addresses.filter((address) => !selected.includes(address));
 }
 
 /** OceanBase wants the hosts deleted before another OCP takes their cluster over. */
 export function validateHosts(state: ViewState, form: FormModel): string | undefined {
-  const { takeoverRequirements: questions, ocp, migrations } = form;
-  if (questions === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;
-  const kept = parseRetainedHosts(state, form);
-  const isRefused = listDeletableHosts(form).some((host) => kept.includes(host.address) && !isOffline(host));
+  const { takeoverRequirements, ocp, migrations } = form;
+  if (takeoverRequirements === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;
+  const retained = parseRetainedHosts(state, form);
+  const retainsOnlineHost = listDeletableHosts(form).some(
+    (host) => retained.includes(host.address) && !isOffline(host),
+  );
   const [name] = migrations.flat().map(({ cluster }) => cluster.name);
-  const why = `${formatOcpName(questions.ocp)} takes ${name} over only after all its hosts have left ${formatOcpName(ocp.name)}.`;
-  return isRefused ? why : undefined;
+  const message = `${formatOcpName(takeoverRequirements.ocp)} takes ${name} over only after all its hosts have left ${formatOcpName(ocp.name)}.`;
+  return retainsOnlineHost ? message : undefined;
 }

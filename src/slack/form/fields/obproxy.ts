@@ -17,18 +17,18 @@ export const OBPROXY_FIELD: FormField = {
   isVisible: (form) => listFormProxies(form)?.length !== 0,
   render: (form) => {
     const names = formatSortedList(listFormProxies(form) ?? ['OBProxies']);
-    const ready = 'The OBProxies were moved out first, or applications can do without';
+    const confirmation = 'The OBProxies were moved out first, or applications can do without';
     if (!canRetainClusterInfo(form))
       return [
         buildCheckbox(
           { id: PROXIES_BLOCK_ID, label: `Applications behind ${names} may lose the database` },
-          ready,
+          confirmation,
         ),
       ];
     // Ticked until the form has been submitted once (then it has a reason). After that, as the requester left it.
-    const isOn = form.values.reason === undefined || form.values.keepClusterInfo === true;
-    const asked = { id: PROXIES_BLOCK_ID, label: 'Applications', optional: true };
-    return [buildCheckbox(asked, `Keep applications behind ${names} connected`, isOn)];
+    const isChecked = form.values.reason === undefined || form.values.keepClusterInfo === true;
+    const field = { id: PROXIES_BLOCK_ID, label: 'Applications', optional: true };
+    return [buildCheckbox(field, `Keep applications behind ${names} connected`, isChecked)];
   },
   parse: (state, form) => ({
     keepClusterInfo:

@@ -24,20 +24,24 @@ export const START_TIME_FIELD: FormField = {
   id: START_BLOCK_ID,
   render: ({ times, now, values: { start } }) => {
     const { offPeak } = times.calendar;
-    const night = getStartTime(
+    const nextOffPeak = getStartTime(
       { start: { kind: 'off-peak' }, calendar: times.calendar, approvedAt: now },
       now,
       now,
     );
-    const from =
-      night === 'never' ? '' : `, from ${night > now ? formatDayAndTime(night, { times, now }) : 'now'}`;
+    const fromText =
+      nextOffPeak === 'never'
+        ? ''
+        : `, from ${nextOffPeak > now ? formatDayAndTime(nextOffPeak, { times, now }) : 'now'}`;
     const options = [
       buildOption('When approved', START_WIRE_IDS['on-approval']),
-      ...(offPeak === undefined ? [] : [buildOption(`In off-peak hours${from}`, START_WIRE_IDS['off-peak'])]),
+      ...(offPeak === undefined
+        ? []
+        : [buildOption(`In off-peak hours${fromText}`, START_WIRE_IDS['off-peak'])]),
       buildOption('At a date and time', START_WIRE_IDS.at),
     ];
-    const known = start.kind === 'at' && start.at !== '' ? Date.parse(start.at) : undefined;
-    const initial = known === undefined ? {} : { initial_date_time: Math.floor(known / 1_000) };
+    const startAtMs = start.kind === 'at' && start.at !== '' ? Date.parse(start.at) : undefined;
+    const initial = startAtMs === undefined ? {} : { initial_date_time: Math.floor(startAtMs / 1_000) };
     const picker = { type: 'datetimepicker' as const, action_id: START_AT_BLOCK_ID, ...initial };
     return [
       {
@@ -52,10 +56,14 @@ export const START_TIME_FIELD: FormField = {
   validate: (_, { times, now, values: { start } }) => {
     if (start.kind !== 'at') return undefined;
     if (start.at === '') return 'Choose a date and time.';
-    const at = new Date(start.at);
-    if (at < now) return 'That time is over.';
-    const begin = getStartTime({ start, calendar: times.calendar, approvedAt: now }, at, at);
-    return begin === 'never' || begin > at ? START_NOT_ALLOWED_MESSAGE : undefined;
+    const requestedTime = new Date(start.at);
+    if (requestedTime < now) return 'That time is over.';
+    const startTime = getStartTime(
+      { start, calendar: times.calendar, approvedAt: now },
+      requestedTime,
+      requestedTime,
+    );
+    return startTime === 'never' || startTime > requestedTime ? START_NOT_ALLOWED_MESSAGE : undefined;
   },
 };
 

@@ -28,49 +28,52 @@ export function getPasswordBlockId({ account, clusters }: PasswordPrompt): strin
   return `${account} ${clusters.length === 1 ? clusters.join() : clusters.length}`;
 }
 
-export function renderTakeoverFields(questions: TakeoverPrompts | undefined, isAgain = false): KnownBlock[] {
-  if (questions === undefined) return [];
-  const { passwords, unlinked, needsSshCredential } = questions;
-  const of = (account: PasswordField) =>
-    passwords.filter((one) => one.account === account).map((one) => renderPasswordField(one, questions));
+export function renderTakeoverFields(prompts: TakeoverPrompts | undefined, isRecovery = false): KnownBlock[] {
+  if (prompts === undefined) return [];
+  const { passwords, unlinked, needsSshCredential } = prompts;
+  const renderPasswords = (account: PasswordField) =>
+    passwords
+      .filter((prompt) => prompt.account === account)
+      .map((prompt) => renderPasswordField(prompt, prompts));
   return [
-    ...of('passwords'),
-    ...(unlinked.length === 0 || isAgain ? [] : [renderConnectionModeField(questions)]),
-    ...of('proxyro'),
-    ...(needsSshCredential ? renderCredentialFields(questions) : []),
+    ...renderPasswords('passwords'),
+    ...(unlinked.length === 0 || isRecovery ? [] : [renderConnectionModeField(prompts)]),
+    ...renderPasswords('proxyro'),
+    ...(needsSshCredential ? renderCredentialFields(prompts) : []),
   ];
 }
 
 function renderPasswordField(
-  asked: PasswordPrompt,
-  { ocp, clusters, isComplete: isKnown }: TakeoverPrompts,
+  prompt: PasswordPrompt,
+  { ocp, clusters, isComplete }: TakeoverPrompts,
 ): KnownBlock {
-  const { account } = asked;
-  const of = asked.clusters.length === clusters.length ? '' : ` in ${formatSortedList(asked.clusters)}`;
-  const needs = {
+  const { account } = prompt;
+  const clusterSuffix =
+    prompt.clusters.length === clusters.length ? '' : ` in ${formatSortedList(prompt.clusters)}`;
+  const singleClusterHints = {
     passwords: `OCP ${ocp} needs it to take the cluster over.`,
     proxyro: 'Not known? Set one in the old OCP first: OBProxy > Change Password of proxyro User.',
   };
-  const next =
-    asked.clusters.length > MAX_PASSWORD_INPUTS
+  const multiClusterHint =
+    prompt.clusters.length > MAX_PASSWORD_INPUTS
       ? `If up to ${MAX_PASSWORD_INPUTS} clusters have another one, it is asked for next. For more, set MOVEOUT_PASSWORD_COMMAND.`
       : 'Those that differ are asked for next.';
-  const hint = asked.clusters.length > 1 ? next : needs[account];
+  const hint = prompt.clusters.length > 1 ? multiClusterHint : singleClusterHints[account];
   return buildTextInput({
-    id: getPasswordBlockId(asked),
-    label: `Password of ${ACCOUNT_NAMES[account]}${of}`,
-    hint: isKnown ? 'Empty: the one that Moveout has.' : hint,
-    optional: isKnown,
+    id: getPasswordBlockId(prompt),
+    label: `Password of ${ACCOUNT_NAMES[account]}${clusterSuffix}`,
+    hint: isComplete ? 'Empty: the one that Moveout has.' : hint,
+    optional: isComplete,
   });
 }
 
 function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): KnownBlock {
   const options = [buildOption('directly', 'direct'), buildOption('through an OBProxy', 'proxy')];
-  const all = clusters.length === 1 ? 'it' : 'them';
-  const those = unlinked.length === clusters.length ? all : formatSortedList(unlinked);
-  const asked = { id: CONNECTION_MODE_BLOCK_ID, label: `Applications reach ${those}` };
+  const pronoun = clusters.length === 1 ? 'it' : 'them';
+  const subject = unlinked.length === clusters.length ? pronoun : formatSortedList(unlinked);
+  const field = { id: CONNECTION_MODE_BLOCK_ID, label: `Applications reach ${subject}` };
   return {
-    ...buildInput(asked, { type: 'radio_buttons', action_id: CONNECTION_MODE_BLOCK_ID, options }),
+    ...buildInput(field, { type: 'radio_buttons', action_id: CONNECTION_MODE_BLOCK_ID, options }),
     dispatch_action: true,
   };
 }
@@ -79,25 +82,37 @@ function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): Kno
 function renderCredentialFields({
   ocp,
   newHosts,
-  hostOptions: choices,
-  chosenHostSettings: chosen,
+  hostOptions,
+  chosenHostSettings,
 }: TakeoverPrompts): KnownBlock[] {
-  const { credentials, types } = choices;
+  const { credentials, types } = hostOptions;
   const label = `SSH credential for ${pluralize(newHosts.length, 'host')} that OCP ${ocp} does not know`;
   const hint = `Its number, from the console of OCP ${ocp}: Credential Management, tab Host.`;
-  const optionsOf = (named: readonly NamedResource[]) =>
-    named.slice(0, SLACK_LIMITS.selectOptions).map((one) => buildOption(one.name, String(one.id)));
+  const toOptions = (resources: readonly NamedResource[]) =>
+    resources
+      .slice(0, SLACK_LIMITS.selectOptions)
+      .map((resource) => buildOption(resource.name, String(resource.id)));
   return [
     credentials?.length
-      ? buildSelect({ id: CREDENTIAL_BLOCK_ID, label }, optionsOf(credentials), chosen?.credentialId)
+      ? buildSelect(
+          { id: CREDENTIAL_BLOCK_ID, label },
+          toOptions(credentials),
+          chosenHostSettings?.credentialId,
+        )
       : buildTextInput({
           id: CREDENTIAL_BLOCK_ID,
           label,
           hint,
-          initialValue: chosen?.credentialId?.toString(),
+          initialValue: chosenHostSettings?.credentialId?.toString(),
         }),
     ...(types.length > 1
-      ? [buildSelect({ id: HOST_TYPE_BLOCK_ID, label: 'Host type' }, optionsOf(types), chosen?.hostTypeId)]
+      ? [
+          buildSelect(
+            { id: HOST_TYPE_BLOCK_ID, label: 'Host type' },
+            toOptions(types),
+            chosenHostSettings?.hostTypeId,
+          ),
+        ]
       : []),
   ];
 }
@@ -105,26 +120,24 @@ function renderCredentialFields({
 const parseCredentialId = (state: ViewState) =>
   Number(getSelectedValue(state, CREDENTIAL_BLOCK_ID) ?? getTextValue(state, CREDENTIAL_BLOCK_ID).trim());
 
-export function validateCredential(questions: TakeoverPrompts | undefined, state: ViewState) {
-  return questions?.needsSshCredential !== true || parseCredentialId(state) > 0
+export function validateCredential(prompts: TakeoverPrompts | undefined, state: ViewState) {
+  return prompts?.needsSshCredential !== true || parseCredentialId(state) > 0
     ? undefined
     : 'Type its number.';
 }
 
 /** What was typed and chosen. An empty field changes nothing. */
-export function parseTakeoverSecrets(
-  questions: TakeoverPrompts | undefined,
-  state: ViewState,
-): RequestSecrets {
-  if (questions === undefined) return {};
-  const { ocp, passwords, needsSshCredential, hostOptions: choices } = questions;
-  const typed = passwords.map((one): RequestSecrets => {
-    const password = getTextValue(state, getPasswordBlockId(one));
+export function parseTakeoverSecrets(prompts: TakeoverPrompts | undefined, state: ViewState): RequestSecrets {
+  if (prompts === undefined) return {};
+  const { ocp, passwords, needsSshCredential, hostOptions } = prompts;
+  const enteredPasswords = passwords.map((prompt): RequestSecrets => {
+    const password = getTextValue(state, getPasswordBlockId(prompt));
     if (password === '') return {};
-    return { [one.account]: Object.fromEntries(one.clusters.map((key) => [key, password])) };
+    return { [prompt.account]: Object.fromEntries(prompt.clusters.map((key) => [key, password])) };
   });
-  const [only, ...more] = choices.types;
-  const hostTypeId = more.length === 0 ? only?.id : Number(getSelectedValue(state, HOST_TYPE_BLOCK_ID));
+  const [firstType, ...otherTypes] = hostOptions.types;
+  const hostTypeId =
+    otherTypes.length === 0 ? firstType?.id : Number(getSelectedValue(state, HOST_TYPE_BLOCK_ID));
   const hosts = needsSshCredential ? { [ocp]: { credentialId: parseCredentialId(state), hostTypeId } } : {};
-  return [...typed, { hosts }].reduce(mergeSecrets, {});
+  return [...enteredPasswords, { hosts }].reduce(mergeSecrets, {});
 }

@@ -26,7 +26,7 @@ export function getDefaultTargetOcp(targetOcpNames: readonly string[]): string |
 export const TARGET_OCP_FIELD: FormField = {
   id: TARGET_OCP_BLOCK_ID,
   isVisible: ({ targetOcpNames }) => targetOcpNames.length > 0,
-  render: ({ targetOcpNames, values: typed }) => {
+  render: ({ targetOcpNames, values }) => {
     const options = [
       ...targetOcpNames.map((name) => buildOption(`OCP ${name}`, name)),
       buildOption('I take it over myself', MANUAL_TAKEOVER),
@@ -34,7 +34,7 @@ export const TARGET_OCP_FIELD: FormField = {
     // The form is shown again at once, with the fields that the choice needs.
     return [
       {
-        ...buildSelect({ id: TARGET_OCP_BLOCK_ID, label: 'To' }, options, typed.target),
+        ...buildSelect({ id: TARGET_OCP_BLOCK_ID, label: 'To' }, options, values.target),
         dispatch_action: true,
       },
     ];
@@ -44,30 +44,30 @@ export const TARGET_OCP_FIELD: FormField = {
 
 /** Asks the chosen OCP what it needs. If it does not answer, or can take none of the clusters, the form says so and waits. */
 export async function loadTargetRequirements(
-  bot: SlackContext,
+  slack: SlackContext,
   form: FormModel,
-  to: string,
+  target: string,
 ): Promise<FormModel> {
-  const { engine: world } = bot;
-  const requests = await loadOpenRequests(bot);
-  const left = excludeMigrations(form, (part) => {
-    const open = findConflictingRequest(requests, part, to);
-    const rule = `OCP ${to} takes only one cluster of a name and number`;
-    return open === undefined
-      ? listBlockers(part, to)[0]?.text
-      : `${rule}, and ${open.id} brings the other one.`;
+  const { engine } = slack;
+  const requests = await loadOpenRequests(slack);
+  const remaining = excludeMigrations(form, (migration) => {
+    const conflict = findConflictingRequest(requests, migration, target);
+    const rule = `OCP ${target} takes only one cluster of a name and number`;
+    return conflict === undefined
+      ? listBlockers(migration, target)[0]?.text
+      : `${rule}, and ${conflict.id} brings the other one.`;
   });
-  const clusters = left.migrations.flat().map(({ cluster }) => cluster);
-  if (clusters.length === 0) return { ...form, targetError: left.excluded.at(-1)?.reason };
+  const clusters = remaining.migrations.flat().map(({ cluster }) => cluster);
+  if (clusters.length === 0) return { ...form, targetError: remaining.excluded.at(-1)?.reason };
   try {
-    const proxied = await findProvidedProxyroPasswords(world, clusters);
-    const arePasswordsProvided = world.readPassword !== undefined;
-    const questions = await fetchTakeoverRequirements(getOcpByName(world, to), clusters, {
+    const proxied = await findProvidedProxyroPasswords(engine, clusters);
+    const arePasswordsProvided = engine.readPassword !== undefined;
+    const takeoverRequirements = await fetchTakeoverRequirements(getOcpByName(engine, target), clusters, {
       proxied,
       arePasswordsProvided,
     });
-    return { ...left, takeoverRequirements: questions };
+    return { ...remaining, takeoverRequirements };
   } catch (error) {
-    return { ...form, targetError: reportError(bot, 'form', error) };
+    return { ...form, targetError: reportError(slack, 'form', error) };
   }
 }
