@@ -1,4 +1,4 @@
-/** The App Home: what waits for you, what runs, your requests. People approve on the card alone. */
+/** The App Home tab: follow-ups, requests that await the user's approval, and other requests. */
 import type { App } from '@slack/bolt';
 import type { KnownBlock } from '@slack/types';
 import type { MigrationRequest } from '../domain/request/request.ts';
@@ -12,6 +12,7 @@ import { createRenderContext } from './messages/render-context.ts';
 import { formatRequestLine } from './messages/request-line.ts';
 import { checkViewAccess } from './users/view-access.ts';
 
+/** Publishes a fresh Home tab whenever a user opens it. Approving is possible only on the card. */
 export function registerHomeListener(app: App, slack: SlackContext): void {
   app.event('app_home_opened', async ({ event: { tab, user } }) => {
     if (tab !== 'home') return;

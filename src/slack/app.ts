@@ -1,4 +1,4 @@
-/** How Slack's payloads reach Moveout: Bolt in Socket Mode. */
+/** Creates the Bolt app, which receives Slack's payloads over Socket Mode. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { App, type Context, SocketModeReceiver } from '@slack/bolt';
 import { formatError } from '../lib/errors.ts';
@@ -16,6 +16,7 @@ import type { SlackContext } from './context.ts';
 import { reportError } from './error-reporter.ts';
 import { formatActionError } from './messages/errors.ts';
 
+/** Tracks this process's Socket Mode connections, for health and diagnostic checks. */
 export type SocketMonitor = ReturnType<typeof createSocketMonitor>;
 
 interface BoltAppOptions extends SlackClientConfig {
@@ -25,10 +26,14 @@ interface BoltAppOptions extends SlackClientConfig {
 
 const SOCKET_FAILED_MESSAGE =
   'the WebSocket to Slack failed: the network must let wss-primary.slack.com through';
-/** Slack may be out of reach for hours: a reconnect never gives up. */
+/** Slack may be unreachable for hours, so reconnecting never gives up. */
 const RECONNECT_POLICY = { forever: true, factor: 1.3, maxTimeout: 30_000 };
 
-/** The start of the app rejects with a sentence that names the setting that is wrong. */
+/**
+ * Creates the Bolt app and its socket monitor, without connecting.
+ *
+ * `app.start()` rejects with a `SetupError` that names SLACK_APP_TOKEN if Slack refuses the connection.
+ */
 export function createBoltApp(options: BoltAppOptions) {
   const { logger, botToken, identity } = options;
   const receiver = createReceiver(options);
@@ -38,7 +43,7 @@ export function createBoltApp(options: BoltAppOptions) {
     clientOptions: createClientOptions(options),
     extendedErrorHandler: true,
     convoStore: false,
-    // Known already, so Bolt need not ask while somebody waits.
+    // The identity is fetched once at startup, so Bolt does not call `auth.test` while a user waits.
     authorize: async () => ({ ...(await identity), botToken }),
   });
   return { app, socketMonitor: createSocketMonitor(receiver.client) };
@@ -68,7 +73,10 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
   return receiver;
 }
 
-/** Slack may refuse one reconnect and take the next. Without this the first refusal would end the process. */
+/**
+ * Retries reconnects that Slack refuses, because the resulting rejection would otherwise end the process.
+ * Errors of the first connection, and errors during shutdown, are still thrown.
+ */
 function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger): void {
   const connect = client.start.bind(client);
   let shouldReconnect = false;
@@ -80,21 +88,22 @@ function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger
         return await connect();
       } catch (error) {
         if (!shouldReconnect) throw error;
-        log.warn('Slack refused a connection, will be tried again', { error: formatError(error) });
+        log.warn('Slack refused a connection; retrying', { error: formatError(error) });
         await sleep(10_000, undefined, { ref: false });
       }
     }
   };
 }
 
+/** Logs errors that escape a listener, and notifies the affected user by direct message. */
 export function registerErrorHandler(app: App, slack: SlackContext): void {
   app.error(async ({ error, context }: { error: Error; context: Context }) => {
     const thrown = 'original' in error ? error.original : error;
     const userId = context.userId;
-    reportError(slack, 'listener', thrown, { person: userId });
+    reportError(slack, 'listener', thrown, { user: userId });
     if (userId === undefined || isTokenError(error)) return;
     await sendPrivateMessage(slack.clients, { userId }, formatActionError(wrapSlackError(thrown))).catch(
-      (sendError: unknown) => reportError(slack, 'error notification', sendError, { person: userId }),
+      (sendError: unknown) => reportError(slack, 'error notification', sendError, { user: userId }),
     );
   });
 }

@@ -6,12 +6,16 @@ import type { SlackClients } from './client/web-client.ts';
 import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
 import type { ModalSessionStore } from './modals/modal-sessions.ts';
 
-/** One check of `/moveout doctor`. If something is wrong, `look` throws a sentence that says what to do. */
+/** One check of `/moveout doctor`. */
 export interface DiagnosticCheck {
   readonly name: string;
-  /** It names places of data and OCPs, which only members of the channel may know. */
+  /** Set if the result names storage locations or OCPs, which only channel members may see. */
   readonly isMembersOnly?: true;
-  /** A hint for the person; undefined when all is well. */
+  /**
+   * Resolves to a hint for the user, or `undefined` if there is nothing to report.
+   *
+   * @throws If the check fails. The error's message says how to fix the problem.
+   */
   run(): Promise<string | undefined>;
 }
 
@@ -20,7 +24,7 @@ interface SlackAppConfig {
   /** The ID of the channel in which cards are posted. */
   readonly channel: string;
   readonly requiredApprovals: number;
-  /** MOVEOUT_APPROVERS. Its groups are asked when the requester names nobody. */
+  /** MOVEOUT_APPROVERS. Its groups are asked to approve when the requester selects no one. */
   readonly approvers?: Allowlist | undefined;
 }
 

@@ -7,7 +7,7 @@ import { wrapSlackError } from './client/errors.ts';
 import type { SlackContext } from './context.ts';
 import { INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
 
-/** Logs an error, and returns a sentence for the user. The message of an internal error is never part of it. */
+/** Logs an error and returns a message that is safe to show. Internal error details are never included. */
 export function reportError(
   { engine }: Pick<SlackContext, 'engine'>,
   operation: string,

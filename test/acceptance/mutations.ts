@@ -16,14 +16,14 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: '`/moveout payments` opens a form',
     file: 'slack/form/loader.ts',
-    search: "(one) => typed === '' || matchesClusterName(typed, one)",
+    search: "(cluster) => query === '' || matchesClusterName(query, cluster)",
     replacement: '(_, index, all) => index === all.length - 1',
   },
   {
     title: 'The form has a ticked box for each host that OCP will delete (more than ten hosts: their names)',
     file: 'slack/form/fields/hosts.ts',
-    search: '(!isChoice && form.migrations.flat().length > 1)',
-    replacement: '!isChoice',
+    search: '(!isManualTakeover && form.migrations.flat().length > 1)',
+    replacement: '!isManualTakeover',
   },
   {
     title:
@@ -110,8 +110,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: '`/moveout status` says where a request stands',
     file: 'slack/commands/status.ts',
-    search: 'const open = await loadOpenRequests(bot);',
-    replacement: 'const open = [];',
+    search: 'const openRequests = await loadOpenRequests(slack);',
+    replacement: 'const openRequests = [];',
   },
   {
     title: 'Kill the process at any of these steps, start it again: the move goes on and happens once',

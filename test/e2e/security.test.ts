@@ -33,14 +33,14 @@ const decisions = () =>
 it('the requester and a guest cannot approve', async () => {
   for (const person of [ada, guest]) await clickAndReadDenial(person, card, 'approve');
   expect(decisions().slice(-2)).toMatchObject([
-    { request: id, person: ada.id, what: 'approve', why: 'own-request' },
-    { request: id, person: guest.id, what: 'approve', why: 'not-full-member' },
+    { request: id, user: ada.id, action: 'approve', reason: 'own-request' },
+    { request: id, user: guest.id, action: 'approve', reason: 'not-full-member' },
   ]);
 });
 
 it('logs a command of a user outside the channel as denied', async () => {
   await scene.olga.runCommand('/moveout list', 'C0GENERAL');
-  const denial = { message: 'refused', person: scene.olga.id, what: 'list', why: 'not-in-channel' };
+  const denial = { message: 'refused', user: scene.olga.id, action: 'list', reason: 'not-in-channel' };
   await expect.poll(() => decisions().at(-1), { timeout: 10_000 }).toMatchObject(denial);
 });
 

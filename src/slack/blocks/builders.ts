@@ -7,19 +7,22 @@ import { buildMrkdwn, getTextLength, SLACK_LIMITS, toSingleLine, truncate } from
 function buildPlainText(text: string, limit: number): slack.PlainTextElement {
   const line = toSingleLine(text);
   const truncated = truncate(line === '' ? '(no name)' : line, limit);
-  // `emoji` only where it matters: in a view with hundreds of options it would take a sixth of the size that Slack allows.
+  // `emoji` is set only where it matters: with hundreds of options, it would use a sixth of a view's size
+  // limit.
   return { type: 'plain_text', text: truncated, ...(truncated.includes(':') ? { emoji: false } : {}) };
 }
 
-/** A paragraph. `text` is mrkdwn and must fit; see `lines` for texts of any length. */
+/** Builds a section from mrkdwn that fits Slack's limit. Use {@link buildSections} for text of any length. */
 export function buildSection(text: string): slack.SectionBlock {
   return { type: 'section', text: buildMrkdwn(text) };
 }
 
+/** Builds a line of small gray text from mrkdwn. */
 export function buildContextBlock(text: string): slack.ContextBlock {
   return { type: 'context', elements: [buildMrkdwn(text)] };
 }
 
+/** Builds a button, truncating its label to Slack's limit. */
 export function buildButton(
   label: string,
   actionId: string,
@@ -35,7 +38,7 @@ export function buildButton(
   };
 }
 
-/** An option of checkboxes, radio buttons or a select. `value` must fit; it is never cut. */
+/** Builds an option for checkboxes, radio buttons or a select. `value` is never truncated, so it must fit. */
 export function buildOption(text: string, value: string, description?: string): slack.PlainTextOption {
   return {
     text: buildPlainText(text, SLACK_LIMITS.optionText),
@@ -46,7 +49,7 @@ export function buildOption(text: string, value: string, description?: string): 
   };
 }
 
-/** The options of a select: in groups, named after their first one, where they are more than one list takes. */
+/** Returns a select's `options`, or `option_groups` labeled by their first option if there are too many. */
 export function buildSelectOptions(options: slack.PlainTextOption[]) {
   const size = SLACK_LIMITS.selectOptions;
   if (options.length <= size) return { options };
@@ -56,7 +59,7 @@ export function buildSelectOptions(options: slack.PlainTextOption[]) {
   return { option_groups: groups };
 }
 
-/** Those that `chosen` accepts, by value, are ticked at first. Slack refuses an empty list of ticked ones. */
+/** Builds a checkbox group. `initial_options` is omitted if none is checked, because Slack rejects `[]`. */
 export function buildCheckboxes(
   actionId: string,
   options: readonly slack.PlainTextOption[],
@@ -71,14 +74,16 @@ export function buildCheckboxes(
   };
 }
 
+/** The properties that all input blocks share. */
 export interface InputOptions {
-  /** The block id, by which errors are shown at the field; the element has the same action id. */
+  /** The block ID, which field errors refer to. It is usually the element's action ID, too. */
   readonly id: string;
   readonly label: string;
   readonly hint?: string | undefined;
   readonly optional?: boolean;
 }
 
+/** Wraps an element in an input block, which is required unless `optional` is set. */
 export function buildInput(field: InputOptions, element: slack.InputBlock['element']): slack.InputBlock {
   return {
     type: 'input',
@@ -90,7 +95,7 @@ export function buildInput(field: InputOptions, element: slack.InputBlock['eleme
   };
 }
 
-/** A text field. Its text is sent when the modal is submitted or a button in it is clicked, never while typing. */
+/** Builds a text input. Slack sends its value on submission or with another action, never while typing. */
 export function buildTextInput({
   multiline,
   max_length,
@@ -107,13 +112,14 @@ export function buildTextInput({
   });
 }
 
+/** Builds a modal view. Without `submit`, it has only a close button. */
 export function buildModal(options: {
   readonly title?: string;
   readonly callbackId: string;
   readonly blocks: slack.ModalView['blocks'];
   readonly submit?: string;
   readonly close?: string;
-  /** Slack tells when it is closed, so that what is kept for it can go. */
+  /** Asks Slack for a `view_closed` event, so that the modal's session can be deleted. */
   readonly notifyOnClose?: boolean;
 }): slack.ModalView {
   return {
@@ -129,28 +135,30 @@ export function buildModal(options: {
   };
 }
 
+/** The content of a Slack message. */
 export interface MessageContent {
-  /** Tells everything that matters by itself: screen readers and notifications read only this. At most 4,000 characters. */
+  /** The fallback for notifications and screen readers, which must stand alone. At most 4,000 characters. */
   readonly text: string;
-  /** At most 50. */
+  /** At most 50 blocks. */
   readonly blocks: slack.KnownBlock[];
 }
 
-/** A row of buttons, or nothing when there are none: Slack refuses an empty row. */
+/** Builds a row of buttons. Returns no block if there are none, because Slack rejects an empty row. */
 export function buildButtonRow(buttons: readonly slack.Button[]): slack.ActionsBlock[] {
   return buttons.length === 0 ? [] : [{ type: 'actions', elements: [...buttons] }];
 }
 
+/** Formats a mrkdwn link, or only the label if there is no URL. The label must already be escaped. */
 export function formatLink(url: string | undefined, label: string): string {
   return url === undefined ? label : `<${url.replaceAll('&', '&amp;')}|${label}>`;
 }
 
-/** Room for one more line in every section: the one that counts what was left out. */
+/** Leaves room in every section for the line that counts the omitted lines. */
 const MAX_SECTION_LENGTH = SLACK_LIMITS.sectionText - 60;
-/** Words, in which code, mentions and links stay whole. */
+/** Matches one word, treating code spans, mentions and links as indivisible. */
 const WORD_PATTERN = /(?:`[^`]*`|<[^>]*>|\S)+\s*/g;
 
-/** The lines in as few sections as possible, and no more than `blocks`. */
+/** Packs lines of mrkdwn into as few sections as possible. Lines beyond `maxBlocks` are only counted. */
 export function buildSections(
   lines: readonly string[],
   { maxBlocks }: { readonly maxBlocks: number },
@@ -175,14 +183,17 @@ function packIntoChunks(pieces: readonly string[], separator: string): string[] 
   return chunks;
 }
 
+/** Builds a message from a headline, which is also its fallback text, and further lines of mrkdwn. */
 export function buildMessage(text: string, lines: readonly string[] = []): MessageContent {
   return { text, blocks: [buildSection(text), ...buildSections(lines, { maxBlocks: 20 })] };
 }
 
+/** Formats a count with a regular noun, such as `1 host` or `1,200 hosts`. */
 export function pluralize(count: number, noun: string): string {
   return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** Builds a single-select input, preselecting the option whose value is `selectedValue`. */
 export function buildSelect(
   field: InputOptions,
   options: PlainTextOption[],
@@ -197,7 +208,7 @@ export function buildSelect(
   });
 }
 
-/** One box. Slack itself wants the tick where it is not optional. */
+/** Builds an input with one checkbox. Unless the input is optional, Slack requires it to be checked. */
 export function buildCheckbox(field: InputOptions, text: string, isChecked = false) {
   return buildInput(
     field,

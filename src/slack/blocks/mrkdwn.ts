@@ -1,11 +1,15 @@
-/** Texts in Slack's mrkdwn. What comes from outside passes {@link escapeText} or {@link formatCode}: it mentions and links nothing. */
+/**
+ * Formats mrkdwn. External text must go through {@link escapeText} or {@link formatCode}, so that it cannot
+ * mention anyone or create links.
+ */
 import type { MrkdwnElement } from '@slack/types';
 
-/** `verbatim`: Slack would otherwise make links and mentions of words like `@here` by itself. */
+/** Builds a mrkdwn text object. `verbatim` stops Slack from turning words like `@here` into mentions. */
 export function buildMrkdwn(text: string): MrkdwnElement {
   return { type: 'mrkdwn', text, verbatim: true };
 }
 
+/** Replaces line breaks and control characters with spaces, and removes bidirectional controls. */
 export function toSingleLine(text: string): string {
   return text
     .replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ')
@@ -13,16 +17,17 @@ export function toSingleLine(text: string): string {
     .trim();
 }
 
-/** `*`, `_` or `~` at the edge of a word, a backquote, or `:emoji:`. Reads a long text in linear time. */
+/** Matches `*`, `_` or `~` at a word boundary, a backtick, or `:emoji:`. It runs in linear time. */
 const FORMATTING_PATTERN = /(?<![\p{L}\p{N}])[*_~]|[*_~](?![\p{L}\p{N}])|`|:(?=[\d_+'-]*[a-z][\w+'-]*:)/iu;
 
-/** Text from outside in one line of mrkdwn, shown and copied as it is; at most `limit` characters of it. */
+/** Escapes external text so that it appears verbatim on one line, truncated to `limit` characters. */
 export function escapeText(text: string, limit: number = SLACK_LIMITS.sectionText): string {
   const line = truncate(toSingleLine(text), limit);
   // mrkdwn cannot escape its format characters, so such a text is shown as code.
   return FORMATTING_PATTERN.test(line) ? formatCode(line, limit) : escapeEntities(line);
 }
 
+/** Formats external text as an inline code span, truncated to `limit` characters. */
 export function formatCode(text: string, limit = 80): string {
   const line = toSingleLine(text).replaceAll('`', "'");
   return `\`${escapeEntities(truncate(line, limit) || '(no name)')}\``;
@@ -32,17 +37,18 @@ function escapeEntities(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
 
-/** Notifies a person or a user group by its id; anything else is shown as text and mentions nobody. */
+/** Formats a mention of a user or user group. Any other ID is shown as plain text. */
 export function formatMention(id: string): string {
   if (/^S[A-Z0-9]+$/.test(id)) return `<!subteam^${id}>`;
   return /^[UW][A-Z0-9]+$/.test(id) ? `<@${id}>` : escapeText(id);
 }
 
+/** Formats a link to a channel. Anything other than a channel ID is shown as plain text. */
 export function formatChannel(id: string): string {
   return /^[CGD][A-Z0-9]+$/.test(id) ? `<#${id}>` : escapeText(id);
 }
 
-/** Slack's limits as its Block Kit reference has them. Lengths count code points. */
+/** Slack's limits, from the Block Kit reference. Lengths are in code points. */
 export const SLACK_LIMITS = {
   viewTitle: 24,
   viewButton: 24,
@@ -56,17 +62,18 @@ export const SLACK_LIMITS = {
   buttonText: 75,
 } as const;
 
+/** Returns the length of a text in code points, which is how Slack counts. */
 export function getTextLength(text: string): number {
   return Array.from(text).length;
 }
 
-/** At most `limit` code points, with a mark where it was cut. Escape afterwards: a cut could tear an entity. */
+/** Truncates text to `limit` code points, ending in `…`. Call it before escaping, or it may split an entity. */
 export function truncate(text: string, limit: number): string {
   const codePoints = Array.from(text);
   return codePoints.length <= limit ? text : `${codePoints.slice(0, limit - 1).join('')}…`;
 }
 
-/** What is there, so that a list can have `isNew && 'It is new.'` in it. */
+/** Removes `false`, `''` and `undefined`, so that a list can contain entries like `isNew && 'It is new.'`. */
 export function compact<T>(items: readonly (T | false | '' | undefined)[]): T[] {
   return items.flatMap((item) => (item === false || item === '' || item === undefined ? [] : [item]));
 }

@@ -1,4 +1,4 @@
-/** The question behind each button of a card: what happens to this cluster, and to those that wait. */
+/** The texts of the confirmation modals behind a card's buttons. */
 
 import { listSkippableSubtasks } from '../../domain/actions/available-actions.ts';
 import { isReadyToStart } from '../../domain/migration/migration.ts';
@@ -21,10 +21,7 @@ import { formatDayAndTime, formatEstimatedDuration } from '../messages/time.ts';
 import type { CardAction } from '../wire-ids.ts';
 import { createLabelContext, type LabelContext } from './buttons.ts';
 
-/**
- * Empty if no question is needed.
- * `silent`: the OCPs that do not say whether they have the cluster; undefined if none was asked.
- */
+/** Formats what an action will do, or returns `''`. `unreachableOcps` is `undefined` if no OCP was queried. */
 export function formatConfirmation(
   action: CardAction,
   request: MigrationRequest,
@@ -55,11 +52,11 @@ function formatUnreachableWarning(
   return `${ocp} does not say whether it has ${migrationName}. If it has, or takes it over, two OCPs manage it. End its task for ${migrationName} there first, if you can. Do not switch ${ocp} off: it watches other clusters.${runningNote}`;
 }
 
-/** `wait` begins with a space, or is empty. */
+/** `waitingNotice` starts with a space. */
 type ConfirmationContext = LabelContext & Readonly<{ waitingNotice: string; wereOcpsQueried: boolean }>;
 
 const CONFIRMATION_TEXTS: Readonly<Partial<Record<CardAction, (labels: ConfirmationContext) => string>>> = {
-  // The window shows the terms of the request below this text.
+  // The modal shows the request's spec below this text.
   approve: ({ request, renderContext }) => {
     const { migrations, target, pauseAfterFirst, exportedInConsole } = request.spec;
     const isSingleCluster = migrations.flat().length === 1;
@@ -146,7 +143,7 @@ const CONFIRMATION_TEXTS: Readonly<Partial<Record<CardAction, (labels: Confirmat
   },
 };
 
-/** `now`, or `on Wednesday 22:00, in the next off-peak hours`: as if it were approved, or continued, now. */
+/** Formats when the request would start if approved or resumed now, such as `on Wednesday 22:00`. */
 export function formatStartTime(request: MigrationRequest, context: RenderContext): string {
   const { spec, isApproved, isPaused } = request;
   const since = isApproved && !isPaused ? request.since : context.now.toISOString();

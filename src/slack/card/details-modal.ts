@@ -1,4 +1,4 @@
-/** The texts behind the buttons Details and Summary. */
+/** The content of the Details and Summary modals. */
 import { formatHostName } from '../../domain/cluster/cluster.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
@@ -19,10 +19,11 @@ import { formatStallReason } from '../messages/stall.ts';
 import { CANARY_NOTICE } from '../messages/status.ts';
 import { formatDayAndTime, formatElapsed } from '../messages/time.ts';
 
-/** Dates have a year here: change tickets are read much later. */
+/** Includes the year, because these texts end up in change tickets that are read much later. */
 const formatFullDate = (date: string, context: RenderContext) =>
   formatDayAndTime(date, context, 'yyyy-MM-dd HH:mm');
 
+/** Formats the Details modal: the full spec and its approvals. */
 export function formatDetails(request: MigrationRequest, context: RenderContext): string[] {
   const { spec } = request;
   return compact([
@@ -63,6 +64,7 @@ function formatClusterDetails(clusterSpec: ClusterSpec, ocp: string): string[] {
   ]);
 }
 
+/** Formats the Summary modal: approvals, the outcome of each migration, and the remaining work. */
 export function formatSummary(request: MigrationRequest, context: RenderContext): string[] {
   const { id, spec, migrations, endedAt } = request;
   const startedAt = getRequestStartTime(request);

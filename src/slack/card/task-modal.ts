@@ -1,4 +1,3 @@
-/** The text behind View Task: OCP's task and its steps. */
 import type { Subtask, Task } from '../../domain/cluster/task.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { fetchOperationTask } from '../../engine/observation/task-reader.ts';
@@ -10,7 +9,10 @@ import type { RenderContext } from '../messages/render-context.ts';
 import { formatElapsed } from '../messages/time.ts';
 import { getDisplayedMigrationIndex } from '../thread/progress.ts';
 
-/** As OCP shows the task now; as it was seen last where OCP does not answer. */
+/**
+ * Fetches the lines of the View Task modal: the current or latest OCP task and its subtasks.
+ * If OCP cannot be read, it shows the error and the last observed state of the task.
+ */
 export async function fetchTaskLines(
   slack: SlackContext,
   request: MigrationRequest,
@@ -34,7 +36,7 @@ export async function fetchTaskLines(
     .filter(({ outcome }) => outcome === 'migrated')
     .flatMap(({ clusterSpecs }) => clusterSpecs);
   return compact([
-    // If there are several parts, the card only counts these clusters. Here are their names.
+    // With several migrations, the card only counts the migrated clusters, so they are named here.
     migrations.length > 1 &&
       migrated.length > 0 &&
       `In ${formatOcpName(spec.target)}: ${formatClusterNames(spec, migrated, migrated.length)}`,
@@ -47,7 +49,7 @@ export async function fetchTaskLines(
 
 const TASK_STATUS_ICONS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAILED: '❌', RUNNING: '▶' };
 
-/** `✓ Unreserve host on payments-b1 · SUCCESSFUL · 3s` */
+/** Formats a task or subtask, such as `✓ Unreserve host on payments-b1 · SUCCESSFUL · 3s`. */
 function formatTaskLine(task: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
   const { name, status, startTime, finishTime } = task;
   const hostSuffix = 'host' in task && task.host !== undefined ? ` on ${formatCode(task.host, 60)}` : '';

@@ -7,11 +7,12 @@ import {
 import { findRootCause, formatError } from '../../lib/errors.ts';
 import { getErrorCode, SetupError, SlackError } from '../../ports/errors.ts';
 
-/** Slack's own name of a refusal (`not_in_channel`, `message_not_found`, ...); undefined for any other fault. */
+/** Returns Slack's error code, such as `not_in_channel`, or `undefined` if Slack did not reject the call. */
 export function getPlatformErrorCode(error: unknown): string | undefined {
   return error instanceof WebAPIPlatformError ? error.data.error : undefined;
 }
 
+/** Returns how long Slack asks the caller to wait, or `undefined` if the error is not a rate limit. */
 export function getRetryAfterSeconds(error: unknown): number | undefined {
   return error instanceof WebAPIRateLimitedError ? error.retryAfter : undefined;
 }
@@ -28,6 +29,7 @@ export function wrapSlackError(error: unknown): unknown {
 /** The codes of errors that occur before a connection exists. */
 const CONNECT_ERROR_CODES = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
 
+/** Whether a call failed after it may have reached Slack, so that its outcome is unknown. */
 export function isResponseLost(error: unknown): boolean {
   const isTransportError = error instanceof WebAPIRequestError || error instanceof WebAPIHTTPError;
   return isTransportError && !CONNECT_ERROR_CODES.includes(getErrorCode(findRootCause(error)));
@@ -41,20 +43,22 @@ const TRANSIENT_ERROR_CODES = [
   'ratelimited',
 ];
 
-/** About the token, and not about the call. */
+/** Matches the error codes that concern the token rather than the individual call. */
 const TOKEN_ERROR_PATTERN =
   /_token_|^(token_|account_inactive|invalid_auth|not_authed|access_denied|team_access_)/;
 
+/** Whether Slack rejected the token itself, for example because it was revoked. */
 export function isTokenError(error: unknown): boolean {
   return TOKEN_ERROR_PATTERN.test(getPlatformErrorCode(error) ?? '');
 }
 
-/** Whether Slack refused this call for good, so that trying it again as it is will not help. */
+/** Whether Slack rejected this particular call permanently, so that retrying it unchanged cannot help. */
 export function isPermanentSlackError(error: unknown): boolean {
   const code = getPlatformErrorCode(error);
   return code !== undefined && !TRANSIENT_ERROR_CODES.includes(code) && !isTokenError(error);
 }
 
+/** Creates the startup error for a token that Slack rejects, naming the setting to fix. */
 export function createInvalidTokenError(
   setting: 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN',
   error: unknown,

@@ -1,17 +1,18 @@
-/** Sends messages and edits no faster than Slack allows: about one message a second in a channel, 50 edits a minute in a workspace. */
+/** Keeps within Slack's rate limits: about one post per second per channel, and 50 edits per minute. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WebClient } from '@slack/web-api';
 import { SlackError } from '../../ports/errors.ts';
 import type { MessageContent } from '../blocks/builders.ts';
 import { getRetryAfterSeconds, isResponseLost } from './errors.ts';
 
-/** Below Slack's 60 and 50, since Slack measures when they arrive. */
+/** Below Slack's limits of 60 and 50, because network jitter can bunch calls together. */
 const POSTS_PER_MINUTE = 55;
 const EDITS_PER_MINUTE = 45;
 
+/** Posts and edits messages at a rate that Slack accepts, urgent ones first. */
 export type MessageQueue = ReturnType<typeof createMessageQueue>;
 
-/** Read at each turn, since a request may stop while its message waits. What is urgent goes before everything else. */
+/** Whether a message jumps the queue. It is checked for every slot, because a request may stall meanwhile. */
 type UrgencyCheck = () => boolean;
 
 interface EditTarget {
@@ -20,11 +21,16 @@ interface EditTarget {
   readonly isUrgent?: UrgencyCheck;
 }
 
-/** For messages that answer no click. Each one is built when its turn comes, so it is up to date. `minuteMs`: shorter in tests. */
+/**
+ * Creates the queue for background messages. Each message is rendered just before it is sent, so that it is
+ * up to date.
+ *
+ * @param minuteMs The length of the rate limit window, which tests shorten.
+ */
 export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
   const controller = new AbortController();
   const { signal } = controller;
-  // All cards and their threads are in one channel.
+  // All cards and threads are in one channel, so one limiter covers all posts.
   const sendPost = createRateLimiter(minuteMs / POSTS_PER_MINUTE, signal, minuteMs);
   const sendEdit = createRateLimiter(minuteMs / EDITS_PER_MINUTE, signal);
   return {
@@ -42,7 +48,11 @@ export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
   };
 }
 
-/** One call at a time, and one in `ms` milliseconds. Not with p-queue: its limit goes wrong when the clock is set. */
+/**
+ * Runs calls one at a time, at least `intervalMs` apart, and retries those that Slack rate-limits.
+ *
+ * p-queue is not used because its interval limit breaks when the system clock changes.
+ */
 function createRateLimiter(intervalMs: number, signal: AbortSignal, lostResponseDelayMs = intervalMs) {
   const pending: { readonly isUrgent: UrgencyCheck; send(): Promise<void> }[] = [];
   let queueTail: Promise<unknown> = Promise.resolve();
@@ -60,7 +70,7 @@ function createRateLimiter(intervalMs: number, signal: AbortSignal, lostResponse
     try {
       return await call();
     } catch (error) {
-      // Slack has probably done it, and the caller will try again. This wait keeps the same message from appearing many times.
+      // Slack has probably posted the message, and the caller will retry. Waiting limits the duplicates.
       if (isResponseLost(error)) nextSlotAt = performance.now() + lostResponseDelayMs;
       const seconds = getRetryAfterSeconds(error);
       if (seconds === undefined) throw error;
@@ -69,7 +79,7 @@ function createRateLimiter(intervalMs: number, signal: AbortSignal, lostResponse
     }
   }
   async function sendNext(): Promise<void> {
-    // When the queue has stopped, `send` says so.
+    // If the queue has stopped, `send` rejects with that error.
     await waitForSlot().catch(() => undefined);
     const urgentIndex = pending.findIndex(({ isUrgent }) => isUrgent());
     const [next] = pending.splice(Math.max(0, urgentIndex), 1);

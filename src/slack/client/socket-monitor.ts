@@ -1,13 +1,17 @@
-/** Finds out whether another program is connected to our Slack app. Practice does not start then, and doctor says so. */
 import type { SocketModeReceiver } from '@slack/bolt';
 import { CheckFailedError } from '../../ports/errors.ts';
 
 const DUPLICATE_INSTANCE_MESSAGE =
   'Another Moveout is connected to this Slack app, and takes half of the clicks and commands. Stop the one that is a try-out, or give it an app of its own.';
 
+/**
+ * Tracks this process's Socket Mode connections, and detects other processes that use the same Slack app.
+ *
+ * Slack spreads events over all connections of an app, so a second process would take some of them.
+ */
 export function createSocketMonitor(client: SocketModeReceiver['client']) {
   const ownSockets = new Set<object>();
-  /** All connections of the app, as Slack counted them when it greeted our newest. */
+  /** The app's total number of connections, as reported in the `hello` message of our newest socket. */
   let connectionCount = 0;
   client.on('close', (socket: object) => ownSockets.delete(socket));
   client.on('ws_message', (message: unknown, _: boolean, socket: object) => {
@@ -16,10 +20,15 @@ export function createSocketMonitor(client: SocketModeReceiver['client']) {
     connectionCount = Number(/"num_connections":\s*(\d+)/.exec(String(message))?.[1] ?? 0);
   });
   return {
+    /** @throws {CheckFailedError} If no socket is open. */
     async assertConnected(): Promise<void> {
       if (ownSockets.size === 0) throw new CheckFailedError('No connection to Slack stands.');
     },
-    /** Slack counts only when it greets a new connection, so ours is renewed. */
+    /**
+     * Reconnects to get a current count, because Slack reports it only to a new connection.
+     *
+     * @throws {CheckFailedError} If another process is connected.
+     */
     async assertSoleInstance(): Promise<undefined> {
       const previousSocket = client.websocket;
       if (previousSocket?.isActive() !== true) return;

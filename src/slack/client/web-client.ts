@@ -1,4 +1,4 @@
-/** The clients for Slack's Web API, and what its errors mean. */
+/** Configures the clients for Slack's Web API, and wraps a few common calls. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Logger as BoltLogger, LogLevel } from '@slack/logger';
 import type { ModalView } from '@slack/types';
@@ -8,41 +8,47 @@ import { formatError } from '../../lib/errors.ts';
 import type { Logger } from '../../ports/runtime.ts';
 import { createInvalidTokenError, getPlatformErrorCode, isTokenError } from './errors.ts';
 
+/** The two Web API clients, which differ in how long a call may take. */
 export interface SlackClients {
-  /** For what a person waits for: short time limit, never queued behind progress, a rate limit is an error at once. */
+  /** For calls that a user waits for. They have a short timeout, are never queued, and fail if rate-limited. */
   readonly interactive: WebClient;
-  /** For the card, the thread and files. The client repeats no call. After a lost answer Moveout sends again, so a message may come twice. */
+  /** For cards, threads and files. Callers retry after a lost response, so a message may appear twice. */
   readonly background: WebClient;
 }
 
+/** The settings for connecting to Slack. */
 export interface SlackConnectionConfig {
   readonly botToken: string;
   readonly appToken: string;
-  /** Another server that speaks Slack's Web API; unset for Slack itself. */
+  /** The base URL of a Slack-compatible Web API, such as the simulator. Defaults to Slack's. */
   readonly apiUrl?: string | undefined;
-  /** An HTTP proxy, and the hosts that are reached without it, as NO_PROXY has them. */
+  /** An HTTP proxy, and the hosts that bypass it, in NO_PROXY format. */
   readonly proxy?: { readonly url: string; readonly except: string | undefined } | undefined;
 }
 
+/** The connection settings, plus the logger for Slack's SDK. */
 export type SlackClientConfig = SlackConnectionConfig & { readonly logger: BoltLogger };
 
-/** Makes a call, such as `chat.postMessage` to `slack` or `listClusters` to `hz`. It may refuse: another Moveout may be at work. */
-export type CallInterceptor = <T>(to: string, what: string, args: () => Promise<T>) => Promise<T>;
+/**
+ * Wraps an outgoing call, such as `chat.postMessage` to `slack` or `listClusters` to the OCP `hz`.
+ * It may reject without making the call, for example when this process is not the leader.
+ */
+export type CallInterceptor = <T>(service: string, method: string, call: () => Promise<T>) => Promise<T>;
 
-/** After this time Moveout acknowledges without the result: Slack waits only three seconds. */
+/** How long to wait for a result before acknowledging without it. Slack allows three seconds. */
 export const ACK_DEADLINE_MS = 2_300;
 
-/** Sends every call through `make`: all methods of the SDK's client end in `apiCall`. */
+/** A `WebClient` that passes every API call through a {@link CallInterceptor}. */
 export class InterceptedWebClient extends WebClient {
-  readonly #make: CallInterceptor;
+  readonly #intercept: CallInterceptor;
 
-  constructor(config: SlackClientConfig, intercept: CallInterceptor, timeout?: number) {
-    super(config.botToken, createClientOptions(config, timeout));
-    this.#make = intercept;
+  constructor(config: SlackClientConfig, intercept: CallInterceptor, timeoutMs?: number) {
+    super(config.botToken, createClientOptions(config, timeoutMs));
+    this.#intercept = intercept;
   }
 
   override apiCall(...args: Parameters<WebClient['apiCall']>) {
-    return this.#make('slack', args[0], () => super.apiCall(...args).catch(rethrowAsRequestError));
+    return this.#intercept('slack', args[0], () => super.apiCall(...args).catch(rethrowAsRequestError));
   }
 }
 
@@ -53,32 +59,33 @@ function rethrowAsRequestError(error: unknown): never {
   throw isTransportError ? new WebAPIRequestError(error) : error;
 }
 
+/** Creates the undici dispatcher for an HTTP proxy, or returns `undefined` if none is configured. */
 export function createProxyDispatcher(proxy: SlackConnectionConfig['proxy']): Dispatcher | undefined {
   if (proxy === undefined) return undefined;
   const { url, except = '' } = proxy;
-  // A handshake that a proxy never answers is tried again soon.
+  // The timeout ensures that a handshake is retried soon if the proxy never responds.
   return new EnvHttpProxyAgent({ httpProxy: url, httpsProxy: url, noProxy: except, headersTimeout: 30_000 });
 }
 
-/** A new object for each client: Bolt and the SDK write into the one they get. */
+/** Creates `WebClient` options without retries. Each client needs its own, because the SDK mutates them. */
 export function createClientOptions(
   { apiUrl = 'https://slack.com/api/', logger, proxy }: SlackClientConfig,
-  timeout = 5_000,
+  timeoutMs = 5_000,
 ): WebClientOptions {
-  // Typed as `object`: Node's own fetch takes the dispatcher, but its types are from another version of undici.
+  // This is typed as `object` because Node's fetch types come from a different version of undici.
   const viaProxy: object = { dispatcher: createProxyDispatcher(proxy) };
   return {
     logger,
-    timeout,
+    timeout: timeoutMs,
     fetch: (url, init) => fetch(url, { ...init, ...viaProxy }),
     retryConfig: { retries: 0 },
     rejectRateLimitedCalls: true,
-    // Always given: without it Bolt reads SLACK_API_URL itself, unchecked.
+    // Without an explicit URL, Bolt would read SLACK_API_URL itself, unvalidated.
     slackApiUrl: apiUrl,
   };
 }
 
-/** Shows a view in an open modal; false when the person has closed it meanwhile. */
+/** Replaces the view of an open modal. Resolves to `false` if the user has closed it. */
 export async function updateView({ interactive }: SlackClients, viewId: string, view: ModalView) {
   const response = await interactive.views.update({ view_id: viewId, view }).catch((error: unknown) => {
     if (getPlatformErrorCode(error) !== 'not_found') throw error;
@@ -86,7 +93,7 @@ export async function updateView({ interactive }: SlackClients, viewId: string, 
   return response !== undefined;
 }
 
-/** An ephemeral message where the person is, or a direct message where Slack refuses that. */
+/** Sends an ephemeral message in `channel`, or a direct message if there is no channel or Slack rejects it. */
 export async function sendPrivateMessage(
   { interactive }: SlackClients,
   { userId, channel }: { readonly userId: string; readonly channel?: string | undefined },
@@ -105,7 +112,7 @@ export async function sendPrivateMessage(
   await interactive.chat.postMessage({ channel: conversation.channel?.id ?? userId, text });
 }
 
-/** Drops the debug lines of Bolt and the SDK: they hold whole payloads, with the encryption key. */
+/** Adapts our logger for Bolt. Debug and info lines are dropped, because payloads contain secrets. */
 export function createBoltLogger(log: Logger): BoltLogger {
   const noop = () => undefined;
   const formatLine = (args: unknown[]) => args.map(formatLogArgument).join(' ');
@@ -126,7 +133,11 @@ function formatLogArgument(argument: unknown): string {
   return typeof argument === 'string' ? argument : typeof argument;
 }
 
-/** Asks Slack who the bot token belongs to, until it answers. Throws when Slack refuses the token. */
+/**
+ * Fetches the bot's team and user IDs, retrying every five seconds until Slack responds.
+ *
+ * @throws {SetupError} If Slack rejects the token.
+ */
 export async function fetchBotIdentity(client: WebClient, log: Logger, signal: AbortSignal) {
   for (let attempt = 0; ; attempt += 1) {
     try {
@@ -134,7 +145,7 @@ export async function fetchBotIdentity(client: WebClient, log: Logger, signal: A
       return { teamId, botId, botUserId };
     } catch (error) {
       if (isTokenError(error)) throw createInvalidTokenError('SLACK_BOT_TOKEN', error);
-      const message = 'Slack does not answer yet. Check the network, HTTPS_PROXY and SLACK_API_URL';
+      const message = 'Slack is unreachable; retrying. Check the network, HTTPS_PROXY and SLACK_API_URL';
       if (attempt === 0) log.warn(message, { error: formatError(error) });
     }
     await sleep(5_000, undefined, { signal });

@@ -6,7 +6,7 @@ import type { DiagnosticCheck, SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { checkViewAccess } from '../users/view-access.ts';
 
-/** What is wrong first, then how much else is fine. */
+/** Handles `/moveout doctor`: runs the diagnostic checks in parallel, and lists failures and hints. */
 export async function handleDoctorCommand(
   slack: SlackContext,
   _: string,

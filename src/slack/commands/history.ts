@@ -5,6 +5,7 @@ import { createRenderContext } from '../messages/render-context.ts';
 import { formatRequestLine } from '../messages/request-line.ts';
 import { handleStatusCommand, loadRequestById } from './status.ts';
 
+/** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
 export async function handleHistoryCommand(slack: SlackContext, query: string): Promise<MessageContent> {
   const request = await loadRequestById(slack, query);
   if (request !== undefined)

@@ -13,6 +13,7 @@ import { formatClusterKey, formatOcpName } from '../messages/names.ts';
 import { createRenderContext } from '../messages/render-context.ts';
 import { renderNoMatch } from './status.ts';
 
+/** Handles `/moveout list`: lists each OCP's clusters that match the query. */
 export async function handleListCommand(slack: SlackContext, query: string): Promise<MessageContent> {
   const listings = await fetchListings(slack.engine, COMMAND_TIMEOUT_MS);
   const lines = listings.flatMap((listing) => formatOcpListing(listing, query.toLowerCase()));
@@ -24,7 +25,7 @@ export async function handleListCommand(slack: SlackContext, query: string): Pro
   };
 }
 
-/** RUNNING and PRIMARY go without saying. */
+/** Lists an OCP's matching clusters, unhealthy ones first. RUNNING and PRIMARY are not shown. */
 function formatOcpListing(listing: OcpListing, query: string): string[] {
   if ('unreadable' in listing) return [`⚠ ${escapeText(listing.unreadable, 500)}`];
   const rankRunning = ({ status }: ClusterSummary) => Number(status === 'RUNNING');

@@ -1,4 +1,3 @@
-/** `/moveout status hz`: can an OCP be switched off, and what must leave it first? */
 import type { KnownBlock } from '@slack/types';
 import { type ClusterSummary, getClusterKey, listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { partitionByEligibility } from '../../domain/cluster/selection.ts';
@@ -21,6 +20,7 @@ import { formatOcpName } from '../messages/names.ts';
 import { createRenderContext } from '../messages/render-context.ts';
 import { formatStatusLines } from '../messages/request-line.ts';
 
+/** Handles `/moveout status <ocp>`: says whether the OCP can be decommissioned, and what must move first. */
 export async function handleOcpStatusCommand(slack: SlackContext, ocp: OcpClient): Promise<MessageContent> {
   const [clusters, resources, listings] = await Promise.all([
     ocp.listClusters(),
@@ -92,7 +92,7 @@ const formatDecommissionAdvice = (ocp: string) => [
   `Other programs may still use the address of ${ocp}, such as data pipelines or scripts. Moveout cannot see them. Stop ${ocp} for a day before you delete it.`,
 ];
 
-/** `free`: how many clusters can go now. */
+/** Renders the numbered steps that remain. `eligibleCount` is the number of clusters that can move now. */
 function renderDecommissionSteps(
   { name }: OcpClient,
   { proxies, arbitration, clusters, hidden }: RemainingResources,

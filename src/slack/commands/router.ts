@@ -1,4 +1,4 @@
-/** The slash command `/moveout`: the words that people can type after it, with the answers to `help` and `doctor`. */
+/** Routes the `/moveout` slash command to its subcommands. */
 import type { App } from '@slack/bolt';
 import { ACTION_KINDS } from '../../domain/actions/available-actions.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
@@ -8,19 +8,18 @@ import type { SlackContext } from '../context.ts';
 import { openForm } from '../form/loader.ts';
 import { authorizeViewer } from '../users/view-access.ts';
 import { handleDoctorCommand } from './doctor.ts';
+import { type HelpEntry, renderHelp } from './help.ts';
 import { handleHistoryCommand } from './history.ts';
 import { handleListCommand } from './list.ts';
 import { handleStatusCommand } from './status.ts';
 
-interface Subcommand {
-  readonly name: string;
-  readonly usage?: string;
-  readonly help: string;
+interface Subcommand extends HelpEntry {
   handle(slack: SlackContext, argument: string, userId: string): Promise<MessageContent> | MessageContent;
-  /** Also for members of the workspace who are not in the channel. */
+  /** Set if workspace members outside the channel may use the subcommand, too. */
   readonly isOpenToWorkspace?: true;
 }
 
+/** The subcommands of `/moveout`, in the order in which `help` lists them. */
 export const SUBCOMMANDS: readonly Subcommand[] = [
   { name: 'list', usage: '[part of a name]', help: 'the clusters of every OCP', handle: handleListCommand },
   {
@@ -36,31 +35,21 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     handle: handleDoctorCommand,
     isOpenToWorkspace: true,
   },
-  { name: 'help', help: 'this text', handle: () => renderHelp(), isOpenToWorkspace: true },
+  { name: 'help', help: 'this text', handle: () => renderHelp(SUBCOMMANDS), isOpenToWorkspace: true },
 ];
 
-function renderHelp(): MessageContent {
-  const commands = SUBCOMMANDS.map(
-    ({ name, usage = '', help }) => `\`/moveout ${`${name} ${usage}`.trim()}\` ${help}`,
-  );
-  const first = '`/moveout [cluster]` asks for a move-out';
-  return buildMessage('Move an OceanBase cluster out of OCP, with approval.', [first, ...commands]);
-}
-
+/** Registers the slash command. Text that is not a subcommand opens the request form. */
 export function registerCommands(app: App, slack: SlackContext): void {
-  // Any name: some teams rename the command in their Slack manifest.
+  // Any command name matches, because some teams rename the command in their Slack manifest.
   app.command(/^\//, async ({ command, ack, respond }) => {
     await ack();
     const userId = command.user_id;
-    // No name is longer, and an answer may repeat it.
-    const { subcommand, argument } = parseCommand(command.text.trim().slice(0, 300).split(/\s+/));
+    // The input is truncated because a response may echo it, and no valid name is this long.
+    const words = command.text.trim().slice(0, 300).split(/\s+/);
+    const { subcommand, argument } = parseCommand(words);
     if (subcommand === undefined) return openForm(slack, command.trigger_id, { userId, selection: argument });
-    const denial = await authorizeViewer(
-      slack,
-      userId,
-      subcommand.name,
-      subcommand.isOpenToWorkspace ? 'member' : 'viewer',
-    );
+    const role = subcommand.isOpenToWorkspace ? 'member' : 'viewer';
+    const denial = await authorizeViewer(slack, userId, subcommand.name, role);
     const response =
       denial === undefined ? await subcommand.handle(slack, argument, userId) : buildMessage(denial);
     await respond({ ...response, response_type: 'ephemeral' }).catch((cause: unknown) => {
@@ -69,7 +58,9 @@ export function registerCommands(app: App, slack: SlackContext): void {
   });
 }
 
-/** The command that was typed, and what stands behind it; without a command it names a cluster to move out. */
+/**
+ * Splits the input into a subcommand and its argument. Without a subcommand, the argument is a cluster name.
+ */
 function parseCommand(words: readonly string[]): {
   readonly subcommand?: Subcommand;
   readonly argument: string;
@@ -78,7 +69,7 @@ function parseCommand(words: readonly string[]): {
   const subcommand = SUBCOMMANDS.find(({ name }) => name === first.toLowerCase());
   if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
   if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
-  // `cancel payments` and the like show the card, which has the buttons.
+  // Input such as `cancel payments` shows the request's card, which has the button for that action.
   const isCardAction = ACTION_KINDS.some((kind) => kind === first.toLowerCase());
   return isCardAction && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
 }

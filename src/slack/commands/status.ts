@@ -1,4 +1,3 @@
-/** The answers to `/moveout list`, `status` and `history`. */
 import pTimeout from 'p-timeout';
 import { matchesClusterName, type OcpListing } from '../../domain/cluster/cluster.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
@@ -24,9 +23,9 @@ import { formatStatusLines } from '../messages/request-line.ts';
 import { getStallTime } from '../thread/alerts.ts';
 import { handleOcpStatusCommand } from './ocp-status.ts';
 
-/** What clusters need, and the open requests. With the name of a cluster or request: its card, which only this person sees. */
+/** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
 export async function handleStatusCommand(slack: SlackContext, query: string): Promise<MessageContent> {
-  // If an OCP is slow, the answer says when it was seen last.
+  // If an OCP is slow, the response uses the last observation and shows its time.
   const followUpCheck = checkOpenFollowUps(slack.engine).catch((error: unknown) =>
     reportError(slack, 'follow-up check', error),
   );
@@ -39,7 +38,7 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
       await formatStatusLines(slack, openRequests),
     );
     const followUpBlocks = renderFollowUps(context);
-    // Requests that have stopped come first.
+    // Stalled requests come first.
     return {
       text,
       blocks: openRequests.some(getStallTime)
@@ -48,7 +47,7 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
     };
   }
   const ocpName = query.toLowerCase().replace(/^ocp /, '');
-  // In practice people may leave out that it is a copy.
+  // In practice mode, users may omit the prefix of the OCP's name.
   const ocp = slack.engine.ocps.find(({ name }) => [ocpName, `practice-${ocpName}`].includes(name));
   if (ocp !== undefined)
     return handleOcpStatusCommand(slack, ocp).catch((error: unknown) =>
@@ -80,6 +79,7 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
   return { text, blocks: [...blocks, ...renderFollowUps(context, matchingClusters)] };
 }
 
+/** Loads the request whose ID is `query`, ignoring case. Resolves to `undefined` if there is none. */
 export async function loadRequestById(
   { engine }: Pick<SlackContext, 'engine'>,
   query: string,
@@ -88,6 +88,7 @@ export async function loadRequestById(
   return REQUEST_ID_PATTERN.test(id) ? (await engine.requestStore.read(id))?.request : undefined;
 }
 
+/** Renders the response to a name that matched nothing, with up to three suggestions. */
 export async function renderNoMatch(
   slack: SlackContext,
   query: string,

@@ -1,4 +1,4 @@
-/** What people must still do after a move. The thread says it as soon as it is known, and again at the end. */
+/** The checklist of manual work that remains after a migration. */
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { getUniqueHostName, listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
 import type { Migration } from '../../domain/migration/history.ts';
@@ -15,7 +15,7 @@ import {
   listRequestClusters,
 } from './messages.ts';
 
-/** `needs`: what its clusters need, as it is said there. */
+/** Formats the remaining manual work: `followUpLines`, then backups, OBProxies, credentials and hosts. */
 export function formatChecklistItems(
   request: MigrationRequest,
   context: RenderContext,
@@ -29,7 +29,7 @@ export function formatChecklistItems(
   const succeeded = migrations.filter(hasSucceeded);
   const proxies = listLinkedProxies(succeeded.flatMap(({ clusterSpecs }) => clusterSpecs)) ?? [];
   const formatNames = (names: readonly string[]) => escapeText(formatSortedList([...new Set(names)]), 400);
-  // Once a cluster's hosts were checked, `keptHosts` tells whether an offline one is still there.
+  // Once a cluster's hosts were checked, `remainingHosts` tells whether an offline one is still there.
   const listRetainedHosts = (migration: Migration) =>
     migration.clusterSpecs.flatMap((clusterSpec) => {
       const isChecked = migration.history.clustersWithDeletedHosts.includes(getClusterKey(clusterSpec));
@@ -65,7 +65,10 @@ export function formatChecklistItems(
   ]);
 }
 
-/** Backup strategies that Moveout knows only from an earlier move, since the old OCP did not tell them. Their storage may have changed. */
+/**
+ * Asks users to verify backup strategies known only from an earlier migration, whose storage may have
+ * changed.
+ */
 function formatRememberedStrategies(request: MigrationRequest, context: RenderContext): string[] {
   const { spec } = request;
   const clusters = listRequestClusters(request, context).filter(({ followUps }) => followUps.length === 0);
@@ -81,9 +84,9 @@ function formatRememberedStrategies(request: MigrationRequest, context: RenderCo
     : ['These backups run as before an earlier move. Is their storage still the right one?', ...lines];
 }
 
-/** What people must press in the OCPs. This message is edited: the list gets shorter by itself. */
+/** Formats the thread's live checklist. Returns `undefined` if it is empty or the request has one migration. */
 export function formatChecklist(request: MigrationRequest, context: RenderContext): string | undefined {
-  // For one cluster the last message says it.
+  // With one migration, the closing message contains the checklist.
   const items = request.migrations.length === 1 ? [] : formatFollowUpDetails(request, context);
   return items.length === 0 ? undefined : ['⚠ Left to do:', ...items.map((text) => `• ${text}`)].join('\n');
 }

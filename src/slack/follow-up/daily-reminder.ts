@@ -1,5 +1,3 @@
-/** At nine in the morning the thread says what its clusters still need. */
-
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { DAY_MS, getLastMorning } from '../../domain/schedule/calendar.ts';
 import { formatClusterNames } from '../messages/names.ts';
@@ -7,7 +5,12 @@ import type { RenderContext } from '../messages/render-context.ts';
 import { formatOperatorMentions } from '../thread/event-messages.ts';
 import { formatFollowUpSummary, listRequestClusters } from './messages.ts';
 
-/** What the thread says this morning; undefined if that is not due, or not certain yet. `isLast`: no other morning follows. */
+/**
+ * Decides what an ended request's thread says at 09:00 about its open follow-ups.
+ *
+ * Returns `undefined` if no reminder is due or the observations are not reliable yet. Otherwise `text` is the
+ * message to post, if any, and `isLast` ends the reminders. Open follow-ups are repeated for a week.
+ */
 export function getDailyReminder(
   request: MigrationRequest,
   lastCheckedAt: string,
@@ -17,9 +20,9 @@ export function getDailyReminder(
   const { spec, endedAt = '' } = request;
   const morning = getLastMorning(context.now, context.times.calendar.timezone);
   if (morning <= new Date(lastCheckedAt)) return undefined;
-  // If a later request has moved a cluster, the thread of that request reports it.
+  // A cluster that a later request has migrated is reported in that request's thread.
   const clusters = listRequestClusters(request, context);
-  // An OCP has just changed what it says. Its list may be old, so wait for the second look.
+  // An OCP's list has just changed and may be stale, so the reminder waits for a confirming observation.
   if (clusters.some(({ isUnconfirmed }) => isUnconfirmed)) return undefined;
   const warnings = formatFollowUpSummary(request, context).map((text) => `⚠ ${text}`);
   if (warnings.length > 0) {
@@ -29,9 +32,9 @@ export function getDailyReminder(
       text: isExpired ? undefined : [formatOperatorMentions(request, admins), ...warnings].join('\n'),
     };
   }
-  // Moveout has not asked the OCPs since it started.
+  // The OCPs have not been observed since startup.
   if (clusters.some(({ observedAt }) => observedAt === undefined)) return undefined;
-  // A person finishes the move by hand, and the old OCP still has the cluster.
+  // The migration was handed off, and the source OCP still manages the cluster.
   if (clusters.some(({ cluster }) => cluster.handoff !== undefined && cluster.locations[cluster.source]))
     return { isLast: false };
   const managed = clusters

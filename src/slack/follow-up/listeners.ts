@@ -1,4 +1,4 @@
-/** The list of what clusters need, with the buttons Another OCP Has It, It Has Not and Not Needed. */
+/** Renders the list of open follow-ups, and handles the buttons that dismiss or restore them. */
 import type { App, BlockAction, ButtonAction } from '@slack/bolt';
 import type { KnownBlock, SectionBlock } from '@slack/types';
 import { checkPermission } from '../../domain/actions/permissions.ts';
@@ -33,10 +33,13 @@ const OCP_BLOCK_ID = 'ocp';
 const DISMISS_ACTION_ID = 'need.ask';
 const NOT_ELSEWHERE_ACTION_ID = 'need.here';
 const MAX_BUTTONS = 15;
-/** At most so many clusters are shown that another OCP has, as people say. `/moveout status` with a name shows the others. */
+/**
+ * The limit on listed clusters that users marked as managed elsewhere. `/moveout status <name>` shows any
+ * other.
+ */
 const MAX_MANAGED_ELSEWHERE = 5;
 
-/** `2 clusters need somebody (seen at 09:00)`, and a line for each need. */
+/** Renders a heading, a row for each open follow-up, and the clusters marked as managed by another OCP. */
 export function renderFollowUps(
   context: RenderContext,
   clusters = context.checkedClusters ?? [],
@@ -86,6 +89,7 @@ function renderFollowUpButton({ cluster, followUp }: OpenFollowUp) {
   return buildButton(NOT_NEEDED_LABEL, DISMISS_ACTION_ID, `${cluster.id}|${tenant}`);
 }
 
+/** Registers the listener for the buttons in the follow-up list. */
 export function registerFollowUpListeners(app: App, slack: SlackContext): void {
   app.action<BlockAction<ButtonAction>>(
     { type: 'block_actions', action_id: /^need\./ },
@@ -110,7 +114,12 @@ function getDismissalHeader(tenant?: string): ModalHeader {
   };
 }
 
-/** Asks which OCP has these clusters, or whether a tenant needs no backups. `tenant` is empty for the backups of the cluster itself. */
+/**
+ * Renders the modal that dismisses a follow-up of the tracked clusters with the given IDs.
+ *
+ * Without `tenant`, it asks which other OCP manages them. With `tenant`, it confirms that the tenant needs no
+ * backups; an empty string stands for the cluster's own backup strategy.
+ */
 export function renderDismissalModal(
   slack: SlackContext,
   userId: string,
@@ -146,7 +155,7 @@ export function renderDismissalModal(
   return renderConfirmationModal(getDismissalHeader(tenant), blocks, { userId, onSubmit });
 }
 
-/** What a person says about a cluster: for the log, and how it changes the record. */
+/** A user's correction to a tracked cluster: a description for the log, and the change to the record. */
 interface FollowUpOverride {
   readonly description: string;
   apply(cluster: TrackedCluster): TrackedCluster;
@@ -157,7 +166,7 @@ const NOT_ELSEWHERE: FollowUpOverride = {
   apply: ({ externalOcp: _, ...cluster }) => cluster,
 };
 
-/** Records what a person says about a cluster. That needs the same permission as Retry. */
+/** Applies an override and tells the user the result. It requires the same permission as Retry. */
 async function recordOverride(
   slack: SlackContext,
   userId: string,
@@ -175,14 +184,14 @@ async function recordOverride(
   const { requester = '' } = stored?.request.spec ?? {};
   const denial = checkPermission(requester, 'retry', await fetchActor(slack.engine, userId));
   if (denial !== undefined && denial !== 'own-request') {
-    slack.log.warn('refused', { request, person: userId, what: description, why: denial });
+    slack.log.warn('refused', { request, user: userId, action: description, reason: denial });
     return reply(formatAccessDenied(denial, formatChannel(slack.channel)));
   }
-  // Logged before it is saved, so the log has it even if that fails.
+  // The decision is logged first, so that the log has it even if saving fails.
   slack.log.info('decision', {
     request,
-    person: userId,
-    what: description,
+    user: userId,
+    action: description,
     clusters: getClusterKey(cluster),
   });
   await trackedClusters.update(id, (current) => current && apply(current));

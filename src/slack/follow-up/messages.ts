@@ -1,4 +1,4 @@
-/** What clusters need after a move, in words: for the card, the thread, lists and App Home. */
+/** Follow-up texts for the card, the thread, command responses and App Home. */
 
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
@@ -20,7 +20,7 @@ import { formatTime } from '../messages/time.ts';
 
 type UrgentFollowUpKind = Exclude<FollowUp['kind'], 'first-backup'>;
 
-/** A sentence for each kind of need, the most urgent one first. `names`: the clusters that have it; `place`: where to set up their backups. */
+/** The text for each kind of follow-up, most urgent first. `place` is where to set up backups. */
 const FOLLOW_UP_TEXTS: Readonly<
   Record<UrgentFollowUpKind, (names: string, ocps: string, place: string) => string>
 > = {
@@ -36,13 +36,15 @@ const FOLLOW_UP_TEXTS: Readonly<
     `It is not known whether backups are on: ${names}. Look there: ${place}.`,
 };
 
+/** A single follow-up, together with its cluster. */
 export type OpenFollowUp = ClusterFollowUps & { readonly followUp: FollowUp };
 
+/** Returns one entry for each follow-up of each cluster. */
 export function flattenFollowUps(clusters: readonly ClusterFollowUps[]): readonly OpenFollowUp[] {
   return clusters.flatMap((checked) => checked.followUps.map((followUp) => ({ ...checked, followUp })));
 }
 
-/** The clusters that this request has moved last. */
+/** Lists the tracked clusters whose most recent request is this one. */
 export function listRequestClusters(
   { id }: MigrationRequest,
   { checkedClusters = [] }: RenderContext,
@@ -50,6 +52,7 @@ export function listRequestClusters(
   return checkedClusters.filter(({ cluster }) => cluster.request === id);
 }
 
+/** Lists the open follow-ups of a request, or of one of its migrations. */
 export function listOpenFollowUps(
   request: MigrationRequest,
   context: RenderContext,
@@ -60,7 +63,7 @@ export function listOpenFollowUps(
   return flattenFollowUps(listRequestClusters(request, context).filter(matches));
 }
 
-/** Names up to `most` clusters. */
+/** Formats one line for all follow-ups of a kind, naming at most `maxNames` clusters. */
 function formatFollowUpKind(
   kind: UrgentFollowUpKind,
   items: readonly OpenFollowUp[],
@@ -103,7 +106,7 @@ function formatFollowUpOcps(items: readonly OpenFollowUp[]): string {
 const filterFirstBackups = (items: readonly OpenFollowUp[]) =>
   items.filter(({ followUp }) => followUp.kind === 'first-backup');
 
-/** What to press in the console, and a line for each tenant. */
+/** Formats the instruction to start a first backup, with a line for each tenant that needs one. */
 export function formatFirstBackups(items: readonly OpenFollowUp[], scope: NamingScope): string[] {
   const matching = filterFirstBackups(items);
   if (matching.length === 0) return [];
@@ -125,7 +128,7 @@ function formatHandOff({ handoff, source }: TrackedCluster, name: string): strin
 
 const URGENT_FOLLOW_UP_KINDS = Object.keys(FOLLOW_UP_TEXTS) as UrgentFollowUpKind[];
 
-/** For the card: a line for each kind of need. */
+/** Formats a request's follow-ups for the card, one line per kind. */
 export function formatFollowUpSummary(request: MigrationRequest, context: RenderContext): string[] {
   const items = listOpenFollowUps(request, context);
   const count = filterFirstBackups(items).length;
@@ -138,7 +141,7 @@ export function formatFollowUpSummary(request: MigrationRequest, context: Render
   ];
 }
 
-/** With every name, and with what the clusters had, to set it up again. */
+/** Formats a request's follow-ups in full, with every name and the previous backup strategies. */
 export function formatFollowUpDetails(request: MigrationRequest, context: RenderContext): string[] {
   const { spec } = request;
   const items = listOpenFollowUps(request, context);
@@ -155,7 +158,7 @@ export function formatFollowUpDetails(request: MigrationRequest, context: Render
   return [...urgentLines, ...previousStrategies, ...formatFirstBackups(items, spec)];
 }
 
-/** A line for each need but first backups. */
+/** Formats one row per follow-up, except for first backups. */
 export function formatFollowUpRows(
   items: readonly OpenFollowUp[],
   scope: NamingScope,
@@ -173,7 +176,7 @@ function getFollowUpTenant(followUp: FollowUp): string | undefined {
   return 'strategy' in followUp ? followUp.strategy.tenant : undefined;
 }
 
-/** `loyalty (tenant points)`, or `shop (every tenant)` if OCP does not tell the tenants one by one. */
+/** Appends a backup scope to a cluster name, as in `loyalty (tenant points)` or `shop (every tenant)`. */
 export function formatWithTenant(name: string, tenant = ''): string {
   const { kind } = parseBackupScope(tenant);
   return kind === 'cluster'
@@ -181,7 +184,7 @@ export function formatWithTenant(name: string, tenant = ''): string {
     : `${name} (${kind === 'tenant' ? 'tenant ' : ''}${escapeText(tenant, 80)})`;
 }
 
-/** `It had these backups: full on Tuesday, 02:15.`, and why an OCP did not take that. */
+/** Describes a cluster's previous backup strategy, and why the OCP rejected it if it did. */
 export function formatPreviousStrategy(
   { summary = 'what you wrote down', rejection = '' }: TrackedStrategy,
   subject = 'It',
@@ -189,6 +192,7 @@ export function formatPreviousStrategy(
   return `${subject} had these backups: ${escapeText(summary, 400)}. ${escapeText(rejection, 300)}`.trim();
 }
 
+/** Says which OCP manages a cluster according to a user, and who said so. */
 export function formatManagedElsewhere(cluster: TrackedCluster): string {
   const { ocp = '', by = '' } = cluster.externalOcp ?? {};
   return `${formatClusterKey(cluster)} is in ${escapeText(ocp, 100)}, says ${formatMention(by)}`;

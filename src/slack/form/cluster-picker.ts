@@ -7,11 +7,16 @@ import { getSelectedValues, type ViewState } from '../modals/view-state.ts';
 import { type ClusterSelection, encodeSelection, parseSelection } from './model.ts';
 import { renderSelectAllButton } from './view.ts';
 
+/** The callback ID of the cluster picker, and the block and action ID of its select. */
 export const PICKER_ID = 'form.pick';
-/** Slack allows 250 kB in a view. If there are more clusters, people type the name. */
+/** Slack limits a view to 250 kB. Clusters beyond this limit can be requested by name. */
 const MAX_PICKER_OPTIONS = 1_000;
 
-/** `counts`: how many clusters of each OCP can go. */
+/**
+ * Renders the modal in which a user selects clusters.
+ *
+ * @param eligibleCounts How many clusters can move, by OCP. An OCP with several gets a select-all button.
+ */
 export function renderClusterPicker(
   clusters: readonly ClusterSummary[],
   intro: string,
@@ -48,7 +53,11 @@ export function renderClusterPicker(
   return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
 }
 
-/** The clusters that were chosen, or what is wrong with the choice. That Slack gives them in the order of the choice is not documented. */
+/**
+ * Parses the picker's selection, or returns an error unless all clusters belong to one OCP.
+ *
+ * This relies on Slack returning options in the order of selection, which is not documented.
+ */
 export function parsePickedClusters(state: ViewState): ClusterSelection | { readonly error: string } {
   const selections = getSelectedValues(state, PICKER_ID)
     .map(parseSelection)

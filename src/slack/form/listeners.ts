@@ -1,4 +1,3 @@
-/** Listens to the form: picking clusters, choices that bring other fields, Check Again, and the submission. */
 import type { App, BlockAction, ButtonAction, ViewClosedAction, ViewSubmitAction } from '@slack/bolt';
 import type { SlackContext } from '../context.ts';
 import {
@@ -24,8 +23,9 @@ import {
 const FORM_LOADING_MESSAGE =
   'The form is being made for that choice. Look, and press Ask for Approval again.';
 
+/** Registers the request form's listeners: opening, picking clusters, changing a field, and submitting. */
 export function registerFormListeners(app: App, slack: SlackContext): void {
-  /** The form in a modal, or its `Filling` until it is made. Undefined if Moveout does not remember the modal: then it shows no form there. */
+  /** Returns the modal's form, its draft while the form loads, or `undefined` if it has no form session. */
   const getFormSession = (viewId: string): FormModel | FormDraft | undefined => {
     const session = slack.modalSessions.get(viewId);
     return session && 'onSubmit' in session ? undefined : session;
@@ -64,7 +64,7 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
     await populateForm(slack, view.id, { ...session, selection });
   });
 
-  // What was typed stays in the fields, since they keep their ids.
+  // Re-rendering preserves the user's input, because the fields keep their IDs.
   for (const actionId of DYNAMIC_FIELD_IDS)
     app.action<BlockAction>(actionId, async ({ ack, body: { view } }) => {
       await ack();
@@ -72,7 +72,7 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
       const session = getFormSession(view.id);
       if (session === undefined)
         return void (await updateModal(slack, view.id, renderNoticeModal(SESSION_EXPIRED_MESSAGE)));
-      // The form is still being made. When it is submitted, Moveout reads this choice.
+      // The form is still loading. The choice is picked up on submission.
       if (!('migrations' in session)) return;
       const form = applyViewState(session, view.state.values, DYNAMIC_FIELD_IDS);
       if (actionId === TARGET_OCP_BLOCK_ID) return populateForm(slack, view.id, form, form.loadedClusters);
@@ -99,6 +99,7 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
   });
 }
 
+/** Whether the rendered form had all the fields that the submitted choices require. */
 function isRenderedWithChoices(
   { values, takeoverRequirements }: FormModel,
   { values: { target, connectionMode, start } }: FormModel,

@@ -1,4 +1,4 @@
-/** Opens the form at once, since Slack's trigger expires after three seconds, and fills it when OCP has answered. */
+/** Opens the request form and loads its clusters from OCP. */
 import type { ModalView } from '@slack/types';
 import PQueue from 'p-queue';
 import {
@@ -48,6 +48,7 @@ import {
 } from './model.ts';
 import { FORM_CALLBACK_ID, renderForm, renderNoticeModal, renderStandbyButtons } from './view.ts';
 
+/** Opens a loading view at once, because Slack's trigger ID expires after three seconds, and then fills it. */
 export async function openForm(slack: SlackContext, triggerId: string, draft: FormDraft): Promise<void> {
   const { view } = await slack.clients.interactive.views.open({
     trigger_id: triggerId,
@@ -56,6 +57,7 @@ export async function openForm(slack: SlackContext, triggerId: string, draft: Fo
   if (view?.id !== undefined) await populateForm(slack, view.id, draft);
 }
 
+/** Renders the placeholder that is shown while the form loads. */
 export function renderLoadingView(): ModalView {
   return buildModal({
     callbackId: FORM_CALLBACK_ID,
@@ -63,7 +65,11 @@ export function renderLoadingView(): ModalView {
   });
 }
 
-/** Fills the open modal with the form, with a choice of clusters, or with the reason why there is no form. `read`: if its clusters need not be read again. */
+/**
+ * Fills an open modal with the form, the cluster picker, or a notice that explains why there is no form.
+ *
+ * @param preloaded Clusters from an earlier load, which are then not fetched again.
+ */
 export async function populateForm(
   slack: SlackContext,
   viewId: string,
@@ -77,7 +83,7 @@ export async function populateForm(
   const modal = await loadForm({ ...slack, engine: { ...slack.engine, ocps } }, draft, preloaded).catch(
     (error: unknown) => renderNoticeModal(`⚠ ${escapeText(reportError(slack, 'form', error), 1_000)}`, []),
   );
-  // Unless something else was chosen meanwhile.
+  // A different session means that the user has made another choice or closed the modal meanwhile.
   if (slack.modalSessions.get(viewId) === loading) await updateModal(slack, viewId, modal);
 }
 
@@ -90,7 +96,7 @@ async function loadForm(
   const { schedulePolicy, users, ocps } = engine;
   const denial = await users.checkRole(userId, 'requester');
   if (denial !== undefined) {
-    slack.log.warn('refused', { person: userId, what: 'open form', why: denial });
+    slack.log.warn('refused', { user: userId, action: 'open form', reason: denial });
     return renderNoticeModal(formatAccessDenied(denial, formatChannel(slack.channel)));
   }
   const selection =
@@ -113,14 +119,11 @@ async function loadForm(
     values: { start: getDefaultStart(schedulePolicy), ...values, target },
     ocp,
   };
-  return renderForm(
-    target === undefined || target === MANUAL_TAKEOVER
-      ? form
-      : await loadTargetRequirements(slack, form, target),
-  );
+  if (target === undefined || target === MANUAL_TAKEOVER) return renderForm(form);
+  return renderForm(await loadTargetRequirements(slack, form, target));
 }
 
-/** The cluster with the name that was typed, or what to say when it is not just one. */
+/** Resolves a name to a single cluster. If it matches several or none, returns a picker or a notice instead. */
 async function resolveClusterName(
   slack: SlackContext,
   query: string,
@@ -145,13 +148,16 @@ async function resolveClusterName(
   return renderClusterPicker(suggestions, `${text}\nDid you mean one of these?`);
 }
 
-/** A line about the request that has moved this cluster, or why there is none, in mrkdwn. `close`: clusters with similar names. */
+/**
+ * Explains a name that the caller could not resolve, in mrkdwn: with the latest request for that cluster if
+ * there is one, and otherwise with the reason. `suggestions` are clusters with similar names.
+ */
 export async function explainUnmatchedName(
   slack: SlackContext,
   query: string,
   listings: readonly OcpListing[],
 ) {
-  // It may be in the OCP that does not answer.
+  // The cluster may be in an unreachable OCP, so "not found" is reported only if all OCPs responded.
   const notFoundText =
     formatUnreadableOcps(listings).join('\n') || `No cluster is called ${formatCode(query)}.`;
   const openRequest = (await loadOpenRequests(slack)).find((request) =>
@@ -171,6 +177,7 @@ function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
   );
 }
 
+/** Loads the selected clusters and excludes the blocked ones. Returns a notice if none can move. */
 async function loadClusters(
   slack: SlackContext,
   ocp: OcpClient,
@@ -207,7 +214,10 @@ async function loadClusters(
   return renderNoticeModal(text, renderStandbyButtons(selection, standbys));
 }
 
-/** The clusters that were chosen, or all that can go. Busy ones are there, too, so that the form says why they stay. */
+/**
+ * Fetches the selected clusters, grouped into migrations. "Select all" includes clusters that are in another
+ * request, so that the form can explain why they are excluded.
+ */
 async function fetchSelectedMigrations(
   { engine }: Pick<SlackContext, 'engine'>,
   ocp: OcpClient,

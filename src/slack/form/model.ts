@@ -1,4 +1,4 @@
-/** What the form Move Out Cluster is made of. It stays in memory until it is submitted. */
+/** The request form's in-memory model, and its conversion to a request spec. */
 
 import type { KnownBlock } from '@slack/types';
 import { z } from 'zod';
@@ -28,67 +28,81 @@ import type { ViewState } from '../modals/view-state.ts';
 
 const clusterSelectionSchema = z.object({
   ocp: z.string(),
-  /** `name:obClusterId` of each, in the order in which they go: ids change when an OCP takes a cluster over again. Absent: all that can go. */
+  /**
+   * Cluster keys (`name:obClusterId`) in migration order, or absent for all eligible clusters.
+   * Keys are used because OCP's own IDs change with every takeover.
+   */
   clusters: z.array(z.string()).optional(),
   withStandbys: z.boolean().optional(),
 });
+/** The clusters of one OCP that a user has selected. */
 export type ClusterSelection = Readonly<z.infer<typeof clusterSelectionSchema>>;
-/** Clusters, or a name as a person typed it. If the name is empty, Moveout asks which cluster. */
+/** Selected clusters, or a name that the user typed. An empty name opens the cluster picker. */
 export type FormSelection = ClusterSelection | string;
 
+/** Serializes a selection for use as a button or option value. */
 export function encodeSelection(selection: FormSelection): string {
   return JSON.stringify(selection);
 }
 
+/**
+ * Reverses {@link encodeSelection}. A missing value yields the empty name.
+ *
+ * @throws If the value is not an encoded selection.
+ */
 export function parseSelection(value = '""'): FormSelection {
   return z.union([clusterSelectionSchema, z.string()]).parse(JSON.parse(value));
 }
 
-/** What stands in the fields, but for keys and passwords. */
+/** The values of the form's fields, except for the encryption key and passwords. */
 export interface FormValues
   extends Partial<Pick<RequestSpec, 'reason' | 'approvers' | 'start' | 'keepClusterInfo'>> {
   readonly pauseAfterFirst?: boolean;
   /** The OCP that takes the clusters over, or {@link MANUAL_TAKEOVER}. */
   readonly target?: string | undefined;
-  /** How applications reach them, where it was asked. */
+  /** How applications connect to clusters without a linked OBProxy: `direct` or `proxy`. */
   readonly connectionMode?: string | undefined;
   readonly retainedHosts?: readonly string[];
 }
 
+/** What is known about a form before its clusters have loaded. */
 export interface FormDraft {
   readonly userId: string;
   readonly selection: FormSelection;
   readonly values?: FormValues | undefined;
 }
 
+/** The target option which means that the requester performs the takeover manually. */
 export const MANUAL_TAKEOVER = '-';
 
-/** What was read of the clusters. */
+/** The selected clusters, split into those that can move and those that cannot. */
 export interface LoadedClusters {
-  /** In the order in which they go; a primary behind its standbys. */
+  /** In migration order. Within a migration, the standbys precede their primary. */
   readonly migrations: readonly (readonly ClusterFacts[])[];
-  /** Chosen with them, and not able to go. */
+  /** Selected clusters that cannot move, each with the reason. */
   readonly excluded: readonly ExcludedCluster[];
 }
 
+/** Everything that is needed to render, validate and submit the request form. */
 export interface FormModel extends FormDraft, LoadedClusters, RenderContext {
   readonly selection: ClusterSelection;
   readonly values: FormValues & { readonly start: StartPolicy };
   readonly ocp: Pick<OcpClient, 'name' | 'manualExportInstructions' | 'notice'>;
-  /** Before it was asked which of them the chosen OCP can take. */
+  /** The clusters as first loaded, before the target OCP excluded any. */
   readonly loadedClusters: LoadedClusters;
   readonly times: SchedulePolicy;
   readonly requiredApprovals: number;
   readonly approverGroups: readonly string[];
   readonly targetOcpNames: readonly string[];
-  /** What the chosen OCP needs; absent while it cannot take them, or does not answer. */
+  /** What the target OCP needs for the takeover. Absent without a target, or if `targetError` is set. */
   readonly takeoverRequirements?: TakeoverRequirements | undefined;
-  /** What was typed before, and was right. In memory only, and never the encryption key. */
+  /** Secrets from an earlier submission that proved correct. They never include the encryption key. */
   readonly enteredSecrets?: RequestSecrets | undefined;
-  /** Why the chosen OCP cannot take them; a sentence. */
+  /** Why the target OCP cannot take the clusters over, as a message for the user. */
   readonly targetError?: string | undefined;
 }
 
+/** Returns the takeover inputs that the form must ask for, or `undefined` without a usable target OCP. */
 export function getFormTakeoverPrompts({
   takeoverRequirements,
   migrations,
@@ -103,16 +117,17 @@ export function getFormTakeoverPrompts({
   return deriveTakeoverPrompts({ ...takeoverRequirements, clusters, proxied, unlinked }, enteredSecrets);
 }
 
+/** One field of the request form: how it is rendered, parsed and validated. */
 export interface FormField {
   readonly id: string;
   isVisible?(form: FormModel): boolean;
   render(form: FormModel): readonly KnownBlock[];
   parse?(state: ViewState, form: FormModel): FormValues;
-  /** What is wrong with the field, as a sentence. `form` already has what `read` returned. */
+  /** Returns an error message, or `undefined` if the input is valid. `form` includes the result of `parse`. */
   validate?(state: ViewState, form: FormModel): string | undefined;
 }
 
-/** `whyOf`: why a part stays; undefined if it can go. */
+/** Moves every migration for which `getExclusionReason` returns a reason to `excluded`. */
 export function excludeMigrations<T extends LoadedClusters>(
   loaded: T,
   getExclusionReason: (migration: readonly ClusterFacts[]) => string | undefined,
@@ -125,6 +140,7 @@ export function excludeMigrations<T extends LoadedClusters>(
   return { ...loaded, migrations, excluded: [...loaded.excluded, ...excluded] };
 }
 
+/** Returns the values that prefill a form from an earlier request. Only a future start time is carried over. */
 export function toFormValues(spec: RequestSpec, now: Date): FormValues {
   const { reason, approvers, start, keepClusterInfo, pauseAfterFirst = false, migrations, target } = spec;
   const retainedHosts = migrations
@@ -142,7 +158,7 @@ export function toFormValues(spec: RequestSpec, now: Date): FormValues {
   };
 }
 
-/** `parts`: all of the request. */
+/** Builds the preflight plan of one migration. `migrations` are all migrations of the request. */
 function toPreflightPlan(
   migration: readonly ClusterFacts[],
   target?: string,
@@ -152,7 +168,7 @@ function toPreflightPlan(
   return { together: listKeys(migration), others: listKeys(migrations.flat()), target };
 }
 
-/** The rules that keep this part in its OCP now. */
+/** Runs the preflight checks for a migration, and returns the findings that block it. */
 export function listBlockers(migration: readonly ClusterFacts[], target?: string): Finding[] {
   const plan = toPreflightPlan(migration, target);
   return migration.flatMap((facts) =>
@@ -162,17 +178,18 @@ export function listBlockers(migration: readonly ClusterFacts[], target?: string
   );
 }
 
+/** Lists the hosts of all clusters in the form. */
 export function listFormHosts({ migrations }: FormModel): Host[] {
   return migrations.flat().flatMap(({ cluster }) => sortHosts(cluster));
 }
 
-/** Into another OCP only offline hosts stay. */
+/** Whether a host stays in the source OCP. Offline hosts do by default, and with a target OCP only they can. */
 export function isHostRetained({ takeoverRequirements, values }: FormModel, host: Host): boolean {
   const isDeselected = values.retainedHosts?.includes(host.address) ?? isOffline(host);
   return isDeselected && (takeoverRequirements === undefined || isOffline(host));
 }
 
-/** Whether the others wait after the first one. By default only if there are many. */
+/** Whether the request pauses after its first migration. By default, only large requests do. */
 export function hasCanary({ migrations, values }: FormModel): boolean {
   return (
     migrations.length > 1 &&
@@ -180,6 +197,7 @@ export function hasCanary({ migrations, values }: FormModel): boolean {
   );
 }
 
+/** Converts the form to the spec that is submitted for approval. */
 export function toRequestSpec(form: FormModel): RequestSpec {
   const { userId, values, requiredApprovals, migrations, excluded, ocp } = form;
   const { reason = '', approvers = [], start, keepClusterInfo } = values;
@@ -214,14 +232,14 @@ export function toRequestSpec(form: FormModel): RequestSpec {
   };
 }
 
-/** As if it were sent now. */
+/** Returns the request that submitting the form now would create, for estimates and warnings. */
 export function toPreviewRequest(form: FormModel): MigrationRequest {
   const spec = toRequestSpec(form);
-  const at = form.now.toISOString();
-  return foldRequest('', [{ type: 'requested', at, actor: spec.requester, spec }]);
+  const requestedAt = form.now.toISOString();
+  return foldRequest('', [{ type: 'requested', at: requestedAt, actor: spec.requester, spec }]);
 }
 
-/** The request that has one of the clusters, or brings another one of its name and number. */
+/** Finds the request that holds the lock on one of the migration's cluster keys in the given OCP. */
 export function findConflictingRequest(
   requests: readonly MigrationRequest[],
   migration: readonly ClusterFacts[],

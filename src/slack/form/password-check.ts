@@ -1,4 +1,4 @@
-/** Has the new OCP check the typed passwords and the SSH credential before anybody approves, and stops people who guess. */
+/** Verifies passwords and the SSH credential with the target OCP's precheck, and limits password guessing. */
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
@@ -14,23 +14,31 @@ import type { SlackContext } from '../context.ts';
 import { getPasswordBlockId } from './fields/takeover.ts';
 import { MAX_WRONG_PASSWORDS } from './password-attempts.ts';
 
-/** `ocp` takes the clusters over. If `terms` are there, MOVEOUT_PASSWORD_COMMAND gives the passwords, provided that it is set. */
+/** `ocp` is the OCP that takes over. With `spec`, passwords come from MOVEOUT_PASSWORD_COMMAND if it is set. */
 type CredentialCheckInput = Pick<RequestSpec, 'migrations'> &
   Readonly<{ userId: string; ocp: string; secrets: RequestSecrets; spec?: RequestSpec }>;
 
-/** An accepted move carries the warnings that this check has added. */
+/** The result for one cluster. An accepted cluster carries the warnings that the precheck added. */
 type ClusterVerdict = { readonly kind: 'accepted'; readonly cluster: ClusterSpec } | ClusterRejection;
 
 interface ClusterRejection {
   readonly kind: 'rejected';
   readonly cluster: ClusterSpec;
-  /** Why the OCP cannot take it; a sentence. */
+  /** Why the OCP cannot take the cluster over, as a message for the user. */
   readonly reason: string;
-  /** The password that is wrong. */
+  /** The account whose password is wrong. Absent if the rejection has another cause. */
   readonly account?: PasswordField | undefined;
 }
 
-/** Asks the OCP whether the answers are right; throws if it is silent. `secrets`: also those from the program. `right`: not to be typed again. */
+/**
+ * Runs the takeover precheck for every cluster with the given secrets, and counts wrong passwords against the
+ * user.
+ *
+ * In the result, `secrets` includes passwords from MOVEOUT_PASSWORD_COMMAND, `verifiedSecrets` are the
+ * entered ones that need not be entered again, and `rejections` excludes wrong passwords.
+ *
+ * @throws {OcpError} If the OCP is unreachable.
+ */
 export async function checkCredentials(
   slack: Pick<SlackContext, 'engine' | 'log' | 'passwordAttempts'>,
   input: CredentialCheckInput,
@@ -46,7 +54,7 @@ export async function checkCredentials(
   const secrets = provided?.secrets ?? input.secrets;
   const isLockedOut = provided === undefined && slack.passwordAttempts.isBlocked(userId);
   if (isLockedOut)
-    slack.log.warn('refused', { person: userId, what: 'submit form', why: 'too many wrong passwords' });
+    slack.log.warn('refused', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
   const checkCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
     if (isLockedOut)
       return { kind: 'rejected', cluster: clusterSpec, reason: LOCKOUT_MESSAGE, account: 'passwords' };
@@ -89,14 +97,14 @@ export async function checkCredentials(
   const acceptedKeys = verdicts
     .flat()
     .flatMap(({ kind, cluster }) => (kind === 'accepted' ? [getClusterKey(cluster)] : []));
-  // A password that is right for another cluster is no guess.
+  // A password that is correct for another cluster does not count as a guess.
   const isGuess = ({ cluster, account = 'passwords' }: ClusterRejection) => {
     const passwords = secrets[account] ?? {};
     return !acceptedKeys.some((key) => passwords[key] === passwords[getClusterKey(cluster)]);
   };
   if (wrongPasswords.some(isGuess) && !isLockedOut) {
     slack.passwordAttempts.recordFailure(userId);
-    slack.log.warn('a wrong password of root@sys', { person: userId });
+    slack.log.warn('user entered a wrong password for root@sys', { user: userId });
   }
   return {
     secrets,
@@ -107,6 +115,7 @@ export async function checkCredentials(
   };
 }
 
+/** The result of {@link checkCredentials}. */
 export type CredentialCheckResult = Awaited<ReturnType<typeof checkCredentials>>;
 
 function omitWrongPasswords(
@@ -121,7 +130,10 @@ function omitWrongPasswords(
   return verified;
 }
 
-/** The errors at the fields that the modal already shows. Undefined if it needs other fields. */
+/**
+ * Maps wrong passwords to errors by block ID. Returns `undefined` if an error belongs to a field that the
+ * current modal lacks, in which case the modal must be rendered again.
+ */
 export function toPasswordFieldErrors(
   current: TakeoverPrompts | undefined,
   next: TakeoverPrompts | undefined,

@@ -1,4 +1,3 @@
-/** Opens the request when the form is submitted. If something is refused, the form comes back and says what stays, and why. */
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { toFailure } from '../../engine/failure-mapping.ts';
@@ -16,10 +15,16 @@ import { excludeMigrations, type FormModel, getFormTakeoverPrompts, toRequestSpe
 import { type CredentialCheckResult, checkCredentials, toPasswordFieldErrors } from './password-check.ts';
 import { renderForm, renderNoticeModal } from './view.ts';
 
+/**
+ * Validates a submitted form and creates the request.
+ *
+ * Resolves to `undefined` on success. Otherwise it resolves to field errors, or to a new view that explains
+ * which clusters were excluded and why.
+ */
 export async function submitForm(slack: SlackContext, viewId: string, form: FormModel, state: ViewState) {
   const denial = await slack.engine.users.checkRole(form.userId, 'requester');
   if (denial !== undefined) {
-    slack.log.warn('refused', { person: form.userId, what: 'submit form', why: denial });
+    slack.log.warn('refused', { user: form.userId, action: 'submit form', reason: denial });
     const text = formatAccessDenied(denial, 'the channel');
     return { text, errors: { [PHRASE_BLOCK_ID]: text } };
   }
@@ -52,7 +57,11 @@ async function submitOrReportConflict(
 ): Promise<ModalResponse | undefined> {
   const result = await submitRequest(slack.engine, submission);
   if ('opened' in result) return undefined;
-  const denial = { person: submission.spec.requester, what: 'submit form', why: 'cluster in open request' };
+  const denial = {
+    user: submission.spec.requester,
+    action: 'submit form',
+    reason: 'cluster in open request',
+  };
   slack.log.warn('refused', { request: result.busy.request.id, ...denial });
   const text = await formatRequestLine(slack, result.busy.request);
   return { text, ...renderNoticeModal(text, []) };
@@ -61,6 +70,7 @@ async function submitOrReportConflict(
 const DIFFERENT_PASSWORD_MESSAGE =
   'Its password is another one. Ask for it in a request of its own, or set MOVEOUT_PASSWORD_COMMAND.';
 
+/** Shows the form again after a failed precheck, without the clusters that cannot be part of this request. */
 function renderRemainingForm(
   form: FormModel,
   { wrongPasswords, rejections, verifiedSecrets }: CredentialCheckResult,
@@ -89,7 +99,12 @@ function renderRemainingForm(
   return rerenderForm(remaining, wrongPassword?.reason, errors);
 }
 
-/** Shows the form again. `wrong`: why; not needed for clusters that stay, which the form names. `errors`: if the form needs no other fields. */
+/**
+ * Shows the form again after a failed submission.
+ *
+ * @param errorMessage Not needed for excluded clusters, which the form lists anyway.
+ * @param errors Field errors, which take precedence over the new view. Pass them if no fields change.
+ */
 function rerenderForm(
   form: FormModel,
   errorMessage?: string,

@@ -1,4 +1,4 @@
-/** The modals of the form Move Out Cluster: the form itself, the choice of clusters, and a sentence if there is no form. */
+/** Renders the request form, and the notices and buttons that lead to it. */
 import type { Button, KnownBlock } from '@slack/types';
 import { type Cluster, type ClusterIdentity, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
@@ -29,11 +29,12 @@ import type { RenderedModal } from '../modals/modal-sessions.ts';
 import { listVisibleFields } from './fields/fields.ts';
 import { type ClusterSelection, encodeSelection, type FormModel, toPreviewRequest } from './model.ts';
 
+/** The callback ID of the request form and of the notices that replace it. */
 export const FORM_CALLBACK_ID = 'form';
-/** Opens the form of the clusters in its value, or reads them again. */
+/** The action ID prefix of buttons that open the form. Their value is an encoded selection. */
 export const OPEN_FORM_ACTION_ID = 'form.open';
 
-/** `wrong`: why the form comes back; a sentence. */
+/** Renders the request form. `errorMessage` explains why the previous submission failed. */
 export function renderForm(form: FormModel, errorMessage?: string): RenderedModal {
   const { takeoverRequirements, ocp, targetError } = form;
   const request = toPreviewRequest(form);
@@ -58,7 +59,7 @@ export function renderForm(form: FormModel, errorMessage?: string): RenderedModa
   };
 }
 
-/** What people must set up once in a new OCP. */
+/** Warns about the one-time setup that an OCP without clusters needs. */
 function formatEmptyTargetWarnings({ ocp, newHosts }: TakeoverRequirements): string[] {
   const targetName = formatOcpName(ocp);
   const clockWarning = `⚠ ${targetName} compares the clocks of new hosts by ping. Does your network block ping? ${formatClockCheckAdvice(targetName)} first.`;
@@ -71,7 +72,7 @@ function formatEmptyTargetWarnings({ ocp, newHosts }: TakeoverRequirements): str
 const FILL_IN_HINT = 'Fill in what is empty, and press Ask for Approval.';
 const CHECK_AGAIN_HINT = 'When that is mended, press Check Again. Or choose something else under To.';
 
-/** Right above the button, where people look when the form comes back. */
+/** Formats the errors and exclusions that appear right above the submit button, where the user is looking. */
 function formatFormFooter(
   { targetError, migrations }: FormModel,
   spec: RequestSpec,
@@ -105,7 +106,7 @@ function formatFormHeader({ migrations, targetError, ocp, excluded, values }: Fo
       obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
       pluralize(hosts.length, 'host'),
     ]).join(' · ');
-  // The reason is right above the button, which may be out of sight.
+  // The reasons are in the footer, which may be scrolled out of view.
   const excludedLines =
     excluded.length === 0 || targetError !== undefined
       ? []
@@ -121,7 +122,7 @@ function formatFormHeader({ migrations, targetError, ocp, excluded, values }: Fo
   return [`✓ *${subject} can move out of ${formatOcpName(ocp.name)} now.*${runningNote}`, ...detailLines];
 }
 
-/** The standbys that must go first: with their primary, or alone. */
+/** Renders buttons for standbys that block their primary: one to move them together, and one per standby. */
 export function renderStandbyButtons(
   selection: ClusterSelection,
   standbys: readonly ClusterIdentity[],
@@ -140,10 +141,14 @@ export function renderStandbyButtons(
   return canGoTogether ? [groupButton, ...standbyButtons] : standbyButtons;
 }
 
-/** Reads the clusters of its modal again. A button has no room for 50 names. */
+/** Reloads the modal's selection from its session, because 50 cluster keys do not fit in a button value. */
 export const CHECK_AGAIN_ACTION_ID = `${OPEN_FORM_ACTION_ID}.again`;
 
-/** Shown instead of the form. `text` is mrkdwn; `helps`: buttons beside Check Again, which is there only with them. */
+/**
+ * Renders a mrkdwn notice in place of the form.
+ *
+ * @param extraButtons If given, even as an empty list, they are shown together with a Check Again button.
+ */
 export function renderNoticeModal(text: string, extraButtons?: readonly Button[]): RenderedModal {
   const row =
     extraButtons === undefined
@@ -157,7 +162,7 @@ export function renderNoticeModal(text: string, extraButtons?: readonly Button[]
   };
 }
 
-/** Opens the form for all clusters that can go. Which ones is decided when it is pressed. */
+/** Renders a button that opens the form for an OCP's eligible clusters, which are determined on click. */
 export function renderSelectAllButton(ocp: string, count: number): Button {
   const allLabel = count === 1 ? 'The one that can go' : `All ${count} that can go`;
   const label =

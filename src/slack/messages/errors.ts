@@ -1,4 +1,4 @@
-/** What people read when Moveout refuses a click or a form, or when that fails. */
+/** The messages for denied and failed actions. */
 import type { Denial } from '../../domain/actions/decision.ts';
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
@@ -12,11 +12,12 @@ const getAccessDeniedTexts = (channel: string): Readonly<Record<RoleDenial, stri
   unknown: 'Slack does not say who you are right now. Try again in a minute.',
 });
 
-/** `channel`: a link to the channel of all cards. */
+/** Formats why a user lacks a role. `channel` is the text that refers to Moveout's channel. */
 export function formatAccessDenied(denial: RoleDenial, channel: string): string {
   return getAccessDeniedTexts(channel)[denial];
 }
 
+/** Formats why an action on a request was denied. */
 export function formatDenial(denial: Denial, request: MigrationRequest, channel: string): string {
   const texts: Readonly<Record<Denial, string>> = {
     ...getAccessDeniedTexts(channel),
@@ -46,7 +47,7 @@ function formatActionUnavailable({ approvals, isApproved, migrations }: Migratio
 export const INTERNAL_ERROR_MESSAGE =
   'Moveout hit an internal error. Ask its administrator to check the log.';
 
-/** For a click or a form that has failed. After `NotKnown` it may have been saved, so the text does not deny that. */
+/** Formats the error of a failed click or submission, without claiming that an uncertain write failed. */
 export function formatActionError(error: unknown): string {
   if (error instanceof StorageError) return `Nothing was saved: ${error.message} Try again.`;
   const generalText = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR_MESSAGE;

@@ -1,4 +1,4 @@
-/** The text about a move that has ended: where its clusters are now, and why some stay. */
+/** Texts for ended migrations: where their clusters are now, and why some did not move. */
 
 import { isSameCluster } from '../../domain/cluster/identity.ts';
 import { hasLeftDuring, isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
@@ -20,6 +20,7 @@ import {
 import type { RenderContext } from './render-context.ts';
 import { formatStallReason } from './stall.ts';
 
+/** Returns the icon and status lines of an ended request. */
 export function formatRequestOutcome(request: MigrationRequest, context: RenderContext) {
   const { spec, migrations } = request;
   const [icon = '', ...otherIcons] = new Set(
@@ -36,7 +37,7 @@ export function formatRequestOutcome(request: MigrationRequest, context: RenderC
   return { icon: otherIcons.length === 0 ? icon : '⚠', texts };
 }
 
-/** `4 of 5 are in OCP sh`, or `5 clusters are in OCP sh` if all have moved. */
+/** Formats how many clusters reached their destination, such as `4 of 5 are in OCP sh`. */
 export function formatMigratedCount(request: MigrationRequest, context: RenderContext): string {
   const { spec, migrations } = request;
   const total = spec.migrations.flat().length;
@@ -51,7 +52,7 @@ export function formatMigratedCount(request: MigrationRequest, context: RenderCo
   return `${count === total ? `${count} clusters` : `${count} of ${total}`} ${location}`;
 }
 
-/** Where a part that has moved is by now, if a later request or somebody in a console has moved it again. */
+/** Describes a later move of the migration's clusters, or returns `undefined` if there was none. */
 function formatLaterMove(
   { id, spec }: MigrationRequest,
   { clusterSpecs }: Migration,
@@ -60,7 +61,7 @@ function formatLaterMove(
   const records = checkedClusters.filter(({ cluster }) =>
     clusterSpecs.some((clusterSpec) => isSameCluster(clusterSpec, cluster)),
   );
-  // Not if that request was cancelled.
+  // A later request counts only if it actually moved the cluster out.
   const later = records.find(
     ({ cluster }) =>
       cluster.request !== id && !cluster.isMigrating && cluster.locations[cluster.source] === false,
@@ -70,7 +71,7 @@ function formatLaterMove(
   return departed && `is no longer in ${formatOcpName(spec.target)}.`;
 }
 
-/** Whether it has moved. If people finish that by hand, the new OCP was seen with all its clusters. */
+/** Whether a migration succeeded, or was handed off and all its clusters were then observed in the target. */
 function isKnownMigrated(
   request: MigrationRequest,
   migration: Migration,
@@ -87,7 +88,7 @@ function isKnownMigrated(
   );
 }
 
-/** The end of a sentence about a part that has ended: where its clusters are now. */
+/** Formats where an ended migration's clusters are now, as the predicate of a sentence. */
 export function formatCurrentLocation(
   request: MigrationRequest,
   migration: Migration,
@@ -143,7 +144,7 @@ function formatConsoleMove(
   return isUnconfirmed ? `${lead} It may have been moved in a console; Moveout is checking.` : undefined;
 }
 
-/** It is where this request should take it. */
+/** Whether the migration reached its approved destination and has not moved since. */
 export function isAtDestination(
   request: MigrationRequest,
   migration: Migration,
@@ -154,7 +155,7 @@ export function isAtDestination(
   );
 }
 
-/** The clusters that were chosen and cannot go, all by their names. */
+/** Formats the clusters that were excluded from a request, grouped by reason. */
 export function formatExcludedClusters(spec: RequestSpec): string[] {
   const entries = spec.excluded.map((cluster) => ({ clusterSpecs: [cluster], why: cluster.reason }));
   const formatText = ({ why }: { readonly why: string }) =>
@@ -162,7 +163,7 @@ export function formatExcludedClusters(spec: RequestSpec): string[] {
   return formatGroupedLines(spec, entries, formatText, entries.length);
 }
 
-/** A line for each text, with all parts that have it: `archive, crm: each stays in OCP hz: OCP sh is full.` More than `most` are counted. */
+/** Formats one line per distinct text, prefixed with the names of the migrations that share it. */
 export function formatGroupedLines<P extends { readonly clusterSpecs: readonly ClusterName[] }>(
   spec: RequestSpec,
   migrations: readonly P[],
@@ -180,6 +181,7 @@ export function formatGroupedLines<P extends { readonly clusterSpecs: readonly C
   });
 }
 
+/** Returns the icon for an ended migration, which is a warning sign while follow-ups are open. */
 export function getOutcomeIcon(
   request: MigrationRequest,
   migration: Migration,
@@ -194,7 +196,7 @@ export function getOutcomeIcon(
   return request.closed?.outcome === 'expired' ? '⌛' : '🚫';
 }
 
-/** The end of a sentence about the clusters of a part. */
+/** Formats a migration's recorded outcome, as the predicate of a sentence. */
 function formatMigrationOutcome(request: MigrationRequest, migration: Migration): string {
   const { spec } = request;
   const { movedOutAt, by = '' } = migration.history;
@@ -207,7 +209,7 @@ function formatMigrationOutcome(request: MigrationRequest, migration: Migration)
   return `stays in ${formatOcpName(spec.source)}: ${formatNotMigratedReason(request, migration)}`;
 }
 
-/** The reason, if the new OCP gave one: the next cluster may have the same problem. */
+/** Formats the target OCP's reason, if it gave one, because the next cluster may have the same problem. */
 function formatRollbackReason(request: MigrationRequest, migration: Migration): string {
   const reason =
     migration.history.stall?.ocp === 'target'
@@ -221,6 +223,7 @@ function formatFailedTask(spec: RequestSpec, { operation, history }: Migration):
   return ` Task ${operation.id} in ${formatOcpByRole(spec, operation.intent.ocp)} has failed.`;
 }
 
+/** The verb phrase for each recovery action, as in "Ada retries the move". */
 export const RECOVERY_ACTION_VERBS = {
   retry: 'retries',
   skip: 'skips a step of',
@@ -229,19 +232,20 @@ export const RECOVERY_ACTION_VERBS = {
   'take-over-anyway': 'chooses Take Over Anyway for',
 };
 
+/** Returns when the first migration started (ISO 8601), or `undefined` if none has. */
 export function getRequestStartTime({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): string | undefined {
   return migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0];
 }
 
-/** `Ada has cancelled the move.`, as it stands behind a colon. */
+/** Formats why a migration did not happen, as a clause that follows a colon. */
 function formatNotMigratedReason(request: MigrationRequest, migration: Migration): string {
   const { closed, isApproved } = request;
   const { endedAt, reason } = migration.history;
   if (endedAt !== undefined || closed === undefined) {
-    const why = reason === undefined ? formatStallReason(request, migration) : escapeText(reason, 400);
-    return lowercaseFirstWord(why || 'It did not move.');
+    const text = reason === undefined ? formatStallReason(request, migration) : escapeText(reason, 400);
+    return lowercaseFirstWord(text || 'It did not move.');
   }
   const closedBy = formatMention(closed.by);
   if (closed.outcome === 'canceled') return `${closedBy} has cancelled the move.`;
@@ -250,7 +254,7 @@ function formatNotMigratedReason(request: MigrationRequest, migration: Migration
   return isApproved ? 'it did not begin in 30 days.' : 'nobody approved in time.';
 }
 
-/** The clusters that are in the old OCP at the end and may leave it, also those that were left out at first. */
+/** Lists the clusters that remain in the source and can be requested again, including excluded ones. */
 export function listUnmigratedClusters(request: MigrationRequest, context: RenderContext) {
   const { spec, migrations } = request;
   const { checkedClusters = [] } = context;

@@ -7,18 +7,20 @@ import { deriveWarnings, type MigrationWarning } from '../../engine/migration/wa
 import type { RuntimeState } from '../../engine/runtime-state.ts';
 import type { Clocks } from '../../engine/time.ts';
 
+/** Everything besides the request itself that messages are rendered from. */
 export interface RenderContext {
   readonly now: Date;
   readonly times: Pick<SchedulePolicy, 'calendar'>;
   readonly getRuntime?: (request: MigrationRequest, index: number) => RuntimeState;
   readonly warnings?: (request: MigrationRequest) => readonly MigrationWarning[];
-  /** The clusters of which Moveout keeps a record, with what they need now. */
+  /** The tracked clusters, with their current follow-ups. */
   readonly checkedClusters?: readonly ClusterFollowUps[];
   readonly ocpRecords?: readonly OcpRecord[];
-  /** Of ended requests, the oldest first. */
+  /** The migrations of ended requests, oldest first, for estimates. */
   readonly pastMigrations?: readonly PastMigration[];
 }
 
+/** Creates a {@link RenderContext} from the engine's current state. */
 export function createRenderContext(
   engine: EngineCaches &
     Clocks &

@@ -1,4 +1,4 @@
-/** A request in a list: one line with the link to its card. */
+/** Formats requests for lists. */
 import { matchesClusterName } from '../../domain/cluster/cluster.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { formatLink } from '../blocks/builders.ts';
@@ -10,7 +10,9 @@ import { createRenderContext } from './render-context.ts';
 import { formatRequestStatus } from './status.ts';
 import { formatDayAndTime } from './time.ts';
 
-/** One line about a request: its state, and a link to its card. With `cluster`: the end of that cluster's move, if it has ended. */
+/**
+ * Formats a request's status and card link on one line. With `cluster`, shows that cluster's outcome if any.
+ */
 export async function formatRequestLine(slack: SlackContext, request: MigrationRequest, cluster?: string) {
   const { spec, id, endedAt, migrations } = request;
   const context = createRenderContext(slack.engine);
@@ -32,12 +34,12 @@ export async function formatRequestLine(slack: SlackContext, request: MigrationR
   ].join(' · ');
 }
 
-/** The lines of the card for what runs or has stopped, and a line each for what waits. */
+/** Formats a line for each request, followed by the card's status details if it is approved. */
 export async function formatStatusLines(
   slack: SlackContext,
   requests: readonly MigrationRequest[],
 ): Promise<string[]> {
-  // Without the needs: `answerStatus` shows them separately, with their buttons.
+  // Follow-ups are omitted because the status command shows them separately, with their buttons.
   const context = { ...createRenderContext(slack.engine), checkedClusters: [] };
   const texts = requests.map(async (request) => {
     const { lines, details } = formatRequestStatus(request, context);

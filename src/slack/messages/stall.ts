@@ -1,4 +1,4 @@
-/** The text about a move that has stopped: whether its database runs, which OCP watches it, why it stopped, and what helps. */
+/** Texts for a stalled migration: which OCP manages the cluster, why it stalled, and what to do. */
 
 import { getAvailableActions } from '../../domain/actions/available-actions.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
@@ -13,6 +13,7 @@ import { formatHostNames, formatMigrationName, formatOcpByRole, formatOcpName } 
 import type { RenderContext } from './render-context.ts';
 import { formatTime } from './time.ts';
 
+/** Returns the icon, headline and advice for a stalled migration. */
 export function formatStall(request: MigrationRequest, migration: Migration, context: RenderContext) {
   const isUnclear = migration.stallReason === 'unreachable' || migration.stallReason === 'outcome-unknown';
   return {
@@ -32,7 +33,7 @@ function formatStallHeadline(
   const runningNote = areClustersRunning(request, migration, context) ? ' Its database runs.' : '';
   if (stallReason === 'managed-twice') return `Both OCPs list ${name}.${runningNote}`;
   const unmanaged = listUnmanagedClusters(request, migration, context);
-  // Somebody else has moved or deleted the cluster, so Moveout does not know whether its database runs.
+  // Someone else has moved or deleted the cluster, so Moveout does not know whether its database is running.
   if (unmanaged.length > 0 && stallReason === 'moved-externally' && history.movedOutAt === undefined)
     return `${formatOcpName(spec.source)} does not list ${formatMigrationName(spec, unmanaged)} any more.`;
   if (unmanaged.length > 0)
@@ -50,7 +51,7 @@ function formatStallHeadline(
   return `The move of ${name} stopped at ${when}.${runningNote} ${lead}${ocp} still watches it.`;
 }
 
-/** `The database payments runs, but no OCP watches it`, or only what is known of that. */
+/** Says that no OCP manages the migration's clusters, and that they are running if that is known. */
 export function formatUnmanaged(
   request: MigrationRequest,
   migration: Migration,
@@ -71,7 +72,7 @@ function getMigrationRuntime(
   return context.getRuntime?.(request, request.migrations.indexOf(migration)) ?? {};
 }
 
-/** Whether OCP last listed all clusters of the part as RUNNING. */
+/** Whether all clusters of a migration were RUNNING when last observed. */
 export function areClustersRunning(
   request: MigrationRequest,
   migration: Migration,
@@ -86,14 +87,16 @@ export function areClustersRunning(
   });
 }
 
-/** The take-over whose task has succeeded. Its OCP has the cluster, even if the list does not show it. */
+/** Finds a takeover whose task succeeded. Its OCP manages the cluster even if it does not list it yet. */
 function findSucceededTakeover({ operation }: Migration): Operation | undefined {
   return operation.kind === 'succeeded' && operation.intent.kind === 'takeover'
     ? operation.intent
     : undefined;
 }
 
-/** The clusters that no OCP has, by the last look at the OCPs. If that did not tell, by what Moveout's calls have done. */
+/**
+ * Lists the clusters that no OCP manages, according to the last observation or else to Moveout's operations.
+ */
 export function listUnmanagedClusters(
   request: MigrationRequest,
   migration: Migration,
@@ -128,10 +131,12 @@ function createReasonContext(
   };
 }
 
+/** Formats why a migration stalled, or returns `''` if it has no stall message. */
 export function formatStallReason(request: Pick<MigrationRequest, 'spec'>, migration: Migration): string {
   return getStallMessage(migration)?.says(createReasonContext(request, migration)) ?? '';
 }
 
+/** Formats how to resolve a stall, or returns `''` if the migration has no stall message. */
 export function formatStallRemedy(request: Pick<MigrationRequest, 'spec'>, migration: Migration): string {
   return getStallMessage(migration)?.helps(createReasonContext(request, migration)) ?? '';
 }
@@ -148,7 +153,8 @@ function formatStallAdvice(request: MigrationRequest, migration: Migration, cont
   const alternative = actions.includes('roll-back')
     ? formatRollbackLabel(request, migration, context)
     : rollForwardLabel;
-  // Without this, Retry seems to have done nothing. If the cluster has left since, the trouble is another one.
+  // Without this note, Retry would seem to have done nothing. A stall after a later move-out is a new
+  // problem.
   const lastDecision = history.decisions.at(-1);
   const retryNote =
     lastDecision?.action === 'retry' && (history.movedOutAt ?? '') < lastDecision.at
@@ -157,7 +163,7 @@ function formatStallAdvice(request: MigrationRequest, migration: Migration, cont
   return `${retryNote}${formatStallReason(request, migration)} ${formatStallRemedy(request, migration)}${alternative && `, or press ${alternative}`}.`;
 }
 
-/** The label of the button that undoes a move. A cluster that has not left cannot go back, so there it says Keep. */
+/** Formats the rollback button's label: "Back to …" if a cluster is unmanaged, and otherwise "Keep …". */
 export function formatRollbackLabel(
   request: MigrationRequest,
   migration: Migration,

@@ -1,4 +1,4 @@
-/** The lines of the card: how a request stands, where its clusters are, and what is at risk. Thread and lists use them, too. */
+/** A request's status texts, which the card, the thread and lists share. */
 
 import { listBlockedIndexes } from '../../domain/actions/available-actions.ts';
 import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
@@ -52,7 +52,9 @@ import {
   formatTime,
 } from './time.ts';
 
-/** Texts of one line. The headline tells everything that matters by itself; `lines`: why, and what to do; `more`: where the clusters are, and what is at risk. */
+/**
+ * Returns a request's icon, standalone `headline`, explanatory `lines`, and `details` on progress and risks.
+ */
 export function formatRequestStatus(request: MigrationRequest, context: RenderContext) {
   const { spec, migrations, isApproved } = request;
   const { icon, texts } = formatCurrentState(request, context);
@@ -75,7 +77,7 @@ export function formatRequestStatus(request: MigrationRequest, context: RenderCo
   return { icon: hasInternalError && icon === '▶' ? '⚠' : icon, headline, lines, details };
 }
 
-/** Where the clusters of a request are, and why some are not where it should take them. */
+/** Formats the progress of a request with several migrations, and why some are not at their destination. */
 function formatSequenceLines(request: MigrationRequest, context: RenderContext): string[] {
   const { spec, migrations } = request;
   const hasMovedAgain = (migration: Migration) =>
@@ -90,14 +92,18 @@ function formatSequenceLines(request: MigrationRequest, context: RenderContext):
   ]);
 }
 
-/** An OCP does not answer. The headline of the card says so at once; the thread mentions people only if that lasts. */
+/**
+ * Whether a warning is about an unreachable OCP. The card shows it at once; the thread alerts only if it
+ * lasts.
+ */
 const isUnreachableWarning = ({ kind }: MigrationWarning) =>
   kind === 'unmanaged' || kind === 'ocp-unreachable';
 
-/** The part stays in its OCP because it could not begin, not because a person has decided that. */
+/** Whether a migration was abandoned because it could not start, rather than by a user's decision. */
 const isAbandonedWithReason = ({ outcome, history }: Migration) =>
   outcome === 'not-migrated' && history.reason !== undefined;
 
+/** Lists the warnings that raise alerts, which excludes those about a briefly unreachable OCP. */
 export function listPersistentWarnings(
   request: MigrationRequest,
   { warnings }: RenderContext,
@@ -115,7 +121,7 @@ function formatCurrentState(
   if (next === 'approval') return { icon: '⏳', texts: [formatApprovalQuestion(request)] };
   if (migration?.stallReason !== undefined) return formatStall(request, migration, context);
   if (next === 'Continue') return { icon: '⏸', texts: [formatPause(request, context)] };
-  // No text here: `describe` adds one for each part that could not begin.
+  // `formatRequestStatus` adds a line for each blocked migration.
   if (next === 'people') return { icon: '❌', texts: [] };
   const unreachableWarning = context.warnings?.(request).find(isUnreachableWarning);
   if (unreachableWarning !== undefined)
@@ -139,7 +145,7 @@ function formatCurrentState(
   };
 }
 
-/** `The database prices runs, but no OCP has watched it since 13:48: OCP sh does not answer. Moveout tries again.` */
+/** Formats a migration warning, prefixed with how long the cluster has been unmanaged if it is. */
 export function formatWarning(
   request: MigrationRequest,
   { kind, migrationIndex, detail }: MigrationWarning,
@@ -166,11 +172,12 @@ export function formatWarning(
 
 function formatApprovalQuestion({ spec }: MigrationRequest): string {
   const [only = [], ...others] = spec.migrations;
-  const all = spec.migrations.flat();
-  const many = `${all.length} clusters, ${formatHostCount(all)},`;
+  const clusters = spec.migrations.flat();
+  const many = `${clusters.length} clusters, ${formatHostCount(clusters)},`;
   return `Move ${others.length > 0 ? many : formatMigrationName(spec, only)} ${formatRoute(spec)}?`;
 }
 
+/** Formats a headline such as `3 clusters move from OCP hz to OCP sh`, followed by `when`. */
 export function formatMigrationHeadline({ spec }: MigrationRequest, when = ''): string {
   const [only = [], ...others] = spec.migrations;
   const isSingleMigration = others.length === 0;
@@ -180,7 +187,7 @@ export function formatMigrationHeadline({ spec }: MigrationRequest, when = ''): 
   return `${subject} ${formatRoute(spec)}${when}`;
 }
 
-/** What the next cluster would meet in the new OCP, as others have. */
+/** Warns if the next migration that adds hosts may fail the target's clock check, as an earlier one did. */
 export function formatKnownRisks(request: MigrationRequest, { ocpRecords = [] }: RenderContext): string[] {
   const { spec, migrations } = request;
   const next = migrations.find(
@@ -188,7 +195,7 @@ export function formatKnownRisks(request: MigrationRequest, { ocpRecords = [] }:
   );
   const failedFor = findOcpRecord(ocpRecords, spec.target)?.clockCheckFailedFor;
   const active = findActiveMigration(request);
-  // The card says already why that one has stopped.
+  // The card already shows this as the stall reason.
   const isAlreadyShown =
     active?.stallReason !== undefined && active.history.stall?.failure?.kind === 'clock-skew';
   if (next === undefined || failedFor === undefined || isAlreadyShown) return [];
@@ -200,10 +207,12 @@ export function formatKnownRisks(request: MigrationRequest, { ocpRecords = [] }:
   ];
 }
 
+/** Lists the clusters of all pending migrations. */
 export function listWaitingClusters({ migrations }: MigrationRequest): readonly ClusterSpec[] {
   return migrations.filter(isPending).flatMap(({ clusterSpecs }) => clusterSpecs);
 }
 
+/** Explains that the request pauses after its first migration. */
 export const CANARY_NOTICE = 'After the first one the others wait until somebody presses Continue.';
 
 /** `39 clusters wait`; empty if none does. */
@@ -213,12 +222,13 @@ function formatWaitingClusters(request: MigrationRequest): string {
   return `${formatClusterNames(request.spec, waiting)} ${waiting.length === 1 ? 'waits' : 'wait'}`;
 }
 
+/** Says which clusters wait for Continue, or returns `''` if none does. */
 export function formatWaitingNotice(request: MigrationRequest): string {
   const wait = formatWaitingClusters(request);
   return wait && `${wait} until somebody presses Continue.`;
 }
 
-/** `last`: the part after which the others wait, if that is the reason. */
+/** Formats why a request is paused. `last` is the migration whose end caused the pause, if any. */
 export function formatPause(
   request: MigrationRequest,
   context: RenderContext,
@@ -227,7 +237,7 @@ export function formatPause(
   if (last === undefined)
     return `${formatPauseReason(request, context)} ${formatWaitingNotice(request)}`.trim();
   const end = `${formatMigrationName(request.spec, last.clusterSpecs)} ${formatCurrentLocation(request, last, context)}`;
-  // The first one has gone alone.
+  // A pause after a successful migration means that it was the canary.
   if (hasSucceeded(last)) return `${end} Look at it, then press Continue: ${formatWaitingClusters(request)}.`;
   return `${end} ${formatWaitingNotice(request)}`.trim();
 }
@@ -239,7 +249,7 @@ function formatPauseReason({ paused }: MigrationRequest, context: RenderContext)
   return `Paused: Moveout was away${when ?? ''}, or its data are an old copy.`;
 }
 
-/** `stays in OCP hz for now: another task works on it there.` The other parts go on. */
+/** Formats why a migration cannot start and what happens next, as the predicate of a sentence. */
 export function formatBlockedMigration(
   request: MigrationRequest,
   migration: Migration,
@@ -257,7 +267,9 @@ export function formatBlockedMigration(
   return `stays in ${formatOcpName(spec.source)} for now: ${reason} ${next}`;
 }
 
-/** `11 of 40 are in OCP sh · Now: loans, since 02:31 · Tonight: 7 more · Done on Thursday about 01:20`. View Task has the names of those that have arrived. */
+/**
+ * Formats a progress overview, such as `11 of 40 are in OCP sh · Now: loans, since 02:31 · Tonight: 7 more`.
+ */
 function formatOverviewLine(request: MigrationRequest, context: RenderContext): string {
   const { spec, migrations } = request;
   const active = findActiveMigration(request);
@@ -267,7 +279,7 @@ function formatOverviewLine(request: MigrationRequest, context: RenderContext): 
   };
   const since = formatTime(active?.history.startedAt ?? context.now, context);
   const isInSource = ({ outcome }: Migration) => outcome === 'not-migrated' || outcome === 'rolled-back';
-  // Those that have stopped, or stay for a reason, have a line of their own.
+  // Stalled and abandoned migrations have lines of their own.
   return compact([
     formatMigratedCount(request, context),
     active !== undefined &&
@@ -285,7 +297,7 @@ function formatOverviewLine(request: MigrationRequest, context: RenderContext): 
   ]).join(' · ');
 }
 
-/** What follows, and when all is done. `waiting`: the names of those that wait, behind a label. */
+/** Formats what comes next and the estimated end. `formatWaiting` lists the waiting clusters after a label. */
 function formatUpcoming(
   request: MigrationRequest,
   context: RenderContext,

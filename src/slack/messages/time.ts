@@ -1,4 +1,4 @@
-/** Times and durations as people read them, and {@link RenderContext}: what all texts about a request are made from. */
+/** Formats times, durations and estimates. */
 import { DateTime } from 'luxon';
 import prettyMilliseconds from 'pretty-ms';
 import type { MigrationRequest } from '../../domain/request/request.ts';
@@ -6,9 +6,10 @@ import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import { estimateSchedule, getMedianDurationMs, listPastMigrations } from '../../domain/schedule/estimate.ts';
 import type { RenderContext } from './render-context.ts';
 
+/** The warning for a start policy that does not guarantee off-peak hours. */
 export const OUTSIDE_OFF_PEAK_WARNING = '⚠ It may start outside of off-peak hours.';
 
-/** `Tuesday 22:00 UTC+8`, and with the date when it is more than six days away. */
+/** Formats a time such as `Tuesday 22:00 UTC+8`, adding the date if it is more than six days away. */
 export function formatDayAndTime(
   date: Date | string,
   { now, times }: RenderContext,
@@ -22,7 +23,7 @@ export function formatDayAndTime(
   return `${time.toFormat(format ?? (daysAway > 6 ? 'cccc d MMMM HH:mm' : 'cccc HH:mm'))} UTC${offset}`;
 }
 
-/** `02:41 UTC+8`, for what is less than twelve hours away; else with its day. */
+/** Formats a time such as `02:41 UTC+8`, adding the day if it is twelve or more hours away. */
 export function formatTime(date: Date | string, context: RenderContext): string {
   return formatDayAndTime(date, context, isWithinHalfDay(date, context) ? 'HH:mm' : undefined);
 }
@@ -31,18 +32,18 @@ function isWithinHalfDay(date: Date | string, { now }: RenderContext): boolean {
   return Math.abs(now.getTime() - new Date(date).getTime()) < 12 * HOUR_MS;
 }
 
-/** The time between two moments in at most two units, such as `3m 20s`. At least a second. */
+/** Formats the time between two moments in at most two units, such as `3m 20s`. The minimum is `1s`. */
 export function formatElapsed(from: Date | string, to: Date | string): string {
   const ms = new Date(to).getTime() - new Date(from).getTime();
   return prettyMilliseconds(Math.max(1_000, ms || 0), { unitCount: 2, secondsDecimalDigits: 0 });
 }
 
-/** Times are estimates. So a card is not edited every minute. */
+/** Estimates are rounded up to this step, so that a card is not edited every minute. */
 const ESTIMATE_STEP_MS = 5 * 60_000;
 
 const roundUpEstimate = (ms: number) => Math.ceil(ms / ESTIMATE_STEP_MS) * ESTIMATE_STEP_MS;
 
-/** Undefined before a cluster has moved between these OCPs. */
+/** Estimates a request's schedule from past migrations. Returns `undefined` if none is comparable. */
 export function estimateRequestSchedule(
   request: MigrationRequest,
   { pastMigrations = [], now, times }: RenderContext,
@@ -51,19 +52,19 @@ export function estimateRequestSchedule(
   return ms === undefined ? undefined : estimateSchedule(request, ms, now, times);
 }
 
-/** `about 03:10`, or `on Thursday about 01:20`. */
+/** Formats an estimated end, such as `about 03:10` or `on Thursday about 01:20`. */
 export function formatEstimatedEnd(end: Date, context: RenderContext): string {
   const roundedEnd = new Date(roundUpEstimate(end.getTime()));
   const time = formatTime(roundedEnd, context);
   return isWithinHalfDay(roundedEnd, context) ? `about ${time}` : `on ${time.replace(/(?=\d\d:)/, 'about ')}`;
 }
 
-/** It never says "tonight" of another day. */
+/** Returns `Tonight` for off-peak hours that start within twelve hours, and otherwise `Next night`. */
 export function formatNight(startTime: Date, context: RenderContext): string {
   return isWithinHalfDay(startTime, context) ? 'Tonight' : 'Next night';
 }
 
-/** `about 3 hours, 2 nights: done on Thursday about 01:20`, if it is approved now. Undefined for one cluster, and while nobody knows. */
+/** Formats the estimated duration and end. Returns `undefined` for one migration, or without an estimate. */
 export function formatEstimatedDuration(
   request: MigrationRequest,
   context: RenderContext,

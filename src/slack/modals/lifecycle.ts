@@ -11,17 +11,19 @@ import { reportError } from '../error-reporter.ts';
 import { formatActionError } from '../messages/errors.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-sessions.ts';
 
+/** Shown when a user interacts with a modal whose session no longer exists. */
 export const SESSION_EXPIRED_MESSAGE =
   'Moveout was restarted, or this has been open for an hour. Close it, and open it again.';
 
 const WRONG_USER_MESSAGE = 'Moveout has asked another person here.';
 
+/** The fixed parts of a modal, which are known before its content has loaded. */
 export interface ModalHeader {
   readonly title: string;
   readonly callbackId: string;
-  /** What its button says; else its title. */
+  /** The label of the submit button. Defaults to the title. */
   readonly submit?: string;
-  /** What it says until it is filled. */
+  /** The placeholder that is shown while the content loads. */
   readonly loadingText?: string | undefined;
 }
 
@@ -29,7 +31,12 @@ function renderTextModal({ title, callbackId }: ModalHeader, ...texts: readonly 
   return buildModal({ title, callbackId, blocks: buildSections(texts, { maxBlocks: 40 }) });
 }
 
-/** Opens the modal at once, since Slack's trigger expires after three seconds. Then shows what `make` gives: a view, or texts in mrkdwn. */
+/**
+ * Opens a modal with a placeholder, and replaces it with the result of `loadContent`: a rendered modal or
+ * lines of mrkdwn. If loading fails, the modal shows the error.
+ *
+ * The modal opens first because Slack's trigger ID expires after three seconds.
+ */
 export async function openModal(
   slack: SlackContext,
   triggerId: string,
@@ -52,18 +59,23 @@ export async function openModal(
   );
 }
 
-/** False if the person has closed the modal. */
+/** Replaces the view and session of an open modal. Resolves to `false` if the user has closed it. */
 export function updateModal(
   slack: Pick<SlackContext, 'clients' | 'modalSessions'>,
   viewId: string,
   { view, session }: RenderedModal,
 ): Promise<boolean> {
-  // First, since people may be quick.
+  // The session is stored first, because the user may submit as soon as the view appears.
   if (session !== undefined) slack.modalSessions.set(viewId, session);
   return updateView(slack.clients, viewId, view);
 }
 
-/** Moveout keeps `asked` itself. So a program with our bot token can change what the modal says, but not what it does. */
+/**
+ * Renders a modal that asks the user to confirm an action.
+ *
+ * The action lives in `session`, not in the view. Someone who holds the bot token can therefore change what
+ * the modal says, but not what it does.
+ */
 export function renderConfirmationModal(
   header: ModalHeader,
   blocks: KnownBlock[],
@@ -76,7 +88,7 @@ export function renderConfirmationModal(
   };
 }
 
-/** At the last field, right above the button: what was typed stays, and can be copied. */
+/** Attaches an error to the last input, right above the submit button, so that the user's input is kept. */
 function toErrorResponse({ blocks }: ViewOutput, text: string): ModalResponse {
   const blockId = blocks.findLast(({ type }) => type === 'input')?.block_id;
   return { text, errors: blockId === undefined ? undefined : { [blockId]: text } };
@@ -94,13 +106,18 @@ function toResponseAction(view: ViewOutput, response: ModalResponse): ViewRespon
   return { response_action: 'update', view: renderResponseView(view, response) };
 }
 
-/** By default the answer to a modal that nobody knows any more. */
+/** Builds the `ack` payload that shows an error in a submitted modal; by default, that its session expired. */
 export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAGE): ViewResponseAction {
   return toResponseAction(view, toErrorResponse(view, text));
 }
 
 type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
 
+/**
+ * Runs `onSubmit` for the modal's owner, and acknowledges the submission within Slack's deadline.
+ *
+ * If `onSubmit` is too slow, the modal shows a placeholder and is updated when the result is available.
+ */
 export async function handleModalSubmission(
   slack: SlackContext,
   { ack, body, view }: ViewSubmissionArgs,
@@ -108,7 +125,7 @@ export async function handleModalSubmission(
 ): Promise<void> {
   const userId = body.user.id;
   if (slack.modalSessions.get(view.id)?.userId !== userId) {
-    slack.log.warn('refused', { person: userId, what: 'submit form', why: 'not their form' });
+    slack.log.warn('refused', { user: userId, action: 'submit form', reason: 'not their form' });
     return ack(buildErrorAction(view, WRONG_USER_MESSAGE));
   }
   const submit = async (): Promise<ModalResponse | undefined> => {
@@ -117,7 +134,7 @@ export async function handleModalSubmission(
       if (response?.session !== undefined) slack.modalSessions.set(view.id, response.session);
       return response;
     } catch (error) {
-      reportError(slack, 'submission', error, { person: userId });
+      reportError(slack, 'submission', error, { user: userId });
       return toErrorResponse(view, formatActionError(wrapSlackError(error)));
     }
   };
@@ -130,11 +147,13 @@ export async function handleModalSubmission(
   await (ackResponse === undefined ? ack() : ack(toResponseAction(view, ackResponse)));
   const response = await submission;
   const savedResponse = { text: `✓ Saved: see ${formatChannel(slack.channel)}.` };
+  const wasAckedInTime = ackResponse !== pendingResponse;
   const isOpen =
-    ackResponse !== pendingResponse ||
+    wasAckedInTime ||
     (await updateView(slack.clients, view.id, renderResponseView(view, response ?? savedResponse)));
-  if (!isOpen || !(response?.errors || response?.view)) slack.modalSessions.delete(view.id);
-  // A person who has closed the modal believes that it worked.
+  const needsMoreInput = response?.errors !== undefined || response?.view !== undefined;
+  if (!isOpen || !needsMoreInput) slack.modalSessions.delete(view.id);
+  // A user who has closed the modal would otherwise assume that the submission succeeded.
   if (!isOpen && response)
     await sendPrivateMessage(slack.clients, { userId, channel: slack.channel }, response.text);
 }

@@ -1,29 +1,29 @@
-/** Remembers what each open modal asks, so that a submission is never trusted to say so itself. */
+/** Keeps the state of open modals on the server, so that a submission cannot forge what it confirms. */
 import type { ModalView } from '@slack/types';
 import type { FormDraft } from '../form/model.ts';
 import type { ViewState } from './view-state.ts';
 
-/** What a modal of one person asks. */
+/** The state behind a confirmation modal: who may submit it, and what submitting does. */
 export interface ConfirmationSession {
   readonly userId: string;
-  /** Resolves to undefined only after the decision is stored: then people see it as accepted. */
+  /** Resolves to `undefined`, which closes the modal, only after the decision has been stored. */
   onSubmit(state: ViewState): Promise<ModalResponse | undefined>;
 }
 
 /** The state behind an open modal: a request form or a confirmation. */
 type ModalSession = FormDraft | ConfirmationSession;
 
-/** A modal, and what Moveout remembers of it; if that is absent, what it remembered before. */
+/** A modal's view and session. Without `session`, the modal keeps its previous one. */
 export interface RenderedModal {
   readonly view: ModalView;
   readonly session?: ModalSession;
 }
 
-/** What a person gets when a submitted modal cannot just close. If there is no view, only the text is shown. */
+/** The response to a submission that did not succeed. Without `view` or `errors`, only `text` is shown. */
 export interface ModalResponse extends Partial<RenderedModal> {
-  /** In mrkdwn. A person who has closed the modal gets it as a message. */
+  /** In mrkdwn. It is sent as a private message if the user has closed the modal. */
   readonly text: string;
-  /** Errors by field. Slack shows them in the open modal, so nothing that was typed is lost. */
+  /** Error messages by block ID. Slack shows them in the open modal, so no input is lost. */
   readonly errors?: Readonly<Record<string, string>> | undefined;
 }
 

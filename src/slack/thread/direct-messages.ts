@@ -1,4 +1,4 @@
-/** Direct messages: the credential files, and the news of a request while Slack refuses messages in the channel. */
+/** Direct messages: credential files, and request updates while Slack rejects posts to the channel. */
 import type { WebClient } from '@slack/web-api';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { PreconditionError, SlackError } from '../../ports/errors.ts';
@@ -15,7 +15,11 @@ import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatClusterKey, formatClusterNames, formatOcpName } from '../messages/names.ts';
 
-/** To the requester, to administrators, to those who were asked and to those who have approved. Throws when nobody got it. */
+/**
+ * Sends updates that the channel rejected to the requester, the administrators and the approvers.
+ *
+ * @throws `channelError`, if no recipient could be reached.
+ */
 export async function notifyByDirectMessage(
   slack: SlackContext,
   { spec, approvals, id }: MigrationRequest,
@@ -42,9 +46,12 @@ export async function notifyByDirectMessage(
   if (results.every(({ status }) => status === 'rejected')) throw channelError;
 }
 
-/** Sends the file as a direct message: one message a request, and the files of several clusters as replies under it. */
+/**
+ * Creates the {@link CredentialDelivery} that uploads credential files to the requester by direct message.
+ * The files of a request with several clusters share one thread.
+ */
 export function createCredentialDelivery(client: WebClient): CredentialDelivery {
-  /** By request id. After a restart the next file begins a message of its own. */
+  /** The `ts` of each request's parent message. After a restart, the next file starts a new thread. */
   const threadsByRequest = new Map<string, string>();
   return {
     async deliver({ id, spec }, clusterSpec, file, howToOpen) {
@@ -62,12 +69,14 @@ export function createCredentialDelivery(client: WebClient): CredentialDelivery 
           threadsByRequest.set(id, ts);
         }
         const threadTs = threadsByRequest.get(id);
+        const clusterKey = formatClusterKey(clusterSpec);
+        const intro = clusterCount > 1 ? `${clusterKey}:` : formatIntro(clusterKey);
         await client.filesUploadV2({
           ...(threadTs ? { channel_id: channel, thread_ts: threadTs } : { channel_id: channel }),
           filename: file.name,
           title: file.name,
           file: Buffer.from(file.bytes),
-          initial_comment: `${clusterCount > 1 ? `${formatClusterKey(clusterSpec)}:` : formatIntro(formatClusterKey(clusterSpec))} ${howToOpen.replace('FILE', () => file.name)}`,
+          initial_comment: `${intro} ${howToOpen.replace('FILE', () => file.name)}`,
         });
       } catch (error) {
         const seconds = getRetryAfterSeconds(error);

@@ -1,4 +1,4 @@
-/** The lines in the thread of a request: one for each event that people should read, and whom it mentions. */
+/** The thread messages for a request's events. */
 import { hasLeftDuring } from '../../domain/follow-up/cluster-record.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { hasSucceeded, isPending, mayHaveLeftSource } from '../../domain/migration/migration.ts';
@@ -25,7 +25,9 @@ import { formatStallReason } from '../messages/stall.ts';
 import { formatBlockedMigration, formatPause, formatRequestStatus } from '../messages/status.ts';
 import { formatDayAndTime, formatElapsed } from '../messages/time.ts';
 
-/** The line about an event, in mrkdwn; `request` is as it stood right after it. */
+/**
+ * Formats an event's thread message, or returns `undefined` if it has none. `request` is the state after it.
+ */
 export function formatEventMessage(
   event: RequestEvent,
   request: MigrationRequest,
@@ -56,14 +58,14 @@ function formatRequestEvent(
     case 'closed':
       return `${actor} keeps the others in ${formatOcpName(spec.source)}.`;
     case 'paused':
-      // Only a person's pause was intended.
+      // An automatic pause mentions the operators, because none of them asked for it.
       return `⏸ ${event.actor === 'moveout' ? `${formatOperatorMentions(request)} ` : ''}${formatPause(request, context)}`;
     case 'resumed':
       return `▶ ${actor} continues.`;
   }
 }
 
-/** Undefined for events that need no line: the progress message shows them. */
+/** Returns `undefined` for events that the progress message already shows. */
 function formatMigrationEvent(
   event: StoredMigrationEvent,
   request: MigrationRequest,
@@ -84,7 +86,7 @@ function formatMigrationEvent(
     return `${formatMention(event.actor)} ${verb} the move of ${name}.`;
   }
   if (type === 'ended') {
-    // An arrival mentions nobody, unless the others wait: the list of what is left to do shows what it needs.
+    // A successful migration gets no message unless the request pauses after it.
     const needsAttention =
       migration.outcome === 'rolled-back' ||
       migration.outcome === 'handed-off' ||
@@ -94,11 +96,12 @@ function formatMigrationEvent(
       : undefined;
   }
   if (migration.stallReason === undefined || !isStallEvent(event)) return undefined;
-  // OCP's own cluster: its part ends right after this event.
+  // The migration of a metadata cluster ends right after this event.
   if (migration.history.stall?.failure?.kind === 'metadata-cluster') return undefined;
   // An automatic retry has failed too. The card and the reminders show the latest reason.
   if (migration.history.stall?.isRepeat) return undefined;
-  // `stoppedText` repeats the card, whose headline may be about another part. So a part that has not left gets its own text.
+  // `formatStallAlert` repeats the card's headline, which may be about another migration, so a blocked one
+  // gets its own text.
   if (mayHaveLeftSource(migration)) return formatStallAlert(request, context);
   const text = formatBlockedMigration(request, migration, context);
   const alerted = listRecentlyBlocked(request, migration);
@@ -146,12 +149,13 @@ function formatRetainedHosts({ hosts, reason }: RetainedHostsNotice, source: str
 const isStallEvent = ({ type }: RequestEvent) =>
   ['operation-rejected', 'stalled', 'operation-rolled-back'].includes(type);
 
-/** The others wait for the next night. */
+/** Says that the remaining migrations wait for the next off-peak hours. */
 function formatOffPeakEnded(request: MigrationRequest, context: RenderContext): string {
   const { icon, headline, details } = formatRequestStatus(request, context);
   return [`${icon} ${formatOperatorMentions(request)} ${headline}`, ...details].join('\n');
 }
 
+/** Formats the alert for a stalled request: its status, with mentions of the operators and `extraUserIds`. */
 export function formatStallAlert(
   request: MigrationRequest,
   context: RenderContext,
@@ -163,6 +167,7 @@ export function formatStallAlert(
 
 const formatMentions = (ids: readonly string[]) => ids.map(formatMention).join(' ');
 
+/** Mentions the requester, everyone who approved, and `extraUserIds`, each once. */
 export function formatOperatorMentions(
   { spec, approvals }: MigrationRequest,
   extraUserIds: readonly string[] = [],

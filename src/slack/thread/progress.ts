@@ -1,4 +1,4 @@
-/** The message in the thread that shows the steps of a move. Moveout edits it as the move continues. */
+/** The thread's progress message, which is edited as a migration advances. */
 
 import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
 import type { Task } from '../../domain/cluster/task.ts';
@@ -15,13 +15,13 @@ import { formatSortedList } from '../../lib/text.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import { formatOcpName } from '../messages/names.ts';
 
-/** The part that is on its way; else the last one that has begun. */
+/** Returns the index of the active migration, or else of the last one that started, or else 0. */
 export function getDisplayedMigrationIndex(request: MigrationRequest): number {
   const lastStarted = request.migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
   return findActiveMigrationIndex(request) ?? Math.max(0, lastStarted);
 }
 
-/** `✓ Rules checked`, `▶ 7 of 10: Unreserve host on payments-b1`, `· In OCP sh`: a line each, in their order. */
+/** Formats one line per step of a migration, such as `✓ Rules checked` or `· In OCP sh`. */
 export function formatProgress(
   { spec, migrations }: MigrationRequest,
   index: number,
@@ -64,7 +64,7 @@ function createProgressStep(isDone: boolean, done: string, doing = done) {
   return { isDone, done, doing, isHosts: false };
 }
 
-/** The clusters leave the list of the old OCP, and then their hosts. */
+/** Lists the steps in the source OCP: the move-out, and then the deletion of hosts. */
 function listMoveOutSteps(migration: Migration, sourceName: string) {
   const { clusters, knownLocations, operation, clusterSpecs, history, hostDeletion } = migration;
   if (history.isMoveOutUnconfirmed) return [];

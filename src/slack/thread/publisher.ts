@@ -1,4 +1,4 @@
-/** Makes Slack follow the events of a request: its card, the progress, and a line for each event that matters. */
+/** Keeps a request's card and thread in sync with its events. */
 
 import {
   findActiveMigrationIndex,
@@ -29,7 +29,7 @@ import { notifyByDirectMessage } from './direct-messages.ts';
 import { formatEventMessage, formatOperatorMentions } from './event-messages.ts';
 import { formatProgress, getDisplayedMigrationIndex } from './progress.ts';
 
-/** Slack allows some 50 edits a minute in a workspace, and cards and other requests need some, too. */
+/** Slack allows about 50 edits per minute per workspace, which all cards and requests share. */
 const PROGRESS_INTERVAL_MS = 3_000;
 
 /** After this long, the closing message is posted even if a location is still unconfirmed. */
@@ -39,15 +39,25 @@ type MessageRef = NonNullable<Cursor['card']>;
 
 const getChannelAlertKey = ({ id }: MigrationRequest) => `${id} no channel`;
 
-/** `publish` updates Slack for one request, and resolves to the time of its next call. After a crash a message may come twice; none is missing. */
+/**
+ * Creates the function that updates Slack for one request. It resolves to the time of the next update, or to
+ * `undefined` once the request has ended.
+ *
+ * Delivery is at least once: after a crash, a message may appear twice, but none is lost.
+ */
 export function createPublisher(
   slack: SlackContext,
   queue: MessageQueue,
 ): (id: string) => Promise<Date | undefined> {
   const { engine } = slack;
-  /** What each message shows, by its ts. Moveout skips an edit that changes nothing, but only up to `until`: somebody may have deleted it. */
+  /**
+   * The last content of each message, by `ts`. Identical edits are skipped only up to `until`, so that a
+   * deleted message is eventually noticed.
+   */
   const lastEdits = new Map<string, { readonly text: string; readonly until: number }>();
-  /** Cursors that could not be saved yet. Without them Moveout would post the same lines again and again while the disk is full. */
+  /**
+   * Cursors that could not be saved. Without them, a full disk would cause the same messages to be reposted.
+   */
   const unsavedCursors = new Map<string, Cursor>();
   const alertTimes = new Map<string, Date>();
 
@@ -55,7 +65,7 @@ export function createPublisher(
     const unsaved = unsavedCursors.get(id);
     return unsaved === undefined ? engine.requestStore.loadCursor(id) : saveCursor(id, unsaved);
   }
-  /** It may have stopped since this pass began. */
+  /** The check also reads runtime state, because a migration may have stalled since the request was loaded. */
   const createUrgencyCheck = (request: MigrationRequest) => () =>
     getStallTime(request) !== undefined ||
     deriveWarnings(engine, request).length > 0 ||
@@ -128,6 +138,7 @@ export function createPublisher(
     return true;
   }
 
+  /** Updates the card, and then posts new events, due alerts, live replies and the daily reminder. */
   async function syncThread(stored: StoredRequest): Promise<void> {
     const { request } = stored;
     let cursor = await syncCard(stored, await loadCursor(request.id));
@@ -170,16 +181,21 @@ export function createPublisher(
     });
   }
 
-  /** `lost`: the message is gone. `fixed`: the workspace forbids edits after some minutes, so news needs another message. */
+  /**
+   * Edits a message unless it is up to date.
+   *
+   * Resolves to `deleted` if the message is gone, and to `locked` if the workspace no longer allows editing
+   * it.
+   */
   async function editMessage(
     request: MigrationRequest,
     { channel, ts }: MessageRef,
     render: () => MessageContent,
-  ): Promise<'shown' | 'lost' | 'fixed'> {
+  ): Promise<'updated' | 'deleted' | 'locked'> {
     const { monotonicClock, timeouts } = engine;
     const lastEdit = lastEdits.get(ts);
     if (lastEdit?.text === JSON.stringify(render()) && monotonicClock.now().getTime() < lastEdit.until)
-      return 'shown';
+      return 'updated';
     try {
       await queue.edit({ channel, ts, isUrgent: createUrgencyCheck(request) }, () => {
         const message = render();
@@ -189,34 +205,35 @@ export function createPublisher(
         });
         return message;
       });
-      return 'shown';
+      return 'updated';
     } catch (error) {
       const code = getPlatformErrorCode(error) ?? '';
-      if (code === 'edit_window_closed' || code === 'cant_update_message') return 'fixed';
+      if (code === 'edit_window_closed' || code === 'cant_update_message') return 'locked';
       lastEdits.delete(ts);
-      if (code === 'message_not_found') return 'lost';
+      if (code === 'message_not_found') return 'deleted';
       throw error;
     }
   }
 
+  /** Edits the card, or posts a new one if that is impossible. Resolves to the updated cursor. */
   async function syncCard(stored: StoredRequest, cursor: Cursor): Promise<Cursor> {
     const { request } = stored;
     const notice = engine.ocps.find((ocp) => ocp.notice)?.notice;
     const render = () => renderCard(request, { ...createRenderContext(engine), notice });
     const { channel } = slack;
-    // MOVEOUT_CHANNEL may be another one now.
+    // MOVEOUT_CHANNEL may have changed since the card was posted.
     const isInChannel = cursor.card?.channel === channel;
     const editResult =
-      cursor.card !== undefined && isInChannel ? await editMessage(request, cursor.card, render) : 'lost';
-    // If the card cannot be edited, Moveout posts another one only when there is news.
+      cursor.card !== undefined && isInChannel ? await editMessage(request, cursor.card, render) : 'deleted';
+    // A locked card is replaced only when there is something new to say.
     const hasNewMessages = () =>
       listEventMessages(stored, cursor.postedSeq).some(({ text }) => text !== undefined);
-    if (editResult === 'shown' || (editResult === 'fixed' && !hasNewMessages())) return cursor;
-    // Forget the old card. Otherwise, if Slack refuses the new one, the next pass would take the old one for up to date.
+    if (editResult === 'updated' || (editResult === 'locked' && !hasNewMessages())) return cursor;
+    // If Slack rejects the new card, the next run must not mistake the old one for up to date.
     lastEdits.delete(cursor.card?.ts ?? '');
     const ts = await queue.post(channel, render, undefined, createUrgencyCheck(request));
-    // Who must approve is asked again in the new thread.
-    const postedSeq = editResult === 'lost' && !request.isApproved ? 0 : cursor.postedSeq;
+    // Replaying the events asks the approvers again in the new thread.
+    const postedSeq = editResult === 'deleted' && !request.isApproved ? 0 : cursor.postedSeq;
     return saveCursor(request.id, {
       ...cursor,
       postedSeq,
@@ -226,7 +243,7 @@ export function createPublisher(
     });
   }
 
-  /** Replies that are edited as things change: the steps of the part that moves, and what is left to do. */
+  /** Lists the replies that are posted once and then edited: the progress message and the checklist. */
   function listLiveReplies(request: MigrationRequest) {
     const { spec, migrations } = request;
     const index = getDisplayedMigrationIndex(request);
@@ -265,13 +282,13 @@ export function createPublisher(
     });
   }
 
-  /** The channel takes no messages: those whom it concerns get them directly. */
+  /** Sends pending messages and alerts by direct message, because Slack rejects posts to the channel. */
   async function fallBackToDirectMessages(stored: StoredRequest, channelError: unknown): Promise<void> {
     const { request } = stored;
     const cursor = await loadCursor(request.id);
     const messages = listEventMessages(stored, cursor.postedSeq).flatMap(({ text }) => text ?? []);
     const alerts = listAlerts(request);
-    // Tell them once even without news: they cannot press a button in the channel.
+    // Users are notified once even if nothing is pending, because they cannot use the card in the channel.
     const isFirstNotice = !alertTimes.has(getChannelAlertKey(request)) && !hasEnded(request);
     if (messages.length + alerts.length === 0 && !isFirstNotice) return;
     await notifyByDirectMessage(

@@ -1,4 +1,4 @@
-/** What Slack says of people. Who may do what is decided in domain/actions/permissions.ts. */
+/** Looks up users, groups and channel members. The permission rules are in domain/actions/permissions.ts. */
 import type { UsersInfoResponse, WebClient } from '@slack/web-api';
 import { z } from 'zod';
 import { type Allowlist, checkRoleMembership, type UserRole } from '../../domain/actions/permissions.ts';
@@ -7,19 +7,21 @@ import { SlackError } from '../../ports/errors.ts';
 import type { UserDirectory } from '../../ports/slack.ts';
 import { getPlatformErrorCode, wrapSlackError } from '../client/errors.ts';
 
+/** The workspace, channel and allowlists against which roles are checked. */
 export interface UserDirectoryOptions {
   readonly channel: string;
   readonly identity: Promise<{ readonly teamId: string }>;
-  /** Everybody in the channel where there is no list. */
+  /** Who may submit requests. Without a list, every channel member may. */
   readonly requesters?: Allowlist | undefined;
   readonly approvers?: Allowlist | undefined;
   /** Receives the error of a lookup whose result is therefore unknown. */
   onError?(error: unknown): void;
 }
 
-/** One click asks several times. Older answers do not count: somebody who has just left must not approve. */
+/** One click causes several lookups. The TTL is short so that a user who has just left cannot approve. */
 const CACHE_TTL_MS = 1_000;
 
+/** Creates a {@link UserDirectory} backed by Slack's Web API. Failed lookups yield `unknown` or no members. */
 export function createUserDirectory(client: WebClient, options: UserDirectoryOptions): UserDirectory {
   const getChannelMembers = cacheByKey(CACHE_TTL_MS, (channel) => fetchChannelMembers(client, channel));
   const getUser = cacheByKey(CACHE_TTL_MS, async (id) => (await client.users.info({ user: id })).user);
@@ -59,7 +61,7 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
 
 const idsSchema = z.array(z.string());
 
-/** These fields tell a full member from a guest. If Slack leaves a required one out, the answer is `unknown`, never yes. */
+/** The fields that distinguish a full member from a guest. If a required one is missing, access is denied. */
 const userSchema = z.object({
   deleted: z.boolean(),
   team_id: z.string(),
@@ -73,7 +75,7 @@ const userSchema = z.object({
 function isFullMember(account: UsersInfoResponse['user'], { teamId }: { readonly teamId: string }): boolean {
   if (account?.deleted) return false;
   const user = userSchema.parse(account);
-  // In an Enterprise Grid people belong to several workspaces.
+  // In Enterprise Grid, a user can belong to several workspaces.
   const teams = [user.team_id, ...(user.enterprise_user?.teams ?? [])];
   const isBotOrGuest = user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger;
   return !isBotOrGuest && teams.includes(teamId);
@@ -86,7 +88,7 @@ async function fetchChannelMembers(client: WebClient, channel: string): Promise<
   return members;
 }
 
-/** A group that is disabled or does not exist counts as empty. */
+/** Fetches the members of a user group. A group that does not exist counts as empty. */
 async function fetchGroupMembers(client: WebClient, usergroup: string): Promise<readonly string[]> {
   try {
     return idsSchema.parse((await client.usergroups.users.list({ usergroup })).users);
@@ -96,7 +98,7 @@ async function fetchGroupMembers(client: WebClient, usergroup: string): Promise<
   }
 }
 
-/** For texts in which Slack shows no mentions, such as an error at a field. */
+/** Fetches a user's real name, for places where Slack does not render mentions, such as field errors. */
 export async function fetchUserName(client: WebClient, userId: string): Promise<string> {
   const { user } = await client.users.info({ user: userId });
   return user?.profile?.real_name ?? userId;

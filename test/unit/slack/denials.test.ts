@@ -27,14 +27,18 @@ async function openForm({ isAllowed = true } = {}) {
 
 it('logs a user who may not open the form', async () => {
   const { warn } = await openForm({ isAllowed: false });
-  expect(warn.mock.calls).toEqual([['refused', { person: ADA, what: 'open form', why: 'not-on-allowlist' }]]);
+  expect(warn.mock.calls).toEqual([
+    ['refused', { user: ADA, action: 'open form', reason: 'not-on-allowlist' }],
+  ]);
 });
 
 it('logs a submission by a user who lost the permission after opening the form', async () => {
   const { run, bot, warn } = await openForm();
   run.denials.set(`${ADA} as requester`, 'not-in-channel');
   await submitForm(bot, 'V1', bot.modalSessions.get('V1') as FormModel, {});
-  expect(warn.mock.calls).toEqual([['refused', { person: ADA, what: 'submit form', why: 'not-in-channel' }]]);
+  expect(warn.mock.calls).toEqual([
+    ['refused', { user: ADA, action: 'submit form', reason: 'not-in-channel' }],
+  ]);
 });
 
 it("logs a submission of another user's form", async () => {
@@ -47,6 +51,6 @@ it("logs a submission of another user's form", async () => {
     vi.fn(),
   );
   expect(warn.mock.calls).toEqual([
-    ['refused', { person: GRACE, what: 'submit form', why: 'not their form' }],
+    ['refused', { user: GRACE, action: 'submit form', reason: 'not their form' }],
   ]);
 });

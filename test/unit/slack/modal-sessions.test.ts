@@ -91,5 +91,5 @@ it('what somebody else answers in a modal does not count', async () => {
     async () => void answered.push('approved'),
   );
   expect(answered).toEqual([]);
-  expect(warn).toHaveBeenCalledWith('refused', expect.objectContaining({ person: 'UEVE' }));
+  expect(warn).toHaveBeenCalledWith('refused', expect.objectContaining({ user: 'UEVE' }));
 });

@@ -1,4 +1,3 @@
-/** Who should approve. Slack's list of people cannot be narrowed, so those who cannot approve are refused here. */
 import { checkPermission } from '../../../domain/actions/permissions.ts';
 import { fetchActor } from '../../../engine/request/action-handler.ts';
 import { buildInput } from '../../blocks/builders.ts';
@@ -8,8 +7,10 @@ import { getElementState } from '../../modals/view-state.ts';
 import { fetchUserName } from '../../users/user-directory.ts';
 import type { FormField, FormModel } from '../model.ts';
 
+/** The block ID of the approvers field. */
 export const APPROVERS_BLOCK_ID = 'ask';
 
+/** The field that selects approvers. If it is left empty, the configured approver groups are asked. */
 export const APPROVERS_FIELD: FormField = {
   id: APPROVERS_BLOCK_ID,
   render: ({ values, approverGroups, requiredApprovals }) => {
@@ -31,7 +32,11 @@ export const APPROVERS_FIELD: FormField = {
   },
 };
 
-/** A sentence; undefined if everybody who was chosen can approve, and enough people of a group. */
+/**
+ * Returns an error message unless every selected user may approve and there are enough approvers in total.
+ *
+ * Slack's user select cannot be filtered, so this can only be checked on submission.
+ */
 export async function validateApprovers(slack: SlackContext, form: FormModel): Promise<string | undefined> {
   const { engine, clients } = slack;
   const { userId, values, requiredApprovals } = form;

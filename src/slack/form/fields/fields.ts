@@ -1,4 +1,4 @@
-/** The fields of the form Move Out Cluster: what each one shows, reads and refuses. */
+/** The fields of the request form, in display order, and the functions that operate on all of them. */
 
 import { validateConfirmationPhrase, validateEncryptionKey } from '../../../domain/request/validation.ts';
 import { mergeSecrets, type RequestSecrets } from '../../../engine/secrets/request-secrets.ts';
@@ -27,11 +27,12 @@ const EXPORTED_BLOCK_ID = 'exported';
 const KEY_BLOCK_ID = 'key';
 const REASON_BLOCK_ID = 'reason';
 const CANARY_BLOCK_ID = 'first';
+/** The block ID of the confirmation phrase, which is the form's last field. */
 export const PHRASE_BLOCK_ID = 'phrase';
 
 const FORM_FIELDS: readonly FormField[] = [
   TARGET_OCP_FIELD,
-  // Shown by takeOverBlocks, between the passwords.
+  // `renderTakeoverFields` renders this field, between the two kinds of passwords.
   {
     id: CONNECTION_MODE_BLOCK_ID,
     render: () => [],
@@ -107,20 +108,21 @@ const FORM_FIELDS: readonly FormField[] = [
   },
 ];
 
-/** If the chosen OCP cannot take the clusters, people can only choose another one. */
+/** Lists the fields to show. If the target OCP cannot take over, only the target field remains. */
 export function listVisibleFields(form: FormModel): readonly FormField[] {
   return FORM_FIELDS.filter(({ id, isVisible }) =>
     form.targetError === undefined ? (isVisible?.(form) ?? true) : id === TARGET_OCP_BLOCK_ID,
   );
 }
 
-/** Choices that bring other fields. */
+/** The fields whose value determines which other fields are shown. */
 export const DYNAMIC_FIELD_IDS: readonly string[] = [
   TARGET_OCP_BLOCK_ID,
   START_BLOCK_ID,
   CONNECTION_MODE_BLOCK_ID,
 ];
 
+/** Returns the form with its values updated from the modal's state, optionally only for the given block IDs. */
 export function applyViewState(
   form: FormModel,
   state: ViewState,
@@ -132,6 +134,7 @@ export function applyViewState(
   return { ...form, values };
 }
 
+/** Returns the submitted secrets, merged over those that an earlier submission verified. */
 export function parseFormSecrets(state: ViewState, form: FormModel): RequestSecrets {
   const secrets = mergeSecrets(
     form.enteredSecrets ?? {},
@@ -140,6 +143,7 @@ export function parseFormSecrets(state: ViewState, form: FormModel): RequestSecr
   return { ...secrets, key: getTextValue(state, KEY_BLOCK_ID) };
 }
 
+/** Validates the visible fields, and returns their error messages by block ID. */
 export function validateFields(state: ViewState, form: FormModel): Record<string, string> {
   const errors = listVisibleFields(form).flatMap(({ id, validate }) => {
     const text = validate?.(state, form);

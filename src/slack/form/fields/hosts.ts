@@ -1,4 +1,4 @@
-/** The hosts that leave, too. Up to ten have a box each. With more, people choose those that stay, or only read the names. */
+/** The form field for the hosts that are deleted from the source OCP together with their clusters. */
 import type { KnownBlock, PlainTextOption } from '@slack/types';
 import { formatHostName, type Host, isOffline, sortHosts } from '../../../domain/cluster/cluster.ts';
 import { classifyHost, type HostDisposition } from '../../../domain/hosts/classification.ts';
@@ -16,6 +16,7 @@ import { formatOcpName } from '../../messages/names.ts';
 import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
 import { type FormModel, isHostRetained, listFormHosts } from '../model.ts';
 
+/** The block ID of the hosts field. */
 export const HOSTS_BLOCK_ID = 'hosts';
 
 function classifyHosts({ migrations }: FormModel) {
@@ -29,11 +30,12 @@ function classifyHosts({ migrations }: FormModel) {
 const listDeletableHosts = (form: FormModel) =>
   classifyHosts(form).flatMap(({ host, disposition }) => (disposition.kind === 'delete' ? [host] : []));
 
+/** Renders the hosts that will be deleted, followed by those that must be retained and why. */
 export function renderHostsField(form: FormModel): KnownBlock[] {
   const retained = classifyHosts(form).flatMap(({ host, disposition }) =>
     disposition.kind === 'delete' ? [] : [{ host, reason: formatRetention(disposition, form.ocp.name) }],
   );
-  // A host that two of the clusters share is named once.
+  // A host that two clusters share is listed once.
   const isFirst = ({ host }: (typeof retained)[number]) =>
     retained.find((other) => other.host.address === host.address)?.host === host;
   const names = retained
@@ -56,9 +58,13 @@ function formatRetention(disposition: Exclude<HostDisposition, { kind: 'delete' 
   );
 }
 
-/** Slack allows 250 kB in a view. */
+/** Slack limits a view to 250 kB. */
 const MAX_LISTED_HOSTS = 1_000;
 
+/**
+ * Renders up to ten hosts as checkboxes. More are shown as a select of hosts to retain (for a manual
+ * takeover), as a list of names, or only as a count.
+ */
 function renderDeletableHosts(form: FormModel): KnownBlock[] {
   const hosts = listDeletableHosts(form);
   if (hosts.length === 0) return [];
@@ -74,7 +80,7 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
       hosts.map(toHostOption),
       (address) => !retained.includes(address),
     );
-    // Slack wants a tick where it is not optional.
+    // Slack requires at least one checked box unless the input is optional.
     const optional = isManualTakeover || hosts.every(isOffline);
     return [buildInput({ id: HOSTS_BLOCK_ID, label: `These hosts ${leaveText}`, optional }, checkboxes)];
   }
@@ -86,7 +92,7 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
   return [buildSection(`${countText}: ${escapeText(names.join(', '), 2_000)}`)];
 }
 
-/** Some OCPs name hosts by their address. */
+/** Builds a host's option, without repeating the address if the OCP uses it as the name. */
 function toHostOption({ name, address }: Host): PlainTextOption {
   return buildOption(name === address ? name : `${name} ${address}`, address);
 }
@@ -110,6 +116,9 @@ function renderRetainedHostsSelect(
   );
 }
 
+/**
+ * Returns the addresses to retain. Checkboxes mark hosts to delete, whereas the select marks hosts to retain.
+ */
 export function parseRetainedHosts(state: ViewState, form: FormModel): string[] {
   const addresses = listDeletableHosts(form).map(({ address }) => address);
   const selected = getSelectedValues(state, HOSTS_BLOCK_ID);
@@ -118,7 +127,11 @@ export function parseRetainedHosts(state: ViewState, form: FormModel): string[] 
     : addresses.filter((address) => !selected.includes(address));
 }
 
-/** OceanBase wants the hosts deleted before another OCP takes their cluster over. */
+/**
+ * Returns an error message if an online host is retained although a target OCP is selected.
+ *
+ * OceanBase requires the hosts to be deleted before another OCP takes their cluster over.
+ */
 export function validateHosts(state: ViewState, form: FormModel): string | undefined {
   const { takeoverRequirements, ocp, migrations } = form;
   if (takeoverRequirements === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;

@@ -1,4 +1,3 @@
-/** The box for clusters that OBProxies link to: the old OCP keeps their address, or people confirm that they can do without. */
 import { listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
 import { formatSortedList } from '../../../lib/text.ts';
 import { buildCheckbox } from '../../blocks/builders.ts';
@@ -8,10 +7,16 @@ import type { FormField, FormModel } from '../model.ts';
 const PROXIES_BLOCK_ID = 'proxies';
 
 const canRetainClusterInfo = ({ migrations }: FormModel) => migrations[0]?.[0]?.hasMoveOutOptions === true;
-/** Those that link to the clusters; undefined where an OCP does not say. */
+/**
+ * Lists the OBProxies linked to the form's clusters, or returns `undefined` if the OCP does not report them.
+ */
 const listFormProxies = ({ migrations }: FormModel) =>
   listLinkedProxies(migrations.flat().map(({ cluster }) => cluster));
 
+/**
+ * The checkbox for clusters behind an OBProxy. If the source OCP can keep serving their addresses, it turns
+ * that on. Otherwise the requester must acknowledge that applications may lose their connection.
+ */
 export const OBPROXY_FIELD: FormField = {
   id: PROXIES_BLOCK_ID,
   isVisible: (form) => listFormProxies(form)?.length !== 0,
@@ -25,7 +30,8 @@ export const OBPROXY_FIELD: FormField = {
           confirmation,
         ),
       ];
-    // Ticked until the form has been submitted once (then it has a reason). After that, as the requester left it.
+    // The box is checked by default. A reason means that the form was submitted before, so that choice is
+    // kept.
     const isChecked = form.values.reason === undefined || form.values.keepClusterInfo === true;
     const field = { id: PROXIES_BLOCK_ID, label: 'Applications', optional: true };
     return [buildCheckbox(field, `Keep applications behind ${names} connected`, isChecked)];

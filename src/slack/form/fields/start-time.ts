@@ -1,4 +1,3 @@
-/** The field Start: when approved, in off-peak hours, or at a date and time. */
 import type { StartPolicy } from '../../../domain/request/events.ts';
 import { getStartTime, mayMissOffPeak } from '../../../domain/schedule/start-time.ts';
 import type { SchedulePolicy } from '../../../engine/context.ts';
@@ -8,6 +7,7 @@ import { getElementState, getSelectedValue, type ViewState } from '../../modals/
 import { parseStartKind, START_WIRE_IDS } from '../../wire-ids.ts';
 import type { FormField } from '../model.ts';
 
+/** The block ID of the Start select. */
 export const START_BLOCK_ID = 'start';
 
 const START_AT_BLOCK_ID = 'start-at';
@@ -15,11 +15,12 @@ const START_AT_BLOCK_ID = 'start-at';
 const START_NOT_ALLOWED_MESSAGE =
   'Nothing may start then. Choose a time within the next 30 days, on no date of MOVEOUT_FREEZE, and not in the last half hour of off-peak hours.';
 
-/** Off-peak hours, if they are set, at any time of day. */
+/** Returns the default start policy: off-peak hours if they are configured, and otherwise on approval. */
 export function getDefaultStart({ calendar }: SchedulePolicy): StartPolicy {
   return { kind: calendar.offPeak === undefined ? 'on-approval' : 'off-peak' };
 }
 
+/** The field that selects when a request starts: on approval, in off-peak hours, or at a given time. */
 export const START_TIME_FIELD: FormField = {
   id: START_BLOCK_ID,
   render: ({ times, now, values: { start } }) => {
@@ -29,10 +30,8 @@ export const START_TIME_FIELD: FormField = {
       now,
       now,
     );
-    const fromText =
-      nextOffPeak === 'never'
-        ? ''
-        : `, from ${nextOffPeak > now ? formatDayAndTime(nextOffPeak, { times, now }) : 'now'}`;
+    const formatFrom = (time: Date) => (time > now ? formatDayAndTime(time, { times, now }) : 'now');
+    const fromText = nextOffPeak === 'never' ? '' : `, from ${formatFrom(nextOffPeak)}`;
     const options = [
       buildOption('When approved', START_WIRE_IDS['on-approval']),
       ...(offPeak === undefined

@@ -1,4 +1,7 @@
-/** The fields for what an OCP needs to take clusters over: passwords, SSH credential, host type. In the form, and behind Retry, Back and On. */
+/**
+ * The inputs that a takeover needs: passwords, SSH credential and host type.
+ * They appear in the request form and in the confirmation modals of recovery actions.
+ */
 import type { KnownBlock } from '@slack/types';
 import { mergeSecrets, type RequestSecrets } from '../../../engine/secrets/request-secrets.ts';
 import {
@@ -13,8 +16,9 @@ import { buildInput, buildOption, buildSelect, buildTextInput, pluralize } from 
 import { SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
 import { getSelectedValue, getTextValue, type ViewState } from '../../modals/view-state.ts';
 
-/** How applications reach clusters that no OBProxy of their OCP serves. */
+/** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
 export const CONNECTION_MODE_BLOCK_ID = 'reached';
+/** The block ID of the SSH credential field. */
 export const CREDENTIAL_BLOCK_ID = 'credential';
 const HOST_TYPE_BLOCK_ID = 'host-type';
 
@@ -23,11 +27,15 @@ const ACCOUNT_NAMES: Readonly<Record<PasswordField, string>> = {
   proxyro: 'proxyro@sys',
 };
 
-/** If it asks for other clusters than before, the id is another one, and Slack shows an empty field without the wrong password. */
+/**
+ * Returns the block ID of a password field. It changes with the clusters that the prompt covers, so that
+ * Slack shows an empty field instead of the rejected password.
+ */
 export function getPasswordBlockId({ account, clusters }: PasswordPrompt): string {
   return `${account} ${clusters.length === 1 ? clusters.join() : clusters.length}`;
 }
 
+/** Renders the takeover inputs. A recovery action omits the connection mode, which is part of the spec. */
 export function renderTakeoverFields(prompts: TakeoverPrompts | undefined, isRecovery = false): KnownBlock[] {
   if (prompts === undefined) return [];
   const { passwords, unlinked, needsSshCredential } = prompts;
@@ -78,7 +86,9 @@ function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): Kno
   };
 }
 
-/** The credential by name, or by number where the OCP lists none; a host type only if there is a choice. */
+/**
+ * Renders the SSH credential as a select, or as an ID input if the OCP lists none, plus any host type choice.
+ */
 function renderCredentialFields({
   ocp,
   newHosts,
@@ -120,13 +130,15 @@ function renderCredentialFields({
 const parseCredentialId = (state: ViewState) =>
   Number(getSelectedValue(state, CREDENTIAL_BLOCK_ID) ?? getTextValue(state, CREDENTIAL_BLOCK_ID).trim());
 
+/** Returns an error message if an SSH credential is required and no valid ID was entered. */
 export function validateCredential(prompts: TakeoverPrompts | undefined, state: ViewState) {
-  return prompts?.needsSshCredential !== true || parseCredentialId(state) > 0
-    ? undefined
-    : 'Type its number.';
+  if (prompts?.needsSshCredential !== true) return undefined;
+  return parseCredentialId(state) > 0 ? undefined : 'Type its number.';
 }
 
-/** What was typed and chosen. An empty field changes nothing. */
+/**
+ * Parses the takeover inputs. Empty password fields are omitted, so that they overwrite nothing when merged.
+ */
 export function parseTakeoverSecrets(prompts: TakeoverPrompts | undefined, state: ViewState): RequestSecrets {
   if (prompts === undefined) return {};
   const { ocp, passwords, needsSshCredential, hostOptions } = prompts;

@@ -1,5 +1,3 @@
-/** The field To: the OCP that takes the clusters over. */
-
 import { getOcpByName } from '../../../engine/ocp-lookup.ts';
 import { findProvidedProxyroPasswords } from '../../../engine/secrets/password-provider.ts';
 import { fetchTakeoverRequirements } from '../../../engine/takeover/required-inputs.ts';
@@ -16,13 +14,18 @@ import {
   MANUAL_TAKEOVER,
 } from '../model.ts';
 
+/** The block ID of the target OCP select. */
 export const TARGET_OCP_BLOCK_ID = 'to';
 
-/** The other OCP, if there is only one. "I take it over myself" is never preselected. */
+/**
+ * Returns the only possible target, or `undefined` if there are none or several. Manual takeover is never the
+ * default.
+ */
 export function getDefaultTargetOcp(targetOcpNames: readonly string[]): string | undefined {
   return targetOcpNames.length === 1 ? targetOcpNames[0] : undefined;
 }
 
+/** The field that selects the target OCP or a manual takeover. */
 export const TARGET_OCP_FIELD: FormField = {
   id: TARGET_OCP_BLOCK_ID,
   isVisible: ({ targetOcpNames }) => targetOcpNames.length > 0,
@@ -31,7 +34,7 @@ export const TARGET_OCP_FIELD: FormField = {
       ...targetOcpNames.map((name) => buildOption(`OCP ${name}`, name)),
       buildOption('I take it over myself', MANUAL_TAKEOVER),
     ];
-    // The form is shown again at once, with the fields that the choice needs.
+    // `dispatch_action` makes the form re-render at once, with the fields that the target needs.
     return [
       {
         ...buildSelect({ id: TARGET_OCP_BLOCK_ID, label: 'To' }, options, values.target),
@@ -42,7 +45,11 @@ export const TARGET_OCP_FIELD: FormField = {
   parse: (state) => ({ target: getSelectedValue(state, TARGET_OCP_BLOCK_ID) }),
 };
 
-/** Asks the chosen OCP what it needs. If it does not answer, or can take none of the clusters, the form says so and waits. */
+/**
+ * Adds the target OCP's takeover requirements to the form, and excludes the clusters that it cannot take.
+ *
+ * Sets `targetError` instead if the OCP is unreachable or can take none of them.
+ */
 export async function loadTargetRequirements(
   slack: SlackContext,
   form: FormModel,

@@ -1,0 +1,196 @@
+import { findTakeoverNeedingInput } from '../../domain/actions/available-actions.ts';
+import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
+import { checkPermission } from '../../domain/actions/permissions.ts';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../domain/request/events.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { getOcpByRole } from '../../engine/ocp-lookup.ts';
+import {
+  checkRequester,
+  fetchActor,
+  findUnreachableOcps,
+  handleAction,
+  needsOcpCheck,
+} from '../../engine/request/action-handler.ts';
+import {
+  loadRequestSecrets,
+  mergeSecrets,
+  type RequestSecrets,
+} from '../../engine/secrets/request-secrets.ts';
+import {
+  deriveTakeoverPrompts,
+  fetchTakeoverRequirements,
+  type TakeoverPrompts,
+} from '../../engine/takeover/required-inputs.ts';
+import { withRequestId } from '../../lib/request-context.ts';
+import { OcpError } from '../../ports/ocp-client.ts';
+import { buildSection, buildSections, buildTextInput } from '../blocks/builders.ts';
+import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
+import type { SlackContext } from '../context.ts';
+import {
+  CREDENTIAL_BLOCK_ID,
+  parseTakeoverSecrets,
+  renderTakeoverFields,
+  validateCredential,
+} from '../form/fields/takeover.ts';
+import { checkCredentials, toPasswordFieldErrors } from '../form/password-check.ts';
+import { formatDenial } from '../messages/errors.ts';
+import { createRenderContext } from '../messages/render-context.ts';
+import { type ModalHeader, renderConfirmationModal } from '../modals/lifecycle.ts';
+import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
+import { getTextValue, type ViewState } from '../modals/view-state.ts';
+import { formatSpecLines } from './card.ts';
+import { formatConfirmation } from './confirmations.ts';
+
+const REASON_BLOCK_ID = 'reason';
+
+/** An action that the user `userId` takes on the request `id`. */
+type CardDecision = ActionInput & Readonly<{ id: string; userId: string }>;
+
+/** The state of a confirmation modal between rendering and submission. */
+interface PendingConfirmation {
+  readonly header: ModalHeader;
+  readonly decision: CardDecision;
+  readonly text?: string;
+  /** The inputs that an OCP needs to take `clusters` over. */
+  readonly prompts?: TakeoverPrompts;
+  readonly clusters?: readonly ClusterSpec[];
+  /** Secrets from an earlier submission of this modal. */
+  readonly enteredSecrets?: RequestSecrets;
+}
+
+/**
+ * Builds the confirmation modal for a decision, or returns the denial message if the user may not make it.
+ *
+ * @throws {OcpError} If the action needs takeover inputs and that OCP is unreachable.
+ */
+export async function prepareConfirmation(
+  slack: SlackContext,
+  request: MigrationRequest,
+  { decision: click, ...pending }: PendingConfirmation,
+) {
+  const { engine } = slack;
+  const { kind, userId } = click;
+  const denial =
+    checkPermission(request.spec.requester, kind, await fetchActor(engine, userId)) ??
+    (await checkRequester(engine, request, kind));
+  if (denial !== undefined) return [reportDenial(slack, click, denial, request)];
+  const unreachableOcps = needsOcpCheck(request, kind)
+    ? await findUnreachableOcps(engine, request, kind)
+    : undefined;
+  const text = formatConfirmation(kind, request, createRenderContext(engine), unreachableOcps);
+  // The decision records what the user is shown. It is denied if that has changed by the time it is submitted.
+  const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
+  const confirmation = { ...pending, decision, text };
+  const takeover = findTakeoverNeedingInput(kind, request);
+  if (takeover === undefined) return renderConfirmation(slack, confirmation);
+  const { side, clusterSpecs } = takeover;
+  const options = {
+    proxied: request.spec.proxied ?? [],
+    arePasswordsProvided: engine.readPassword !== undefined,
+  };
+  const requirements = await fetchTakeoverRequirements(
+    getOcpByRole(engine, request, side),
+    clusterSpecs,
+    options,
+  );
+  const prompts = deriveTakeoverPrompts(
+    requirements,
+    await loadRequestSecrets(engine.secretStore, request.id),
+    true,
+  );
+  return renderConfirmation(slack, { ...confirmation, prompts, clusters: clusterSpecs });
+}
+
+function renderConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {
+  const { header, decision, text = '', prompts } = confirmation;
+  const reasonInput = buildTextInput({
+    id: REASON_BLOCK_ID,
+    label: 'Why?',
+    multiline: true,
+    max_length: 500,
+  });
+  const blocks = [
+    ...(text === '' ? [] : [buildSection(escapeText(text))]),
+    ...buildSections(decision.spec ? formatSpecLines(decision.spec) : [], { maxBlocks: 10 }),
+    ...(decision.kind === 'reject' ? [reasonInput] : []),
+    ...renderTakeoverFields(prompts, true),
+  ];
+  const onSubmit = (state: ViewState) =>
+    withRequestId(decision.id, async () => {
+      const enteredSecrets = mergeSecrets(
+        confirmation.enteredSecrets ?? {},
+        parseTakeoverSecrets(prompts, state),
+      );
+      const errorResponse = await validateConfirmation(slack, state, { ...confirmation, enteredSecrets });
+      return (
+        errorResponse ??
+        recordDecision(
+          slack,
+          { ...decision, reason: getTextValue(state, REASON_BLOCK_ID) },
+          prompts && enteredSecrets,
+        )
+      );
+    });
+  return renderConfirmationModal(header, blocks, { userId: decision.userId, onSubmit });
+}
+
+/** Verifies the entered takeover inputs with the OCP. Resolves to `undefined` if none is known to be wrong. */
+async function validateConfirmation(
+  slack: SlackContext,
+  state: ViewState,
+  confirmation: PendingConfirmation,
+): Promise<ModalResponse | undefined> {
+  const { prompts, clusters = [], enteredSecrets = {}, decision } = confirmation;
+  if (prompts === undefined) return undefined;
+  const credentialError = validateCredential(prompts, state);
+  if (credentialError !== undefined)
+    return { text: credentialError, errors: { [CREDENTIAL_BLOCK_ID]: credentialError } };
+  const hasEnteredPassword = (key: string) =>
+    enteredSecrets.passwords?.[key] !== undefined || enteredSecrets.proxyro?.[key] !== undefined;
+  const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
+  const secrets = mergeSecrets(
+    await loadRequestSecrets(slack.engine.secretStore, decision.id),
+    enteredSecrets,
+  );
+  const checkInput = { userId: decision.userId, ocp: prompts.ocp, migrations, secrets };
+  const result = await checkCredentials(slack, checkInput).catch((error: unknown) => {
+    // The secrets are checked again before the takeover, so an unreachable OCP does not block the decision.
+    if (!(error instanceof OcpError)) throw error;
+  });
+  const [firstWrong] = result?.wrongPasswords ?? [];
+  if (result === undefined || firstWrong === undefined) return undefined;
+  const { wrongPasswords, verifiedSecrets } = result;
+  const nextPrompts = deriveTakeoverPrompts(prompts, verifiedSecrets, true);
+  return {
+    ...renderConfirmation(slack, {
+      ...confirmation,
+      text: firstWrong.reason,
+      prompts: nextPrompts,
+      enteredSecrets: verifiedSecrets,
+    }),
+    text: escapeText(firstWrong.reason),
+    errors: toPasswordFieldErrors(prompts, nextPrompts, wrongPasswords),
+  };
+}
+
+/** Passes a decision to the engine. Resolves to `undefined` once it is stored, or else to the denial message. */
+export async function recordDecision(
+  slack: SlackContext,
+  decision: CardDecision,
+  enteredSecrets?: RequestSecrets,
+): Promise<ModalResponse | undefined> {
+  const result = await handleAction(slack.engine, decision.id, decision.userId, decision, enteredSecrets);
+  if ('done' in result) return undefined;
+  return { text: reportDenial(slack, decision, result.denial, result.request) };
+}
+
+function reportDenial(
+  slack: SlackContext,
+  { kind, id, userId }: CardDecision,
+  denial: Denial,
+  request: MigrationRequest,
+) {
+  slack.log.warn('refused', { request: id, user: userId, action: kind, reason: denial });
+  return formatDenial(denial, request, formatChannel(slack.channel));
+}
