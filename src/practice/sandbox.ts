@@ -101,7 +101,7 @@ async function simulateCredentialExport(
   const cluster = copy.state().clusters.find(isMeant);
   if (cluster === undefined) return undefined;
   const own = new URLSearchParams({ clusterId: String(cluster.id) });
-  return routeOcpRequest('POST', CREDENTIAL_EXPORT_PATH, { local: copy, query: own, body });
+  return routeOcpRequest('POST', CREDENTIAL_EXPORT_PATH, { backend: copy, query: own, body });
 }
 
 function toCallLogFields({ method, path, body }: OcpHttpRequest) {

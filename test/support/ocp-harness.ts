@@ -49,7 +49,7 @@ export async function openOcpsOverHttp() {
 
 async function serveAndConnect(simulator: OcpSimulator, login: OcpConnection['login']) {
   const logins = { accessKey, user };
-  const server = await startOcpServer({ local: simulator, logins, host: '127.0.0.1', port: 0 });
+  const server = await startOcpServer({ backend: simulator, logins, host: '127.0.0.1', port: 0 });
   const connection: OcpConnection = {
     name: simulator.ocp.name,
     url: new URL(server.url),
@@ -75,7 +75,7 @@ async function serveAndConnect(simulator: OcpSimulator, login: OcpConnection['lo
  */
 export async function serveOcp(simulator: OcpBackend, login: typeof user) {
   const server = await startOcpServer({
-    local: simulator,
+    backend: simulator,
     logins: { user: login },
     host: '127.0.0.1',
     port: 0,

@@ -23,7 +23,7 @@ async function main(): Promise<void> {
   for (const [index, simulator] of [hz, sh].entries()) {
     simulator.start();
     const { url } = await startOcpServer({
-      local: simulator,
+      backend: simulator,
       logins: { user: { username, password } },
       host: config.OCP_HOST,
       port: port === 0 ? 0 : port + index,

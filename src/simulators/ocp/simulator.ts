@@ -56,7 +56,7 @@ export function createInProcessTransport(
           { unanswered: true },
         );
       const context = {
-        local: backend,
+        backend,
         query: new URLSearchParams(toCanonicalQuery(query)),
         body,
       };

@@ -21,7 +21,7 @@ import { type RouteResult, type SerializedResponse, serializeOcpError, serialize
 
 /** An authenticated request, and the simulated OCP that handles it. */
 export interface OcpRouteContext {
-  readonly local: OcpBackend;
+  readonly backend: OcpBackend;
   /** The numeric path segments, in order. */
   readonly ids: readonly number[];
   readonly query: URLSearchParams;
@@ -42,10 +42,10 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ name: 'ocp-server', buildVersion: '4.3.5_20250401' }),
   }),
-  [`GET ${CLUSTERS_PATH}`]: ({ local }) => ({ list: local.state().clusters }),
+  [`GET ${CLUSTERS_PATH}`]: ({ backend }) => ({ list: backend.state().clusters }),
   [`GET ${CLUSTERS_PATH}/*/servers`]: handleListServers,
-  [`GET ${CLUSTERS_PATH}/*/tenants`]: ({ local, ids: [id = 0] }) => ({
-    list: listClusterTenants(requireSimulatedCluster(local.state(), id)),
+  [`GET ${CLUSTERS_PATH}/*/tenants`]: ({ backend, ids: [id = 0] }) => ({
+    list: listClusterTenants(requireSimulatedCluster(backend.state(), id)),
   }),
   [`GET ${CLUSTERS_PATH}/*/${BACKUP_STRATEGY_PATH}`]: handleGetBackupStrategy,
   [`GET ${CLUSTERS_PATH}/*/tenants/*/${BACKUP_STRATEGY_PATH}`]: handleGetBackupStrategy,
@@ -59,7 +59,7 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
     );
   },
   [`POST ${CLUSTERS_PATH}/takeOverPreCheck`]: (context) => ({
-    data: simulatePrecheck(context.local.getTakeoverContext(), parseBody(context, takeoverBodySchema)),
+    data: simulatePrecheck(context.backend.getTakeoverContext(), parseBody(context, takeoverBodySchema)),
   }),
   [`POST ${CLUSTERS_PATH}/takeOver`]: (context) => {
     const params = parseBody(context, takeoverBodySchema);
@@ -67,10 +67,10 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
       startTakeoverTask(takeoverContext, params, now),
     );
   },
-  'GET /api/v2/compute/hosts': ({ local }) => ({ list: local.state().hosts }),
+  'GET /api/v2/compute/hosts': ({ backend }) => ({ list: backend.state().hosts }),
   'POST /api/v2/compute/hosts/batchDelete': async (context) => {
     const { hostIdList } = parseBody(context, z.object({ hostIdList: z.array(z.int()) }));
-    return { data: await context.local.updateState((state) => withoutHosts(state, hostIdList)) };
+    return { data: await context.backend.updateState((state) => withoutHosts(state, hostIdList)) };
   },
   'GET /api/v2/compute/hostTypes': () => ({ list: [{ id: 1, name: 'default' }] }),
   // The simulator ignores the `targetType` filter, as a real OCP may, so the list includes a database
@@ -79,23 +79,25 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
     list: [{ id: 3, name: 'orders sys', targetType: 'OB' }, ...SSH_CREDENTIALS],
   }),
   'GET /api/v2/arbitration/services': () => ({ list: [] }),
-  'GET /api/v2/obproxy/clusters': ({ local }) => ({ list: local.state().proxyClusters }),
-  'GET /api/v2/audit/events': ({ local, query }) => ({
-    list: local
+  'GET /api/v2/obproxy/clusters': ({ backend }) => ({ list: backend.state().proxyClusters }),
+  'GET /api/v2/audit/events': ({ backend, query }) => ({
+    list: backend
       .state()
       .audit.filter(({ operationEvent }) => query.get('operationEvent') === operationEvent)
       .toReversed(),
   }),
-  [`GET ${TASKS_PATH}`]: ({ local, query }) => ({
-    list: local
+  [`GET ${TASKS_PATH}`]: ({ backend, query }) => ({
+    list: backend
       .state()
       .tasks.map(({ record }) => record)
       .filter(({ clusterId }) => query.get('clusterId') === String(clusterId))
       .toReversed(),
   }),
-  [`GET ${TASKS_PATH}/*`]: ({ local, ids: [id = 0] }) => ({ data: requireTask(local.state(), id).record }),
-  [`GET ${TASKS_PATH}/*/subtasks/*/log`]: ({ local, ids: [id = 0, subtaskId = 0] }) => ({
-    data: { log: requireTask(local.state(), id).logs[subtaskId] ?? '' },
+  [`GET ${TASKS_PATH}/*`]: ({ backend, ids: [id = 0] }) => ({
+    data: requireTask(backend.state(), id).record,
+  }),
+  [`GET ${TASKS_PATH}/*/subtasks/*/log`]: ({ backend, ids: [id = 0, subtaskId = 0] }) => ({
+    data: { log: requireTask(backend.state(), id).logs[subtaskId] ?? '' },
   }),
   [`POST ${TASKS_PATH}/*/retry`]: createTaskActionHandler(applyRetry),
   [`POST ${TASKS_PATH}/*/rollback`]: createTaskActionHandler(applyRollback),
@@ -131,10 +133,10 @@ export async function routeOcpRequest(
 }
 
 async function respondWithTask(
-  { local }: OcpRouteContext,
+  { backend }: OcpRouteContext,
   change: (takeoverContext: SimulatedTakeoverContext, now: string) => TaskChange,
 ): Promise<RouteResult> {
-  return { data: await local.applyTaskChange(change) };
+  return { data: await backend.applyTaskChange(change) };
 }
 
 function createTaskActionHandler(
@@ -148,8 +150,8 @@ function createTaskActionHandler(
   };
 }
 
-function handleListServers({ local, ids: [id = 0] }: OcpRouteContext): RouteResult {
-  const state = local.state();
+function handleListServers({ backend, ids: [id = 0] }: OcpRouteContext): RouteResult {
+  const state = backend.state();
   const contents = requireSimulatedCluster(state, id).zones.flatMap((zone) =>
     zone.servers.map((server) => ({
       sqlPort: 2881,
@@ -196,8 +198,8 @@ const takeoverBodySchema = z
   }));
 
 /** Resolves the cluster in the path, and the tenant if the path has one. */
-function resolveBackupOwner({ local, ids: [clusterId = 0, tenantId] }: OcpRouteContext) {
-  const cluster = requireSimulatedCluster(local.state(), clusterId);
+function resolveBackupOwner({ backend, ids: [clusterId = 0, tenantId] }: OcpRouteContext) {
+  const cluster = requireSimulatedCluster(backend.state(), clusterId);
   const tenant = listClusterTenants(cluster).find(({ id }) => id === tenantId)?.name;
   if (tenantId !== undefined && tenant === undefined)
     throw createOcpRejection('notFound', `There is no tenant ${tenantId}.`);
@@ -206,26 +208,26 @@ function resolveBackupOwner({ local, ids: [clusterId = 0, tenantId] }: OcpRouteC
 
 function handleGetBackupStrategy(context: OcpRouteContext): RouteResult {
   const { cluster, tenant } = resolveBackupOwner(context);
-  const data = findBackup(context.local.state(), cluster, tenant);
+  const data = findBackup(context.backend.state(), cluster, tenant);
   if (data === undefined) throw createOcpRejection('noBackup', 'There is no backup strategy.');
   return { data };
 }
 
 function handleListBackupTasks(context: OcpRouteContext): RouteResult {
   const { cluster, tenant } = resolveBackupOwner(context);
-  const finishTime = findBackup(context.local.state(), cluster, tenant)?.newestBackup;
+  const finishTime = findBackup(context.backend.state(), cluster, tenant)?.newestBackup;
   return { data: { contents: finishTime == null ? [] : [{ status: 'DONE', finishTime }] } };
 }
 
 async function handleCreateBackupStrategy(context: OcpRouteContext): Promise<RouteResult> {
   const { cluster, tenant } = resolveBackupOwner(context);
-  await context.local.updateState((state) => withBackupStrategy(state, cluster, tenant, context.body));
+  await context.backend.updateState((state) => withBackupStrategy(state, cluster, tenant, context.body));
   return { data: { backupObjectOpsResultList: [{ beSuccessful: true }] } };
 }
 
 async function handleExportCredentials(context: OcpRouteContext): Promise<RouteResult> {
   const { secret } = parseBody(context, z.object({ secret: z.string() }));
-  const body = await context.local.exportCredentials(Number(context.query.get('clusterId')), secret);
+  const body = await context.backend.exportCredentials(Number(context.query.get('clusterId')), secret);
   return { status: 200, headers: { 'content-type': 'application/octet-stream' }, body };
 }
 

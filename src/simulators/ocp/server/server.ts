@@ -12,7 +12,7 @@ import { type SerializedResponse, serializeOcpError } from './reply.ts';
 import { routeOcpRequest } from './routes.ts';
 
 export interface OcpServerOptions {
-  readonly local: OcpBackend;
+  readonly backend: OcpBackend;
   readonly logins: AcceptedCredentials;
   /** The address to listen on. */
   readonly host: string;
@@ -63,7 +63,7 @@ function createRateLimitResponse(retryAfterSeconds: number): SerializedResponse 
 
 async function handleRequest(
   request: IncomingMessage,
-  { local, logins, host }: OcpServerOptions,
+  { backend, logins, host }: OcpServerOptions,
 ): Promise<SerializedResponse> {
   const isLocalOnly = /^(127\.|::1$|localhost$)/.test(host);
   if (isLocalOnly && !isTrustedRequest(request))
@@ -76,7 +76,7 @@ async function handleRequest(
     );
   const [path = '', search = ''] = pathAndQuery.split(/\?(.*)/s);
   return routeOcpRequest(method, path, {
-    local,
+    backend,
     query: new URLSearchParams(search),
     body: tryParseJson(body),
   });
