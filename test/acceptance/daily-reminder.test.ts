@@ -1,4 +1,4 @@
-/** The sentence about the morning after. */
+/** Acceptance test for the daily reminder about open follow-ups. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -6,31 +6,31 @@ import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
-/** 09:00 there is 03:30 UTC, so a job that runs in UTC misses it. */
+/** 09:00 in this time zone is 03:30 UTC, so a cron job that runs on the hour in UTC would miss it. */
 const zone = 'Asia/Kolkata';
-const MORNING = /^@U0ADA @U0GRACE\n⚠ .*payments/;
+const REMINDER_PATTERN = /^@U0ADA @U0GRACE\n⚠ .*payments/;
 
-it('At nine in the morning people read what a moved cluster still lacks (with the real node-cron and a set clock)', async () => {
-  const scene = await startAppHarness({ useRealCron: true, env: { MOVEOUT_TIMEZONE: zone } });
+it('At 09:00 open follow-ups are reported (with the real node-cron and a controlled clock)', async () => {
+  const app = await startAppHarness({ useRealCron: true, env: { MOVEOUT_TIMEZONE: zone } });
   onTestFinished(async () => {
     vi.useRealTimers();
-    await scene.stop();
+    await app.stop();
   });
-  const { ada, grace } = scene;
+  const { ada, grace } = app;
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'mark-taken-over', card);
-  const replies = async () => (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
+  const fetchReplyTexts = async () => (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
   await ada.waitForReply(card, /^⚠ @U0ADA .*payments/);
 
-  const today = DateTime.fromObject({ hour: 9 }, { zone });
-  const nine = today.plus({ days: today > DateTime.now() ? 0 : 1 }).toJSDate();
-  // The clock stands still, and node-cron waits for it.
-  vi.useFakeTimers({ toFake: ['Date'], now: nine.getTime() - 100 });
-  await scene.restart();
-  // Time for what the restart posts.
+  const todayAtNine = DateTime.fromObject({ hour: 9 }, { zone });
+  const reminderTime = todayAtNine.plus({ days: todayAtNine > DateTime.now() ? 0 : 1 }).toJSDate();
+  // The clock is frozen just before 09:00, so node-cron does not fire yet.
+  vi.useFakeTimers({ toFake: ['Date'], now: reminderTime.getTime() - 100 });
+  await app.restart();
+  // Give the restarted app time to post anything that is pending.
   await pause(700);
-  expect(await replies()).not.toContainEqual(expect.stringMatching(MORNING));
-  vi.setSystemTime(nine);
-  await ada.waitForReply(card, MORNING);
+  expect(await fetchReplyTexts()).not.toContainEqual(expect.stringMatching(REMINDER_PATTERN));
+  vi.setSystemTime(reminderTime);
+  await ada.waitForReply(card, REMINDER_PATTERN);
 });

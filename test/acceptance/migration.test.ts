@@ -1,4 +1,4 @@
-/** The sentences about a move, from the approval to the end. */
+/** Acceptance tests for a migration, from approval to completion. */
 import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
@@ -19,198 +19,206 @@ import { alterResponse, rejectWith } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
 
-/** Up to V4.3.4 an OCP deletes hosts only when it is told, after the cluster has left. */
-let isOld = false;
-const scene = await startAppHarness({
-  // Otherwise the repair of deleted cards would keep the thread up to date.
+/** Simulates OCP V4.3.4 or earlier, where hosts are deleted by a separate call after the move-out. */
+let isLegacyOcp = false;
+const app = await startAppHarness({
+  // With the harness's short interval, the periodic card refresh would hide a missing thread update.
   timeouts: { cardRefreshMs: DEFAULT_TIMEOUTS.cardRefreshMs },
   wrapOcp(ocp) {
     const { hasMoveOutOptions, moveOut } = ocp;
     return {
       ...ocp,
-      hasMoveOutOptions: async () => !isOld && hasMoveOutOptions(),
-      moveOut: (id, order) => moveOut(id, isOld ? { ...order, deleteHostIds: [] } : order),
+      hasMoveOutOptions: async () => !isLegacyOcp && hasMoveOutOptions(),
+      moveOut: (id, params) => moveOut(id, isLegacyOcp ? { ...params, deleteHostIds: [] } : params),
     };
   },
 });
-afterAll(() => scene.stop());
-const { ada, grace, faults } = scene;
+afterAll(() => app.stop());
+const { ada, grace, faults } = app;
 
-async function approved(cluster: string): Promise<MessageSnapshot> {
+async function approveRequest(cluster: string): Promise<MessageSnapshot> {
   const card = await waitForCardAction(ada, 'approve', cluster);
   await clickCardAction(grace, card, 'approve');
   return card;
 }
 
-it('A ticked host is deleted from the old OCP. An unticked one stays there (when the cluster moves out alone)', async () => {
+it('A checked host is deleted from the source OCP. An unchecked one stays (in a move-out without a target)', async () => {
   const form = await openMoveOutForm(ada, 'billing');
   await form.uncheck(/^billing-b1 /);
   await fillRequestForm(form);
   await form.submit();
-  const card = await waitForCardAction(ada, 'mark-taken-over', await approved('billing'));
-  expect(scene.listHostNames('billing')).toEqual(['billing-b1']);
+  const card = await waitForCardAction(ada, 'mark-taken-over', await approveRequest('billing'));
+  expect(app.listHostNames('billing')).toEqual(['billing-b1']);
   await ada.waitForReply(card, /^✓ .*: billing-a1, billing-c1$/m);
 
-  isOld = true;
-  const inOld = await openMoveOutForm(ada, 'orders:1003');
-  await inOld.uncheck(/^orders-dr-b1 /);
-  await fillRequestForm(inOld);
-  await inOld.submit();
-  await waitForCardAction(ada, 'mark-taken-over', await approved('orders'));
-  isOld = false;
-  expect(scene.listHostNames('orders-dr')).toEqual(['orders-dr-b1']);
+  isLegacyOcp = true;
+  const legacyForm = await openMoveOutForm(ada, 'orders:1003');
+  await legacyForm.uncheck(/^orders-dr-b1 /);
+  await fillRequestForm(legacyForm);
+  await legacyForm.submit();
+  await waitForCardAction(ada, 'mark-taken-over', await approveRequest('orders'));
+  isLegacyOcp = false;
+  expect(app.listHostNames('orders-dr')).toEqual(['orders-dr-b1']);
 
-  // As many hosts as there can be boxes.
+  // Ten hosts is the most that the form shows as checkboxes.
   faults.inject(
     'hz.fetchCluster',
     alterResponse((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
   );
-  const ten = await openMoveOutForm(ada, 'analytics');
-  await ten.uncheck(/^analytics-a1 /);
-  const ticked = ten.listChecked().map((text) => text.split(' ')[0]);
-  const staying = scene.listHostNames('analytics').filter((host) => !ticked.includes(host));
-  await fillRequestForm(ten);
-  await ten.submit();
-  await waitForCardAction(ada, 'mark-taken-over', await approved('analytics'));
-  expect(scene.listHostNames('analytics')).toEqual(staying);
+  const tenHostForm = await openMoveOutForm(ada, 'analytics');
+  await tenHostForm.uncheck(/^analytics-a1 /);
+  const checkedHosts = tenHostForm.listChecked().map((text) => text.split(' ')[0]);
+  const retainedHosts = app.listHostNames('analytics').filter((host) => !checkedHosts.includes(host));
+  await fillRequestForm(tenHostForm);
+  await tenHostForm.submit();
+  await waitForCardAction(ada, 'mark-taken-over', await approveRequest('analytics'));
+  expect(app.listHostNames('analytics')).toEqual(retainedHosts);
 });
 
-it('A host with another service has no box and stays', async () => {
+it('A host that runs another service has no box and stays', async () => {
   const form = await openMoveOutForm(ada, 'archive_2024');
   expect(form.text().match(/\[.\] archive-\S+/g)).toEqual(['[x] archive-2024-b1']);
   await fillRequestForm(form);
   await form.submit();
-  await waitForCardAction(ada, 'mark-taken-over', await approved('archive_2024'));
-  expect(scene.listHostNames('archive-2024')).toEqual(['archive-2024-a1', 'archive-2024-c1']);
+  await waitForCardAction(ada, 'mark-taken-over', await approveRequest('archive_2024'));
+  expect(app.listHostNames('archive-2024')).toEqual(['archive-2024-a1', 'archive-2024-c1']);
 });
 
-it('Another OCP gets the cluster only after its online hosts were deleted from the old one, or after an operator has clicked Take Over Anyway', async () => {
-  isOld = true;
-  const takeOvers = () => faults.calls.filter(({ name }) => name === 'sh.takeOver').length;
+it('The target takes a cluster over only after its online hosts were deleted from the source, or after an operator has overridden that', async () => {
+  isLegacyOcp = true;
+  const countTakeovers = () => faults.calls.filter(({ name }) => name === 'sh.takeOver').length;
   faults.inject('hz.deleteHosts', rejectWith('A host is in use.'));
   await ada.runCommand('/moveout payments');
   await submitMigrationForm(ada);
-  const card = await approved('payments');
-  const stopped = await ada.waitForUpdate(card, /^[^⏳▶]/u);
-  expect([scene.listHostNames('payments').length, takeOvers()]).toEqual([3, 0]);
-  await clickCardAction(ada, stopped, 'retry');
+  const card = await approveRequest('payments');
+  const stalledCard = await ada.waitForUpdate(card, /^[^⏳▶]/u);
+  expect([app.listHostNames('payments').length, countTakeovers()]).toEqual([3, 0]);
+  await clickCardAction(ada, stalledCard, 'retry');
   await (await waitForConfirmation(ada, 'retry')).submit();
   await waitForCardAction(ada, 'summary', card);
-  expect(takeOvers()).toBe(1);
-  isOld = false;
+  expect(countTakeovers()).toBe(1);
+  isLegacyOcp = false;
 });
 
-it("The credential file is in the requester's direct messages before the cluster leaves, and opens with that key only", async () => {
+it('The requester receives the credential file before the cluster moves out, and only that key opens it', async () => {
   const files: FileSnapshot[] = [];
-  const look = async () =>
-    void files.push(...(await ada.fetchDirectMessages()).flatMap((one) => one.files ?? []));
-  faults.inject('hz.moveOut', { kind: 'preceded', action: look });
+  const collectDeliveredFiles = async () =>
+    void files.push(...(await ada.fetchDirectMessages()).flatMap((message) => message.files ?? []));
+  faults.inject('hz.moveOut', { kind: 'preceded', action: collectDeliveredFiles });
   const card = await submitMoveOutForm(ada, 'coupons', { key: ENCRYPTION_KEY });
-  await scene.controls.setApp({ uploads: false });
+  await app.controls.setApp({ uploads: false });
   await clickCardAction(grace, card, 'approve');
-  const stopped = await ada.waitForUpdate(card, /^[^⏳▶]/u);
-  await scene.controls.setApp({ uploads: true });
-  await clickCardAction(ada, stopped, 'retry-blocked');
+  const stalledCard = await ada.waitForUpdate(card, /^[^⏳▶]/u);
+  await app.controls.setApp({ uploads: true });
+  await clickCardAction(ada, stalledCard, 'retry-blocked');
   await waitForCardAction(ada, 'mark-taken-over', card);
   const file = files.find(({ name }) => name.startsWith('coupons'));
-  const sent = (await ada.fetchDirectMessages()).find((one) => one.files?.some(({ id }) => id === file?.id));
-  expect(sent?.text, 'how to open it').toContain(file?.name);
-  const opened = async (key: string) => {
+  const fileMessage = (await ada.fetchDirectMessages()).find((message) =>
+    message.files?.some(({ id }) => id === file?.id),
+  );
+  expect(fileMessage?.text, 'the decryption instructions name the file').toContain(file?.name);
+  const decryptFile = async (key: string) => {
     const decrypter = new Decrypter();
     decrypter.addPassphrase(key);
     return decrypter.decrypt(await ada.download(file ?? { id: 'none' }), 'text');
   };
-  expect(await opened(ENCRYPTION_KEY)).toContain('example-coupons-vouchers');
-  await expect(opened(`${ENCRYPTION_KEY}!`)).rejects.toThrow();
+  expect(await decryptFile(ENCRYPTION_KEY)).toContain('example-coupons-vouchers');
+  await expect(decryptFile(`${ENCRYPTION_KEY}!`)).rejects.toThrow();
 });
 
-it("View Task shows OCP's task and its steps", async () => {
-  // That of the cluster which moves now, here the second one.
-  const scene = await startAppHarness();
-  onTestFinished(scene.stop);
-  const { ada, grace, faults } = scene;
+it("View Task shows OCP's task and its subtasks", async () => {
+  // The modal shows the task of the current migration, which here is the second one.
+  const app = await startAppHarness();
+  onTestFinished(app.stop);
+  const { ada, grace, faults } = app;
   await selectClusters(ada, 'billing', 'logistics');
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', '');
   await clickCardAction(grace, card, 'approve');
-  const stopped = await waitForCardAction(ada, 'retry', card);
-  const task = scene.getOcpState().tasks.at(-1)?.record;
-  await clickCardAction(ada, stopped, 'task');
-  const shown = await ada.waitForView(new RegExp(`OCP task ${task?.id}`));
-  const steps = (task ? [task, ...task.subtasks] : []).map(({ name, status }) => `${name}.* ${status}`);
-  expect(shown.text()).toMatch(new RegExp(steps.join('.*'), 's'));
-  await shown.close();
+  const stalledCard = await waitForCardAction(ada, 'retry', card);
+  const task = app.getOcpState().tasks.at(-1)?.record;
+  await clickCardAction(ada, stalledCard, 'task');
+  const moveOutModal = await ada.waitForView(new RegExp(`OCP task ${task?.id}`));
+  const subtaskPatterns = (task ? [task, ...task.subtasks] : []).map(
+    ({ name, status }) => `${name}.* ${status}`,
+  );
+  expect(moveOutModal.text()).toMatch(new RegExp(subtaskPatterns.join('.*'), 's'));
+  await moveOutModal.close();
 
-  // Then that of the OCP which takes the cluster over.
-  let next: Task | undefined;
+  // After the move-out, the modal shows the target's takeover task.
+  let takeoverTask: Task | undefined;
   faults.inject(
     'sh.takeOver',
-    alterResponse((begun: Task) => (next = begun)),
+    alterResponse((startedTask: Task) => (takeoverTask = startedTask)),
   );
-  for (const { id, status } of scene.getOcpState().hosts)
-    if (status === 'OFFLINE') await scene.setHostStatus(id, 'ONLINE');
-  await clickCardAction(ada, stopped, 'retry');
+  for (const { id, status } of app.getOcpState().hosts)
+    if (status === 'OFFLINE') await app.setHostStatus(id, 'ONLINE');
+  await clickCardAction(ada, stalledCard, 'retry');
   await clickCardAction(ada, await waitForCardAction(ada, 'summary', card), 'task');
-  const later = await ada.waitForView(/OCP task/);
-  expect(later.text()).toContain(`OCP task ${next?.id}`);
-  expect(later.text()).toContain(next?.name);
-  await later.close();
+  const takeoverModal = await ada.waitForView(/OCP task/);
+  expect(takeoverModal.text()).toContain(`OCP task ${takeoverTask?.id}`);
+  expect(takeoverModal.text()).toContain(takeoverTask?.name);
+  await takeoverModal.close();
 });
 
-it("The thread shows each step until the cluster is gone from OCP's list", async () => {
-  const before = await scene.listClusters();
-  const host = scene.getOcpState().hosts.find(({ name }) => name === 'loyalty-b1');
-  const setHost = (status: string) => scene.setHostStatus(host?.id ?? 0, status);
-  faults.inject('hz.moveOut', { kind: 'preceded', action: () => setHost('OFFLINE') });
-  // Its task goes on to the second step, and nothing else happens.
-  let looks = 0;
-  const held = (task: Task): Task => {
-    const running = ++looks < 25 ? 0 : 1;
-    const subtasks = task.subtasks.map((one, at) => ({
-      ...one,
-      status: at === running ? 'RUNNING' : 'PENDING',
+it("The thread shows each step until the cluster has disappeared from OCP's list", async () => {
+  const initialClusters = await app.listClusters();
+  const host = app.getOcpState().hosts.find(({ name }) => name === 'loyalty-b1');
+  const setHostStatus = (status: string) => app.setHostStatus(host?.id ?? 0, status);
+  faults.inject('hz.moveOut', { kind: 'preceded', action: () => setHostStatus('OFFLINE') });
+  // The task advances to its second subtask without any other change.
+  let pollCount = 0;
+  const keepRunning = (task: Task): Task => {
+    const runningIndex = ++pollCount < 25 ? 0 : 1;
+    const subtasks = task.subtasks.map((subtask, index) => ({
+      ...subtask,
+      status: index === runningIndex ? 'RUNNING' : 'PENDING',
     }));
     return { ...task, state: 'running', subtasks };
   };
-  faults.inject('hz.fetchTask', alterResponse(held), 9_999);
+  faults.inject('hz.fetchTask', alterResponse(keepRunning), 9_999);
   const card = await submitMoveOutForm(ada, 'loyalty');
   await clickCardAction(grace, card, 'approve');
   await ada.waitForReply(card, /^▶ 2 /m);
   faults.clear();
   const progress = await ada.waitForReply(card, /^❌ .* on loyalty-b1$/m);
 
-  // Its task ends, and its list stays as it was.
+  // The task succeeds, but OCP still lists the cluster.
   let isListed = true;
   faults.inject(
     'hz.listClusters',
-    alterResponse((all: readonly ClusterSummary[]) => (isListed ? before : all)),
+    alterResponse((clusters: readonly ClusterSummary[]) => (isListed ? initialClusters : clusters)),
     999,
   );
-  await setHost('ONLINE');
+  await setHostStatus('ONLINE');
   await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'retry');
-  const late = await ada.waitForUpdate(progress, /^(❌ \D+|✓ .*list.*)$/mu);
-  expect(getMessageText(late)).not.toMatch(/^✓ .*list/m);
+  const pendingProgress = await ada.waitForUpdate(progress, /^(❌ \D+|✓ .*list.*)$/mu);
+  expect(getMessageText(pendingProgress)).not.toMatch(/^✓ .*list/m);
   isListed = false;
   await waitForCardAction(ada, 'mark-taken-over', card);
-  const done = await ada.waitForUpdate(progress, /^✓ .*list/m);
-  expect(getMessageText(done)).not.toMatch(/^[▶·❌]/m);
+  const finalProgress = await ada.waitForUpdate(progress, /^✓ .*list/m);
+  expect(getMessageText(finalProgress)).not.toMatch(/^[▶·❌]/m);
 });
 
-it('`/moveout status` says where a request stands', async () => {
-  // With no other requests than these two.
+it('`/moveout status` shows where a request stands', async () => {
+  // A fresh app ensures that these two are the only requests.
   const { ada, grace, faults, stop } = await startAppHarness();
   onTestFinished(stop);
-  const status = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status'));
+  const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status'));
   const card = await submitMoveOutForm(ada, 'orders:1003');
-  const other = await submitMoveOutForm(ada, 'payments');
-  const [id, otherId] = [card, other].map((one) => /MO-\w{6}/.exec(getMessageText(one))?.[0]);
-  const waiting = await status();
-  for (const one of [id, otherId]) expect(waiting).toMatch(new RegExp(`^⏳ .*${one}$`, 'm'));
-  let moving = '';
-  faults.inject('hz.exportCredentials', { kind: 'preceded', action: async () => (moving = await status()) });
+  const otherCard = await submitMoveOutForm(ada, 'payments');
+  const [id, otherId] = [card, otherCard].map((message) => /MO-\w{6}/.exec(getMessageText(message))?.[0]);
+  const pendingStatus = await fetchStatus();
+  for (const requestId of [id, otherId])
+    expect(pendingStatus).toMatch(new RegExp(`^⏳ .*${requestId}$`, 'm'));
+  let runningStatus = '';
+  faults.inject('hz.exportCredentials', {
+    kind: 'preceded',
+    action: async () => (runningStatus = await fetchStatus()),
+  });
   faults.inject('hz.moveOut', rejectWith('A backup runs.'));
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'retry-blocked', card);
-  expect(moving).toMatch(new RegExp(`^▶ .*${id}$`, 'm'));
-  expect(await status()).toMatch(new RegExp(`^❌ .*A backup runs.*${id}$`, 'm'));
+  expect(runningStatus).toMatch(new RegExp(`^▶ .*${id}$`, 'm'));
+  expect(await fetchStatus()).toMatch(new RegExp(`^❌ .*A backup runs.*${id}$`, 'm'));
 });

@@ -20,115 +20,117 @@ export const MUTATIONS: readonly Mutation[] = [
     replacement: '(_, index, all) => index === all.length - 1',
   },
   {
-    title: 'The form has a ticked box for each host that OCP will delete (more than ten hosts: their names)',
+    title: 'The form has a checked box for each host that OCP will delete (above ten hosts: their names)',
     file: 'slack/form/fields/hosts.ts',
     search: '(!isManualTakeover && form.migrations.flat().length > 1)',
     replacement: '!isManualTakeover',
   },
   {
     title:
-      'A ticked host is deleted from the old OCP. An unticked one stays there (when the cluster moves out alone)',
+      'A checked host is deleted from the source OCP. An unchecked one stays (in a move-out without a target)',
     file: 'domain/hosts/approved-hosts.ts',
     search: 'return [...hostsToDelete, ',
     replacement: 'return [',
   },
   {
-    title: 'A host with another service has no box and stays',
+    title: 'A host that runs another service has no box and stays',
     file: 'domain/cluster/cluster.ts',
     search: 'return host.services.filter(',
     replacement: 'return [].filter(',
   },
   {
     title:
-      'Another OCP gets the cluster only after its online hosts were deleted from the old one, or after an operator has clicked Take Over Anyway',
+      'The target takes a cluster over only after its online hosts were deleted from the source, or after an operator has overridden that',
     file: 'domain/migration/state-machine.ts',
     search: '(hosts === undefined || getRemainingHosts(sight).some(isBlockingHost))',
     replacement: 'false',
   },
   {
-    title: 'The key has 12 to 32 characters of three kinds; any other key is refused at its field',
+    title:
+      'The key has 12 to 32 characters from three character classes; any other key is rejected at its field',
     file: 'slack/form/fields/fields.ts',
     search: 'validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID))',
     replacement: 'undefined',
   },
   {
     title:
-      "The credential file is in the requester's direct messages before the cluster leaves, and opens with that key only",
+      'The requester receives the credential file before the cluster moves out, and only that key opens it',
     file: 'engine/migration/steps/credential-delivery.ts',
     search: 'if (clusterSpec === undefined || request.spec.exportedInConsole)',
     replacement: 'if (true)',
   },
   {
-    title: 'Nothing is asked for until `move out` is typed',
+    title: 'No request is created until `move out` is typed',
     file: 'slack/form/fields/fields.ts',
     search: 'validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID))',
     replacement: 'undefined',
   },
   {
-    title: 'Only a cluster that is STOPPED, RUNNING or UNAVAILABLE can go',
+    title: 'Only a STOPPED, RUNNING or UNAVAILABLE cluster can be migrated',
     file: 'domain/cluster/cluster.ts',
     search: "const STABLE_STATUSES = ['RUNNING',",
     replacement: "const STABLE_STATUSES = ['RUNNING', 'RESTARTING',",
   },
   {
-    title: 'A standby goes before its primary, also when another OCP manages the standby',
+    title: 'A standby moves out before its primary, even if another OCP manages the standby',
     file: 'domain/cluster/preflight.ts',
     search: 'const there = listManagedClusters(listings)',
     replacement: 'const there = listManagedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
   },
   {
-    title: 'With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected; another start brings a warning',
+    title:
+      'With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other start time shows a warning',
     file: 'slack/form/fields/start-time.ts',
     search: "calendar.offPeak === undefined ? 'on-approval' : 'off-peak'",
     replacement: "'on-approval'",
   },
   {
     title:
-      "If OCP does not allow Moveout's user to move or take over clusters, people read it before anybody approves",
+      "If OCP does not allow Moveout's user to move out or take over clusters, users learn that before anyone approves",
     file: 'engine/takeover/precheck.ts',
     search: "return kind === 'still-managed' ||",
     replacement: "return kind === 'permission-denied' ||",
   },
   {
-    title: 'Only members of the channel approve, nobody their own request, nobody twice',
+    title: 'Only channel members approve, never their own request, and never twice',
     file: 'domain/actions/permissions.ts',
     search: "isOwn ? 'own-request' : notApprover",
     replacement: 'notApprover',
   },
   {
-    title: "View Task shows OCP's task and its steps",
+    title: "View Task shows OCP's task and its subtasks",
     file: 'slack/card/task-modal.ts',
     search: '[task, ...task.subtasks]',
     replacement: '[]',
   },
   {
-    title: "The thread shows each step until the cluster is gone from OCP's list",
+    title: "The thread shows each step until the cluster has disappeared from OCP's list",
     file: 'domain/migration/location.ts',
     search: "return isListed === (kind === 'takeover');",
     replacement: 'return true;',
   },
   {
-    title: '`/moveout status` says where a request stands',
+    title: '`/moveout status` shows where a request stands',
     file: 'slack/commands/status.ts',
     search: 'const openRequests = await loadOpenRequests(slack);',
     replacement: 'const openRequests = [];',
   },
   {
-    title: 'Kill the process at any of these steps, start it again: the move goes on and happens once',
+    title: 'After a kill at any of these steps and a restart, the migration continues and runs once',
     file: 'app/app.ts',
     search: 'for (const { request } of active) scheduler.enqueue(request.id);',
     replacement: '',
     needsBuild: true,
   },
   {
-    title: 'A wrong setting stops the start, with its name; an odd answer of OCP is an error, not a guess',
+    title:
+      'An invalid setting stops startup and is named; an unexpected OCP response is an error, not a guess',
     file: 'ocp/schemas.ts',
     search: 'const parsed = schema.safeParse(data);',
     replacement: 'const parsed = { success: true, data };',
   },
   {
-    title:
-      'At nine in the morning people read what a moved cluster still lacks (with the real node-cron and a set clock)',
+    title: 'At 09:00 open follow-ups are reported (with the real node-cron and a controlled clock)',
     file: 'app/app.ts',
     search:
       '(given.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone)',

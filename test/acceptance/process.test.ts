@@ -1,4 +1,4 @@
-/** The sentences about the process: it is killed, set up wrongly, or gets an odd answer. */
+/** Acceptance tests for crash recovery, invalid settings and unexpected OCP responses. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -13,19 +13,22 @@ import { clickCardAction, waitForCardAction } from '../support/slack/card-driver
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
-/** How many calls an OCP has accepted, as it is stored. */
-async function takenCalls(folder: string): Promise<number> {
-  const requests = join(folder, 'active');
-  const files = await readdir(requests);
-  const texts = await Promise.all(files.map((name) => readFile(join(requests, name), 'utf8')));
+/** Counts the stored `operation-accepted` events. */
+async function countAcceptedOperations(dataDir: string): Promise<number> {
+  const activeDir = join(dataDir, 'active');
+  const files = await readdir(activeDir);
+  const texts = await Promise.all(files.map((name) => readFile(join(activeDir, name), 'utf8')));
   return texts.join().split('"operation-accepted"').length - 1;
 }
 
-/** The OCP makes a task for its next call, and never answers. The task does not run until the test starts it. */
-function takenInSilence(ocp: OcpBackend): Promise<SimulatedTask> {
+/**
+ * Makes the OCP create a task for the next operation but never respond. The task does not run until the
+ * test starts it.
+ */
+function acceptWithoutResponding(ocp: OcpBackend): Promise<SimulatedTask> {
   return new Promise((resolve) => {
-    vi.spyOn(ocp, 'applyTaskChange').mockImplementationOnce(async (next) => {
-      const [state, task] = next(ocp.getTakeoverContext(), formatOcpTime(new Date()));
+    vi.spyOn(ocp, 'applyTaskChange').mockImplementationOnce(async (applyChange) => {
+      const [state, task] = applyChange(ocp.getTakeoverContext(), formatOcpTime(new Date()));
       await ocp.updateState(() => state);
       resolve(task);
       return new Promise(() => undefined);
@@ -33,59 +36,52 @@ function takenInSilence(ocp: OcpBackend): Promise<SimulatedTask> {
   });
 }
 
-it('Kill the process at any of these steps, start it again: the move goes on and happens once', async () => {
-  const {
-    slack,
-    hz,
-    sh,
-    dataDir: dataFolder,
-    killAndRestart: killAndStart,
-    close,
-  } = await startChaosHarness(1);
+it('After a kill at any of these steps and a restart, the migration continues and runs once', async () => {
+  const { slack, hz, sh, dataDir, killAndRestart, close } = await startChaosHarness(1);
   onTestFinished(close);
   const [ada, grace] = [new UserDriver(slack.url, 'U0ADA'), new UserDriver(slack.url, 'U0GRACE')];
   await ada.runCommand('/moveout c1');
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', 'c1');
   await ada.waitForReply(card, /U0GRACE/);
-  await killAndStart();
-  const taken = takenInSilence(hz);
+  await killAndRestart();
+  const acceptedTask = acceptWithoutResponding(hz);
   await clickCardAction(grace, card, 'approve');
-  const task = await taken;
-  await killAndStart();
-  for (const calls of [1, 2]) {
-    const isTaken = async () => (await takenCalls(dataFolder)) >= calls || undefined;
-    await waitUntil(isTaken, () => `No OCP has taken call ${calls}.`);
-    if (calls === 1) await hz.applyTaskChange(({ state }) => [state, task]);
-    await killAndStart();
+  const task = await acceptedTask;
+  await killAndRestart();
+  for (const count of [1, 2]) {
+    const isAccepted = async () => (await countAcceptedOperations(dataDir)) >= count || undefined;
+    await waitUntil(isAccepted, () => `Operation ${count} was not accepted.`);
+    if (count === 1) await hz.applyTaskChange(({ state }) => [state, task]);
+    await killAndRestart();
   }
   await waitForCardAction(ada, 'summary', card);
   expect([hz, sh].map(({ state }) => state().tasks.length)).toEqual([1, 1]);
 });
 
-it('A wrong setting stops the start, with its name; an odd answer of OCP is an error, not a guess', async () => {
-  const bot = spawnBot({ MOVEOUT_APPROVALS: 'two' });
-  onTestFinished(() => bot.kill('SIGKILL'));
-  expect(await bot.exited).toEqual({ code: 1, signal: null });
-  expect(bot.stderr()).toMatch(/^- MOVEOUT_APPROVALS /m);
+it('An invalid setting stops startup and is named; an unexpected OCP response is an error, not a guess', async () => {
+  const child = spawnBot({ MOVEOUT_APPROVALS: 'two' });
+  onTestFinished(() => child.kill('SIGKILL'));
+  expect(await child.exited).toEqual({ code: 1, signal: null });
+  expect(child.stderr()).toMatch(/^- MOVEOUT_APPROVALS /m);
 
   const { both, stop } = await openInProcessOcps();
-  // It has a standby, and does not say which one.
+  // Every cluster reports a standby without the fields that identify it.
   const state = () => {
-    const { clusters, ...others } = both.hz.state();
-    return { ...others, clusters: clusters.map((one) => ({ ...one, standbyClusters: [{}] })) };
+    const { clusters, ...rest } = both.hz.state();
+    return { ...rest, clusters: clusters.map((cluster) => ({ ...cluster, standbyClusters: [{}] })) };
   };
-  const user = { username: 'admin', password: 'password-of-the-ocp' };
-  const server = await serveOcp({ ...both.hz, state }, user);
-  const slack = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
-  const scene = await startAppHarness({ env: { ...slack, OCP_NAMES: 'hz', ...server.settings } });
+  const credentials = { username: 'admin', password: 'password-of-the-ocp' };
+  const server = await serveOcp({ ...both.hz, state }, credentials);
+  const slackEnv = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
+  const app = await startAppHarness({ env: { ...slackEnv, OCP_NAMES: 'hz', ...server.settings } });
   onTestFinished(async () => {
-    await scene.stop();
+    await app.stop();
     await server.stop();
     await stop();
   });
-  await scene.ada.runCommand('/moveout payments');
-  const view = await scene.ada.waitForView(/Check Again|Ask for Approval/);
-  expect(view.view.submit).toBeUndefined();
-  expect(view.text()).toContain('standbyClusters');
+  await app.ada.runCommand('/moveout payments');
+  const modal = await app.ada.waitForView(/Check Again|Ask for Approval/);
+  expect(modal.view.submit).toBeUndefined();
+  expect(modal.text()).toContain('standbyClusters');
 });

@@ -1,4 +1,4 @@
-/** Whatever is in the way, those whom a run concerns hear that it stands still. */
+/** Users are alerted about a stalled request even when the channel, OCP or storage is unavailable. */
 import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
@@ -18,39 +18,41 @@ import {
   waitForCardAction,
 } from '../support/slack/card-driver.ts';
 
-let scene: AppHarness;
-afterEach(() => scene.stop());
+let app: AppHarness;
+afterEach(() => app.stop());
 
-/** OCP refuses the next move-out, and something happens right before it. */
-function refusesAfter(act: () => Promise<unknown>): void {
-  const refused = rejectWith('A backup runs.');
-  const by = async () => {
-    await act();
-    if (refused.kind === 'throws') throw refused.error;
+/** Makes OCP reject the next move-out, right after running `action`. */
+function rejectMoveOutAfter(action: () => Promise<unknown>): void {
+  const rejection = rejectWith('A backup runs.');
+  const runAndReject = async () => {
+    await action();
+    if (rejection.kind === 'throws') throw rejection.error;
   };
-  scene.faults.inject('hz.moveOut', { kind: 'preceded', action: by });
+  app.faults.inject('hz.moveOut', { kind: 'preceded', action: runAndReject });
 }
 
-it('in a channel that is archived the requester and the approver get a direct message, once', async () => {
-  scene = await startAppHarness();
-  const { ada, grace, linus, controls } = scene;
+it('sends the requester and the approver one direct message when the channel is archived', async () => {
+  app = await startAppHarness();
+  const { ada, grace, linus, controls } = app;
   const card = await submitMoveOutForm(ada, 'payments');
-  refusesAfter(() => controls.setArchived(CHANNEL, true));
+  rejectMoveOutAfter(() => controls.setArchived(CHANNEL, true));
   await clickCardAction(grace, card, 'approve');
-  for (const person of [ada, grace]) await person.waitForDirectMessage(/A backup runs/);
+  for (const user of [ada, grace]) await user.waitForDirectMessage(/A backup runs/);
   expect(await linus.fetchDirectMessages()).toEqual([]);
   await new Promise((resolve) => setTimeout(resolve, 1_500));
-  const told = (await grace.fetchDirectMessages()).filter((one) => /A backup runs/.test(getMessageText(one)));
-  expect(told).toHaveLength(1);
+  const alerts = (await grace.fetchDirectMessages()).filter((message) =>
+    /A backup runs/.test(getMessageText(message)),
+  );
+  expect(alerts).toHaveLength(1);
 });
 
-it('who could not be told directly either is told later', async () => {
-  scene = await startAppHarness();
-  const { ada, grace, controls } = scene;
+it('retries an alert when the direct message fails too', async () => {
+  app = await startAppHarness();
+  const { ada, grace, controls } = app;
   const card = await submitMoveOutForm(ada, 'payments');
-  refusesAfter(async () => {
+  rejectMoveOutAfter(async () => {
     await controls.setArchived(CHANNEL, true);
-    // Twice for both: when the card is out of reach, and when the run stands still.
+    // Each of the two users gets two alerts: one for the unreachable card and one for the stall.
     await controls.injectFault({
       method: 'conversations.open',
       kind: 'fail',
@@ -59,30 +61,30 @@ it('who could not be told directly either is told later', async () => {
     });
   });
   await clickCardAction(grace, card, 'approve');
-  for (const person of [ada, grace]) await person.waitForDirectMessage(/A backup runs/);
+  for (const user of [ada, grace]) await user.waitForDirectMessage(/A backup runs/);
 });
 
-it('whoever was asked hears that the card cannot be approved in an archived channel', async () => {
-  scene = await startAppHarness();
-  const { ada, grace, controls } = scene;
+it('tells the requester and the approver that a request cannot be approved in an archived channel', async () => {
+  app = await startAppHarness();
+  const { ada, grace, controls } = app;
   await ada.waitForReply(await submitMoveOutForm(ada, 'payments'), /can you approve/);
   await controls.setArchived(CHANNEL, true);
-  for (const person of [ada, grace]) await person.waitForDirectMessage(/payments:1001.*is_archived/s);
+  for (const user of [ada, grace]) await user.waitForDirectMessage(/payments:1001.*is_archived/s);
 });
 
-it('in another channel the cards are posted again, people are asked there, and nobody else looks', async () => {
-  scene = await startAppHarness();
-  const { ada, grace, linus } = scene;
+it('reposts open cards after the channel changes, and denies access to users outside the new channel', async () => {
+  app = await startAppHarness();
+  const { ada, grace, linus } = app;
   await submitMoveOutForm(ada, 'payments');
   await clickCardAction(ada, await submitMoveOutForm(ada, 'coupons'), 'cancel');
-  await expect.poll(() => existsSync(join(scene.dataDir, 'archive')), { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => existsSync(join(app.dataDir, 'archive')), { timeout: 10_000 }).toBe(true);
   await captureEphemeralReply(linus, () => linus.runCommand('/moveout status payments'));
-  const own = await linus.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
-  await scene.restart('G0DBA');
-  const card = await ada.waitForMessage('G0DBA', (one) => listCardActions(one).includes('approve'));
+  const ephemeralCard = await linus.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
+  await app.restart('G0DBA');
+  const card = await ada.waitForMessage('G0DBA', (message) => listCardActions(message).includes('approve'));
   await ada.waitForReply(card, /@U0GRACE/);
-  expect(await clickAndReadDenial(linus, own, 'details')).toMatch(/Only members of/);
-  // The card of what has ended is where it was.
+  expect(await clickAndReadDenial(linus, ephemeralCard, 'details')).toMatch(/Only members of/);
+  // The card of a finished request stays in the previous channel.
   await captureEphemeralReply(ada, () => ada.runCommand('/moveout history', 'G0DBA'), 'G0DBA');
   const history = await ada.waitForMessage('G0DBA', /coupons/);
   expect(JSON.stringify(history.blocks)).toMatch(/<http[^>]*C0ONCALL[^>]*\|MO-/);
@@ -90,9 +92,9 @@ it('in another channel the cards are posted again, people are asked there, and n
   await waitForCardAction(ada, 'mark-taken-over', card);
 });
 
-it('a start that OCP holds up stands on the card, and people are told', async () => {
-  scene = await startAppHarness();
-  const { ada, grace, faults } = scene;
+it('shows on the card and in the thread that an unreachable OCP delays the start', async () => {
+  app = await startAppHarness();
+  const { ada, grace, faults } = app;
   const card = await submitMoveOutForm(ada, 'payments');
   faults.inject('hz.fetchCluster', NO_RESPONSE, 999);
   await clickCardAction(grace, card, 'approve');
@@ -102,27 +104,27 @@ it('a start that OCP holds up stands on the card, and people are told', async ()
   faults.inject('hz.listClusters', NO_RESPONSE, 99);
   expect(await captureEphemeralReply(ada, () => ada.runCommand('/moveout list'))).not.toMatch(/^0/);
   faults.clear();
-  const done = await waitForCardAction(ada, 'mark-taken-over', card);
-  // What is shown was seen before.
+  const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
+  // The modal warns that it shows the last known state of the task.
   faults.inject('hz.fetchTask', NO_RESPONSE, 99);
-  await clickCardAction(ada, done, 'task');
+  await clickCardAction(ada, finishedCard, 'task');
   await ada.waitForView(/^⚠ .*did not answer/m);
 });
 
-it('a disk that is full half-way is told once, and nothing is told twice', async () => {
-  scene = await startAppHarness();
-  const { ada, grace, dataDir } = scene;
+it('reports a storage failure during a migration once, and posts no duplicate messages', async () => {
+  app = await startAppHarness();
+  const { ada, grace, dataDir } = app;
   const card = await submitMoveOutForm(ada, 'payments');
-  const [folder, away] = [join(dataDir, 'unfinished'), join(dataDir, 'away')];
-  const by = async () => {
-    renameSync(folder, away);
-    writeFileSync(folder, 'in the way');
+  const [tempFilesDir, movedDir] = [join(dataDir, 'unfinished'), join(dataDir, 'away')];
+  const breakStorage = async () => {
+    renameSync(tempFilesDir, movedDir);
+    writeFileSync(tempFilesDir, 'in the way');
   };
-  scene.faults.inject('hz.moveOut', { kind: 'preceded', action: by });
+  app.faults.inject('hz.moveOut', { kind: 'preceded', action: breakStorage });
   await clickCardAction(grace, card, 'approve');
   await ada.waitForReply(card, /@U0ADA @U0GRACE .*cannot be written/s);
-  rmSync(folder);
-  renameSync(away, folder);
+  rmSync(tempFilesDir);
+  renameSync(movedDir, tempFilesDir);
   await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
   const texts = (await ada.fetchReplies(CHANNEL, card.ts)).map(({ text }) => text);
   expect(new Set(texts).size).toBe(texts.length);

@@ -1,4 +1,4 @@
-/** Two approvals from a list, and a start that everybody reads before it comes. */
+/** A deployment with allowlists, two required approvals and off-peak hours. */
 import { afterAll, expect, it } from 'vitest';
 import { fillRequestForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
@@ -9,44 +9,51 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 
-const hourIn = (hours: number) => `${String((new Date().getUTCHours() + hours) % 24).padStart(2, '0')}:00`;
-const NIGHT = hourIn(6);
-const LISTS = { MOVEOUT_APPROVERS: 'S0DBA', MOVEOUT_REQUESTERS: 'U0ADA,U0LINUS', MOVEOUT_APPROVALS: '2' };
-const scene = await startAppHarness({ env: { ...LISTS, MOVEOUT_OFF_PEAK: `Mon-Sun ${NIGHT}-${hourIn(7)}` } });
-afterAll(() => scene.stop());
-const { ada, grace, linus } = scene;
+const formatHourFromNow = (hours: number) =>
+  `${String((new Date().getUTCHours() + hours) % 24).padStart(2, '0')}:00`;
+const OFF_PEAK_START = formatHourFromNow(6);
+const APPROVAL_ENV = {
+  MOVEOUT_APPROVERS: 'S0DBA',
+  MOVEOUT_REQUESTERS: 'U0ADA,U0LINUS',
+  MOVEOUT_APPROVALS: '2',
+};
+const app = await startAppHarness({
+  env: { ...APPROVAL_ENV, MOVEOUT_OFF_PEAK: `Mon-Sun ${OFF_PEAK_START}-${formatHourFromNow(7)}` },
+});
+afterAll(() => app.stop());
+const { ada, grace, linus } = app;
 
-it('who is on no list hears so', async () => {
+it('denies the form to a user who is not on the requester allowlist', async () => {
   await grace.runCommand('/moveout payments');
-  const view = await grace.waitForView(/list/);
-  expect(view.view.submit).toBeUndefined();
-  await view.close();
+  const modal = await grace.waitForView(/list/);
+  expect(modal.view.submit).toBeUndefined();
+  await modal.close();
 });
 
-it('waits for off-peak hours: form, card, question and thread name the same time', async () => {
+it('shows the same off-peak start time in the form, the card, the confirmation and the thread', async () => {
   const form = await openMoveOutForm(ada, 'payments');
-  expect(form.text()).toContain(NIGHT);
-  // The group is asked where nobody is named.
+  expect(form.text()).toContain(OFF_PEAK_START);
+  // When no approver is selected, the user group is mentioned.
   await fillRequestForm(form, { ask: [] });
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'payments');
   await ada.waitForReply(card, ({ text }) => text.includes('<!subteam^S0DBA>'));
-  expect(getMessageText(card)).toContain(NIGHT);
+  expect(getMessageText(card)).toContain(OFF_PEAK_START);
   expect(getMessageText(card)).toContain('2 more approvals');
   await grace.clickButton(card, 'Approve');
-  const question = await waitForConfirmation(grace, 'approve');
-  expect(question.text()).toContain(NIGHT);
-  await question.submit();
+  const confirmation = await waitForConfirmation(grace, 'approve');
+  expect(confirmation.text()).toContain(OFF_PEAK_START);
+  await confirmation.submit();
   await ada.waitForReply(card, /@U0GRACE/);
   expect(listCardActions(await ada.refetchMessage(card))).toContain('approve');
   await clickCardAction(linus, card, 'approve');
-  expect(getMessageText(await ada.waitForReply(card, /^🕙/))).toContain(NIGHT);
-  const waiting = await ada.waitForUpdate(card, /^🕙/);
-  expect(getMessageText(waiting)).toContain(NIGHT);
-  expect(listCardActions(waiting)).toContain('cancel');
+  expect(getMessageText(await ada.waitForReply(card, /^🕙/))).toContain(OFF_PEAK_START);
+  const scheduledCard = await ada.waitForUpdate(card, /^🕙/);
+  expect(getMessageText(scheduledCard)).toContain(OFF_PEAK_START);
+  expect(listCardActions(scheduledCard)).toContain('cancel');
 });
 
-it('a date and time has a field of its own, which must be filled in', async () => {
+it('requires the date field when a specific start time is selected', async () => {
   const form = await openMoveOutForm(ada, 'loyalty');
   await form.select('At a date and time');
   await form.waitForText(/^Date and time/m);
@@ -59,7 +66,7 @@ it('a date and time has a field of its own, which must be filled in', async () =
   expect(getMessageText(await waitForCardAction(ada, 'approve', 'loyalty'))).toMatch(/starts .*12:00/);
 });
 
-it('as many are asked as must approve', async () => {
+it('requires at least as many selected approvers as required approvals', async () => {
   const form = await openMoveOutForm(ada, 'coupons');
   await fillRequestForm(form, { ask: [grace.id] });
   await form.submit();
@@ -67,12 +74,12 @@ it('as many are asked as must approve', async () => {
   await form.selectUsers(/^Ask/, [grace.id, linus.id]);
   await form.submit();
   await waitForCardAction(ada, 'approve', 'coupons');
-  expect(await scene.controls.listRejectedCalls()).toEqual([]);
+  expect(await app.controls.listRejectedCalls()).toEqual([]);
 });
 
-it('a group is asked only if enough of its people can approve', async () => {
+it('rejects a group that has too few eligible approvers', async () => {
   const form = await openMoveOutForm(linus, 'billing');
-  // He is one of the two in the group.
+  // Linus is the requester and one of the group's two members.
   await fillRequestForm(form, { ask: [] });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual([expect.stringMatching(/^Ask/)]);

@@ -1,4 +1,4 @@
-/** All clusters of an OCP in one request: 50 with names of 60 characters, within Slack's limits. */
+/** Decommissioning an OCP: one request for 50 clusters with 60-character names fits Slack's limits. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,115 +15,118 @@ import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
-const PASSWORD = /^Password of root@sys/m;
-const names = Array.from({ length: 53 }, (_, at) => `${`${at}`.padStart(2, '0')}-${'x'.repeat(57)}`);
-// Slack would take the end of this one for a format.
+const PASSWORD_LABEL = /^Password of root@sys/m;
+const names = Array.from({ length: 53 }, (_, index) => `${`${index}`.padStart(2, '0')}-${'x'.repeat(57)}`);
+// Slack would interpret the trailing underscore as formatting.
 names[7] = '07_';
-const folder = await mkdtemp(join(tmpdir(), 'moveout-inventory-'));
-const inventory = join(folder, 'inventory.json');
-const { clusters, ...others } = buildInventory(names);
-const [busy, ...free] = clusters;
+const dir = await mkdtemp(join(tmpdir(), 'moveout-inventory-'));
+const inventory = join(dir, 'inventory.json');
+const { clusters, ...rest } = buildInventory(names);
+const [busyCluster, ...idleClusters] = clusters;
 await writeFile(
   inventory,
-  JSON.stringify({ ...others, clusters: [{ ...busy, status: 'OPERATING' }, ...free] }),
+  JSON.stringify({ ...rest, clusters: [{ ...busyCluster, status: 'OPERATING' }, ...idleClusters] }),
 );
 
-/** How many of the clusters have a password of their own, such as `own-7`. */
-let own = 0;
-let wrongLogins = 0;
+/** How many clusters have their own password, such as `own-7`, instead of the shared one. */
+let customPasswordCount = 0;
+let failedLogins = 0;
 /** OCP reports a wrong password as "cannot connect", so each of the three hosts is tried once. */
 const HOSTS_TRIED = 3;
 function wrapOcp(ocp: OcpClient): OcpClient {
   return {
     ...ocp,
-    async precheckTakeover(order) {
-      const at = Number(order.address.split('.')[2]);
-      const isRight = order.rootSysPassword === (at <= own ? `own-${at}` : 'example-sys');
-      wrongLogins += Number(!isRight);
-      return ocp.precheckTakeover({ ...order, rootSysPassword: isRight ? 'example-sys' : 'wrong' });
+    async precheckTakeover(params) {
+      const clusterNumber = Number(params.address.split('.')[2]);
+      const isCorrect =
+        params.rootSysPassword ===
+        (clusterNumber <= customPasswordCount ? `own-${clusterNumber}` : 'example-sys');
+      failedLogins += Number(!isCorrect);
+      return ocp.precheckTakeover({ ...params, rootSysPassword: isCorrect ? 'example-sys' : 'wrong' });
     },
   };
 }
 
-const scene = await startAppHarness({ env: { MOVEOUT_INVENTORY: inventory }, wrapOcp });
+const app = await startAppHarness({ env: { MOVEOUT_INVENTORY: inventory }, wrapOcp });
 afterAll(async () => {
-  await scene.stop();
-  await rm(folder, { recursive: true });
+  await app.stop();
+  await rm(dir, { recursive: true });
 });
-const { ada, grace } = scene;
+const { ada, grace } = app;
 
-async function openAll(label: string): Promise<ModalDriver> {
+async function openBatchForm(label: string): Promise<ModalDriver> {
   await ada.runCommand('/moveout');
   const picker = await ada.waitForView(/\[Next\]/);
   await picker.click(label);
   return picker.waitForText(/Type move out/);
 }
 
-it('the next 50 of 52 are one form and one card, and the others follow in the next one', async () => {
-  const form = await openAll('The next 50 of 52');
-  const read = () =>
-    scene.faults.calls.flatMap(({ name, args }) => (name.endsWith('fetchCluster') ? `${name} ${args}` : []));
-  // Each is read once, also the one that stays.
-  expect(read()).toHaveLength(51);
-  expect(new Set(read()).size).toBe(51);
+it('puts 50 of 52 clusters into one request and offers the rest for the next', async () => {
+  const form = await openBatchForm('The next 50 of 52');
+  const listClusterFetches = () =>
+    app.faults.calls.flatMap(({ name, args }) => (name.endsWith('fetchCluster') ? `${name} ${args}` : []));
+  // Each cluster is fetched once, including the blocked one.
+  expect(listClusterFetches()).toHaveLength(51);
+  expect(new Set(listClusterFetches()).size).toBe(51);
   expect(form.text()).toMatch(/^00-x+ stays in OCP hz: another task works on it/m);
   expect(form.text()).toMatch(/ 07_ · 08-x/);
-  // Another choice reads them no more.
+  // Changing the target does not fetch the clusters again.
   await selectNoTarget(form);
   await form.select('OCP sh', { label: 'To' });
-  await form.waitForText(PASSWORD);
-  expect(read()).toHaveLength(51);
+  await form.waitForText(PASSWORD_LABEL);
+  expect(listClusterFetches()).toHaveLength(51);
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', '50 clusters');
-  // So many names hide the question.
+  // The card omits the full list, which would bury the approval prompt.
   expect(getMessageText(card)).not.toContain('50-x');
   await clickCardAction(grace, card, 'details');
   await grace.waitForView(/50-x+:1/);
   await grace.clickButton(card, 'Approve');
-  const question = await waitForConfirmation(grace, 'approve');
-  expect(question.text()).toMatch(/After the first one the others wait.*50-x+:1/s);
-  await question.close();
+  const confirmation = await waitForConfirmation(grace, 'approve');
+  expect(confirmation.text()).toMatch(/After the first one the others wait.*50-x+:1/s);
+  await confirmation.close();
 
   await ada.runCommand('/moveout status hz');
   await ada.waitForMessage('C0ONCALL', /All 2 that can go/);
   await clickCardAction(ada, card, 'cancel');
 });
 
-const numbered = (count: number) => names.slice(1, count + 1).map((name) => name.slice(0, 3));
+const listNamePrefixes = (count: number) => names.slice(1, count + 1).map((name) => name.slice(0, 3));
 
-it('up to five clusters with other passwords have a field each', async () => {
-  [own, wrongLogins] = [6, 0];
-  await selectClusters(ada, ...numbered(own));
+it('shows a password field for each of up to five clusters that reject the shared password', async () => {
+  [customPasswordCount, failedLogins] = [6, 0];
+  await selectClusters(ada, ...listNamePrefixes(customPasswordCount));
   const form = await submitMigrationForm(ada, { password: 'own-1' });
   await form.waitForText(/root@sys in 06/);
   expect(form.text()).not.toContain('root@sys in 01');
-  for (const at of [2, 3, 4, 5, 6]) await form.type(new RegExp(`root@sys in 0${at}`), `own-${at}`);
+  for (const clusterNumber of [2, 3, 4, 5, 6])
+    await form.type(new RegExp(`root@sys in 0${clusterNumber}`), `own-${clusterNumber}`);
   await form.type(/root@sys in 04/, 'own-5');
   await form.submit();
   expect(Object.keys(form.errors)).toEqual([expect.stringContaining('root@sys in 04')]);
   await form.type(/root@sys in 04/, 'own-4');
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', '6 clusters');
-  expect(wrongLogins).toBe(6 * HOSTS_TRIED);
+  expect(failedLogins).toBe(6 * HOSTS_TRIED);
   await clickCardAction(ada, card, 'cancel');
   await clickCardAction(ada, await waitForCardAction(ada, 'request-again', card), 'request-again');
-  const again = await ada.waitForView(PASSWORD);
-  for (const name of numbered(own)) expect(again.text()).toContain(name);
-  await again.close();
+  const reopenedForm = await ada.waitForView(PASSWORD_LABEL);
+  for (const name of listNamePrefixes(customPasswordCount)) expect(reopenedForm.text()).toContain(name);
+  await reopenedForm.close();
 });
 
-it('more of them stay, and each has refused one password only', async () => {
-  [own, wrongLogins] = [12, 0];
-  await selectClusters(ada, ...numbered(own));
-  const first = await ada.waitForView(PASSWORD);
-  // Before anything is typed.
-  expect(first.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
+it('excludes the clusters that reject the shared password when there are more than five, after one attempt each', async () => {
+  [customPasswordCount, failedLogins] = [12, 0];
+  await selectClusters(ada, ...listNamePrefixes(customPasswordCount));
+  const emptyForm = await ada.waitForView(PASSWORD_LABEL);
+  // The form suggests the password command before any password is entered.
+  expect(emptyForm.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
   const form = await submitMigrationForm(ada, { password: 'own-1' });
   await form.waitForText(/12-x+: each stays in OCP hz: its password .*01-x+:1\?$/m);
   await form.submit();
   await waitForCardAction(ada, 'approve', '01-');
-  expect(wrongLogins).toBe(11 * HOSTS_TRIED);
-  // None of that was a guess.
-  expect(scene.log()).not.toContain('a wrong password');
-  expect(await scene.controls.listRejectedCalls()).toEqual([]);
+  expect(failedLogins).toBe(11 * HOSTS_TRIED);
+  // These failures do not count as password guessing.
+  expect(app.log()).not.toContain('a wrong password');
+  expect(await app.controls.listRejectedCalls()).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Somebody forgot a try-out: it has the same tokens and other data, and takes half of the clicks. */
+/** A forgotten second instance with the same Slack tokens but different data receives half of the clicks. */
 import { Registry } from 'prom-client';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { startMonitorServer } from '../../src/observability/server.ts';
@@ -6,22 +6,22 @@ import { RawSocketClient } from '../simulators/slack/harness.ts';
 import { CHANNEL, startAppHarness } from '../support/app-harness.ts';
 import { waitUntil } from '../support/wait-until.ts';
 
-const scene = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: '0' } });
-afterAll(() => scene.stop());
+const app = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: '0' } });
+afterAll(() => app.stop());
 
-const ANOTHER = /Another Moveout is connected to this Slack app.+ Stop the one that is a try-out/;
+const DUPLICATE_WARNING = /Another Moveout is connected to this Slack app.+ Stop the one that is a try-out/;
 
-it('doctor finds it', async () => {
-  const { grace, slack } = scene;
-  const other = await RawSocketClient.connect(slack);
-  // Each of the two gets one.
+it('doctor detects a second instance', async () => {
+  const { grace, slack } = app;
+  const otherInstance = await RawSocketClient.connect(slack);
+  // Slack alternates between the connections, so each instance receives one command.
   for (const _ of [1, 2]) await grace.runCommand('/moveout doctor');
-  await grace.waitForMessage(CHANNEL, ANOTHER);
-  await other.close();
+  await grace.waitForMessage(CHANNEL, DUPLICATE_WARNING);
+  await otherInstance.close();
 });
 
-it('health fails when the bot token was revoked', async () => {
-  const { controls } = scene;
+it('fails the health check when the bot token is revoked', async () => {
+  const { controls } = app;
   await controls.setApp({ bot_token: 'token_revoked' });
   const health = await waitForHealth('failing');
   expect(health).toHaveProperty('faults.slack', expect.stringContaining('SLACK_BOT_TOKEN'));
@@ -29,32 +29,32 @@ it('health fails when the bot token was revoked', async () => {
   await waitForHealth('ok');
 });
 
-it('answers many health probes from one check', async () => {
-  const look = vi.fn(async () => undefined);
-  const checks = [{ name: 'slack', isCritical: true, run: look }];
-  const served = { host: '127.0.0.1', port: 0, checks, healthCacheMs: 3_600_000, isLeader: () => true };
+it('serves concurrent health probes from one cached check', async () => {
+  const runCheck = vi.fn(async () => undefined);
+  const checks = [{ name: 'slack', isCritical: true, run: runCheck }];
+  const options = { host: '127.0.0.1', port: 0, checks, healthCacheMs: 3_600_000, isLeader: () => true };
   const monitor = await startMonitorServer({
-    ...served,
+    ...options,
     registry: new Registry(),
     onInternalError: () => undefined,
   });
   onTestFinished(monitor.close);
   await Promise.all(Array.from({ length: 30 }, () => fetch(`${monitor.url}/healthz`)));
-  expect(look).toHaveBeenCalledOnce();
+  expect(runCheck).toHaveBeenCalledOnce();
 });
 
-it('practice does not start beside it, and takes none of its clicks', async () => {
+it('refuses to start practice mode while another instance is connected', async () => {
   const practice = await startAppHarness({ env: { OCP_NAMES: 'example', MOVEOUT_PRACTICE: 'yes' } });
-  const other = await RawSocketClient.connect(practice.slack);
-  await expect(practice.restart()).rejects.toThrow(ANOTHER);
+  const otherInstance = await RawSocketClient.connect(practice.slack);
+  await expect(practice.restart()).rejects.toThrow(DUPLICATE_WARNING);
   expect(await practice.ada.fetchMessages(CHANNEL)).toEqual([]);
-  await other.close();
+  await otherInstance.close();
   await practice.restart();
   await practice.stop();
 });
 
-async function readHealth(): Promise<unknown> {
-  const url = /.*"url":"(http:[^"]+)/s.exec(scene.log())?.[1];
+async function fetchHealth(): Promise<unknown> {
+  const url = /.*"url":"(http:[^"]+)/s.exec(app.log())?.[1];
   return (await fetch(`${url}/healthz`)).json();
 }
 
@@ -62,7 +62,7 @@ async function waitForHealth(status: string): Promise<unknown> {
   let health: unknown;
   return waitUntil(
     async () => {
-      health = await readHealth();
+      health = await fetchHealth();
       return JSON.stringify(health).includes(`"status":"${status}"`) ? health : undefined;
     },
     () => `Health is ${JSON.stringify(health)}.`,

@@ -1,4 +1,7 @@
-/** Moved is looked after: what a cluster lacks is read at the end, the next morning and in every list, until it is met. */
+/**
+ * Open follow-ups appear in the closing message, the daily reminder and every listing until they are
+ * resolved.
+ */
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import {
@@ -11,13 +14,13 @@ import {
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
-const scene = await startAppHarness();
-afterAll(() => scene.stop());
-const { ada, grace, guest } = scene;
+const app = await startAppHarness();
+afterAll(() => app.stop());
+const { ada, grace, guest } = app;
 
-const say = (text: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
+const runSubcommand = (text: string) => captureEphemeralReply(ada, () => ada.runCommand(`/moveout ${text}`));
 
-async function moved(name: string): Promise<MessageSnapshot> {
+async function migrateCluster(name: string): Promise<MessageSnapshot> {
   await ada.runCommand(`/moveout ${name}`);
   const form = await submitMigrationForm(ada);
   expect(form.errors).toEqual({});
@@ -26,64 +29,68 @@ async function moved(name: string): Promise<MessageSnapshot> {
   return waitForCardAction(ada, 'summary', card);
 }
 
-async function status(): Promise<MessageSnapshot> {
-  await say('status');
+async function fetchStatusMessage(): Promise<MessageSnapshot> {
+  await runSubcommand('status');
   return ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
 }
 
-it('loyalty moves there and back, and people read which backup is off until it is on', async () => {
-  const off = /loyalty.*points.*Backup & Recovery > points/s;
-  await ada.waitForReply(await moved('loyalty'), off);
-  const card = await moved('loyalty');
-  await ada.waitForReply(card, off);
-  for (const command of ['status', 'list', 'status loyalty']) expect(await say(command)).toMatch(off);
-  expect((await ada.openHome()).text()).toMatch(off);
+it('reports a disabled backup after a migration and its reversal, until the backup is enabled', async () => {
+  const backupOffPattern = /loyalty.*points.*Backup & Recovery > points/s;
+  await ada.waitForReply(await migrateCluster('loyalty'), backupOffPattern);
+  const card = await migrateCluster('loyalty');
+  await ada.waitForReply(card, backupOffPattern);
+  for (const command of ['status', 'list', 'status loyalty'])
+    expect(await runSubcommand(command)).toMatch(backupOffPattern);
+  expect((await ada.openHome()).text()).toMatch(backupOffPattern);
 
-  const before = (await ada.fetchReplies(CHANNEL, card.ts)).length;
-  await scene.advanceToNextMorning();
-  const morning = await ada.waitForReply(card, (_, text) => text.startsWith('@U0ADA') && off.test(text));
+  const initialReplyCount = (await ada.fetchReplies(CHANNEL, card.ts)).length;
+  await app.advanceToNextMorning();
+  const reminder = await ada.waitForReply(
+    card,
+    (_, text) => text.startsWith('@U0ADA') && backupOffPattern.test(text),
+  );
   expect(getMessageText(await ada.refetchMessage(card))).toContain('points');
-  await scene.runConsoleActions();
-  await scene.advanceToNextMorning();
-  const well = await ada.waitForReply(card, /^✅ loyalty:1007/);
-  await scene.advanceToNextMorning();
-  expect((await ada.fetchReplies(CHANNEL, card.ts)).slice(before).map(({ ts }) => ts)).toEqual([
-    morning.ts,
-    well.ts,
+  await app.runConsoleActions();
+  await app.advanceToNextMorning();
+  const resolvedMessage = await ada.waitForReply(card, /^✅ loyalty:1007/);
+  await app.advanceToNextMorning();
+  expect((await ada.fetchReplies(CHANNEL, card.ts)).slice(initialReplyCount).map(({ ts }) => ts)).toEqual([
+    reminder.ts,
+    resolvedMessage.ts,
   ]);
-  expect(await say('status')).not.toContain('loyalty');
+  expect(await runSubcommand('status')).not.toContain('loyalty');
 });
 
-it('a person says which other OCP has it, or that no backup is needed; and can take the first back', async () => {
+it('lets a user record an external takeover, undo it, and dismiss a backup follow-up', async () => {
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(grace, card, 'approve');
-  const out = await waitForCardAction(ada, 'mark-taken-over', card);
-  await clickCardAction(ada, out, 'mark-taken-over');
-  const question = await ada.waitForView(/Which one/);
-  await question.submit();
-  expect(question.errors).not.toEqual({});
-  await question.type(/Which one/, 'ocp-bj');
-  expect(await captureEphemeralReply(ada, () => question.submit())).toMatch(
+  const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
+  await clickCardAction(ada, finishedCard, 'mark-taken-over');
+  const confirmation = await ada.waitForView(/Which one/);
+  await confirmation.submit();
+  expect(confirmation.errors).not.toEqual({});
+  await confirmation.type(/Which one/, 'ocp-bj');
+  expect(await captureEphemeralReply(ada, () => confirmation.submit())).toMatch(
     /payments:1001 is in ocp-bj, says @U0ADA/,
   );
   await ada.waitForUpdate(card, /^✅/);
 
-  const known = await status();
-  expect(getMessageText(known)).toMatch(/payments:1001 is in ocp-bj, says @U0ADA/);
-  await captureEphemeralReply(ada, () => ada.clickButton(known, 'It Has Not'));
+  const statusMessage = await fetchStatusMessage();
+  expect(getMessageText(statusMessage)).toMatch(/payments:1001 is in ocp-bj, says @U0ADA/);
+  await captureEphemeralReply(ada, () => ada.clickButton(statusMessage, 'It Has Not'));
   await waitForCardAction(ada, 'mark-taken-over', card);
-  expect(getMessageText(await status())).toMatch(/No OCP watches payments/);
+  expect(getMessageText(await fetchStatusMessage())).toMatch(/No OCP watches payments/);
 
-  await moved('billing');
-  // Guests look, and decide nothing.
+  await migrateCluster('billing');
+  // Guests can see follow-ups but cannot dismiss them.
   await (await guest.openHome()).click('Not Needed');
-  const asked = await guest.waitForView(/backups of billing/);
-  expect(await captureEphemeralReply(guest, () => asked.submit())).toMatch(/full members/);
-  const off = await status();
-  expect(getMessageText(off)).toContain('ledger');
-  await ada.clickButton(off, 'Not Needed');
-  const unneeded = await ada.waitForView(/backups of billing/);
-  await captureEphemeralReply(ada, () => unneeded.submit());
-  expect(getMessageText(await status())).not.toContain('ledger');
-  expect(await scene.controls.listRejectedCalls()).toEqual([]);
+  const guestConfirmation = await guest.waitForView(/backups of billing/);
+  expect(await captureEphemeralReply(guest, () => guestConfirmation.submit())).toMatch(/full members/);
+  const backupOffStatus = await fetchStatusMessage();
+  expect(getMessageText(backupOffStatus)).toContain('ledger');
+  await ada.clickButton(backupOffStatus, 'Not Needed');
+  const dismissConfirmation = await ada.waitForView(/backups of billing/);
+  await captureEphemeralReply(ada, () => dismissConfirmation.submit());
+  expect(getMessageText(await fetchStatusMessage())).not.toContain('ledger');
+  expect(await app.controls.listRejectedCalls()).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** The form: what stands in a cluster's way, and what people typed stays. */
+/** The request form: it reports blockers and preserves the user's input. */
 import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Memory } from 'lowdb';
@@ -19,113 +19,116 @@ import { alterResponse, NO_RESPONSE } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
-/** `huge:2000` has 300 hosts in 12 zones. */
-function withHuge({ clusters, hosts, ...others }: Inventory): Inventory {
+/** Replaces the clusters with `loyalty` and `huge:2000`, which has 300 hosts in 12 zones. */
+function addHugeCluster({ clusters, hosts, ...rest }: Inventory): Inventory {
   const [host] = hosts;
   const cluster = clusters.find(({ name }) => name === 'loyalty');
   const [zone] = cluster?.zones ?? [];
   const [server] = zone?.servers ?? [];
-  if (!host || !cluster || !zone || !server) throw new Error('The example has changed.');
-  const many = Array.from({ length: 300 }, (_, at) => ({
+  if (!host || !cluster || !zone || !server)
+    throw new Error('The example inventory lacks the records that this test copies.');
+  const hugeHosts = Array.from({ length: 300 }, (_, index) => ({
     ...host,
-    id: 9_000 + at,
-    name: `huge-${at}`,
-    innerIpAddress: `10.9.${at % 3}.${at}`,
+    id: 9_000 + index,
+    name: `huge-${index}`,
+    innerIpAddress: `10.9.${index % 3}.${index}`,
     services: [{ type: 'OB_CLUSTER', name: 'huge:2000' }],
   }));
-  const zones = Array.from({ length: 12 }, (_, at) => ({
+  const zones = Array.from({ length: 12 }, (_, index) => ({
     ...zone,
-    name: `zone${at + 1}`,
-    servers: many.slice(at * 25, at * 25 + 25).map(({ id, innerIpAddress: ip }) => ({ ...server, id, ip })),
+    name: `zone${index + 1}`,
+    servers: hugeHosts
+      .slice(index * 25, index * 25 + 25)
+      .map(({ id, innerIpAddress: ip }) => ({ ...server, id, ip })),
   }));
   const huge = { ...cluster, id: 99, name: 'huge', obClusterId: 2_000, zones };
-  return { ...others, clusters: [cluster, huge], hosts: [...hosts, ...many] };
+  return { ...rest, clusters: [cluster, huge], hosts: [...hosts, ...hugeHosts] };
 }
 
-/** A second OCP, which has a cluster `loyalty:1007`, too. */
-async function otherOcp(): Promise<OcpClient> {
-  const opened = await openOcpSimulator({
+/** Creates OCP bj, which also has a cluster named `loyalty:1007`. */
+async function createThirdOcp(): Promise<OcpClient> {
+  const simulator = await openOcpSimulator({
     file: 'other',
     adapter: new Memory(),
     name: 'bj',
     subtaskDurationMs: 0,
     onWriteError: () => undefined,
-    inventory: async () => withHuge(createExampleInventory()),
+    inventory: async () => addHugeCluster(createExampleInventory()),
     clock: { now: () => new Date() },
   });
-  return opened.ocp;
+  return simulator.ocp;
 }
 
-const scene = await startAppHarness({ otherOcps: [await otherOcp()] });
-afterAll(() => scene.stop());
-const { ada, faults, dataDir } = scene;
+const app = await startAppHarness({ otherOcps: [await createThirdOcp()] });
+afterAll(() => app.stop());
+const { ada, faults, dataDir } = app;
 
-it('a primary offers its standby, and Check Again reads the rules again', async () => {
+it('offers the standby of a blocked primary, and Check Again reruns the preflight', async () => {
   await ada.runCommand('/moveout orders:1002');
-  const blocked = await ada.waitForView(/^🚫/m);
-  expect(blocked.view.submit).toBeUndefined();
-  await blocked.click('Check Again');
-  await blocked.waitForText(/^🚫/m);
-  await blocked.click('Move Out orders:1003');
-  await blocked.waitForText(/✓ .*orders:1003/);
-  expect(blocked.view.submit).toBeDefined();
-  await blocked.close();
+  const blockedForm = await ada.waitForView(/^🚫/m);
+  expect(blockedForm.view.submit).toBeUndefined();
+  await blockedForm.click('Check Again');
+  await blockedForm.waitForText(/^🚫/m);
+  await blockedForm.click('Move Out orders:1003');
+  await blockedForm.waitForText(/✓ .*orders:1003/);
+  expect(blockedForm.view.submit).toBeDefined();
+  await blockedForm.close();
 });
 
-it('a name in two OCPs is a choice', async () => {
+it('asks which cluster is meant when two OCPs have the same name', async () => {
   await ada.runCommand('/moveout loyalty');
-  const choice = await ada.waitForView(/Which clusters/);
-  expect(choice.text().match(/loyalty:1007/g)).toHaveLength(2);
-  await choice.check(/loyalty/);
-  await choice.submit();
-  await choice.waitForText(/loyalty:1007 can move/);
-  // Two others may take it over, so people choose.
-  expect(choice.text()).not.toMatch(/\[x\] (OCP|I take)/);
-  await choice.close();
+  const picker = await ada.waitForView(/Which clusters/);
+  expect(picker.text().match(/loyalty:1007/g)).toHaveLength(2);
+  await picker.check(/loyalty/);
+  await picker.submit();
+  await picker.waitForText(/loyalty:1007 can move/);
+  // There are two possible targets, so none is preselected.
+  expect(picker.text()).not.toMatch(/\[x\] (OCP|I take)/);
+  await picker.close();
 });
 
-it('one of two clusters with the same name and number stays while a request brings the other one', async () => {
+it('excludes a cluster while another request migrates one with the same name and ID to the same target', async () => {
   await selectClusters(ada, 'loyalty:1007 — OCP hz');
-  const first = await ada.waitForView(/Type move out/);
-  await first.select('OCP sh', { label: 'To' });
-  await first.waitForText(/root@sys/);
+  const firstForm = await ada.waitForView(/Type move out/);
+  await firstForm.select('OCP sh', { label: 'To' });
+  await firstForm.waitForText(/root@sys/);
   await submitMigrationForm(ada);
-  expect(first.errors).toEqual({});
+  expect(firstForm.errors).toEqual({});
   const card = await waitForCardAction(ada, 'approve', 'loyalty');
   const id = /MO-\w{6}/.exec(getMessageText(card))?.[0] ?? '';
 
-  const second = await selectClusters(ada, 'huge', 'loyalty:1007 — OCP bj');
-  await second.waitForText(/Type move out/);
-  await second.select('OCP sh', { label: 'To' });
-  await second.waitForText(new RegExp(`^loyalty stays .*${id}`, 'm'));
-  await second.close();
+  const secondForm = await selectClusters(ada, 'huge', 'loyalty:1007 — OCP bj');
+  await secondForm.waitForText(/Type move out/);
+  await secondForm.select('OCP sh', { label: 'To' });
+  await secondForm.waitForText(new RegExp(`^loyalty stays .*${id}`, 'm'));
+  await secondForm.close();
   await clickCardAction(ada, card, 'cancel');
 });
 
-it('an OCP that is down is no unknown cluster, and Check Again knows the name', async () => {
+it('reports an unreachable OCP instead of an unknown cluster, and Check Again remembers the name', async () => {
   faults.inject('hz.listClusters', NO_RESPONSE, 99);
   await ada.runCommand('/moveout payments');
-  const view = await ada.waitForView(/not answer/);
-  expect(view.text()).not.toContain('No cluster');
+  const modal = await ada.waitForView(/not answer/);
+  expect(modal.text()).not.toContain('No cluster');
   faults.clear();
-  await view.click('Check Again');
-  await view.waitForText(/payments:1001 can move/);
-  await view.close();
+  await modal.click('Check Again');
+  await modal.waitForText(/payments:1001 can move/);
+  await modal.close();
 });
 
-it('a form that stayed open over a restart says so, and so does every choice in it', async () => {
+it('reports a restart when a form that was opened before it is submitted or changed', async () => {
   const form = await openMoveOutForm(ada, 'payments');
   await fillRequestForm(form);
-  await scene.restart();
+  await app.restart();
   await form.submit();
-  // Right above the button.
+  // The error appears at the last field, right above the submit button.
   expect(form.errors).toEqual({ 'Type move out to confirm': expect.stringContaining('restarted') });
   await form.select('At a date and time');
   await form.waitForText(/restarted/);
   await form.close();
 });
 
-it('of 300 hosts people choose those to keep', async () => {
+it('asks which hosts to retain when a cluster has 300', async () => {
   const form = await openMoveOutForm(ada, 'huge');
   expect(form.listChecked()).toEqual([]);
   expect(form.text()).toMatch(/^300 hosts leave .*\nKeep these hosts in OCP/m);
@@ -136,7 +139,7 @@ it('of 300 hosts people choose those to keep', async () => {
   expect(getMessageText(card)).toMatch(/298 of .*300 hosts/);
 });
 
-it('a choice of the start and Ask Again keep what was typed, also while the cluster is busy', async () => {
+it('preserves the input when the start option changes and after Ask Again, even if the cluster is busy', async () => {
   const form = await openMoveOutForm(ada, 'archive_2024');
   await fillRequestForm(form, { reason: 'Change 4812' });
   await form.select('At a date and time');
@@ -145,33 +148,33 @@ it('a choice of the start and Ask Again keep what was typed, also while the clus
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'archive');
   await clickCardAction(ada, card, 'cancel');
-  const ended = await waitForCardAction(ada, 'request-again', card);
-  const busy = alterResponse((cluster: Cluster) => ({ ...cluster, status: 'OPERATING' }));
-  faults.inject('hz.fetchCluster', busy, 9);
-  await clickCardAction(ada, ended, 'request-again');
-  const again = await ada.waitForView(/^🚫/m);
+  const canceledCard = await waitForCardAction(ada, 'request-again', card);
+  const busyResponse = alterResponse((cluster: Cluster) => ({ ...cluster, status: 'OPERATING' }));
+  faults.inject('hz.fetchCluster', busyResponse, 9);
+  await clickCardAction(ada, canceledCard, 'request-again');
+  const reopenedForm = await ada.waitForView(/^🚫/m);
   faults.clear();
-  await again.click('Check Again');
-  await again.waitForText(/Change 4812/);
-  expect(again.values).toMatchObject({
+  await reopenedForm.click('Check Again');
+  await reopenedForm.waitForText(/Change 4812/);
+  expect(reopenedForm.values).toMatchObject({
     ask: { ask: { selected_users: ['U0GRACE'] } },
     key: { key: { value: null } },
   });
-  for (const chosen of ['At a date and time', 'I take it over myself'])
-    expect(again.text()).toContain(`[x] ${chosen}`);
-  await again.close();
+  for (const option of ['At a date and time', 'I take it over myself'])
+    expect(reopenedForm.text()).toContain(`[x] ${option}`);
+  await reopenedForm.close();
 });
 
-it('a start that is chosen while an OCP is asked brings its field, too', async () => {
+it('shows the date field when the start option changes during an OCP request', async () => {
   await ada.runCommand('/moveout orders:1002');
   const form = await ada.waitForView(/Move Both/);
   await form.click('Move Both');
   await form.waitForText(/Type move out/);
   const gate = { open: () => {} };
-  const held = new Promise<void>((resolve) => {
+  const gateOpened = new Promise<void>((resolve) => {
     gate.open = resolve;
   });
-  faults.inject('hz.listClusters', { kind: 'preceded', action: () => held }, 99);
+  faults.inject('hz.listClusters', { kind: 'preceded', action: () => gateOpened }, 99);
   await form.select('OCP sh', { label: 'To' });
   await form.select('At a date and time');
   gate.open();
@@ -181,23 +184,23 @@ it('a start that is chosen while an OCP is asked brings its field, too', async (
   await form.close();
 });
 
-it('a disk that refuses loses nothing that was typed', async () => {
+it('preserves the input when storage fails', async () => {
   const form = await openMoveOutForm(ada, 'logistics');
   await fillRequestForm(form);
-  const without = async (name: string, act: () => Promise<unknown>) => {
-    const folder = join(dataDir, name);
-    await rename(folder, `${folder}.away`);
-    await writeFile(folder, '');
-    await act();
-    await rm(folder);
-    await rename(`${folder}.away`, folder);
+  const withBrokenDirectory = async (name: string, action: () => Promise<unknown>) => {
+    const dir = join(dataDir, name);
+    await rename(dir, `${dir}.away`);
+    await writeFile(dir, '');
+    await action();
+    await rm(dir);
+    await rename(`${dir}.away`, dir);
   };
-  await without('unfinished', () => form.submit());
+  await withBrokenDirectory('unfinished', () => form.submit());
   expect(Object.keys(form.errors)).toHaveLength(1);
-  // It can be neither written nor read.
-  await without('sealed', () => form.submit());
+  // The secret store can be neither written nor read.
+  await withBrokenDirectory('sealed', () => form.submit());
   expect(Object.keys(form.errors)).toHaveLength(1);
   await form.submit();
   await waitForCardAction(ada, 'approve', 'logistics');
-  expect(await scene.controls.listRejectedCalls()).toEqual([]);
+  expect(await app.controls.listRejectedCalls()).toEqual([]);
 });

@@ -16,7 +16,7 @@ import { clickCardAction, waitForCardAction, waitForConfirmation } from '../supp
 
 const ALWAYS = 100_000;
 
-async function openSceneWithThirdOcp() {
+async function startAppWithThirdOcp() {
   const { ocp } = await openOcpSimulator({
     file: 'bj',
     adapter: new Memory(),
@@ -26,13 +26,13 @@ async function openSceneWithThirdOcp() {
     inventory: async () => ({ ...createExampleInventory(), clusters: [], hosts: [] }),
     clock: { now: () => new Date() },
   });
-  const scene = await startAppHarness({ otherOcps: [ocp] });
-  onTestFinished(scene.stop);
-  return scene;
+  const app = await startAppHarness({ otherOcps: [ocp] });
+  onTestFinished(app.stop);
+  return app;
 }
 
 it('blocks the form while a third OCP is unreachable and a target is chosen', async () => {
-  const { ada, faults } = await openSceneWithThirdOcp();
+  const { ada, faults } = await startAppWithThirdOcp();
   faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
   const form = await openMoveOutForm(ada, 'payments');
   await form.select('OCP sh', { label: 'To' });
@@ -42,7 +42,7 @@ it('blocks the form while a third OCP is unreachable and a target is chosen', as
 });
 
 it.each(['bj', 'sh'])('waits for OCP %s by name if it becomes unreachable before the start', async (name) => {
-  const { ada, grace, faults } = await openSceneWithThirdOcp();
+  const { ada, grace, faults } = await startAppWithThirdOcp();
   const form = await openMoveOutForm(ada, 'payments');
   await form.select('OCP sh', { label: 'To' });
   await form.waitForText(/root@sys/);
@@ -56,7 +56,7 @@ it.each(['bj', 'sh'])('waits for OCP %s by name if it becomes unreachable before
 });
 
 it('tells approvers why unknown hosts stay without a target, and lists them at the end', async () => {
-  const { ada, grace, faults } = await openSceneWithThirdOcp();
+  const { ada, grace, faults } = await startAppWithThirdOcp();
   faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
   const form = await openMoveOutForm(ada, 'payments');
   await fillRequestForm(form);
@@ -71,11 +71,11 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   const ignoreDeletions = (ocp: OcpClient): OcpClient => ({
     ...ocp,
     deleteHosts: async () => undefined,
-    moveOut: (id, order) => ocp.moveOut(id, { ...order, deleteHostIds: [] }),
+    moveOut: (id, params) => ocp.moveOut(id, { ...params, deleteHostIds: [] }),
   });
-  const scene = await startAppHarness({ timeouts: { hostDeletionMs: 200 }, wrapOcp: ignoreDeletions });
-  onTestFinished(scene.stop);
-  const { ada, grace } = scene;
+  const app = await startAppHarness({ timeouts: { hostDeletionMs: 200 }, wrapOcp: ignoreDeletions });
+  onTestFinished(app.stop);
+  const { ada, grace } = app;
   await ada.runCommand('/moveout payments');
   await submitMigrationForm(ada);
   const card = await waitForCardAction(grace, 'approve', 'payments');
@@ -87,7 +87,7 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   expect.soft(getMessageText(await ada.waitForReply(card, /It took/))).toMatch(/may still have payments-a1/);
   const thread = (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
   expect.soft(thread).toContainEqual(expect.stringMatching(/U0GRACE.*Take Over Anyway/));
-  expect.soft(scene.log()).toContain('"person":"U0GRACE","what":"take-over-anyway"');
+  expect.soft(app.log()).toContain('"person":"U0GRACE","what":"take-over-anyway"');
   await ada.clickButton(await ada.waitForUpdate(card, /\[Summary\]/), 'Summary');
   expect((await ada.waitForView(/Begun/)).text()).toMatch(/U0GRACE.*Take Over Anyway/);
 });

@@ -1,4 +1,7 @@
-/** A bug behind a command or a modal is logged with its stack, and users see only that there was an internal error. */
+/**
+ * A bug in a command or modal is logged with its stack, and users see only that there was an internal
+ * error.
+ */
 import { expect, it, onTestFinished } from 'vitest';
 import { startAppHarness } from '../support/app-harness.ts';
 
@@ -7,12 +10,12 @@ it.each([
   ['the status of an OCP', '/moveout status hz'],
   ['doctor', '/moveout doctor'],
   ['the form', '/moveout payments'],
-])('reports a TypeError behind %s as an internal error', async (_, command) => {
+])('reports a TypeError in %s as an internal error', async (_, command) => {
   const listClusters = () => Promise.reject(new TypeError('injected bug'));
-  const scene = await startAppHarness({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
-  onTestFinished(scene.stop);
-  const { ada } = scene;
-  const readShown = async () =>
+  const app = await startAppHarness({ wrapOcp: (ocp) => ({ ...ocp, listClusters }) });
+  onTestFinished(app.stop);
+  const { ada } = app;
+  const fetchVisibleContent = async () =>
     JSON.stringify([
       await ada.fetchMessages(),
       await ada.fetchDirectMessages(),
@@ -20,9 +23,9 @@ it.each([
     ]);
 
   await ada.runCommand(command);
-  await expect.poll(readShown, { timeout: 30_000 }).toContain('internal error');
-  expect(await readShown()).not.toContain('injected');
-  const lines = scene.log().trim().split('\n');
+  await expect.poll(fetchVisibleContent, { timeout: 30_000 }).toContain('internal error');
+  expect(await fetchVisibleContent()).not.toContain('injected');
+  const lines = app.log().trim().split('\n');
   expect(lines.map((line) => JSON.parse(line))).toContainEqual(
     expect.objectContaining({ level: 'error', stack: expect.stringContaining('injected bug') }),
   );

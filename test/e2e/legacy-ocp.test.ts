@@ -1,8 +1,8 @@
-/** An OCP that exports in its console only, and deletes no hosts with a move-out. */
+/** An older OCP that exports credentials only in its console and has no move-out options. */
 import { expect, it } from 'vitest';
 import { fillRequestForm, selectNoTarget, startAppHarness } from '../support/app-harness.ts';
 
-it('people must have exported its credentials, and know that OBProxies lose the database', async () => {
+it('requires the user to confirm the manual credential export and the impact on OBProxies', async () => {
   const manualExportInstructions = 'Export the credentials in the OCP console.';
   const { ada, stop } = await startAppHarness({
     wrapOcp: (ocp) => ({ ...ocp, manualExportInstructions, hasMoveOutOptions: async () => false }),

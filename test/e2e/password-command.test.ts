@@ -1,4 +1,4 @@
-/** MOVEOUT_PASSWORD_COMMAND: nobody types a password into Slack. */
+/** With MOVEOUT_PASSWORD_COMMAND set, users never type a password into Slack. */
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
@@ -13,19 +13,19 @@ import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
-const scene = await startAppHarness({
+const app = await startAppHarness({
   env: { MOVEOUT_PASSWORD_COMMAND: resolve('test/fixtures/password.sh') },
 });
-afterAll(() => scene.stop());
-const { ada, grace } = scene;
+afterAll(() => app.stop());
+const { ada, grace } = app;
 
-async function openIntoSh(cluster: string) {
+async function openMigrationForm(cluster: string) {
   const form = await openMoveOutForm(ada, cluster);
   await form.select('OCP sh', { label: 'To' });
   return form;
 }
 
-async function ask(form: ModalDriver) {
+async function fillAndSubmit(form: ModalDriver) {
   await form.waitForText(/Applications reach/);
   expect(form.text()).not.toMatch(/Password of/);
   await form.select('directly', { label: /Applications/ });
@@ -34,25 +34,29 @@ async function ask(form: ModalDriver) {
   return form;
 }
 
-it('a program that fails is told at the form, before anybody approves', async () => {
-  const form = await ask(await openIntoSh('loyalty'));
+it('reports a failing password command in the form, before approval', async () => {
+  const form = await fillAndSubmit(await openMigrationForm('loyalty'));
   expect(form.errors).toEqual({ To: expect.stringMatching(/root@sys.*loyalty:1007.*OCP hz.*code 3/) });
   await form.close();
 });
 
-it('the cluster arrives with the password that the program gave, which is in no log; the rows of the table are', async () => {
-  await ask(await openIntoSh('payments'));
+it('migrates with the password from the command, and logs the transitions but not the password', async () => {
+  await fillAndSubmit(await openMigrationForm('payments'));
   const card = await ada.waitForMessage(CHANNEL, /^⏳/);
   await clickCardAction(grace, card, 'approve');
   await ada.waitForMessage(CHANNEL, /payments:1001 is in OCP sh/);
-  expect(scene.log()).not.toMatch(/example-sys|secret-2/);
-  const logged = TRANSITIONS.filter(([call, sees]) => scene.log().includes(`"${call}: ${sees}"`));
-  expect(new Set(logged.map(([call]) => call))).toEqual(new Set(['none', 'task', 'succeeded']));
+  expect(app.log()).not.toMatch(/example-sys|secret-2/);
+  const loggedTransitions = TRANSITIONS.filter(([operationState, condition]) =>
+    app.log().includes(`"${operationState}: ${condition}"`),
+  );
+  expect(new Set(loggedTransitions.map(([operationState]) => operationState))).toEqual(
+    new Set(['none', 'task', 'succeeded']),
+  );
 });
 
-it('of several clusters one without a password stays, with the reason', async () => {
+it('excludes a cluster whose password command fails, and shows the reason', async () => {
   await selectClusters(ada, 'analytics', 'loyalty');
-  const form = await ask(await ada.waitForView(/Type move out/));
+  const form = await fillAndSubmit(await ada.waitForView(/Type move out/));
   await form.waitForText(/^loyalty stays .*code 3/m);
   await form.submit();
   const card = await ada.waitForMessage(CHANNEL, /^⏳.*analytics/);

@@ -1,4 +1,4 @@
-/** What each kind of person can do with a card, and who is told why not. */
+/** What each kind of user may do, and how denials are explained. */
 import { afterAll, expect, it } from 'vitest';
 import {
   CHANNEL,
@@ -15,44 +15,45 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 
-const scene = await startAppHarness();
-afterAll(() => scene.stop());
-const { ada, grace, linus, guest, olga, controls } = scene;
+const app = await startAppHarness();
+afterAll(() => app.stop());
+const { ada, grace, linus, guest, olga, controls } = app;
 const card = await submitMoveOutForm(ada, 'payments');
 
-it('a modal opens at once, however slowly Slack says who somebody is', async () => {
+it('opens a modal immediately even when the user lookup is slow', async () => {
   await controls.injectFault({ method: 'users.info', kind: 'delay', ms: 4_000, times: 5 });
   await clickCardAction(linus, card, 'reject');
   await (await waitForConfirmation(linus, 'reject')).close();
   await controls.clearFaults();
 });
 
-it('who is not in the channel hears which one it is, and may once in it', async () => {
+it('refers a non-member to the channel, and grants access after they join', async () => {
   await olga.runCommand('/moveout payments', 'C0GENERAL');
   await (await olga.waitForView(/#C0ONCALL/)).close();
-  const list = () =>
+  const runList = () =>
     captureEphemeralReply(olga, () => olga.runCommand('/moveout list', 'C0GENERAL'), 'C0GENERAL');
-  expect(await list()).toContain('#C0ONCALL');
+  expect(await runList()).toContain('#C0ONCALL');
   expect((await olga.openHome()).text()).not.toContain('payments');
-  // Neither does she hear of places of data and OCPs.
-  const doctor = (who: typeof olga, channel: string) =>
-    captureEphemeralReply(who, () => who.runCommand('/moveout doctor', channel), channel);
-  expect(await doctor(olga, 'C0GENERAL')).not.toContain('OCP sh');
-  const told = await doctor(ada, CHANNEL);
-  for (const hint of ['OCP sh', 'MOVEOUT_APPROVERS']) expect(told).toContain(hint);
+  // Doctor does not reveal storage locations or OCPs to a non-member either.
+  const runDoctor = (user: typeof olga, channel: string) =>
+    captureEphemeralReply(user, () => user.runCommand('/moveout doctor', channel), channel);
+  expect(await runDoctor(olga, 'C0GENERAL')).not.toContain('OCP sh');
+  const report = await runDoctor(ada, CHANNEL);
+  for (const hint of ['OCP sh', 'MOVEOUT_APPROVERS']) expect(report).toContain(hint);
   await controls.join(CHANNEL, olga.id);
-  await expect.poll(list, { timeout: 10_000 }).toContain('payments');
+  await expect.poll(runList, { timeout: 10_000 }).toContain('payments');
 });
 
-it('doctor answers every full member, and no guest', async () => {
-  const ask = (who: typeof olga) => captureEphemeralReply(who, () => who.runCommand('/moveout doctor'));
-  expect(await ask(olga)).toMatch(/^[✓❌]/);
-  expect(await ask(guest)).not.toMatch(/^[✓❌]/);
+it('runs doctor for full members but not for guests', async () => {
+  const runDoctor = (user: typeof olga) =>
+    captureEphemeralReply(user, () => user.runCommand('/moveout doctor'));
+  expect(await runDoctor(olga)).toMatch(/^[✓❌]/);
+  expect(await runDoctor(guest)).not.toMatch(/^[✓❌]/);
 });
 
-it('the form names who is asked and cannot approve', async () => {
+it('names a selected approver who is not allowed to approve', async () => {
   const form = await openMoveOutForm(ada, 'logistics');
-  // A guest, somebody who has left, and the requester.
+  // The cases are a guest, a deactivated user and the requester.
   for (const [id, name] of [
     ['U0GUEST', 'Priya'],
     ['U0GONE', 'Barbara'],
@@ -65,11 +66,11 @@ it('the form names who is asked and cannot approve', async () => {
   await form.close();
 });
 
-it('the private card of a status can cancel, but people vote in the channel', async () => {
+it('offers Cancel but not Approve on the ephemeral status card', async () => {
   await captureEphemeralReply(ada, () => ada.runCommand('/moveout status payments'));
-  const shown = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
-  expect(listCardActions(shown)).not.toContain('approve');
-  await clickCardAction(ada, shown, 'cancel');
+  const ephemeralCard = await ada.waitForMessage(CHANNEL, ({ ephemeral }) => ephemeral === true);
+  expect(listCardActions(ephemeralCard)).not.toContain('approve');
+  await clickCardAction(ada, ephemeralCard, 'cancel');
   await waitForCardAction(ada, 'request-again', card);
   expect(await controls.listRejectedCalls()).toEqual([]);
 });

@@ -1,29 +1,29 @@
-/** Slack behind a proxy that goes away: runs are followed, the bot starts without Slack, and nothing is missing in the end. */
+/** The proxy in front of Slack goes down during a migration. */
 import { afterAll, expect, it } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { startHttpProxy } from '../support/http-proxy.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
 const proxy = await startHttpProxy('let');
-const scene = await startAppHarness({ proxy: proxy.url });
+const app = await startAppHarness({ proxy: proxy.url });
 afterAll(async () => {
-  await scene.stop();
+  await app.stop();
   await proxy.stop();
 });
 
-it('starts without Slack, follows its run, and tells everything later', async () => {
-  const { ada, grace, faults } = scene;
+it('restarts and continues a migration while Slack is unreachable, then posts the missed updates', async () => {
+  const { ada, grace, faults } = app;
   faults.inject('hz.moveOut', { kind: 'preceded', action: async () => proxy.setMode('refuse') });
   const card = await submitMoveOutForm(ada, 'payments');
   expect(await ada.fetchDirectMessages()).toEqual([]);
   await clickCardAction(grace, card, 'approve');
   await expect.poll(() => proxy.tunnels.length, { timeout: 20_000 }).toBeGreaterThan(0);
   await expect
-    .poll(scene.listClusters, { timeout: 20_000 })
+    .poll(app.listClusters, { timeout: 20_000 })
     .not.toContainEqual(expect.objectContaining({ name: 'payments', status: 'RUNNING' }));
-  await scene.restart();
+  await app.restart();
   await expect
-    .poll(scene.listClusters, { timeout: 20_000 })
+    .poll(app.listClusters, { timeout: 20_000 })
     .not.toContainEqual(expect.objectContaining({ name: 'payments' }));
   proxy.setMode('let');
   await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 30_000 });

@@ -1,4 +1,4 @@
-/** Slack refuses a card or a file: somebody hears of it, and it goes on by itself. */
+/** Slack rejects messages, uploads or connections: Moveout reports the failure and recovers. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, expect, it } from 'vitest';
 import {
@@ -10,11 +10,11 @@ import {
 } from '../support/app-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
-const scene = await startAppHarness();
-afterAll(() => scene.stop());
-const { ada, grace, controls } = scene;
+const app = await startAppHarness();
+afterAll(() => app.stop());
+const { ada, grace, controls } = app;
 
-it('a card that cannot be posted is told to the requester, and comes later', async () => {
+it('notifies the requester when the card cannot be posted, and posts it later', async () => {
   await controls.setArchived(CHANNEL, true);
   const form = await openMoveOutForm(ada, 'payments', 'C0GENERAL');
   await fillRequestForm(form);
@@ -25,37 +25,37 @@ it('a card that cannot be posted is told to the requester, and comes later', asy
   await waitForCardAction(ada, 'approve', 'payments');
 });
 
-it('a card that was deleted is posted again', async () => {
+it('reposts a deleted card', async () => {
   const card = await submitMoveOutForm(ada, 'loyalty');
   await controls.deleteMessage(CHANNEL, card.ts);
-  const second = await ada.waitForMessage(
+  const repostedCard = await ada.waitForMessage(
     CHANNEL,
     ({ ts }, text) => ts !== card.ts && /^⏳ .*loyalty/.test(text),
   );
-  await clickCardAction(grace, second, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', second);
+  await clickCardAction(grace, repostedCard, 'approve');
+  await waitForCardAction(ada, 'mark-taken-over', repostedCard);
 });
 
-it('a file that Slack refuses moves nothing, and Retry sends it', async () => {
+it('blocks the migration when Slack rejects the credential file, and Retry uploads it', async () => {
   await controls.setApp({ uploads: false });
   const card = await submitMoveOutForm(ada, 'coupons');
   await clickCardAction(grace, card, 'approve');
-  const failed = await waitForCardAction(ada, 'retry-blocked', card);
+  const blockedCard = await waitForCardAction(ada, 'retry-blocked', card);
   await controls.setApp({ uploads: true });
-  await clickCardAction(ada, failed, 'retry-blocked');
+  await clickCardAction(ada, blockedCard, 'retry-blocked');
   await waitForCardAction(ada, 'mark-taken-over', card);
 });
 
-it('a whole move without edits brings three cards: the question, the move and the end', async () => {
+it('posts at most three cards for a migration when Slack rejects all edits', async () => {
   const card = await waitForCardAction(ada, 'approve', 'payments');
-  const edits = { method: 'chat.update', kind: 'fail' } as const;
-  await controls.injectFault({ ...edits, error: 'edit_window_closed' });
-  await controls.injectFault({ ...edits, error: 'cant_update_message', times: 1_000 });
-  // Also when Slack does not take a new one at first.
+  const updateFault = { method: 'chat.update', kind: 'fail' } as const;
+  await controls.injectFault({ ...updateFault, error: 'edit_window_closed' });
+  await controls.injectFault({ ...updateFault, error: 'cant_update_message', times: 1_000 });
+  // The first attempt to post a replacement card fails too.
   await controls.injectFault({ method: 'chat.postMessage', kind: 'fail', error: 'internal_error', times: 1 });
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'mark-taken-over', 'payments');
-  // The pace of a scene looks at a card every second.
+  // The harness refreshes cards every second, so this covers two refreshes.
   await pause(2_500);
   const cards = (await ada.fetchMessages()).filter(
     ({ text, thread_ts, ephemeral }) => !thread_ts && !ephemeral && text.includes('payments'),
@@ -64,20 +64,20 @@ it('a whole move without edits brings three cards: the question, the move and th
   await controls.clearFaults();
 });
 
-it('a stop while Slack opens no socket is a stop, and blames no token', async () => {
+it('shuts down without a fatal error while Slack cannot open a socket', async () => {
   await controls.injectFault({
     method: 'apps.connections.open',
     kind: 'fail',
     error: 'internal_error',
     times: 1_000,
   });
-  await scene.restart();
+  await app.restart();
   await controls.clearFaults();
-  await scene.restart();
-  expect(scene.fatalErrors).toEqual([]);
+  await app.restart();
+  expect(app.fatalErrors).toEqual([]);
 });
 
-it('one refused reconnect ends nothing', async () => {
+it('keeps running after one rejected reconnection', async () => {
   await controls.injectFault({
     method: 'apps.connections.open',
     kind: 'fail',
@@ -88,9 +88,9 @@ it('one refused reconnect ends nothing', async () => {
   await expect.poll(() => controls.refreshSockets('warning'), { timeout: 40_000 }).toBe(1);
 });
 
-it('a refused token ends a start, and its setting is named', async () => {
+it('fails startup on a revoked token and names its setting', async () => {
   await controls.setApp({ bot_token: 'token_revoked' });
-  await expect(scene.restart()).rejects.toThrow('SLACK_BOT_TOKEN');
+  await expect(app.restart()).rejects.toThrow('SLACK_BOT_TOKEN');
   await controls.setApp({ bot_token: 'valid' });
-  await scene.restart();
+  await app.restart();
 });

@@ -1,4 +1,7 @@
-/** The form asks for all that the new OCP needs, and nobody is asked to approve what it cannot take. */
+/**
+ * The form collects everything that the target needs, and creates no request that fails the target's
+ * precheck.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
@@ -16,24 +19,24 @@ import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
-const scene = await startAppHarness();
-afterAll(() => scene.stop());
-const { ada, linus, faults } = scene;
+const app = await startAppHarness();
+afterAll(() => app.stop());
+const { ada, linus, faults } = app;
 
-/** With OCP sh under "To": there is no other one. */
-async function openFor(cluster: string): Promise<ModalDriver> {
+/** Opens the form. OCP sh is preselected because it is the only possible target. */
+async function openForm(cluster: string): Promise<ModalDriver> {
   await ada.runCommand(`/moveout ${cluster}`);
   return ada.waitForView(/Type move out/);
 }
 
-it('of several clusters the number of hosts is read', async () => {
-  const several = await selectClusters(ada, 'payments', 'loyalty');
-  await several.waitForText(/^5 hosts leave [^:]*$/m);
-  await several.close();
+it('shows the total number of hosts for several clusters', async () => {
+  const form = await selectClusters(ada, 'payments', 'loyalty');
+  await form.waitForText(/^5 hosts leave [^:]*$/m);
+  await form.close();
 });
 
-it('applications that reach it through an OBProxy need the password of proxyro', async () => {
-  const form = await openFor('analytics');
+it('requires the proxyro password when applications connect through an OBProxy', async () => {
+  const form = await openForm('analytics');
   await form.waitForText(/root@sys/);
   expect(form.text()).not.toContain('proxyro');
   await form.select(/through an OBProxy/);
@@ -43,13 +46,13 @@ it('applications that reach it through an OBProxy need the password of proxyro',
   await fillRequestForm(form);
   await form.submit();
   expect(Object.keys(form.errors)).toEqual([expect.stringContaining('proxyro')]);
-  // Alone it needs none of that.
+  // A move-out without a target needs no passwords.
   await selectNoTarget(form);
   await form.submit();
   expect(form.errors).toEqual({});
 });
 
-it('one password of proxyro serves all clusters', async () => {
+it('asks for one proxyro password for all clusters', async () => {
   const form = await selectClusters(ada, 'payments', 'billing', 'loyalty');
   await form.waitForText(/Type move out/);
   await form.select(/through an OBProxy/);
@@ -58,9 +61,9 @@ it('one password of proxyro serves all clusters', async () => {
   await form.close();
 });
 
-it('all online hosts must leave, and an offline one stays', async () => {
-  await scene.setHostStatus(5002, 'OFFLINE');
-  const form = await openFor('billing');
+it('requires all online hosts to be deleted, and retains an offline host', async () => {
+  await app.setHostStatus(5002, 'OFFLINE');
+  const form = await openForm('billing');
   await form.waitForText(/root@sys/);
   expect(form.listChecked()).toEqual([
     expect.stringMatching(/^billing-a1 /),
@@ -76,15 +79,15 @@ it('all online hosts must leave, and an offline one stays', async () => {
   expect(getMessageText(await waitForCardAction(ada, 'approve', 'billing'))).toMatch(/2 of 3 hosts/);
 });
 
-it('what the new OCP says beside its yes is read before the approval', async () => {
+it('shows the warnings of a successful precheck before approval', async () => {
   const conflicts = ['pay-service'];
   faults.inject(
     'sh.precheckTakeover',
     alterResponse((check: PrecheckResult) => ({ ...check, conflicts })),
     99,
   );
-  const form = await openFor('payments');
-  // Before the first cluster is there.
+  const form = await openForm('payments');
+  // This hint appears while the target has no clusters yet.
   await form.waitForText(/OCP sh, Alert Center/);
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', 'payments');
@@ -93,9 +96,8 @@ it('what the new OCP says beside its yes is read before the approval', async () 
   await clickCardAction(ada, card, 'cancel');
 });
 
-describe('a wrong password is told before anybody is asked', () => {
-  it('at the field, and nothing that was typed is lost', async () => {
-    const { ada } = scene;
+describe('a wrong password', () => {
+  it('is reported at its field, and the other input is preserved', async () => {
     await ada.runCommand('/moveout loyalty');
     const form = await submitMigrationForm(ada, { password: 'wrong' });
     expect(Object.keys(form.errors)).toEqual(['Password of root@sys']);
@@ -104,12 +106,12 @@ describe('a wrong password is told before anybody is asked', () => {
     await waitForCardAction(ada, 'approve', 'loyalty');
   });
 
-  it('in the form again, when it takes its time', async () => {
+  it('is reported in the restored form when the precheck is slow', async () => {
     await ada.runCommand('/moveout payments');
     faults.inject('sh.precheckTakeover', { kind: 'preceded', action: () => pause(2_700) }, 99);
     const form = await submitMigrationForm(ada, { password: 'wrong' });
     await form.waitForText(/🚫/);
-    // Right above the button.
+    // The error is the last block, right above the submit button.
     expect(JSON.stringify(form.view.blocks.at(-1))).toContain('password of root@sys');
     expect(form.text()).not.toContain(ENCRYPTION_KEY);
     // The reason is still there.
@@ -117,8 +119,7 @@ describe('a wrong password is told before anybody is asked', () => {
     await form.close();
   });
 
-  it('privately, when the form was closed meanwhile', async () => {
-    const { ada } = scene;
+  it('is reported in an ephemeral message when the form was closed during the precheck', async () => {
     await ada.runCommand('/moveout payments');
     const form = await submitMigrationForm(ada, { password: 'wrong' });
     expect(await captureEphemeralReply(ada, () => form.close())).toMatch(/^🚫/);
@@ -126,7 +127,7 @@ describe('a wrong password is told before anybody is asked', () => {
   });
 });
 
-it('a form never moves a cluster out alone while it says "To OCP sh"', async () => {
+it('never falls back to a move-out without a target while a target is selected', async () => {
   faults.inject('sh.fetchHostOptions', NO_RESPONSE, 99);
   await ada.runCommand('/moveout logistics');
   const form = await ada.waitForView(/🚫/);
@@ -139,23 +140,23 @@ it('a form never moves a cluster out alone while it says "To OCP sh"', async () 
   await form.close();
 });
 
-it('a host with an OBProxy of the old OCP goes into no other one', async () => {
+it('blocks a takeover when a host runs an OBProxy of the source', async () => {
   await ada.runCommand('/moveout archive_2024');
   const form = await ada.waitForView(/🚫.*obproxy_history/);
-  // Nobody fills in what cannot be asked for: only another OCP can be chosen.
+  // The request cannot be submitted, so the target is the only field.
   expect(Object.keys(form.values)).toEqual(['to']);
   await form.submit();
   expect(Object.keys(form.errors)).toEqual(['To']);
   await form.close();
 });
 
-it('an OCP that lists no SSH credential is told its number', async () => {
+it('asks for the SSH credential ID when the target lists no credentials', async () => {
   faults.inject(
     'sh.fetchHostOptions',
-    alterResponse((choices: object) => ({ ...choices, credentials: [] })),
+    alterResponse((options: object) => ({ ...options, credentials: [] })),
     99,
   );
-  const form = await openFor('logistics');
+  const form = await openForm('logistics');
   await form.waitForText(/SSH credential/);
 
   await form.type(/SSH credential/, '7');
@@ -163,21 +164,21 @@ it('an OCP that lists no SSH credential is told its number', async () => {
   await form.close();
 });
 
-it('doctor says who may take no clusters over', async () => {
+it('doctor reports a missing takeover permission', async () => {
   faults.inject('sh.precheckTakeover', rejectWith('No permission.', 'permission-denied'), 9);
-  const told = await captureEphemeralReply(ada, () => ada.runCommand('/moveout doctor'));
-  expect(told).toMatch(/❌ .*OCP sh.*No permission/);
+  const report = await captureEphemeralReply(ada, () => ada.runCommand('/moveout doctor'));
+  expect(report).toMatch(/❌ .*OCP sh.*No permission/);
   faults.clear();
 });
 
-it('who guesses passwords is stopped', async () => {
+it('locks out a user who guesses passwords', async () => {
   await linus.runCommand('/moveout payments');
   const form = await submitMigrationForm(linus, { password: 'guess' });
   for (let guess = 0; guess < 5; guess += 1) {
     await form.type('Password of root@sys', `guess ${guess}`);
     await form.submit();
   }
-  // The right one would not help now.
+  // Even the correct password is rejected now.
   await form.type('Password of root@sys', 'example-sys');
   await form.submit();
   expect(Object.keys(form.errors)).toHaveLength(1);

@@ -1,52 +1,53 @@
-/** A run that stands still, and each way on. */
+/** The recovery actions for a failed move-out task. */
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
-const scene = await startAppHarness({ env: { MOVEOUT_ADMINS: 'U0OUTSIDE' } });
-afterAll(() => scene.stop());
-const { ada, linus, olga } = scene;
+const app = await startAppHarness({ env: { MOVEOUT_ADMINS: 'U0OUTSIDE' } });
+afterAll(() => app.stop());
+const { ada, linus, olga } = app;
 
-/** A run whose host goes down after the last check. */
-async function stopped(cluster: string, hostId: number): Promise<MessageSnapshot> {
-  const by = () => scene.setHostStatus(hostId, 'OFFLINE');
-  scene.faults.inject('hz.moveOut', { kind: 'preceded', action: by });
+/** Starts a move-out whose host goes offline after the preflight, and returns the stalled card. */
+async function startStalledMigration(cluster: string, hostId: number): Promise<MessageSnapshot> {
+  const takeHostOffline = () => app.setHostStatus(hostId, 'OFFLINE');
+  app.faults.inject('hz.moveOut', { kind: 'preceded', action: takeHostOffline });
   const card = await submitMoveOutForm(ada, cluster);
-  await clickCardAction(scene.grace, card, 'approve');
+  await clickCardAction(app.grace, card, 'approve');
   return waitForCardAction(ada, 'retry', card);
 }
 
-/** A step that the host holds up is left out; the next one stops at it, too. */
-async function skipOne(card: MessageSnapshot): Promise<MessageSnapshot> {
+/** Skips the failed subtask, and waits until the next one fails on the same offline host. */
+async function skipSubtask(card: MessageSnapshot): Promise<MessageSnapshot> {
   await clickCardAction(linus, card, 'skip');
-  // The button of another failure carries another value.
-  return scene.grace.waitForMessage(
+  // A new failure changes the version token in the button's value.
+  return app.grace.waitForMessage(
     card.channel,
-    (message) => message.ts === card.ts && ![undefined, skipOf(card)].includes(skipOf(message)),
+    (message) =>
+      message.ts === card.ts && ![undefined, getSkipButtonValue(card)].includes(getSkipButtonValue(message)),
   );
 }
-const skipOf = ({ blocks }: MessageSnapshot) => /"skip\|[^"]*"/.exec(JSON.stringify(blocks))?.[0];
+const getSkipButtonValue = ({ blocks }: MessageSnapshot) => /"skip\|[^"]*"/.exec(JSON.stringify(blocks))?.[0];
 
-it('a step is skipped, the next one retried, and the end names the first alone', async () => {
-  const card = await stopped('payments', 4002);
+it('completes a move-out after one subtask is skipped and the next is retried', async () => {
+  const card = await startStalledMigration('payments', 4002);
   expect(getMessageText(card)).toContain('payments-c1');
-  const again = await skipOne(card);
-  await scene.setHostStatus(4002, 'ONLINE');
-  await clickCardAction(linus, again, 'retry');
+  const stalledCard = await skipSubtask(card);
+  await app.setHostStatus(4002, 'ONLINE');
+  await clickCardAction(linus, stalledCard, 'retry');
   await ada.waitForReply(card, /^⚠ @U0ADA/);
 });
 
-it('a host that OCP still has after Skip is named at the end', async () => {
-  const card = await stopped('logistics', 4402);
-  await clickCardAction(linus, await skipOne(card), 'skip');
-  const end = getMessageText(await ada.waitForReply(card, /^⚠ @U0ADA/));
-  expect(end).toMatch(/^• OCP hz .*logistics-c1/m);
+it('names a host that remains in the source after Skip in the closing message', async () => {
+  const card = await startStalledMigration('logistics', 4402);
+  await clickCardAction(linus, await skipSubtask(card), 'skip');
+  const closingMessage = getMessageText(await ada.waitForReply(card, /^⚠ @U0ADA/));
+  expect(closingMessage).toMatch(/^• OCP hz .*logistics-c1/m);
 });
 
-it('an administrator outside of the channel finishes it by hand', async () => {
-  const card = await stopped('archive_2024', 4301);
+it('lets an administrator outside the channel hand off a migration', async () => {
+  const card = await startStalledMigration('archive_2024', 4301);
   await captureEphemeralReply(
     olga,
     () => olga.runCommand('/moveout status archive_2024', 'C0GENERAL'),

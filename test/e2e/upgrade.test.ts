@@ -8,10 +8,10 @@ import { CHANNEL, startAppHarness } from '../support/app-harness.ts';
 import { waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
 
 it('accepts a click on a card that 1.0.0 posted', async () => {
-  const scene = await startAppHarness();
-  onTestFinished(scene.stop);
-  const { ada, slack, dataDir } = scene;
-  await scene.restart(undefined, () => cp(join(RELEASE_FIXTURES_DIR, '1.0.0'), dataDir, { recursive: true }));
+  const app = await startAppHarness();
+  onTestFinished(app.stop);
+  const { ada, slack, dataDir } = app;
+  await app.restart(undefined, () => cp(join(RELEASE_FIXTURES_DIR, '1.0.0'), dataDir, { recursive: true }));
   const card = await waitForCardAction(ada, 'hand-off', 'orders');
   const text = { type: 'plain_text', text: 'Posted by 1.0.0' };
   const button = { type: 'button', action_id: 'card.finish', value: 'finish|MO-ELGM0B|h21', text };
@@ -25,5 +25,5 @@ it('accepts a click on a card that 1.0.0 posted', async () => {
   await (await waitForConfirmation(ada, 'hand-off')).submit();
 
   await waitForCardAction(ada, 'summary', card);
-  expect(scene.log()).toMatch(/MO-ELGM0B.*"handed-off"/);
+  expect(app.log()).toMatch(/MO-ELGM0B.*"handed-off"/);
 });

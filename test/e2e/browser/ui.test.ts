@@ -1,4 +1,4 @@
-/** The page of the local Slack in a browser as wide as a phone. */
+/** The Slack simulator's web UI, in a browser at the width of a phone. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { actions, button, many, plain } from '../../simulators/slack/block-kit-builders.ts';
@@ -11,26 +11,26 @@ const test = it.skipIf('skipReason' in launched);
 let harness: SlackSimulatorHarness;
 let browser: Browser | undefined;
 let page: Page;
-const troubles: string[] = [];
-let down: string | undefined = 'logistics-c1';
+const browserErrors: string[] = [];
+let offlineHost: string | undefined = 'logistics-c1';
 
 beforeAll(async () => {
   if ('skipReason' in launched) return;
   browser = launched.browser;
-  const bringBack = {
-    label: `Bring ${down} back`,
+  const restoreHostAction = {
+    label: `Bring ${offlineHost} back`,
     async run() {
-      down = undefined;
+      offlineHost = undefined;
     },
   };
   harness = await startSlackHarness({
     pageDir: 'dist/page',
-    actions: () => (down === undefined ? [] : [bringBack]),
+    actions: () => (offlineHost === undefined ? [] : [restoreHostAction]),
   });
   page = await browser.newPage({ viewport: { width: 390, height: 800 } });
   page.setDefaultTimeout(20_000);
-  page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
-  page.on('pageerror', (error) => troubles.push(error.message));
+  page.on('console', (message) => message.type() === 'error' && browserErrors.push(message.text()));
+  page.on('pageerror', (error) => browserErrors.push(error.message));
   await page.goto(harness.slack.url);
 });
 afterAll(async () => {
@@ -38,18 +38,18 @@ afterAll(async () => {
   await harness?.stop();
 });
 
-test('the empty channel says what to type, and nothing is wider than the phone', async () => {
+test('shows the slash command in an empty channel, without horizontal overflow', async () => {
   await page.getByText('/moveout').waitFor();
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
 });
 
-test('a button of whoever started it is there until it has done its work', async () => {
-  const bringBack = page.getByRole('button', { name: 'Bring logistics-c1 back' });
-  await bringBack.click();
-  await bringBack.waitFor({ state: 'detached' });
+test('shows a simulator action button until its action has run', async () => {
+  const restoreButton = page.getByRole('button', { name: 'Bring logistics-c1 back' });
+  await restoreButton.click();
+  await restoreButton.waitFor({ state: 'detached' });
 });
 
-test('markup is text, and of eight buttons three are folded', async () => {
+test('escapes HTML in messages and collapses three of eight buttons', async () => {
   const row = actions(...many(8, (index) => button({ action_id: `${index}`, text: plain(`Do ${index}`) })));
   const section = {
     type: 'section',
@@ -64,6 +64,6 @@ test('markup is text, and of eight buttons three are folded', async () => {
   expect(await harness.bot.waitForPayload('block_actions')).toMatchObject({ actions: [{ action_id: '5' }] });
 });
 
-test('nothing went wrong in the browser', () => {
-  expect(troubles).toEqual([]);
+test('logs no errors in the browser', () => {
+  expect(browserErrors).toEqual([]);
 });

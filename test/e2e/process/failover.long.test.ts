@@ -1,4 +1,4 @@
-/** Two processes on the same data: one works, the other one waits. */
+/** Two processes share one data directory: one is the leader, and the other is a standby. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -8,24 +8,24 @@ import { spawnBot, type WatchedProcess } from '../../support/bot-process.ts';
 import { startSlackProcess } from '../../support/slack-process.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
-const CLEAN = { code: 0, signal: null };
-const REFUSED = { code: 1, signal: null };
+const EXIT_SUCCESS = { code: 0, signal: null };
+const EXIT_FAILURE = { code: 1, signal: null };
 
-/** It is gone before the folders of its test. */
-function start(env: Readonly<Record<string, string>>): WatchedProcess {
-  const bot = spawnBot(env);
+/** Starts the bot, and kills it before the test's temporary directories are removed. */
+function startProcess(env: Readonly<Record<string, string>>): WatchedProcess {
+  const child = spawnBot(env);
   onTestFinished(async () => {
-    bot.kill('SIGKILL');
-    await bot.exited;
+    child.kill('SIGKILL');
+    await child.exited;
   });
-  return bot;
+  return child;
 }
 
-it('one process works on the data, and the next one waits until it is gone', async () => {
+it('keeps a second process on standby until the leader exits', async () => {
   const slack = await startSlackProcess();
   onTestFinished(() => slack.process.kill('SIGKILL'));
-  const folder = await createTempDir();
-  const inventory = join(folder, 'inventory.json');
+  const dir = await createTempDir();
+  const inventory = join(dir, 'inventory.json');
   await writeFile(inventory, JSON.stringify(createExampleInventory()));
   const env = {
     SLACK_BOT_TOKEN: slack.botToken,
@@ -34,46 +34,47 @@ it('one process works on the data, and the next one waits until it is gone', asy
     MOVEOUT_CHANNEL: CHANNEL,
     OCP_NAMES: 'example',
     MOVEOUT_INVENTORY: inventory,
-    MOVEOUT_DATA_DIR: join(folder, 'data'),
+    MOVEOUT_DATA_DIR: join(dir, 'data'),
     MOVEOUT_METRICS_PORT: '0',
-    // As Kubernetes does for a Service of that name.
+    // Kubernetes sets these variables for a Service named "moveout".
     MOVEOUT_SERVICE_HOST: '10.96.0.7',
     MOVEOUT_PORT: 'tcp://10.96.0.7:80',
   };
-  const first = start(env);
-  const url = await urlOf(first);
-  await first.waitForOutput(READY);
-  expect(await healthOf(url)).toBe('ok');
-  expect(await (await fetch(`${url}/metrics`)).text()).toContain('moveout_call_seconds');
+  const leader = startProcess(env);
+  const leaderUrl = await waitForMonitorUrl(leader);
+  await leader.waitForOutput(READY);
+  expect(await fetchHealthStatus(leaderUrl)).toBe('ok');
+  expect(await (await fetch(`${leaderUrl}/metrics`)).text()).toContain('moveout_call_seconds');
 
-  const second = start(env);
-  await second.waitForOutput(/"message":"waiting: Another process works/);
-  const next = await urlOf(second);
-  expect(await healthOf(next)).toBe('waiting');
-  // A rollout in Kubernetes ends only when both are ready.
+  const standby = startProcess(env);
+  await standby.waitForOutput(/"message":"waiting: Another process works/);
+  const standbyUrl = await waitForMonitorUrl(standby);
+  expect(await fetchHealthStatus(standbyUrl)).toBe('waiting');
+  // A Kubernetes rollout completes only if the standby passes its probes too.
   const probes = [...(await readFile('docs/run.md', 'utf8')).matchAll(/Probe: .*path: (\S+),/g)];
   expect(probes).toHaveLength(2);
   for (const [, path] of probes)
-    for (const bot of [url, next]) expect((await fetch(`${bot}${path}`)).status).toBe(200);
-  first.kill('SIGTERM');
-  expect(await first.exited).toEqual(CLEAN);
-  await second.waitForOutput(READY);
-  second.kill('SIGKILL');
-  await start(env).waitForOutput(READY);
+    for (const baseUrl of [leaderUrl, standbyUrl])
+      expect((await fetch(`${baseUrl}${path}`)).status).toBe(200);
+  leader.kill('SIGTERM');
+  expect(await leader.exited).toEqual(EXIT_SUCCESS);
+  await standby.waitForOutput(READY);
+  standby.kill('SIGKILL');
+  await startProcess(env).waitForOutput(READY);
 
-  const other = start({ ...env, SLACK_BOT_TOKEN: `${slack.botToken}-other` });
-  expect(await other.exited).toEqual(REFUSED);
-  expect(other.stderr()).toContain('works on these data with another bot token');
+  const wrongTokenProcess = startProcess({ ...env, SLACK_BOT_TOKEN: `${slack.botToken}-other` });
+  expect(await wrongTokenProcess.exited).toEqual(EXIT_FAILURE);
+  expect(wrongTokenProcess.stderr()).toContain('works on these data with another bot token');
 });
 
 const READY = /"message":"ready"/;
 
-async function urlOf(bot: WatchedProcess): Promise<string> {
-  const line = await bot.waitForOutput(/"url":"http:[^"]+/);
+async function waitForMonitorUrl(child: WatchedProcess): Promise<string> {
+  const line = await child.waitForOutput(/"url":"http:[^"]+/);
   return line.replace('"url":"', '');
 }
 
-async function healthOf(url: string): Promise<unknown> {
+async function fetchHealthStatus(url: string): Promise<unknown> {
   const health: unknown = await (await fetch(`${url}/healthz`)).json();
   return health instanceof Object && 'status' in health ? health.status : health;
 }

@@ -9,29 +9,29 @@ import { clickCardAction, waitForCardAction } from '../../support/slack/card-dri
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
-const PAGE = /http:\/\/127\.0\.0\.1:\d+\//;
+const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;
 const PASSWORD = 'hunter-two';
-const THROW = `throw new TypeError('injected bug', { cause: new Error('injected cause xoxb-${PASSWORD}') })`;
+const THROW_STATEMENT = `throw new TypeError('injected bug', { cause: new Error('injected cause xoxb-${PASSWORD}') })`;
 
-/** Starts a copy of `dist`, so that the sources are out of its reach. */
+/** Starts a copy of `dist` in a temporary directory, where it has no access to the source files. */
 async function startWithPreload(script: string, env: Record<string, string> = {}): Promise<WatchedProcess> {
   const cwd = await createTempDir();
   await cp('dist', join(cwd, 'dist'), { recursive: true });
   await writeFile(join(cwd, 'preload.mjs'), script);
   const NODE_OPTIONS = '--import ./preload.mjs';
   const settings = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: cwd };
-  const bot = spawnBot({ ...settings, NODE_OPTIONS, ...env }, { cwd });
+  const child = spawnBot({ ...settings, NODE_OPTIONS, ...env }, { cwd });
   onTestFinished(async () => {
-    bot.kill('SIGKILL');
-    await bot.exited;
+    child.kill('SIGKILL');
+    await child.exited;
   });
-  return bot;
+  return child;
 }
 
-async function readLoggedStack(bot: WatchedProcess): Promise<string> {
-  const { stack } = JSON.parse(await bot.waitForOutput(/^\{"level":"error".*\}$/m, { timeoutMs: 60_000 }));
+async function readLoggedStack(child: WatchedProcess): Promise<string> {
+  const { stack } = JSON.parse(await child.waitForOutput(/^\{"level":"error".*\}$/m, { timeoutMs: 60_000 }));
   expect(stack).toMatch(/TypeError: injected bug\n.*\nCaused by: Error: injected cause/s);
-  expect(bot.stderr()).not.toContain(PASSWORD);
+  expect(child.stderr()).not.toContain(PASSWORD);
   return stack;
 }
 
@@ -46,18 +46,18 @@ it('logs a reconciler bug with its source line, alerts users, fails /healthz, an
   // Only observations have `isManaged`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
   const script = `const { toSorted } = Array.prototype;
     Array.prototype.toSorted = function (by) {
-      if ('isManaged' in Object(this[0])) ${THROW};
+      if ('isManaged' in Object(this[0])) ${THROW_STATEMENT};
       return toSorted.call(this, by);
     };
     process.on('SIGUSR2', () => (Array.prototype.toSorted = toSorted));`;
   const port = await findFreePort();
-  const bot = await startWithPreload(script, { MOVEOUT_METRICS_PORT: String(port) });
-  const url = await bot.waitForOutput(PAGE);
+  const child = await startWithPreload(script, { MOVEOUT_METRICS_PORT: String(port) });
+  const url = await child.waitForOutput(UI_URL);
   const ada = new UserDriver(url, 'U0ADA');
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
 
-  expect(await readThrowingLine(await readLoggedStack(bot))).toContain('toSorted');
+  expect(await readThrowingLine(await readLoggedStack(child))).toContain('toSorted');
   await ada.waitForUpdate(card, /internal error/, { timeoutMs: 60_000 });
   const alert = await ada.waitForReply(card, /internal error/, { timeoutMs: 60_000 });
   expect(alert.text).toContain('<@U0ADA>');
@@ -66,25 +66,25 @@ it('logs a reconciler bug with its source line, alerts users, fails /healthz, an
   expect(health.status).toBe(503);
   expect(await health.json()).toHaveProperty(['faults', 'internal errors']);
 
-  bot.kill('SIGUSR2');
+  child.kill('SIGUSR2');
   await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 90_000 });
 });
 
 it('logs a bug during startup with its source line, and exits', async () => {
-  const bot = await startWithPreload(`import fs from 'node:fs/promises';
+  const child = await startWithPreload(`import fs from 'node:fs/promises';
     import { syncBuiltinESMExports } from 'node:module';
-    fs.mkdtemp = () => { ${THROW}; };
+    fs.mkdtemp = () => { ${THROW_STATEMENT}; };
     syncBuiltinESMExports();`);
-  expect(await readThrowingLine(await readLoggedStack(bot))).toContain('mkdtemp');
-  expect((await bot.exited).code).toBe(1);
+  expect(await readThrowingLine(await readLoggedStack(child))).toContain('mkdtemp');
+  expect((await child.exited).code).toBe(1);
 });
 
 it('logs an uncaught exception with its stack, and exits', async () => {
-  const bot = await startWithPreload(`process.on('SIGUSR2', () => { ${THROW}; });`);
-  await bot.waitForOutput(PAGE);
-  bot.kill('SIGUSR2');
-  await readLoggedStack(bot);
-  expect((await bot.exited).code).toBe(1);
+  const child = await startWithPreload(`process.on('SIGUSR2', () => { ${THROW_STATEMENT}; });`);
+  await child.waitForOutput(UI_URL);
+  child.kill('SIGUSR2');
+  await readLoggedStack(child);
+  expect((await child.exited).code).toBe(1);
 });
 
 it('ships source maps without the path of the build directory', async () => {

@@ -9,27 +9,27 @@ import { createTempDir } from '../../support/temp-directory.ts';
 const LOGIN = { OCP_USERNAME: 'admin', OCP_PASSWORD: 'pass-of-the-test' };
 const authorization = `Basic ${btoa(`${LOGIN.OCP_USERNAME}:${LOGIN.OCP_PASSWORD}`)}`;
 
-function start(env: Readonly<Record<string, string>>): WatchedProcess {
+function startServer(env: Readonly<Record<string, string>>): WatchedProcess {
   const server = spawnBot(env, { program: 'ocp-server.js' });
   onTestFinished(() => server.kill('SIGKILL'));
   return server;
 }
 
-it('serves OCPs to those who log in, and leaves nothing behind', async () => {
-  const tmp = await createTempDir();
-  const server = start({ OCP_PORT: '0', TMPDIR: tmp, ...LOGIN });
+it('serves the OCP API to authenticated clients, and removes its temporary files on exit', async () => {
+  const tempDir = await createTempDir();
+  const server = startServer({ OCP_PORT: '0', TMPDIR: tempDir, ...LOGIN });
   const url = await server.waitForOutput(/http:\/\/127\.0\.0\.1:\d+/);
-  const clusters = `${url}/api/v2/ob/clusters`;
-  expect((await fetch(clusters)).status).toBe(401);
-  const answer = await fetch(clusters, { headers: { authorization } });
-  expect(await answer.text()).toContain('"payments"');
+  const clustersUrl = `${url}/api/v2/ob/clusters`;
+  expect((await fetch(clustersUrl)).status).toBe(401);
+  const response = await fetch(clustersUrl, { headers: { authorization } });
+  expect(await response.text()).toContain('"payments"');
   server.kill('SIGTERM');
   expect(await server.exited).toEqual({ code: 0, signal: null });
-  expect(await readdir(tmp)).toEqual([]);
+  expect(await readdir(tempDir)).toEqual([]);
 });
 
-it('prints the settings of two OCPs, with a login that it has made', async () => {
-  const server = start({ OCP_PORT: '0', TMPDIR: await createTempDir() });
+it('prints working settings for two OCPs with generated credentials', async () => {
+  const server = startServer({ OCP_PORT: '0', TMPDIR: await createTempDir() });
   await server.waitForOutput(/^OCP_SH_CREDENTIAL_EXPORT=/m);
   const { ocps } = loadConfig({ MOVEOUT_PRACTICE: 'yes', ...parseEnv(server.stdout()) });
   const lists = await Promise.all(

@@ -1,4 +1,4 @@
-/** The build names all packages that are in it, with their licences. */
+/** The build includes a software bill of materials (SBOM) and the license texts of all bundled packages. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Spec, Validation } from '@cyclonedx/cyclonedx-library';
@@ -6,28 +6,31 @@ import { build } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-const aPackage = z.object({ name: z.string(), version: z.string(), license: z.string() });
-const component = z.object({
+const packageSchema = z.object({ name: z.string(), version: z.string(), license: z.string() });
+const componentSchema = z.object({
   name: z.string(),
   version: z.string(),
   purl: z.string(),
   licenses: z.tuple([z.object({ expression: z.string() })]),
 });
-const list = readFileSync('dist/moveout.cdx.json', 'utf8');
-const { components } = z.object({ components: z.array(component) }).parse(JSON.parse(list));
-const licences = readFileSync('dist/licences.txt', 'utf8');
+const sbom = readFileSync('dist/moveout.cdx.json', 'utf8');
+const { components } = z.object({ components: z.array(componentSchema) }).parse(JSON.parse(sbom));
+const licenseTexts = readFileSync('dist/licences.txt', 'utf8');
 
-/** The folder of the package that a file belongs to. Some folders in a package have a package.json without a version. */
-function folderOf(file: string): string {
-  const folder = dirname(file);
-  const manifest = join(folder, 'package.json');
+/**
+ * Finds the root of the package that contains a file, skipping nested package.json files that lack a
+ * version.
+ */
+function findPackageDir(file: string): string {
+  const dir = dirname(file);
+  const manifest = join(dir, 'package.json');
   const isPackage =
-    existsSync(manifest) && aPackage.safeParse(JSON.parse(readFileSync(manifest, 'utf8'))).success;
-  return isPackage ? folder : folderOf(folder);
+    existsSync(manifest) && packageSchema.safeParse(JSON.parse(readFileSync(manifest, 'utf8'))).success;
+  return isPackage ? dir : findPackageDir(dir);
 }
 
 describe('the packages in the build', () => {
-  let folders: readonly string[];
+  let packageDirs: readonly string[];
   beforeAll(async () => {
     const { metafile } = await build({
       entryPoints: [
@@ -43,14 +46,14 @@ describe('the packages in the build', () => {
       write: false,
       metafile: true,
     });
-    folders = [...new Set(Object.keys(metafile.inputs).map(folderOf))].filter((folder) => folder !== '.');
+    packageDirs = [...new Set(Object.keys(metafile.inputs).map(findPackageDir))].filter((dir) => dir !== '.');
   });
 
-  it('are in a valid CycloneDX list, each with version and licence', async () => {
-    expect(await new Validation.JsonStrictValidator(Spec.Version.v1dot6).validate(list)).toBeNull();
-    const bundled = folders.map((folder) => {
-      const { name, version, license } = aPackage.parse(
-        JSON.parse(readFileSync(`${folder}/package.json`, 'utf8')),
+  it('are listed in a valid CycloneDX SBOM with their version and license', async () => {
+    expect(await new Validation.JsonStrictValidator(Spec.Version.v1dot6).validate(sbom)).toBeNull();
+    const bundled = packageDirs.map((dir) => {
+      const { name, version, license } = packageSchema.parse(
+        JSON.parse(readFileSync(`${dir}/package.json`, 'utf8')),
       );
       const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
       return { name, version, purl, licenses: [{ expression: license }] };
@@ -59,16 +62,18 @@ describe('the packages in the build', () => {
     expect(new Set(listed)).toEqual(new Set(bundled));
   });
 
-  it('have their licence texts in one file, also the font', () => {
-    for (const { name, version } of components) expect(licences).toContain(`\n${name} ${version}: `);
-    const files = folders.flatMap((folder) =>
-      readdirSync(folder)
+  it('have their license texts in one file, together with the font license', () => {
+    for (const { name, version } of components) expect(licenseTexts).toContain(`\n${name} ${version}: `);
+    const files = packageDirs.flatMap((dir) =>
+      readdirSync(dir)
         .filter((file) => /^licen[cs]e/i.test(file))
-        .map((file) => join(folder, file)),
+        .map((file) => join(dir, file)),
     );
     expect(files.length).toBeGreaterThan(100);
-    const font = 'src/simulators/slack/ui/emoji-license.txt';
-    const missing = [...files, font].filter((file) => !licences.includes(readFileSync(file, 'utf8')));
+    const fontLicense = 'src/simulators/slack/ui/emoji-license.txt';
+    const missing = [...files, fontLicense].filter(
+      (file) => !licenseTexts.includes(readFileSync(file, 'utf8')),
+    );
     expect(missing).toEqual([]);
   });
 });

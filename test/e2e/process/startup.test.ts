@@ -1,4 +1,4 @@
-/** The built program, as people start and stop it. */
+/** Starting and stopping the built program. */
 import { cp, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -9,28 +9,28 @@ import { clickCardAction, waitForCardAction } from '../../support/slack/card-dri
 import { UserDriver } from '../../support/slack/user-driver.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
-const PAGE = /http:\/\/127\.0\.0\.1:\d+\//;
-const CLEAN = { code: 0, signal: null };
-const REFUSED = { code: 1, signal: null };
+const UI_URL = /http:\/\/127\.0\.0\.1:\d+\//;
+const EXIT_SUCCESS = { code: 0, signal: null };
+const EXIT_FAILURE = { code: 1, signal: null };
 
-/** It is gone before the folders of its test. */
-function start(...how: Parameters<typeof spawnBot>): WatchedProcess {
-  const bot = spawnBot(...how);
+/** Starts the bot, and kills it before the test's temporary directories are removed. */
+function startProcess(...args: Parameters<typeof spawnBot>): WatchedProcess {
+  const child = spawnBot(...args);
   onTestFinished(async () => {
-    bot.kill('SIGKILL');
-    await bot.exited;
+    child.kill('SIGKILL');
+    await child.exited;
   });
-  return bot;
+  return child;
 }
 
-it('needs nothing but the build to move a cluster out, and leaves nothing behind', async () => {
+it('moves a cluster out using only the build, and removes its temporary files on exit', async () => {
   const cwd = await createTempDir();
   await cp('dist', join(cwd, 'dist'), { recursive: true });
-  const tmp = await createTempDir();
-  const env = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: tmp };
-  const bot = start(env, { cwd });
-  const url = await bot.waitForOutput(PAGE);
-  expect(bot.stderr()).toContain(`"message":"ready","version":"${moveout.version}"`);
+  const tempDir = await createTempDir();
+  const env = { MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0', TMPDIR: tempDir };
+  const child = startProcess(env, { cwd });
+  const url = await child.waitForOutput(UI_URL);
+  expect(child.stderr()).toContain(`"message":"ready","version":"${moveout.version}"`);
   for (const file of ['', 'page.js', 'base.css']) expect((await fetch(url + file)).status).toBe(200);
 
   const ada = new UserDriver(url, 'U0ADA');
@@ -39,15 +39,17 @@ it('needs nothing but the build to move a cluster out, and leaves nothing behind
   await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
   await ada.waitForDirectMessage(({ files = [] }) => files.length === 1);
 
-  bot.kill('SIGTERM');
-  expect(await bot.exited).toEqual(CLEAN);
-  expect(await readdir(tmp)).toEqual([]);
+  child.kill('SIGTERM');
+  expect(await child.exited).toEqual(EXIT_SUCCESS);
+  expect(await readdir(tempDir)).toEqual([]);
 });
 
-it('an older Node.js is refused in one sentence', async () => {
-  // What Node.js 18 lacks, and packages need while they are loaded.
-  const older = `delete globalThis.File; Object.defineProperty(process, 'versions', { value: { node: '18.20.8' } })`;
-  const bot = start({ NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(older)}` });
-  expect(await bot.exited).toEqual(REFUSED);
-  expect(bot.stderr()).toMatch(/^Moveout needs Node\.js 20\.19 or later.*18\.20\.8\.\n$/);
+it('exits with a one-line error on an unsupported Node.js version', async () => {
+  // Node.js 18 has no global `File`, which some dependencies need at import time.
+  const simulateNode18 = `delete globalThis.File; Object.defineProperty(process, 'versions', { value: { node: '18.20.8' } })`;
+  const child = startProcess({
+    NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(simulateNode18)}`,
+  });
+  expect(await child.exited).toEqual(EXIT_FAILURE);
+  expect(child.stderr()).toMatch(/^Moveout needs Node\.js 20\.19 or later.*18\.20\.8\.\n$/);
 });

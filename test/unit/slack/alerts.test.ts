@@ -18,31 +18,33 @@ const request = buildRequest([
   ),
 ]);
 const ADMIN = 'U0ADMIN';
-const key = `${request.id} ${atMinute(3).toISOString()}`;
+const alertKey = `${request.id} ${atMinute(3).toISOString()}`;
 
 it.each([
-  ['not at once', undefined, 17, 0],
-  ['after 15 minutes', undefined, 18, 1],
-  ['not all the time', 18, 77, 0],
-  ['then every hour', 18, 78, 1],
-  ['after a clock was set back', undefined, -480, 1],
-  ['again after a clock was set back', 18, -480, 1],
-  ['again after it was set back 50 minutes', 78, 28, 1],
-])('people are told again: %s', (_, last, now, count) => {
-  const told = new Map(last === undefined ? [] : [[key, atMinute(last)]]);
-  expect(listDueAlerts(request, { now: atMinute(now), times: UNRESTRICTED_SCHEDULE }, told, [])).toHaveLength(
-    count,
+  ['is not due before 15 minutes', undefined, 17, 0],
+  ['is due after 15 minutes', undefined, 18, 1],
+  ['is not repeated within an hour', 18, 77, 0],
+  ['is repeated after an hour', 18, 78, 1],
+  ['is due after the clock was set back', undefined, -480, 1],
+  ['is repeated after the clock was set back', 18, -480, 1],
+  ['is repeated after the clock was set back 50 minutes', 78, 28, 1],
+])('an alert for a stalled migration %s', (_, lastAlertMinute, nowMinute, expectedCount) => {
+  const lastAlertTimes = new Map(
+    lastAlertMinute === undefined ? [] : [[alertKey, atMinute(lastAlertMinute)]],
   );
+  expect(
+    listDueAlerts(request, { now: atMinute(nowMinute), times: UNRESTRICTED_SCHEDULE }, lastAlertTimes, []),
+  ).toHaveLength(expectedCount);
 });
 
-it('a warning is told at once, and administrators are mentioned from the second time on', () => {
+it('alerts about a warning immediately, and mentions administrators from the second alert on', () => {
   const warnings = () => [
     { kind: 'storage-failed' as const, migrationIndex: 0, detail: 'The disk is full.' },
   ];
-  const about = { now: atMinute(64), times: UNRESTRICTED_SCHEDULE, warnings };
-  const told = new Map([[key, about.now]]);
-  const [alarm] = listDueAlerts(request, about, told, [ADMIN]);
-  expect(alarm?.text).toContain(`<@${ADA}> <@${GRACE}> The disk is full.`);
-  told.set(alarm?.key ?? '', atMinute(4));
-  expect(listDueAlerts(request, about, told, [ADMIN])[0]?.text).toContain(ADMIN);
+  const context = { now: atMinute(64), times: UNRESTRICTED_SCHEDULE, warnings };
+  const lastAlertTimes = new Map([[alertKey, context.now]]);
+  const [alert] = listDueAlerts(request, context, lastAlertTimes, [ADMIN]);
+  expect(alert?.text).toContain(`<@${ADA}> <@${GRACE}> The disk is full.`);
+  lastAlertTimes.set(alert?.key ?? '', atMinute(4));
+  expect(listDueAlerts(request, context, lastAlertTimes, [ADMIN])[0]?.text).toContain(ADMIN);
 });

@@ -1,4 +1,4 @@
-/** 50 clusters in one request, with names as long as OceanBase takes them: Slack refuses no text, and no name is left out. */
+/** A request for 50 clusters with names of the maximum length fits Slack's limits without omitting a name. */
 import { expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
@@ -26,36 +26,42 @@ import {
 } from '../../fixtures/requests.ts';
 
 const NAMES = Array.from({ length: 50 }, (_, index) => `${index}-`.padEnd(60, 'x'));
-const parts = NAMES.map((name, id) => [buildClusterSpec({ id, name })]);
+const migrations = NAMES.map((name, id) => [buildClusterSpec({ id, name })]);
 
-const arrives = (migration: number): EventBody[] => {
+const buildMigrationEvents = (migration: number): EventBody[] => {
   const cluster = `${NAMES[migration]}:1001`;
-  const through: readonly MigrationEvent[] = [
+  const completionEvents: readonly MigrationEvent[] = [
     { type: 'operation-succeeded' },
     { type: 'operation-confirmed' },
   ];
   const events: readonly MigrationEvent[] = [
     { type: 'started', clusters: [cluster], remainingHosts: [] },
     { type: 'operation-intended', intent: { ...MOVE_OUT_OPERATION, cluster }, lastTaskId: 0 },
-    ...through,
+    ...completionEvents,
     { type: 'operation-intended', intent: { ...TAKEOVER_OPERATION, cluster }, lastTaskId: 0 },
-    ...through,
+    ...completionEvents,
     { type: 'ended', outcome: 'migrated' },
   ];
   return events.map((event) => ({ ...event, migration }));
 };
-const failed: MigrationEvent = { type: 'stalled', reason: 'task-failed' };
+const taskFailed: MigrationEvent = { type: 'stalled', reason: 'task-failed' };
 const approved: EventBody = { type: 'approved' };
-const allOf = (count: number) => [approved, ...NAMES.slice(0, count).flatMap((_, part) => arrives(part))];
+const buildCompletedEvents = (count: number) => [
+  approved,
+  ...NAMES.slice(0, count).flatMap((_, index) => buildMigrationEvents(index)),
+];
 
 it.each<[string, readonly EventBody[]]>([
   ['waits for approval', []],
-  ['moves', [...allOf(49), ...arrives(49).slice(0, 4)]],
-  ['has stopped', [...allOf(3), ...arrives(3).slice(0, 2), { ...failed, migration: 3 }]],
-  ['has ended', allOf(50)],
-])('a request that %s', async (_, events) => {
-  const request = buildRequest(events, { migrations: parts });
-  const kept = request.migrations.flatMap(({ outcome, clusterSpecs }): TrackedCluster[] =>
+  ['is running', [...buildCompletedEvents(49), ...buildMigrationEvents(49).slice(0, 4)]],
+  [
+    'has stalled',
+    [...buildCompletedEvents(3), ...buildMigrationEvents(3).slice(0, 2), { ...taskFailed, migration: 3 }],
+  ],
+  ['has ended', buildCompletedEvents(50)],
+])("fits Slack's limits for a 50-cluster request that %s", async (_, events) => {
+  const request = buildRequest(events, { migrations });
+  const trackedClusters = request.migrations.flatMap(({ outcome, clusterSpecs }): TrackedCluster[] =>
     outcome === undefined
       ? []
       : clusterSpecs.map(({ name }) => ({
@@ -66,38 +72,38 @@ it.each<[string, readonly EventBody[]]>([
         })),
   );
   const strategy = { tenant: 'y'.repeat(60) };
-  const checked = kept.map((one) => ({
-    cluster: one,
+  const checkedClusters = trackedClusters.map((cluster) => ({
+    cluster,
     followUps: [{ kind: 'first-backup', strategy } as const, { kind: 'backups-off', strategy } as const],
   }));
-  const about = {
+  const context = {
     now: atMinute(1_000),
     times: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 1 },
-    checkedClusters: checked,
+    checkedClusters,
   };
 
-  const shown = renderCard(request, about);
-  expect(shown.text.length).toBeLessThan(LIMITS.message.updateText);
-  for (const blocks of [shown.blocks, renderFollowUps(about)])
+  const card = renderCard(request, context);
+  expect(card.text.length).toBeLessThan(LIMITS.message.updateText);
+  for (const blocks of [card.blocks, renderFollowUps(context)])
     expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
   for (const kind of getAvailableActions(request))
-    expect(formatConfirmation(kind, request, about).length, kind).toBeLessThan(LIMITS.section.text);
+    expect(formatConfirmation(kind, request, context).length, kind).toBeLessThan(LIMITS.section.text);
 
   const texts = {
-    details: formatDetails(request, about),
-    summary: formatSummary(request, about),
+    details: formatDetails(request, context),
+    summary: formatSummary(request, context),
     task: await fetchTaskLines(
       { engine: { runtimeStates: createRuntimeStateStore() } } as unknown as SlackContext,
       request,
-      about,
+      context,
     ),
-    'to do': formatChecklist(request, about)?.split('\n') ?? [],
+    checklist: formatChecklist(request, context)?.split('\n') ?? [],
   };
-  for (const [what, text] of Object.entries(texts)) {
-    // As many as `/moveout history` takes.
+  for (const [label, text] of Object.entries(texts)) {
+    // This is the block limit that `/moveout history` uses.
     const blocks = buildSections(text, { maxBlocks: 20 });
-    expect(parseMessageBlocks(blocks as unknown as Json), what).toHaveLength(blocks.length);
-    expect(JSON.stringify(blocks), what).not.toMatch(/and \d+ more/);
+    expect(parseMessageBlocks(blocks as unknown as Json), label).toHaveLength(blocks.length);
+    expect(JSON.stringify(blocks), label).not.toMatch(/and \d+ more/);
   }
   for (const name of NAMES) expect(texts.summary.join()).toContain(name);
 });

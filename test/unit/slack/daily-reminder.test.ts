@@ -1,4 +1,4 @@
-/** What the thread says at nine in the morning, and until when. */
+/** What the daily reminder posts in the thread, and when it ends. */
 import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import { deriveFollowUps, type FollowUp } from '../../../src/domain/follow-up/follow-up.ts';
@@ -18,52 +18,73 @@ const REQUEST = buildRequest([
   { type: 'approved' },
   ...inFirstMigration(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'moved-out' }),
 ]);
-const LEFT: TrackedCluster = { ...TRACKED_CLUSTER, locations: { hz: false }, leftAt: REQUEST.endedAt };
-const ALONE: FollowUp = { kind: 'unmanaged' };
+const MOVED_OUT_CLUSTER: TrackedCluster = {
+  ...TRACKED_CLUSTER,
+  locations: { hz: false },
+  leftAt: REQUEST.endedAt,
+};
+const UNMANAGED: FollowUp = { kind: 'unmanaged' };
 
-/** `days` after the end, at a quarter past nine. */
-function said(
+/**
+ * Returns the reminder at 09:15, `days` days after the request ended. Without `overrides`, the cluster is
+ * not tracked.
+ */
+function getReminder(
   days: number,
-  change: Partial<TrackedCluster> | undefined,
-  needs: readonly FollowUp[] = [],
+  overrides: Partial<TrackedCluster> | undefined,
+  followUps: readonly FollowUp[] = [],
   isUnconfirmed = false,
 ) {
   const now = new Date(`2026-11-${String(2 + days).padStart(2, '0')}T09:15:00Z`);
-  const checked: ClusterFollowUps[] =
-    change === undefined
+  const checkedClusters: ClusterFollowUps[] =
+    overrides === undefined
       ? []
-      : [{ cluster: { ...LEFT, ...change }, followUps: needs, observedAt: now, isUnconfirmed }];
+      : [{ cluster: { ...MOVED_OUT_CLUSTER, ...overrides }, followUps, observedAt: now, isUnconfirmed }];
   return getDailyReminder(
     REQUEST,
     REQUEST.endedAt ?? '',
-    { now, times: UNRESTRICTED_SCHEDULE, checkedClusters: checked },
+    { now, times: UNRESTRICTED_SCHEDULE, checkedClusters },
     ['U0ADMIN'],
   );
 }
 
-it.each<[string, ReturnType<typeof said>, unknown]>([
-  ['on the same day', said(0, {}, [ALONE]), undefined],
+it.each<[string, ReturnType<typeof getReminder>, unknown]>([
+  ['is not due on the day the request ended', getReminder(0, {}, [UNMANAGED]), undefined],
   [
-    'what is missing',
-    said(1, {}, [ALONE]),
+    'lists the open follow-ups',
+    getReminder(1, {}, [UNMANAGED]),
     { isLast: false, text: expect.stringMatching(`^<@${ADA}> <@${GRACE}> <@U0ADMIN>\n⚠`) },
   ],
-  ['for a week', said(7, {}, [ALONE]), { isLast: false, text: expect.any(String) }],
-  ['and no longer', said(9, {}, [ALONE]), { isLast: false, text: undefined }],
-  ['that all is well', said(1, {}), { isLast: true, text: expect.stringMatching(/^✅/) }],
-  ['nothing before the second look, if a list has just changed', said(1, {}, [], true), undefined],
-  ['nothing when another OCP has it', said(1, { externalOcp: { ocp: 'ocp-bj', by: ADA } }), { isLast: true }],
+  ['continues for a week', getReminder(7, {}, [UNMANAGED]), { isLast: false, text: expect.any(String) }],
+  ['posts nothing after a week', getReminder(9, {}, [UNMANAGED]), { isLast: false, text: undefined }],
   [
-    'nothing while people still move it',
-    said(1, { handoff: { by: ADA }, locations: { hz: true } }),
+    'ends with a confirmation when all follow-ups are resolved',
+    getReminder(1, {}),
+    { isLast: true, text: expect.stringMatching(/^✅/) },
+  ],
+  ['waits while an observation is unconfirmed', getReminder(1, {}, [], true), undefined],
+  [
+    'ends when an external OCP manages the cluster',
+    getReminder(1, { externalOcp: { ocp: 'ocp-bj', by: ADA } }),
+    { isLast: true },
+  ],
+  [
+    'posts nothing while a handed-off cluster is still in the source',
+    getReminder(1, { handoff: { by: ADA }, locations: { hz: true } }),
     { isLast: false },
   ],
-  ['nothing when another request has moved it since', said(1, { request: 'MO-BBBBBB' }), { isLast: true }],
-  ['nothing of what it does not know', said(1, undefined), { isLast: true }],
-])('says %s', (_, morning, expected) => {
-  expect(morning).toEqual(expected);
+  [
+    'ends when a later request has migrated the cluster',
+    getReminder(1, { request: 'MO-BBBBBB' }),
+    { isLast: true },
+  ],
+  ['ends when the cluster is not tracked', getReminder(1, undefined), { isLast: true }],
+])('the daily reminder %s', (_, reminder, expected) => {
+  expect(reminder).toEqual(expected);
 });
 
-it('the record of the example needs an OCP', () => {
-  expect(deriveFollowUps(LEFT, { ocps: [], isCertain: true, backups: new Map() })).toEqual([ALONE]);
+it('derives the unmanaged follow-up for a cluster that has moved out', () => {
+  expect(deriveFollowUps(MOVED_OUT_CLUSTER, { ocps: [], isCertain: true, backups: new Map() })).toEqual([
+    UNMANAGED,
+  ]);
 });

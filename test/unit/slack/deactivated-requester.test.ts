@@ -6,9 +6,9 @@ import { createCredentialDelivery } from '../../../src/slack/thread/direct-messa
 import { ADA, createEngineHarness, GRACE } from '../../support/engine-harness.ts';
 
 async function openRequest() {
-  const world = await createEngineHarness();
-  onTestFinished(world.close);
-  return { world, id: await world.submitMoveOut('payments') };
+  const harness = await createEngineHarness();
+  onTestFinished(harness.close);
+  return { harness, id: await harness.submitMoveOut('payments') };
 }
 
 it.each([
@@ -17,24 +17,24 @@ it.each([
 ] as const)(
   "denies approval but allows rejection when the requester's account is %s",
   async (status, denial) => {
-    const { world, id } = await openRequest();
-    world.accounts.set(ADA, status);
-    expect(await world.approve(id)).toMatchObject({ denial });
-    expect(await world.loadEventTypes(id)).toEqual(['requested']);
-    expect(await world.click(id, GRACE, 'reject')).toHaveProperty('done');
+    const { harness, id } = await openRequest();
+    harness.accounts.set(ADA, status);
+    expect(await harness.approve(id)).toMatchObject({ denial });
+    expect(await harness.loadEventTypes(id)).toEqual(['requested']);
+    expect(await harness.click(id, GRACE, 'reject')).toHaveProperty('done');
   },
 );
 
 it('says that the requester has left Slack when the credential file cannot be delivered to them', async () => {
-  const { world, id } = await openRequest();
-  const request = await world.loadRequest(id);
+  const { harness, id } = await openRequest();
+  const request = await harness.loadRequest(id);
   const client = new WebClient('xoxb-test', {
     fetch: async () => Response.json({ ok: false, error: 'user_disabled' }),
   });
   const file = { name: 'payments.zip', bytes: new Uint8Array() };
   const deliveries = request.spec.migrations
     .flat()
-    .map((move) => createCredentialDelivery(client).deliver(request, move, file, ''));
+    .map((clusterSpec) => createCredentialDelivery(client).deliver(request, clusterSpec, file, ''));
   await expect(Promise.all(deliveries)).rejects.toThrow(PreconditionError);
   await expect(Promise.all(deliveries)).rejects.toThrow(/requester has left Slack/);
 });

@@ -10,19 +10,24 @@ import { ADA, createEngineHarness, GRACE } from '../../support/engine-harness.ts
 
 /** Opens Ada's form for a cluster in the view `V1`. */
 async function openForm({ isAllowed = true } = {}) {
-  const run = await createEngineHarness();
-  onTestFinished(run.close);
-  if (!isAllowed) run.denials.set(`${ADA} as requester`, 'not-on-allowlist');
+  const harness = await createEngineHarness();
+  onTestFinished(harness.close);
+  if (!isAllowed) harness.denials.set(`${ADA} as requester`, 'not-on-allowlist');
   const warn = vi.fn();
   const clients = { interactive: { views: { update: async () => ({}) } } };
-  const shared = { channel: 'C0ONCALL', requiredApprovals: 1, modalSessions: createModalSessionStore() };
-  const bot = { ...shared, engine: run.engine(), log: { warn }, clients } as unknown as SlackContext;
-  await populateForm(bot, 'V1', {
+  const baseContext = { channel: 'C0ONCALL', requiredApprovals: 1, modalSessions: createModalSessionStore() };
+  const slack = {
+    ...baseContext,
+    engine: harness.engine(),
+    log: { warn },
+    clients,
+  } as unknown as SlackContext;
+  await populateForm(slack, 'V1', {
     userId: ADA,
     selection: 'loyalty',
     values: { start: { kind: 'on-approval' } },
   });
-  return { run, bot, warn };
+  return { harness, slack, warn };
 }
 
 it('logs a user who may not open the form', async () => {
@@ -33,20 +38,20 @@ it('logs a user who may not open the form', async () => {
 });
 
 it('logs a submission by a user who lost the permission after opening the form', async () => {
-  const { run, bot, warn } = await openForm();
-  run.denials.set(`${ADA} as requester`, 'not-in-channel');
-  await submitForm(bot, 'V1', bot.modalSessions.get('V1') as FormModel, {});
+  const { harness, slack, warn } = await openForm();
+  harness.denials.set(`${ADA} as requester`, 'not-in-channel');
+  await submitForm(slack, 'V1', slack.modalSessions.get('V1') as FormModel, {});
   expect(warn.mock.calls).toEqual([
     ['refused', { user: ADA, action: 'submit form', reason: 'not-in-channel' }],
   ]);
 });
 
 it("logs a submission of another user's form", async () => {
-  const { bot, warn } = await openForm();
+  const { slack, warn } = await openForm();
   const view = { id: 'V1', blocks: [], title: { text: 'Moveout' }, callback_id: 'form' };
   const submission = { ack: vi.fn(), body: { user: { id: GRACE } }, view };
   await handleModalSubmission(
-    bot,
+    slack,
     submission as unknown as Parameters<typeof handleModalSubmission>[1],
     vi.fn(),
   );

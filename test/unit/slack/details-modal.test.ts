@@ -9,42 +9,45 @@ import {
   UNRESTRICTED_SCHEDULE,
 } from '../../fixtures/requests.ts';
 
-const about = { now: atMinute(9), times: UNRESTRICTED_SCHEDULE };
+const context = { now: atMinute(9), times: UNRESTRICTED_SCHEDULE };
 
-it('what people finish by hand is not called done', () => {
-  const lastLine = (outcome: 'migrated' | 'handed-off') =>
+it('does not summarize a handed-off migration as completed', () => {
+  const formatLastLine = (outcome: 'migrated' | 'handed-off') =>
     formatSummary(
       buildRequest(inFirstMigration({ type: 'ended', outcome }), { exportedInConsole: true }),
-      about,
+      context,
     ).at(-1);
-  expect(lastLine('handed-off')).not.toBe(lastLine('migrated'));
+  expect(formatLastLine('handed-off')).not.toBe(formatLastLine('migrated'));
 });
 
-it('names a host that was down and stays in the old OCP', () => {
-  const move = buildClusterSpec({ hostsToDelete: [], retainedHosts: buildClusterSpec().hostsToDelete });
+it('names a retained host in the summary', () => {
+  const clusterSpec = buildClusterSpec({
+    hostsToDelete: [],
+    retainedHosts: buildClusterSpec().hostsToDelete,
+  });
   const lines = formatSummary(
-    buildRequest(inFirstMigration({ type: 'ended', outcome: 'migrated' }), { migrations: [[move]] }),
-    about,
+    buildRequest(inFirstMigration({ type: 'ended', outcome: 'migrated' }), { migrations: [[clusterSpec]] }),
+    context,
   );
   expect(lines.at(-1)).toMatch(/OCP hz still has payments-a1/);
 });
 
-it('an old copy does not know that the files were sent, so nobody must import them', () => {
-  const arrived = buildRequest(inFirstMigration({ type: 'ended', outcome: 'migrated' }));
-  expect(formatSummary(arrived, about).join('\n')).not.toMatch(/credential files/);
+it('does not mention credential files when no delivery is recorded, as after restoring a backup', () => {
+  const request = buildRequest(inFirstMigration({ type: 'ended', outcome: 'migrated' }));
+  expect(formatSummary(request, context).join('\n')).not.toMatch(/credential files/);
 });
 
 it.each([
   [true, true],
   [undefined, false],
 ] as const)(
-  'names a backup strategy only if it was set from memory (%s)',
+  'names a backup strategy only if it came from an earlier migration (%s)',
   (isFromEarlierMigration, isNamed) => {
     const strategies = [{ tenant: 'pay', summary: 'NFS /obbackup/old', isFromEarlierMigration }];
-    const checked = [{ cluster: { ...TRACKED_CLUSTER, strategies }, followUps: [] }];
-    const arrived = buildRequest(inFirstMigration({ type: 'ended', outcome: 'migrated' }));
+    const checkedClusters = [{ cluster: { ...TRACKED_CLUSTER, strategies }, followUps: [] }];
+    const request = buildRequest(inFirstMigration({ type: 'ended', outcome: 'migrated' }));
     expect(
-      formatSummary(arrived, { ...about, checkedClusters: checked })
+      formatSummary(request, { ...context, checkedClusters })
         .join()
         .includes('/obbackup/old'),
     ).toBe(isNamed);

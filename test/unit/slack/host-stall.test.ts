@@ -12,7 +12,7 @@ import {
   UNRESTRICTED_SCHEDULE,
 } from '../../fixtures/requests.ts';
 
-const about = { now: atMinute(30), times: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 0 } };
+const context = { now: atMinute(30), times: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 0 } };
 const stall: MigrationEvent = {
   type: 'stalled',
   reason: 'hosts-not-deleted',
@@ -22,19 +22,19 @@ const createRequest = (event: MigrationEvent) =>
   buildRequest([{ type: 'approved' }, ...inFirstMigration(...MOVE_OUT_EVENTS, event)]);
 
 it('says that hosts are to be deleted from the inventory, and the cluster is not', () => {
-  expect(formatRequestStatus(createRequest(stall), about).lines).toEqual([
+  expect(formatRequestStatus(createRequest(stall), context).lines).toEqual([
     'OCP hz still lists hosts `payments-a1`, `payments-b1`, so the takeover has not started. In OCP hz, open Hosts and delete these 2 hosts from the inventory. The servers keep running, and Moveout then resumes. Do not delete the cluster.',
   ]);
 });
 
 it('does not claim that the hosts are listed when the inventory is unreadable', () => {
-  const [text] = formatRequestStatus(createRequest({ ...stall, isInventoryUnreadable: true }), about).lines;
+  const [text] = formatRequestStatus(createRequest({ ...stall, isInventoryUnreadable: true }), context).lines;
   expect(text).toMatch(/^Moveout cannot check whether/);
   expect(text).not.toMatch(/delete/i);
 });
 
 it('offers Take Over Anyway as the only button, and not in green', () => {
-  const row = renderCard(createRequest(stall), about).blocks.find((block) => block.type === 'actions');
+  const row = renderCard(createRequest(stall), context).blocks.find((block) => block.type === 'actions');
   expect(row?.elements.filter(({ type }) => type === 'button')).toEqual([
     {
       type: 'button',
@@ -46,7 +46,7 @@ it('offers Take Over Anyway as the only button, and not in green', () => {
 });
 
 it('confirms that two OCPs will have agents on the hosts', () => {
-  expect(formatConfirmation('retry', createRequest(stall), about, [])).toMatch(
+  expect(formatConfirmation('retry', createRequest(stall), context, [])).toMatch(
     /payments-b1\. Two OCPs will then have agents/,
   );
 });

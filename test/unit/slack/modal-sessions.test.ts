@@ -1,4 +1,4 @@
-/** Passwords that were right wait in memory for the others, and go with the form. */
+/** Modal sessions hold verified passwords in memory, belong to one user, and end when the modal closes. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { App } from '@slack/bolt';
@@ -12,44 +12,45 @@ type Submission = Parameters<typeof handleModalSubmission>[1];
 type Listener = (event: object) => Promise<void>;
 
 /** Creates a store in which the user has a form open in the view `V1`. */
-function createStoreWithForm(person: string) {
+function createStoreWithForm(userId: string) {
   const sessions = createModalSessionStore();
-  sessions.set('V1', { userId: person, selection: '' });
+  sessions.set('V1', { userId, selection: '' });
   return sessions;
 }
 
-it('what is kept for a form goes when it is closed', async () => {
+it('deletes the session when its form is closed', async () => {
   const listeners: [unknown, Listener][] = [];
-  const view = (...one: [unknown, Listener]) => listeners.push(one);
+  const view = (...registration: [unknown, Listener]) => listeners.push(registration);
   const modalSessions = createStoreWithForm('U1');
   registerFormListeners(
     { action: () => undefined, view } as unknown as App,
     { modalSessions } as unknown as SlackContext,
   );
-  const [, closed] = listeners.find(([to]) => JSON.stringify(to).includes('view_closed')) ?? [];
-  await closed?.({ ack: async () => undefined, view: { id: 'V1' } });
+  const [, onClosed] =
+    listeners.find(([constraints]) => JSON.stringify(constraints).includes('view_closed')) ?? [];
+  await onClosed?.({ ack: async () => undefined, view: { id: 'V1' } });
   expect(modalSessions.get('V1')).toBeUndefined();
 });
 
-it('nothing holds the passwords of a form that was closed', async () => {
+it('keeps no reference to the passwords of a closed form', async () => {
   const modalSessions = createStoreWithForm('U1');
   const form = new WeakRef(modalSessions.get('V1') ?? expect.unreachable());
   modalSessions.delete('V1');
   setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc');
-  const isForgotten = () => {
-    collect();
+  const collectGarbage = runInNewContext('gc');
+  const isCollected = () => {
+    collectGarbage();
     return form.deref() === undefined;
   };
-  await expect.poll(isForgotten).toBe(true);
+  await expect.poll(isCollected).toBe(true);
 });
 
-it('an answer that takes its time is saved, and not yet done', async () => {
+it('shows a progress message and then "Saved" for a slow submission', async () => {
   vi.useFakeTimers();
-  const shown: unknown[] = [];
-  const views = { update: async ({ view }: { view: unknown }) => shown.push(view) };
+  const responses: unknown[] = [];
+  const views = { update: async ({ view }: { view: unknown }) => responses.push(view) };
   const modalSessions = createStoreWithForm('U1');
-  const bot = { channel: 'C0ONCALL', modalSessions, clients: { interactive: { views } } };
+  const slack = { channel: 'C0ONCALL', modalSessions, clients: { interactive: { views } } };
   const view = {
     id: 'V1',
     title: { text: 'Back to OCP hz' },
@@ -57,39 +58,39 @@ it('an answer that takes its time is saved, and not yet done', async () => {
     state: { values: {} },
   };
   const submission = {
-    ack: async (answer: unknown) => shown.push(answer),
+    ack: async (response: unknown) => responses.push(response),
     body: { user: { id: 'U1' } },
     view,
   };
-  const slow = async () => void (await new Promise((resolve) => setTimeout(resolve, 9_000)));
-  const answered = handleModalSubmission(
-    bot as unknown as SlackContext,
+  const slowHandler = async () => void (await new Promise((resolve) => setTimeout(resolve, 9_000)));
+  const handled = handleModalSubmission(
+    slack as unknown as SlackContext,
     submission as unknown as Submission,
-    slow,
+    slowHandler,
   );
   await vi.advanceTimersByTimeAsync(9_000);
   vi.useRealTimers();
-  await answered;
-  expect(shown.map((one) => JSON.stringify(one))).toEqual([
+  await handled;
+  expect(responses.map((response) => JSON.stringify(response))).toEqual([
     expect.stringContaining('One moment'),
     expect.stringContaining('✓ Saved'),
   ]);
 });
 
-it('what somebody else answers in a modal does not count', async () => {
+it('ignores a submission from a user who does not own the modal', async () => {
   const warn = vi.fn();
-  const bot = {
+  const slack = {
     modalSessions: createStoreWithForm('UBOB'),
     log: { warn },
   } as unknown as SlackContext;
   const view = { id: 'V1', title: { text: 'Approve' }, callback_id: 'card.approve', blocks: [], state: {} };
-  const answered: string[] = [];
+  const decisions: string[] = [];
   const submission = { ack: async () => undefined, body: { user: { id: 'UEVE' } }, view };
   await handleModalSubmission(
-    bot,
+    slack,
     submission as unknown as Submission,
-    async () => void answered.push('approved'),
+    async () => void decisions.push('approved'),
   );
-  expect(answered).toEqual([]);
+  expect(decisions).toEqual([]);
   expect(warn).toHaveBeenCalledWith('refused', expect.objectContaining({ user: 'UEVE' }));
 });

@@ -1,4 +1,4 @@
-/** Text from outside is shown as it is, mentions nobody, and fits. */
+/** Untrusted text is displayed literally, cannot mention anyone, and fits Slack's limits. */
 import { expect, it } from 'vitest';
 import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import type { Json } from '../../../src/simulators/slack/shared/protocol.ts';
@@ -20,12 +20,12 @@ it.each([
   ['*bold* :skull: said', '`*bold* :skull: said`'],
   ['a\nb\r\n\tc\u2028d\u0000', 'a b c d'],
   ['abc\u202egpj.exe', 'abcgpj.exe'],
-])('%j becomes %j', (text, shown) => {
-  expect(escapeText(text)).toBe(shown);
-  expect(stripMrkdwn(shown)).toBe(toSingleLine(text));
+])('escapes %j as %j', (text, formatted) => {
+  expect(escapeText(text)).toBe(formatted);
+  expect(stripMrkdwn(formatted)).toBe(toSingleLine(text));
 });
 
-it('a reason makes no block of its own', () => {
+it('does not let user text open a code block', () => {
   expect(escapeText('Upgrade ```shop:7 moves```')).toBe("`Upgrade '''shop:7 moves'''`");
 });
 
@@ -33,10 +33,10 @@ it.each([
   ['&'.repeat(100), 30],
   ['𝒳'.repeat(100), 31],
   [`:${'a'.repeat(100_000)}`, 20],
-])('a long text is cut with a mark, never within an entity', (text, limit) => {
-  const shown = escapeText(text, limit);
-  expect(getTextLength(stripMrkdwn(shown))).toBeLessThanOrEqual(limit);
-  expect(shown).toMatch(/^:?(&amp;|𝒳|a)+…$/u);
+])('truncates long text with an ellipsis, never inside an entity', (text, limit) => {
+  const formatted = escapeText(text, limit);
+  expect(getTextLength(stripMrkdwn(formatted))).toBeLessThanOrEqual(limit);
+  expect(formatted).toMatch(/^:?(&amp;|𝒳|a)+…$/u);
 });
 
 it.each([
@@ -45,11 +45,11 @@ it.each([
   [formatMention('U0ADA'), '<@U0ADA>'],
   [formatMention('U0ADA> <!here'), 'U0ADA&gt; &lt;!here'],
   [truncate('𝒳𝒳𝒳𝒳', 3), '𝒳𝒳…'],
-])('%s', (shown, wanted) => {
-  expect(shown).toBe(wanted);
+])('formats code, mentions and truncated text: %s', (formatted, expected) => {
+  expect(formatted).toBe(expected);
 });
 
-it('a list that is too long says how much is missing', () => {
+it('reports how many lines of an oversized list were omitted', () => {
   const blocks = buildSections(Array(1_000).fill('x'.repeat(99)), { maxBlocks: 2 });
   expect(blocks).toHaveLength(2);
   for (const { text } of blocks) expect(getTextLength(text?.text ?? '')).toBeLessThanOrEqual(3_000);
@@ -59,14 +59,14 @@ it('a list that is too long says how much is missing', () => {
 it.each([
   [
     '60 long names',
-    Array.from({ length: 60 }, (_, at) => formatCode(`${at} ${'x'.repeat(70)}`)).join(', '),
+    Array.from({ length: 60 }, (_, index) => formatCode(`${index} ${'x'.repeat(70)}`)).join(', '),
     60,
   ],
-  ['one endless word', `⚠ ${'x'.repeat(9_000)}`, 0],
-])('a line that no section takes is broken, but no name in it: %s', (_, line, names) => {
+  ['one very long word', `⚠ ${'x'.repeat(9_000)}`, 0],
+])('splits an oversized line across sections without splitting a name: %s', (_, line, nameCount) => {
   const blocks = buildSections(['first', line, 'last'], { maxBlocks: 10 });
   expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
   const texts = blocks.map(({ text }) => text?.text ?? '');
-  expect(texts.flatMap((text) => text.match(/`\d+ x+`/g) ?? [])).toHaveLength(names);
+  expect(texts.flatMap((text) => text.match(/`\d+ x+`/g) ?? [])).toHaveLength(nameCount);
   expect(texts.at(-1)).toMatch(/last$/);
 });

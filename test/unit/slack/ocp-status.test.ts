@@ -1,4 +1,4 @@
-/** `/moveout status hz` never says Yes wrongly: who believes it deletes an OCP. */
+/** `/moveout status hz` must never wrongly report an OCP as safe to decommission, because users act on it. */
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
@@ -14,83 +14,98 @@ import type { SlackContext } from '../../../src/slack/context.ts';
 import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 import { buildRequest, TRACKED_CLUSTER, UNRESTRICTED_SCHEDULE } from '../../fixtures/requests.ts';
 
-interface Left extends Partial<OcpResources> {
+interface OcpScenario extends Partial<OcpResources> {
   readonly clusters?: readonly ClusterSummary[];
-  /** An open request. */
+  /** The spec of an open request, if there is one. */
   readonly spec?: Partial<RequestSpec>;
-  readonly kept?: Partial<TrackedCluster>;
-  /** What OCP sh has. */
-  readonly moved?: readonly ClusterSummary[];
+  readonly trackedCluster?: Partial<TrackedCluster>;
+  /** The clusters that OCP sh manages. */
+  readonly targetClusters?: readonly ClusterSummary[];
 }
 
-async function answerTo({
+async function runStatusCommand({
   clusters = [],
   spec,
-  kept,
-  moved = [],
-  ...leftovers
-}: Left): Promise<MessageContent> {
+  trackedCluster,
+  targetClusters = [],
+  ...resources
+}: OcpScenario): Promise<MessageContent> {
   const ocp: Partial<OcpClient> = {
     name: 'hz',
     listClusters: async () => clusters,
-    fetchResources: async () => ({ proxies: [], arbitration: [], hosts: [], ...leftovers }),
+    fetchResources: async () => ({ proxies: [], arbitration: [], hosts: [], ...resources }),
   };
-  const open = spec === undefined ? [] : [{ request: buildRequest([], spec) }];
-  const away = { ...TRACKED_CLUSTER, addresses: [], locations: { hz: false } };
-  const world = {
-    ocps: [{ name: 'sh', listClusters: async () => moved }],
-    requestStore: { listActive: async () => open },
+  const activeRequests = spec === undefined ? [] : [{ request: buildRequest([], spec) }];
+  const movedOutCluster = { ...TRACKED_CLUSTER, addresses: [], locations: { hz: false } };
+  const engine = {
+    ocps: [{ name: 'sh', listClusters: async () => targetClusters }],
+    requestStore: { listActive: async () => activeRequests },
     clock: { now: () => new Date() },
     followUpCache: createFollowUpCache(),
     runtimeStates: createRuntimeStateStore(),
     internalErrors: { isBlocking: () => false },
     durationHistory: createDurationHistory(),
     schedulePolicy: UNRESTRICTED_SCHEDULE,
-    trackedClusters: { list: () => (kept === undefined ? [] : [{ ...away, ...kept }]) },
+    trackedClusters: {
+      list: () => (trackedCluster === undefined ? [] : [{ ...movedOutCluster, ...trackedCluster }]),
+    },
     ocpRecords: { list: () => [] },
   };
   return handleOcpStatusCommand(
-    { engine: world, fetchCardLink: async () => undefined } as unknown as SlackContext,
+    { engine, fetchCardLink: async () => undefined } as unknown as SlackContext,
     ocp as OcpClient,
   );
 }
 
-const carries = (type: string) => ({
+const withHostService = (type: string) => ({
   hosts: [{ name: 'a1', address: '10.0.0.1', services: [{ type, name: 'shop:7' }] }],
 });
 
-const OWN = { ...ORDERS_CLUSTER, id: 'CL-1', isMetadataCluster: true, locations: { hz: true } } as const;
+const METADATA_CLUSTER = {
+  ...ORDERS_CLUSTER,
+  id: 'CL-1',
+  isMetadataCluster: true,
+  locations: { hz: true },
+} as const;
 
-it.each<[string, Left, RegExp]>([
-  ['nothing', {}, /Yes:/],
-  ['one cluster, which may be its own', { clusters: [ORDERS_CLUSTER] }, /orders:1002.*Yes, if/],
+it.each<[string, OcpScenario, RegExp]>([
+  ['no remaining resources', {}, /Yes:/],
+  ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, /orders:1002.*Yes, if/],
   [
-    'one cluster, which it has refused to let go',
-    { clusters: [ORDERS_CLUSTER], kept: OWN },
+    'only its known metadata cluster',
+    { clusters: [ORDERS_CLUSTER], trackedCluster: METADATA_CLUSTER },
     /Yes: only orders:1002/,
   ],
   ['two clusters', { clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, obClusterId: 9 }] }, /Not yet/],
-  ['the record of one that left', { clusters: [{ ...ORDERS_CLUSTER, status: 'MOVED_OUT' }] }, /Yes:/],
+  [
+    'only the record of a moved-out cluster',
+    { clusters: [{ ...ORDERS_CLUSTER, status: 'MOVED_OUT' }] },
+    /Yes:/,
+  ],
   ['an OBProxy', { proxies: [{ name: 'odp', serves: [] }] }, /Not yet/],
-  ['a cluster that our user does not see', carries('OB_CLUSTER'), /Not yet/],
-  ['an OBProxy that our user does not see', carries('OB_PROXY'), /Not yet/],
-  ['arbitration services that it does not tell', { arbitration: undefined }, /Yes, if/],
-  ['a cluster that may come back', { spec: { source: 'hz' } }, /Not yet/],
-  ['one on its way into it', { spec: { source: 'sh', target: 'hz' } }, /Not yet/],
-  ['one between two others', { spec: { source: 'sh', target: 'bj' } }, /Yes:/],
-  ['one that left it, and that no OCP has', { kept: {} }, /Not yet/],
-  ['one that left another OCP', { kept: { source: 'sh' } }, /Yes:/],
-  ['one that somebody knows in another OCP', { kept: { externalOcp: { ocp: 'bj', by: 'U0ADA' } } }, /Yes:/],
-])('what is left: %s', async (_, left, answer) => {
-  expect((await answerTo(left)).text).toMatch(answer);
+  ["a cluster that Moveout's user cannot see", withHostService('OB_CLUSTER'), /Not yet/],
+  ["an OBProxy that Moveout's user cannot see", withHostService('OB_PROXY'), /Not yet/],
+  ['unknown arbitration services', { arbitration: undefined }, /Yes, if/],
+  ['an open request as the source', { spec: { source: 'hz' } }, /Not yet/],
+  ['an open request as the target', { spec: { source: 'sh', target: 'hz' } }, /Not yet/],
+  ['an open request between two other OCPs', { spec: { source: 'sh', target: 'bj' } }, /Yes:/],
+  ['a moved-out cluster that is unmanaged', { trackedCluster: {} }, /Not yet/],
+  ['an unmanaged cluster from another OCP', { trackedCluster: { source: 'sh' } }, /Yes:/],
+  [
+    'a moved-out cluster that an external OCP manages',
+    { trackedCluster: { externalOcp: { ocp: 'bj', by: 'U0ADA' } } },
+    /Yes:/,
+  ],
+])('reports whether an OCP can be decommissioned with %s', async (_, scenario, expected) => {
+  expect((await runStatusCommand(scenario)).text).toMatch(expected);
 });
 
-it.each<[string, Left]>([
-  ['another OCP', { moved: [{ ...ORDERS_CLUSTER, ocp: 'sh', addresses: ['10.0.0.1'] }] }],
-  ['no OCP yet', { kept: { name: 'orders', obClusterId: 1002, addresses: ['10.0.0.1'] } }],
-])('a host that was down when its cluster moved still belongs to it, in %s', async (_, left) => {
+it.each<[string, OcpScenario]>([
+  ['managed by another OCP', { targetClusters: [{ ...ORDERS_CLUSTER, ocp: 'sh', addresses: ['10.0.0.1'] }] }],
+  ['unmanaged', { trackedCluster: { name: 'orders', obClusterId: 1002, addresses: ['10.0.0.1'] } }],
+])('attributes a retained host to its cluster when the cluster is %s', async (_, scenario) => {
   const hosts = [{ name: 'orders-a1', address: '10.0.0.1', services: [] }];
-  const answer = await answerTo({ hosts, ...left });
-  expect(JSON.stringify(answer.blocks)).toMatch(/orders-a1 \(of orders:1002\)/);
-  expect(JSON.stringify(answer.blocks)).not.toMatch(/without a cluster/);
+  const response = await runStatusCommand({ hosts, ...scenario });
+  expect(JSON.stringify(response.blocks)).toMatch(/orders-a1 \(of orders:1002\)/);
+  expect(JSON.stringify(response.blocks)).not.toMatch(/without a cluster/);
 });

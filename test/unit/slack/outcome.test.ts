@@ -1,4 +1,4 @@
-/** A request that has ended says where its clusters are by now, not where it took them. */
+/** The status of a finished request shows where its clusters are now, even if they have moved again. */
 import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import type { EventBody } from '../../../src/domain/request/events.ts';
@@ -13,28 +13,31 @@ import {
 
 const NAMES = ['payments', 'loyalty', 'orders'];
 
-function headline(count: number, changes: Readonly<Record<string, Partial<TrackedCluster>>>): string {
-  const ended = NAMES.slice(0, count).map(
+function formatStatusText(
+  count: number,
+  overrides: Readonly<Record<string, Partial<TrackedCluster>>>,
+): string {
+  const endedEvents = NAMES.slice(0, count).map(
     (_, migration): EventBody => ({ migration, type: 'ended', outcome: 'migrated' }),
   );
   const migrations = NAMES.slice(0, count).map((name, id) => [buildClusterSpec({ id, name })]);
-  const request = buildRequest([{ type: 'approved' }, ...ended], { migrations });
-  const checked = NAMES.map((name) => ({
+  const request = buildRequest([{ type: 'approved' }, ...endedEvents], { migrations });
+  const checkedClusters = NAMES.map((name) => ({
     followUps: [],
     cluster: {
       ...TRACKED_CLUSTER,
       id: `CL-${name}`,
       name,
       locations: { hz: false, sh: true },
-      ...changes[name],
+      ...overrides[name],
     },
   }));
-  const said = formatRequestStatus(request, {
+  const status = formatRequestStatus(request, {
     now: atMinute(9),
     times: UNRESTRICTED_SCHEDULE,
-    checkedClusters: checked,
+    checkedClusters,
   });
-  return [said.headline, ...said.lines].join(' ');
+  return [status.headline, ...status.lines].join(' ');
 }
 
 it.each<[string, number, Readonly<Record<string, Partial<TrackedCluster>>>, RegExp]>([
@@ -53,17 +56,17 @@ it.each<[string, number, Readonly<Record<string, Partial<TrackedCluster>>>, RegE
     /^3 clusters/,
   ],
   [
-    'a later request was cancelled',
+    'a later request was canceled',
     3,
     { loyalty: { request: 'MO-B', source: 'sh', locations: { sh: true } } },
     /^3 clusters/,
   ],
   [
-    'somebody has moved one in a console',
+    'someone has moved one in the OCP console',
     3,
     { orders: { locations: { sh: false, bj: true } } },
     /^2 of 3 .*orders/,
   ],
-])('%s', (_, count, changes, text) => {
-  expect(headline(count, changes)).toMatch(text);
+])('shows the current location of migrated clusters when %s', (_, count, overrides, expected) => {
+  expect(formatStatusText(count, overrides)).toMatch(expected);
 });

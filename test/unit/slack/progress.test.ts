@@ -1,4 +1,4 @@
-/** The steps in the thread: each is ticked only when it was seen, and a stop is marked at its step. */
+/** The progress message marks a step as done only once it was observed, and marks a stall at its step. */
 import { expect, it } from 'vitest';
 import type { Task } from '../../../src/domain/cluster/task.ts';
 import type { MigrationEvent } from '../../../src/domain/request/events.ts';
@@ -12,11 +12,11 @@ import {
   TAKEOVER_EVENTS,
 } from '../../fixtures/requests.ts';
 
-const began: MigrationEvent = { type: 'started', clusters: [PAYMENTS], remainingHosts: [] };
-const sent = MOVE_OUT_EVENTS.slice(0, 2);
-const succeeded = MOVE_OUT_EVENTS.slice(0, 3);
-const hostStays: MigrationEvent = { type: 'stalled', reason: 'hosts-not-deleted', hosts: ['payments-a1'] };
-const givenUp: MigrationEvent = {
+const started: MigrationEvent = { type: 'started', clusters: [PAYMENTS], remainingHosts: [] };
+const acceptedEvents = MOVE_OUT_EVENTS.slice(0, 2);
+const succeededEvents = MOVE_OUT_EVENTS.slice(0, 3);
+const hostStall: MigrationEvent = { type: 'stalled', reason: 'hosts-not-deleted', hosts: ['payments-a1'] };
+const abandonSource: MigrationEvent = {
   type: 'recovery-chosen',
   action: 'roll-forward',
   locations: {},
@@ -24,16 +24,19 @@ const givenUp: MigrationEvent = {
   isOcpAbandoned: true,
 };
 
-/** The marks of the steps Gone from the list, and Hosts. */
-function marks(events: readonly MigrationEvent[], migrations = [[buildClusterSpec()]]): string {
+/**
+ * Returns the icons of the two steps in the source: the cluster disappears from the list, and its hosts are
+ * deleted.
+ */
+function getSourceStepIcons(events: readonly MigrationEvent[], migrations = [[buildClusterSpec()]]): string {
   const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)], { migrations });
-  const own = formatProgress(request, 0, {}).filter((line) => line.includes('OCP hz'));
-  return own.map((line) => line.split(' ')[0]).join(' ');
+  const sourceLines = formatProgress(request, 0, {}).filter((line) => line.includes('OCP hz'));
+  return sourceLines.map((line) => line.split(' ')[0]).join(' ');
 }
 
 it.each<[string, readonly MigrationEvent[], string]>([
-  ['the task has succeeded, and the list was not read', succeeded, '▶ ·'],
-  ['a host was not deleted', [...MOVE_OUT_EVENTS, hostStays], '✓ ❌'],
+  ['the task has succeeded, and the list was not read', succeededEvents, '▶ ·'],
+  ['a host was not deleted', [...MOVE_OUT_EVENTS, hostStall], '✓ ❌'],
   ['the hosts are being deleted', MOVE_OUT_EVENTS, '✓ ▶'],
   [
     'the hosts were deleted',
@@ -42,27 +45,29 @@ it.each<[string, readonly MigrationEvent[], string]>([
   ],
   [
     'version 1.0.0 recorded that the hosts were deleted',
-    [...succeeded, { type: 'hosts-deleted', remainingHosts: [] }, { type: 'operation-confirmed' }],
+    [...succeededEvents, { type: 'hosts-deleted', remainingHosts: [] }, { type: 'operation-confirmed' }],
     '✓ ✓',
   ],
   [
-    'people have gone on without the old OCP',
-    [...sent, { type: 'stalled', reason: 'unreachable' }, givenUp],
+    'an operator has abandoned the unreachable source',
+    [...acceptedEvents, { type: 'stalled', reason: 'unreachable' }, abandonSource],
     '',
   ],
-])('%s', (_, events, expected) => {
-  expect(marks([began, ...events])).toBe(expected);
+])('marks the steps in the source when %s', (_, events, expected) => {
+  expect(getSourceStepIcons([started, ...events])).toBe(expected);
 });
 
-it('a host of the standby was not deleted, and its primary has not left', () => {
-  const events = [{ ...began, clusters: [PAYMENTS, 'primary:1001'] }, ...MOVE_OUT_EVENTS, hostStays];
-  expect(marks(events, [[buildClusterSpec(), buildClusterSpec({ name: 'primary' })]])).toBe('· ❌');
+it("marks only the host step as failed when a standby's host remains and the primary has not moved out", () => {
+  const events = [{ ...started, clusters: [PAYMENTS, 'primary:1001'] }, ...MOVE_OUT_EVENTS, hostStall];
+  expect(getSourceStepIcons(events, [[buildClusterSpec(), buildClusterSpec({ name: 'primary' })]])).toBe(
+    '· ❌',
+  );
 });
 
 it.each([
-  ['its own', 9, true],
-  ['that of the move-out', 8, false],
-])('while the new OCP takes it over, the steps of a task are shown: %s', (_, id, isShown) => {
+  ['the takeover task', 9, true],
+  ['the move-out task', 8, false],
+])("shows only the takeover's subtasks during a takeover, given %s", (_, id, isShown) => {
   const request = buildRequest([
     { type: 'approved' },
     ...inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, 2)),

@@ -1,4 +1,4 @@
-/** What is posted in the thread of a request. */
+/** The messages that the publisher posts in a request's thread. */
 import { afterEach, expect, it } from 'vitest';
 import { StorageError } from '../../../src/ports/errors.ts';
 import type { SlackContext } from '../../../src/slack/context.ts';
@@ -6,11 +6,14 @@ import { createPublisher } from '../../../src/slack/thread/publisher.ts';
 import { ADA, createEngineHarness, type EngineHarness, GRACE } from '../../support/engine-harness.ts';
 import { moveOutManually } from '../../support/scenarios.ts';
 
-let run: EngineHarness;
-afterEach(() => run.close());
+let harness: EngineHarness;
+afterEach(() => harness.close());
 
-/** Gives the texts of the posted messages, and how many of them go before those of other requests. */
-function publisher(world: Partial<SlackContext['engine']> = {}) {
+/**
+ * Creates a publisher that records the text of every posted message, and separately that of the urgent
+ * ones.
+ */
+function createTestPublisher(engineOverrides: Partial<SlackContext['engine']> = {}) {
   const posted: string[] = [];
   const urgent: string[] = [];
   const queue: Parameters<typeof createPublisher>[1] = {
@@ -22,77 +25,82 @@ function publisher(world: Partial<SlackContext['engine']> = {}) {
     edit: async () => ({ ok: true }),
     stop: () => undefined,
   };
-  const bot = { engine: { ...run.engine(), ...world }, channel: 'C0ONCALL' } as unknown as SlackContext;
-  return { publish: createPublisher(bot, queue), posted, urgent };
+  const slack = {
+    engine: { ...harness.engine(), ...engineOverrides },
+    channel: 'C0ONCALL',
+  } as unknown as SlackContext;
+  return { publish: createPublisher(slack, queue), posted, urgent };
 }
 
-it('what a full disk did not take is saved later: else the request is never archived', async () => {
-  run = await createEngineHarness();
-  const id = await run.submitMoveOut('payments');
+it('saves the cursor after a storage failure has ended, so that the request can be archived', async () => {
+  harness = await createEngineHarness();
+  const id = await harness.submitMoveOut('payments');
   let isFull = true;
-  const { requestStore: store } = run.engine();
-  const saveCursor: typeof store.saveCursor = async (...cursor) => {
+  const { requestStore } = harness.engine();
+  const saveCursor: typeof requestStore.saveCursor = async (...args) => {
     if (isFull) throw new StorageError('The disk is full.');
-    return store.saveCursor(...cursor);
+    return requestStore.saveCursor(...args);
   };
-  const { publish, urgent } = publisher({ requestStore: { ...store, saveCursor } });
+  const { publish, urgent } = createTestPublisher({ requestStore: { ...requestStore, saveCursor } });
   await publish(id);
   isFull = false;
   await publish(id);
-  expect((await store.loadCursor(id)).postedSeq).toBe(1);
+  expect((await requestStore.loadCursor(id)).postedSeq).toBe(1);
   expect(urgent).toEqual([]);
 });
 
-it('what a request says while it stands still goes before the news of others', async () => {
-  run = await createEngineHarness();
-  const id = await run.submitApprovedMigration([['logistics:1005'], ['payments:1001']]);
-  await run.run(id);
-  const { publish, posted, urgent } = publisher();
+it('posts the messages of a stalled request as urgent', async () => {
+  harness = await createEngineHarness();
+  const id = await harness.submitApprovedMigration([['logistics:1005'], ['payments:1001']]);
+  await harness.run(id);
+  const { publish, posted, urgent } = createTestPublisher();
   await publish(id);
   expect(urgent.length).toBeGreaterThan(1);
   expect(urgent).toEqual(posted);
 });
 
-it('once the cluster that stood still is finished by hand, its request waits like others', async () => {
-  run = await createEngineHarness();
-  const id = await run.submitApprovedMigration([['logistics:1005'], ['payments:1001']]);
-  await run.run(id);
-  await run.click(id, GRACE, 'hand-off');
-  await run.click(id, GRACE, 'resume');
-  const { publish, posted, urgent } = publisher();
+it('stops posting as urgent once the stalled migration is handed off', async () => {
+  harness = await createEngineHarness();
+  const id = await harness.submitApprovedMigration([['logistics:1005'], ['payments:1001']]);
+  await harness.run(id);
+  await harness.click(id, GRACE, 'hand-off');
+  await harness.click(id, GRACE, 'resume');
+  const { publish, posted, urgent } = createTestPublisher();
   await publish(id);
   expect(posted.length).toBeGreaterThan(0);
   expect(urgent).toEqual([]);
 });
 
 it('alerts the operators once when the card cannot be rendered', async () => {
-  run = await createEngineHarness();
-  const id = await run.submitApprovedMigration(['payments']);
-  const all = () => {
+  harness = await createEngineHarness();
+  const id = await harness.submitApprovedMigration(['payments']);
+  const throwBug = () => {
     throw new TypeError('injected bug');
   };
-  const { publish, posted } = publisher({ ocpRecords: { ...run.engine().ocpRecords, list: all } });
+  const { publish, posted } = createTestPublisher({
+    ocpRecords: { ...harness.engine().ocpRecords, list: throwBug },
+  });
   await expect(publish(id)).rejects.toThrow(TypeError);
   await expect(publish(id)).rejects.toThrow(TypeError);
   expect(posted).toEqual([expect.stringMatching(new RegExp(`<@${GRACE}>.*internal error`))]);
 });
 
 it('confirms where a canceled cluster is before it posts the closing message', async () => {
-  run = await createEngineHarness();
-  const id = await run.submitApprovedMigration(
+  harness = await createEngineHarness();
+  const id = await harness.submitApprovedMigration(
     ['payments'],
     {},
     { start: { kind: 'at', at: '2026-11-09T10:00:00.000Z' } },
   );
-  await run.tick(id);
-  const { publish, posted } = publisher();
+  await harness.tick(id);
+  const { publish, posted } = createTestPublisher();
   await publish(id);
-  await moveOutManually(run.hz, 'payments:1001');
-  await run.click(id, ADA, 'cancel');
+  await moveOutManually(harness.hz, 'payments:1001');
+  await harness.click(id, ADA, 'cancel');
   posted.length = 0;
   expect(await publish(id)).toBeInstanceOf(Date);
   expect(posted).toEqual([]);
-  run.advanceClock(60_000);
+  harness.advanceClock(60_000);
   await publish(id);
   expect(posted).toEqual([expect.stringContaining('No OCP watches payments')]);
   expect(posted.join()).not.toMatch(/stays in|Backups are on/);

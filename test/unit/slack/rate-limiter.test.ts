@@ -1,12 +1,15 @@
-/** Messages whose answer was lost are probably there; those that Slack refused for now come later. */
+/** The message queue counts a message with a lost response as sent, and retries rate-limited messages. */
 import { LogLevel, WebClient } from '@slack/web-api';
 import { expect, it, onTestFinished } from 'vitest';
 import { createMessageQueue } from '../../../src/slack/client/rate-limiter.ts';
 
 const message = () => ({ text: 'Can you approve?', blocks: [] });
 
-/** Posts to a Slack that gives `first` to the first call, and takes all others; gives when each came. */
-function queueOf(minuteMs: number, first: () => Response) {
+/**
+ * Creates a queue whose first Slack call gets `firstResponse`, while all later calls succeed. `sent`
+ * records the time of each call.
+ */
+function createTestQueue(minuteMs: number, firstResponse: () => Response) {
   const sent: number[] = [];
   const client = new WebClient('xoxb-test', {
     retryConfig: { retries: 0 },
@@ -14,63 +17,63 @@ function queueOf(minuteMs: number, first: () => Response) {
     logLevel: LogLevel.ERROR,
     fetch: async () => {
       sent.push(performance.now());
-      return sent.length === 1 ? first() : Response.json({ ok: true, ts: '1.2' });
+      return sent.length === 1 ? firstResponse() : Response.json({ ok: true, ts: '1.2' });
     },
   });
   return { sent, ...createMessageQueue(client, minuteMs) };
 }
 
 it.each([
-  ['waits a minute after a lost answer', 'ECONNRESET', 600, true],
-  ['does not wait when Slack got nothing', 'ECONNREFUSED', 30_000, false],
-])('the next message %s', async (_, code, minuteMs, isLate) => {
-  const { post, sent } = queueOf(minuteMs, () => {
+  ['waits a minute after a lost response', 'ECONNRESET', 600, true],
+  ['does not wait when the request never reached Slack', 'ECONNREFUSED', 30_000, false],
+])('the next message %s', async (_, code, minuteMs, isDelayed) => {
+  const { post, sent } = createTestQueue(minuteMs, () => {
     throw new TypeError('fetch failed', { cause: Object.assign(new Error('No details.'), { code }) });
   });
   await expect(post('C0ONCALL', message)).rejects.toThrow('fetch failed');
   await post('C0ONCALL', message);
-  const [first = 0, second = 0] = sent;
-  expect(second - first > minuteMs / 2).toBe(isLate);
+  const [firstMs = 0, secondMs = 0] = sent;
+  expect(secondMs - firstMs > minuteMs / 2).toBe(isDelayed);
 });
 
-it('trouble goes first, also what became urgent while it waited', async () => {
-  const { post } = queueOf(300, () => Response.json({ ok: true, ts: '1.2' }));
+it('sends urgent messages first, including one that became urgent while queued', async () => {
+  const { post } = createTestQueue(300, () => Response.json({ ok: true, ts: '1.2' }));
   const order: string[] = [];
-  const urgent = new Set(['alarm']);
+  const urgent = new Set(['alert']);
   const send = (text: string) =>
     post('C0ONCALL', message, undefined, () => urgent.has(text)).then(() => order.push(text));
-  const sent = ['first', 'second', 'third', 'stops', 'alarm'].map(send);
-  await sent[0];
-  urgent.add('stops');
-  await Promise.all(sent);
-  expect(order).toEqual(['alarm', 'first', 'stops', 'second', 'third']);
+  const posts = ['first', 'second', 'third', 'stall', 'alert'].map(send);
+  await posts[0];
+  urgent.add('stall');
+  await Promise.all(posts);
+  expect(order).toEqual(['alert', 'first', 'stall', 'second', 'third']);
 });
 
-it('what waits at the end of the process fails', async () => {
-  const { post, stop } = queueOf(60_000, () => Response.json({ ok: true, ts: '1.2' }));
+it('rejects queued messages on shutdown', async () => {
+  const { post, stop } = createTestQueue(60_000, () => Response.json({ ok: true, ts: '1.2' }));
   await post('C0ONCALL', message);
   const waiting = [false, true].map((isUrgent) => post('C0ONCALL', message, undefined, () => isUrgent));
   stop();
-  const ends = await Promise.allSettled(waiting);
-  expect(ends.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
+  const results = await Promise.allSettled(waiting);
+  expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
 });
 
-it('Node warns of nothing when many messages wait', async () => {
+it('causes no Node.js warning when many messages are queued', async () => {
   const warnings: Error[] = [];
-  const note = (warning: Error) => warnings.push(warning);
-  process.on('warning', note);
-  onTestFinished(() => void process.off('warning', note));
-  const { post } = queueOf(60, () => Response.json({ ok: true, ts: '1.2' }));
+  const recordWarning = (warning: Error) => warnings.push(warning);
+  process.on('warning', recordWarning);
+  onTestFinished(() => void process.off('warning', recordWarning));
+  const { post } = createTestQueue(60, () => Response.json({ ok: true, ts: '1.2' }));
   await Promise.all(Array.from({ length: 12 }, () => post('C0ONCALL', message)));
   expect(warnings).toEqual([]);
 });
 
-it('a message that is one too many for Slack comes when Slack says', async () => {
-  const { post, sent } = queueOf(
+it('retries a rate-limited message after the Retry-After delay', async () => {
+  const { post, sent } = createTestQueue(
     60,
     () => new Response('', { status: 429, headers: { 'retry-after': '1' } }),
   );
   await expect(post('C0ONCALL', message)).resolves.toBe('1.2');
-  const [first = 0, second = 0] = sent;
-  expect(second - first).toBeGreaterThan(990);
+  const [firstMs = 0, secondMs = 0] = sent;
+  expect(secondMs - firstMs).toBeGreaterThan(990);
 });

@@ -1,4 +1,4 @@
-/** The first line of a card says who watches the database, and never more than is known. */
+/** The headline of a stalled migration calls a cluster unmanaged only when that is certain. */
 import { expect, it } from 'vitest';
 import type { ClusterLocations, MigrationEvent } from '../../../src/domain/request/events.ts';
 import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
@@ -13,50 +13,50 @@ import {
   UNRESTRICTED_SCHEDULE,
 } from '../../fixtures/requests.ts';
 
-const UNWATCHED = /no OCP watches/i;
-const taken: readonly MigrationEvent[] = [
+const UNMANAGED_PATTERN = /no OCP watches/i;
+const takeoverAccepted: readonly MigrationEvent[] = [
   ...MOVE_OUT_EVENTS,
   { type: 'operation-intended', intent: TAKEOVER_OPERATION, lastTaskId: 0 },
   { type: 'operation-accepted', taskId: 9 },
 ];
-const silent: MigrationEvent = { type: 'stalled', reason: 'unreachable' };
-const refused: MigrationEvent = { type: 'operation-rejected', failure: { message: 'No.' } };
-const movedAway: MigrationEvent = {
+const unreachable: MigrationEvent = { type: 'stalled', reason: 'unreachable' };
+const rejected: MigrationEvent = { type: 'operation-rejected', failure: { message: 'No.' } };
+const movedExternally: MigrationEvent = {
   type: 'stalled',
   reason: 'moved-externally',
   locations: { [PAYMENTS]: 'none' },
 };
 
-function headline(events: readonly MigrationEvent[], locations: ClusterLocations = {}): string {
-  const about = {
+function formatHeadline(events: readonly MigrationEvent[], locations: ClusterLocations = {}): string {
+  const context = {
     now: atMinute(20),
     times: UNRESTRICTED_SCHEDULE,
     getRuntime: () => ({ locations, inconclusiveOcps: ['sh'] }),
   };
-  return formatRequestStatus(buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)]), about)
+  return formatRequestStatus(buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)]), context)
     .headline;
 }
 
 it.each<[string, readonly MigrationEvent[], ClusterLocations, boolean]>([
-  ['the new OCP has refused it', [...taken, refused], {}, true],
+  ['the target rejected the takeover', [...takeoverAccepted, rejected], {}, true],
   [
-    'its take-over has succeeded, and the new OCP does not show it',
-    [...taken, { type: 'operation-succeeded' }, silent],
+    'the takeover succeeded but the target is unreachable',
+    [...takeoverAccepted, { type: 'operation-succeeded' }, unreachable],
     {},
     false,
   ],
-  ['somebody took it away before its night, and may have deleted it', [movedAway], {}, false],
-  ['a third OCP has it', [...taken, refused], { [PAYMENTS]: 'other' }, false],
-])('%s', (_, events, places, isUnmanaged) => {
-  expect(UNWATCHED.test(headline(events, places))).toBe(isUnmanaged);
+  ['someone moved or deleted it before the scheduled start', [movedExternally], {}, false],
+  ['a third OCP manages it', [...takeoverAccepted, rejected], { [PAYMENTS]: 'other' }, false],
+])('calls a cluster unmanaged only if that is certain: %s', (_, events, locations, isUnmanaged) => {
+  expect(UNMANAGED_PATTERN.test(formatHeadline(events, locations))).toBe(isUnmanaged);
 });
 
-it('Finish by Hand is no end: people read which task has failed', () => {
+it('still names the failed task after a handoff', () => {
   const failed: readonly MigrationEvent[] = [
     { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
     { type: 'operation-accepted', taskId: 1003 },
     { type: 'stalled', reason: 'task-failed' },
     { type: 'ended', outcome: 'handed-off' },
   ];
-  expect(headline(failed)).toMatch(/task 1003/i);
+  expect(formatHeadline(failed)).toMatch(/task 1003/i);
 });

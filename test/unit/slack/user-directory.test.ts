@@ -1,4 +1,7 @@
-/** Who somebody is, by what Slack answers. What it leaves out is not known, and that is no yes. */
+/**
+ * Role checks against Slack's responses. A missing field makes the result unknown, which never grants
+ * access.
+ */
 import { WebClient } from '@slack/web-api';
 import { expect, it } from 'vitest';
 import { createUserDirectory } from '../../../src/slack/users/user-directory.ts';
@@ -11,21 +14,24 @@ const MEMBER = {
   is_restricted: false,
   is_ultra_restricted: false,
 };
-const without = (name: keyof typeof MEMBER) => ({ user: { ...MEMBER, [name]: undefined } });
+const omitUserField = (name: keyof typeof MEMBER) => ({ user: { ...MEMBER, [name]: undefined } });
 
-type Answers = Readonly<Record<string, object>>;
+type SlackResponses = Readonly<Record<string, object>>;
 
-/** Slack's answers by method, beside those of a full member who is in the channel and in the group. */
-function peopleBy(answers: Answers) {
-  const all = (): Answers => ({
+/**
+ * Creates a directory whose Slack responses describe a full member of the channel and the group, unless
+ * `responses` overrides a method.
+ */
+function createTestDirectory(responses: SlackResponses) {
+  const getResponses = (): SlackResponses => ({
     'conversations.members': { members: ['U0GRACE'] },
     'users.info': { user: MEMBER },
     'usergroups.users.list': { users: ['U0GRACE'] },
-    ...answers,
+    ...responses,
   });
   const client = new WebClient('xoxb-test', {
     retryConfig: { retries: 0 },
-    fetch: async (url) => Response.json({ ok: true, ...all()[String(url).split('/').at(-1) ?? ''] }),
+    fetch: async (url) => Response.json({ ok: true, ...getResponses()[String(url).split('/').at(-1) ?? ''] }),
   });
   const approvers = { people: [], groups: ['S0DBA'] };
   return createUserDirectory(client, {
@@ -35,34 +41,38 @@ function peopleBy(answers: Answers) {
   });
 }
 
-it.each<[string, Answers, string | undefined]>([
+it.each<[string, SlackResponses, string | undefined]>([
   ['a full member', {}, undefined],
   ['a guest', { 'users.info': { user: { ...MEMBER, is_restricted: true } } }, 'not-full-member'],
-  ['somebody who has left', { 'users.info': { user: { deleted: true } } }, 'not-full-member'],
-  ['of another workspace', { 'users.info': { user: { ...MEMBER, team_id: 'T0OTHER' } } }, 'not-full-member'],
-  ['no user in the answer', { 'users.info': {} }, 'unknown'],
-  ['whether somebody has left is missing', { 'users.info': without('deleted') }, 'unknown'],
-  ['whether a guest is missing', { 'users.info': without('is_restricted') }, 'unknown'],
-  ['the workspace is missing', { 'users.info': without('team_id') }, 'unknown'],
-  ['no members in the answer', { 'conversations.members': { members: undefined } }, 'unknown'],
-  ['no people in the group', { 'usergroups.users.list': { users: undefined } }, 'unknown'],
-])('%s', async (_, answers, expected) => {
-  expect(await peopleBy(answers).checkRole('U0GRACE', 'approver')).toBe(expected);
+  ['a deactivated user', { 'users.info': { user: { deleted: true } } }, 'not-full-member'],
+  [
+    'a user of another workspace',
+    { 'users.info': { user: { ...MEMBER, team_id: 'T0OTHER' } } },
+    'not-full-member',
+  ],
+  ['a response without a user', { 'users.info': {} }, 'unknown'],
+  ['a user without `deleted`', { 'users.info': omitUserField('deleted') }, 'unknown'],
+  ['a user without `is_restricted`', { 'users.info': omitUserField('is_restricted') }, 'unknown'],
+  ['a user without `team_id`', { 'users.info': omitUserField('team_id') }, 'unknown'],
+  ['a response without channel members', { 'conversations.members': { members: undefined } }, 'unknown'],
+  ['a response without group members', { 'usergroups.users.list': { users: undefined } }, 'unknown'],
+])('checks the approver role given %s', async (_, responses, expected) => {
+  expect(await createTestDirectory(responses).checkRole('U0GRACE', 'approver')).toBe(expected);
 });
 
-it('who has just left the channel may not approve any more', async () => {
-  const answers: Record<string, object> = {};
-  const people = peopleBy(answers);
-  expect(await people.checkRole('U0GRACE', 'approver')).toBeUndefined();
-  answers['conversations.members'] = { members: [] };
-  await expect.poll(() => people.checkRole('U0GRACE', 'approver'), { timeout: 3_000 }).toBe('not-in-channel');
+it('denies approval to a user who has just left the channel', async () => {
+  const responses: Record<string, object> = {};
+  const users = createTestDirectory(responses);
+  expect(await users.checkRole('U0GRACE', 'approver')).toBeUndefined();
+  responses['conversations.members'] = { members: [] };
+  await expect.poll(() => users.checkRole('U0GRACE', 'approver'), { timeout: 3_000 }).toBe('not-in-channel');
 });
 
 it.each<[string, object]>([
   ['active', { user: MEMBER }],
   ['deactivated', { user: { deleted: true } }],
-  ['unknown', without('deleted')],
+  ['unknown', omitUserField('deleted')],
   ['unknown', { ok: false, error: 'internal_error' }],
 ])('reports an account as %s when Slack responds with %j', async (status, response) => {
-  expect(await peopleBy({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
+  expect(await createTestDirectory({ 'users.info': response }).fetchAccountStatus('U0GRACE')).toBe(status);
 });
