@@ -10,7 +10,7 @@ import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import { canHaveFollowUps, checkLocations } from '../../engine/follow-up/follow-up-checker.ts';
 import { deriveWarnings } from '../../engine/migration/warnings.ts';
 import { getTimeAfter } from '../../engine/time.ts';
-import { OperationalError, StorageError } from '../../ports/errors.ts';
+import { OperationalError } from '../../ports/errors.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import { buildSections, type MessageContent } from '../blocks/builders.ts';
 import { truncate } from '../blocks/mrkdwn.ts';
@@ -25,6 +25,7 @@ import { formatMigrationName, formatRoute } from '../messages/names.ts';
 import { getRequestStartTime } from '../messages/outcome.ts';
 import { createRenderContext } from '../messages/render-context.ts';
 import { getStallTime, listDueAlerts } from './alerts.ts';
+import { createCursorStore } from './cursor-store.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
 import { formatEventMessage, formatOperatorMentions } from './event-messages.ts';
 import { formatProgress, getDisplayedMigrationIndex } from './progress.ts';
@@ -55,16 +56,9 @@ export function createPublisher(
    * deleted message is eventually noticed.
    */
   const lastEdits = new Map<string, { readonly text: string; readonly until: number }>();
-  /**
-   * Cursors that could not be saved. Without them, a full disk would cause the same messages to be reposted.
-   */
-  const unsavedCursors = new Map<string, Cursor>();
+  const { loadCursor, saveCursor } = createCursorStore(engine.requestStore);
   const alertTimes = new Map<string, Date>();
 
-  async function loadCursor(id: string): Promise<Cursor> {
-    const unsaved = unsavedCursors.get(id);
-    return unsaved === undefined ? engine.requestStore.loadCursor(id) : saveCursor(id, unsaved);
-  }
   /** The check also reads runtime state, because a migration may have stalled since the request was loaded. */
   const createUrgencyCheck = (request: MigrationRequest) => () =>
     getStallTime(request) !== undefined ||
@@ -300,17 +294,5 @@ export function createPublisher(
     for (const key of [getChannelAlertKey(request), ...alerts.map((alert) => alert.key)])
       alertTimes.set(key, engine.clock.now());
     await saveCursor(request.id, { ...cursor, postedSeq: request.seq });
-  }
-
-  async function saveCursor(id: string, cursor: Cursor): Promise<Cursor> {
-    unsavedCursors.set(id, cursor);
-    try {
-      await engine.requestStore.saveCursor(id, cursor);
-      unsavedCursors.delete(id);
-    } catch (error) {
-      // The cursor stays in `unsaved`, and the health check reports the storage.
-      if (!(error instanceof StorageError)) throw error;
-    }
-    return cursor;
   }
 }
