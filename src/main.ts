@@ -1,9 +1,11 @@
-/** Starts Moveout. An older Node.js cannot even load its packages, so the version is checked first. */
+/** The entry point. It checks the Node.js version first, because older versions cannot load the dependencies. */
 const MIN_NODE_VERSION = '20.19';
 
-if (MIN_NODE_VERSION.localeCompare(process.versions.node, 'en', { numeric: true }) <= 0)
+const isSupported = MIN_NODE_VERSION.localeCompare(process.versions.node, 'en', { numeric: true }) <= 0;
+
+if (isSupported) {
   await import('./cli/start.ts');
-else {
+} else {
   process.stderr.write(
     `Moveout needs Node.js ${MIN_NODE_VERSION} or later. This is ${process.versions.node}.\n`,
   );

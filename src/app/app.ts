@@ -1,4 +1,4 @@
-/** Starts Moveout: opens the data, waits for the lease, and connects OCPs and Slack. */
+/** The composition root: opens storage, waits for the leader lease, and connects to the OCPs and Slack. */
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
@@ -15,18 +15,19 @@ import { guardWithLease, type OcpClientPool, openOcps, systemMonotonicClock } fr
 import { createSlackApi, createSlackApp } from './slack-app.ts';
 import { connectStorage, createStorage } from './storage.ts';
 
+/** The inputs of {@link startMoveout}. */
 export interface AppOptions {
   readonly config: Config;
   readonly slack: SlackConnectionConfig;
   readonly channel: string;
-  /** A folder, or the URL of a database. */
+  /** A directory or a database URL. */
   readonly storageLocation: string;
   readonly log: Logger;
-  /** The start adds here how to stop what it has begun, so that {@link runShutdownHooks} also works after a failed start. */
+  /** Startup adds a hook for each resource it opens, so {@link runShutdownHooks} also cleans up a failed start. */
   readonly shutdownHooks: ShutdownHook[];
-  /** It cannot go on: another process works on the data now, or Slack refuses the token. */
+  /** Called when Moveout cannot continue: it lost the leader lease, or Slack rejected its token. */
   onFatalError?(error: unknown): void;
-  /** Only tests set the following: other OCPs, and shorter times. */
+  /** Tests use this and the following options to replace the OCPs, timers and timeouts. */
   readonly openOcps?: typeof openOcps;
   readonly timeouts?: Timeouts | undefined;
   readonly slackRateLimitWindowMs?: number | undefined;
@@ -38,32 +39,42 @@ export interface AppOptions {
 /** How long startup waits for Slack, and then for the OCPs, before it continues without them. */
 const STARTUP_WAIT_MS = 3_000;
 
+/** Releases one resource. If it returns a promise, shutdown waits for it. */
 export type ShutdownHook = () => unknown;
 
-/** Throws when something cannot be used; the message says what and what to do. */
-export async function startMoveout(given: AppOptions): Promise<OcpClientPool> {
-  const { config, log, channel, shutdownHooks: stops, timeouts = DEFAULT_TIMEOUTS } = given;
-  const clock = given.clock ?? { now: () => new Date() };
-  const onFatalError = (error: unknown) => given.onFatalError?.(error);
+/**
+ * Starts Moveout, and resolves with its OCP clients once it is ready. A standby process waits here until it
+ * becomes the leader.
+ *
+ * @throws If storage, Slack or another dependency is unusable. The message explains how to fix it.
+ */
+export async function startMoveout(options: AppOptions): Promise<OcpClientPool> {
+  const { config, log, channel, shutdownHooks, timeouts = DEFAULT_TIMEOUTS } = options;
+  const clock = options.clock ?? { now: () => new Date() };
+  const onFatalError = (error: unknown) => options.onFatalError?.(error);
 
-  const backend = await connectStorage(given.storageLocation, config.key, given.slack.botToken);
-  stops.push(backend.close);
-  const { backend: files, lease } = backend;
+  const storage = await connectStorage(options.storageLocation, config.key, options.slack.botToken);
+  shutdownHooks.push(storage.close);
+  const { backend, lease } = storage;
   // No request is reconciled before `scheduler` exists.
-  const jobs = { enqueuePublish: (id: string): void => scheduler.enqueuePublish(id) };
-  const internalErrors = createInternalErrors({ log, monotonicClock: systemMonotonicClock, scheduler: jobs });
+  const publishScheduler = { enqueuePublish: (id: string): void => scheduler.enqueuePublish(id) };
+  const internalErrors = createInternalErrors({
+    log,
+    monotonicClock: systemMonotonicClock,
+    scheduler: publishScheduler,
+  });
   // The monitor starts first, because a standby must answer health checks while it waits for the lease.
-  const monitor = await startMonitoring(config, backend, { log, internalErrors }, timeouts.healthCacheMs);
-  stops.push(monitor.close);
-  const { stores, damagedFiles: damaged } = await createStorage(backend, log, onFatalError);
-  const ocpConnections = await (given.openOcps ?? openOcps)(config, log, files.location, clock);
-  stops.push(ocpConnections.stop);
+  const monitor = await startMonitoring(config, storage, { log, internalErrors }, timeouts.healthCacheMs);
+  shutdownHooks.push(monitor.close);
+  const { stores, damagedFiles } = await createStorage(storage, log, onFatalError);
+  const ocpConnections = await (options.openOcps ?? openOcps)(config, log, backend.location, clock);
+  shutdownHooks.push(ocpConnections.stop);
 
   const callTimed = monitor.metrics.timeCall;
   const callAsLeader = guardWithLease(lease.isHeld, callTimed);
   const api = createSlackApi({
     config,
-    access: given.slack,
+    access: options.slack,
     channel,
     callTimed,
     callAsLeader,
@@ -81,41 +92,42 @@ export async function startMoveout(given: AppOptions): Promise<OcpClientPool> {
     internalErrors,
     clock,
     timeouts,
-    ticker: given.startTicker,
+    ticker: options.startTicker,
   });
   const slackApp = createSlackApp({
     config,
     api,
     channel,
     engine,
-    backend: files,
+    backend,
     ocpConnections,
     log,
-    rateLimitWindowMs: given.slackRateLimitWindowMs,
+    rateLimitWindowMs: options.slackRateLimitWindowMs,
   });
-  stops.push(scheduler.stop, slackApp.stopQueue, slackApp.disconnect);
+  shutdownHooks.push(scheduler.stop, slackApp.stopQueue, slackApp.disconnect);
 
   await deleteStaleSecrets(engine);
-  stops.push(await startHeartbeat(engine));
+  shutdownHooks.push(await startHeartbeat(engine));
   await slackApp.connect(STARTUP_WAIT_MS, onFatalError);
   await pTimeout(warmCaches(engine), { milliseconds: STARTUP_WAIT_MS, message: false });
-  stops.push(
-    (given.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone),
+  shutdownHooks.push(
+    (options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone),
   );
   const active = await engine.requestStore.listActive();
   for (const { request } of active) scheduler.enqueue(request.id);
   monitor.metrics.registerRequestGauge(engine.requestStore);
   // The Slack app's OCP clients cache each response for two seconds, so health checks add few calls.
-  monitor.checks.push(...createHealthChecks(slackApp.context, damaged, slackApp.socketMonitor));
-  log.info('ready', { version: moveout.version, requests: active.length, data: files.location });
+  monitor.checks.push(...createHealthChecks(slackApp.context, damagedFiles, slackApp.socketMonitor));
+  log.info('ready', { version: moveout.version, requests: active.length, data: backend.location });
   return ocpConnections;
 }
 
-export async function runShutdownHooks(stops: ShutdownHook[], log: Logger): Promise<void> {
-  for (const stop of stops.splice(0).reverse())
+/** Runs the hooks in reverse order and empties the list. A failing hook is logged, and the rest still run. */
+export async function runShutdownHooks(shutdownHooks: ShutdownHook[], log: Logger): Promise<void> {
+  for (const hook of shutdownHooks.splice(0).reverse())
     try {
-      await stop();
+      await hook();
     } catch (error) {
-      log.error('could not stop cleanly', describeError(error));
+      log.error('shutdown hook failed', describeError(error));
     }
 }

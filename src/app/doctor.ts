@@ -15,7 +15,8 @@ import { probeStorage } from '../storage/backends/backend.ts';
 import { verifyRequests } from '../storage/request-store.ts';
 import type { OcpClientPool } from './ocp-factory.ts';
 
-export function createDiagnosticChecks(parts: {
+/** Creates the checks that `/moveout doctor` runs against Slack, storage and each OCP. */
+export function createDiagnosticChecks(options: {
   readonly clients: SlackClients;
   readonly channel: string;
   readonly backend: StorageBackend;
@@ -23,55 +24,57 @@ export function createDiagnosticChecks(parts: {
   readonly socketMonitor: SocketMonitor;
   readonly config: Pick<Config, 'approvers' | 'data' | 'ocps' | 'isPractice'>;
 }): DiagnosticCheck[] {
-  const { channel, backend: files, ocpConnections: opened, config } = parts;
-  const client = parts.clients.interactive;
+  const { channel, backend, ocpConnections, config } = options;
+  const client = options.clients.interactive;
   return [
     {
       name: 'Permissions in Slack',
       async run() {
         const { response_metadata } = await client.auth.test();
-        const granted = response_metadata?.scopes;
-        const missing = REQUIRED_SCOPES.filter((scope) => granted?.includes(scope) === false);
-        if (missing.length === 0) return undefined;
+        const grantedScopes = response_metadata?.scopes;
+        const missingScopes = REQUIRED_SCOPES.filter((scope) => grantedScopes?.includes(scope) === false);
+        if (missingScopes.length === 0) return undefined;
         throw new CheckFailedError(
-          `Missing: ${missing.join(', ')}. Install the app again with manifest.yml.`,
+          `Missing: ${missingScopes.join(', ')}. Install the app again with manifest.yml.`,
         );
       },
     },
-    { name: 'Slack app', run: parts.socketMonitor.assertSoleInstance },
+    { name: 'Slack app', run: options.socketMonitor.assertSoleInstance },
     {
       name: 'Channel of the cards',
       async run() {
-        const { channel: found } = await client.conversations.info({ channel });
-        if (found?.is_archived === true)
+        const { channel: info } = await client.conversations.info({ channel });
+        if (info?.is_archived === true)
           throw new CheckFailedError(`${channel} is archived. Set another MOVEOUT_CHANNEL.`);
-        if (found?.is_member !== true)
+        if (info?.is_member !== true)
           throw new CheckFailedError(`Moveout is not in ${channel}. Type /invite @Moveout there.`);
-        return config.approvers === undefined && found.is_private !== true ? PUBLIC_CHANNEL_HINT : undefined;
+        return config.approvers === undefined && info.is_private !== true ? PUBLIC_CHANNEL_HINT : undefined;
       },
     },
-    createMembersOnlyCheck(`Data in ${files.location}`, async () => {
-      await probeStorage(files);
-      const { faults } = await verifyRequests(files);
-      if (faults.length > 0) throw new CheckFailedError(faults.join(' '));
+    createMembersOnlyCheck(`Data in ${backend.location}`, async () => {
+      await probeStorage(backend);
+      const { faults: problems } = await verifyRequests(backend);
+      if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
       return undefined;
     }),
     ...listEndpoints(config)
       .filter(({ url }) => isUnencrypted(url))
-      .map(({ label: whose }) => createMembersOnlyCheck(`Address of ${whose}`, async () => NO_TLS_HINT)),
-    ...(opened.exportHints ?? []).map(({ ocp, run: look }) =>
-      createMembersOnlyCheck(`Credentials of OCP ${ocp}`, look),
+      .map(({ label }) => createMembersOnlyCheck(`Address of ${label}`, async () => NO_TLS_HINT)),
+    ...(ocpConnections.exportHints ?? []).map(({ ocp, run }) =>
+      createMembersOnlyCheck(`Credentials of OCP ${ocp}`, run),
     ),
-    ...opened.ocps.map((ocp) =>
+    ...ocpConnections.ocps.map((ocp) =>
       createMembersOnlyCheck(`OCP ${ocp.name}`, async () => {
-        const faults = [...(await probeOcpReads(ocp))];
-        // Not in practice: a copy lets Moveout take clusters over, even if the real OCP would refuse.
-        const isTried = opened.ocps.length > 1 && !config.isPractice;
-        // OCP then looks for a cluster where none is, which may take long. Without an answer in time, nothing is reported.
-        const why =
-          isTried && (await pTimeout(checkTakeoverPermission(ocp), { milliseconds: 4_000, message: false }));
-        if (why) faults.push(`${why} Without it no cluster can move there, nor back.`);
-        if (faults.length > 0) throw new CheckFailedError(faults.join(' '));
+        const problems = [...(await probeOcpReads(ocp))];
+        // Practice mode skips this check, because a sandbox allows takeovers that the real OCP might reject.
+        const canCheckTakeover = ocpConnections.ocps.length > 1 && !config.isPractice;
+        // The check makes OCP contact a nonexistent cluster, which can be slow, so a timeout is not reported.
+        const permissionProblem =
+          canCheckTakeover &&
+          (await pTimeout(checkTakeoverPermission(ocp), { milliseconds: 4_000, message: false }));
+        if (permissionProblem)
+          problems.push(`${permissionProblem} Without it no cluster can move there, nor back.`);
+        if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
         const isEmpty = (await ocp.listClusters()).length === 0;
         return isEmpty ? 'It lists no cluster. If it has some, its user may not see them.' : undefined;
       }),
@@ -79,8 +82,8 @@ export function createDiagnosticChecks(parts: {
   ];
 }
 
-function createMembersOnlyCheck(about: string, look: DiagnosticCheck['run']): DiagnosticCheck {
-  return { name: about, isMembersOnly: true, run: look };
+function createMembersOnlyCheck(name: string, run: DiagnosticCheck['run']): DiagnosticCheck {
+  return { name, isMembersOnly: true, run };
 }
 
 const PUBLIC_CHANNEL_HINT =
@@ -96,36 +99,41 @@ function listEndpoints({ ocps, data }: Pick<Config, 'data' | 'ocps'>) {
   ];
 }
 
-/** To another machine, without TLS. */
+/** Whether the URL reaches another machine without TLS. */
 function isUnencrypted({ protocol, hostname, search }: URL): boolean {
   return protocol !== 'https:' && !search.startsWith('?ssl=') && !isLoopback(hostname);
 }
 
-/** Reads all that a move reads, for one cluster of each OceanBase version; gives what went wrong, each once. */
+/**
+ * Performs the reads that a migration needs, on one cluster per OceanBase version.
+ *
+ * @returns A message for each distinct problem.
+ */
 export async function probeOcpReads(ocp: OcpClient): Promise<readonly string[]> {
-  const faults = new Set<string>();
-  const tried = <T>(read: Promise<T>): Promise<T | undefined> =>
+  const problems = new Set<string>();
+  const tryRead = <T>(read: Promise<T>): Promise<T | undefined> =>
     read.catch((error: unknown) => {
       if (!(error instanceof OperationalError)) throw error;
-      faults.add(formatError(error));
+      problems.add(formatError(error));
       return undefined;
     });
-  const clusters = ((await tried(ocp.listClusters())) ?? []).filter((one) => !isMovedOut(one));
-  const choices = await tried(ocp.fetchHostOptions());
-  if (choices !== undefined && choices.credentials === undefined)
-    faults.add('It does not tell its SSH credentials: /api/v2/profiles/me/credentials.');
-  const examine = async (id: number) => {
-    await tried(ocp.fetchCluster(id));
-    const tasks = (await tried(ocp.listTasks(id))) ?? [];
+  const clusters = ((await tryRead(ocp.listClusters())) ?? []).filter((cluster) => !isMovedOut(cluster));
+  const hostOptions = await tryRead(ocp.fetchHostOptions());
+  if (hostOptions !== undefined && hostOptions.credentials === undefined)
+    problems.add('It does not tell its SSH credentials: /api/v2/profiles/me/credentials.');
+  const probeCluster = async (id: number) => {
+    await tryRead(ocp.fetchCluster(id));
+    const tasks = (await tryRead(ocp.listTasks(id))) ?? [];
     if (tasks.some(({ state }) => state === 'unknown'))
-      faults.add('A task has a status that is not known: /api/v2/tasks/instances, status.');
-    const { fault } = (await tried(ocp.fetchBackups(id))) ?? {};
-    if (fault !== undefined) faults.add(`A backup strategy cannot be read: ${fault}`);
+      problems.add('A task has a status that is not known: /api/v2/tasks/instances, status.');
+    const { fault } = (await tryRead(ocp.fetchBackups(id))) ?? {};
+    if (fault !== undefined) problems.add(`A backup strategy cannot be read: ${fault}`);
   };
-  const samples = new Map(clusters.map((one) => [one.obVersion, one.id]));
-  await Promise.all([...samples.values()].map(examine));
-  return [...faults];
+  const clusterIdByVersion = new Map(clusters.map((cluster) => [cluster.obVersion, cluster.id]));
+  await Promise.all([...clusterIdByVersion.values()].map(probeCluster));
+  return [...problems];
 }
 
 const READ_SCOPES = ['users:read', 'usergroups:read', 'channels:read', 'groups:read'];
+/** The OAuth scopes that the bot token needs. They must match `manifest.yml`. */
 export const REQUIRED_SCOPES = ['chat:write', 'commands', ...READ_SCOPES, 'im:write', 'files:write'];

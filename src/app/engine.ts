@@ -64,7 +64,7 @@ export function createEngine(options: EngineOptions): { engine: EngineContext; s
     log,
     internalErrors,
     ocps: ocpConnections.ocps.map((ocp) => interceptOcpCalls(options.callAsLeader, ocp)),
-    scheduler: scheduler,
+    scheduler,
     clock,
     monotonicClock: systemMonotonicClock,
     timeouts: options.timeouts,
@@ -89,10 +89,10 @@ export function createEngine(options: EngineOptions): { engine: EngineContext; s
  * @returns A function that stops the heartbeats.
  */
 export async function startHeartbeat(engine: EngineContext): Promise<() => void> {
-  const beat = () =>
+  const checkDowntime = () =>
     pauseAfterDowntime(engine).catch((error: unknown) => engine.internalErrors.report('heartbeat', error));
-  await beat();
-  const timer = setInterval(() => void beat(), HEARTBEAT_INTERVAL_MS).unref();
+  await checkDowntime();
+  const timer = setInterval(() => void checkDowntime(), HEARTBEAT_INTERVAL_MS).unref();
   return () => clearInterval(timer);
 }
 

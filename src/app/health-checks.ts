@@ -1,4 +1,4 @@
-/** The checks of `/healthz`, and the server that answers it. */
+/** The health checks behind `/healthz`, and the startup of the monitoring server. */
 
 import type { Config } from '../config/config.ts';
 import type { EngineContext } from '../engine/context.ts';
@@ -18,26 +18,30 @@ import type { StorageHandle } from '../storage/storage.ts';
 type MetricsRecorder = Pick<ReturnType<typeof createMetrics>, 'timeCall' | 'registerRequestGauge'>;
 
 const NOOP_METRICS: MetricsRecorder = {
-  timeCall: (_to, _call, make) => make(),
+  timeCall: (_service, _call, send) => send(),
   registerRequestGauge: () => undefined,
 };
 
-/** Serves health from the first moment, also while another Moveout works. Others add their checks. */
+/**
+ * Starts the health and metrics server if a port is configured. It also runs on a standby process.
+ *
+ * Only storage is checked at first. The caller adds to the returned `checks` as other components start.
+ */
 export async function startMonitoring(
   { metricsPort: port, metricsHost: host }: Config,
-  { backend: files, lease }: Pick<StorageHandle, 'backend' | 'lease'>,
+  { backend, lease }: Pick<StorageHandle, 'backend' | 'lease'>,
   { log, internalErrors }: Pick<EngineContext, 'log' | 'internalErrors'>,
   healthCacheMs: number,
 ) {
-  const look = () => (lease.isHeld() ? probeStorage(files) : files.list('active'));
-  const checks: HealthCheck[] = [{ name: 'store', isCritical: true, run: look }];
+  const checkStorage = () => (lease.isHeld() ? probeStorage(backend) : backend.list('active'));
+  const checks: HealthCheck[] = [{ name: 'store', isCritical: true, run: checkStorage }];
   if (port === undefined) return { metrics: NOOP_METRICS, checks, close: () => undefined };
-  // Loaded only for those who read them.
+  // These modules are loaded lazily, because most installations do not serve metrics.
   const { createMetrics } = await import('../observability/metrics.ts');
   const { startMonitorServer } = await import('../observability/server.ts');
   const metrics = createMetrics();
   const onInternalError = (error: unknown) => internalErrors.report('monitoring', error);
-  const served = {
+  const serverOptions = {
     host,
     port,
     registry: metrics.registry,
@@ -46,21 +50,27 @@ export async function startMonitoring(
     healthCacheMs,
     onInternalError,
   };
-  const { url, close } = await startMonitorServer(served);
-  log.info('health and metrics are served', { url });
+  const { url, close } = await startMonitorServer(serverOptions);
+  log.info('serving health and metrics', { url });
   return { metrics, checks, close };
 }
 
+/**
+ * Creates the leader's health checks. An unreachable OCP only degrades the status; any other failure is
+ * critical.
+ *
+ * @param damagedFiles A message for each stored file that could not be read.
+ */
 export function createHealthChecks(
-  { engine: world, clients }: Pick<SlackContext, 'engine' | 'clients'>,
-  damaged: ReadonlySet<string>,
-  connections: SocketMonitor,
+  { engine, clients }: Pick<SlackContext, 'engine' | 'clients'>,
+  damagedFiles: ReadonlySet<string>,
+  socketMonitor: SocketMonitor,
 ) {
   return [
-    { name: 'slack', isCritical: true, run: () => assertSlackConnected(clients, connections) },
-    { name: 'runs', isCritical: true, run: () => assertNoStalledRequests(world, damaged) },
-    { name: 'internal errors', isCritical: true, run: () => assertNoInternalError(world) },
-    ...world.ocps.map((ocp) => ({
+    { name: 'slack', isCritical: true, run: () => assertSlackConnected(clients, socketMonitor) },
+    { name: 'runs', isCritical: true, run: () => assertNoStalledRequests(engine, damagedFiles) },
+    { name: 'internal errors', isCritical: true, run: () => assertNoInternalError(engine) },
+    ...engine.ocps.map((ocp) => ({
       name: `ocp ${ocp.name}`,
       isCritical: false,
       run: () => ocp.listClusters(),
@@ -75,24 +85,29 @@ async function assertNoInternalError({
     throw new CheckFailedError('An internal error occurred recently. Check the log.');
 }
 
-/** The connection outlives a bot token that was revoked. */
+/** Also tests the bot token, because the socket stays connected after the token is revoked. */
 async function assertSlackConnected(
   { interactive }: SlackClients,
-  connections: SocketMonitor,
+  socketMonitor: SocketMonitor,
 ): Promise<void> {
-  await connections.assertConnected();
+  await socketMonitor.assertConnected();
   await interactive.auth.test().catch((error: unknown) => {
     throw isTokenError(error) ? createInvalidTokenError('SLACK_BOT_TOKEN', error) : wrapSlackError(error);
   });
 }
 
-/** Throws when a request cannot be read, has stopped until people decide, or has a lasting warning. */
-async function assertNoStalledRequests(world: EngineContext, damaged: ReadonlySet<string>): Promise<void> {
-  const about = createRenderContext(world);
-  const stuck = (await world.requestStore.listActive()).flatMap(({ request }) => {
-    if (getStallTime(request) === undefined && listPersistentWarnings(request, about).length === 0) return [];
-    const { headline, lines, details: more } = formatRequestStatus(request, about);
-    return [[`${request.id}:`, headline, ...lines, ...more].join(' ')];
+/** Throws if a request is unreadable, is stalled, or has a persistent warning. */
+async function assertNoStalledRequests(
+  engine: EngineContext,
+  damagedFiles: ReadonlySet<string>,
+): Promise<void> {
+  const renderContext = createRenderContext(engine);
+  const stalled = (await engine.requestStore.listActive()).flatMap(({ request }) => {
+    if (getStallTime(request) === undefined && listPersistentWarnings(request, renderContext).length === 0)
+      return [];
+    const { headline, lines, details } = formatRequestStatus(request, renderContext);
+    return [[`${request.id}:`, headline, ...lines, ...details].join(' ')];
   });
-  if (damaged.size + stuck.length > 0) throw new CheckFailedError([...damaged, ...stuck].join('\n'));
+  if (damagedFiles.size + stalled.length > 0)
+    throw new CheckFailedError([...damagedFiles, ...stalled].join('\n'));
 }

@@ -1,4 +1,4 @@
-/** Opens the OCPs that Moveout works with, and guards its calls to them by the lease. */
+/** Creates the OCP clients: real ones, practice sandboxes or simulators. */
 
 import type { Config } from '../config/config.ts';
 import { createOcpClient } from '../ocp/client.ts';
@@ -8,66 +8,75 @@ import type { Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
 import type { ConsoleAction } from '../simulators/ocp/console-actions.ts';
 import type { CallInterceptor } from '../slack/client/web-client.ts';
 
-/** For pauses: it is never set back or forward, so that a corrected time of day holds nothing up. */
+/** A clock for timeouts and backoff. Changes to the system time do not affect it. */
 export const systemMonotonicClock: Clock = {
   now: () => new Date(performance.timeOrigin + performance.now()),
 };
 
+/** The clients of all OCPs that Moveout works with. */
 export interface OcpClientPool {
   readonly ocps: readonly OcpClient[];
   stop(): Promise<void>;
-  /** For doctor, which tells how Moveout can export what people export in a console. */
+  /** Per OCP, a doctor check that suggests a setting for exporting credentials automatically. */
   readonly exportHints?: readonly { readonly ocp: string; run(): Promise<string | undefined> }[];
-  /** What people do in the consoles of local OCPs and to their hosts, as buttons. */
+  /** Lists the manual actions on simulated OCPs and their hosts, which the Slack simulator shows as buttons. */
   listConsoleActions?(): readonly ConsoleAction[];
-  /** Knows the passwords of local clusters, so they need no MOVEOUT_PASSWORD_COMMAND. */
+  /** Provides the passwords of simulated clusters, so they need no MOVEOUT_PASSWORD_COMMAND. */
   readonly readPassword?: PasswordProvider;
 }
 
-/** The OCPs that are configured, or copies of them; else two local ones. Only a copy needs its OCP at the start. */
+/**
+ * Opens the configured OCPs, or their sandboxes in practice mode. If none is configured, starts two
+ * simulators. Only practice mode needs the OCPs to be reachable at startup.
+ *
+ * @param directory Where the simulators keep their state.
+ */
 export async function openOcps(
   config: Config,
   log: Logger,
-  folder: string,
+  directory: string,
   clock: Clock,
 ): Promise<OcpClientPool> {
   if (config.ocps.length === 0) {
-    const { startOcpSimulators: startLocalOcps } = await import('../simulators/ocp/factory.ts');
-    return startLocalOcps({ ...config, folder, clock, log });
+    const { startOcpSimulators } = await import('../simulators/ocp/factory.ts');
+    return startOcpSimulators({ ...config, folder: directory, clock, log });
   }
-  const seen = (call: OcpCallLogEntry) =>
+  const logCall = (call: OcpCallLogEntry) =>
     log[call.method === 'POST' ? 'info' : 'debug']('OCP call', { ...call });
-  const options = { monotonicClock: systemMonotonicClock, onCall: seen };
+  const options = { monotonicClock: systemMonotonicClock, onCall: logCall };
   if (config.isPractice) {
     const { openSandboxes } = await import('../practice/sandbox.ts');
     return openSandboxes(config.ocps, { ...options, ocpPaceMs: config.ocpPaceMs, clock, log });
   }
-  const opened = config.ocps.map((connection) => createOcpClient(connection, options));
+  const clients = config.ocps.map((connection) => createOcpClient(connection, options));
   return {
-    ocps: opened.map(({ ocp }) => ocp),
-    exportHints: opened.map(({ ocp, fetchExportHint: look }) => ({ ocp: ocp.name, run: look })),
-    stop: async () => void (await Promise.all(opened.map(({ close }) => close()))),
+    ocps: clients.map(({ ocp }) => ocp),
+    exportHints: clients.map(({ ocp, fetchExportHint }) => ({ ocp: ocp.name, run: fetchExportHint })),
+    stop: async () => void (await Promise.all(clients.map(({ close }) => close()))),
   };
 }
 
-/** Makes no call unless `isOurs`: another Moveout may be at work. The fault says that nothing was done. */
-export function guardWithLease(isOurs: () => boolean, make: CallInterceptor): CallInterceptor {
+/**
+ * Wraps an interceptor so that calls are sent only while this process holds the leader lease. Otherwise, they
+ * fail with a retryable {@link OcpError} that says nothing was sent.
+ */
+export function guardWithLease(isLeaseHeld: () => boolean, intercept: CallInterceptor): CallInterceptor {
   return async (...call) => {
-    if (isOurs()) return make(...call);
+    if (isLeaseHeld()) return intercept(...call);
     const message = 'Moveout cannot reach its data, so it asks nothing of others.';
-    // The lease is renewed every 5 s, so it may be ours again by then.
+    // The lease is renewed every 5 s, so a retry after that may succeed.
     throw new OcpError({ message, origin: 'moveout' }, { unanswered: false, nextTryMs: 5_000 });
   };
 }
 
-/** Makes the calls of an OCP through `make`, except those of `recent`, which only show something to people. */
-export function interceptOcpCalls(make: CallInterceptor, ocp: OcpClient): OcpClient {
+/** Routes every method of the client through `intercept`, except the cached, display-only reads in `recent`. */
+export function interceptOcpCalls(intercept: CallInterceptor, ocp: OcpClient): OcpClient {
   return new Proxy(ocp, {
     get(target, name) {
       const value: unknown = Reflect.get(target, name);
       if (typeof value !== 'function') return value;
       return (...args: unknown[]) =>
-        make(ocp.name, String(name), async () => Reflect.apply(value, target, args));
+        intercept(ocp.name, String(name), async () => Reflect.apply(value, target, args));
     },
   });
 }

@@ -111,10 +111,10 @@ export interface SlackApp {
 
 /** Creates the Slack app. It receives no events until it is connected. */
 export function createSlackApp(options: SlackAppOptions): SlackApp {
-  const { config, channel, engine, backend: files, log } = options;
+  const { config, channel, engine, backend, log } = options;
   const { access, clients, identity, shutdown } = options.api;
   const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
-  const { app, socketMonitor: connections } = createBoltApp({ ...access, log, identity });
+  const { app, socketMonitor } = createBoltApp({ ...access, log, identity });
   const context: SlackContext = {
     // Views may show OCP responses that are up to two seconds old.
     engine: { ...engine, ocps: engine.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) },
@@ -126,9 +126,9 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     diagnosticChecks: createDiagnosticChecks({
       clients,
       channel,
-      backend: files,
+      backend,
       ocpConnections: options.ocpConnections,
-      socketMonitor: connections,
+      socketMonitor,
       config,
     }),
     modalSessions: createModalSessionStore(),
@@ -144,13 +144,13 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
 
   return {
     context,
-    socketMonitor: connections,
+    socketMonitor,
     publish,
     async connect(waitMs, onFatalError) {
       // Practice mode must not intercept the clicks meant for a production instance.
       const connection = identity
         .then(() => app.start())
-        .then(() => (config.isPractice ? connections.assertSoleInstance() : undefined));
+        .then(() => (config.isPractice ? socketMonitor.assertSoleInstance() : undefined));
       let isStarted = false;
       connection.catch((error: unknown) => {
         if (isStarted && !shutdown.signal.aborted) onFatalError(error);
@@ -179,7 +179,7 @@ function createCardLinkFetcher(
   return async (requestId) => {
     const { card } = await engine.requestStore.loadCursor(requestId);
     const skipLink = (error: unknown) =>
-      void reportError({ engine: engine }, 'card link', error, { request: requestId });
+      void reportError({ engine }, 'card link', error, { request: requestId });
     return card && fetchPermalink(`${card.channel} ${card.ts}`).catch(skipLink);
   };
 }

@@ -39,30 +39,32 @@ export async function connectStorage(
   botToken: string,
 ): Promise<StorageConnection> {
   const secret = key ?? botToken;
-  const { backend: files, lease, close } = await openStorage(location, { secret });
-  return { backend: withSignatures(files, key), lease, close, secret };
+  const { backend, lease, close } = await openStorage(location, { secret });
+  return { backend: withSignatures(backend, key), lease, close, secret };
 }
 
 /** Waits until this process holds the lease, and then loads the stores. */
 export async function createStorage(
-  { backend: files, lease, secret }: StorageConnection,
+  { backend, lease, secret }: StorageConnection,
   log: Logger,
   onLeaseLost: (error: SetupError) => void,
 ): Promise<LoadedStorage> {
   await lease.acquire({
-    onWaiting: (why) => log.info(`waiting: ${why}`, { data: files.location }),
+    onWaiting: (reason) => log.info(`waiting: ${reason}`, { data: backend.location }),
     onLost: () => onLeaseLost(new SetupError('Another one works on its data now.')),
   });
-  const damaged = new Set<string>();
+  const damagedFiles = new Set<string>();
   const reportDamaged = ({ message }: Error) => {
-    if (!damaged.has(message)) log.error('a file is left out', { why: message });
-    damaged.add(message);
+    if (!damagedFiles.has(message)) log.error('skipped a damaged file', { reason: message });
+    damagedFiles.add(message);
   };
   const stores = {
-    requestStore: await openRequestStore(files, reportDamaged, (...stored) => writeAuditLog(log, ...stored)),
-    ...(await openRecordStores(files, reportDamaged)),
-    secretStore: createSecretStore(files, secret),
-    heartbeatStore: createHeartbeatStore(files),
+    requestStore: await openRequestStore(backend, reportDamaged, (request, events) =>
+      writeAuditLog(log, request, events),
+    ),
+    ...(await openRecordStores(backend, reportDamaged)),
+    secretStore: createSecretStore(backend, secret),
+    heartbeatStore: createHeartbeatStore(backend),
   };
-  return { stores, damagedFiles: damaged };
+  return { stores, damagedFiles };
 }

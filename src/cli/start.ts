@@ -1,4 +1,4 @@
-/** Starts Moveout: in a Slack workspace if its tokens are set, otherwise with a local Slack that runs in the browser. */
+/** Runs Moveout: in a Slack workspace if its tokens are set, and otherwise with the Slack simulator. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,9 +11,9 @@ import { createLogger, writeToStderr } from '../observability/logger.ts';
 import { describeError, isSystemError, OperationalError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
 
-/** Masks the secrets of the configuration, once it is read. */
+/** Replaced once the configuration is loaded, so that it masks the configured secrets too. */
 let maskSecrets = createMasker([]);
-/** Also masks them from then on. */
+/** Replaced by the configured logger once the configuration is loaded. */
 let fatalLogger = createLogger('error', writeToStderr);
 let isStopping = false;
 
@@ -22,76 +22,61 @@ async function main(): Promise<void> {
   maskSecrets = createMasker(config.secrets);
   const log = createLogger(config.logLevel, writeToStderr, config.secrets);
   fatalLogger = log;
-  const stops: ShutdownHook[] = [];
-  stopOnSignals(stops, log);
+  const shutdownHooks: ShutdownHook[] = [];
+  stopOnSignals(shutdownHooks, log);
   try {
-    await start(config, log, stops);
+    await start(config, log, shutdownHooks);
   } catch (error) {
-    // A signal has stopped Moveout during the start. This error only follows from that.
+    // If a signal interrupted the startup, this error is only a consequence of the shutdown.
     if (isStopping) return;
-    await runShutdownHooks(stops, log);
+    await runShutdownHooks(shutdownHooks, log);
     throw error;
   }
 }
 
-async function start(config: Config, log: Logger, stops: ShutdownHook[]): Promise<void> {
-  const ends = (error: unknown) => exitWithError('Moveout ends. ', error);
-  // The local Slack and practice work in a new, temporary folder: a request there must never move a real cluster.
-  const isReal = config.slack !== undefined && !config.isPractice;
-  const data = isReal ? config.data : await mkdtemp(join(tmpdir(), 'moveout-'));
-  if (!isReal) stops.push(() => rm(data, { recursive: true, force: true }));
+async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[]): Promise<void> {
+  const onFatalError = (error: unknown) => exitWithError('Moveout ends. ', error);
+  // The simulator and practice mode use a temporary directory, so their requests can never migrate a real cluster.
+  const isPersistent = config.slack !== undefined && !config.isPractice;
+  const storageLocation = isPersistent ? config.data : await mkdtemp(join(tmpdir(), 'moveout-'));
+  if (!isPersistent) shutdownHooks.push(() => rm(storageLocation, { recursive: true, force: true }));
+  const options = { config, log, shutdownHooks, onFatalError, storageLocation };
   if (config.slack !== undefined) {
-    const { slack, channel = '' } = config;
-    return void (await startMoveout({
-      config,
-      log,
-      shutdownHooks: stops,
-      onFatalError: ends,
-      channel,
-      storageLocation: data,
-      slack,
-    }));
+    await startMoveout({ ...options, channel: config.channel ?? '', slack: config.slack });
+    return;
   }
-  // Loaded only here: a bot with tokens never has it in memory.
+  // The simulator is loaded lazily, so that it uses no memory in production.
   const { startBundledSlackSimulator } = await import('../simulators/slack/simulator.ts');
-  let opened: OcpClientPool | undefined;
+  let ocpPool: OcpClientPool | undefined;
   const slack = await startBundledSlackSimulator(
     config.localPort,
-    () => opened?.listConsoleActions?.() ?? [],
+    () => ocpPool?.listConsoleActions?.() ?? [],
   );
-  stops.push(slack.stop);
-  opened = await startMoveout({
-    config,
-    log,
-    shutdownHooks: stops,
-    onFatalError: ends,
-    channel: slack.channel,
-    storageLocation: data,
-    slack,
-  });
+  shutdownHooks.push(slack.stop);
+  ocpPool = await startMoveout({ ...options, channel: slack.channel, slack });
   process.stdout.write(`Moveout with a local Slack: ${slack.url}\n`);
 }
 
-/** The first signal stops cleanly within five seconds, the second one at once. */
-function stopOnSignals(stops: ShutdownHook[], log: Logger): void {
+/** The first signal starts a graceful shutdown of at most five seconds. A second one exits immediately. */
+function stopOnSignals(shutdownHooks: ShutdownHook[], log: Logger): void {
   const onSignal = (signal: NodeJS.Signals) => {
     if (isStopping) process.exit(130);
     isStopping = true;
     log.info('stopping', { signal });
     setTimeout(() => process.exit(1), 4_500).unref();
-    void runShutdownHooks(stops, log).then(() => process.exit(0));
+    void runShutdownHooks(shutdownHooks, log).then(() => process.exit(0));
   };
   process.on('SIGTERM', onSignal);
   process.on('SIGINT', onSignal);
 }
 
-/** Exits with a plain sentence. An internal error is first logged with its stack. */
-function exitWithError(lead: string, error: unknown): void {
+/** Prints a one-line reason and exits. An unexpected error is first logged with its stack trace. */
+function exitWithError(prefix: string, error: unknown): void {
   const isExpected =
     error instanceof OperationalError || error instanceof ConfigError || isSystemError(error);
   if (!isExpected) fatalLogger.error('internal error', { operation: 'process', ...describeError(error) });
   const reason = isExpected ? error.message : 'An internal error occurred. Its stack trace is logged above.';
-  process.stderr.write(maskSecrets(`${lead}${reason}\n`));
+  process.stderr.write(maskSecrets(`${prefix}${reason}\n`));
   process.exit(1);
 }
 

@@ -1,4 +1,4 @@
-/** `npm run verify`: checks the stored history, also while a bot works on it. `--sign` signs it with the key. */
+/** `npm run verify`: checks the stored records, even while Moveout is running. `--sign` signs them first. */
 import { stat } from 'node:fs/promises';
 import { loadConfig } from '../config/config.ts';
 import { normalizeEnv } from '../config/env.ts';
@@ -10,38 +10,48 @@ import { openStorage } from '../storage/storage.ts';
 const printLine = (line: string) => process.stdout.write(`${line}\n`);
 
 async function verify(args: readonly string[]): Promise<void> {
-  // Without NODE_ENV: readConfig refuses "production" if there are no Slack tokens, and this program needs none.
-  const { NODE_ENV: _, ...set } = normalizeEnv();
-  const { data, key, slack } = loadConfig(set);
-  const [place = data] = args.filter((one) => one !== '--sign');
+  // NODE_ENV is dropped because `loadConfig` requires Slack tokens in production, and this command needs none.
+  const { NODE_ENV: _, ...env } = normalizeEnv();
+  const { data, key, slack } = loadConfig(env);
+  const [location = data] = args.filter((arg) => arg !== '--sign');
   const isSigning = args.includes('--sign');
-  const at = isSigning ? await dropPrivileges(place) : place;
-  const { backend: unsigned, lease, close } = await openStorage(at, { secret: key ?? '' });
-  const files = withSignatures(unsigned, key);
+  const storageLocation = isSigning ? await dropPrivileges(location) : location;
+  const {
+    backend: unsignedBackend,
+    lease,
+    close,
+  } = await openStorage(storageLocation, { secret: key ?? '' });
+  const backend = withSignatures(unsignedBackend, key);
   try {
     if (isSigning) {
       if (key === undefined) throw new Error('--sign needs MOVEOUT_KEY_FILE.');
       await lease.acquire({ onWaiting: printLine, onLost: () => process.exit(2) });
-      printLine(`Signed: ${await signAllRecords(unsigned, key)} files.`);
-      await reencryptSecrets(files, key, slack?.botToken ?? '');
+      printLine(`Signed: ${await signAllRecords(unsignedBackend, key)} files.`);
+      await reencryptSecrets(backend, key, slack?.botToken ?? '');
     }
-    const { requests, faults } = await verifyRequests(files);
-    for (const fault of faults) printLine(fault);
-    const sound = key === undefined ? 'undamaged' : 'undamaged and signed';
-    printLine(`Requests in ${files.location} that are ${sound}: ${requests}.`);
-    process.exitCode = faults.length === 0 ? 0 : 1;
+    const { requests, faults: problems } = await verifyRequests(backend);
+    for (const problem of problems) printLine(problem);
+    const condition = key === undefined ? 'undamaged' : 'undamaged and signed';
+    printLine(`Requests in ${backend.location} that are ${condition}: ${requests}.`);
+    process.exitCode = problems.length === 0 ? 0 : 1;
   } finally {
     await close();
   }
 }
 
-/** Root becomes the owner of the data, since Moveout cannot read root's files. Returns `.`: the owner may not reach the folders above. */
-async function dropPrivileges(place: string): Promise<string> {
-  if (place.startsWith('mysql:') || process.getuid?.() !== 0) return place;
-  const { uid, gid } = await stat(place);
-  // Loaded now: the owner of the data may have no access to the folder of the program.
+/**
+ * If run as root, switches to the owner of the data directory, so that Moveout can read the files written
+ * here.
+ *
+ * @returns The location to open. After a switch it is `.`, because the owner may lack access to the parent
+ * directories.
+ */
+async function dropPrivileges(location: string): Promise<string> {
+  if (location.startsWith('mysql:') || process.getuid?.() !== 0) return location;
+  const { uid, gid } = await stat(location);
+  // The library must be loaded first, because the owner may lack access to the program's directory.
   await loadAge();
-  process.chdir(place);
+  process.chdir(location);
   process.setgid?.(gid);
   process.setuid?.(uid);
   return '.';

@@ -1,4 +1,4 @@
-/** Reads the settings of Moveout from the environment, and checks them. */
+/** Loads and validates Moveout's settings from the environment. */
 import { join } from 'node:path';
 import { z } from 'zod';
 import { LOG_LEVELS } from '../observability/logger.ts';
@@ -20,6 +20,7 @@ import {
 import { EXAMPLE_OCP_NAMES, loadOcpConfigs } from './ocp-config.ts';
 import { policyEnvSchema, toCalendar } from './policy-config.ts';
 
+/** Moveout's validated configuration. */
 export type Config = ReturnType<typeof loadConfig>;
 
 const INVALID_API_URL =
@@ -36,7 +37,7 @@ const INVALID_LOG_LEVEL = `must be ${LOG_LEVELS.slice(0, -1).join(', ')} or ${LO
 const portSchema = createIntegerSchema(0, 65_535);
 const INVALID_LISTEN_ADDRESS = 'must be an address to listen on, such as 127.0.0.1 or 0.0.0.0';
 
-/** `label` and `page` say where Slack shows the token. */
+/** `label` and `page` tell the user where to find the token in Slack's app settings. */
 function createSlackTokenSchema(pattern: RegExp, label: string, page: string) {
   return createPatternSchema(
     pattern,
@@ -54,7 +55,10 @@ function isDatabaseUrl(text: string): boolean {
   return protocol === 'mysql:' && hostname !== '' && pathname.length > 1 && hash === '';
 }
 
-/** The driver drops options that it does not know, and then nothing is encrypted. */
+/**
+ * Allows only the `ssl` option. The driver ignores unknown options, so another spelling would silently
+ * disable TLS.
+ */
 const DATABASE_OPTIONS_PATTERN = /^[^?]*(\?ssl=(\{|%7B)[^&]*(\}|%7D))?$/i;
 
 const envSchema = policyEnvSchema.extend({
@@ -92,64 +96,70 @@ const envSchema = policyEnvSchema.extend({
   MOVEOUT_METRICS_HOST: createPatternSchema(/^[\w.:-]+$/, INVALID_LISTEN_ADDRESS).default('127.0.0.1'),
 });
 
-/** docs/settings.md tells of each. Those of an OCP are in ocps.ts. */
+/** The names of all settings except the per-OCP ones in `ocp-config.ts`. `docs/settings.md` describes each. */
 export const SETTING_NAMES: readonly string[] = Object.keys(envSchema.shape);
 
+/**
+ * Loads the configuration from environment variables and the files that they name.
+ *
+ * @throws {ConfigError} With a list of every invalid setting.
+ */
 export function loadConfig(env: Environment = process.env) {
-  const { HTTPS_PROXY: proxy, ...others } = normalizeEnv(env);
-  // The local Slack needs no proxy, so a strange one is no fault there.
-  const set = proxy && others.SLACK_BOT_TOKEN ? { ...others, HTTPS_PROXY: proxy } : others;
-  const { data: read, error } = envSchema.safeParse(set);
-  const found = loadOcpConfigs(set);
-  const ocps = found.filter((one) => 'url' in one);
-  const faults = [
-    ...findUnknownSettings(set, SETTING_NAMES),
+  const { HTTPS_PROXY: proxy, ...withoutProxy } = normalizeEnv(env);
+  // The Slack simulator uses no proxy, so an invalid HTTPS_PROXY must not prevent it from starting.
+  const variables =
+    proxy && withoutProxy.SLACK_BOT_TOKEN ? { ...withoutProxy, HTTPS_PROXY: proxy } : withoutProxy;
+  const { data: settings, error } = envSchema.safeParse(variables);
+  const ocpResults = loadOcpConfigs(variables);
+  const ocps = ocpResults.filter((result) => 'url' in result);
+  const issues = [
+    ...findUnknownSettings(variables, SETTING_NAMES),
     ...toConfigIssues(error),
-    ...found.filter((one) => 'message' in one),
-    ...findModeIssues(set, ocps.length > 0),
+    ...ocpResults.filter((result) => 'message' in result),
+    ...findModeIssues(variables, ocps.length > 0),
   ];
-  if (read === undefined || faults.length > 0) throw createConfigError('Moveout', faults, set);
-  const isPractice = read.MOVEOUT_PRACTICE === 'yes';
-  const { MOVEOUT_KEY_FILE: key, MOVEOUT_DATA_DIR: folder } = read;
+  if (settings === undefined || issues.length > 0) throw createConfigError('Moveout', issues, variables);
+  const isPractice = settings.MOVEOUT_PRACTICE === 'yes';
+  const { MOVEOUT_KEY_FILE: key, MOVEOUT_DATA_DIR: dataDirectory } = settings;
   return {
-    calendar: toCalendar(read),
-    channel: read.MOVEOUT_CHANNEL,
-    approvals: read.MOVEOUT_APPROVALS,
-    approvalTtlMs: read.MOVEOUT_APPROVAL_TTL,
-    requesters: read.MOVEOUT_REQUESTERS,
-    approvers: read.MOVEOUT_APPROVERS,
-    admins: read.MOVEOUT_ADMINS,
-    /** Seals passwords in place of the bot token, and signs the data. */
+    calendar: toCalendar(settings),
+    channel: settings.MOVEOUT_CHANNEL,
+    approvals: settings.MOVEOUT_APPROVALS,
+    approvalTtlMs: settings.MOVEOUT_APPROVAL_TTL,
+    requesters: settings.MOVEOUT_REQUESTERS,
+    approvers: settings.MOVEOUT_APPROVERS,
+    admins: settings.MOVEOUT_ADMINS,
+    /** Signs records, and encrypts secrets instead of the bot token. Undefined without MOVEOUT_KEY_FILE. */
     key,
-    /** A folder, or the URL of a database. The example has a folder of its own, apart from real clusters. */
+    /** A directory or a database URL. Example data gets its own directory, so it never mixes with real data. */
     data:
-      read.OCP_NAMES === EXAMPLE_OCP_NAMES
-        ? join(folder, EXAMPLE_OCP_NAMES)
-        : (read.MOVEOUT_DATABASE_URL ?? folder),
-    inventory: read.MOVEOUT_INVENTORY,
-    ocpPaceMs: read.MOVEOUT_OCP_PACE_MS,
-    localPort: read.MOVEOUT_LOCAL_PORT,
-    logLevel: read.LOG_LEVEL,
-    metricsPort: read.MOVEOUT_METRICS_PORT,
-    metricsHost: read.MOVEOUT_METRICS_HOST,
+      settings.OCP_NAMES === EXAMPLE_OCP_NAMES
+        ? join(dataDirectory, EXAMPLE_OCP_NAMES)
+        : (settings.MOVEOUT_DATABASE_URL ?? dataDirectory),
+    inventory: settings.MOVEOUT_INVENTORY,
+    ocpPaceMs: settings.MOVEOUT_OCP_PACE_MS,
+    localPort: settings.MOVEOUT_LOCAL_PORT,
+    logLevel: settings.LOG_LEVEL,
+    metricsPort: settings.MOVEOUT_METRICS_PORT,
+    metricsHost: settings.MOVEOUT_METRICS_HOST,
     isPractice,
-    /** The OCPs over HTTP; two local ones when there are none. */
+    /** The configured OCPs. If this is empty, two simulators are used. */
     ocps: ocps.map((ocp) => ({ ...ocp, isReadOnly: isPractice })),
-    passwordCommand: isPractice ? undefined : read.MOVEOUT_PASSWORD_COMMAND,
-    secrets: [...listEnvSecrets(set), ...(key === undefined ? [] : [key])],
-    slack: toSlackConfig(read),
+    passwordCommand: isPractice ? undefined : settings.MOVEOUT_PASSWORD_COMMAND,
+    secrets: [...listEnvSecrets(variables), ...(key === undefined ? [] : [key])],
+    slack: toSlackConfig(settings),
   };
 }
 
-/** How Slack is reached; undefined for the local one. */
-function toSlackConfig(read: z.infer<typeof envSchema>) {
-  const { SLACK_BOT_TOKEN: botToken, SLACK_APP_TOKEN: appToken, HTTPS_PROXY: url } = read;
+/** Returns the Slack connection settings, or undefined if the simulator is to be used. */
+function toSlackConfig(settings: z.infer<typeof envSchema>) {
+  const { SLACK_BOT_TOKEN: botToken, SLACK_APP_TOKEN: appToken, HTTPS_PROXY: url } = settings;
   if (botToken === undefined || appToken === undefined) return undefined;
   return {
     botToken,
     appToken,
-    apiUrl: read.SLACK_API_URL,
-    proxy: url === undefined ? undefined : { url, except: read.NO_PROXY },
+    apiUrl: settings.SLACK_API_URL,
+    proxy: url === undefined ? undefined : { url, except: settings.NO_PROXY },
   };
 }
 
@@ -161,17 +171,17 @@ const MISSING_PRACTICE_FLAG =
 const MISSING_CHANNEL = 'is missing: the id of the channel for all cards, such as C0123456789, not its #name';
 const MISSING_TOKEN_IN_PRODUCTION = 'is missing; with NODE_ENV=production the local Slack does not start';
 
-/** What must be set together, and what must not. */
-function findModeIssues(set: Record<string, string>, hasOcps: boolean): ConfigIssue[] {
-  const isLocal = !('SLACK_BOT_TOKEN' in set);
-  const hasAppToken = 'SLACK_APP_TOKEN' in set;
-  if (hasAppToken === isLocal) return [{ name: 'SLACK_BOT_TOKEN', message: MISSING_TOKEN_PAIR }];
-  const isPractice = 'MOVEOUT_PRACTICE' in set;
-  const rows: readonly (readonly [name: string, fault: string, isWrong: boolean])[] = [
-    ['SLACK_BOT_TOKEN', MISSING_TOKEN_IN_PRODUCTION, isLocal && set.NODE_ENV === 'production'],
-    ['OCP_NAMES', MISSING_OCP_NAMES, !('OCP_NAMES' in set) && (isPractice || !isLocal)],
-    ['MOVEOUT_CHANNEL', MISSING_CHANNEL, !('MOVEOUT_CHANNEL' in set) && !isLocal],
-    ['MOVEOUT_PRACTICE', MISSING_PRACTICE_FLAG, hasOcps && isLocal && !isPractice],
+/** Checks the rules that involve several settings. */
+function findModeIssues(variables: Record<string, string>, hasOcps: boolean): ConfigIssue[] {
+  const usesSimulator = !('SLACK_BOT_TOKEN' in variables);
+  const hasAppToken = 'SLACK_APP_TOKEN' in variables;
+  if (hasAppToken === usesSimulator) return [{ name: 'SLACK_BOT_TOKEN', message: MISSING_TOKEN_PAIR }];
+  const isPractice = 'MOVEOUT_PRACTICE' in variables;
+  const rules: readonly (readonly [name: string, message: string, isViolated: boolean])[] = [
+    ['SLACK_BOT_TOKEN', MISSING_TOKEN_IN_PRODUCTION, usesSimulator && variables.NODE_ENV === 'production'],
+    ['OCP_NAMES', MISSING_OCP_NAMES, !('OCP_NAMES' in variables) && (isPractice || !usesSimulator)],
+    ['MOVEOUT_CHANNEL', MISSING_CHANNEL, !('MOVEOUT_CHANNEL' in variables) && !usesSimulator],
+    ['MOVEOUT_PRACTICE', MISSING_PRACTICE_FLAG, hasOcps && usesSimulator && !isPractice],
   ];
-  return rows.flatMap(([name, fault, isWrong]) => (isWrong ? [{ name, message: fault }] : []));
+  return rules.flatMap(([name, message, isViolated]) => (isViolated ? [{ name, message }] : []));
 }

@@ -1,4 +1,4 @@
-/** Reads the settings of each OCP, such as `OCP_HZ_URL`, and checks them. */
+/** Loads and validates the per-OCP settings, such as `OCP_HZ_URL`. */
 import { z } from 'zod';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
 import type { ConfigIssue } from './env.ts';
@@ -42,39 +42,42 @@ const ocpEnvSchema = z.object({
     .default('console'),
 });
 
+/** The suffixes of the per-OCP settings, such as `URL` in `OCP_HZ_URL`. */
 export const OCP_SETTING_SUFFIXES: readonly string[] = Object.keys(ocpEnvSchema.shape);
 
-/** In OCP_NAMES: two local OCPs with the example clusters, as when it is unset. */
+/** The value of OCP_NAMES that selects two simulated OCPs with example clusters. */
 export const EXAMPLE_OCP_NAMES = 'example';
 
-/** The configured OCPs, and every fault in their settings. Empty when Moveout starts local OCPs. */
-export function loadOcpConfigs(set: EnvVariables): OcpConfigResults {
-  if (set.OCP_NAMES === undefined || set.OCP_NAMES === EXAMPLE_OCP_NAMES) return [];
-  const names = set.OCP_NAMES.split(/[\s,]+/).filter((name) => name !== '');
-  const areNames = names.length > 0 && names.every((name) => /^[a-z][a-z0-9-]{0,19}$/.test(name));
-  if (!areNames || new Set(names).size < names.length)
+/** Returns a connection for each valid OCP and an issue for each invalid setting. Empty if simulators are used. */
+export function loadOcpConfigs(env: EnvVariables): OcpConfigResults {
+  if (env.OCP_NAMES === undefined || env.OCP_NAMES === EXAMPLE_OCP_NAMES) return [];
+  const names = env.OCP_NAMES.split(/[\s,]+/).filter((name) => name !== '');
+  const areNamesValid = names.length > 0 && names.every((name) => /^[a-z][a-z0-9-]{0,19}$/.test(name));
+  if (!areNamesValid || new Set(names).size < names.length)
     return [{ name: 'OCP_NAMES', message: INVALID_OCP_NAMES }];
-  return names.flatMap((name) => loadOcpConfig(name, set));
+  return names.flatMap((name) => loadOcpConfig(name, env));
 }
 
-function loadOcpConfig(name: string, set: EnvVariables): OcpConfigResults {
-  const own = Object.fromEntries(
-    OCP_SETTING_SUFFIXES.map((suffix) => [suffix, set[getOcpSettingName(name, suffix)]]),
+function loadOcpConfig(name: string, env: EnvVariables): OcpConfigResults {
+  const ocpEnv = Object.fromEntries(
+    OCP_SETTING_SUFFIXES.map((suffix) => [suffix, env[getOcpSettingName(name, suffix)]]),
   );
-  const { data, error } = ocpEnvSchema.safeParse(own);
-  const login = parseLogin(own);
-  const faults = toConfigIssues(error);
-  if (login === undefined) faults.push({ name: 'ACCESS_KEY_ID', message: INVALID_LOGIN });
+  const { data, error } = ocpEnvSchema.safeParse(ocpEnv);
+  const login = parseLogin(ocpEnv);
+  const issues = toConfigIssues(error);
+  if (login === undefined) issues.push({ name: 'ACCESS_KEY_ID', message: INVALID_LOGIN });
   if (data === undefined || login === undefined)
-    return faults.map((one) => ({ ...one, name: getOcpSettingName(name, one.name) }));
+    return issues.map((issue) => ({ ...issue, name: getOcpSettingName(name, issue.name) }));
   const { URL: url, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
   const proxy = PROXY === undefined ? undefined : new URL(PROXY);
   const credentialExport = path === 'console' ? path : { path };
   return [{ name, url: new URL(url), login, ca, proxy, credentialExport }];
 }
 
-function parseLogin(own: Readonly<Record<string, string | undefined>>): OcpConnection['login'] | undefined {
-  const { ACCESS_KEY_ID: id, ACCESS_KEY_SECRET: secret, USERNAME: username, PASSWORD: password } = own;
+function parseLogin(
+  ocpEnv: Readonly<Record<string, string | undefined>>,
+): OcpConnection['login'] | undefined {
+  const { ACCESS_KEY_ID: id, ACCESS_KEY_SECRET: secret, USERNAME: username, PASSWORD: password } = ocpEnv;
   if (id && secret && !username && !password) return { kind: 'access key', id, secret };
   if (username && password && !id && !secret) return { kind: 'user', username, password };
   return undefined;
@@ -86,7 +89,7 @@ function isOcpUrl(text: string): boolean {
 }
 
 function isCredentialExportSetting(text: string): boolean {
-  const rest = text.replace(/\{(?:clusterId|clusterName|obClusterId)\}/g, '');
-  // Without the cluster in it the call might export the passwords of all.
-  return text === 'console' || (rest !== text && /^\/[^\s#{}]*$/.test(rest));
+  const withoutPlaceholders = text.replace(/\{(?:clusterId|clusterName|obClusterId)\}/g, '');
+  // The path must identify a cluster, or the call might export the passwords of all clusters.
+  return text === 'console' || (withoutPlaceholders !== text && /^\/[^\s#{}]*$/.test(withoutPlaceholders));
 }

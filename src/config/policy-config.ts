@@ -1,4 +1,4 @@
-/** The settings that rule who may do what, and when. */
+/** The settings that control who may request and approve migrations, and when they may run. */
 import { z } from 'zod';
 import type { Allowlist } from '../domain/actions/permissions.ts';
 import { type Calendar, parseFreeze, parseOffPeak, validateTimezone } from '../domain/schedule/calendar.ts';
@@ -15,9 +15,9 @@ const durationSchema = createPatternSchema(/^\d{1,8}[smhd]$/, INVALID_DURATION)
   .transform((text) => Number(text.slice(0, -1)) * (MS_PER_UNIT[text.slice(-1)] ?? 0))
   .refine((ms) => ms >= 10_000 && ms <= 2_592_000_000, INVALID_DURATION);
 
-function createIdListSchema(kinds: string, fault: string) {
-  const pattern = new RegExp(`^([${kinds}][A-Z0-9]+([\\s,]+|$))+$`);
-  return createPatternSchema(pattern, fault).transform((text) => [...new Set(text.match(/\w+/g))]);
+function createIdListSchema(idPrefixes: string, message: string) {
+  const pattern = new RegExp(`^([${idPrefixes}][A-Z0-9]+([\\s,]+|$))+$`);
+  return createPatternSchema(pattern, message).transform((text) => [...new Set(text.match(/\w+/g))]);
 }
 
 const allowlistSchema = createIdListSchema('UWS', INVALID_ALLOWLIST).transform(
@@ -27,15 +27,16 @@ const allowlistSchema = createIdListSchema('UWS', INVALID_ALLOWLIST).transform(
   }),
 );
 
-function createValidatedSchema(whatIsWrong: (text: string) => string | undefined) {
-  const error = ({ input }: { readonly input: unknown }) => `is wrong: ${whatIsWrong(String(input))}`;
-  return z.string().refine((text) => whatIsWrong(text) === undefined, { error });
+function createValidatedSchema(findProblem: (text: string) => string | undefined) {
+  const error = ({ input }: { readonly input: unknown }) => `is wrong: ${findProblem(String(input))}`;
+  return z.string().refine((text) => findProblem(text) === undefined, { error });
 }
 
-function getParseError(read: object): string | undefined {
-  return 'fault' in read ? String(read.fault) : undefined;
+function getParseError(result: object): string | undefined {
+  return 'fault' in result ? String(result.fault) : undefined;
 }
 
+/** Validates the settings for the channel, permissions, approvals and calendar. */
 export const policyEnvSchema = z.object({
   MOVEOUT_CHANNEL: createPatternSchema(/^[CG][A-Z0-9]+$/, INVALID_CHANNEL).optional(),
   MOVEOUT_REQUESTERS: allowlistSchema.optional(),
@@ -48,10 +49,11 @@ export const policyEnvSchema = z.object({
   MOVEOUT_FREEZE: createValidatedSchema((text) => getParseError(parseFreeze(text, 'UTC'))).optional(),
 });
 
-export function toCalendar(read: z.infer<typeof policyEnvSchema>): Calendar {
-  const { MOVEOUT_TIMEZONE: timezone, MOVEOUT_OFF_PEAK: hours = '', MOVEOUT_FREEZE: dates = '' } = read;
+/** Builds the calendar of off-peak hours and change freezes from validated settings. */
+export function toCalendar(settings: z.infer<typeof policyEnvSchema>): Calendar {
+  const { MOVEOUT_TIMEZONE: timezone, MOVEOUT_OFF_PEAK: hours = '', MOVEOUT_FREEZE: dates = '' } = settings;
   const [offPeak, freeze] = [parseOffPeak(hours), parseFreeze(dates, timezone)];
-  // Only an unset value is a fault here: readConfig has refused all wrong ones.
+  // The schema has already rejected invalid values, so a parse failure here means that the setting is unset.
   return {
     timezone,
     offPeak: 'fault' in offPeak ? undefined : offPeak,

@@ -1,23 +1,27 @@
-/** Caches each answer for `ms`. Callers that ask at the same time share one read. Errors are not cached. */
+/** Caches the result of `load` per key for `ttlMs`. Concurrent callers share one load. Errors are not cached. */
 export function cacheByKey<T>(
-  ms: number,
-  read: (about: string) => Promise<T>,
+  ttlMs: number,
+  load: (key: string) => Promise<T>,
   nowMs = () => performance.now(),
-): (about: string) => Promise<T> {
-  const answers = new Map<string, { readonly at: number; readonly answer: Promise<T> }>();
-  return (about) => {
-    const known = answers.get(about);
-    if (known !== undefined && nowMs() - known.at < ms) return known.answer;
-    const current = { at: nowMs(), answer: read(about) };
-    answers.set(about, current);
+): (key: string) => Promise<T> {
+  const entries = new Map<string, { readonly createdAtMs: number; readonly value: Promise<T> }>();
+  return (key) => {
+    const cached = entries.get(key);
+    if (cached !== undefined && nowMs() - cached.createdAtMs < ttlMs) return cached.value;
+    const entry = { createdAtMs: nowMs(), value: load(key) };
+    entries.set(key, entry);
     // The caller receives the error. This handler only keeps it out of the cache.
-    current.answer.catch(() => answers.get(about) === current && answers.delete(about));
-    return current.answer;
+    entry.value.catch(() => entries.get(key) === entry && entries.delete(key));
+    return entry.value;
   };
 }
 
-/** The same for a single question. */
-export function cacheResult<T>(ms: number, read: () => Promise<T>, nowMs?: () => number): () => Promise<T> {
-  const answer = cacheByKey(ms, read, nowMs);
-  return () => answer('');
+/** Caches a single result for `ttlMs`, with the same rules as {@link cacheByKey}. */
+export function cacheResult<T>(
+  ttlMs: number,
+  load: () => Promise<T>,
+  nowMs?: () => number,
+): () => Promise<T> {
+  const loadCached = cacheByKey(ttlMs, load, nowMs);
+  return () => loadCached('');
 }

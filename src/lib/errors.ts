@@ -1,16 +1,13 @@
-/** Reads the chain of causes behind an error. */
-
-/** Why something failed, with what is behind it: "fetch failed" alone says nothing. */
+/** Formats an error's message with its root cause, because a message such as "fetch failed" is useless alone. */
 export function formatError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const behind = findRootCause(error);
-  return behind === error || error.message.includes(behind.message)
-    ? error.message
-    : `${error.message} (${behind.message})`;
+  const rootCause = findRootCause(error);
+  if (error.message.includes(rootCause.message)) return error.message;
+  return `${error.message} (${rootCause.message})`;
 }
 
-/** The innermost cause of an error. If several addresses have failed, the first one counts. */
+/** Returns the innermost cause of an error, or the error itself. For an `AggregateError`, follows the first one. */
 export function findRootCause(error: Error): Error {
-  const [first] = error instanceof AggregateError ? error.errors : [error.cause];
-  return first instanceof Error ? findRootCause(first) : error;
+  const [cause] = error instanceof AggregateError ? error.errors : [error.cause];
+  return cause instanceof Error ? findRootCause(cause) : error;
 }

@@ -1,9 +1,15 @@
-/** Protects our HTTP servers on this machine from web pages that people have open in a browser. */
+/** Protects local HTTP servers from requests made by web pages in the user's browser. */
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 
-/** Against DNS rebinding Host must be an address or `localhost`. Against other sites Origin must be the same. */
+/**
+ * Whether a request is safe to serve. `Host` must be an IP address or `localhost`, which prevents DNS
+ * rebinding. `Origin`, if present, must match it, which prevents cross-site requests.
+ */
 export function isTrustedRequest({ headers: { host, origin } }: IncomingMessage): boolean {
-  const name = host?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? 'localhost';
-  return (name === 'localhost' || isIP(name) !== 0) && (origin === undefined || origin === `http://${host}`);
+  const hostname = host?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? 'localhost';
+  return (
+    (hostname === 'localhost' || isIP(hostname) !== 0) &&
+    (origin === undefined || origin === `http://${host}`)
+  );
 }

@@ -1,21 +1,25 @@
+/** The text that replaces a secret. */
 export const MASK = '***';
-/** Slack tokens, age secrets and HTTP logins. "Basic Information" is the page where Slack shows the token, not a login. */
+/** Matches Slack tokens, age keys and HTTP credentials, but not Slack's settings page "Basic Information". */
 const SECRET_PATTERN =
   /\b(xox[a-z]-|xapp-|AGE-SECRET-KEY-|(?:Basic(?! Information(?![\w:+/=-]))|Bearer|OCP-ACCESS-KEY-HMACSHA1) )[\w.:+/=-]+/gi;
-/** Shorter values are found in harmless words. */
+/** Shorter secrets are not masked, because they would match harmless words. */
 const MIN_SECRET_LENGTH = 4;
 
-/** Masks the secrets as JSON, URLs, HTML, shells and SQL write them, and all that looks like a token. */
+/**
+ * Creates a function that masks the given secrets and anything that looks like a token. It also finds secrets
+ * that are escaped for JSON, URLs, HTML, a shell or SQL.
+ */
 export function createMasker(secrets: readonly string[]): (line: string) => string {
   const longestFirst = [...new Set(secrets)]
     .filter((secret) => secret.length >= MIN_SECRET_LENGTH)
     .sort((a, b) => b.length - a.length);
-  const spellings = longestFirst.flatMap((secret) => [
+  const patterns = longestFirst.flatMap((secret) => [
     ...[...new Set([...listSqlEscapes(secret), secret])].map(buildPattern),
     ...buildShellPatterns(secret),
   ]);
-  const anyOf = new RegExp(spellings.join('|') || '(?!)', 'giu');
-  return (line) => line.replace(anyOf, MASK).replace(SECRET_PATTERN, `$1${MASK}`);
+  const anySecret = new RegExp(patterns.join('|') || '(?!)', 'giu');
+  return (line) => line.replace(anySecret, MASK).replace(SECRET_PATTERN, `$1${MASK}`);
 }
 
 function buildPattern(text: string): string {
@@ -29,15 +33,15 @@ function buildShellPatterns(secret: string): string[] {
   return [pieces.map(buildPattern).join(String.raw`['"\\]{1,64}`)];
 }
 
-/** SQL doubles the quotes that it uses. */
+/** SQL escapes a quote by doubling it. */
 function listSqlEscapes(secret: string): string[] {
   return ["'", '"'].map((quote) => secret.replaceAll(quote, quote + quote));
 }
 
-/** A pattern that finds a character as it is, or escaped for JSON, URLs or HTML, also several times over. */
+/** Builds a pattern that matches a character literally, or escaped one or more times for JSON, URLs or HTML. */
 function buildCharPattern(char: string): string {
   if (/\w/.test(char)) return char;
-  const itself = `\\u{${char.codePointAt(0)?.toString(16)}}`;
-  const inUrl = `(?:%(?:25){0,3}\\w\\w){${Buffer.byteLength(char)}}`;
-  return `(?:\\\\{0,7}${itself}|\\\\{1,7}(?:u\\w{4}|x\\w\\w)|${inUrl}|&(?:amp;){0,3}#?\\w{1,8};)`;
+  const literal = `\\u{${char.codePointAt(0)?.toString(16)}}`;
+  const urlEncoded = `(?:%(?:25){0,3}\\w\\w){${Buffer.byteLength(char)}}`;
+  return `(?:\\\\{0,7}${literal}|\\\\{1,7}(?:u\\w{4}|x\\w\\w)|${urlEncoded}|&(?:amp;){0,3}#?\\w{1,8};)`;
 }

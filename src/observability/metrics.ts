@@ -1,4 +1,4 @@
-/** The metrics for Prometheus: how long calls take, and how many requests there are by status. */
+/** Prometheus metrics: call durations and the number of requests by status. */
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import { selectNextMigration } from '../domain/request/sequencing.ts';
 import type { RequestStore } from '../ports/storage.ts';
@@ -7,10 +7,11 @@ const DURATION_BUCKETS_SECONDS = [0.005, 0.02, 0.1, 0.3, 1, 3, 10, 30];
 
 const STATUS_LABELS = { approval: 'asked', people: 'stopped', Continue: 'paused', nothing: 'ended' } as const;
 
+/** Creates a registry with the default process metrics, and functions that record Moveout's own. */
 export function createMetrics() {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
-  const calls = new Histogram({
+  const callDurations = new Histogram({
     name: 'moveout_call_seconds',
     help: 'Calls to Slack and to each OCP.',
     labelNames: ['to', 'call', 'result'],
@@ -19,17 +20,17 @@ export function createMetrics() {
   });
   return {
     registry,
-    timeCall<T>(to: string, call: string, make: () => Promise<T>): Promise<T> {
-      const end = calls.startTimer({ to, call });
-      const answer = make();
+    timeCall<T>(service: string, call: string, send: () => Promise<T>): Promise<T> {
+      const stopTimer = callDurations.startTimer({ to: service, call });
+      const response = send();
       // The caller receives the error. This handler only counts it.
-      answer.then(
-        () => end({ result: 'ok' }),
-        () => end({ result: 'failed' }),
+      response.then(
+        () => stopTimer({ result: 'ok' }),
+        () => stopTimer({ result: 'failed' }),
       );
-      return answer;
+      return response;
     },
-    registerRequestGauge(store: RequestStore): void {
+    registerRequestGauge(requestStore: RequestStore): void {
       new Gauge({
         name: 'moveout_requests',
         help: 'Requests that are not archived, by status.',
@@ -37,7 +38,7 @@ export function createMetrics() {
         registers: [registry],
         async collect() {
           this.reset();
-          for (const { request } of await store.listActive()) {
+          for (const { request } of await requestStore.listActive()) {
             const next = selectNextMigration(request);
             this.inc({ status: typeof next === 'number' ? 'moving' : STATUS_LABELS[next] });
           }

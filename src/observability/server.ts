@@ -7,9 +7,10 @@ import { cacheResult } from '../lib/cache.ts';
 import { formatError } from '../lib/errors.ts';
 import { CheckFailedError, OperationalError, SetupError } from '../ports/errors.ts';
 
+/** One check behind `/healthz`. It fails if `run` rejects or takes more than two seconds. */
 export interface HealthCheck {
   readonly name: string;
-  /** If a vital check fails, `/healthz` answers 503. Any other one only makes the status "degraded". */
+  /** Whether a failure makes `/healthz` respond with 503. Other failures only make the status "degraded". */
   readonly isCritical: boolean;
   run(): Promise<unknown>;
 }
@@ -18,29 +19,34 @@ interface MonitorServerOptions {
   readonly host: string;
   readonly port: number;
   readonly checks: readonly HealthCheck[];
-  /** How long an answer of `/healthz` is kept. */
+  /** How long the result of `/healthz` is cached. */
   readonly healthCacheMs: number;
   isLeader(): boolean;
   onInternalError(error: unknown): void;
   readonly registry: Registry;
 }
 
-export async function startMonitorServer(served: MonitorServerOptions) {
-  const { host, port, registry, healthCacheMs } = served;
-  const healthNow = cacheResult(healthCacheMs, () => runHealthChecks(served));
-  async function answer(path: string | undefined, response: ServerResponse): Promise<void> {
-    // For all probes. Trouble with an OCP or a move must not restart the process: it is needed just then.
+/**
+ * Starts an HTTP server for `/livez`, `/healthz` and `/metrics`.
+ *
+ * @throws {SetupError} If it cannot listen on the address.
+ */
+export async function startMonitorServer(options: MonitorServerOptions) {
+  const { host, port, registry, healthCacheMs } = options;
+  const fetchHealth = cacheResult(healthCacheMs, () => runHealthChecks(options));
+  async function handleRequest(path: string | undefined, response: ServerResponse): Promise<void> {
+    // Probes use this path. A failing OCP or migration must not restart the process, which is needed most then.
     if (path === '/livez') return sendResponse(response, 200, 'alive\n');
     if (path === '/metrics')
       return sendResponse(response, 200, await registry.metrics(), registry.contentType);
     if (path !== '/healthz') return sendResponse(response, 404, 'GET /livez, /healthz or /metrics\n');
-    const health = await healthNow();
+    const health = await fetchHealth();
     const status = health.status === 'failing' ? 503 : 200;
     sendResponse(response, status, `${JSON.stringify(health, undefined, 2)}\n`, 'application/json');
   }
   const server = createServer((request, response) => {
-    void answer(request.url?.split('?')[0], response).catch((error: unknown) => {
-      served.onInternalError(error);
+    void handleRequest(request.url?.split('?')[0], response).catch((error: unknown) => {
+      options.onInternalError(error);
       sendResponse(response, 500, 'failed\n');
     });
   });
@@ -49,9 +55,9 @@ export async function startMonitorServer(served: MonitorServerOptions) {
     throw new SetupError(`MOVEOUT_METRICS_PORT: ${host}:${port} cannot be used (${String(error)}).`);
   });
   const address = server.address();
-  const bound = typeof address === 'object' && address !== null ? address.port : port;
+  const boundPort = typeof address === 'object' && address !== null ? address.port : port;
   return {
-    url: `http://${host}:${bound}`,
+    url: `http://${host}:${boundPort}`,
     close: async () => {
       server.close();
       server.closeAllConnections();
@@ -59,26 +65,32 @@ export async function startMonitorServer(served: MonitorServerOptions) {
   };
 }
 
-function sendResponse(response: ServerResponse, status: number, body: string, type = 'text/plain'): void {
-  response.writeHead(status, { 'content-type': type, 'cache-control': 'no-store' }).end(body);
+function sendResponse(
+  response: ServerResponse,
+  status: number,
+  body: string,
+  contentType = 'text/plain',
+): void {
+  response.writeHead(status, { 'content-type': contentType, 'cache-control': 'no-store' }).end(body);
 }
 
-/** `faults` has the reason of each failed check, by its name. A check that hangs has failed. */
-async function runHealthChecks(served: MonitorServerOptions) {
-  const isAtWork = served.isLeader();
+/** Runs all checks and returns the body of `/healthz`, where `faults` maps each failed check to its reason. */
+async function runHealthChecks(options: MonitorServerOptions) {
+  const isLeader = options.isLeader();
   const faults: Record<string, string> = {};
   let isFailing = false;
-  const examine = async ({ name, isCritical, run: look }: HealthCheck) => {
+  const runCheck = async ({ name, isCritical, run }: HealthCheck) => {
     try {
-      await pTimeout(look(), { milliseconds: 2_000, message: new CheckFailedError('No answer within 2 s.') });
+      await pTimeout(run(), { milliseconds: 2_000, message: new CheckFailedError('No answer within 2 s.') });
     } catch (error) {
       const isInternal = !(error instanceof OperationalError);
-      if (isInternal) served.onInternalError(error);
+      if (isInternal) options.onInternalError(error);
       faults[name] = isInternal ? 'An internal error occurred. Check the log.' : formatError(error);
       isFailing ||= isCritical || isInternal;
     }
   };
-  await Promise.all(served.checks.map(examine));
-  const well = isAtWork ? 'ok' : 'waiting';
-  return { status: isFailing ? 'failing' : Object.keys(faults).length > 0 ? 'degraded' : well, faults };
+  await Promise.all(options.checks.map(runCheck));
+  if (isFailing) return { status: 'failing', faults };
+  if (Object.keys(faults).length > 0) return { status: 'degraded', faults };
+  return { status: isLeader ? 'ok' : 'waiting', faults };
 }

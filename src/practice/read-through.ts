@@ -1,4 +1,4 @@
-/** Reads in the real OCP what a copy does not know yet. */
+/** Loads data into a sandbox from the real OCP on first use. */
 
 import { isMovedOut } from '../domain/cluster/cluster.ts';
 import type { OcpHttpRequest } from '../ocp/http/connection.ts';
@@ -15,7 +15,7 @@ import {
 import { withCluster } from '../simulators/ocp/state/state.ts';
 import { redactSecrets } from './redaction.ts';
 
-/** No move changes these. */
+/** Migrations do not affect these endpoints, so the real OCP's responses stay valid. */
 const STATIC_PATHS = [
   INFO_PATH,
   '/api/v2/compute/hostTypes',
@@ -23,38 +23,44 @@ const STATIC_PATHS = [
   '/api/v2/arbitration/services',
 ];
 
-/** Everything is read once. Gives nothing where the copy itself answers. */
+/**
+ * Creates a handler for a sandbox's GET requests that fetches each path from the real OCP once. It resolves
+ * with the response, or with undefined if the sandbox should respond from its own state.
+ */
 export function createReadThrough(
-  real: OcpHttpClient,
-  copy: OcpBackend,
-): (call: OcpHttpRequest) => Promise<SerializedResponse | undefined> {
-  const lastId = copy.state().lastAddedId;
-  const answers = new Map<string, Promise<SerializedResponse | undefined>>();
+  realOcp: OcpHttpClient,
+  sandbox: OcpBackend,
+): (request: OcpHttpRequest) => Promise<SerializedResponse | undefined> {
+  const lastCopiedId = sandbox.state().lastAddedId;
+  const responses = new Map<string, Promise<SerializedResponse | undefined>>();
 
-  async function read({ path, query }: OcpHttpRequest, cluster: SimulatedCluster | undefined) {
-    if (path === INFO_PATH) return { status: 200, headers: {}, body: JSON.stringify(await real.get(path)) };
+  async function fetchFromRealOcp({ path, query }: OcpHttpRequest, cluster: SimulatedCluster | undefined) {
+    if (path === INFO_PATH)
+      return { status: 200, headers: {}, body: JSON.stringify(await realOcp.get(path)) };
     if (cluster === undefined || path.endsWith('/dataBackupTasks'))
-      return wrapInEnvelope(await real.get(path, query));
+      return wrapInEnvelope(await realOcp.get(path, query));
     if (path.endsWith('/backupStrategy'))
-      return wrapInEnvelope(redactSecrets(await real.get(path), 'practice'));
-    const known = path.endsWith('/tenants')
-      ? { tenants: [...(await fetchAllPages(real, path, simulatedTenantSchema))] }
-      : { zones: await fetchZones(real, path, cluster) };
-    await copy.updateState((state) => withCluster(state, cluster.id, known));
+      return wrapInEnvelope(redactSecrets(await realOcp.get(path), 'practice'));
+    const details = path.endsWith('/tenants')
+      ? { tenants: [...(await fetchAllPages(realOcp, path, simulatedTenantSchema))] }
+      : { zones: await fetchZones(realOcp, path, cluster) };
+    await sandbox.updateState((state) => withCluster(state, cluster.id, details));
     return undefined;
   }
 
-  return async (call) => {
-    const { path } = call;
+  return async (request) => {
+    const { path } = request;
     const id = Number(/^\/api\/v2\/ob\/clusters\/(\d+)\//.exec(path)?.[1]);
-    // What was taken over here has a new id.
-    const cluster = copy.state().clusters.find((one) => one.id === id && id <= lastId && !isMovedOut(one));
+    // A cluster that was taken over in the sandbox has a higher ID, which the real OCP does not know.
+    const cluster = sandbox
+      .state()
+      .clusters.find((candidate) => candidate.id === id && id <= lastCopiedId && !isMovedOut(candidate));
     if (cluster === undefined && !STATIC_PATHS.includes(path)) return undefined;
-    const answer = answers.get(path) ?? read(call, cluster);
-    answers.set(path, answer);
+    const response = responses.get(path) ?? fetchFromRealOcp(request, cluster);
+    responses.set(path, response);
     // The caller receives the error. This handler only keeps it out of the cache.
-    answer.catch(() => answers.delete(path));
-    return answer;
+    response.catch(() => responses.delete(path));
+    return response;
   };
 }
 
@@ -63,11 +69,11 @@ function wrapInEnvelope(data: unknown): SerializedResponse {
 }
 
 async function fetchZones(
-  real: OcpHttpClient,
+  realOcp: OcpHttpClient,
   path: string,
   { zones }: SimulatedCluster,
 ): Promise<typeof zones> {
-  const servers = parseList(real, path, zonedServerSchema, await real.get(path));
+  const servers = parseList(realOcp, path, zonedServerSchema, await realOcp.get(path));
   return [...new Set(servers.map(({ zoneName }) => zoneName))].map((name) => ({
     ...zones.find((zone) => zone.name === name),
     name,

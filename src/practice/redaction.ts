@@ -1,14 +1,14 @@
-/** Keeps passwords and keys out of the log and the copies of practice. */
+/** Keeps passwords and keys out of practice mode's log and sandboxes. */
 
 import { stripStorageKeys } from '../ocp/api/backup-strategy.ts';
 import { tryParseJson } from '../ocp/http/response.ts';
 
-/** Replaces each password and key in a call or an answer of OCP with `instead`. What OCP has masked stays masked. */
-export function redactSecrets(value: unknown, instead: string): unknown {
-  const text = JSON.stringify(value, (name, part: unknown) => {
-    if (typeof part !== 'string') return part;
-    if (name === 'storageUrl') return stripStorageKeys(part);
-    return /password|secret|key/i.test(name) && !part.includes('*') ? instead : part;
+/** Copies an OCP request or response body with its passwords and keys replaced. Values that OCP masked are kept. */
+export function redactSecrets(value: unknown, replacement: string): unknown {
+  const text = JSON.stringify(value, (name, field: unknown) => {
+    if (typeof field !== 'string') return field;
+    if (name === 'storageUrl') return stripStorageKeys(field);
+    return /password|secret|key/i.test(name) && !field.includes('*') ? replacement : field;
   });
   return tryParseJson(Buffer.from(text ?? ''));
 }

@@ -1,4 +1,4 @@
-/** Copies of the OCPs that are configured, to practise with. The real ones are only read. */
+/** Practice mode: in-memory copies (sandboxes) of the configured OCPs. The real OCPs are only read. */
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { Memory } from 'lowdb';
 import { formatError } from '../lib/errors.ts';
@@ -26,53 +26,64 @@ import {
 import { createReadThrough } from './read-through.ts';
 import { redactSecrets } from './redaction.ts';
 
+/** The inputs of {@link openSandboxes}. */
 export interface SandboxOptions {
+  /** How long each simulated subtask takes. */
   readonly ocpPaceMs: number;
   readonly clock: Clock;
-  /** Measures pauses. It does not jump when somebody sets the system time. */
+  /** Measures backoff. Changes to the system time do not affect it. */
   readonly monotonicClock: Clock;
   readonly log: Logger;
-  /** Called for every call of a real OCP. */
+  /** Called for every request to a real OCP. */
   readonly onCall: (call: OcpCallLogEntry) => void;
 }
 
-/** Rejects when the clusters or hosts of one cannot be read. */
+/**
+ * Creates a sandbox for each OCP, and returns clients for the sandboxes.
+ *
+ * @throws If the clusters or hosts of an OCP cannot be read.
+ */
 export async function openSandboxes(connections: readonly OcpConnection[], options: SandboxOptions) {
-  const all: OcpBackend[] = [];
-  const copies = await Promise.all(connections.map((connection) => openSandbox(connection, options, all)));
-  all.push(...copies.map(({ copy }) => copy));
+  const backends: OcpBackend[] = [];
+  const sandboxes = await Promise.all(
+    connections.map((connection) => openSandbox(connection, options, backends)),
+  );
+  backends.push(...sandboxes.map(({ copy: backend }) => backend));
   return {
-    ocps: copies.map(({ ocp }) => ocp),
-    exportHints: copies.map(({ real }) => ({ ocp: real.connection.name, run: () => fetchExportHint(real) })),
-    stop: async () => void (await Promise.all(copies.map(({ stop }) => stop()))),
-    listConsoleActions: () => [...listConsoleActions(all), ...listFaultToggles(all)],
+    ocps: sandboxes.map(({ ocp }) => ocp),
+    exportHints: sandboxes.map(({ real: realOcp }) => ({
+      ocp: realOcp.connection.name,
+      run: () => fetchExportHint(realOcp),
+    })),
+    stop: async () => void (await Promise.all(sandboxes.map(({ stop }) => stop()))),
+    listConsoleActions: () => [...listConsoleActions(backends), ...listFaultToggles(backends)],
   };
 }
 
 async function openSandbox(
   connection: OcpConnection,
-  { ocpPaceMs: paceMs, clock, monotonicClock, log, onCall: seen }: SandboxOptions,
-  all: readonly OcpBackend[],
+  { ocpPaceMs, clock, monotonicClock, log, onCall }: SandboxOptions,
+  backends: readonly OcpBackend[],
 ) {
-  const real = createOcpHttpClient(connection, { monotonicClock, onCall: seen });
+  const realOcp = createOcpHttpClient(connection, { monotonicClock, onCall });
   const name = `practice-${connection.name}`;
-  const onFault = (error: unknown) =>
+  const onWriteError = (error: unknown) =>
     log.error(`the copy of OCP ${connection.name} failed`, describeError(error));
-  const copy: OcpBackend = await openOcpBackend({
+  const backend: OcpBackend = await openOcpBackend({
     name,
     file: name,
     adapter: new Memory<unknown>(),
     clock,
-    subtaskDurationMs: paceMs,
-    onWriteError: onFault,
-    inventory: () => fetchInventory(real, log),
-    getPeers: () => all.filter((other) => other !== copy),
+    subtaskDurationMs: ocpPaceMs,
+    onWriteError,
+    inventory: () => fetchInventory(realOcp, log),
+    getPeers: () => backends.filter((other) => other !== backend),
   });
-  const readThere = createReadThrough(real, copy);
-  const transport = createInProcessTransport(copy, async (call) => {
-    if (call.method === 'GET') return readThere(call);
+  const readThrough = createReadThrough(realOcp, backend);
+  const transport = createInProcessTransport(backend, async (call) => {
+    if (call.method === 'GET') return readThrough(call);
     log.info('practice: a real move sends this', { ocp: connection.name, ...toCallLogFields(call) });
-    return simulateCredentialExport(copy, connection, call);
+    return simulateCredentialExport(backend, connection, call);
   });
   return {
     ocp: {
@@ -80,45 +91,47 @@ async function openSandbox(
       notice: 'Practice: no real cluster is touched, and any password will do.',
       importInstructions: DECRYPTION_INSTRUCTIONS,
     },
-    copy,
-    real,
+    copy: backend,
+    real: realOcp,
     async stop() {
-      await copy.stop();
-      await real.close();
+      await backend.stop();
+      await realOcp.close();
     },
   };
 }
 
-/** Gives a credential file of the copy, if the call is the one that the settings name for the real OCP. */
+/** Responds with the sandbox's credential file if the request matches the OCP's configured export endpoint. */
 async function simulateCredentialExport(
-  copy: OcpBackend,
-  { credentialExport: way }: OcpConnection,
+  backend: OcpBackend,
+  { credentialExport }: OcpConnection,
   { path, query, body }: OcpHttpRequest,
 ) {
-  if (way === 'console') return undefined;
-  const isMeant = (one: SimulatedCluster) =>
-    isDeepStrictEqual(resolveExportEndpoint(way.path, one), { path, query });
-  const cluster = copy.state().clusters.find(isMeant);
+  if (credentialExport === 'console') return undefined;
+  const matchesRequest = (candidate: SimulatedCluster) =>
+    isDeepStrictEqual(resolveExportEndpoint(credentialExport.path, candidate), { path, query });
+  const cluster = backend.state().clusters.find(matchesRequest);
   if (cluster === undefined) return undefined;
-  const own = new URLSearchParams({ clusterId: String(cluster.id) });
-  return routeOcpRequest('POST', CREDENTIAL_EXPORT_PATH, { backend: copy, query: own, body });
+  const simulatorQuery = new URLSearchParams({ clusterId: String(cluster.id) });
+  return routeOcpRequest('POST', CREDENTIAL_EXPORT_PATH, { backend, query: simulatorQuery, body });
 }
 
 function toCallLogFields({ method, path, body }: OcpHttpRequest) {
-  const shown = { depth: 9, compact: 9, breakLength: Number.POSITIVE_INFINITY };
-  return { call: `${method} ${path}`, body: inspect(redactSecrets(body, '***'), shown) };
+  const inspectOptions = { depth: 9, compact: 9, breakLength: Number.POSITIVE_INFINITY };
+  return { call: `${method} ${path}`, body: inspect(redactSecrets(body, '***'), inspectOptions) };
 }
 
-/** The long lists alone: the rest of a cluster is read when somebody chooses it. */
-async function fetchInventory(real: OcpHttpClient, log: Logger): Promise<Inventory> {
+/** Fetches only the top-level lists. A cluster's details are fetched when a user selects it. */
+async function fetchInventory(realOcp: OcpHttpClient, log: Logger): Promise<Inventory> {
   const [clusters, hosts, proxyClusters] = await Promise.all([
-    fetchAllPages(real, '/api/v2/ob/clusters', withClusterNormalizer(simulatedClusterSchema)),
-    fetchAllPages(real, '/api/v2/compute/hosts', withHostNormalizer(simulatedHostSchema)),
-    fetchAllPages(real, '/api/v2/obproxy/clusters', simulatedProxyClusterSchema).catch((error: unknown) => {
-      if (!(error instanceof OperationalError)) throw error;
-      log.warn(`OBProxies are not copied: ${formatError(error)}`);
-      return [];
-    }),
+    fetchAllPages(realOcp, '/api/v2/ob/clusters', withClusterNormalizer(simulatedClusterSchema)),
+    fetchAllPages(realOcp, '/api/v2/compute/hosts', withHostNormalizer(simulatedHostSchema)),
+    fetchAllPages(realOcp, '/api/v2/obproxy/clusters', simulatedProxyClusterSchema).catch(
+      (error: unknown) => {
+        if (!(error instanceof OperationalError)) throw error;
+        log.warn(`OBProxies are not copied: ${formatError(error)}`);
+        return [];
+      },
+    ),
   ]);
   const ids = [...clusters, ...hosts].map(({ id }) => id);
   return {
@@ -126,7 +139,7 @@ async function fetchInventory(real: OcpHttpClient, log: Logger): Promise<Invento
     hosts: [...hosts],
     proxyClusters: [...proxyClusters],
     credentials: [],
-    lastAddedId: ids.reduce((last, id) => Math.max(last, id), 0),
+    lastAddedId: ids.reduce((max, id) => Math.max(max, id), 0),
     habits: { takesAnyLogin: true },
   };
 }

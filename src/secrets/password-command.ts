@@ -1,4 +1,4 @@
-/** MOVEOUT_PASSWORD_COMMAND: the program that knows the passwords, such as the command line of a vault. */
+/** Fetches cluster passwords with MOVEOUT_PASSWORD_COMMAND, such as the CLI of a secret manager. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import PQueue from 'p-queue';
@@ -7,49 +7,55 @@ import { formatError } from '../lib/errors.ts';
 import { PreconditionError } from '../ports/errors.ts';
 import type { PasswordProvider } from '../ports/runtime.ts';
 
-/** A vault may refuse more at once. */
+/** A secret manager may reject more concurrent requests. */
 const MAX_CONCURRENT_COMMANDS = 4;
-/** People fill a form in this time. */
+/** Long enough for a user to fill in the form. */
 const PREFETCH_TTL_MS = 10 * 60_000;
 
-/** Runs the program without a shell. The first line of its output is the password. Nothing of the output is logged or shown. */
+/**
+ * Creates a provider that runs `program` without a shell and uses its first line of output as the password.
+ * The output is never logged or shown. A prefetched password is cached until its first regular use.
+ *
+ * The provider rejects with a {@link PreconditionError} if the program fails, times out or prints no
+ * password.
+ */
 export function createPasswordCommand(
   program: string,
   getEnv: () => NodeJS.ProcessEnv,
   timeoutMs = 10_000,
 ): PasswordProvider {
-  const runs = new PQueue({ concurrency: MAX_CONCURRENT_COMMANDS });
-  const readAhead = new Map<string, Promise<string>>();
+  const queue = new PQueue({ concurrency: MAX_CONCURRENT_COMMANDS });
+  const prefetched = new Map<string, Promise<string>>();
 
-  async function run(args: readonly string[]): Promise<string> {
+  async function fetchPassword(args: readonly string[]): Promise<string> {
     try {
       const [password = ''] = (await runCommand(program, args, getEnv(), timeoutMs)).split(/\r?\n/);
       if (password === '') throw new Error('its first line is empty');
       return password;
     } catch (error) {
       const [ocp, name, obClusterId, user] = args;
-      const wanted = `${program} gave no password of ${user} in ${name}:${obClusterId} of OCP ${ocp}`;
-      throw new PreconditionError(`${wanted}: ${formatError(error)}.`);
+      const summary = `${program} gave no password of ${user} in ${name}:${obClusterId} of OCP ${ocp}`;
+      throw new PreconditionError(`${summary}: ${formatError(error)}.`);
     }
   }
 
-  return (ocp, { name, obClusterId }, user, isAhead = false) => {
+  return (ocp, { name, obClusterId }, user, isPrefetch = false) => {
     const args = [ocp, name, String(obClusterId), user];
-    const asked = args.join(' ');
-    const forget = () => readAhead.delete(asked);
-    const password = readAhead.get(asked) ?? runs.add(() => run(args));
-    forget();
-    if (isAhead) {
-      readAhead.set(asked, password);
+    const cacheKey = args.join(' ');
+    const evict = () => prefetched.delete(cacheKey);
+    const password = prefetched.get(cacheKey) ?? queue.add(() => fetchPassword(args));
+    evict();
+    if (isPrefetch) {
+      prefetched.set(cacheKey, password);
       // The caller receives the error. This handler only keeps it out of the cache.
-      password.catch(forget);
-      setTimeout(forget, PREFETCH_TTL_MS).unref();
+      password.catch(evict);
+      setTimeout(evict, PREFETCH_TTL_MS).unref();
     }
     return password;
   };
 }
 
-/** Kills the program when its time is over, with all processes that it has started. Faults hold nothing of its output. */
+/** Returns the program's output. On failure or timeout, kills its process group. Errors never quote the output. */
 async function runCommand(
   program: string,
   args: readonly string[],
@@ -57,7 +63,7 @@ async function runCommand(
   milliseconds: number,
 ): Promise<string> {
   const child = spawn(program, args, {
-    // It leads a group of processes, which can be ended as one.
+    // This gives the child its own process group, so that its descendants can be killed with it.
     detached: true,
     env,
     stdio: ['ignore', 'pipe', 'ignore'],
@@ -79,10 +85,10 @@ async function runCommand(
   }
 }
 
-function killProcessGroup(leader: number | undefined): void {
+function killProcessGroup(leaderPid: number | undefined): void {
   try {
-    if (leader !== undefined) process.kill(-leader, 'SIGKILL');
+    if (leaderPid !== undefined) process.kill(-leaderPid, 'SIGKILL');
   } catch {
-    // It has ended by itself.
+    // The process group has already exited.
   }
 }

@@ -13,11 +13,11 @@ export const FORMAT_VERSION = 2;
 
 const READABLE_VERSIONS = ['1', '2'];
 
-async function readDataVersion(files: StorageBackend): Promise<string | undefined> {
-  const version = (await files.read('version'))?.toString();
+async function readDataVersion(backend: StorageBackend): Promise<string | undefined> {
+  const version = (await backend.read('version'))?.toString();
   if (version === undefined || READABLE_VERSIONS.includes(version)) return version;
   throw new SetupError(
-    `A newer Moveout has written the data in ${files.location}. ` +
+    `A newer Moveout has written the data in ${backend.location}. ` +
       'Start that one again, or put the copy back that was made before the upgrade.',
   );
 }
@@ -27,8 +27,8 @@ async function readDataVersion(files: StorageBackend): Promise<string | undefine
  *
  * @throws {SetupError} If a newer release wrote the data.
  */
-export async function hasData(files: StorageBackend): Promise<boolean> {
-  return (await readDataVersion(files)) !== undefined;
+export async function hasData(backend: StorageBackend): Promise<boolean> {
+  return (await readDataVersion(backend)) !== undefined;
 }
 
 /**
@@ -36,9 +36,9 @@ export async function hasData(files: StorageBackend): Promise<boolean> {
  *
  * @throws {SetupError} If a newer release wrote the data.
  */
-export async function upgradeDataVersion(files: StorageBackend): Promise<void> {
+export async function upgradeDataVersion(backend: StorageBackend): Promise<void> {
   const current = String(FORMAT_VERSION);
-  if ((await readDataVersion(files)) !== current) await files.write('version', current);
+  if ((await readDataVersion(backend)) !== current) await backend.write('version', current);
 }
 
 /** A record without a `format` field is in format 1. */

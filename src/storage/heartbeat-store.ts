@@ -1,4 +1,4 @@
-/** Keeps the time of Moveout's last sign of life with the data: it shows how old they are. */
+/** Stores the time of the last heartbeat, which reveals downtime and restored backups. */
 import { z } from 'zod';
 import { StorageError, WriteOutcomeUnknownError } from '../ports/errors.ts';
 import type { HeartbeatStore, StorageBackend } from '../ports/storage.ts';
@@ -6,18 +6,18 @@ import { readRecord, writeJsonFile } from './record-store.ts';
 
 const heartbeatSchema = z.object({ id: z.literal('alive'), at: z.iso.datetime() });
 
-/** Needs the lease. */
-export function createHeartbeatStore(files: StorageBackend): HeartbeatStore {
+/** Creates the store for `alive.json`. Writing requires the leader lease. */
+export function createHeartbeatStore(backend: StorageBackend): HeartbeatStore {
   return {
     async read() {
       try {
-        return (await readRecord(files, 'alive.json', heartbeatSchema))?.at;
+        return (await readRecord(backend, 'alive.json', heartbeatSchema))?.at;
       } catch (error) {
         if (error instanceof StorageError || error instanceof WriteOutcomeUnknownError) throw error;
-        // Damaged, or signed with another key.
+        // A heartbeat that is damaged or signed with another key counts as missing.
         return undefined;
       }
     },
-    write: (at) => writeJsonFile(files, 'alive.json', { id: 'alive', at }),
+    write: (timestamp) => writeJsonFile(backend, 'alive.json', { id: 'alive', at: timestamp }),
   };
 }

@@ -1,23 +1,29 @@
-/** Who may work on the data: one process has the lease, the others wait until it lets go, dies or hangs. */
+/** Leader election: one process holds the lease, and standbys wait until it releases the lease, dies or hangs. */
 import { uptime } from 'node:os';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ignoreOperationalError, isSystemError, SetupError } from '../ports/errors.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
 
-/** The share of a lease by which the clocks of two machines may drift apart. */
+/** The leader stops relying on its lease early by this fraction of the TTL, to allow for clock drift. */
 const CLOCK_DRIFT_MARGIN = 0.1;
 const POLL_INTERVAL_MS = 500;
+const RENEWALS_PER_TTL = 4;
 
+/** Notifications from {@link createLease}. */
 export interface LeaseCallbacks {
-  onWaiting(why: string): void;
+  /** Called when this process has to wait for the lease, and whenever the reason changes. */
+  onWaiting(reason: string): void;
+  /** Called once if a renewal finds that this process no longer holds the lease. */
   onLost(): void;
 }
 
+/** The persistent lease record, which each storage backend implements. */
 export interface LeaseStore {
-  /** Undefined when nobody has it, or who has it is dead. */
+  /** Returns undefined if the lease is free or its holder is known to be dead. */
   readHolder(): Promise<LeaseHolder | undefined>;
-  /** Takes it from the holder that was read last. False when another process was faster. */
+  /** Takes the lease from the holder that was last read. Returns false if another process was faster. */
   tryAcquire(): Promise<boolean>;
+  /** Returns false if this process no longer holds the lease. */
   renew(): Promise<boolean>;
   release(): Promise<void>;
 }
@@ -29,80 +35,90 @@ interface LeaseHolder {
   readonly mark: string | undefined;
 }
 
+/** The inputs of {@link createLease}. */
 export interface LeaseOptions {
-  /** Derived from the key or the bot token. All processes that wait for the same lease must have the same. */
+  /** A fingerprint of the key or bot token. All processes that share the storage must have the same one. */
   readonly mark: string;
-  /** A lease that is not renewed for so long is free. */
+  /** The lease expires if it is not renewed for this long. */
   readonly ttlSeconds: number;
 }
 
-export function createLease(record: LeaseStore, { mark, ttlSeconds: seconds }: LeaseOptions) {
-  const stopped = new AbortController();
-  const { signal } = stopped;
-  // By the uptime, which also counts while the machine sleeps.
+/**
+ * Creates a leader lease. `acquire` waits until this process is the leader, and then renews the lease in the
+ * background. It throws a {@link SetupError} if a running leader uses a different key or bot token.
+ */
+export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOptions) {
+  const shutdown = new AbortController();
+  const { signal } = shutdown;
+  // Times are seconds of system uptime, which keeps counting while the machine is suspended.
   let renewedAt = Number.NEGATIVE_INFINITY;
-  let seen: LeaseHolder | undefined;
-  let seenAt = 0;
+  let lastHolder: LeaseHolder | undefined;
+  let holderChangedAt = 0;
 
-  /** Tries once to take the lease. Returns the reason if that fails. Does not compare the clocks of two machines. */
-  async function attempt(): Promise<string | undefined> {
-    const begun = uptime();
-    const holder = await record.readHolder();
-    if (holder?.renewal !== seen?.renewal) {
-      const isAtWork = seen !== undefined && holder?.mark !== undefined;
-      if (isAtWork && holder.mark !== mark)
+  /**
+   * Tries once to acquire the lease, and returns the reason if it cannot. Expiry is measured locally, from
+   * the last observed renewal, so the clocks of two machines are never compared.
+   */
+  async function attemptAcquire(): Promise<string | undefined> {
+    const startedAt = uptime();
+    const holder = await store.readHolder();
+    if (holder?.renewal !== lastHolder?.renewal) {
+      const isHolderAlive = lastHolder !== undefined && holder?.mark !== undefined;
+      if (isHolderAlive && holder.mark !== mark)
         throw new SetupError(
           'Another Moveout works on these data with another bot token or key. All need the same.',
         );
-      seenAt = uptime();
+      holderChangedAt = uptime();
     }
-    seen = holder;
-    const isFree = holder === undefined || begun - seenAt >= seconds;
-    if (!isFree || !(await record.tryAcquire())) return 'Another process works on these data.';
-    renewedAt = begun;
+    lastHolder = holder;
+    const isFree = holder === undefined || startedAt - holderChangedAt >= ttlSeconds;
+    if (!isFree || !(await store.tryAcquire())) return 'Another process works on these data.';
+    renewedAt = startedAt;
     return undefined;
   }
 
-  async function acquire(news: LeaseCallbacks): Promise<void> {
-    for (let said = ''; ; await pause(POLL_INTERVAL_MS, undefined, { signal })) {
-      const why = await attempt().catch((error: unknown) => {
+  async function acquire(callbacks: LeaseCallbacks): Promise<void> {
+    for (let lastReason = ''; ; await sleep(POLL_INTERVAL_MS, undefined, { signal })) {
+      const reason = await attemptAcquire().catch((error: unknown) => {
         if (!(error instanceof StorageUnavailableError)) throw error;
-        // The holder could not renew the lease either, so the time until it expires starts again.
-        seen = undefined;
+        // The holder could not renew during the outage either, so the expiry timer restarts.
+        lastHolder = undefined;
         return error.message;
       });
-      if (why === undefined) return void keep(news);
-      if (why !== said) news.onWaiting(why);
-      said = why;
+      if (reason === undefined) return void renewPeriodically(callbacks);
+      if (reason !== lastReason) callbacks.onWaiting(reason);
+      lastReason = reason;
     }
   }
 
-  async function keep({ onLost: lost }: LeaseCallbacks): Promise<void> {
+  async function renewPeriodically({ onLost }: LeaseCallbacks): Promise<void> {
     for (;;) {
-      // The pause rejects only when it is aborted, which the next line handles.
-      await pause(seconds * 250, undefined, { ref: false, signal }).catch(() => undefined);
+      // The sleep rejects only when it is aborted, which the next line handles.
+      await sleep((ttlSeconds * 1_000) / RENEWALS_PER_TTL, undefined, { ref: false, signal }).catch(
+        () => undefined,
+      );
       if (signal.aborted) return;
-      const begun = uptime();
-      // If the store does not answer, this process tries again: perhaps nobody else can take the lease either.
-      const isRenewed = await record
+      const startedAt = uptime();
+      // A storage error is retried, because other processes may be unable to take the lease as well.
+      const isRenewed = await store
         .renew()
         .catch((error: unknown) => (isSystemError(error) ? undefined : ignoreOperationalError(error)));
-      if (isRenewed) renewedAt = begun;
+      if (isRenewed) renewedAt = startedAt;
       // A lease that this process has released meanwhile does not count as lost.
       if (isRenewed !== false || signal.aborted) continue;
-      stopped.abort();
-      return lost();
+      shutdown.abort();
+      return onLost();
     }
   }
 
   return {
     acquire,
-    /** Whether nobody else can have it now. */
-    isHeld: () => !signal.aborted && uptime() - renewedAt < seconds * (1 - CLOCK_DRIFT_MARGIN),
-    /** Also ends a wait. Safe to repeat. */
+    /** Whether this process holds the lease, and it cannot have expired yet. */
+    isHeld: () => !signal.aborted && uptime() - renewedAt < ttlSeconds * (1 - CLOCK_DRIFT_MARGIN),
+    /** Releases the lease, or cancels a pending `acquire`. It is safe to call more than once. */
     async release() {
-      stopped.abort();
-      if (renewedAt > Number.NEGATIVE_INFINITY) await record.release();
+      shutdown.abort();
+      if (renewedAt > Number.NEGATIVE_INFINITY) await store.release();
     },
   };
 }

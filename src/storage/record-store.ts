@@ -1,4 +1,4 @@
-/** Reads and writes the records of requests, clusters and OCPs, each a JSON file. */
+/** Reads and writes request, cluster and OCP records as JSON files. */
 import { basename } from 'node:path';
 import { Low } from 'lowdb';
 import PQueue from 'p-queue';
@@ -13,11 +13,12 @@ import { INVALID_SIGNATURE_MESSAGE, listRecordPaths } from './backends/signing.t
 import { FORMAT_VERSION, withUpcast } from './format-version.ts';
 import { upcastClusterRecord, upcastOcpRecord } from './upcast/v1.ts';
 
-/** For a file without a valid signature. Such a file stays where it is: its cluster may be on its way. */
+/** An unsigned record should not be removed, because its cluster may be in the middle of a migration. */
 const UNSIGNED_REMEDY =
   'if it is older than that key, stop Moveout and run verify.js --sign, else restore it from a backup';
 
-export type DamagedRecordHandler = (damage: Error) => void;
+/** Called for each record that is skipped because it cannot be read. */
+export type DamagedRecordHandler = (error: Error) => void;
 type RecordSchema<T> = z.ZodType<T & { readonly id: string }>;
 
 /** Parses a tracked cluster in any readable format. */
@@ -26,21 +27,27 @@ export const storedClusterSchema = withUpcast(trackedClusterSchema, upcastCluste
 export const storedOcpSchema = withUpcast(ocpRecordSchema, upcastOcpRecord);
 
 /** Writes a request, cluster or OCP record in the current format. */
-export async function writeRecord(files: StorageBackend, path: string, record: object): Promise<void> {
-  await writeJsonFile(files, path, { format: FORMAT_VERSION, ...record });
+export async function writeRecord(backend: StorageBackend, path: string, record: object): Promise<void> {
+  await writeJsonFile(backend, path, { format: FORMAT_VERSION, ...record });
 }
 
-export async function writeJsonFile(files: StorageBackend, path: string, content: unknown): Promise<void> {
-  await openJsonFile(files, path, content).write();
+/** Writes a value as JSON, without a format version. */
+export async function writeJsonFile(backend: StorageBackend, path: string, content: unknown): Promise<void> {
+  await openJsonFile(backend, path, content).write();
 }
 
-/** Undefined when there is no such file. Throws when it is damaged, or holds another id than its name. */
+/**
+ * Reads and validates a record. Returns undefined if the file does not exist.
+ *
+ * @throws {DamagedRecordError} If it is invalid, has a bad signature, or has an ID that does not match its
+ * file name.
+ */
 export async function readRecord<T>(
-  files: StorageBackend,
+  backend: StorageBackend,
   path: string,
   schema: RecordSchema<T>,
 ): Promise<T | undefined> {
-  const database = openJsonFile(files, path, null);
+  const database = openJsonFile(backend, path, null);
   try {
     await database.read();
     if (database.data === null) return undefined;
@@ -49,76 +56,79 @@ export async function readRecord<T>(
     return record;
   } catch (error) {
     if (error instanceof StorageError || error instanceof WriteOutcomeUnknownError) throw error;
-    const wrong = formatParseError(error);
+    const problem = formatParseError(error);
     const remedy =
-      wrong === INVALID_SIGNATURE_MESSAGE ? UNSIGNED_REMEDY : 'restore it from a backup or move it away';
+      problem === INVALID_SIGNATURE_MESSAGE ? UNSIGNED_REMEDY : 'restore it from a backup or move it away';
     // The cause is omitted, because a parser's error may quote the file.
     throw new DamagedRecordError(
-      `${files.location}/${path} cannot be used (${wrong}); ${remedy}, and start Moveout again.`,
+      `${backend.location}/${path} cannot be used (${problem}); ${remedy}, and start Moveout again.`,
     );
   }
 }
 
-/** The records of a folder, the last name first. Reports a damaged file to `leftOut` and reads the others. */
+/**
+ * Yields the records in a folder in descending order of name. Unreadable ones go to `onDamaged` and are
+ * skipped.
+ */
 export async function* readRecords<T>(
-  files: StorageBackend,
+  backend: StorageBackend,
   folder: string,
   schema: RecordSchema<T>,
-  leftOut?: DamagedRecordHandler,
+  onDamaged?: DamagedRecordHandler,
 ) {
-  for (const path of (await listRecordPaths(files, folder)).reverse())
+  for (const path of (await listRecordPaths(backend, folder)).reverse())
     try {
-      const record = await readRecord(files, path, schema);
+      const record = await readRecord(backend, path, schema);
       if (record !== undefined) yield record;
     } catch (error) {
       if (error instanceof StorageUnavailableError || error instanceof WriteOutcomeUnknownError) throw error;
-      leftOut?.(error instanceof Error ? error : new Error(String(error)));
+      onDamaged?.(error instanceof Error ? error : new Error(String(error)));
     }
 }
 
-function openJsonFile(files: StorageBackend, path: string, content: unknown): Low<unknown> {
+function openJsonFile(backend: StorageBackend, path: string, content: unknown): Low<unknown> {
   const read = async () => {
-    const text = await files.read(path);
-    // lowdb takes null and the like for a file that is not there.
+    const text = await backend.read(path);
+    // lowdb treats any falsy value as a missing file, so such content becomes `{}` and fails validation.
     return text === undefined ? null : JSON.parse(String(text)) || {};
   };
-  return new Low({ read, write: (data) => files.write(path, JSON.stringify(data)) }, content);
+  return new Low({ read, write: (data) => backend.write(path, JSON.stringify(data)) }, content);
 }
 
-/** Never quotes the content, which may be secret. */
+/** Describes why a record is invalid without quoting its content, which may be secret. */
 function formatParseError(error: unknown): string {
   if (error instanceof SyntaxError) return 'it does not parse';
   return error instanceof z.ZodError ? z.prettifyError(error) : formatError(error);
 }
 
-/** Needs the lease. */
-export async function openRecordStores(files: StorageBackend, leftOut?: DamagedRecordHandler) {
+/** Loads the tracked clusters and OCP records into write-through stores. Requires the leader lease. */
+export async function openRecordStores(backend: StorageBackend, onDamaged?: DamagedRecordHandler) {
   return {
-    trackedClusters: await openRecordStore(files, 'clusters', storedClusterSchema, leftOut),
-    ocpRecords: await openRecordStore(files, 'ocps', storedOcpSchema, leftOut),
+    trackedClusters: await openRecordStore(backend, 'clusters', storedClusterSchema, onDamaged),
+    ocpRecords: await openRecordStore(backend, 'ocps', storedOcpSchema, onDamaged),
   };
 }
 
 async function openRecordStore<T extends { readonly id: string }>(
-  files: StorageBackend,
+  backend: StorageBackend,
   folder: string,
   schema: RecordSchema<T>,
-  leftOut?: DamagedRecordHandler,
+  onDamaged?: DamagedRecordHandler,
 ): Promise<RecordStore<T>> {
-  const known = new Map<string, T>();
-  for await (const record of readRecords(files, folder, schema, leftOut)) known.set(record.id, record);
-  const changes = new PQueue({ concurrency: 1 });
+  const records = new Map<string, T>();
+  for await (const record of readRecords(backend, folder, schema, onDamaged)) records.set(record.id, record);
+  const writeQueue = new PQueue({ concurrency: 1 });
   return {
-    list: () => [...known.values()],
-    update: (id, to) =>
-      changes.add(async () => {
-        const before = known.get(id);
-        const next = to(before);
-        if (next === before) return;
-        if (next === undefined) await files.remove(`${folder}/${id}.json`);
-        else await writeRecord(files, `${folder}/${id}.json`, next);
-        if (next === undefined) known.delete(id);
-        else known.set(id, next);
+    list: () => [...records.values()],
+    update: (id, change) =>
+      writeQueue.add(async () => {
+        const current = records.get(id);
+        const next = change(current);
+        if (next === current) return;
+        if (next === undefined) await backend.remove(`${folder}/${id}.json`);
+        else await writeRecord(backend, `${folder}/${id}.json`, next);
+        if (next === undefined) records.delete(id);
+        else records.set(id, next);
       }),
   };
 }

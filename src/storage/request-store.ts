@@ -1,4 +1,4 @@
-/** Keeps each request in a file. Nothing is cached, so memory and disk cannot differ. */
+/** Stores each request and its events in one file. Nothing is cached, so reads always reflect the storage. */
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
@@ -23,124 +23,136 @@ import { upcastRequestRecord } from './upcast/v1.ts';
 
 type AppendListener = (request: MigrationRequest, events: readonly RequestEvent[]) => void;
 
-/** Needs the lease. `leftOut` is called for damaged requests that had not ended. */
+/**
+ * Opens the request store and upgrades the data version. Requires the leader lease.
+ *
+ * @param onDamaged Called for each active request that is skipped because it cannot be read.
+ * @param onEvents Called with new events just before they are written.
+ */
 export async function openRequestStore(
-  files: StorageBackend,
-  leftOut?: DamagedRecordHandler,
+  backend: StorageBackend,
+  onDamaged?: DamagedRecordHandler,
   onEvents?: AppendListener,
 ): Promise<RequestStore> {
-  await upgradeDataVersion(files);
-  for (const name of await files.list('active')) {
-    // A crash, or a copy that was put back, may have left the active file of an archived request.
+  await upgradeDataVersion(backend);
+  for (const name of await backend.list('active')) {
+    // A crash or a restored backup may have left the active file of an archived request.
     // If the archived file cannot be read, the active one is kept.
-    const archived = await readArchived(files, basename(name, '.json')).catch(ignoreOperationalError);
-    if (archived !== undefined) await files.remove(`active/${name}`);
+    const archived = await readArchived(backend, basename(name, '.json')).catch(ignoreOperationalError);
+    if (archived !== undefined) await backend.remove(`active/${name}`);
   }
-  /** One after the other, so that no cluster is taken twice. */
-  const changes = new PQueue({ concurrency: 1 });
-  const activePath = (id: string) => `active/${id}.json`;
-  const readActive = (id: string) => readRecord(files, activePath(id), storedRequestSchema);
+  /** Writes are serialized, so that two requests cannot lock the same cluster. */
+  const writeQueue = new PQueue({ concurrency: 1 });
+  const getActivePath = (id: string) => `active/${id}.json`;
+  const readActive = (id: string) => readRecord(backend, getActivePath(id), storedRequestSchema);
 
   async function read(id: string): Promise<RequestFile | undefined> {
     if (!REQUEST_ID_PATTERN.test(id)) return undefined;
-    return (await readActive(id)) ?? readArchived(files, id);
+    return (await readActive(id)) ?? readArchived(backend, id);
   }
-  async function get(id: string): Promise<RequestFile> {
+  async function readOrThrow(id: string): Promise<RequestFile> {
     const file = await read(id);
     if (file === undefined) throw new Error(`There is no request ${id}.`);
     return file;
   }
-  async function active(onDamage = leftOut): Promise<readonly StoredRequest[]> {
-    const found: StoredRequest[] = [];
-    for await (const file of readRecords(files, 'active', storedRequestSchema, onDamage)) found.push(file);
-    return found.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
+  async function listActive(handleDamaged = onDamaged): Promise<readonly StoredRequest[]> {
+    const requests: StoredRequest[] = [];
+    for await (const file of readRecords(backend, 'active', storedRequestSchema, handleDamaged))
+      requests.push(file);
+    return requests.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
   }
-  /** Returns the content as it will be read. Throws before it writes something that could not be read again. */
-  async function write(path: string, content: RequestFileContent, added: readonly RequestEvent[] = []) {
+  /** Validates the content, so that nothing unreadable is stored. Returns it as a later read would. */
+  async function write(path: string, content: RequestFileContent, newEvents: readonly RequestEvent[] = []) {
     const written = requestSchema.parse(JSON.parse(JSON.stringify(content)));
-    const { request, ...plain } = written;
-    // Logged before it is written: somebody with access to the database could catch the signed text, and store it later.
-    onEvents?.(request, added);
-    await writeRecord(files, path, plain);
+    const { request, ...record } = written;
+    // The audit log comes first: someone with database access could intercept the signed text and store it later.
+    onEvents?.(request, newEvents);
+    await writeRecord(backend, path, record);
     return written;
   }
 
   return {
     read,
-    listActive: () => active(),
+    listActive: () => listActive(),
     open: (id, event) =>
-      changes.add(async () => {
+      writeQueue.add(async () => {
         if ((await read(id)) !== undefined) throw new Error(`The request id ${id} is taken.`);
-        const claims = listLockKeys(foldRequest(id, [event]).spec);
-        const others = await active(throwUnreadableRequest);
-        const busy = others.find(({ request }) => holdsAnyLock(request, claims));
+        const lockKeys = listLockKeys(foldRequest(id, [event]).spec);
+        const activeRequests = await listActive(throwUnreadableRequest);
+        const busy = activeRequests.find(({ request }) => holdsAnyLock(request, lockKeys));
         if (busy !== undefined) return { busy };
         const content = { id, events: [event], cursor: { postedSeq: 0 } };
-        return { opened: await write(activePath(id), content, [event]) };
+        return { opened: await write(getActivePath(id), content, [event]) };
       }),
-    append: (known, added) =>
-      changes.add(async () => {
-        const before = await readActive(known.id);
-        if (before === undefined || !isDeepStrictEqual(before.request, known))
-          return { conflict: before ?? (await get(known.id)) };
-        const events = [...before.events, ...added];
-        return { appended: await write(activePath(known.id), { ...before, events }, added) };
+    append: (expected, newEvents) =>
+      writeQueue.add(async () => {
+        const current = await readActive(expected.id);
+        if (current === undefined || !isDeepStrictEqual(current.request, expected))
+          return { conflict: current ?? (await readOrThrow(expected.id)) };
+        const events = [...current.events, ...newEvents];
+        return { appended: await write(getActivePath(expected.id), { ...current, events }, newEvents) };
       }),
     async listEnded(limit, cluster) {
       const isWanted = ({ request }: StoredRequest) =>
         cluster === undefined ||
-        request.spec.migrations.flat().some((one) => matchesClusterName(cluster, one));
-      const found = (await active()).filter((file) => hasEnded(file.request) && isWanted(file));
-      const enough = found.length + limit;
-      for await (const file of readRecords(files, 'archive', storedRequestSchema)) {
-        if (isWanted(file)) found.push(file);
-        if (found.length === enough) break;
+        request.spec.migrations.flat().some((spec) => matchesClusterName(cluster, spec));
+      const requests = (await listActive()).filter((file) => hasEnded(file.request) && isWanted(file));
+      const maxCandidates = requests.length + limit;
+      for await (const file of readRecords(backend, 'archive', storedRequestSchema)) {
+        if (isWanted(file)) requests.push(file);
+        if (requests.length === maxCandidates) break;
       }
-      return found.sort((a, b) => getEndTime(b).localeCompare(getEndTime(a))).slice(0, limit);
+      return requests.sort((a, b) => getEndTime(b).localeCompare(getEndTime(a))).slice(0, limit);
     },
-    loadCursor: async (id) => (await get(id)).cursor,
+    loadCursor: async (id) => (await readOrThrow(id)).cursor,
     saveCursor: (id, cursor) =>
-      changes.add(async () => {
+      writeQueue.add(async () => {
         const file = await readActive(id);
-        if (file !== undefined) await write(activePath(id), { ...file, cursor });
+        if (file !== undefined) await write(getActivePath(id), { ...file, cursor });
       }),
     archive: (id) =>
-      changes.add(async () => {
+      writeQueue.add(async () => {
         const file = await readActive(id);
         if (file === undefined) return;
         if (!hasEnded(file.request)) throw new Error(`The request ${id} has not ended.`);
-        // The name begins with the time of the end, so the archive is sorted by it.
+        // The name starts with the end time, so the archive sorts chronologically.
         const name = `${getEndTime(file).replaceAll(/[:.]/g, '-')}-${id}.json`;
         await write(`archive/${name}`, file);
-        await files.remove(activePath(id));
+        await backend.remove(getActivePath(id));
       }),
   };
 }
 
 function throwUnreadableRequest(): never {
-  const why = 'The file of an open request cannot be read, and it may have the same cluster.';
-  throw new StorageError(`${why} \`/moveout doctor\` names it.`);
+  const reason = 'The file of an open request cannot be read, and it may have the same cluster.';
+  throw new StorageError(`${reason} \`/moveout doctor\` names it.`);
 }
 
-export async function verifyRequests(files: StorageBackend) {
-  if (!(await hasData(files))) throw new Error(`There are no data of Moveout in ${files.location}.`);
-  const whole = new Set<string>();
+/**
+ * Validates all request, cluster and OCP records. It never writes, and needs no lease.
+ *
+ * @returns The number of valid requests, and a message for each damaged record.
+ * @throws If the location has no data, or a newer release wrote it.
+ */
+export async function verifyRequests(backend: StorageBackend) {
+  if (!(await hasData(backend))) throw new Error(`There are no data of Moveout in ${backend.location}.`);
+  const validIds = new Set<string>();
   const faults: string[] = [];
-  const leftOut = ({ message }: Error) => faults.push(message);
-  // In this order, since a bot may archive a request meanwhile.
+  const onDamaged = ({ message }: Error) => faults.push(message);
+  // Active requests are read first, so that one that the leader archives meanwhile is not missed.
   for (const folder of ['active', 'archive'])
-    for await (const { id } of readRecords(files, folder, storedRequestSchema, leftOut)) whole.add(id);
-  for await (const _ of readRecords(files, 'clusters', storedClusterSchema, leftOut));
-  for await (const _ of readRecords(files, 'ocps', storedOcpSchema, leftOut));
-  return { requests: whole.size, faults };
+    for await (const { id } of readRecords(backend, folder, storedRequestSchema, onDamaged)) validIds.add(id);
+  for await (const _ of readRecords(backend, 'clusters', storedClusterSchema, onDamaged));
+  for await (const _ of readRecords(backend, 'ocps', storedOcpSchema, onDamaged));
+  return { requests: validIds.size, faults };
 }
 
-async function readArchived(files: StorageBackend, id: string): Promise<RequestFile | undefined> {
-  const name = (await files.list('archive')).find((one) => one.endsWith(`${id}.json`));
-  return name === undefined ? undefined : readRecord(files, `archive/${name}`, storedRequestSchema);
+async function readArchived(backend: StorageBackend, id: string): Promise<RequestFile | undefined> {
+  const name = (await backend.list('archive')).find((fileName) => fileName.endsWith(`${id}.json`));
+  return name === undefined ? undefined : readRecord(backend, `archive/${name}`, storedRequestSchema);
 }
 
-/** The last event of an ended request is its end. */
+/** Returns when an ended request ended, which is the time of its last event. */
 function getEndTime({ events }: StoredRequest): string {
   return events.at(-1)?.at ?? '';
 }
@@ -151,7 +163,7 @@ const requestSchema = z
     events: z.array(eventSchema).min(1).readonly(),
     cursor: cursorSchema,
   })
-  // Throws when the events make no sense.
+  // Folding throws if the sequence of events is invalid.
   .transform((content) => ({ ...content, request: foldRequest(content.id, content.events) }));
 const storedRequestSchema = withUpcast(requestSchema, upcastRequestRecord);
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;

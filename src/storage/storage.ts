@@ -1,14 +1,22 @@
-/** Opens the data of Moveout in a folder or a database, with the lease for them. */
+/** Selects the storage backend for a location. */
 import { hkdfSync } from 'node:crypto';
 import { openFilesystemStorage } from './backends/filesystem.ts';
 
+/** An open storage backend, its leader lease, and a function that closes both. */
 export type StorageHandle = Awaited<ReturnType<typeof openStorage>>;
 
-/** `place` is a folder or the URL of a database. Reading needs no lease, writing does. `signedFiles` adds the signatures. */
-export async function openStorage(place: string, { secret = '', seconds = 20 } = {}) {
+/**
+ * Opens a storage backend. Writing requires the lease, and reading does not. Wrap the backend in
+ * `withSignatures` to sign records.
+ *
+ * @param location A directory or a `mysql://` URL.
+ * @param options `secret` is the key or bot token that all processes must share. `seconds` is the lease's
+ * TTL.
+ */
+export async function openStorage(location: string, { secret = '', seconds = 20 } = {}) {
   const mark = Buffer.from(hkdfSync('sha256', secret, '', 'moveout lease', 16)).toString('hex');
-  if (!place.startsWith('mysql://')) return openFilesystemStorage(place, { mark, ttlSeconds: seconds });
-  // Loaded only for those who have one.
+  if (!location.startsWith('mysql://')) return openFilesystemStorage(location, { mark, ttlSeconds: seconds });
+  // The driver is loaded lazily, because most installations use a directory.
   const { openMysqlStorage } = await import('./backends/mysql.ts');
-  return openMysqlStorage(place, { mark, ttlSeconds: seconds });
+  return openMysqlStorage(location, { mark, ttlSeconds: seconds });
 }

@@ -1,15 +1,15 @@
-// Makes dist/: everything that runs, without node_modules. Each program is one file; what it needs only now and then is loaded later.
+// Builds dist/, which runs without node_modules. Each program has one entry file and loads optional parts lazily.
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
-import { listPackages } from './licenses.js';
+import { writeLicenseFiles } from './licenses.js';
 
-const PAGE = 'src/simulators/slack/ui';
-// Packages in CommonJS call `require`, which ES modules do not have.
-const REQUIRE =
+const SIMULATOR_UI_DIRECTORY = 'src/simulators/slack/ui';
+// Bundled CommonJS packages call `require`, which ES modules do not provide.
+const REQUIRE_SHIM =
   "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
 
 rmSync('dist', { recursive: true, force: true });
-const bot = await build({
+const serverBuild = await build({
   entryPoints: {
     main: 'src/main.ts',
     verify: 'src/cli/verify.ts',
@@ -17,7 +17,7 @@ const bot = await build({
   },
   outdir: 'dist',
   bundle: true,
-  // Node keeps the text of all that it runs in memory.
+  // Minifying saves memory, because Node.js retains the source text of every loaded module.
   minify: true,
   // src/observability/source-maps.ts reads these maps when it logs a stack.
   sourcemap: 'external',
@@ -26,21 +26,21 @@ const bot = await build({
   platform: 'node',
   format: 'esm',
   target: 'node20',
-  banner: { js: REQUIRE },
+  banner: { js: REQUIRE_SHIM },
   metafile: true,
 });
-const page = await build({
-  entryPoints: [`${PAGE}/page.ts`],
+const pageBuild = await build({
+  entryPoints: [`${SIMULATOR_UI_DIRECTORY}/page.ts`],
   outdir: 'dist/page',
   bundle: true,
   format: 'esm',
   target: 'es2022',
   metafile: true,
 });
-cpSync(PAGE, 'dist/page', {
+cpSync(SIMULATOR_UI_DIRECTORY, 'dist/page', {
   recursive: true,
-  filter: (path) => path === PAGE || !/\.(ts|json)$/.test(path),
+  filter: (path) => path === SIMULATOR_UI_DIRECTORY || !/\.(ts|json)$/.test(path),
 });
 cpSync('manifest.yml', 'dist/manifest.yml');
 writeFileSync('dist/package.json', '{ "type": "module" }\n');
-listPackages([bot.metafile, page.metafile]);
+writeLicenseFiles([serverBuild.metafile, pageBuild.metafile]);

@@ -133,7 +133,7 @@ export const MUTATIONS: readonly Mutation[] = [
     title: 'At 09:00 open follow-ups are reported (with the real node-cron and a controlled clock)',
     file: 'app/app.ts',
     search:
-      '(given.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone)',
+      '(options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone)',
     replacement: '() => undefined',
   },
 ];

@@ -1,40 +1,46 @@
-/** The port for stored files, which a folder and a database implement. */
+/** Errors and behavior that all storage backends share. */
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { StorageBackend } from '../../ports/storage.ts';
 
-/** The store does not answer now. If it refuses something, it throws a plain {@link StorageError}. */
+/** The backend is unreachable, and a retry may succeed. A rejection is a plain {@link StorageError}. */
 export class StorageUnavailableError extends StorageError {}
 
+/** Creates the error for a write by a process that does not hold the leader lease. */
 export function createLeaseNotHeldError(): StorageError {
   return new StorageError('Moveout cannot reach its data, or another one works on them now.');
 }
 
-/** If the outcome of a write is unknown, reads the file to find out. Until that works, reading it throws {@link WriteOutcomeUnknownError}. */
-export function withWriteVerification(files: StorageBackend): StorageBackend {
-  const unanswered = new Map<string, WriteOutcomeUnknownError>();
+/**
+ * Wraps a backend so that a write with an unknown outcome is resolved by reading the file back. Until a read
+ * succeeds, the write and later reads of that path throw {@link WriteOutcomeUnknownError}.
+ */
+export function withWriteVerification(backend: StorageBackend): StorageBackend {
+  const unverifiedWrites = new Map<string, WriteOutcomeUnknownError>();
   async function read(path: string): Promise<Buffer | undefined> {
-    const found = await files.read(path).catch((fault: unknown) => {
-      throw unanswered.get(path) ?? fault;
+    const stored = await backend.read(path).catch((error: unknown) => {
+      throw unverifiedWrites.get(path) ?? error;
     });
-    unanswered.delete(path);
-    return found;
+    unverifiedWrites.delete(path);
+    return stored;
   }
   return {
-    ...files,
+    ...backend,
     read,
     write: (path, content) =>
-      files.write(path, content).catch(async (error: unknown) => {
+      backend.write(path, content).catch(async (error: unknown) => {
         if (!(error instanceof WriteOutcomeUnknownError)) throw error;
-        unanswered.set(path, error);
-        if ((await read(path))?.equals(Buffer.from(content)) !== true) throw error.cause;
+        unverifiedWrites.set(path, error);
+        const stored = await read(path);
+        if (!stored?.equals(Buffer.from(content))) throw error.cause;
       }),
   };
 }
 
-/** A full disk still takes an empty file. */
+/** The probe has content, because an empty file can be created even on a full disk. */
 const PROBE_CONTENT = Buffer.alloc(64 * 1_024);
 
-export async function probeStorage(files: StorageBackend): Promise<void> {
-  await files.write('probe', PROBE_CONTENT);
-  await files.remove('probe');
+/** Checks that the backend is writable by writing and removing a file. Requires the leader lease. */
+export async function probeStorage(backend: StorageBackend): Promise<void> {
+  await backend.write('probe', PROBE_CONTENT);
+  await backend.remove('probe');
 }

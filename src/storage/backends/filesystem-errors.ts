@@ -1,6 +1,7 @@
 import { getSystemErrorMap } from 'node:util';
 import { isSystemError, StorageError } from '../../ports/errors.ts';
 
+/** Awaits `work`, and returns undefined if it fails with the given system error code, such as `ENOENT`. */
 export async function ignoreErrorCode<T>(code: string, work: Promise<T>): Promise<T | undefined> {
   try {
     return await work;
@@ -10,18 +11,22 @@ export async function ignoreErrorCode<T>(code: string, work: Promise<T>): Promis
   }
 }
 
-/** People in a channel read the message, so `path` is within the data. */
+/**
+ * Runs `work` and converts system errors to {@link StorageError}.
+ *
+ * @param path Appears in the message. Use a path relative to the data directory if Slack users may see it.
+ */
 export async function wrapDiskErrors<T>(
   path: string,
-  what: 'read' | 'written',
+  action: 'read' | 'written',
   work: () => Promise<T>,
 ): Promise<T> {
   try {
     return await work();
   } catch (error) {
     if (!isSystemError(error)) throw error;
-    const [, why = 'the system refuses'] = getSystemErrorMap().get(error.errno) ?? [];
-    throw new StorageError(`The data of Moveout cannot be ${what}: ${why} (${path}, ${error.code}).`, {
+    const [, reason = 'the system refuses'] = getSystemErrorMap().get(error.errno) ?? [];
+    throw new StorageError(`The data of Moveout cannot be ${action}: ${reason} (${path}, ${error.code}).`, {
       cause: error,
     });
   }

@@ -1,47 +1,61 @@
-/** Signs the records and the last sign of life with the key of MOVEOUT_KEY_FILE, and refuses what somebody else has written. */
+/** Signs records and the heartbeat with the key in MOVEOUT_KEY_FILE, so that tampering is detected. */
 import { createHmac, hkdfSync } from 'node:crypto';
 import type { StorageBackend } from '../../ports/storage.ts';
 
+/** The message of the error that is thrown when a record's signature is missing or wrong. */
 export const INVALID_SIGNATURE_MESSAGE = 'it was not written with the key of MOVEOUT_KEY_FILE';
 
-/** People may keep other files beside them. */
+/** Whether the path is one of Moveout's records. The directories may also contain unrelated files. */
 function isRecordPath(path: string): boolean {
   return /^(active|archive|clusters|ocps)\/.*(MO|CL|OCP)-[\w-]+\.json$|^alive\.json$/s.test(path);
 }
 
-export async function listRecordPaths(files: StorageBackend, folder: string): Promise<string[]> {
-  return (await files.list(folder)).map((name) => `${folder}/${name}`).filter(isRecordPath);
+/** Lists the paths of the records in a folder, sorted by name, and ignores other files. */
+export async function listRecordPaths(backend: StorageBackend, folder: string): Promise<string[]> {
+  return (await backend.list(folder)).map((name) => `${folder}/${name}`).filter(isRecordPath);
 }
 
-/** With a key, each record gets a second line that signs its path and text. Reading a record with a wrong signature throws. */
-export function withSignatures(files: StorageBackend, key?: string): StorageBackend {
-  const secret = key === undefined ? undefined : hkdfSync('sha256', key, '', 'moveout signature', 32);
-  const signed = (path: string, text: string) => {
-    if (secret === undefined) return text;
-    const signature = createHmac('sha256', Buffer.from(secret)).update(`${path}\n${text}`);
+/**
+ * Wraps a backend so that each record has a second line with an HMAC of its path and text. Reading a record
+ * with a missing or wrong signature throws. Without a key, signatures are neither written nor checked.
+ */
+export function withSignatures(backend: StorageBackend, key?: string): StorageBackend {
+  const signingKey = key === undefined ? undefined : hkdfSync('sha256', key, '', 'moveout signature', 32);
+  const appendSignature = (path: string, text: string) => {
+    if (signingKey === undefined) return text;
+    const signature = createHmac('sha256', Buffer.from(signingKey)).update(`${path}\n${text}`);
     return `${text}\n${signature.digest('base64url')}`;
   };
   return {
-    ...files,
+    ...backend,
     async read(path) {
-      const bytes = await files.read(path);
+      const bytes = await backend.read(path);
       if (bytes === undefined || !isRecordPath(path)) return bytes;
       const [text = ''] = String(bytes).split('\n');
-      if (secret !== undefined && String(bytes) !== signed(path, text))
+      if (signingKey !== undefined && String(bytes) !== appendSignature(path, text))
         throw new Error(INVALID_SIGNATURE_MESSAGE);
       return Buffer.from(text);
     },
     write: (path, content) =>
-      files.write(path, typeof content === 'string' && isRecordPath(path) ? signed(path, content) : content),
+      backend.write(
+        path,
+        typeof content === 'string' && isRecordPath(path) ? appendSignature(path, content) : content,
+      ),
   };
 }
 
-/** Signs all files, also those that somebody else has written. Needs the lease. Gives how many files there are. */
-export async function signAllRecords(files: StorageBackend, key: string): Promise<number> {
-  const folders = ['active', 'archive', 'clusters', 'ocps'].map((folder) => listRecordPaths(files, folder));
-  const alive = (await files.read('alive.json')) === undefined ? [] : ['alive.json'];
-  const paths = [...(await Promise.all(folders)).flat(), ...alive];
+/**
+ * Signs every record as it is, without checking existing signatures. Requires the leader lease.
+ *
+ * @returns The number of signed files.
+ */
+export async function signAllRecords(backend: StorageBackend, key: string): Promise<number> {
+  const pathsByFolder = ['active', 'archive', 'clusters', 'ocps'].map((folder) =>
+    listRecordPaths(backend, folder),
+  );
+  const heartbeatPaths = (await backend.read('alive.json')) === undefined ? [] : ['alive.json'];
+  const paths = [...(await Promise.all(pathsByFolder)).flat(), ...heartbeatPaths];
   for (const path of paths)
-    await withSignatures(files, key).write(path, String(await withSignatures(files).read(path)));
+    await withSignatures(backend, key).write(path, String(await withSignatures(backend).read(path)));
   return paths.length;
 }

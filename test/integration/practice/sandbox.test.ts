@@ -1,4 +1,4 @@
-/** What a copy does when the real OCP does not tell everything. */
+/** Practice sandboxes, against a stub OCP that rejects some reads. */
 import { expect, it } from 'vitest';
 import { probeOcpReads } from '../../../src/app/doctor.ts';
 import type { OcpConnection } from '../../../src/ocp/http/connection.ts';
@@ -14,7 +14,7 @@ import {
 const CLUSTERS = '/api/v2/ob/clusters';
 const CLUSTER = { id: 6, name: 'shop', obClusterId: 7, type: 'PRIMARY', status: 'RUNNING', obVersion: '4.2' };
 const SERVER = { id: 1, ip: '10.0.0.1', hostId: 3, zoneName: 'zone1' };
-const KNOWN: Readonly<Record<string, StubHandler>> = {
+const DEFAULT_HANDLERS: Readonly<Record<string, StubHandler>> = {
   [CLUSTERS]: replyWithPage([
     CLUSTER,
     { id: 5, name: 'source', obClusterId: 0, type: null, status: 'MOVED_OUT' },
@@ -26,59 +26,66 @@ const KNOWN: Readonly<Record<string, StubHandler>> = {
   [`${CLUSTERS}/6/servers`]: replyWithData({ contents: [SERVER] }),
 };
 
-async function open(
-  answers: Readonly<Record<string, StubHandler>>,
+async function openSandbox(
+  handlers: Readonly<Record<string, StubHandler>>,
   credentialExport: OcpConnection['credentialExport'] = 'console',
 ) {
-  const server = await startStubOcpServer(answers);
+  const server = await startStubOcpServer(handlers);
   const url = new URL(`http://127.0.0.1:${server.port}`);
   const login = { kind: 'user', username: 'reader', password: 'pass' } as const;
   const connection: OcpConnection = { name: 'hz', url, login, credentialExport, isReadOnly: true };
-  const warned: string[] = [];
-  const log = { debug() {}, info() {}, warn: (line: string) => void warned.push(line), error() {} };
+  const warnings: string[] = [];
+  const log = { debug() {}, info() {}, warn: (line: string) => void warnings.push(line), error() {} };
   const clock = { now: () => new Date() };
-  const copies = await openSandboxes([connection], {
+  const sandboxes = await openSandboxes([connection], {
     ocpPaceMs: 0,
     clock,
     monotonicClock: clock,
     log,
     onCall() {},
   });
-  const real = server.createClient({ credentialExport }).ocp;
-  return { ...copies, real, warned, asked: server.requests };
+  const realOcp = server.createClient({ credentialExport }).ocp;
+  return { ...sandboxes, realOcp, warnings, requests: server.requests };
 }
 
-it('what cannot be read is named, and the rest is there', async () => {
-  const { ocps, stop, warned } = await open(KNOWN);
-  const [copy] = ocps;
-  if (copy === undefined) throw new Error('There is no copy.');
-  expect(warned.join()).toMatch(/OCP hz refused.*obproxy/);
-  expect((await copy.listClusters()).map(({ status }) => status)).toEqual(['RUNNING', 'MOVED_OUT']);
-  expect(await copy.fetchCluster(6)).toMatchObject({ ocp: 'practice-hz', hosts: [{ address: '10.0.0.1' }] });
-  expect((await probeOcpReads(copy)).join('\n')).toMatch(/tenants/);
+it('reports what the real OCP refuses to return, and copies the rest', async () => {
+  const { ocps, stop, warnings } = await openSandbox(DEFAULT_HANDLERS);
+  const [sandbox] = ocps;
+  if (sandbox === undefined) throw new Error('No sandbox was opened.');
+  expect(warnings.join()).toMatch(/OCP hz refused.*obproxy/);
+  expect((await sandbox.listClusters()).map(({ status }) => status)).toEqual(['RUNNING', 'MOVED_OUT']);
+  expect(await sandbox.fetchCluster(6)).toMatchObject({
+    ocp: 'practice-hz',
+    hosts: [{ address: '10.0.0.1' }],
+  });
+  expect((await probeOcpReads(sandbox)).join('\n')).toMatch(/tenants/);
   await stop();
 });
 
-it('each thing is read once', async () => {
-  const { ocps, stop, asked } = await open(KNOWN);
+it('fetches each path from the real OCP only once', async () => {
+  const { ocps, stop, requests } = await openSandbox(DEFAULT_HANDLERS);
   for (const _ of [1, 2, 3]) await ocps[0]?.fetchCluster(6);
-  expect(asked.filter((call) => call.includes('/servers'))).toHaveLength(1);
+  expect(requests.filter((call) => call.includes('/servers'))).toHaveLength(1);
   await stop();
 });
 
-it('people export the credentials in the console where they do so for a real move', async () => {
-  const { ocps, real, stop } = await open(KNOWN);
-  expect(real.manualExportInstructions).toContain('OCP hz');
-  expect(ocps[0]?.manualExportInstructions).toBe(real.manualExportInstructions?.replace('hz', 'practice-hz'));
+it('requires a manual credential export if the real OCP does', async () => {
+  const { ocps, realOcp, stop } = await openSandbox(DEFAULT_HANDLERS);
+  expect(realOcp.manualExportInstructions).toContain('OCP hz');
+  expect(ocps[0]?.manualExportInstructions).toBe(
+    realOcp.manualExportInstructions?.replace('hz', 'practice-hz'),
+  );
   await stop();
 });
 
-it('a copy exports the credentials itself where the real OCP has a call for it, and asks nobody', async () => {
-  const { ocps, stop, asked } = await open(KNOWN, { path: '/api/v2/own/{clusterId}?name={clusterName}' });
-  const before = [...asked];
+it('simulates the configured credential export without calling the real OCP', async () => {
+  const { ocps, stop, requests } = await openSandbox(DEFAULT_HANDLERS, {
+    path: '/api/v2/own/{clusterId}?name={clusterName}',
+  });
+  const requestsBefore = [...requests];
   const shop = { ocp: 'practice-hz', id: 6, name: 'shop', obClusterId: 7 };
   expect(ocps[0]?.manualExportInstructions).toBeUndefined();
   expect((await ocps[0]?.exportCredentials(shop, 'Correct-horse-7'))?.bytes.length).toBeGreaterThan(0);
-  expect(asked).toEqual(before);
+  expect(requests).toEqual(requestsBefore);
   await stop();
 });

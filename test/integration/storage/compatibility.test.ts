@@ -1,4 +1,4 @@
-/** An upgrade keeps the data: this version reads all that each released version has written, and goes on with it. */
+/** Checks that this version can read and continue from the data of every release. */
 import { readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { copyReleasedData, loadStorageSnapshot, RELEASE_FIXTURES_DIR } from '../
 import { createEngineHarness, summarizeState } from '../../support/engine-harness.ts';
 import { createMemoryBackend } from '../../support/memory-backend.ts';
 
-const copyOf = (version: string) => copyReleasedData(version, createMemoryBackend());
+const loadReleasedData = (version: string) => copyReleasedData(version, createMemoryBackend());
 
 /** The part of a release's snapshot that is written in the vocabulary of its format. */
 interface Snapshot {
@@ -23,7 +23,7 @@ const V1_STATUSES: Readonly<Record<string, string>> = {
   stays: 'not-migrated',
 };
 
-/** Translates the 1.0.0 snapshot. The conversions that it relies on are pinned in upcast.test.ts. */
+/** Translates the 1.0.0 snapshot. The conversions that it relies on are pinned in upcast/v1.test.ts. */
 function upcastSnapshot(snapshot: Snapshot): object {
   const requests = snapshot.requests.map(({ id, stand: status, terms, cursor }) => {
     const record = upcastRequestRecord({ events: [{ terms }], cursor }) as {
@@ -42,23 +42,23 @@ function upcastSnapshot(snapshot: Snapshot): object {
 
 const versions = readdirSync(RELEASE_FIXTURES_DIR).filter((name) => !name.endsWith('.json'));
 
-describe.each(versions)('data of %s', (version) => {
-  it('are all there', async () => {
+describe.each(versions)('data written by %s', (version) => {
+  it('is read completely', async () => {
     const snapshot: Snapshot = JSON.parse(
       await readFile(join(RELEASE_FIXTURES_DIR, `${version}.json`), 'utf8'),
     );
     const expected = version === '1.0.0' ? upcastSnapshot(snapshot) : snapshot;
-    expect(await loadStorageSnapshot(await copyOf(version))).toMatchObject(expected);
+    expect(await loadStorageSnapshot(await loadReleasedData(version))).toMatchObject(expected);
   });
 
-  it('a request that waited for its approval moves its cluster', async () => {
-    const world = await createEngineHarness({ files: await copyOf(version) });
-    const [open] = (await world.engine().requestStore.listActive()).filter(
+  it('allows a pending request to be approved and completed', async () => {
+    const harness = await createEngineHarness({ files: await loadReleasedData(version) });
+    const [pending] = (await harness.engine().requestStore.listActive()).filter(
       ({ request }) => summarizeState(request) === 'approval',
     );
-    const id = open?.request.id ?? '';
-    await world.approve(id);
-    expect(summarizeState(await world.run(id))).toBe('moved-out');
-    await world.close();
+    const id = pending?.request.id ?? '';
+    await harness.approve(id);
+    expect(summarizeState(await harness.run(id))).toBe('moved-out');
+    await harness.close();
   });
 });

@@ -13,39 +13,42 @@ import {
 } from '../../support/database-server.ts';
 import { defineLeaseFailoverTest, describeStorageContract } from './backend-contract.ts';
 
-describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (engine) => {
-  if (!engine.isInstalled) return it.skip(`it is not installed here`);
+describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
+  if (!database.isInstalled) return it.skip('is skipped because the database is not installed');
   let server: DatabaseServer;
   beforeAll(async () => {
-    server = await startDatabase(engine);
+    server = await startDatabase(database);
   });
   afterAll(() => server.stop());
 
-  describeStorageContract('a database', () => server.createDatabase());
+  describeStorageContract('the MySQL backend', () => server.createDatabase());
   defineLeaseFailoverTest(() => server.createDatabase());
 
-  /** A request is open, and the way to the database can fail. */
-  async function behindProxy() {
+  /** Opens one request through a proxy that can inject commit failures. */
+  async function openThroughProxy() {
     const proxy = await startDatabaseProxy(await server.createDatabase());
     onTestFinished(proxy.stop);
-    // Not renewed meanwhile: that would wait for the commit, too.
-    const { backend: files, lease, close } = await openStorage(proxy.url, { seconds: 600 });
+    // The long TTL prevents renewals, which would also wait for the delayed commit.
+    const { backend, lease, close } = await openStorage(proxy.url, { seconds: 600 });
     onTestFinished(close);
     await lease.acquire({ onWaiting: () => undefined, onLost: () => undefined });
-    const store = await openRequestStore(files);
+    const store = await openRequestStore(backend);
     await store.open('MO-AAAAAA', buildRequestedEvent());
     return { proxy, store };
   }
 
-  it.each(['late', 'answer lost', 'deadlock'] as const)('a commit that is made counts: %s', async (fault) => {
-    const { proxy, store } = await behindProxy();
-    proxy.failNextCommit(fault);
-    expect(await appendToRequest(store, 'MO-AAAAAA', [buildCanceledEvent()])).toHaveProperty('appended');
-    expect((await store.read('MO-AAAAAA'))?.request.seq).toBe(2);
-  });
+  it.each(['late', 'answer lost', 'deadlock'] as const)(
+    'reports success for a commit that was applied despite a fault: %s',
+    async (fault) => {
+      const { proxy, store } = await openThroughProxy();
+      proxy.failNextCommit(fault);
+      expect(await appendToRequest(store, 'MO-AAAAAA', [buildCanceledEvent()])).toHaveProperty('appended');
+      expect((await store.read('MO-AAAAAA'))?.request.seq).toBe(2);
+    },
+  );
 
-  it('a commit that never arrives does not count', async () => {
-    const { proxy, store } = await behindProxy();
+  it('reports failure for a commit that never reached the database', async () => {
+    const { proxy, store } = await openThroughProxy();
     proxy.failNextCommit('lost');
     await expect(appendToRequest(store, 'MO-AAAAAA', [buildCanceledEvent()])).rejects.toBeInstanceOf(
       StorageError,
@@ -53,15 +56,15 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (engine) => {
     expect((await store.read('MO-AAAAAA'))?.request.seq).toBe(1);
   });
 
-  it.runIf(engine === MYSQL)('says when it wants TLS, and does not wait for it', async () => {
+  it.runIf(database === MYSQL)('fails immediately when the server requires TLS', async () => {
     await server.query("create user moveout identified by 'of-the-test'");
     const url = (await server.createDatabase()).replace('root', 'moveout:of-the-test');
-    const news = { onWaiting: () => undefined, onLost: () => undefined };
+    const callbacks = { onWaiting: () => undefined, onLost: () => undefined };
     const { lease, close } = await openStorage(url);
     onTestFinished(close);
-    await expect(lease.acquire(news)).rejects.toThrow('TLS');
-    // From now on this server refuses everybody without TLS, so this test is the last one.
+    await expect(lease.acquire(callbacks)).rejects.toThrow('TLS');
+    // This makes the server reject every connection without TLS, so this test must run last.
     await server.query('set global require_secure_transport = on');
-    await expect(lease.acquire(news)).rejects.toThrow('TLS');
+    await expect(lease.acquire(callbacks)).rejects.toThrow('TLS');
   });
 });

@@ -1,4 +1,4 @@
-/** The files of the store: what a crash, a disk that refuses and a hand in the folder do to them. */
+/** The request store under crashes, disk errors and manual edits. */
 import { copyFile, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -17,27 +17,27 @@ import { alterResponse, createFaultInjector, type InjectedFault } from '../../su
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const [A, B, C] = ['MO-AAAAAA', 'MO-BBBBBB', 'MO-CCCCCC'] as const;
-const full: InjectedFault = { kind: 'throws', error: new StorageError('The disk is full.') };
-const silent = { kind: 'throws', error: new StorageError('The disk does not answer.') } as const;
-/** As when the disk fails right after a file was put in its place, or right before. */
-const [made, notMade] = [
+const DISK_FULL: InjectedFault = { kind: 'throws', error: new StorageError('The disk is full.') };
+const DISK_UNAVAILABLE = { kind: 'throws', error: new StorageError('The disk does not answer.') } as const;
+/** These simulate a disk that fails just after, or just before, the file is renamed into place. */
+const [UNKNOWN_BUT_WRITTEN, UNKNOWN_AND_NOT_WRITTEN] = [
   alterResponse(() => {
-    throw new WriteOutcomeUnknownError(silent.error);
+    throw new WriteOutcomeUnknownError(DISK_UNAVAILABLE.error);
   }),
-  { kind: 'throws', error: new WriteOutcomeUnknownError(silent.error) },
+  { kind: 'throws', error: new WriteOutcomeUnknownError(DISK_UNAVAILABLE.error) },
 ] as const;
 
-async function emptyFolder() {
+async function createEmptyStorage() {
   const folder = await createTempDir();
   const faults = createFaultInjector();
-  const plain = createFilesystemBackend(folder, () => true);
-  return { folder, files: withWriteVerification(faults.wrap('files', plain)), faults };
+  const diskBackend = createFilesystemBackend(folder, () => true);
+  return { folder, backend: withWriteVerification(faults.wrap('backend', diskBackend)), faults };
 }
 
-/** Request A is open, and B archived. */
-async function example() {
-  const { folder, ...others } = await emptyFolder();
-  const store = await openRequestStore(others.files);
+/** Creates storage in which request A is active and request B is archived. */
+async function createExampleStorage() {
+  const { folder, ...storage } = await createEmptyStorage();
+  const store = await openRequestStore(storage.backend);
   await store.open(A, buildRequestedEvent());
   await appendToRequest(store, A, [buildApprovedEvent()]);
   await store.open(B, buildRequestedEvent({ name: 'cl2' }));
@@ -46,17 +46,17 @@ async function example() {
   const [archived = ''] = await readdir(join(folder, 'archive'));
   return {
     folder,
-    ...others,
+    ...storage,
     active: join(folder, 'active', `${A}.json`),
     archived: join(folder, 'archive', archived),
   };
 }
 
-describe('a request', () => {
-  it('is a file of its own, and all there after a restart', async () => {
-    const { files, active } = await example();
+describe('the request store', () => {
+  it('stores each request in its own file, and reads it after a restart', async () => {
+    const { backend, active } = await createExampleStorage();
     expect(JSON.parse(await readFile(active, 'utf8'))).toMatchObject({ id: A, cursor: { postedSeq: 0 } });
-    const store = await openRequestStore(files);
+    const store = await openRequestStore(backend);
     expect(await store.read(A)).toMatchObject({
       request: { seq: 2, approvals: [{}] },
       events: [{ type: 'requested' }, { type: 'approved' }],
@@ -65,10 +65,10 @@ describe('a request', () => {
     expect((await store.listEnded(1, 'CL2')).map(({ request }) => request.id)).toEqual([B]);
   });
 
-  it('is as it was when the disk refuses, and its cluster is free when it was never opened', async () => {
-    const { files, faults } = await example();
-    const store = await openRequestStore(files);
-    faults.inject('files.write', full, 3);
+  it('leaves a request unchanged and locks no cluster when a write fails', async () => {
+    const { backend, faults } = await createExampleStorage();
+    const store = await openRequestStore(backend);
+    faults.inject('backend.write', DISK_FULL, 3);
     await expect(appendToRequest(store, A, [buildCanceledEvent()])).rejects.toThrow('full');
     await expect(store.saveCursor(A, { postedSeq: 1 })).rejects.toThrow('full');
     await expect(store.open(C, buildRequestedEvent({ name: 'cl3' }))).rejects.toThrow('full');
@@ -79,68 +79,68 @@ describe('a request', () => {
     );
   });
 
-  it('has what was written, though the answer never came', async () => {
-    const { files, faults } = await example();
-    const store = await openRequestStore(files);
-    faults.inject('files.write', made, 2);
+  it('resolves a write with an unknown outcome by reading the file back', async () => {
+    const { backend, faults } = await createExampleStorage();
+    const store = await openRequestStore(backend);
+    faults.inject('backend.write', UNKNOWN_BUT_WRITTEN, 2);
     expect(await appendToRequest(store, A, [buildCanceledEvent()])).toHaveProperty('appended');
     expect(await store.open(C, buildRequestedEvent({ name: 'cl3' }))).toHaveProperty('opened');
-    faults.inject('files.write', notMade);
+    faults.inject('backend.write', UNKNOWN_AND_NOT_WRITTEN);
     await expect(appendToRequest(store, C, [buildCanceledEvent()])).rejects.toThrow('does not answer');
     expect((await store.read(C))?.request.seq).toBe(1);
   });
 
   it.each([
-    ['was', made, 3],
-    ['was not', notMade, 2],
-  ])('is not known while it cannot be read, and then what %s written counts', async (_, fault, seq) => {
-    const { files, faults } = await example();
-    const store = await openRequestStore(files);
-    const known = (await store.read(A))?.request as MigrationRequest;
-    // Once before the write, then behind it.
-    faults.inject('files.read', {
+    ['was', UNKNOWN_BUT_WRITTEN, 3],
+    ['was not', UNKNOWN_AND_NOT_WRITTEN, 2],
+  ])('reports an unknown outcome until a read shows that the event %s written', async (_, fault, seq) => {
+    const { backend, faults } = await createExampleStorage();
+    const store = await openRequestStore(backend);
+    const request = (await store.read(A))?.request as MigrationRequest;
+    // The read before the write succeeds, and the next two fail.
+    faults.inject('backend.read', {
       kind: 'preceded',
-      action: async () => faults.inject('files.read', silent, 2),
+      action: async () => faults.inject('backend.read', DISK_UNAVAILABLE, 2),
     });
-    faults.inject('files.write', fault);
-    await expect(store.append(known, [buildCanceledEvent()])).rejects.toBeInstanceOf(
+    faults.inject('backend.write', fault);
+    await expect(store.append(request, [buildCanceledEvent()])).rejects.toBeInstanceOf(
       WriteOutcomeUnknownError,
     );
     await expect(store.read(A)).rejects.toBeInstanceOf(WriteOutcomeUnknownError);
     expect((await store.read(A))?.request.seq).toBe(seq);
   });
 
-  it('is changed only as it is known: another one with as many events is none', async () => {
-    const { files } = await example();
-    const store = await openRequestStore(files);
-    const known = (await store.read(A))?.request as MigrationRequest;
-    const other = { ...known, spec: { ...known.spec, reason: 'Another one' } };
+  it('reports a conflict for a different request with the same number of events', async () => {
+    const { backend } = await createExampleStorage();
+    const store = await openRequestStore(backend);
+    const request = (await store.read(A))?.request as MigrationRequest;
+    const other = { ...request, spec: { ...request.spec, reason: 'Another one' } };
     expect(await store.append(other, [buildCanceledEvent()])).toHaveProperty('conflict');
-    expect(await store.append(known, [buildCanceledEvent()])).toHaveProperty('appended');
+    expect(await store.append(request, [buildCanceledEvent()])).toHaveProperty('appended');
   });
 
-  it('that is archived is not worked on again, though a crash or a backup left its active file', async () => {
-    const { files, active } = await example();
+  it('ignores the active file of an archived request, left by a crash or a restore', async () => {
+    const { backend, active } = await createExampleStorage();
     const copy = await readFile(active);
-    const store = await openRequestStore(files);
+    const store = await openRequestStore(backend);
     await appendToRequest(store, A, [buildCanceledEvent()]);
     await store.archive(A);
     await writeFile(active, copy);
-    const again = await openRequestStore(files);
-    expect(await again.listActive()).toEqual([]);
-    expect((await again.read(A))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
+    const reopened = await openRequestStore(backend);
+    expect(await reopened.listActive()).toEqual([]);
+    expect((await reopened.read(A))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
   });
 });
 
 describe('a damaged request', () => {
   it.each<[string, (text: string) => string, string]>([
-    ['is torn', (text) => text.slice(0, -20), 'does not parse); restore it from a backup'],
-    ['is nothing', () => 'null', 'cannot be used'],
-    ['is something else', () => '{"name":"foreign"}', 'cannot be used'],
-    ["is another request's", (text) => text.replace(/MO-\w+/, C), `it is ${C}`],
+    ['is truncated', (text) => text.slice(0, -20), 'does not parse); restore it from a backup'],
+    ['is null', () => 'null', 'cannot be used'],
+    ['is unrelated JSON', () => '{"name":"foreign"}', 'cannot be used'],
+    ['has the ID of another request', (text) => text.replace(/MO-\w+/, C), `it is ${C}`],
     ['has an unknown event', (text) => text.replace(/"type":"\w+"/, '"type":"of tomorrow"'), 'events[0]'],
     [
-      'makes no sense',
+      'has events in an invalid order',
       (text) =>
         text.replace(
           '"events":[',
@@ -148,47 +148,50 @@ describe('a damaged request', () => {
         ),
       'the first event is not',
     ],
-  ])('that %s is left out and named, and the others go on', async (_case, damage, says) => {
-    const { files, active, archived } = await example();
-    expect(await verifyRequests(files)).toEqual({ requests: 2, faults: [] });
-    const store = await openRequestStore(files);
-    await store.open(C, buildRequestedEvent({ name: 'cl3' }));
-    await appendToRequest(store, C, [buildCanceledEvent()]);
-    for (const path of [active, archived]) await writeFile(path, damage(await readFile(path, 'utf8')));
-    const leftOut: string[] = [];
-    const again = await openRequestStore(files, ({ message }) => leftOut.push(message));
-    expect((await again.listActive()).map(({ request }) => request.id)).toEqual([C]);
-    expect(leftOut).toEqual([expect.stringContaining(says)]);
-    expect(leftOut[0]).toContain(active);
-    expect((await again.listEnded(9)).map(({ request }) => request.id)).toEqual([C]);
-    const { requests, faults } = await verifyRequests(files);
-    expect([requests, ...faults]).toEqual([1, leftOut[0], expect.stringContaining(says)]);
-    expect(faults[1]).toContain(archived);
-  });
+  ])(
+    'is skipped and reported, without affecting other requests, if it %s',
+    async (_case, damage, expectedMessage) => {
+      const { backend, active, archived } = await createExampleStorage();
+      expect(await verifyRequests(backend)).toEqual({ requests: 2, faults: [] });
+      const store = await openRequestStore(backend);
+      await store.open(C, buildRequestedEvent({ name: 'cl3' }));
+      await appendToRequest(store, C, [buildCanceledEvent()]);
+      for (const path of [active, archived]) await writeFile(path, damage(await readFile(path, 'utf8')));
+      const damageMessages: string[] = [];
+      const reopened = await openRequestStore(backend, ({ message }) => damageMessages.push(message));
+      expect((await reopened.listActive()).map(({ request }) => request.id)).toEqual([C]);
+      expect(damageMessages).toEqual([expect.stringContaining(expectedMessage)]);
+      expect(damageMessages[0]).toContain(active);
+      expect((await reopened.listEnded(9)).map(({ request }) => request.id)).toEqual([C]);
+      const { requests, faults } = await verifyRequests(backend);
+      expect([requests, ...faults]).toEqual([1, damageMessages[0], expect.stringContaining(expectedMessage)]);
+      expect(faults[1]).toContain(archived);
+    },
+  );
 
-  it('keeps its id, its clusters and its file', async () => {
-    const { files, active } = await example();
+  it('keeps its ID reserved, its clusters locked and its file unchanged', async () => {
+    const { backend, active } = await createExampleStorage();
     await writeFile(active, 'torn');
-    const store = await openRequestStore(files);
+    const store = await openRequestStore(backend);
     await expect(store.read(A)).rejects.toThrow('does not parse');
     await expect(store.open(A, buildRequestedEvent())).rejects.toThrow('does not parse');
     await expect(store.open(C, buildRequestedEvent())).rejects.toBeInstanceOf(StorageError);
     expect(await readFile(active, 'utf8')).toBe('torn');
   });
 
-  it('in the archive is replaced by its active file, which a crash left', async () => {
-    const { files, folder, archived } = await example();
+  it('in the archive is replaced by an active file that a crash left behind', async () => {
+    const { backend, folder, archived } = await createExampleStorage();
     await copyFile(archived, join(folder, 'active', `${B}.json`));
     await writeFile(archived, 'torn');
-    const store = await openRequestStore(files);
+    const store = await openRequestStore(backend);
     await store.archive(B);
-    expect((await verifyRequests(files)).faults).toEqual([]);
+    expect((await verifyRequests(backend)).faults).toEqual([]);
   });
 });
 
-it('the last ended come first, as many as asked for', async () => {
-  const { files } = await emptyFolder();
-  const store = await openRequestStore(files);
+it('lists ended requests newest first, up to the limit', async () => {
+  const { backend } = await createEmptyStorage();
+  const store = await openRequestStore(backend);
   for (const [id, minute] of Object.entries({ [A]: '03', [B]: '01', [C]: '02' })) {
     await store.open(id, buildRequestedEvent({ name: id.toLowerCase() }));
     await appendToRequest(store, id, [{ ...buildCanceledEvent(), at: `2026-11-02T11:${minute}:00.000Z` }]);

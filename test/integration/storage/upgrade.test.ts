@@ -127,15 +127,12 @@ describe('the version file', () => {
     expect(await readText(files, 'version')).toBe('2');
   });
 
-  it.each(['1', '2'])(
-    'is accepted as %s, and not written, by the check of verify and doctor',
-    async (version) => {
-      const { files, written } = await createSpiedData(version);
+  it.each(['1', '2'])('is accepted as %s, and not written, by verifyRequests', async (version) => {
+    const { files, written } = await createSpiedData(version);
 
-      expect(await verifyRequests(files)).toEqual({ requests: 6, faults: [] });
-      expect(written).toEqual([]);
-    },
-  );
+    expect(await verifyRequests(files)).toEqual({ requests: 6, faults: [] });
+    expect(written).toEqual([]);
+  });
 
   it('is not written when the data is signed', async () => {
     const { files, written } = await createSpiedData('1');
@@ -145,7 +142,7 @@ describe('the version file', () => {
     expect(written).not.toContain('version');
   });
 
-  it('stops the leader and the check if it is newer', async () => {
+  it('stops both the leader and verifyRequests if it is newer', async () => {
     const { files, written } = await createSpiedData('3');
 
     await expect(openRequestStore(files)).rejects.toThrow('A newer Moveout');

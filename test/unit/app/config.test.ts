@@ -14,8 +14,8 @@ const DATABASE = 'mysql://moveout@tenant%23c:p%40ss-hidden@db.example.com:2881/m
 const TLS = 'ssl={"rejectUnauthorized":true}';
 const WORKSPACE = { ...TOKENS, ...OCP, MOVEOUT_CHANNEL: 'C1' };
 
-/** What somebody reads who starts Moveout in this environment; empty when it starts. */
-function messageOf(env: Environment): string {
+/** Returns the startup error for this environment, or an empty string if it is valid. */
+function getConfigErrorMessage(env: Environment): string {
   try {
     loadConfig(env);
   } catch (error) {
@@ -25,8 +25,8 @@ function messageOf(env: Environment): string {
   return '';
 }
 
-describe('the configuration', () => {
-  it('is the local Slack when nothing is set, and an empty value counts as unset', () => {
+describe('loadConfig', () => {
+  it('defaults to the simulators, and treats blank values as unset', () => {
     const empty = Object.fromEntries(SETTING_NAMES.map((name) => [name, ' ']));
     expect(loadConfig({})).toMatchObject({
       slack: undefined,
@@ -93,7 +93,7 @@ describe('the configuration', () => {
     [{ NODE_ENV: 'production' }, 'SLACK_BOT_TOKEN'],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE.replace('%23', '#') }, 'MOVEOUT_DATABASE_URL'],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: 'mysql://db.example.com' }, 'MOVEOUT_DATABASE_URL'],
-    // Each asks for TLS, in the words of another driver.
+    // These are other drivers' TLS options, which ours would ignore.
     ...['ssl-mode=REQUIRED', 'sslmode=require', 'useSSL=true', 'ssl=true', 'ssl={}&x=1'].map(
       (options): [Environment, string] => [
         { ...WORKSPACE, MOVEOUT_DATABASE_URL: `${DATABASE}?${options}` },
@@ -111,7 +111,7 @@ describe('the configuration', () => {
     [{ MOVEOUT_TIMEZONE: 'CST', MOVEOUT_FREEZE: 'Christmas' }, 'MOVEOUT_TIMEZONE', 'MOVEOUT_FREEZE'],
     [{ MOVEOUT_OFF_PEAK: 'Mon 22:00' }, 'MOVEOUT_OFF_PEAK'],
     [{ MOVEOUT_CHANEL: 'C1' }, 'MOVEOUT_CHANEL'],
-    // Windows editors write a BOM before the first name, and web pages have other spaces.
+    // Windows editors add a BOM before the first name, and text copied from the web may contain no-break spaces.
     [{ '\uFEFFMOVEOUT_APPROVERS': 'U1' }, 'MOVEOUT_APPROVERS'],
     [{ ...WORKSPACE, '\u00A0OCP_HZ_PROXY': 'http://proxy:1' }, 'OCP_HZ_PROXY'],
     ...['/nowhere', '/dev/null'].map((file): [Environment, string] => [
@@ -135,15 +135,17 @@ describe('the configuration', () => {
       'OCP_HZ_CREDENTIAL_EXPORT',
     ],
     [{ ...WORKSPACE, OCP_HZ_CREDENTIAL_EXPORT: '/x' }, 'OCP_HZ_CREDENTIAL_EXPORT'],
-  ])('refuses %o', (env, ...names) => {
-    expect([...messageOf(env).matchAll(/^- (\w+) .+\.$/gm)].map(([, name]) => name)).toEqual(names);
+  ])('rejects %o', (env, ...names) => {
+    expect([...getConfigErrorMessage(env).matchAll(/^- (\w+) .+\.$/gm)].map(([, name]) => name)).toEqual(
+      names,
+    );
   });
 
-  it('says what a name of an OCP may be', () => {
-    expect(messageOf({ ...WORKSPACE, OCP_NAMES: 'Hz' })).toMatch(/20 small letters/);
+  it('explains the format of OCP names', () => {
+    expect(getConfigErrorMessage({ ...WORKSPACE, OCP_NAMES: 'Hz' })).toMatch(/20 small letters/);
   });
 
-  it('knows every value that must be repeated nowhere', () => {
+  it('collects every secret that must be masked', () => {
     const { secrets } = loadConfig({
       ...WORKSPACE,
       ...SH,
@@ -162,8 +164,8 @@ describe('the configuration', () => {
     { MOVEOUT_CHANNEL: 'xapp-1-hidden' },
     { ...WORKSPACE, MOVEOUT_DATABASE_URL: 'mysql://u@t#c:hidden@h/db' },
     { ...WORKSPACE, OCP_HZ_ACCESS_KEY_ID: '', OCP_HZ_ACCESS_KEY_SECRET: 'hidden-half' },
-  ])('repeats no secret of %o', (env) => {
-    expect(messageOf(env)).toMatch(/^- /m);
-    expect(messageOf(env)).not.toContain('hidden');
+  ])('keeps secrets out of the error for %o', (env) => {
+    expect(getConfigErrorMessage(env)).toMatch(/^- /m);
+    expect(getConfigErrorMessage(env)).not.toContain('hidden');
   });
 });

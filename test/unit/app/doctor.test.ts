@@ -1,4 +1,4 @@
-/** What doctor warns of, though it works. */
+/** The hints that doctor gives for a setup that works. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { createDiagnosticChecks } from '../../../src/app/doctor.ts';
 import { loadConfig } from '../../../src/config/config.ts';
@@ -7,16 +7,16 @@ afterEach(() => vi.useRealTimers());
 
 const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: 'C1' };
 
-function checkupsWith(more: object) {
-  const parts = {
+function createChecks(overrides: object) {
+  const options = {
     channel: 'C1',
     clients: {},
     backend: {},
     ocpConnections: { ocps: [] },
     socketMonitor: {},
-    ...more,
+    ...overrides,
   };
-  return createDiagnosticChecks(parts as unknown as Parameters<typeof createDiagnosticChecks>[0]);
+  return createDiagnosticChecks(options as unknown as Parameters<typeof createDiagnosticChecks>[0]);
 }
 
 it.each([
@@ -26,14 +26,14 @@ it.each([
   ['MOVEOUT_DATABASE_URL', 'mysql://u:p@10.0.0.7:2881/moveout', true],
   ['MOVEOUT_DATABASE_URL', 'mysql://u:p@10.0.0.7:2881/moveout?ssl={"rejectUnauthorized":true}', false],
   ['MOVEOUT_DATABASE_URL', 'mysql://u:p@127.0.0.1:2881/moveout', false],
-])('%s %s sends in clear to another machine: %s', async (setting, url, isWarned) => {
+])('warns about an unencrypted remote connection for %s=%s: %s', async (setting, url, expectsWarning) => {
   const hz = { OCP_HZ_URL: 'https://hz', OCP_HZ_USERNAME: 'mover', OCP_HZ_PASSWORD: 'hidden' };
   const config = loadConfig({ ...TOKENS, OCP_NAMES: 'hz', ...hz, [setting]: url });
-  const warnings = checkupsWith({ config }).filter(({ name: about }) => about.startsWith('Address'));
-  expect(await Promise.all(warnings.map(({ run: look }) => look()))).toHaveLength(Number(isWarned));
+  const warnings = createChecks({ config }).filter(({ name }) => name.startsWith('Address'));
+  expect(await Promise.all(warnings.map(({ run }) => run()))).toHaveLength(Number(expectsWarning));
 });
 
-it('an OCP that is slow to try a take-over hides nothing that was read of it', async () => {
+it('still reports on an OCP whose takeover precheck hangs', async () => {
   vi.useFakeTimers();
   const ocp = {
     name: 'hz',
@@ -42,9 +42,9 @@ it('an OCP that is slow to try a take-over hides nothing that was read of it', a
     precheckTakeover: () => new Promise(() => undefined),
   };
   const config = loadConfig({});
-  const diagnosticChecks = checkupsWith({ config, ocpConnections: { ocps: [ocp, ocp] } });
+  const diagnosticChecks = createChecks({ config, ocpConnections: { ocps: [ocp, ocp] } });
   const hint = diagnosticChecks.at(-1)?.run();
-  // Doctor waits no longer.
+  // This is just under doctor's timeout for one check.
   await vi.advanceTimersByTimeAsync(7_900);
   expect(await Promise.race([hint, 'late'])).toContain('It lists no cluster');
 });

@@ -1,4 +1,4 @@
-/** What `/moveout doctor` tells of an OCP that says things which Moveout does not understand. */
+/** What `/moveout doctor` reports about an OCP's responses and its credential export. */
 import { expect, it } from 'vitest';
 import { probeOcpReads } from '../../../src/app/doctor.ts';
 import { loadConfig } from '../../../src/config/config.ts';
@@ -25,25 +25,25 @@ const SECRET = 'secret<!channel>';
 
 it.each<[string, Readonly<Record<string, StubHandler>>, RegExp]>([
   [
-    'a cluster',
+    'an invalid cluster',
     { [CLUSTERS]: replyWithPage([{ ...SHOP, obClusterId: SECRET }]) },
     /ob\/clusters.*obClusterId/,
   ],
   [
-    'the state of a task',
+    'an unknown task status',
     { '/api/v2/tasks/instances': replyWithPage([{ id: 1, name: SECRET, status: 'SUSPENDED' }]) },
     /instances, status/,
   ],
   [
-    'a backup strategy',
+    'an invalid backup strategy',
     {
       [`${CLUSTERS}/6/tenants/9/backup/config/backupStrategy`]: replyWithData({ id: 1, backupMode: SECRET }),
     },
     /tenants\/9\/.*backupStrategy, obBackupScheduleConfig/,
   ],
-  ['a call that is refused', { '/api/v2/compute/hosts': replyWithError(403, 'IAM11000', 'No.') }, /No\./],
-])('names %s, and no value', async (_, answers, named) => {
-  const known = {
+  ['a rejected request', { '/api/v2/compute/hosts': replyWithError(403, 'IAM11000', 'No.') }, /No\./],
+])('reports %s without quoting its values', async (_, handlers, expected) => {
+  const defaultHandlers = {
     '/api/v2/info': replyWithJson(200, { buildVersion: '4.4.1-20250101120000' }),
     [CLUSTERS]: replyWithPage([SHOP]),
     '/api/v2/compute/hosts': replyWithPage([]),
@@ -56,42 +56,45 @@ it.each<[string, Readonly<Record<string, StubHandler>>, RegExp]>([
     [`${CLUSTERS}/6/backup/config/backupStrategy`]: replyWithError(400, 'BAK21006', 'none'),
     [`${CLUSTERS}/6/tenants/9/backup/config/backupStrategy`]: replyWithData(null),
   };
-  const server = await startStubOcpServer({ ...known, ...answers });
-  const faults = (await probeOcpReads(server.createClient().ocp)).join('\n');
-  expect(faults).toMatch(named);
-  expect(faults).not.toContain(SECRET);
+  const server = await startStubOcpServer({ ...defaultHandlers, ...handlers });
+  const problems = (await probeOcpReads(server.createClient().ocp)).join('\n');
+  expect(problems).toMatch(expected);
+  expect(problems).not.toContain(SECRET);
 });
 
-it('Nothing is odd about the local OCP', async () => {
+it('finds no problems in the OCP simulator', async () => {
   const { hz, sh, stop } = await openOcpsOverHttp();
   expect([await probeOcpReads(hz), await probeOcpReads(sh)]).toEqual([[], []]);
   await stop();
 });
 
-it('After one export in the console, doctor prints a setting with which Moveout exports', async () => {
+it('suggests a working export setting after one manual export', async () => {
   const ocps = await openInProcessOcps();
   const server = await serveOcp(ocps.both.hz, { username: 'admin', password: 'pass-of-the-admin' });
   const slack = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
-  const withExport = (OCP_HZ_CREDENTIAL_EXPORT: string) => {
+  const createEnv = (OCP_HZ_CREDENTIAL_EXPORT: string) => {
     return { OCP_NAMES: 'hz', ...slack, ...server.settings, OCP_HZ_CREDENTIAL_EXPORT };
   };
-  const openWith = (call: string) => {
-    const [connection] = loadConfig(withExport(call)).ocps;
+  const createClient = (exportPath: string) => {
+    const [connection] = loadConfig(createEnv(exportPath)).ocps;
     if (connection === undefined) throw new Error('No OCP is configured.');
     return createOcpClient(connection, { monotonicClock: { now: () => new Date() } });
   };
-  const scene = await startAppHarness({ env: withExport('console') });
-  const askDoctor = () => captureEphemeralReply(scene.ada, () => scene.ada.runCommand('/moveout doctor'));
-  expect(await askDoctor()).not.toContain('CREDENTIAL_EXPORT');
+  const harness = await startAppHarness({ env: createEnv('console') });
+  const runDoctor = () => captureEphemeralReply(harness.ada, () => harness.ada.runCommand('/moveout doctor'));
+  expect(await runDoctor()).not.toContain('CREDENTIAL_EXPORT');
 
-  const own = openWith(server.settings.OCP_HZ_CREDENTIAL_EXPORT ?? '');
-  const [cluster] = await own.ocp.listClusters();
+  const initialClient = createClient(server.settings.OCP_HZ_CREDENTIAL_EXPORT ?? '');
+  const [cluster] = await initialClient.ocp.listClusters();
   if (cluster === undefined) throw new Error('There is no cluster.');
-  await own.ocp.exportCredentials(cluster, ENCRYPTION_KEY);
-  const [, call = ''] = /OCP_HZ_CREDENTIAL_EXPORT="([^"]+)"/.exec(await askDoctor()) ?? [];
-  const found = openWith(call);
-  expect((await found.ocp.exportCredentials(cluster, ENCRYPTION_KEY)).bytes.length).toBeGreaterThan(0);
-  for (const end of [own.close, found.close, scene.stop, server.stop, ocps.stop]) await end();
+  await initialClient.ocp.exportCredentials(cluster, ENCRYPTION_KEY);
+  const [, exportPath = ''] = /OCP_HZ_CREDENTIAL_EXPORT="([^"]+)"/.exec(await runDoctor()) ?? [];
+  const suggestedClient = createClient(exportPath);
+  expect((await suggestedClient.ocp.exportCredentials(cluster, ENCRYPTION_KEY)).bytes.length).toBeGreaterThan(
+    0,
+  );
+  for (const stop of [initialClient.close, suggestedClient.close, harness.stop, server.stop, ocps.stop])
+    await stop();
 });
 
 const EVENT = { id: 8_000_318, operationEvent: 'EXPORT_CREDENTIAL', status: 'SUCCESS' };
@@ -107,16 +110,16 @@ it.each([
     { requestUrl: 'http://10.0.0.1:8080/api/v2/credentials/export', eventInfo: '{"param":{"ids":[3]}}' },
     'by /api/v2/credentials/export.',
   ],
-])('The export call is told without its secrets: %s', async (_, event, told) => {
+])('reports the export endpoint without its secrets when %s', async (_, event, expectedHint) => {
   const server = await startStubOcpServer({
     '/api/v2/audit/events': replyWithPage([{ ...EVENT, ...event }]),
   });
   const hint = await server.createClient().fetchExportHint();
-  expect(hint).toContain(told);
+  expect(hint).toContain(expectedHint);
   expect(hint).not.toContain(SECRET);
 });
 
-it('An audit log that our user may not read is no fault', async () => {
+it('gives no hint and no error if the audit log may not be read', async () => {
   const server = await startStubOcpServer({ '/api/v2/audit/events': replyWithError(403, 'IAM11000', 'No.') });
   expect(await server.createClient().fetchExportHint()).toBeUndefined();
   expect(server.requests).toHaveLength(1);
