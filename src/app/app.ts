@@ -9,9 +9,10 @@ import { DEFAULT_TIMEOUTS, type Timeouts } from '../engine/timeouts.ts';
 import { describeError } from '../ports/errors.ts';
 import type { Clock, Logger } from '../ports/runtime.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
+import { guardWithLease } from '../storage/lease.ts';
 import { createEngine, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
-import { guardWithLease, type OcpClientPool, openOcps, systemMonotonicClock } from './ocp-factory.ts';
+import { type OcpClientPool, openOcps, systemMonotonicClock } from './ocp-factory.ts';
 import { createSlackApi, createSlackApp } from './slack-app.ts';
 import { connectStorage, createStorage } from './storage.ts';
 

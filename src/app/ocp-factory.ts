@@ -3,7 +3,7 @@
 import type { Config } from '../config/config.ts';
 import { createOcpClient } from '../ocp/client.ts';
 import type { OcpCallLogEntry } from '../ocp/http/http-client.ts';
-import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
+import type { OcpClient } from '../ports/ocp-client.ts';
 import type { Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
 import type { ConsoleAction } from '../simulators/ocp/console-actions.ts';
 import type { CallInterceptor } from '../slack/client/web-client.ts';
@@ -53,19 +53,6 @@ export async function openOcps(
     ocps: clients.map(({ ocp }) => ocp),
     exportHints: clients.map(({ ocp, fetchExportHint }) => ({ ocp: ocp.name, run: fetchExportHint })),
     stop: async () => void (await Promise.all(clients.map(({ close }) => close()))),
-  };
-}
-
-/**
- * Wraps an interceptor so that calls are sent only while this process holds the leader lease. Otherwise, they
- * fail with a retryable {@link OcpError} that says nothing was sent.
- */
-export function guardWithLease(isLeaseHeld: () => boolean, intercept: CallInterceptor): CallInterceptor {
-  return async (...call) => {
-    if (isLeaseHeld()) return intercept(...call);
-    const message = 'Moveout cannot reach its data, so it asks nothing of others.';
-    // The lease is renewed every 5 s, so a retry after that may succeed.
-    throw new OcpError({ message, origin: 'moveout' }, { unanswered: false, nextTryMs: 5_000 });
   };
 }
 

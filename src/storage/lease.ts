@@ -2,6 +2,7 @@
 import { uptime } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ignoreOperationalError, isSystemError, SetupError } from '../ports/errors.ts';
+import { OcpError } from '../ports/ocp-client.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
 
 /** The leader stops relying on its lease early by this fraction of the TTL, to allow for clock drift. */
@@ -120,5 +121,21 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
       shutdown.abort();
       if (renewedAt > Number.NEGATIVE_INFINITY) await store.release();
     },
+  };
+}
+
+/** Performs one call to an external service, such as `listClusters` on an OCP. */
+type CallRunner = <T>(service: string, method: string, call: () => Promise<T>) => Promise<T>;
+
+/**
+ * Wraps `runCall` so that only the leader calls Slack and the OCPs. Without the lease, a call
+ * rejects with a retryable {@link OcpError}, and nothing is sent.
+ */
+export function guardWithLease(isLeaseHeld: () => boolean, runCall: CallRunner): CallRunner {
+  return async (...args) => {
+    if (isLeaseHeld()) return runCall(...args);
+    const message = 'Moveout cannot reach its data, so it asks nothing of others.';
+    // The lease is renewed every 5 s, so a retry after that may succeed.
+    throw new OcpError({ message, origin: 'moveout' }, { unanswered: false, nextTryMs: 5_000 });
   };
 }

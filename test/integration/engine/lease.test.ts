@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { guardWithLease, interceptOcpCalls } from '../../../src/app/ocp-factory.ts';
+import { interceptOcpCalls } from '../../../src/app/ocp-factory.ts';
+import { guardWithLease } from '../../../src/storage/lease.ts';
 import { createEngineHarness, summarizeState } from '../../support/engine-harness.ts';
 
 it('sends no operation to an OCP without the leader lease, and continues once it holds the lease again', async () => {

@@ -3,10 +3,8 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { createSecretStore } from '../../../src/secrets/secret-store.ts';
-import {
-  createFilesystemBackend,
-  createFilesystemLeaseStore,
-} from '../../../src/storage/backends/filesystem.ts';
+import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
+import { createFilesystemLeaseStore } from '../../../src/storage/backends/filesystem-lease.ts';
 import { openRequestStore } from '../../../src/storage/request-store.ts';
 import { openStorage } from '../../../src/storage/storage.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
