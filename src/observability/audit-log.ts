@@ -2,18 +2,22 @@ import type { RequestEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { Logger } from '../ports/runtime.ts';
 
-/** Who decided what, one line each: Slack and the data can be edited, a company's log store cannot. */
+/**
+ * Logs one `decision` line for each user's event and each automatic pause. Slack messages and stored data can
+ * be edited, so the log is the audit trail.
+ */
 export function writeAuditLog(log: Logger, request: MigrationRequest, events: readonly RequestEvent[]): void {
   const { id, migrations, spec } = request;
   for (const event of events) {
     if (event.actor === 'moveout' && event.type !== 'paused') continue;
-    const about = 'migration' in event ? migrations.filter((_, at) => at === event.migration) : migrations;
-    const clusters = about.flatMap((part) => part.clusters).join(', ');
-    const route = event.type === 'requested' ? { from: spec.source, to: spec.target } : {};
+    const affected =
+      'migration' in event ? migrations.filter((_, index) => index === event.migration) : migrations;
+    const clusters = affected.flatMap((migration) => migration.clusters).join(', ');
+    const route = event.type === 'requested' ? { source: spec.source, target: spec.target } : {};
     log.info('decision', {
       request: id,
-      person: event.actor,
-      what: getAuditAction(event, request),
+      user: event.actor,
+      action: getAuditAction(event, request),
       clusters,
       ...route,
     });

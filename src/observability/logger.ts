@@ -5,24 +5,30 @@ import { currentRequestId } from '../lib/request-context.ts';
 import type { LogFields, Logger } from '../ports/runtime.ts';
 import { mapStack } from './source-maps.ts';
 
+/** The log levels, from least to most severe. */
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
+/** The severity of a log line. */
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
+/** Fields whose values are always replaced entirely. */
 const SECRET_FIELDS = ['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'];
-/** Moveout fills these with IDs and fixed words. Masking them would hide the actor of an audit line, and reveal the secret. */
+/**
+ * Fields that hold only IDs and fixed words, and are never masked. If a secret equaled such a value, masking
+ * it would both damage the audit log and reveal the secret.
+ */
 const STRUCTURAL_FIELDS = [
   'request',
-  'person',
-  'what',
+  'user',
+  'action',
   'clusters',
   'ocp',
-  'from',
-  'to',
+  'source',
+  'target',
   'operation',
   'version',
 ];
 
-/** A line that cannot be written, as on a full disk, is lost and stops nothing. */
+/** Writes to stderr synchronously. Never throws: a line that cannot be written, as on a full disk, is dropped. */
 export function writeToStderr(line: string): void {
   try {
     writeSync(2, line);
@@ -31,13 +37,17 @@ export function writeToStderr(line: string): void {
   }
 }
 
+/**
+ * Creates a logger that writes one JSON object per line. It masks `secrets` and anything that looks like a
+ * token, adds the current request ID, and maps stack traces to source locations.
+ */
 export function createLogger(
   level: LogLevel,
   write: (line: string) => void,
   secrets: readonly string[] = [],
 ) {
-  const masked = createMasker(secrets);
-  const lines = pino(
+  const mask = createMasker(secrets);
+  const pinoLogger = pino(
     {
       level,
       base: null,
@@ -47,15 +57,20 @@ export function createLogger(
     },
     { write },
   );
-  const at =
-    (rank: LogLevel): Logger[LogLevel] =>
+  const createMethod =
+    (methodLevel: LogLevel): Logger[LogLevel] =>
     (message, fields = {}) => {
-      if (!lines.isLevelEnabled(rank)) return;
+      if (!pinoLogger.isLevelEnabled(methodLevel)) return;
       const stack = typeof fields.stack === 'string' ? mapStack(fields.stack) : undefined;
       const request = fields.request ?? currentRequestId.getStore();
-      lines[rank]({ message: masked(message), ...maskFields({ ...fields, stack, request }, masked) });
+      pinoLogger[methodLevel]({ message: mask(message), ...maskFields({ ...fields, stack, request }, mask) });
     };
-  return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
+  return {
+    debug: createMethod('debug'),
+    info: createMethod('info'),
+    warn: createMethod('warn'),
+    error: createMethod('error'),
+  };
 }
 
 function maskFields(fields: LogFields, mask: (text: string) => string): LogFields {

@@ -31,7 +31,7 @@ it('pauses a due request from a restored backup until an operator clicks Continu
   await grace.waitForReply(card, /@U0ADA @U0GRACE .*10:10.*22:10/);
   const pausedCard = await waitForCardAction(grace, 'resume', card);
   expect(app.getOcpState().tasks).toEqual([]);
-  expect(app.log()).toMatch(/"person":"moveout","what":"paused"/);
+  expect(app.log()).toMatch(/"user":"moveout","action":"paused"/);
   await clickCardAction(grace, pausedCard, 'resume');
   await waitForCardAction(grace, 'mark-taken-over', card);
 });

@@ -87,7 +87,7 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   expect.soft(getMessageText(await ada.waitForReply(card, /It took/))).toMatch(/may still have payments-a1/);
   const thread = (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
   expect.soft(thread).toContainEqual(expect.stringMatching(/U0GRACE.*Take Over Anyway/));
-  expect.soft(app.log()).toContain('"person":"U0GRACE","what":"take-over-anyway"');
+  expect.soft(app.log()).toContain('"user":"U0GRACE","action":"take-over-anyway"');
   await ada.clickButton(await ada.waitForUpdate(card, /\[Summary\]/), 'Summary');
   expect((await ada.waitForView(/Begun/)).text()).toMatch(/U0GRACE.*Take Over Anyway/);
 });

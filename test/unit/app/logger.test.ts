@@ -5,15 +5,15 @@ import { withRequestId } from '../../../src/lib/request-context.ts';
 import { createLogger, LOG_LEVELS } from '../../../src/observability/logger.ts';
 import type { Logger } from '../../../src/ports/runtime.ts';
 
-function logged(write: (log: Logger) => unknown, secrets: readonly string[] = []): string[] {
+function captureLines(write: (log: Logger) => unknown, secrets: readonly string[] = []): string[] {
   const lines: string[] = [];
   write(createLogger('debug', (line) => lines.push(line), secrets));
   return lines;
 }
 
 describe('a log line', () => {
-  it('is one JSON object with time, level, message and the fields that are there', () => {
-    const [line = '', ...others] = logged((log) =>
+  it('is one JSON object with the time, level, message and defined fields', () => {
+    const [line = '', ...others] = captureLines((log) =>
       log.info('ready', { requests: 2, dataDir: '/data', channel: undefined }),
     );
     expect(others).toEqual([]);
@@ -27,19 +27,21 @@ describe('a log line', () => {
     });
   });
 
-  it.each(LOG_LEVELS)('is written from its level on (%s)', (level) => {
+  it.each(LOG_LEVELS)('is written only at or above the configured level (%s)', (level) => {
     const lines: string[] = [];
     const log = createLogger(level, (line) => lines.push(JSON.parse(line).level));
-    for (const each of LOG_LEVELS) log[each]('something');
+    for (const lineLevel of LOG_LEVELS) log[lineLevel]('something');
     expect(lines).toEqual(LOG_LEVELS.slice(LOG_LEVELS.indexOf(level)));
   });
 
-  it('cannot be forged by a text with a line break', () => {
-    const lines = logged((log) => log.warn('odd', { error: 'first\n{"level":"info","message":"ready"}' }));
+  it('cannot be forged with a line break in a field', () => {
+    const lines = captureLines((log) =>
+      log.warn('odd', { error: 'first\n{"level":"info","message":"ready"}' }),
+    );
     expect(lines.join('').trim().split('\n')).toHaveLength(1);
   });
 
-  it('bears the request for which it was written, however deep, and no other', async () => {
+  it('carries the ID of its own request across asynchronous calls', async () => {
     const lines: { message: string; request?: string }[] = [];
     const log = createLogger('info', (line) => lines.push(JSON.parse(line)));
     const work = async (name: string) => {
@@ -65,7 +67,7 @@ describe('a log line', () => {
   });
 });
 
-describe('what is secret', () => {
+describe('a secret', () => {
   const SECRET = 'S3"cret/Wörd+=';
 
   it.each([
@@ -74,31 +76,31 @@ describe('what is secret', () => {
     ['in the name of a field', (log: Logger) => log.info('odd', { [SECRET]: 1 })],
     ['in a URL', (log: Logger) => log.debug('odd', { path: `/x?q=${encodeURIComponent(SECRET)}` })],
   ])('is masked %s', (_, write) => {
-    const [line = ''] = logged(write, [SECRET, 'S3"cret']);
+    const [line = ''] = captureLines(write, [SECRET, 'S3"cret']);
     expect(JSON.parse(line)).toBeTypeOf('object');
     expect(line).toContain('***');
     expect(line).not.toContain('cret');
   });
 
   it.each([
-    ['itself', 'a&b<c"d é/+'],
+    ['plain text', 'a&b<c"d é/+'],
     ['JSON', String.raw`a&b<c\"d é/+`],
     ['JSON for a web page', String.raw`a\u0026b\u003cc\u0022d \u00E9/+`],
     ['JSON in JSON', String.raw`a\\u0026b\\u003cc\\\"d \\u00e9\\/+`],
     ['a URL', 'a%26b%3Cc%22d%20%C3%A9%2F%2B'],
-    ['a URL in small letters', 'a%26b%3cc%22d%20%c3%a9%2f%2b'],
+    ['a lowercase URL', 'a%26b%3cc%22d%20%c3%a9%2f%2b'],
     ['a URL in a URL', 'a%2526b%253Cc%2522d%2520%25C3%25A9%252F%252B'],
     ['HTML', 'a&amp;b&lt;c&quot;d &#233;/+'],
-    ['HTML by numbers', 'a&#38;b&#x3C;c&#34;d &#xe9;&#47;&#43;'],
-    ['capitals', 'A&B<C"D É/+'],
-  ])('is masked as it is spelt in %s', (_, spelt) => {
-    expect(createMasker(['a&b<c"d é/+'])(`refused: (${spelt}).`)).toBe('refused: (***).');
+    ['numeric HTML entities', 'a&#38;b&#x3C;c&#34;d &#xe9;&#47;&#43;'],
+    ['uppercase', 'A&B<C"D É/+'],
+  ])('is masked when written in %s', (_, escaped) => {
+    expect(createMasker(['a&b<c"d é/+'])(`refused: (${escaped}).`)).toBe('refused: (***).');
   });
 
   it.each([`it''s "it"`, `it's ""it""`, String.raw`it\'s \"it\"`])(
-    'is masked as SQL writes it: %s',
-    (written) => {
-      expect(createMasker([`it's "it"`])(`near '${written}' at line 1`)).toBe("near '***' at line 1");
+    'is masked in SQL quoting: %s',
+    (escaped) => {
+      expect(createMasker([`it's "it"`])(`near '${escaped}' at line 1`)).toBe("near '***' at line 1");
     },
   );
 
@@ -112,14 +114,20 @@ describe('what is secret', () => {
   });
 
   it('leaves the line valid JSON when it equals a number in it', () => {
-    const [line = ''] = logged((log) => log.info('OCP call', { ms: 1234, error: 'got 1234' }), ['1234']);
+    const [line = ''] = captureLines(
+      (log) => log.info('OCP call', { ms: 1234, error: 'got 1234' }),
+      ['1234'],
+    );
     expect(JSON.parse(line)).toMatchObject({ ms: 1234, error: 'got ***' });
   });
 
   it('does not hide the actor, the request or the time of an audit line', () => {
-    const fields = { person: 'moveout', request: 'MO-1234AB', what: 'paused' };
+    const fields = { user: 'moveout', request: 'MO-1234AB', action: 'paused' };
     const year = String(new Date().getUTCFullYear());
-    const [line = ''] = logged((log) => log.info('decision', fields), ['moveout', '1234', 'info', year]);
+    const [line = ''] = captureLines(
+      (log) => log.info('decision', fields),
+      ['moveout', '1234', 'info', year],
+    );
     expect(JSON.parse(line)).toMatchObject({
       ...fields,
       level: 'info',
@@ -134,8 +142,10 @@ describe('what is secret', () => {
     'Basic aGlkZGVu',
     'Bearer hidden.hid_den',
     'OCP-ACCESS-KEY-HMACSHA1 AKID:hidden=',
-  ])('is masked by its looks: %s', (secret) => {
-    const [line = ''] = logged((log) => log.warn(`it was ${secret}, it said`, { error: `(${secret})` }));
+  ])('is masked by its format: %s', (secret) => {
+    const [line = ''] = captureLines((log) =>
+      log.warn(`it was ${secret}, it said`, { error: `(${secret})` }),
+    );
     expect(line).not.toMatch(/hid|aGlk/i);
     expect(line).toContain('***, it said');
     expect(line).toContain('***)');
@@ -145,21 +155,21 @@ describe('what is secret', () => {
     'from the page "Basic Information" of the app',
     'under Basic Information, and start',
     'Basic Information.',
-  ])('is not seen in the name of a page of Slack, which tells where a token is to be had: %s', (text) => {
-    const [line = ''] = logged((log) => log.error(text));
+  ])('is not detected in the name of Slack\'s "Basic Information" page: %s', (text) => {
+    const [line = ''] = captureLines((log) => log.error(text));
     expect(JSON.parse(line).message).toBe(text);
   });
 
   it.each(['key', 'secret', 'password', 'token', 'authorization', 'cookie', 'credentials'])(
-    'is masked by the name of its field: %s',
+    'is masked by its field name: %s',
     (name) => {
-      const [line = ''] = logged((log) => log.info('odd', { [name]: 'hidden' }));
+      const [line = ''] = captureLines((log) => log.info('odd', { [name]: 'hidden' }));
       expect(JSON.parse(line)[name]).toBe('***');
     },
   );
 
-  it('is not looked for when it is so short that it would be found everywhere', () => {
-    const [line = ''] = logged((log) => log.info('ready'), ['', 'rea']);
+  it('is not masked if it is short enough to match harmless words', () => {
+    const [line = ''] = captureLines((log) => log.info('ready'), ['', 'rea']);
     expect(JSON.parse(line).message).toBe('ready');
   });
 });
