@@ -53,7 +53,7 @@ export function createDiagnosticChecks(options: {
     },
     createMembersOnlyCheck(`Data in ${backend.location}`, async () => {
       await probeStorage(backend);
-      const { faults: problems } = await verifyRequests(backend);
+      const { problems } = await verifyRequests(backend);
       if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
       return undefined;
     }),

@@ -29,7 +29,7 @@ async function verify(args: readonly string[]): Promise<void> {
       printLine(`Signed: ${await signAllRecords(unsignedBackend, key)} files.`);
       await reencryptSecrets(backend, key, slack?.botToken ?? '');
     }
-    const { requests, faults: problems } = await verifyRequests(backend);
+    const { requests, problems } = await verifyRequests(backend);
     for (const problem of problems) printLine(problem);
     const condition = key === undefined ? 'undamaged' : 'undamaged and signed';
     printLine(`Requests in ${backend.location} that are ${condition}: ${requests}.`);

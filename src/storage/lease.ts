@@ -51,6 +51,7 @@ export interface LeaseOptions {
 export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOptions) {
   const shutdown = new AbortController();
   const { signal } = shutdown;
+  const renewalIntervalMs = (ttlSeconds * 1_000) / RENEWALS_PER_TTL;
   // Times are seconds of system uptime, which keeps counting while the machine is suspended.
   let renewedAt = Number.NEGATIVE_INFINITY;
   let lastHolder: LeaseHolder | undefined;
@@ -95,9 +96,7 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
   async function renewPeriodically({ onLost }: LeaseCallbacks): Promise<void> {
     for (;;) {
       // The sleep rejects only when it is aborted, which the next line handles.
-      await sleep((ttlSeconds * 1_000) / RENEWALS_PER_TTL, undefined, { ref: false, signal }).catch(
-        () => undefined,
-      );
+      await sleep(renewalIntervalMs, undefined, { ref: false, signal }).catch(() => undefined);
       if (signal.aborted) return;
       const startedAt = uptime();
       // A storage error is retried, because other processes may be unable to take the lease as well.

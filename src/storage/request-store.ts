@@ -137,14 +137,14 @@ function throwUnreadableRequest(): never {
 export async function verifyRequests(backend: StorageBackend) {
   if (!(await hasData(backend))) throw new Error(`There are no data of Moveout in ${backend.location}.`);
   const validIds = new Set<string>();
-  const faults: string[] = [];
-  const onDamaged = ({ message }: Error) => faults.push(message);
+  const problems: string[] = [];
+  const onDamaged = ({ message }: Error) => problems.push(message);
   // Active requests are read first, so that one that the leader archives meanwhile is not missed.
   for (const folder of ['active', 'archive'])
     for await (const { id } of readRecords(backend, folder, storedRequestSchema, onDamaged)) validIds.add(id);
   for await (const _ of readRecords(backend, 'clusters', storedClusterSchema, onDamaged));
   for await (const _ of readRecords(backend, 'ocps', storedOcpSchema, onDamaged));
-  return { requests: validIds.size, faults };
+  return { requests: validIds.size, problems };
 }
 
 async function readArchived(backend: StorageBackend, id: string): Promise<RequestFile | undefined> {

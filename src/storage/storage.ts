@@ -10,13 +10,13 @@ export type StorageHandle = Awaited<ReturnType<typeof openStorage>>;
  * `withSignatures` to sign records.
  *
  * @param location A directory or a `mysql://` URL.
- * @param options `secret` is the key or bot token that all processes must share. `seconds` is the lease's
+ * @param options `secret` is the key or bot token that all processes must share. `ttlSeconds` is the lease's
  * TTL.
  */
-export async function openStorage(location: string, { secret = '', seconds = 20 } = {}) {
+export async function openStorage(location: string, { secret = '', ttlSeconds = 20 } = {}) {
   const mark = Buffer.from(hkdfSync('sha256', secret, '', 'moveout lease', 16)).toString('hex');
-  if (!location.startsWith('mysql://')) return openFilesystemStorage(location, { mark, ttlSeconds: seconds });
+  if (!location.startsWith('mysql://')) return openFilesystemStorage(location, { mark, ttlSeconds });
   // The driver is loaded lazily, because most installations use a directory.
   const { openMysqlStorage } = await import('./backends/mysql.ts');
-  return openMysqlStorage(location, { mark, ttlSeconds: seconds });
+  return openMysqlStorage(location, { mark, ttlSeconds });
 }

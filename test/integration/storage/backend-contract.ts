@@ -53,7 +53,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       const reopened = await openRequestStore(backend);
       expect((await reopened.listEnded(9)).map(({ request }) => request.id)).toEqual(['MO-AAAAAA']);
       expect((await reopened.listActive()).map(({ request }) => request.id)).toEqual(['MO-BBBBBB']);
-      expect(await verifyRequests(backend)).toEqual({ requests: 2, faults: [] });
+      expect(await verifyRequests(backend)).toEqual({ requests: 2, problems: [] });
     });
 
     it('stores tracked clusters, and skips damaged records', async () => {
@@ -71,7 +71,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       );
       expect(errors).toHaveLength(1);
       await openRequestStore(backend);
-      expect((await verifyRequests(backend)).faults).toEqual(errors.map(({ message }) => message));
+      expect((await verifyRequests(backend)).problems).toEqual(errors.map(({ message }) => message));
     });
 
     it('hands the lease to a standby when the leader stops, and rejects writes without the lease', async () => {
@@ -95,7 +95,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
 
     it('rejects a different bot token only while a leader is running', async () => {
       const location = await createLocation();
-      const first = await openAsLeader(location, { secret: 'first', seconds: SHORT_TTL_SECONDS });
+      const first = await openAsLeader(location, { secret: 'first', ttlSeconds: SHORT_TTL_SECONDS });
       const second = await openTestStorage(location, { secret: 'second' });
       await expect(second.lease.acquire(recordLeaseEvents([]))).rejects.toThrow('with another bot token');
       await first.close();
@@ -112,7 +112,7 @@ export function defineLeaseFailoverTest(createLocation: () => Promise<string>): 
     killed.kill('SIGKILL');
     const stopped = await spawnLeaseHolder(location);
     stopped.kill('SIGSTOP');
-    const { backend } = await openAsLeader(location, { seconds: SHORT_TTL_SECONDS });
+    const { backend } = await openAsLeader(location, { ttlSeconds: SHORT_TTL_SECONDS });
     await backend.write('count', 'ours');
     stopped.kill('SIGCONT');
     expect(await stopped.exited).toMatchObject({ code: 1 });
@@ -122,7 +122,7 @@ export function defineLeaseFailoverTest(createLocation: () => Promise<string>): 
 }
 
 async function openTestStorage(location: string, options: Parameters<typeof openStorage>[1] = {}) {
-  const storage = await openStorage(location, { seconds: LONG_TTL_SECONDS, ...options });
+  const storage = await openStorage(location, { ttlSeconds: LONG_TTL_SECONDS, ...options });
   onTestFinished(storage.close);
   return storage;
 }

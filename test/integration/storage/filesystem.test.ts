@@ -50,7 +50,7 @@ it('waits for a lease held on another machine to expire', async () => {
   const holder = { holder: 'x', machine: 'another', mark: '', renewal: '1' };
   await writeFile(join(directory, 'lease-7'), JSON.stringify(holder));
   const startedAtMs = performance.now();
-  const { lease, close } = await openStorage(directory, { seconds: 1 });
+  const { lease, close } = await openStorage(directory, { ttlSeconds: 1 });
   await lease.acquire(callbacks);
   expect(performance.now() - startedAtMs).toBeGreaterThan(990);
   await close();
@@ -73,7 +73,7 @@ it('denies the lease to a process that read it before others acquired it', async
 
 it('rejects writes and reports the loss when the lease file is deleted', async () => {
   const directory = await createTempDir();
-  const { backend, lease, close } = await openStorage(directory, { seconds: 1 });
+  const { backend, lease, close } = await openStorage(directory, { ttlSeconds: 1 });
   let resolveLost = () => {};
   const lost = new Promise<void>((resolve) => {
     resolveLost = resolve;

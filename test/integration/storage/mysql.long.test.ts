@@ -29,7 +29,7 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
     const proxy = await startDatabaseProxy(await server.createDatabase());
     onTestFinished(proxy.stop);
     // The long TTL prevents renewals, which would also wait for the delayed commit.
-    const { backend, lease, close } = await openStorage(proxy.url, { seconds: 600 });
+    const { backend, lease, close } = await openStorage(proxy.url, { ttlSeconds: 600 });
     onTestFinished(close);
     await lease.acquire({ onWaiting: () => undefined, onLost: () => undefined });
     const store = await openRequestStore(backend);

@@ -152,7 +152,7 @@ describe('a damaged request', () => {
     'is skipped and reported, without affecting other requests, if it %s',
     async (_case, damage, expectedMessage) => {
       const { backend, active, archived } = await createExampleStorage();
-      expect(await verifyRequests(backend)).toEqual({ requests: 2, faults: [] });
+      expect(await verifyRequests(backend)).toEqual({ requests: 2, problems: [] });
       const store = await openRequestStore(backend);
       await store.open(C, buildRequestedEvent({ name: 'cl3' }));
       await appendToRequest(store, C, [buildCanceledEvent()]);
@@ -163,9 +163,13 @@ describe('a damaged request', () => {
       expect(damageMessages).toEqual([expect.stringContaining(expectedMessage)]);
       expect(damageMessages[0]).toContain(active);
       expect((await reopened.listEnded(9)).map(({ request }) => request.id)).toEqual([C]);
-      const { requests, faults } = await verifyRequests(backend);
-      expect([requests, ...faults]).toEqual([1, damageMessages[0], expect.stringContaining(expectedMessage)]);
-      expect(faults[1]).toContain(archived);
+      const { requests, problems } = await verifyRequests(backend);
+      expect([requests, ...problems]).toEqual([
+        1,
+        damageMessages[0],
+        expect.stringContaining(expectedMessage),
+      ]);
+      expect(problems[1]).toContain(archived);
     },
   );
 
@@ -185,7 +189,7 @@ describe('a damaged request', () => {
     await writeFile(archived, 'torn');
     const store = await openRequestStore(backend);
     await store.archive(B);
-    expect((await verifyRequests(backend)).faults).toEqual([]);
+    expect((await verifyRequests(backend)).problems).toEqual([]);
   });
 });
 

@@ -62,7 +62,7 @@ it.each<[string, (text: string) => string]>([
   expect(await store.listActive()).toEqual([]);
   expect(damageMessages).toEqual([expect.stringMatching(/AAAAAA.*MOVEOUT_KEY_FILE/)]);
   await expect(appendToRequest(store, A, [buildApprovedEvent()])).rejects.toThrow('MOVEOUT_KEY_FILE');
-  expect(await verifyRequests(backend)).toEqual({ requests: 0, faults: damageMessages });
+  expect(await verifyRequests(backend)).toEqual({ requests: 0, problems: damageMessages });
 });
 
 it('rejects a signed request that was copied to another ID', async () => {
@@ -80,7 +80,7 @@ it('rejects and reports an unsigned request with a line break in its file name',
   await writeFile(join(folder, 'archive', `9\n${B}.json`), text.replaceAll(A, B));
   const { store, backend } = await openSignedStorage(folder);
   await expect(store.read(B)).rejects.toThrow('MOVEOUT_KEY_FILE');
-  expect((await verifyRequests(backend)).faults).toHaveLength(1);
+  expect((await verifyRequests(backend)).problems).toHaveLength(1);
 });
 
 it('rejects and reports a tracked cluster that was tampered with', async () => {
@@ -90,7 +90,7 @@ it('rejects and reports a tracked cluster that was tampered with', async () => {
   const { clusters, damageMessages, backend } = await openSignedStorage(folder);
   expect(clusters.list()).toEqual([]);
   expect(damageMessages).toEqual([expect.stringMatching(/CL-000000000001.*MOVEOUT_KEY_FILE/)]);
-  expect((await verifyRequests(backend)).faults).toEqual(damageMessages);
+  expect((await verifyRequests(backend)).problems).toEqual(damageMessages);
 });
 
 it('ignores a heartbeat that was tampered with', async () => {

@@ -19,32 +19,32 @@ const STALLED_PATH = `active/${STALLED}.json`;
 const RETRY_BUTTON_VALUE = 'retry|MO-ELGM0B|h21';
 
 const createV1Data = () => copyReleasedData('1.0.0', createMemoryBackend());
-const readText = async (files: StorageBackend, path: string) => String(await files.read(path));
-const readJson = async (files: StorageBackend, path: string) => JSON.parse(await readText(files, path));
+const readText = async (backend: StorageBackend, path: string) => String(await backend.read(path));
+const readJson = async (backend: StorageBackend, path: string) => JSON.parse(await readText(backend, path));
 
 /** Brings the simulated OCPs to the state in which the fixture was written, then swaps in its data. */
 async function startFromV1Data(key: string | undefined) {
-  const backend = createMemoryBackend();
-  const files = withSignatures(backend, key);
-  const harness = await createEngineHarness({ files });
+  const rawBackend = createMemoryBackend();
+  const backend = withSignatures(rawBackend, key);
+  const harness = await createEngineHarness({ files: backend });
   onTestFinished(harness.close);
   harness.beforeNextCall('sh.takeOver', () => harness.faults.inject('sh.takeOver', REJECTED));
   await harness.run(await harness.submitApprovedMigration(['orders:1003', 'orders:1002']));
 
   for (const folder of ['active', 'clusters', 'ocps', 'sealed'])
-    for (const name of await backend.list(folder)) await backend.remove(`${folder}/${name}`);
-  await copyReleasedData('1.0.0', backend);
-  if (key !== undefined) await signAllRecords(backend, key);
+    for (const name of await rawBackend.list(folder)) await rawBackend.remove(`${folder}/${name}`);
+  await copyReleasedData('1.0.0', rawBackend);
+  if (key !== undefined) await signAllRecords(rawBackend, key);
   await harness.restart();
-  return { harness, files };
+  return { harness, backend };
 }
 
 it.each([
   ['unsigned', undefined],
   ['signed', KEY],
 ])('finishes a migration that 1.0.0 started, from %s data', async (_, key) => {
-  const { harness, files } = await startFromV1Data(key);
-  expect(await readJson(files, STALLED_PATH)).not.toHaveProperty('format');
+  const { harness, backend } = await startFromV1Data(key);
+  expect(await readJson(backend, STALLED_PATH)).not.toHaveProperty('format');
   expect(summarizeState(await harness.loadRequest(STALLED))).toBe('rejected');
   const operationsBefore = harness.listAcceptedOperations().length;
   const { action, versionToken = '' } = parseButtonValue(RETRY_BUTTON_VALUE) ?? {};
@@ -54,64 +54,72 @@ it.each([
     'done',
   );
 
-  expect(await readJson(files, STALLED_PATH)).toMatchObject({ format: 2 });
+  expect(await readJson(backend, STALLED_PATH)).toMatchObject({ format: 2 });
   expect(summarizeState(await harness.run(STALLED))).toBe('migrated');
   expect(harness.listAcceptedOperations().slice(operationsBefore)).toEqual(['sh.takeOver']);
   expect(await harness.fetchClusterStatus(harness.sh, 'orders:1003')).toBe('RUNNING');
-  expect(await readJson(files, 'clusters/CL-e8c36935d439.json')).toMatchObject({ format: 2, source: 'hz' });
+  expect(await readJson(backend, 'clusters/CL-e8c36935d439.json')).toMatchObject({ format: 2, source: 'hz' });
   // Records that did not change stay in format 1, next to the new ones.
-  expect(await readJson(files, 'active/MO-TYBKHQ.json')).not.toHaveProperty('format');
-  expect(await verifyRequests(files)).toEqual({ requests: 6, faults: [] });
+  expect(await readJson(backend, 'active/MO-TYBKHQ.json')).not.toHaveProperty('format');
+  expect(await verifyRequests(backend)).toEqual({ requests: 6, problems: [] });
 });
 
 describe('the format of a record', () => {
   it('is covered by the signature', async () => {
-    const backend = await createV1Data();
-    await signAllRecords(backend, KEY);
-    const files = withSignatures(backend, KEY);
-    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
+    const rawBackend = await createV1Data();
+    await signAllRecords(rawBackend, KEY);
+    const backend = withSignatures(rawBackend, KEY);
+    await (await openRequestStore(backend)).saveCursor(STALLED, { postedSeq: 1 });
 
-    await backend.write(STALLED_PATH, (await readText(backend, STALLED_PATH)).replace('"format":2,', ''));
+    await rawBackend.write(
+      STALLED_PATH,
+      (await readText(rawBackend, STALLED_PATH)).replace('"format":2,', ''),
+    );
 
-    expect((await verifyRequests(files)).faults).toEqual([expect.stringMatching(/ELGM0B.*MOVEOUT_KEY_FILE/)]);
+    expect((await verifyRequests(backend)).problems).toEqual([
+      expect.stringMatching(/ELGM0B.*MOVEOUT_KEY_FILE/),
+    ]);
   });
 
   it('makes the record unreadable if it is unknown', async () => {
-    const files = await createV1Data();
-    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
+    const backend = await createV1Data();
+    await (await openRequestStore(backend)).saveCursor(STALLED, { postedSeq: 1 });
 
-    await files.write(STALLED_PATH, JSON.stringify({ ...(await readJson(files, STALLED_PATH)), format: 3 }));
+    await backend.write(
+      STALLED_PATH,
+      JSON.stringify({ ...(await readJson(backend, STALLED_PATH)), format: 3 }),
+    );
 
-    expect((await verifyRequests(files)).faults).toEqual([expect.stringMatching(/ELGM0B.*format/s)]);
+    expect((await verifyRequests(backend)).problems).toEqual([expect.stringMatching(/ELGM0B.*format/s)]);
   });
 
   it('is stored in OCP records, but not in the heartbeat', async () => {
-    const files = await createV1Data();
+    const backend = await createV1Data();
     const at = '2026-11-03T10:00:00.000Z';
 
-    await (await openRecordStores(files)).ocpRecords.update('OCP-sh', (record) => record && { ...record });
-    await createHeartbeatStore(files).write(at);
+    await (await openRecordStores(backend)).ocpRecords.update('OCP-sh', (record) => record && { ...record });
+    await createHeartbeatStore(backend).write(at);
 
-    expect(await readJson(files, 'ocps/OCP-sh.json')).toEqual({
+    expect(await readJson(backend, 'ocps/OCP-sh.json')).toEqual({
       format: 2,
       id: 'OCP-sh',
       clockCheckFailedFor: 'loans:1003',
       rejectedCredentials: { 17: 'OCP sh refused it.' },
     });
-    expect(await readJson(files, 'alive.json')).toEqual({ id: 'alive', at });
+    expect(await readJson(backend, 'alive.json')).toEqual({ id: 'alive', at });
   });
 });
 
 describe('the version file', () => {
   async function createSpiedData(version: string | undefined) {
-    const backend = await createV1Data();
-    await (version === undefined ? backend.remove('version') : backend.write('version', version));
-    const written: string[] = [];
+    const rawBackend = await createV1Data();
+    await (version === undefined ? rawBackend.remove('version') : rawBackend.write('version', version));
+    const writtenPaths: string[] = [];
     const write: StorageBackend['write'] = (path, content) => {
-      written.push(path);
-      return backend.write(path, content);
+      writtenPaths.push(path);
+      return rawBackend.write(path, content);
     };
-    return { files: { ...backend, write }, written };
+    return { backend: { ...rawBackend, write }, writtenPaths };
   }
 
   it.each([
@@ -119,34 +127,34 @@ describe('the version file', () => {
     ['1', ['version', STALLED_PATH]],
     ['2', [STALLED_PATH]],
   ])('is 2 before the leader writes a record, starting from %s', async (version, expected) => {
-    const { files, written } = await createSpiedData(version);
+    const { backend, writtenPaths } = await createSpiedData(version);
 
-    await (await openRequestStore(files)).saveCursor(STALLED, { postedSeq: 1 });
+    await (await openRequestStore(backend)).saveCursor(STALLED, { postedSeq: 1 });
 
-    expect(written).toEqual(expected);
-    expect(await readText(files, 'version')).toBe('2');
+    expect(writtenPaths).toEqual(expected);
+    expect(await readText(backend, 'version')).toBe('2');
   });
 
   it.each(['1', '2'])('is accepted as %s, and not written, by verifyRequests', async (version) => {
-    const { files, written } = await createSpiedData(version);
+    const { backend, writtenPaths } = await createSpiedData(version);
 
-    expect(await verifyRequests(files)).toEqual({ requests: 6, faults: [] });
-    expect(written).toEqual([]);
+    expect(await verifyRequests(backend)).toEqual({ requests: 6, problems: [] });
+    expect(writtenPaths).toEqual([]);
   });
 
   it('is not written when the data is signed', async () => {
-    const { files, written } = await createSpiedData('1');
+    const { backend, writtenPaths } = await createSpiedData('1');
 
-    await signAllRecords(files, KEY);
+    await signAllRecords(backend, KEY);
 
-    expect(written).not.toContain('version');
+    expect(writtenPaths).not.toContain('version');
   });
 
   it('stops both the leader and verifyRequests if it is newer', async () => {
-    const { files, written } = await createSpiedData('3');
+    const { backend, writtenPaths } = await createSpiedData('3');
 
-    await expect(openRequestStore(files)).rejects.toThrow('A newer Moveout');
-    await expect(verifyRequests(files)).rejects.toThrow('A newer Moveout');
-    expect(written).toEqual([]);
+    await expect(openRequestStore(backend)).rejects.toThrow('A newer Moveout');
+    await expect(verifyRequests(backend)).rejects.toThrow('A newer Moveout');
+    expect(writtenPaths).toEqual([]);
   });
 });
