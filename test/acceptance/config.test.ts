@@ -43,7 +43,10 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
 it('Only channel members approve, never their own request, and never twice', async () => {
   const app = await startApp({ MOVEOUT_APPROVALS: '2' });
   const { ada, grace, linus, olga } = app;
-  const card = await submitMoveOutForm(ada, 'payments', { ask: [grace.id, linus.id], reason: 'Change 4812' });
+  const card = await submitMoveOutForm(ada, 'payments', {
+    approvers: [grace.id, linus.id],
+    reason: 'Change 4812',
+  });
   for (const user of [ada, olga]) await clickAndReadDenial(user, card, 'approve');
   for (const user of [grace, grace]) await clickCardAction(user, card, 'approve');
   expect(app.getOcpState().tasks).toEqual([]);
@@ -58,7 +61,7 @@ it('Only channel members approve, never their own request, and never twice', asy
   const approvers = [grace.id, linus.id, olga.id];
   const secondApp = await startApp({ MOVEOUT_APPROVALS: '3', MOVEOUT_APPROVERS: approvers.join() });
   const form = await openMoveOutForm(secondApp.ada, 'payments');
-  await fillRequestForm(form, { ask: approvers, reason: 'Change 4813' });
+  await fillRequestForm(form, { approvers, reason: 'Change 4813' });
   const submitAndListErrors = async () => Object.keys((await form.submit()).errors ?? {});
   expect(await submitAndListErrors()).toEqual(['ask']);
   await secondApp.controls.join(CHANNEL, olga.id);

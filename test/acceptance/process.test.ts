@@ -65,14 +65,14 @@ it('An invalid setting stops startup and is named; an unexpected OCP response is
   expect(await child.exited).toEqual({ code: 1, signal: null });
   expect(child.stderr()).toMatch(/^- MOVEOUT_APPROVALS /m);
 
-  const { both, stop } = await openInProcessOcps();
+  const { simulators, stop } = await openInProcessOcps();
   // Every cluster reports a standby without the fields that identify it.
   const state = () => {
-    const { clusters, ...rest } = both.hz.state();
+    const { clusters, ...rest } = simulators.hz.state();
     return { ...rest, clusters: clusters.map((cluster) => ({ ...cluster, standbyClusters: [{}] })) };
   };
   const credentials = { username: 'admin', password: 'password-of-the-ocp' };
-  const server = await serveOcp({ ...both.hz, state }, credentials);
+  const server = await serveOcp({ ...simulators.hz, state }, credentials);
   const slackEnv = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
   const app = await startAppHarness({ env: { ...slackEnv, OCP_NAMES: 'hz', ...server.settings } });
   onTestFinished(async () => {

@@ -34,7 +34,7 @@ it('shows the same off-peak start time in the form, the card, the confirmation a
   const form = await openMoveOutForm(ada, 'payments');
   expect(form.text()).toContain(OFF_PEAK_START);
   // When no approver is selected, the user group is mentioned.
-  await fillRequestForm(form, { ask: [] });
+  await fillRequestForm(form, { approvers: [] });
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'payments');
   await ada.waitForReply(card, ({ text }) => text.includes('<!subteam^S0DBA>'));
@@ -57,7 +57,7 @@ it('requires the date field when a specific start time is selected', async () =>
   const form = await openMoveOutForm(ada, 'loyalty');
   await form.select('At a date and time');
   await form.waitForText(/^Date and time/m);
-  await fillRequestForm(form, { ask: [] });
+  await fillRequestForm(form, { approvers: [] });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual(['Date and time']);
   const noon = new Date(Math.ceil(Date.now() / 86_400_000) * 86_400_000 + 129_600_000);
@@ -68,7 +68,7 @@ it('requires the date field when a specific start time is selected', async () =>
 
 it('requires at least as many selected approvers as required approvals', async () => {
   const form = await openMoveOutForm(ada, 'coupons');
-  await fillRequestForm(form, { ask: [grace.id] });
+  await fillRequestForm(form, { approvers: [grace.id] });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual([expect.stringMatching(/^Ask/)]);
   await form.selectUsers(/^Ask/, [grace.id, linus.id]);
@@ -80,7 +80,7 @@ it('requires at least as many selected approvers as required approvals', async (
 it('rejects a group that has too few eligible approvers', async () => {
   const form = await openMoveOutForm(linus, 'billing');
   // Linus is the requester and one of the group's two members.
-  await fillRequestForm(form, { ask: [] });
+  await fillRequestForm(form, { approvers: [] });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual([expect.stringMatching(/^Ask/)]);
   await form.close();

@@ -59,7 +59,7 @@ it('names a selected approver who is not allowed to approve', async () => {
     ['U0GONE', 'Barbara'],
     ['U0ADA', 'Ada'],
   ] as const) {
-    await fillRequestForm(form, { ask: [grace.id, id] });
+    await fillRequestForm(form, { approvers: [grace.id, id] });
     await form.submit();
     expect(form.errors).toEqual({ Ask: expect.stringContaining(name) });
   }

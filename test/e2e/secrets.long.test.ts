@@ -38,8 +38,8 @@ function withEchoingError(backend: OcpBackend): OcpBackend {
 const ocps = await openInProcessOcps();
 const credentials = { username: 'admin', password: PASSWORD };
 const servers = [
-  await serveOcp(withEchoingError(ocps.both.hz), credentials),
-  await serveOcp(ocps.both.sh, credentials),
+  await serveOcp(withEchoingError(ocps.simulators.hz), credentials),
+  await serveOcp(ocps.simulators.sh, credentials),
 ];
 const ocpEnv = Object.assign({}, ...servers.map(({ settings }) => settings));
 const slackEnv = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };

@@ -4,7 +4,7 @@ import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { startHttpProxy } from '../support/http-proxy.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 
-const proxy = await startHttpProxy('let');
+const proxy = await startHttpProxy('allow');
 const app = await startAppHarness({ proxy: proxy.url });
 afterAll(async () => {
   await app.stop();
@@ -25,7 +25,7 @@ it('restarts and continues a migration while Slack is unreachable, then posts th
   await expect
     .poll(app.listClusters, { timeout: 20_000 })
     .not.toContainEqual(expect.objectContaining({ name: 'payments' }));
-  proxy.setMode('let');
+  proxy.setMode('allow');
   await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 30_000 });
   await ada.waitForReply(card, /^⚠ @U0ADA/);
   expect(await ada.fetchDirectMessages()).toHaveLength(1);

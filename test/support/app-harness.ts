@@ -231,14 +231,19 @@ export async function selectNoTarget(form: ModalDriver): Promise<ModalDriver> {
   return form.waitForText(/\[x\] I take it over myself/);
 }
 
-/** Fills in the fields that every request form has. `ask` holds the approvers' user IDs. */
+/** Fills in the fields that every request form has. `approvers` holds the approvers' user IDs. */
 export async function fillRequestForm(
   form: ModalDriver,
-  { ask = ['U0GRACE'], reason = 'It moves to the new OCP', key = ENCRYPTION_KEY, phrase = 'move out' } = {},
+  {
+    approvers = ['U0GRACE'],
+    reason = 'It moves to the new OCP',
+    key = ENCRYPTION_KEY,
+    phrase = 'move out',
+  } = {},
 ): Promise<void> {
   if (/Encryption key/.test(form.text())) await form.type(/Encryption key/, key);
   await form.type('Reason', reason);
-  await form.selectUsers(/^Ask/, ask);
+  await form.selectUsers(/^Ask/, approvers);
   await form.type(CONFIRMATION_LABEL, phrase);
 }
 

@@ -11,7 +11,7 @@ const COMMIT_FAULTS = {
     await once(server, 'data');
   },
   /** The commit succeeds, but the client gets no response. */
-  async 'answer lost'(commit: Buffer, _client: Socket, server: Socket) {
+  async 'response-lost'(commit: Buffer, _client: Socket, server: Socket) {
     server.write(commit);
     await once(server, 'data');
   },

@@ -93,7 +93,7 @@ export async function createEngineHarness({
   thirdOcpName,
   timeouts,
   inventory = createExampleInventory(),
-  files = createMemoryBackend(),
+  backend = createMemoryBackend(),
 }: {
   readonly calendar?: EngineContext['schedulePolicy']['calendar'];
   readonly readPassword?: EngineContext['readPassword'];
@@ -104,7 +104,7 @@ export async function createEngineHarness({
   /** The initial inventory of OCP `hz`. */
   readonly inventory?: Inventory;
   /** The storage backend. Defaults to an in-memory one. */
-  readonly files?: StorageBackend;
+  readonly backend?: StorageBackend;
 } = {}) {
   let now = new Date(START_TIME);
   const clock = { now: () => now };
@@ -147,7 +147,7 @@ export async function createEngineHarness({
   });
 
   async function createEngine(): Promise<EngineContext> {
-    const { trackedClusters, ocpRecords } = await openRecordStores(files);
+    const { trackedClusters, ocpRecords } = await openRecordStores(backend);
     return {
       log,
       internalErrors: createInternalErrors({
@@ -155,8 +155,8 @@ export async function createEngineHarness({
         monotonicClock: clock,
         scheduler: { enqueuePublish: () => undefined },
       }),
-      requestStore: faults.wrap('store', await openRequestStore(files), ['open', 'append', 'archive']),
-      secretStore: faults.wrap('secretStore', createSecretStore(files, 'xoxb-test')),
+      requestStore: faults.wrap('store', await openRequestStore(backend), ['open', 'append', 'archive']),
+      secretStore: faults.wrap('secretStore', createSecretStore(backend, 'xoxb-test')),
       heartbeatStore: {
         read: async () => downSince ?? now.toISOString(),
         write: async () => (downSince = undefined),

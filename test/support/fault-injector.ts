@@ -6,11 +6,11 @@ export type InjectedFault =
   /** The call throws and has no effect. */
   | { readonly kind: 'throws'; readonly error: Error }
   /** The call takes effect, but its response is lost. */
-  | { readonly kind: 'answer lost' }
+  | { readonly kind: 'response-lost' }
   /** The call times out, and takes effect when the test calls `deliverDelayedCalls`. */
   | { readonly kind: 'delayed' }
   /** The call takes effect, but its response is altered. */
-  | { readonly kind: 'lies'; readonly transform: (response: unknown) => unknown }
+  | { readonly kind: 'altered'; readonly transform: (response: unknown) => unknown }
   /** Another action runs right before the call. */
   | { readonly kind: 'preceded'; readonly action: () => Promise<unknown> };
 
@@ -48,7 +48,7 @@ export function rejectAsDuplicate(message: string, kind?: FailureKind): Injected
   });
 }
 export const NO_RESPONSE: InjectedFault = { kind: 'throws', error: createTimeoutError() };
-export const RESPONSE_LOST: InjectedFault = { kind: 'answer lost' };
+export const RESPONSE_LOST: InjectedFault = { kind: 'response-lost' };
 export const DELAYED: InjectedFault = { kind: 'delayed' };
 
 function createTimeoutError(): OcpError {
@@ -56,7 +56,7 @@ function createTimeoutError(): OcpError {
 }
 
 export function alterResponse<T>(transform: (response: T) => T): InjectedFault {
-  return { kind: 'lies', transform: (response) => transform(response as T) };
+  return { kind: 'altered', transform: (response) => transform(response as T) };
 }
 
 export function createFaultInjector() {
@@ -93,8 +93,8 @@ export function createFaultInjector() {
     }
     if (fault?.kind === 'preceded') await fault.action();
     const response = await invokeAndRecord(call, invoke);
-    if (fault?.kind === 'answer lost') throw createTimeoutError();
-    return fault?.kind === 'lies' ? fault.transform(response) : response;
+    if (fault?.kind === 'response-lost') throw createTimeoutError();
+    return fault?.kind === 'altered' ? fault.transform(response) : response;
   }
 
   async function invokeAndRecord(call: RecordedCall, invoke: () => Promise<unknown>): Promise<unknown> {

@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import { connect, type Socket } from 'node:net';
 
-export type ProxyMode = 'let' | 'refuse' | 'hang up' | 'wait';
+export type ProxyMode = 'allow' | 'refuse' | 'hang-up' | 'wait';
 
 /** Starts an HTTP CONNECT proxy whose mode decides how it treats tunnel requests. */
 export async function startHttpProxy(initialMode: ProxyMode) {
@@ -18,7 +18,7 @@ export async function startHttpProxy(initialMode: ProxyMode) {
     sockets.add(socket);
     socket.on('error', () => undefined);
     socket.on('close', () => sockets.delete(socket));
-    if (currentMode === 'hang up') return socket.destroy();
+    if (currentMode === 'hang-up') return socket.destroy();
     if (currentMode === 'refuse') return socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
     const open = () => openTunnel(request.url ?? '', socket);
     return currentMode === 'wait' ? pendingTunnels.push(open) : open();
@@ -36,7 +36,7 @@ export async function startHttpProxy(initialMode: ProxyMode) {
     /** Changes the mode. Any mode that blocks traffic also closes the open tunnels. */
     setMode(mode: ProxyMode): void {
       currentMode = mode;
-      if (mode !== 'let') destroySockets();
+      if (mode !== 'allow') destroySockets();
     },
     async stop() {
       destroySockets();

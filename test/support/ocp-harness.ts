@@ -19,12 +19,18 @@ const accessKey = { id: 'AKTEST', secret: 'SK-of-the-test-server' };
 
 export async function openInProcessOcps() {
   const directory = await mkdtemp(join(tmpdir(), 'moveout-ocps-'));
-  const both = await openOcpSimulators({ folder: directory, inventory: undefined, ocpPaceMs: 0, clock, log });
+  const simulators = await openOcpSimulators({
+    folder: directory,
+    inventory: undefined,
+    ocpPaceMs: 0,
+    clock,
+    log,
+  });
   return {
-    both,
+    simulators,
     async stop() {
-      await both.hz.stop();
-      await both.sh.stop();
+      await simulators.hz.stop();
+      await simulators.sh.stop();
       await rm(directory, { recursive: true });
     },
   };
@@ -32,13 +38,13 @@ export async function openInProcessOcps() {
 
 /** Connects real clients over HTTP: to `hz` with an access key, and to `sh` with a password. */
 export async function openOcpsOverHttp() {
-  const { both, stop } = await openInProcessOcps();
-  const hz = await serveAndConnect(both.hz, { kind: 'access key', ...accessKey });
-  const sh = await serveAndConnect(both.sh, { kind: 'user', ...user });
+  const { simulators, stop } = await openInProcessOcps();
+  const hz = await serveAndConnect(simulators.hz, { kind: 'access key', ...accessKey });
+  const sh = await serveAndConnect(simulators.sh, { kind: 'user', ...user });
   return {
     hz: hz.ocp,
     sh: sh.ocp,
-    both,
+    simulators,
     async stop() {
       await hz.stop();
       await sh.stop();

@@ -40,14 +40,14 @@ async function seedRequests(harness: EngineHarness): Promise<void> {
 
 const directory = join(RELEASE_FIXTURES_DIR, process.argv[2] ?? 'unnamed');
 await rm(directory, { recursive: true, force: true });
-const files = createFilesystemBackend(directory, () => true);
-const harness = await createEngineHarness({ files });
+const backend = createFilesystemBackend(directory, () => true);
+const harness = await createEngineHarness({ backend });
 await seedRequests(harness);
 await harness.engine().ocpRecords.update('OCP-sh', () => ({
   id: 'OCP-sh',
   clockCheckFailedFor: 'loans:1003',
   rejectedCredentials: { 17: 'OCP sh refused it.' },
 }));
-await createHeartbeatStore(files).write(harness.now().toISOString());
-await writeFile(`${directory}.json`, `${JSON.stringify(await loadStorageSnapshot(files), undefined, 2)}\n`);
+await createHeartbeatStore(backend).write(harness.now().toISOString());
+await writeFile(`${directory}.json`, `${JSON.stringify(await loadStorageSnapshot(backend), undefined, 2)}\n`);
 await harness.close();

@@ -68,7 +68,7 @@ it.each([
   const id = await harness.submitApprovedMigration(['payments']);
   const failedPrecheck = { valid: false, objections: [{ message: 'The disk is full.' }], unknownHosts: [] };
   harness.beforeNextCall(call, () =>
-    harness.faults.inject('sh.precheckTakeover', { kind: 'lies', transform: () => failedPrecheck }, 9),
+    harness.faults.inject('sh.precheckTakeover', { kind: 'altered', transform: () => failedPrecheck }, 9),
   );
   expect(summarizeState(await harness.run(id))).toBe('blocked');
   expect(harness.listAcceptedOperations()).toEqual([]);

@@ -127,14 +127,14 @@ async function runFailingMoveOut(): Promise<Task> {
 }
 
 it('retries a failed move-out, which succeeds only once the host is back online', async () => {
-  const { hz, both } = ocps;
+  const { hz, simulators } = ocps;
   const { id, clusterId = 0, subtasks } = await runFailingMoveOut();
   const subtaskId = subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0;
   await hz.retryTask(id);
   expect((await waitForTask(hz, id)).state).toBe('failed');
   expect((await hz.fetchSubtaskFailure(id, subtaskId))?.message).toMatch(/logistics-c1 does not answer/);
   expect((await hz.fetchCluster(clusterId))?.status).toBe('MOVINGOUT');
-  await both.hz.bringHostsOnline();
+  await simulators.hz.bringHostsOnline();
   await hz.retryTask(id);
   expect((await waitForTask(hz, id)).state).toBe('succeeded');
   expect(await hz.fetchCluster(clusterId)).toBeUndefined();
@@ -188,10 +188,10 @@ it('copies backup strategies to the target by tenant name', async () => {
 
 /** Moves `logistics` out of `hz`, then runs a takeover that fails the clock check of its new hosts. */
 async function runFailingTakeover() {
-  const { sh, both } = ocps;
-  await both.hz.setHostStatus(4402, 'ONLINE');
+  const { sh, simulators } = ocps;
+  await simulators.hz.setHostStatus(4402, 'ONLINE');
   await moveOutAndWait('logistics:1005');
-  await both.sh.setBehavior({ checksClocks: true });
+  await simulators.sh.setBehavior({ checksClocks: true });
   const params = {
     ...buildTakeoverParams('10.20.5.11'),
     newHosts: { credentialId: 7, typeId: 1, sshPort: 22 },
@@ -202,7 +202,7 @@ async function runFailingTakeover() {
 }
 
 it('retries a takeover that failed the clock check, which succeeds once the check is disabled', async () => {
-  const { sh, both } = ocps;
+  const { sh, simulators } = ocps;
   const { task } = await runFailingTakeover();
   const [check] = task.subtasks;
   expect(check).toMatchObject({ name: 'Pre check for create host', status: 'FAILED' });
@@ -210,20 +210,20 @@ it('retries a takeover that failed the clock check, which succeeds once the chec
     /Execute clock diff failed$/,
   );
   expect((await captureRejection(sh.rollBackTask(task.id))).failure.code).toBe('TSK10009');
-  await both.sh.setBehavior({ checksClocks: false });
+  await simulators.sh.setBehavior({ checksClocks: false });
   await sh.retryTask(task.id);
   expect((await waitForTask(sh, task.id)).state).toBe('succeeded');
 });
 
 it('aborts a takeover, which leaves a stale record but lets another OCP take over the cluster', async () => {
-  const { hz, sh, both } = ocps;
+  const { hz, sh, simulators } = ocps;
   const { task, order } = await runFailingTakeover();
   expect((await captureRejection(hz.takeOver(order))).failure.code).toBe('OBE11051');
   await sh.abortTask(task.id);
   expect(await sh.listClusters()).toMatchObject([{ name: 'logistics', status: 'TAKINGOVER' }]);
   expect((await captureRejection(sh.precheckTakeover(order))).failure.kind).toBe('record-exists');
   expect((await waitForTask(hz, (await hz.takeOver(order)).id)).state).toBe('succeeded');
-  await both.sh.deleteClusterRecord(task.clusterId ?? 0);
+  await simulators.sh.deleteClusterRecord(task.clusterId ?? 0);
   expect(await sh.listClusters()).toEqual([]);
 });
 

@@ -13,7 +13,7 @@ async function startProxy(mode: ProxyMode) {
 describe('a call through a proxy', () => {
   it('reaches OCP', async () => {
     const server = await startStubOcpServer(replyWithPage([]));
-    const { url, tunnels } = await startProxy('let');
+    const { url, tunnels } = await startProxy('allow');
     const client = server.createClient({ proxy: url });
     expect(await client.ocp.listClusters()).toEqual([]);
     await client.close();
@@ -35,7 +35,7 @@ describe('a call through a proxy', () => {
 
   it('is attempted once and counts as not sent when the proxy hangs up', async () => {
     const server = await startStubOcpServer(replyWithPage([]));
-    const { url, tunnels } = await startProxy('hang up');
+    const { url, tunnels } = await startProxy('hang-up');
     const error = await captureOcpError(
       server.createClient({ proxy: url }, { writeTimeoutMs: 1_000 }).ocp.retryTask(7),
     );

@@ -52,7 +52,7 @@ describe.each(versions)('data written by %s', (version) => {
   });
 
   it('allows a pending request to be approved and completed', async () => {
-    const harness = await createEngineHarness({ files: await loadReleasedData(version) });
+    const harness = await createEngineHarness({ backend: await loadReleasedData(version) });
     const [pending] = (await harness.engine().requestStore.listActive()).filter(
       ({ request }) => summarizeState(request) === 'approval',
     );

@@ -37,7 +37,7 @@ describe.each([MARIADB, MYSQL, OCEANBASE])('with $name', (database) => {
     return { proxy, store };
   }
 
-  it.each(['late', 'answer lost', 'deadlock'] as const)(
+  it.each(['late', 'response-lost', 'deadlock'] as const)(
     'reports success for a commit that was applied despite a fault: %s',
     async (fault) => {
       const { proxy, store } = await openThroughProxy();

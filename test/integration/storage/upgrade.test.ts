@@ -26,7 +26,7 @@ const readJson = async (backend: StorageBackend, path: string) => JSON.parse(awa
 async function startFromV1Data(key: string | undefined) {
   const rawBackend = createMemoryBackend();
   const backend = withSignatures(rawBackend, key);
-  const harness = await createEngineHarness({ files: backend });
+  const harness = await createEngineHarness({ backend });
   onTestFinished(harness.close);
   harness.beforeNextCall('sh.takeOver', () => harness.faults.inject('sh.takeOver', REJECTED));
   await harness.run(await harness.submitApprovedMigration(['orders:1003', 'orders:1002']));

@@ -70,7 +70,7 @@ it('finds no problems in the OCP simulator', async () => {
 
 it('suggests a working export setting after one manual export', async () => {
   const ocps = await openInProcessOcps();
-  const server = await serveOcp(ocps.both.hz, { username: 'admin', password: 'pass-of-the-admin' });
+  const server = await serveOcp(ocps.simulators.hz, { username: 'admin', password: 'pass-of-the-admin' });
   const slack = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
   const createEnv = (OCP_HZ_CREDENTIAL_EXPORT: string) => {
     return { OCP_NAMES: 'hz', ...slack, ...server.settings, OCP_HZ_CREDENTIAL_EXPORT };
