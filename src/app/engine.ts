@@ -22,9 +22,9 @@ import type { CallInterceptor } from '../slack/client/web-client.ts';
 import { interceptOcpCalls, type OcpClientPool, systemMonotonicClock } from './ocp-factory.ts';
 
 const RECONCILERS = {
-  vote: reconcileRequest,
-  next: reconcileNextMigration,
-  'held up': reconcileBlockedMigrations,
+  request: reconcileRequest,
+  migration: reconcileNextMigration,
+  blocked: reconcileBlockedMigrations,
 };
 
 /** The inputs of {@link createEngine}. */

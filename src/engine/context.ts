@@ -17,6 +17,7 @@ import type { RuntimeState, RuntimeStateStore } from './runtime-state.ts';
 import type { Clocks } from './time.ts';
 import type { Timeouts } from './timeouts.ts';
 
+/** When migrations may start, and how long a request waits for approval. */
 export interface SchedulePolicy {
   readonly calendar: Calendar;
   readonly approvalTtlMs: number;
@@ -76,37 +77,39 @@ export interface EngineContext
     OcpClients,
     Clocks {}
 
-/** A part of a request, and its place in the row. */
+/** One migration of a request, with what is needed to observe it. */
 export interface ObservationContext {
   readonly engine: EngineContext;
   readonly request: MigrationRequest;
+  /** The migration's position in the request. */
   readonly index: number;
   readonly migration: Migration;
   readonly runtime: RuntimeState;
 }
 
+/** The context of a reconciliation step, which may also record events. */
 export interface StepContext extends ObservationContext {
-  /** Records events of the part. False when somebody else changed it meanwhile: then nothing was recorded. */
+  /** Stores events of this migration. Returns `false`, and stores nothing, if a concurrent change affects it. */
   record(...events: readonly MigrationEvent[]): Promise<boolean>;
 }
 
-/** What a step leads to: events to record, or a time for the next look. What it throws is tried again. */
+/** The result of a step: events to record, or the time at which to reconcile again. A step that throws is retried. */
 export type StepResult =
   | { readonly events: readonly MigrationEvent[] }
   | { readonly requeueAt: Date | undefined };
 
 /** Creates the context for observing one migration of a request. */
 export function createObservationContext(
-  world: EngineContext,
+  engine: EngineContext,
   request: MigrationRequest,
-  at: number,
-  part: Migration,
+  index: number,
+  migration: Migration,
 ): ObservationContext {
   return {
-    engine: world,
+    engine,
     request,
-    index: at,
-    migration: part,
-    runtime: world.runtimeStates.getOrCreate(request, at),
+    index,
+    migration,
+    runtime: engine.runtimeStates.getOrCreate(request, index),
   };
 }

@@ -34,15 +34,15 @@ interface InternalErrorsOptions {
 export function createInternalErrors({
   log,
   monotonicClock,
-  scheduler: jobs,
+  scheduler,
 }: InternalErrorsOptions): InternalErrors {
   const occurrences = new Map<string, { readonly times: number; readonly lastMs: number }>();
-  const blockedLanes = new Map<string, Set<QueueName>>();
+  const blockedQueues = new Map<string, Set<QueueName>>();
   let lastInternalMs = Number.NEGATIVE_INFINITY;
 
   function countOccurrence(key: string, nowMs: number): number {
-    for (const [other, { lastMs }] of occurrences)
-      if (nowMs - lastMs > DEDUPLICATION_WINDOW_MS) occurrences.delete(other);
+    for (const [otherKey, { lastMs }] of occurrences)
+      if (nowMs - lastMs > DEDUPLICATION_WINDOW_MS) occurrences.delete(otherKey);
     const times = (occurrences.get(key)?.times ?? 0) + 1;
     occurrences.set(key, { times, lastMs: nowMs });
     return times;
@@ -62,14 +62,14 @@ export function createInternalErrors({
   }
 
   function setBlocked(requestId: string, queueName: QueueName, isBlocked: boolean): void {
-    const lanes = blockedLanes.get(requestId) ?? new Set();
+    const queues = blockedQueues.get(requestId) ?? new Set();
     // The publisher cannot show its own error on the card. It posts an alert instead.
-    if (queueName === 'publish' || lanes.has(queueName) === isBlocked) return;
-    if (isBlocked) lanes.add(queueName);
-    else lanes.delete(queueName);
-    if (lanes.size > 0) blockedLanes.set(requestId, lanes);
-    else blockedLanes.delete(requestId);
-    jobs.enqueuePublish(requestId);
+    if (queueName === 'publish' || queues.has(queueName) === isBlocked) return;
+    if (isBlocked) queues.add(queueName);
+    else queues.delete(queueName);
+    if (queues.size > 0) blockedQueues.set(requestId, queues);
+    else blockedQueues.delete(requestId);
+    scheduler.enqueuePublish(requestId);
   }
 
   return {
@@ -85,7 +85,7 @@ export function createInternalErrors({
         throw error;
       }
     },
-    isBlocking: (requestId) => blockedLanes.has(requestId),
+    isBlocking: (requestId) => blockedQueues.has(requestId),
     isRecent: () => monotonicClock.now().getTime() - lastInternalMs < RECENT_WINDOW_MS,
   };
 }

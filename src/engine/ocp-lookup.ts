@@ -25,9 +25,9 @@ export function getOcpByName({ ocps }: OcpClients, name: string): OcpClient {
  * @throws {OcpNotConfiguredError} If the OCP has been removed from the settings.
  */
 export function getOcpByRole(
-  world: OcpClients,
+  clients: OcpClients,
   { spec }: Pick<MigrationRequest, 'spec'>,
-  side: OcpRole,
+  role: OcpRole,
 ): OcpClient {
-  return getOcpByName(world, side === 'source' ? spec.source : (spec.target ?? ''));
+  return getOcpByName(clients, role === 'source' ? spec.source : (spec.target ?? ''));
 }

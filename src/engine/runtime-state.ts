@@ -17,35 +17,41 @@ export interface UnsentWrite {
   readonly decisionCount: number;
 }
 
-/** What was last seen of a part. In memory only: it is read again after a restart. */
+/** A migration's latest observations and timers. They are kept in memory only, and rebuilt after a restart. */
 export interface RuntimeState {
-  /** As Moveout itself recorded it last. Messages that wait for Slack read it. */
+  /** The stall reason after the reconciler's latest write. Messages that are queued for Slack read it. */
   stallReason?: StallReason | undefined;
-  /** Of the table in domain/migration/state-machine.ts: the one that decided last. */
+  /** The name of the state machine's most recently selected transition. */
   lastTransition?: string | undefined;
+  /** The OCP task of the current operation. */
   task?: Task | undefined;
   locations?: ClusterLocations | undefined;
   areAllInSource?: boolean | undefined;
+  /** Each cluster's last record with a stable status, by cluster key. */
   clusterSummaries?: Readonly<Record<string, ClusterSummary>> | undefined;
-  /** Names of OCPs that did not say whether they have its clusters. */
+  /** The names of the OCPs that did not confirm whether they manage the clusters. */
   inconclusiveOcps?: readonly string[] | undefined;
+  /** An unexpected observation that a second one must still confirm. */
   unconfirmed?: TimedCondition | undefined;
   /** Each OCP and cluster for which the OCP must respond before a takeover; see claims.ts. */
   claims?: Set<string> | undefined;
   /** The OCPs without which an operator has decided to continue. */
   waivedOcps?: readonly string[] | undefined;
-  /** What is not known, or cannot be done now. `key` identifies its cause. `isOurs`: Moveout cannot record it. */
+  /** The error that is being retried. `value` is its message, and `key` identifies its cause. */
   transientError?:
     | (TimedCondition & { readonly key: string; readonly isStorageFailure?: boolean | undefined })
     | undefined;
+  /** The current subtask, and since when it has been running. */
   runningSubtask?: TimedCondition | undefined;
   /** Since when hosts in the source have delayed the migration. */
   hostWait?: TimedCondition | undefined;
   /** The last write was not sent, and is not repeated before `delayMs` has passed. */
   unsentWrite?: UnsentWrite | undefined;
+  /** When a recovery action was last sent to OCP, by the monotonic clock. */
   recoverySentAt?: Date | undefined;
+  /** When the wait for a blocked migration's next preflight check began, by the monotonic clock. */
   recheckTimerStartedAt?: Date | undefined;
-  /** `answers`: by cluster and tenant. */
+  /** The progress of recreating backup strategies. `outcomes` is keyed by tracked cluster ID and tenant. */
   backupRestore?: { readonly since: Date; readonly outcomes: Map<string, BackupOutcome> } | undefined;
 }
 

@@ -1,23 +1,39 @@
-/** One loop drives everything: it looks every second what is due. The lanes of a request do not wait for each other. */
+/**
+ * Schedules reconciliations. Each request has several independent queues, and a tick every second runs those
+ * that are due.
+ */
 import { schedule } from 'node-cron';
 import { getErrorCode } from '../ports/errors.ts';
 import type { Clock, SchedulerPort } from '../ports/runtime.ts';
 
-/** `next`: the part that moves, or is about to. `held up`: parts that could not begin. `publish`: Slack, so its outage stalls no run. */
-const QUEUE_NAMES = ['vote', 'next', 'held up', 'publish'] as const;
+const QUEUE_NAMES = ['request', 'migration', 'blocked', 'publish'] as const;
+
+/**
+ * The queues of a request. They run independently, so that a Slack outage, for example, never delays a migration.
+ *
+ * - `request`: deadlines, secrets, follow-ups and archiving
+ * - `migration`: the active migration, or the next one to start
+ * - `blocked`: the migrations that could not start
+ * - `publish`: the messages in Slack
+ */
 export type QueueName = (typeof QUEUE_NAMES)[number];
 
+/** The dependencies of a {@link Scheduler}. */
 export interface SchedulerOptions {
-  /** Reports its own errors. The loop only retries it, with exponential backoff. */
+  /**
+   * Reconciles one queue of a request, and returns when it is next due (`undefined`: not until it is
+   * enqueued). It must report its own errors: the scheduler only retries, with exponential backoff.
+   */
   reconcile(queueName: QueueName, id: string): Promise<Date | undefined>;
   readonly clock: Clock;
   readonly monotonicClock: Clock;
-  /** Calls `look` regularly, and returns a function that ends this. Default: every second. */
-  startTicker?: ((look: () => void) => () => unknown) | undefined;
+  /** Calls `tick` regularly, and returns a function that stops doing so. By default it ticks every second. */
+  startTicker?: ((tick: () => void) => () => unknown) | undefined;
 }
 
+/** A running scheduler. */
 export interface Scheduler extends SchedulerPort {
-  /** Begins no pass any more; resolves when those under way have ended. */
+  /** Stops starting reconciliations, and resolves when the running ones have finished. */
   stop(): Promise<void>;
 }
 
@@ -25,93 +41,99 @@ interface QueueEntry {
   readonly queueName: QueueName;
   readonly id: string;
   running?: Promise<void> | undefined;
-  isWoken: boolean;
-  /** By both clocks: one may be set, the other one stops while the machine sleeps. */
-  due?: { readonly at: number; readonly steadyAt: number } | undefined;
-  last: { readonly fault: string; readonly times: number };
+  isEnqueued: boolean;
+  /** The due time on both clocks: the wall clock can be set back, and the monotonic one stops during sleep. */
+  due?: { readonly at: number; readonly monotonicAt: number } | undefined;
+  failures: { readonly errorCode: string; readonly count: number };
 }
 
 const INITIAL_BACKOFF_MS = 1_000;
 const MAX_BACKOFF_MS = 60_000;
+const NO_FAILURES = { errorCode: '', count: 0 } as const;
 
+/** Creates a {@link Scheduler} and starts its ticker. */
 export function createScheduler({
-  reconcile: pass,
+  reconcile,
   clock,
   monotonicClock,
   startTicker = runEverySecond,
 }: SchedulerOptions): Scheduler {
-  const places = new Map<string, QueueEntry>();
+  const entries = new Map<string, QueueEntry>();
   let isStopped = false;
 
-  function wakeLane(queueName: QueueName, id: string): void {
+  function enqueue(queueName: QueueName, id: string): void {
     if (isStopped) return;
     const key = `${queueName} ${id}`;
-    const place = places.get(key) ?? { queueName, id, isWoken: false, last: { fault: '', times: 0 } };
-    places.set(key, place);
-    place.isWoken = true;
-    place.running ??= run(key, place);
+    const entry = entries.get(key) ?? { queueName, id, isEnqueued: false, failures: NO_FAILURES };
+    entries.set(key, entry);
+    entry.isEnqueued = true;
+    entry.running ??= drain(key, entry);
   }
 
-  async function run(key: string, place: QueueEntry): Promise<void> {
-    // Lets the caller of `wake` finish first.
+  async function drain(key: string, entry: QueueEntry): Promise<void> {
+    // Yielding lets the caller finish first, and merges its repeated calls into one reconciliation.
     await Promise.resolve();
-    while (place.isWoken && !isStopped) {
-      place.isWoken = false;
-      place.due = await passed(place);
+    while (entry.isEnqueued && !isStopped) {
+      entry.isEnqueued = false;
+      entry.due = await reconcileOnce(entry);
     }
-    place.running = undefined;
-    if (place.due === undefined) places.delete(key);
+    entry.running = undefined;
+    if (entry.due === undefined) entries.delete(key);
   }
 
-  async function passed(place: QueueEntry): Promise<QueueEntry['due']> {
-    const { queueName, id } = place;
+  async function reconcileOnce(entry: QueueEntry): Promise<QueueEntry['due']> {
+    const { queueName, id } = entry;
     try {
-      const due = await pass(queueName, id);
-      place.last = { fault: '', times: 0 };
-      return due && dueIn(due.getTime() - clock.now().getTime());
+      const due = await reconcile(queueName, id);
+      entry.failures = NO_FAILURES;
+      return due && computeDueTime(due.getTime() - clock.now().getTime());
     } catch (error) {
-      // `pass` has already logged the error.
-      const fault = getErrorCode(error);
-      const times = place.last.fault === fault ? place.last.times + 1 : 1;
-      place.last = { fault, times };
-      return dueIn(Math.min(INITIAL_BACKOFF_MS * 2 ** (times - 1), MAX_BACKOFF_MS));
+      // `reconcile` has already logged the error.
+      const errorCode = getErrorCode(error);
+      const count = entry.failures.errorCode === errorCode ? entry.failures.count + 1 : 1;
+      entry.failures = { errorCode, count };
+      return computeDueTime(Math.min(INITIAL_BACKOFF_MS * 2 ** (count - 1), MAX_BACKOFF_MS));
     }
   }
 
-  function dueIn(ms: number): QueueEntry['due'] {
-    return { at: clock.now().getTime() + ms, steadyAt: monotonicClock.now().getTime() + ms };
+  function computeDueTime(ms: number): QueueEntry['due'] {
+    return { at: clock.now().getTime() + ms, monotonicAt: monotonicClock.now().getTime() + ms };
   }
 
-  function look(): void {
-    const [now, steadyNow] = [clock.now().getTime(), monotonicClock.now().getTime()];
-    for (const { queueName, id, due, running } of places.values())
-      if (running === undefined && due !== undefined && (due.at <= now || due.steadyAt <= steadyNow))
-        wakeLane(queueName, id);
+  function enqueueDue(): void {
+    const [now, monotonicNow] = [clock.now().getTime(), monotonicClock.now().getTime()];
+    for (const { queueName, id, due, running } of entries.values())
+      if (running === undefined && due !== undefined && (due.at <= now || due.monotonicAt <= monotonicNow))
+        enqueue(queueName, id);
   }
 
-  const end = startTicker(look);
+  const stopTicker = startTicker(enqueueDue);
   return {
     enqueue: (id) => {
-      for (const queueName of QUEUE_NAMES) wakeLane(queueName, id);
+      for (const queueName of QUEUE_NAMES) enqueue(queueName, id);
     },
-    enqueuePublish: (id) => wakeLane('publish', id),
+    enqueuePublish: (id) => enqueue('publish', id),
     async stop() {
       isStopped = true;
-      await end();
-      await Promise.all([...places.values()].map(({ running }) => running));
+      await stopTicker();
+      await Promise.all([...entries.values()].map(({ running }) => running));
     },
   };
 }
 
-/** A plain timer: setting the clock must not delay it. */
-function runEverySecond(look: () => void): () => unknown {
-  const timer = setInterval(look, 1_000).unref();
+/** Uses a plain timer instead of cron, so that setting the system time cannot delay it. */
+function runEverySecond(tick: () => void): () => unknown {
+  const timer = setInterval(tick, 1_000).unref();
   return () => clearInterval(timer);
 }
 
-export function runEveryHour(look: () => unknown, timezone: string): () => unknown {
-  const nothing = () => undefined;
-  const logger = { debug: nothing, info: nothing, warn: nothing, error: nothing };
-  const task = schedule('0 * * * *', look, { name: 'hour', timezone, unref: true, logger });
+/**
+ * Calls `callback` at the start of every hour in the given time zone. Returns a function that cancels the
+ * schedule.
+ */
+export function runEveryHour(callback: () => unknown, timezone: string): () => unknown {
+  const noop = () => undefined;
+  const logger = { debug: noop, info: noop, warn: noop, error: noop };
+  const task = schedule('0 * * * *', callback, { name: 'hour', timezone, unref: true, logger });
   return () => task.destroy();
 }

@@ -19,13 +19,13 @@ export function getTimeAfter({ clock }: Pick<Clocks, 'clock'>, ms: number): Date
   return new Date(clock.now().getTime() + ms);
 }
 
-/** Returns `before` if it describes the same condition, and otherwise starts timing the new one. */
+/** Returns `previous` if it describes the same condition, and otherwise starts timing the new one. */
 export function trackCondition(
   { monotonicClock }: Pick<Clocks, 'monotonicClock'>,
-  what: string,
-  before?: TimedCondition,
+  value: string,
+  previous?: TimedCondition,
 ): TimedCondition {
-  return before?.value === what ? before : { value: what, since: monotonicClock.now() };
+  return previous?.value === value ? previous : { value, since: monotonicClock.now() };
 }
 
 /** Whether at least `ms` milliseconds have passed since a time on the monotonic clock. */

@@ -1,31 +1,32 @@
-/** How long Moveout waits, and how often it looks. */
-
-/** Waiting times in milliseconds. */
+/** The engine's default timeouts and polling intervals, in milliseconds. */
 export const DEFAULT_TIMEOUTS = {
-  /** Between two looks at a running task. */
+  /** The polling interval for a running task. */
   taskPollMs: 1_000,
-  /** Between two looks at a part that has stopped: somebody may go on with it in a console. */
+  /** The polling interval for a stalled migration, which someone may continue in an OCP console. */
   stalledPollMs: 15_000,
+  /** The delay before a failed step is retried. */
   retryDelayMs: 2_000,
-  /** How long an OCP may take to say whether it has a cluster, before another one takes that over. */
+  /** How long an OCP may take to report whether it manages a cluster. */
   ocpResponseMs: 10_000,
-  /** How long a list must show something unexpected before Moveout believes it. */
+  /** How long an unexpected observation must persist before Moveout acts on it. */
   debounceMs: 60_000,
-  /** How long something may be unknown before Moveout reports it. */
+  /** How long a migration may keep failing before it stalls. */
   stallAfterMs: 5 * 60_000,
-  /** The same while a cluster is in no OCP. */
+  /** Replaces `stallAfterMs` while a cluster is unmanaged. */
   unmanagedStallAfterMs: 2 * 60_000,
-  /** How long trouble lasts before the card shows it. */
+  /** How long an error must persist before the card shows a warning. */
   warnAfterMs: 30_000,
   /** How long an OCP may take to delete the hosts of a cluster that has left it. */
   hostDeletionMs: 10 * 60_000,
-  /** Between two tries to begin with what was blocked or refused. */
+  /** The interval between preflight checks of a blocked or rejected migration. */
   blockedRecheckMs: 10 * 60_000,
+  /** How long OCP may still report a task as failed after a recovery action was sent. */
   recoveryGraceMs: 10_000,
-  /** Until a card that looks as it should is sent to Slack again: somebody may have deleted it. */
+  /** The interval at which an unchanged card is sent to Slack again, in case someone has deleted it. */
   cardRefreshMs: 5 * 60_000,
-  /** How long `/healthz` gives the same answer, so that probes load nobody. */
+  /** How long the `/healthz` result is cached, so that frequent probes cause no load. */
   healthCacheMs: 5_000,
 };
 
+/** The engine's timeouts and polling intervals; see {@link DEFAULT_TIMEOUTS}. */
 export type Timeouts = Readonly<typeof DEFAULT_TIMEOUTS>;

@@ -45,13 +45,13 @@ export class DamagedRecordError extends OperationalError {
   readonly code = 'record-damaged';
 }
 
-/** The store refuses: nothing is recorded, and it may be tried again as it is. `message` is a sentence that says why. */
+/** A storage operation failed and changed nothing, so it can be retried. The message is a sentence for users. */
 export class StorageError extends OperationalError {
   override readonly name = 'StorageError';
   readonly code = 'storage-failed';
 }
 
-/** The store did not say whether it has recorded something, and cannot be read now. Later reads tell. */
+/** A write was not acknowledged, and the storage cannot be read to verify it. A later read shows the outcome. */
 export class WriteOutcomeUnknownError extends OperationalError {
   override readonly name = 'WriteOutcomeUnknownError';
   readonly code = 'write-outcome-unknown';
@@ -60,13 +60,13 @@ export class WriteOutcomeUnknownError extends OperationalError {
   }
 }
 
-/** Something stands in the way, and nothing was done. `message` is a sentence that says what. */
+/** A precondition is not met, so nothing was done. The message is a sentence for users. */
 export class PreconditionError extends OperationalError {
   override readonly name = 'PreconditionError';
   readonly code = 'precondition-failed';
   readonly failure: Failure;
-  constructor(why: string | Failure) {
-    const failure = typeof why === 'string' ? { message: why } : why;
+  constructor(reason: string | Failure) {
+    const failure = typeof reason === 'string' ? { message: reason } : reason;
     super(failure.message);
     this.failure = failure;
   }
@@ -108,7 +108,7 @@ export function describeError(error: unknown): { error: string; code: string; st
 function formatStack(error: unknown, depth: number): string {
   if (!(error instanceof Error)) return String(error);
   const causes: unknown[] = error instanceof AggregateError ? error.errors : [error.cause];
-  const shown = depth === 0 ? [] : causes.filter((cause) => cause !== undefined);
-  const stacks = shown.map((cause) => formatStack(cause, depth - 1));
+  const includedCauses = depth === 0 ? [] : causes.filter((cause) => cause !== undefined);
+  const stacks = includedCauses.map((cause) => formatStack(cause, depth - 1));
   return [error.stack ?? error.message, ...stacks].join('\nCaused by: ');
 }

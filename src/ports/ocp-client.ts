@@ -1,4 +1,4 @@
-/** What Moveout needs from an OCP: the calls, what they send, and what they answer. */
+/** The port through which Moveout calls an OCP, with its parameters, results and errors. */
 
 import pTimeout from 'p-timeout';
 import { z } from 'zod';
@@ -9,13 +9,14 @@ import type { ObservedBackup } from '../domain/follow-up/follow-up.ts';
 import type { Failure } from '../domain/migration/failure.ts';
 import { OperationalError } from './errors.ts';
 
+/** A call to an OCP failed. `code` tells whether OCP rejected it, it was not sent, or its outcome is unknown. */
 export class OcpError extends OperationalError {
   override readonly name = 'OcpError';
   readonly code: 'ocp-rejected' | 'ocp-not-sent' | 'ocp-outcome-unknown';
   readonly failure: Failure;
-  /** Nobody knows whether OCP did it: no answer came, or none that gives a reason. Else it refused. */
+  /** Whether OCP may have executed the call: there was no response, or none that gives a reason. */
   readonly unanswered: boolean;
-  /** Set when OCP did nothing: it got no call, or too many. Milliseconds until Moveout tries again. */
+  /** The delay before a retry. Set only if OCP did not process the call: it was not sent, or was rate-limited. */
   readonly nextTryMs: number | undefined;
   constructor(
     failure: Failure,
@@ -39,40 +40,48 @@ export class RequestNotBuiltError extends OcpError {
 }
 
 /** Limits the time of a read from the named OCP. A timeout is thrown as an {@link OcpError}. */
-export function withOcpTimeout<T>(ocp: string, read: Promise<T>, milliseconds: number): Promise<T> {
+export function withOcpTimeout<T>(ocp: string, read: Promise<T>, timeoutMs: number): Promise<T> {
   const fallback = () => {
     throw new OcpError({ message: `OCP ${ocp} did not answer in time.`, ocp }, { unanswered: true });
   };
-  return pTimeout(read, { milliseconds, fallback });
+  return pTimeout(read, { milliseconds: timeoutMs, fallback });
 }
 
-/** OCP said no, and did nothing. */
+/** Whether an error means that OCP received the call and rejected it without doing anything. */
 export function isRejection(error: unknown): error is OcpError {
   return error instanceof OcpError && !error.unanswered && error.nextTryMs === undefined;
 }
 
-/** Why OCP said no. Throws when nobody knows, or when OCP takes no calls now. */
+/**
+ * Returns the failure with which OCP rejected a call.
+ *
+ * @throws The error itself if it is not a rejection.
+ */
 export function requireRejection(error: unknown): Failure {
   if (isRejection(error)) return error.failure;
   throw error;
 }
 
-/** Undefined when OCP refuses: our user may not see it, or this OCP has no such call. */
+/**
+ * Resolves to `undefined` if OCP rejects a read, for example for lack of permission or because it has no such
+ * API.
+ */
 export function ignoreRejection<T>(read: Promise<T>): Promise<T | undefined> {
   return read.catch((error: unknown) => void requireRejection(error));
 }
 
+/** An encrypted export of a cluster's credentials. */
 export interface CredentialFile {
   readonly name: string;
   readonly bytes: Uint8Array;
 }
 
-/** A move-out as it is sent to OCP, once. Older OCPs know only the cluster. */
+/** The options of a move-out. OCPs before V4.3.5 do not support them. */
 export interface MoveOutParams {
   readonly deleteHostIds: readonly number[];
-  /** Hosts on which OCP executes nothing. */
+  /** The hosts on which OCP must not run anything. */
   readonly skipHostIds: readonly number[];
-  /** Whether its config server goes on answering for the cluster; false if absent. */
+  /** Whether the source's config server keeps serving the cluster. Defaults to `false`. */
   readonly keepClusterInfo?: boolean | undefined;
 }
 
@@ -82,103 +91,119 @@ export interface TakeoverParams {
   readonly port: number;
   readonly rootSysPassword: string;
   readonly proxyroPassword?: string | undefined;
-  /** How OCP reaches hosts that it does not know: one set for all of them. */
+  /** The settings with which OCP adds unknown hosts. One set applies to all of them. */
   readonly newHosts?: Readonly<{ credentialId: number; typeId: number; sshPort: number }> | undefined;
 }
 
+/** An OCP resource that users select by name, such as an SSH credential or a host type. */
 export interface NamedResource {
   readonly id: number;
   readonly name: string;
 }
 
 interface HostOptions {
-  /** Addresses of its hosts. */
+  /** The addresses of the hosts that the OCP already has. */
   readonly known: readonly string[];
-  /** SSH credentials; undefined where it does not list them. */
+  /** The SSH credentials; `undefined` if the OCP does not list them. */
   readonly credentials?: readonly NamedResource[] | undefined;
   readonly types: readonly NamedResource[];
 }
 
-/** `valid` is OCP's verdict; `unknownHosts` are the addresses of servers whose hosts this OCP does not know. */
+/** The result of a takeover precheck. `valid` is OCP's verdict. */
 export interface PrecheckResult {
   readonly valid: boolean;
   readonly objections: readonly Failure[];
+  /** The addresses of the cluster's servers that are not in this OCP's host inventory. */
   readonly unknownHosts: readonly string[];
-  /** Service names of its tenants that this OCP has already: they become invalid there. */
+  /** The tenant service names that already exist in this OCP, and become invalid after the takeover. */
   readonly conflicts?: readonly string[];
-  /** The one that answered at that address. */
+  /** The cluster that responded at the given address. */
   readonly cluster?: { readonly name: string; readonly obClusterId: number } | undefined;
 }
 
+/** The schema of a {@link BackupStrategy}, as it is kept in the secret store. */
 export const backupStrategySchema = z.object({
-  /** '' is the cluster's own, which counts for tenants without one. */
+  /** The tenant's name, or `''` for the cluster's strategy, which applies to tenants without their own. */
   tenant: z.string(),
-  /** As another OCP takes it, without ids. It may hold storage keys, so it is as secret as a password. */
+  /** The settings without IDs, ready for another OCP. They may contain storage keys, so they are secret. */
   settings: z.record(z.string(), z.unknown()),
-  /** OCP masked the storage keys or left them out, so a person has to set this one. */
+  /** OCP masked or omitted the storage keys, so an operator must recreate this strategy manually. */
   isKeyMissing: z.boolean(),
-  /** In words and without secrets, such as `full on Tuesday, 02:15 +08:00, logs, NFS /obbackup/pay`. */
+  /** A description without secrets, such as `full on Tuesday, 02:15 +08:00, logs, NFS /obbackup/pay`. */
   summary: z.string(),
 });
+/** The backup strategy of a cluster or a tenant, in a form that another OCP can recreate. */
 export type BackupStrategy = Readonly<z.infer<typeof backupStrategySchema>>;
 
-/** `unread` holds the scopes whose strategy OCP did not report; see `domain/follow-up/backup-scope.ts`. */
+/** What an OCP reports about a cluster's backups. */
 export interface BackupReport {
   readonly strategies: readonly BackupStrategy[];
+  /** The scopes whose strategy OCP did not report; see `domain/follow-up/backup-scope.ts`. */
   readonly unread: readonly string[];
-  /** The call or the field of its answer that could not be read; without values. */
+  /** Names the call or response field that could not be read. It contains no values. */
   readonly fault?: string | undefined;
   /** Every tenant has a strategy of its own, so none needs the cluster's. */
   readonly coversAllTenants?: boolean | undefined;
-  /** Where this OCP runs the strategy of a tenant only after one backup by hand: the newest that has succeeded. */
+  /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */
   readonly waiting?: readonly { readonly tenant: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
+  /** The names of the cluster's standby tenants. */
   readonly followers?: readonly string[];
 }
 
-/** Its sentences hold no secret. */
+/** The result of creating a backup strategy. Its messages contain no secrets. */
 export type BackupOutcome =
-  /** `taskId`: the task that sets it up, when OCP needs one. */
+  /** The strategy exists. `taskId` is the task that sets it up, if OCP needs one. */
   | { readonly set: { readonly taskId?: number | undefined } }
   | { readonly refused: string }
-  /** OCP does not list the tenant yet, or still works on it. */
+  /** OCP does not list the tenant yet, or is still operating on it. */
   | { readonly notReady: string };
 
-/** One OCP. Every method throws {@link OcpError} when OCP refuses or does not answer; a listing is complete or it throws. */
+/**
+ * The client of one OCP.
+ *
+ * Every method throws {@link OcpError} if OCP rejects the call or does not respond. Lists are never partial.
+ */
 export interface OcpClient {
   readonly name: string;
-  /** A sentence for every card, modal and list when no real cluster is touched. */
+  /** A notice for every card, modal and list, set if this client does not touch real clusters. */
   readonly notice?: string | undefined;
   listClusters(): Promise<readonly ClusterSummary[]>;
+  /** Resolves to `undefined` if the OCP has no cluster with this ID. */
   fetchCluster(id: number): Promise<Cluster | undefined>;
   /** The OCP's whole host inventory. */
   listHosts(): Promise<readonly InventoryHost[]>;
-  /** The same, up to two seconds old: for forms, lists and homes, never for a run. */
+  /** Reads that are cached for up to two seconds. They are for forms, lists and App Home, never for a migration. */
   readonly recent?: Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts' | 'withCachedLists'>;
-  /** The same for one form of many clusters, which takes longer to read. */
+  /** Returns reads whose lists are cached indefinitely, for loading one form with many clusters. */
   withCachedLists?(): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts'>;
-  /** Where a person exports the credentials in the console, in Slack's mrkdwn. There when Moveout cannot export them itself. */
+  /** How to export credentials in the console, in Slack mrkdwn. Set only if Moveout cannot export them itself. */
   readonly manualExportInstructions?: string | undefined;
+  /** Exports a cluster's credentials, encrypted with `key`. */
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
-  /** How a person opens or imports the file that this OCP makes: a short sentence in Slack's mrkdwn. `FILE` stands for its name. */
+  /** How to open or import the exported file, in Slack mrkdwn. `FILE` is a placeholder for its name. */
   readonly importInstructions: string;
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
   hasMoveOutOptions(): Promise<boolean>;
-  moveOut(clusterId: number, order: MoveOutParams): Promise<Task>;
+  /** Starts a move-out. Not idempotent. */
+  moveOut(clusterId: number, params: MoveOutParams): Promise<Task>;
   /** Only starts the deletion: `listHosts` shows when the hosts are gone. */
   deleteHosts(hostIds: readonly number[]): Promise<void>;
-  precheckTakeover(order: TakeoverParams): Promise<PrecheckResult>;
-  /** Sent once. The cluster gets a new id here, which the task names. */
-  takeOver(order: TakeoverParams): Promise<Task>;
+  precheckTakeover(params: TakeoverParams): Promise<PrecheckResult>;
+  /** Starts a takeover. Not idempotent. The returned task has the cluster's new ID in this OCP. */
+  takeOver(params: TakeoverParams): Promise<Task>;
   fetchHostOptions(): Promise<HostOptions>;
   fetchResources(): Promise<OcpResources>;
-  /** Throws only when OCP does not answer. `withNewest`: tells `waiting`, too, which takes a call for each tenant. */
-  fetchBackups(clusterId: number, withNewest?: boolean): Promise<BackupReport>;
-  /** Safe to repeat: a strategy that is there already counts as set. Throws only when OCP does not answer. */
+  /** Throws only if OCP does not respond. `includeLatestBackups` also fills `waiting`, at one call per tenant. */
+  fetchBackups(clusterId: number, includeLatestBackups?: boolean): Promise<BackupReport>;
+  /** Idempotent: an existing strategy counts as set. Throws only if OCP does not respond. */
   createBackupStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome>;
-  /** The tasks of a cluster that OCP remembers, newest first. */
+  /** Lists the tasks that OCP still has for a cluster, newest first. */
   listTasks(clusterId: number): Promise<readonly Task[]>;
   fetchTask(taskId: number): Promise<Task | undefined>;
-  /** The last line of its log that gives a reason, without the time. Masks `secrets` and whatever is labeled as a secret. */
+  /**
+   * Extracts the last error from a subtask's log, without its timestamp. Masks `secrets` and anything labeled
+   * as a secret.
+   */
   fetchSubtaskFailure(
     taskId: number,
     subtaskId: number,
@@ -187,6 +212,6 @@ export interface OcpClient {
   retryTask(taskId: number): Promise<void>;
   skipSubtask(taskId: number, subtaskId: number): Promise<void>;
   rollBackTask(taskId: number): Promise<void>;
-  /** Gives a failed task up for good: what it did stays as it is. */
+  /** Abandons a failed task permanently, without undoing what it has done. */
   abortTask(taskId: number): Promise<void>;
 }

@@ -1,5 +1,6 @@
 import type { ClusterSpec } from '../domain/request/events.ts';
 
+/** A source of the current time. */
 export interface Clock {
   now(): Date;
 }
@@ -12,16 +13,23 @@ export type Logger = Readonly<
   Record<'debug' | 'info' | 'warn' | 'error', (message: string, fields?: LogFields) => void>
 >;
 
-/** Gives a password that nobody types. `isAhead`: the next call for it gets the same answer. Throws {@link Blocked} with a sentence that holds nothing of what the program wrote. */
+/**
+ * Fetches the password of a cluster's account from an external source.
+ *
+ * @param isPrefetch Whether to cache the result briefly for the next call with the same arguments.
+ * @throws {PreconditionError} If no password is available. The message never contains the command's output.
+ */
 export type PasswordProvider = (
   ocp: string,
   cluster: Pick<ClusterSpec, 'name' | 'obClusterId'>,
   user: 'root@sys' | 'proxyro@sys',
-  isAhead?: boolean,
+  isPrefetch?: boolean,
 ) => Promise<string>;
 
-/** Causes passes over a request; waking it during a pass causes one more. */
+/** Requests reconciliations. Enqueuing a request while it is being reconciled causes one more run. */
 export interface SchedulerPort {
-  enqueue(id: string): void;
-  enqueuePublish(id: string): void;
+  /** Enqueues the request in all its queues. */
+  enqueue(requestId: string): void;
+  /** Enqueues only the update of the request's Slack messages. */
+  enqueuePublish(requestId: string): void;
 }

@@ -3,21 +3,30 @@ import type { ClusterSpec } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { CredentialFile } from './ocp-client.ts';
 
+/** Looks up Slack users and their roles. */
 export interface UserDirectory {
-  /** Why somebody may not; undefined for who may. Never throws: `unknown` when Slack does not say. */
-  checkRole(person: string, role: UserRole): Promise<RoleDenial | undefined>;
+  /**
+   * Returns why a user lacks a role, or `undefined` if they have it. Never throws: a Slack error yields
+   * `unknown`.
+   */
+  checkRole(user: string, role: UserRole): Promise<RoleDenial | undefined>;
   /** Whether a user's account still exists. Never throws. */
   fetchAccountStatus(user: string): Promise<AccountStatus>;
-  /** The people behind ids of people and user groups. A group that cannot be read is left out. */
+  /** Resolves user and user group IDs to user IDs. A group that cannot be read is omitted. */
   expandGroups(ids: readonly string[]): Promise<readonly string[]>;
 }
 
+/** Sends exported credentials to the requester. */
 export interface CredentialDelivery {
-  /** Throws {@link Blocked} when Slack refuses for good. The file may come twice. */
+  /**
+   * Delivers one cluster's file. A retry may deliver it twice.
+   *
+   * @throws {PreconditionError} If Slack rejects it permanently.
+   */
   deliver(
     request: MigrationRequest,
-    move: ClusterSpec,
+    clusterSpec: ClusterSpec,
     file: CredentialFile,
-    howToOpen: string,
+    importInstructions: string,
   ): Promise<void>;
 }

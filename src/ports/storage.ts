@@ -5,80 +5,93 @@ import type { RequestEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { StorageError, WriteOutcomeUnknownError } from './errors.ts';
 
+/** A request's event log, and the state that is folded from it. */
 export interface StoredRequest {
   readonly request: MigrationRequest;
-  /** Event number `seq` is at `seq - 1`. */
+  /** The event with sequence number `seq` is at index `seq - 1`. */
   readonly events: readonly RequestEvent[];
 }
 
+/** The schema of a stored {@link Cursor}. */
 export const cursorSchema = z.object({
-  /** The last event that the thread tells of; 0 at first. */
+  /** The sequence number of the last event that was posted to the thread; initially 0. */
   postedSeq: z.number().int().min(0),
   card: z.object({ channel: z.string(), ts: z.string() }).optional(),
   progressTs: z.string().optional(),
-  /** Of the list of what people must do in the OCPs. */
+  /** The timestamp of the message that lists the manual steps. */
   checklistTs: z.string().optional(),
-  /** When the thread was last checked for a morning message about needs. */
+  /** When Moveout last checked whether the daily follow-up reminder was due. */
   reminderCheckedAt: z.iso.datetime().optional(),
-  /** It says no more in the morning. */
+  /** Set once the daily reminder has ended. */
   areRemindersDone: z.boolean().optional(),
 });
 
-/** How far the messages in Slack are. If this is lost, a message may appear twice. */
+/** Tracks which of a request's messages were posted to Slack. If it is lost, a message may be posted twice. */
 export type Cursor = Readonly<z.infer<typeof cursorSchema>>;
 
+/** The event store for requests. A write is durable once it resolves. */
 export interface RequestStore {
-  /** Opens a request, unless one is open for one of its clusters: then that one is `busy`. Atomic, and on disk when it resolves. */
+  /** Atomically creates a request. If an open request includes one of its clusters, returns that one as `busy`. */
   open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
-  /** Appends if nobody has changed the request since `known`, else gives what is there now. On disk when it resolves. */
+  /** Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`. */
   append(
-    known: MigrationRequest,
+    expected: MigrationRequest,
     events: readonly RequestEvent[],
   ): Promise<{ appended: StoredRequest } | { conflict: StoredRequest }>;
-  /** Open or archived. */
+  /** Reads an active or archived request; `undefined` if it does not exist. */
   read(id: string): Promise<StoredRequest | undefined>;
-  /** Those that are not archived yet, oldest first. */
+  /** Lists the requests that are not archived yet, oldest first. */
   listActive(): Promise<readonly StoredRequest[]>;
-  /** The last ended first. `cluster`: only requests of that cluster, as people type it. */
+  /** Lists ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
   listEnded(limit: number, cluster?: string): Promise<readonly StoredRequest[]>;
   loadCursor(id: string): Promise<Cursor>;
   saveCursor(id: string, cursor: Cursor): Promise<void>;
-  /** Moves an ended request to the archive; safe to repeat. */
+  /** Moves an ended request to the archive. Idempotent. */
   archive(id: string): Promise<void>;
 }
 
-/** What Moveout knows of clusters, or of OCPs. In memory, too, since cards print it at once. */
+/** Stores records about clusters or OCPs. They are also held in memory, so that cards can read them synchronously. */
 export interface RecordStore<T> {
   list(): readonly T[];
-  /** One change after the other, and on disk when it resolves. Saves the result of `to`; undefined deletes the record. */
-  update(id: string, to: (before: T | undefined) => T | undefined): Promise<void>;
+  /**
+   * Saves the result of `transform`, or deletes the record if it is `undefined`. Updates are serialized and
+   * durable.
+   */
+  update(id: string, transform: (current: T | undefined) => T | undefined): Promise<void>;
 }
 
-/** Times are ISO 8601. */
+/** Stores the time of the latest heartbeat, in ISO 8601. */
 export interface HeartbeatStore {
-  /** Undefined if there is none that this Moveout could have written. */
+  /** Resolves to `undefined` if there is no heartbeat that this instance could have written. */
   read(): Promise<string | undefined>;
-  write(at: string): Promise<void>;
+  write(timestamp: string): Promise<void>;
 }
 
-/** Seals a text for each request, and for each cluster that is kept. Nobody reads it from the files alone. */
+/** Stores one encrypted string per request or tracked cluster. The stored files alone do not reveal it. */
 export interface SecretStore {
-  put(id: string, key: string): Promise<void>;
-  /** Undefined where nothing is sealed, and where it does not open: another bot token may have sealed it. */
+  put(id: string, plaintext: string): Promise<void>;
+  /**
+   * Resolves to `undefined` if nothing is stored, or if it cannot be decrypted, as after a change of the bot
+   * token.
+   */
   get(id: string): Promise<string | undefined>;
-  /** Safe to repeat. */
+  /** Idempotent. */
   delete(id: string): Promise<void>;
   listIds(): Promise<readonly string[]>;
 }
 
-/** Files by their path, such as `active/MO-7K3F2A.json`, each replaced as a whole. Faults are {@link StorageError}s. */
+/** Stores whole files by path, such as `active/MO-7K3F2A.json`. Failures are thrown as {@link StorageError}. */
 export interface StorageBackend {
-  /** For people: a folder, or a database without its password. */
+  /** A description for users: a directory, or a database without its password. */
   readonly location: string;
   read(path: string): Promise<Buffer | undefined>;
-  /** Survives a power cut once it resolves. Writes keep their order. Throws {@link WriteOutcomeUnknownError} if nobody knows whether it was written. */
+  /**
+   * Replaces a file. Writes are applied in order, and survive a power failure once they resolve.
+   *
+   * @throws {@link WriteOutcomeUnknownError} if it is unknown whether the file was written.
+   */
   write(path: string, content: string | Uint8Array): Promise<void>;
-  /** Safe to repeat. */
+  /** Idempotent. */
   remove(path: string): Promise<void>;
   list(folder: string): Promise<readonly string[]>;
 }

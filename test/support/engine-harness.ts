@@ -59,9 +59,9 @@ const SLOW_POLLING = { taskPollMs: 15_000, retryDelayMs: 15_000, stalledPollMs: 
 const MAX_TICKS = 900;
 
 const QUEUES = [
-  ['vote', reconcileRequest],
-  ['next', reconcileNextMigration],
-  ['held up', reconcileBlockedMigrations],
+  ['request', reconcileRequest],
+  ['migration', reconcileNextMigration],
+  ['blocked', reconcileBlockedMigrations],
 ] as const;
 
 /** Summarizes a request's state: its outcomes, its stall reason, or what it is waiting for. */

@@ -1,4 +1,4 @@
-/** Records what a cluster has before it leaves an OCP, which then forgets it, and where its move has taken it. */
+/** Maintains tracked clusters: their location, and the backup strategies that an OCP discards at a move-out. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
@@ -22,78 +22,96 @@ import { fetchListing } from '../observation/cluster-facts.ts';
 import { probeCluster, requireListedCluster } from '../observation/cluster-lookup.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 
-/** The strategies of a cluster with their settings, which may hold storage keys; none when they cannot be opened. */
+/**
+ * Loads a tracked cluster's backup strategies with their settings, which may contain storage keys. The list
+ * is empty if none are stored, or if they cannot be decrypted.
+ */
 export async function loadBackupStrategies(
   secretStore: SecretStore,
-  id: string,
+  trackedClusterId: string,
 ): Promise<readonly BackupStrategy[]> {
-  const sealed = await secretStore.get(id);
-  return sealed === undefined ? [] : z.array(backupStrategySchema).parse(JSON.parse(sealed));
+  const json = await secretStore.get(trackedClusterId);
+  return json === undefined ? [] : z.array(backupStrategySchema).parse(JSON.parse(json));
 }
 
+/** Saves the strategies' settings in the secret store, and returns their summaries, which contain no secrets. */
 async function snapshotBackupStrategies(
   secretStore: SecretStore,
   ocp: OcpClient,
   clusterId: number,
-  id: string,
+  trackedClusterId: string,
 ) {
   const { strategies, unread } = await ocp.fetchBackups(clusterId);
-  const isRead = ({ tenant }: BackupStrategy) => strategies.some((one) => one.tenant === tenant);
-  const others = (await loadBackupStrategies(secretStore, id)).filter((one) => !isRead(one));
-  if (strategies.length > 0) await secretStore.put(id, JSON.stringify([...others, ...strategies]));
+  const isRead = ({ tenant }: BackupStrategy) => strategies.some((strategy) => strategy.tenant === tenant);
+  const earlierStrategies = (await loadBackupStrategies(secretStore, trackedClusterId)).filter(
+    (strategy) => !isRead(strategy),
+  );
+  if (strategies.length > 0)
+    await secretStore.put(trackedClusterId, JSON.stringify([...earlierStrategies, ...strategies]));
   return [
     ...strategies.map(({ tenant, summary }): TrackedStrategy => ({ tenant, summary })),
-    ...unread.map((owner): TrackedStrategy => ({ tenant: normalizeBackupScope(owner) })),
+    ...unread.map((scope): TrackedStrategy => ({ tenant: normalizeBackupScope(scope) })),
   ];
 }
 
+/** Returns the tracked record of a cluster, or `undefined` if it has none. */
 export function findTrackedCluster(
-  { trackedClusters: clusters }: Pick<EngineContext, 'trackedClusters'>,
-  move: ClusterSpec,
+  { trackedClusters }: Pick<EngineContext, 'trackedClusters'>,
+  clusterSpec: ClusterSpec,
 ): TrackedCluster | undefined {
-  return clusters.list().find((one) => isSameCluster(move, one));
+  return trackedClusters.list().find((tracked) => isSameCluster(clusterSpec, tracked));
 }
 
+/**
+ * Creates or refreshes the tracked record of a cluster, with a snapshot of its backup strategies.
+ *
+ * @throws {PreconditionError} If the OCP no longer lists the cluster.
+ */
 export async function trackCluster(
-  world: EngineContext,
+  engine: EngineContext,
   request: MigrationRequest,
   ocp: OcpClient,
-  move: ClusterSpec,
+  clusterSpec: ClusterSpec,
 ): Promise<void> {
-  const listed = await requireListedCluster(ocp, move);
-  const { name, obClusterId } = move;
-  const addresses = listServerAddresses(move);
-  const before = findTrackedCluster(world, move);
-  const id = before?.id ?? deriveTrackedClusterId([getClusterKey(move), ...addresses]);
-  const strategies = await snapshotBackupStrategies(world.secretStore, ocp, listed.id, id);
-  const now = { id, name, obClusterId, addresses, strategies, request: request.id, source: ocp.name };
+  const listed = await requireListedCluster(ocp, clusterSpec);
+  const { name, obClusterId } = clusterSpec;
+  const addresses = listServerAddresses(clusterSpec);
+  const existing = findTrackedCluster(engine, clusterSpec);
+  const id = existing?.id ?? deriveTrackedClusterId([getClusterKey(clusterSpec), ...addresses]);
+  const strategies = await snapshotBackupStrategies(engine.secretStore, ocp, listed.id, id);
+  const snapshot = { id, name, obClusterId, addresses, strategies, request: request.id, source: ocp.name };
   const locations = { [ocp.name]: true };
-  await world.trackedClusters.update(id, (known) => {
+  await engine.trackedClusters.update(id, (record) => {
     const {
-      isResolved: _,
-      handoff: _by,
-      ...kept
-    } = mergeTrackedCluster(known, { ...now, isMigrating: true, locations });
-    return kept;
+      isResolved: _isResolved,
+      handoff: _handoff,
+      ...merged
+    } = mergeTrackedCluster(record, { ...snapshot, isMigrating: true, locations });
+    return merged;
   });
-  // The card of the earlier request no longer shows this cluster's needs.
-  if (before !== undefined && before.request !== request.id) world.scheduler.enqueuePublish(before.request);
+  // The earlier request's card must stop showing this cluster's follow-ups.
+  if (existing !== undefined && existing.request !== request.id)
+    engine.scheduler.enqueuePublish(existing.request);
 }
 
-/** Records clusters at the approval already: if somebody moves one by hand before its turn, its backup strategies are lost. */
-export async function trackApprovedClusters(world: EngineContext, request: MigrationRequest): Promise<void> {
-  const waiting = request.isApproved ? request.migrations.filter(isPending) : [];
-  for (const move of waiting.flatMap(({ clusterSpecs }) => clusterSpecs)) {
-    const known = findTrackedCluster(world, move);
+/**
+ * Tracks the pending clusters of an approved request ahead of their move-out. Otherwise a cluster's backup
+ * strategies would be lost if someone moved it manually before its turn.
+ */
+export async function trackApprovedClusters(engine: EngineContext, request: MigrationRequest): Promise<void> {
+  const pendingMigrations = request.isApproved ? request.migrations.filter(isPending) : [];
+  for (const clusterSpec of pendingMigrations.flatMap(({ clusterSpecs }) => clusterSpecs)) {
+    const tracked = findTrackedCluster(engine, clusterSpec);
     // An earlier request keeps the record only while its follow-ups may be open.
-    const isReleased = known?.isResolved || (known?.request !== request.id && known?.leftAt === undefined);
+    const isReleased =
+      tracked?.isResolved || (tracked?.request !== request.id && tracked?.leftAt === undefined);
     if (!isReleased) continue;
     try {
-      await trackCluster(world, request, getOcpByName(world, request.spec.source), move);
+      await trackCluster(engine, request, getOcpByName(engine, request.spec.source), clusterSpec);
     } catch (error) {
       if (error instanceof StorageError) throw error;
-      world.internalErrors.report('cluster tracking', error, { request: request.id });
-      // An unread cluster is recorded at its move-out. If the OCP is silent, it would not answer for the others.
+      engine.internalErrors.report('cluster tracking', error, { request: request.id });
+      // A skipped cluster is tracked at its move-out. An unreachable OCP would fail for the other clusters too.
       if (!(error instanceof PreconditionError)) return;
     }
   }
@@ -103,26 +121,26 @@ export async function trackApprovedClusters(world: EngineContext, request: Migra
  * Starts tracking the untracked clusters of a closed request that their source no longer lists.
  * Their backup strategies were never read, so they are recorded as unknown.
  */
-export async function trackMissingClusters(world: EngineContext, request: MigrationRequest): Promise<void> {
+export async function trackMissingClusters(engine: EngineContext, request: MigrationRequest): Promise<void> {
   const untracked = request.migrations
     .filter(({ outcome }) => outcome === 'not-migrated')
     .flatMap(({ clusterSpecs }) => clusterSpecs)
-    .filter((move) => findTrackedCluster(world, move) === undefined);
-  const source = world.ocps.find(({ name }) => name === request.spec.source);
+    .filter((clusterSpec) => findTrackedCluster(engine, clusterSpec) === undefined);
+  const source = engine.ocps.find(({ name }) => name === request.spec.source);
   if (!request.isClosed || untracked.length === 0 || source === undefined) return;
-  const listing = await fetchListing(source, world.timeouts.ocpResponseMs);
+  const listing = await fetchListing(source, engine.timeouts.ocpResponseMs);
   if (!('clusters' in listing)) return;
-  for (const move of untracked) {
-    if ((await probeCluster(source, listing.clusters, move))?.isManaged !== false) continue;
-    const { name, obClusterId } = move;
-    const addresses = listServerAddresses(move);
-    const id = deriveTrackedClusterId([getClusterKey(move), ...addresses]);
+  for (const clusterSpec of untracked) {
+    if ((await probeCluster(source, listing.clusters, clusterSpec))?.isManaged !== false) continue;
+    const { name, obClusterId } = clusterSpec;
+    const addresses = listServerAddresses(clusterSpec);
+    const id = deriveTrackedClusterId([getClusterKey(clusterSpec), ...addresses]);
     const identity = { id, name, obClusterId, addresses, request: request.id, source: source.name };
     const strategies = [{ tenant: encodeBackupScope({ kind: 'cluster' }) }];
     const locations = { [source.name]: true };
-    await world.trackedClusters.update(
+    await engine.trackedClusters.update(
       id,
-      (known) => known ?? { ...identity, strategies, locations, isMigrating: true },
+      (record) => record ?? { ...identity, strategies, locations, isMigrating: true },
     );
   }
 }
@@ -131,25 +149,25 @@ function deriveTrackedClusterId(identity: readonly string[]): string {
   return `CL-${createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 12)}`;
 }
 
-/** Updates the records of the clusters of a part. Safe to repeat; gives whether something has changed. */
+/** Applies a migration's progress to its tracked clusters, and returns whether any record changed. Idempotent. */
 export async function syncTrackedClusters(
-  world: EngineContext,
+  engine: EngineContext,
   { id, spec }: MigrationRequest,
-  part: Migration,
+  migration: Migration,
 ): Promise<boolean> {
-  const now = world.clock.now().toISOString();
-  let isNew = false;
-  for (const move of part.clusterSpecs) {
-    const kept = findTrackedCluster(world, move);
-    if (kept === undefined || kept.request !== id || !kept.isMigrating) continue;
-    await world.trackedClusters.update(
-      kept.id,
-      (known) => known && applyMigrationProgress(known, part, spec, now),
+  const now = engine.clock.now().toISOString();
+  let hasChanged = false;
+  for (const clusterSpec of migration.clusterSpecs) {
+    const tracked = findTrackedCluster(engine, clusterSpec);
+    if (tracked === undefined || tracked.request !== id || !tracked.isMigrating) continue;
+    await engine.trackedClusters.update(
+      tracked.id,
+      (record) => record && applyMigrationProgress(record, migration, spec, now),
     );
-    const next = findTrackedCluster(world, move);
-    // What was seen of it before it left is old.
-    if (next?.leftAt !== kept.leftAt) world.followUpCache.delete(kept.id);
-    if (next !== kept) isNew = true;
+    const updated = findTrackedCluster(engine, clusterSpec);
+    // Observations from before the move-out are stale.
+    if (updated?.leftAt !== tracked.leftAt) engine.followUpCache.delete(tracked.id);
+    if (updated !== tracked) hasChanged = true;
   }
-  return isNew;
+  return hasChanged;
 }

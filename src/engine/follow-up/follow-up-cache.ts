@@ -6,7 +6,7 @@ import type { TimedCondition } from '../time.ts';
 interface FollowUpCacheEntry {
   /** The last confirmed observation. */
   readonly observation?: ObservedCluster;
-  /** When `seen` was observed, by the wall clock. */
+  /** When `observation` was made, by the wall clock. */
   readonly observedAt?: Date;
   /** An unexpected location that a second observation must still confirm. */
   readonly unconfirmed?: TimedCondition | undefined;
@@ -18,7 +18,7 @@ export interface FollowUpCache {
   /** Stores a confirmed observation, and discards any unconfirmed one. */
   setConfirmed(clusterId: string, observation: ObservedCluster, observedAt: Date): void;
   /** Stores an unexpected location, and keeps the last confirmed observation. */
-  setUnconfirmed(clusterId: string, anomaly: TimedCondition | undefined): void;
+  setUnconfirmed(clusterId: string, unconfirmed: TimedCondition | undefined): void;
   /** Whether the cluster is waiting for a second observation. */
   isUnconfirmed(clusterId: string): boolean;
   delete(clusterId: string): void;
@@ -30,10 +30,10 @@ export function createFollowUpCache(): FollowUpCache {
   return {
     get: (clusterId) => entries.get(clusterId) ?? {},
     setConfirmed(clusterId, observation, observedAt) {
-      entries.set(clusterId, { observation: observation, observedAt: observedAt });
+      entries.set(clusterId, { observation, observedAt });
     },
-    setUnconfirmed(clusterId, anomaly) {
-      entries.set(clusterId, { ...entries.get(clusterId), unconfirmed: anomaly });
+    setUnconfirmed(clusterId, unconfirmed) {
+      entries.set(clusterId, { ...entries.get(clusterId), unconfirmed });
     },
     isUnconfirmed: (clusterId) => entries.get(clusterId)?.unconfirmed !== undefined,
     delete: (clusterId) => void entries.delete(clusterId),

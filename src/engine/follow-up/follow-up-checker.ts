@@ -1,4 +1,4 @@
-/** Checks what clusters lack after their move: at its end, every hour, and when somebody asks. */
+/** Checks migrated clusters for follow-ups: when their migration ends, every hour, and on demand. */
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import {
@@ -39,111 +39,123 @@ import { findTrackedCluster, syncTrackedClusters, trackMissingClusters } from '.
 
 const CHECK_CONCURRENCY = 4;
 
+/** A tracked cluster and its open follow-ups. */
 export interface ClusterFollowUps {
   readonly cluster: TrackedCluster;
   readonly followUps: readonly FollowUp[];
+  /** The name of the OCP that manages the cluster, if one is known to. */
   readonly ocp?: string | undefined;
-  /** When the OCPs said so; undefined where nobody has looked since the start. */
+  /** When the cluster was last observed; `undefined` if it has not been since this process started. */
   readonly observedAt?: Date | undefined;
-  /** An OCP says something else by now, and a second look has to tell. */
+  /** An OCP has since reported an unexpected location, which a second observation must confirm. */
   readonly isUnconfirmed?: boolean;
 }
 
+/** Derives the follow-ups of all tracked clusters from cached observations, without calling an OCP. */
 export function listClusterFollowUps({
-  trackedClusters: clusters,
-  followUpCache: checked,
+  trackedClusters,
+  followUpCache,
 }: Pick<EngineContext, 'trackedClusters' | 'followUpCache'>): readonly ClusterFollowUps[] {
-  const all = clusters.list();
-  return all.map((kept) => {
+  const allTracked = trackedClusters.list();
+  return allTracked.map((tracked) => {
     const {
-      observation: seen = toLastKnownObservation(kept),
-      observedAt: at,
-      unconfirmed: surprise,
-    } = checked.get(kept.id);
-    const neighbors = seen.neighbors?.filter(
-      (key) => !all.some((one) => isLeavingOcp(one, key, kept.source)),
+      observation = toLastKnownObservation(tracked),
+      observedAt,
+      unconfirmed,
+    } = followUpCache.get(tracked.id);
+    const neighbors = observation.neighbors?.filter(
+      (key) => !allTracked.some((other) => isLeavingOcp(other, key, tracked.source)),
     );
-    const needs = deriveFollowUps(kept, { ...seen, neighbors });
+    const followUps = deriveFollowUps(tracked, { ...observation, neighbors });
     return {
-      cluster: kept,
-      followUps: needs,
-      ocp: seen.ocps?.[0],
-      observedAt: at,
-      isUnconfirmed: surprise !== undefined,
+      cluster: tracked,
+      followUps,
+      ocp: observation.ocps?.[0],
+      observedAt,
+      isUnconfirmed: unconfirmed !== undefined,
     };
   });
 }
 
-/** Whether this cluster has left the OCP, or a request moves it out. */
-function isLeavingOcp(kept: TrackedCluster, key: string, from: string): boolean {
+/** Whether a record is that of the cluster `key`, and the cluster has left `source` or is being moved out of it. */
+function isLeavingOcp(tracked: TrackedCluster, key: string, source: string): boolean {
   return (
-    getClusterKey(kept) === key &&
-    kept.source === from &&
-    (kept.isMigrating || kept.locations[from] === false)
+    getClusterKey(tracked) === key &&
+    tracked.source === source &&
+    (tracked.isMigrating || tracked.locations[source] === false)
   );
 }
 
-/** What the record says while nobody has looked since the start. */
+/** Builds an observation from the stored record, for a cluster that this process has not observed yet. */
 function toLastKnownObservation({ locations }: TrackedCluster): ObservedCluster {
   const ocps = Object.keys(locations).filter((name) => locations[name]);
   const isKnown = Object.keys(locations).length > 0;
   return { ocps: isKnown ? ocps : undefined, isCertain: false };
 }
 
-/** If the OCPs do not answer, what was seen last stays, with its time. Throws only when the store fails. */
-async function checkClusters(world: EngineContext, wanted = world.trackedClusters.list()): Promise<void> {
-  if (wanted.length === 0) return;
-  const listings = await Promise.all(world.ocps.map((ocp) => fetchListingForCheck(world, ocp, wanted)));
-  const check = async (kept: TrackedCluster) => {
-    const found = await observeTrackedCluster(world, kept, listings).catch((error: unknown) =>
-      world.internalErrors.report('follow-up check', error),
+/**
+ * Observes clusters, and updates their records and the cache. If the OCPs are unreachable, the last
+ * observation is kept.
+ */
+async function checkClusters(engine: EngineContext, clusters = engine.trackedClusters.list()): Promise<void> {
+  if (clusters.length === 0) return;
+  const listings = await Promise.all(engine.ocps.map((ocp) => fetchListingForCheck(engine, ocp, clusters)));
+  const check = async (tracked: TrackedCluster) => {
+    const result = await observeTrackedCluster(engine, tracked, listings).catch((error: unknown) =>
+      engine.internalErrors.report('follow-up check', error),
     );
-    if (found === undefined) return;
-    const { locations, ...seen } = found;
-    const last = world.followUpCache.get(kept.id);
-    const isSurprise = Object.entries(locations).some(([name, has]) => has !== (kept.locations[name] ?? has));
-    const surprise = isSurprise
-      ? trackCondition(world, JSON.stringify(locations), last.unconfirmed)
+    if (result === undefined) return;
+    const { locations, ...probe } = result;
+    const cached = engine.followUpCache.get(tracked.id);
+    const isUnexpected = Object.entries(locations).some(
+      ([name, isManaged]) => isManaged !== (tracked.locations[name] ?? isManaged),
+    );
+    const unconfirmed = isUnexpected
+      ? trackCondition(engine, JSON.stringify(locations), cached.unconfirmed)
       : undefined;
-    const isEmpty = listings.some(
-      (one) => kept.locations[one.ocp] && 'clusters' in one && one.clusters.length === 0,
+    const isListEmpty = listings.some(
+      (listing) => tracked.locations[listing.ocp] && 'clusters' in listing && listing.clusters.length === 0,
     );
-    if (needsSecondObservation(world, surprise, isEmpty)) {
-      world.followUpCache.setUnconfirmed(kept.id, surprise);
+    if (needsSecondObservation(engine, unconfirmed, isListEmpty)) {
+      engine.followUpCache.setUnconfirmed(tracked.id, unconfirmed);
       return;
     }
-    const apply = (known: TrackedCluster) =>
-      applyObservation(known, { locations, managedBy: seen.ocps }, world.clock.now());
-    if (!isDeepStrictEqual(apply(kept), kept))
-      await world.trackedClusters.update(kept.id, (known) => known && apply(known));
-    world.followUpCache.setConfirmed(kept.id, seen, world.clock.now());
+    const applyToRecord = (record: TrackedCluster) =>
+      applyObservation(record, { locations, managedBy: probe.ocps }, engine.clock.now());
+    if (!isDeepStrictEqual(applyToRecord(tracked), tracked))
+      await engine.trackedClusters.update(tracked.id, (record) => record && applyToRecord(record));
+    engine.followUpCache.setConfirmed(tracked.id, probe, engine.clock.now());
   };
-  await new PQueue({ concurrency: CHECK_CONCURRENCY }).addAll(wanted.map((kept) => () => check(kept)));
-}
-
-/** Checks the clusters that need something, for a person who asks. */
-export async function checkOpenFollowUps(world: EngineContext): Promise<void> {
-  const open = listClusterFollowUps(world).flatMap(({ cluster: kept, followUps: needs }) =>
-    needs.length > 0 ? kept : [],
+  await new PQueue({ concurrency: CHECK_CONCURRENCY }).addAll(
+    clusters.map((tracked) => () => check(tracked)),
   );
-  await checkClusters(world, open);
-  for (const request of new Set(open.map((kept) => kept.request))) world.scheduler.enqueuePublish(request);
-  scheduleSecondObservations(world);
 }
 
-/** Wakes each request, even an archived one, that has an unconfirmed observation. It observes again after a minute. */
-function scheduleSecondObservations(world: EngineContext): void {
-  for (const { cluster: kept, isUnconfirmed } of listClusterFollowUps(world))
-    if (isUnconfirmed) world.scheduler.enqueue(kept.request);
+/** Rechecks the clusters that have open follow-ups and refreshes their cards, on a user's request. */
+export async function checkOpenFollowUps(engine: EngineContext): Promise<void> {
+  const withFollowUps = listClusterFollowUps(engine).flatMap(({ cluster: tracked, followUps }) =>
+    followUps.length > 0 ? tracked : [],
+  );
+  await checkClusters(engine, withFollowUps);
+  for (const request of new Set(withFollowUps.map((tracked) => tracked.request)))
+    engine.scheduler.enqueuePublish(request);
+  scheduleSecondObservations(engine);
+}
+
+/** Enqueues each request, even an archived one, that has an unconfirmed observation, so that it is repeated. */
+function scheduleSecondObservations(engine: EngineContext): void {
+  for (const { cluster: tracked, isUnconfirmed } of listClusterFollowUps(engine))
+    if (isUnconfirmed) engine.scheduler.enqueue(tracked.request);
 }
 
 /** Whether a request can have follow-ups: one of its clusters has left its source, or was handed off. */
 export function canHaveFollowUps(
-  { trackedClusters: clusters }: Pick<EngineContext, 'trackedClusters'>,
+  { trackedClusters }: Pick<EngineContext, 'trackedClusters'>,
   request: MigrationRequest,
 ): boolean {
   return (
-    request.migrations.some(mayNeedFollowUp) || clusters.list().some((kept) => hasLeftDuring(request, kept))
+    request.migrations.some(mayNeedFollowUp) ||
+    trackedClusters.list().some((tracked) => hasLeftDuring(request, tracked))
   );
 }
 
@@ -153,131 +165,151 @@ export function canHaveFollowUps(
  * @returns `unconfirmed` while an unexpected location awaits its second observation.
  */
 export async function checkLocations(
-  world: EngineContext,
+  engine: EngineContext,
   request: MigrationRequest,
 ): Promise<'checked' | 'unconfirmed'> {
-  await trackMissingClusters(world, request);
-  for (const part of request.migrations) await syncTrackedClusters(world, request, part);
-  const tracked = world.trackedClusters.list().filter((kept) => kept.request === request.id);
-  await checkClusters(world, tracked);
-  return tracked.some(({ id }) => world.followUpCache.isUnconfirmed(id)) ? 'unconfirmed' : 'checked';
+  await trackMissingClusters(engine, request);
+  for (const migration of request.migrations) await syncTrackedClusters(engine, request, migration);
+  const tracked = engine.trackedClusters.list().filter((tracked) => tracked.request === request.id);
+  await checkClusters(engine, tracked);
+  return tracked.some(({ id }) => engine.followUpCache.isUnconfirmed(id)) ? 'unconfirmed' : 'checked';
 }
 
-/** Checks what the clusters of an ended part need. Safe to repeat; gives whether a second look is needed. */
+/**
+ * Checks the clusters of an ended migration for follow-ups, if their records have changed or an observation
+ * is unconfirmed. Idempotent.
+ *
+ * @returns Whether a second observation is needed.
+ */
 export async function checkFollowUps(
-  world: EngineContext,
+  engine: EngineContext,
   request: MigrationRequest,
-  part: Migration,
+  migration: Migration,
 ): Promise<boolean> {
-  if (part.outcome === undefined) return false;
-  const isNew = await syncTrackedClusters(world, request, part);
-  const wanted = part.clusterSpecs.flatMap((move) => findTrackedCluster(world, move) ?? []);
-  const isUnsure = () => wanted.some(({ id }) => world.followUpCache.isUnconfirmed(id));
-  if (!isNew && !isUnsure()) return false;
-  await checkClusters(world, wanted);
-  // The card of another request may say that these must follow, since they share a host.
-  const addresses = wanted.flatMap((kept) => kept.addresses);
-  const near = world.trackedClusters
+  if (migration.outcome === undefined) return false;
+  const hasChanged = await syncTrackedClusters(engine, request, migration);
+  const clusters = migration.clusterSpecs.flatMap(
+    (clusterSpec) => findTrackedCluster(engine, clusterSpec) ?? [],
+  );
+  const hasUnconfirmed = () => clusters.some(({ id }) => engine.followUpCache.isUnconfirmed(id));
+  if (!hasChanged && !hasUnconfirmed()) return false;
+  await checkClusters(engine, clusters);
+  // Another request's card may list these clusters as follow-ups, because they share a host with its own.
+  const addresses = clusters.flatMap((tracked) => tracked.addresses);
+  const sharingHosts = engine.trackedClusters
     .list()
-    .filter((one) => one.addresses.some((own) => addresses.includes(own)));
-  for (const id of new Set([request.id, ...near.map((kept) => kept.request)]))
-    world.scheduler.enqueuePublish(id);
-  return isUnsure();
+    .filter((other) => other.addresses.some((address) => addresses.includes(address)));
+  for (const id of new Set([request.id, ...sharingHosts.map((tracked) => tracked.request)]))
+    engine.scheduler.enqueuePublish(id);
+  return hasUnconfirmed();
 }
 
 function fetchListingForCheck(
   { timeouts }: Pick<EngineContext, 'timeouts'>,
   ocp: OcpClient,
-  wanted: readonly TrackedCluster[],
+  clusters: readonly TrackedCluster[],
 ): Promise<OcpListing> {
-  const isNeeded = wanted.some(({ locations }) => locations[ocp.name] !== false);
+  const isNeeded = clusters.some(({ locations }) => locations[ocp.name] !== false);
   return fetchListing(ocp, isNeeded ? timeouts.stalledPollMs : timeouts.retryDelayMs);
 }
 
-/** Undefined while none was seen with it, and not all answer. */
+/** Observes a tracked cluster in all OCPs. Returns `undefined` if none manages it and some are inconclusive. */
 async function observeTrackedCluster(
-  world: EngineContext,
-  kept: TrackedCluster,
+  engine: EngineContext,
+  tracked: TrackedCluster,
   listings: readonly OcpListing[],
 ) {
-  const found = await Promise.all(listings.map((listing) => probeTrackedCluster(world, kept, listing)));
-  const there = found.filter(({ isManaged: isThere }) => isThere === true);
-  // One that is not in the settings any more may still have it.
-  const isAsked = (name: string) => !kept.locations[name] || listings.some(({ ocp }) => ocp === name);
+  const probes = await Promise.all(listings.map((listing) => probeTrackedCluster(engine, tracked, listing)));
+  const managing = probes.filter(({ isManaged }) => isManaged === true);
+  // An OCP that has been removed from the settings may still manage the cluster.
+  const wasProbed = (name: string) => !tracked.locations[name] || listings.some(({ ocp }) => ocp === name);
   const isCertain =
-    found.every(({ isManaged: isThere }) => isThere !== undefined) &&
-    Object.keys(kept.locations).every(isAsked);
-  if (there.length === 0 && !isCertain) return undefined;
-  const known = found.flatMap(({ ocp, isManaged: isThere }) =>
-    isThere === undefined ? [] : [[ocp.name, isThere] as const],
+    probes.every(({ isManaged }) => isManaged !== undefined) &&
+    Object.keys(tracked.locations).every(wasProbed);
+  if (managing.length === 0 && !isCertain) return undefined;
+  const conclusive = probes.flatMap(({ ocp, isManaged }) =>
+    isManaged === undefined ? [] : [[ocp.name, isManaged] as const],
   );
-  const locations = { ...kept.locations, ...Object.fromEntries(known) };
-  const ocps = there.map(({ ocp }) => ocp.name);
-  const [only, ...others] = there;
-  if (only?.record === undefined || others.length > 0) return { locations, ocps, isCertain };
-  const { ocp, record } = only;
+  const locations = { ...tracked.locations, ...Object.fromEntries(conclusive) };
+  const ocps = managing.map(({ ocp }) => ocp.name);
+  const [soleManager, ...others] = managing;
+  if (soleManager?.record === undefined || others.length > 0) return { locations, ocps, isCertain };
+  const { ocp, record } = soleManager;
   const isBusy = !hasStableStatus(record);
-  const backups = toObservedBackups(kept, await ocp.fetchBackups(record.id, true));
-  const neighbors = ocp.name === kept.source ? [] : listNeighbors(kept, listings);
+  const backups = toObservedBackups(tracked, await ocp.fetchBackups(record.id, true));
+  const neighbors = ocp.name === tracked.source ? [] : listNeighbors(tracked, listings);
   return { locations, ocps, isCertain, isBusy, neighbors, backups };
 }
 
 function listNeighbors(
-  { source, addresses, ...kept }: TrackedCluster,
+  { source, addresses, ...tracked }: TrackedCluster,
   listings: readonly OcpListing[],
 ): readonly string[] {
-  const isNear = (one: ClusterSummary) =>
-    one.ocp === source && one.addresses.some((address) => addresses.includes(address));
+  const sharesHost = (cluster: ClusterSummary) =>
+    cluster.ocp === source && cluster.addresses.some((address) => addresses.includes(address));
   return listManagedClusters(listings)
-    .filter(isNear)
+    .filter(sharesHost)
     .map(getClusterKey)
-    .filter((key) => key !== getClusterKey(kept));
+    .filter((key) => key !== getClusterKey(tracked));
 }
 
-/** `isThere` is undefined while that is not known. An OCP that was seen without it may be switched off. */
-async function probeTrackedCluster(world: EngineContext, kept: TrackedCluster, listing: OcpListing) {
-  const ocp = getOcpByName(world, listing.ocp);
-  const seen = 'clusters' in listing ? await probeCluster(ocp, listing.clusters, kept) : undefined;
-  const unread = { record: undefined, isManaged: kept.locations[ocp.name] === false ? false : undefined };
-  return { ocp, ...(seen ?? unread) };
+/**
+ * Probes one OCP. If it is unreadable, `isManaged` is `undefined`, unless the OCP is already known not to
+ * manage the cluster: it may have been decommissioned since.
+ */
+async function probeTrackedCluster(engine: EngineContext, tracked: TrackedCluster, listing: OcpListing) {
+  const ocp = getOcpByName(engine, listing.ocp);
+  const probe = 'clusters' in listing ? await probeCluster(ocp, listing.clusters, tracked) : undefined;
+  const fallback = {
+    record: undefined,
+    isManaged: tracked.locations[ocp.name] === false ? false : undefined,
+  };
+  return { ocp, ...(probe ?? fallback) };
 }
 
 function toObservedBackups(
-  { strategies: had }: TrackedCluster,
+  { strategies: trackedStrategies }: TrackedCluster,
   backups: BackupReport,
 ): ReadonlyMap<string, ObservedBackup> {
   const { strategies, unread, coversAllTenants, waiting = [] } = backups;
   const areTenantsUnread = unread.some((key) => parseBackupScope(key).kind === 'all-tenants');
   const unreadTenants = areTenantsUnread
-    ? had.map(({ tenant }) => tenant).filter((key) => !isClusterScope(key))
+    ? trackedStrategies.map(({ tenant }) => tenant).filter((key) => !isClusterScope(key))
     : [];
   const covered = coversAllTenants ? ([{ kind: 'cluster' }, { kind: 'all-tenants' }] as const) : [];
   return new Map<string, ObservedBackup>([
     ...covered.map((scope) => [encodeBackupScope(scope), 'on'] as const),
     ...strategies.map(({ tenant }) => [tenant, 'on'] as const),
     ...waiting.map(({ tenant, newest }) => [tenant, newest] as const),
-    ...[...unread.map(normalizeBackupScope), ...unreadTenants].map((owner) => [owner, 'unread'] as const),
+    ...[...unread.map(normalizeBackupScope), ...unreadTenants].map((scope) => [scope, 'unread'] as const),
   ]);
 }
 
-/** Checks all recorded clusters and updates the cards. Deletes records that are no longer needed, once their request is archived. */
-export async function checkAllClusters(world: EngineContext): Promise<void> {
-  const begun = world.clock.now();
-  await checkClusters(world);
-  const active = new Set((await world.requestStore.listActive()).map(({ request }) => request.id));
-  for (const kept of world.trackedClusters.list()) {
-    const { observation: seen, observedAt: at, unconfirmed: surprise } = world.followUpCache.get(kept.id);
-    // It never left, so nothing of it has to be set again.
-    if (!active.has(kept.request) && kept.leftAt === undefined) await world.secretStore.delete(kept.id);
-    if (active.has(kept.request) || seen === undefined || surprise || at === undefined || at < begun)
+/** Checks all tracked clusters and refreshes the cards. Prunes obsolete records once their request is archived. */
+export async function checkAllClusters(engine: EngineContext): Promise<void> {
+  const startedAt = engine.clock.now();
+  await checkClusters(engine);
+  const activeIds = new Set((await engine.requestStore.listActive()).map(({ request }) => request.id));
+  for (const tracked of engine.trackedClusters.list()) {
+    const { observation, observedAt, unconfirmed } = engine.followUpCache.get(tracked.id);
+    // A cluster that never left its source needs no backup strategies restored.
+    if (!activeIds.has(tracked.request) && tracked.leftAt === undefined)
+      await engine.secretStore.delete(tracked.id);
+    if (
+      activeIds.has(tracked.request) ||
+      observation === undefined ||
+      unconfirmed ||
+      observedAt === undefined ||
+      observedAt < startedAt
+    )
       continue;
-    const next = pruneTrackedCluster(kept, seen, begun);
-    if (next === kept) continue;
-    // A person or another request may have changed the record while the OCPs were read.
-    await world.trackedClusters.update(kept.id, (known) => (known === kept ? next : known));
-    if (!world.trackedClusters.list().includes(kept)) await world.secretStore.delete(kept.id);
-    if (next === undefined) world.followUpCache.delete(kept.id);
+    const pruned = pruneTrackedCluster(tracked, observation, startedAt);
+    if (pruned === tracked) continue;
+    // A user or another request may have changed the record while the OCPs were read.
+    await engine.trackedClusters.update(tracked.id, (record) => (record === tracked ? pruned : record));
+    if (!engine.trackedClusters.list().includes(tracked)) await engine.secretStore.delete(tracked.id);
+    if (pruned === undefined) engine.followUpCache.delete(tracked.id);
   }
-  for (const id of active) world.scheduler.enqueuePublish(id);
-  scheduleSecondObservations(world);
+  for (const id of activeIds) engine.scheduler.enqueuePublish(id);
+  scheduleSecondObservations(engine);
 }

@@ -1,4 +1,4 @@
-/** Carries out a click on a card: reads the OCPs if the button needs that, and stores the decision. */
+/** Handles a user's action on a request: observes the OCPs if the action requires it, and stores the decision. */
 
 import { type ActionKind, listBlockedIndexes } from '../../domain/actions/available-actions.ts';
 import {
@@ -21,92 +21,108 @@ import { observeForAction } from '../observation/observer.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { addSecrets, type RequestSecrets } from '../secrets/request-secrets.ts';
 
+/** The request after an action, or the reason why the action was denied. */
 export type ActionResult =
   | { readonly done: StoredRequest }
   | { readonly denial: Denial; readonly request: MigrationRequest };
 
-/** Does what a person asks of a request, or says why not. `answers`: what an OCP needs for it. Throws when the store refuses; then nothing was done. */
+/**
+ * Applies a user's action to a request, or returns why it is denied.
+ *
+ * @param secrets The passwords and host settings that the user entered with the action.
+ * @throws {StorageError} If the request does not exist or the action was not stored.
+ * @throws {WriteOutcomeUnknownError} If it is unknown whether the action was stored.
+ */
 export async function handleAction(
-  world: EngineContext,
-  id: string,
-  personId: string,
+  engine: EngineContext,
+  requestId: string,
+  userId: string,
   action: ActionInput,
-  answers?: RequestSecrets,
+  secrets?: RequestSecrets,
 ): Promise<ActionResult> {
-  const [person, stored] = await Promise.all([fetchActor(world, personId), requireRequest(world, id)]);
+  const [actor, stored] = await Promise.all([fetchActor(engine, userId), requireRequest(engine, requestId)]);
   const { request } = stored;
   const { requestedAt, spec } = request;
-  const closes = getApprovalDeadline(new Date(requestedAt), spec.start, world.schedulePolicy.approvalTtlMs);
-  if (action.kind === 'approve' && world.clock.now() >= closes)
+  const approvalDeadline = getApprovalDeadline(
+    new Date(requestedAt),
+    spec.start,
+    engine.schedulePolicy.approvalTtlMs,
+  );
+  if (action.kind === 'approve' && engine.clock.now() >= approvalDeadline)
     return { denial: 'action-unavailable', request };
   const decision = decideAction(
     request,
     action,
-    person,
-    await fetchCurrentLocations(world, request, action.kind),
+    actor,
+    await fetchCurrentLocations(engine, request, action.kind),
   );
   if ('refusal' in decision) return { denial: decision.refusal, request };
-  const denial = decision.events.length > 0 ? await checkRequester(world, request, action.kind) : undefined;
-  if (denial !== undefined) return { denial: denial, request };
-  // Saved only now, so that a refused click does not replace earlier answers.
-  if (answers !== undefined) await addSecrets(world.secretStore, id, answers);
+  const denial = decision.events.length > 0 ? await checkRequester(engine, request, action.kind) : undefined;
+  if (denial !== undefined) return { denial, request };
+  // The secrets are saved only now, so that a denied action does not replace earlier ones.
+  if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
   if (decision.events.length === 0) return { done: stored };
-  const at = world.clock.now().toISOString();
-  const events = decision.events.map((body): RequestEvent => ({ ...body, at, actor: personId }));
+  const at = engine.clock.now().toISOString();
+  const events = decision.events.map((body): RequestEvent => ({ ...body, at, actor: userId }));
   try {
-    const result = await world.requestStore.append(request, events);
-    // Somebody else was first: decide again on what is true now.
-    if ('conflict' in result) return handleAction(world, id, personId, action, answers);
+    const result = await engine.requestStore.append(request, events);
+    // After a concurrent change, the action is decided again on the current state.
+    if ('conflict' in result) return handleAction(engine, requestId, userId, action, secrets);
     for (const event of events)
       if (event.type === 'recovery-chosen')
-        waiveClaims(world.runtimeStates.get(request.id, event.migration), action.unreachableOcps ?? []);
-    // So the thread says at once what the clusters need.
+        waiveClaims(engine.runtimeStates.get(request.id, event.migration), action.unreachableOcps ?? []);
+    // After a hand-off, follow-ups are checked right away so that the thread can list them.
     if (action.kind === 'hand-off')
       // The decision is already stored, so an error here must not make the click look failed.
-      for (const part of result.appended.request.migrations)
-        await checkFollowUps(world, request, part).catch((error: unknown) =>
-          world.internalErrors.report('follow-up check', error, { request: id }),
+      for (const migration of result.appended.request.migrations)
+        await checkFollowUps(engine, request, migration).catch((error: unknown) =>
+          engine.internalErrors.report('follow-up check', error, { request: requestId }),
         );
     return { done: result.appended };
   } finally {
-    // Where the store did not answer it may have been stored all the same.
-    world.scheduler.enqueue(id);
+    // The request is enqueued even after an error, because the events may have been stored anyway.
+    engine.scheduler.enqueue(requestId);
   }
 }
 
 /** Denies an approval unless the requester is still active in Slack, because only they hold the credentials. */
 export async function checkRequester(
-  { users: people }: Pick<EngineContext, 'users'>,
+  { users }: Pick<EngineContext, 'users'>,
   request: MigrationRequest,
   kind: ActionKind,
 ): Promise<Denial | undefined> {
   if (kind !== 'approve') return undefined;
-  const status = await people.fetchAccountStatus(request.spec.requester);
+  const status = await users.fetchAccountStatus(request.spec.requester);
   return status === 'active' ? undefined : `requester-${status}`;
 }
 
-/** Throws if the request is missing, so that nobody takes a click for done. */
+/**
+ * Loads a request that must exist.
+ *
+ * @throws {StorageError} If it is missing, so that an action on it is never reported as successful.
+ */
 export async function requireRequest(
-  { requestStore: store }: Pick<EngineContext, 'requestStore'>,
-  id: string,
+  { requestStore }: Pick<EngineContext, 'requestStore'>,
+  requestId: string,
 ): Promise<StoredRequest> {
-  const stored = await store.read(id);
-  if (stored === undefined) throw new StorageError(`There is no request ${id}.`);
+  const stored = await requestStore.read(requestId);
+  if (stored === undefined) throw new StorageError(`There is no request ${requestId}.`);
   return stored;
 }
 
+/** Looks up a Slack user's roles. */
 export async function fetchActor(
-  { users: people, admins }: Pick<EngineContext, 'users' | 'admins'>,
-  id: string,
+  { users, admins }: Pick<EngineContext, 'users' | 'admins'>,
+  userId: string,
 ): Promise<Actor> {
   const [notRequester, notApprover] = await Promise.all([
-    people.checkRole(id, 'requester'),
-    people.checkRole(id, 'approver'),
+    users.checkRole(userId, 'requester'),
+    users.checkRole(userId, 'approver'),
   ]);
-  return { id, isAdmin: admins.includes(id), notRequester, notApprover };
+  return { id: userId, isAdmin: admins.includes(userId), notRequester, notApprover };
 }
 
-/** The buttons after which an OCP may take a cluster over. */
+/** The actions after which an OCP may take a cluster over, and the recovery action that each implies. */
 const RECOVERY_BY_ACTION: Readonly<Partial<Record<ActionKind, RecoveryAction>>> = {
   retry: 'retry',
   skip: 'retry',
@@ -114,57 +130,66 @@ const RECOVERY_BY_ACTION: Readonly<Partial<Record<ActionKind, RecoveryAction>>> 
   'roll-forward': 'roll-forward',
 };
 
-/** Whether OCPs are asked before a person decides: one of them may have the cluster by now. */
+/**
+ * Whether the OCPs must be observed before an action is confirmed, because another one may manage the cluster
+ * by now.
+ */
 export function needsOcpCheck({ migrations }: MigrationRequest, kind: ActionKind): boolean {
-  const [part, way] = [migrations.find(isInProgress), RECOVERY_BY_ACTION[kind]];
-  return part !== undefined && way !== undefined && findCompetingOcp(part, way) !== undefined;
+  const [migration, recovery] = [migrations.find(isInProgress), RECOVERY_BY_ACTION[kind]];
+  return (
+    migration !== undefined && recovery !== undefined && findCompetingOcp(migration, recovery) !== undefined
+  );
 }
 
-/** The OCPs that may have the cluster by now, and do not answer within ten seconds; names. */
-export async function findUnreachableOcps(world: EngineContext, request: MigrationRequest, kind: ActionKind) {
-  const now = needsOcpCheck(request, kind)
-    ? await fetchCurrentLocations(world, request, kind)
+/** Returns the names of the OCPs that may manage the cluster by now, and do not respond in time. */
+export async function findUnreachableOcps(
+  engine: EngineContext,
+  request: MigrationRequest,
+  kind: ActionKind,
+) {
+  const locationsByIndex = needsOcpCheck(request, kind)
+    ? await fetchCurrentLocations(engine, request, kind)
     : new Map<number, CurrentLocations>();
-  return [...now.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
+  return [...locationsByIndex.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
 }
 
-/** Reads what is stored with a decision: where the clusters are now, and which of them is the primary today. */
-async function fetchCurrentLocations(world: EngineContext, request: MigrationRequest, kind: ActionKind) {
-  const one = findActiveMigrationIndex(request);
-  const way = RECOVERY_BY_ACTION[kind];
-  const parts =
-    kind === 'retry-blocked'
-      ? listBlockedIndexes(request)
-      : way !== undefined && one !== undefined
-        ? [one]
-        : [];
-  const read = async (at: number): Promise<readonly [number, CurrentLocations]> => {
-    const part = request.migrations[at];
-    if (part === undefined) return [at, { locations: {}, clusters: [] }];
-    const looking = createObservationContext(world, request, at, part);
+function listAffectedIndexes(request: MigrationRequest, kind: ActionKind): readonly number[] {
+  if (kind === 'retry-blocked') return listBlockedIndexes(request);
+  const activeIndex = findActiveMigrationIndex(request);
+  return RECOVERY_BY_ACTION[kind] !== undefined && activeIndex !== undefined ? [activeIndex] : [];
+}
+
+/** Observes the migrations that an action affects: where their clusters are, and which is currently the primary. */
+async function fetchCurrentLocations(engine: EngineContext, request: MigrationRequest, kind: ActionKind) {
+  const recovery = RECOVERY_BY_ACTION[kind];
+  const observeMigrationAt = async (index: number): Promise<readonly [number, CurrentLocations]> => {
+    const migration = request.migrations[index];
+    if (migration === undefined) return [index, { locations: {}, clusters: [] }];
+    const context = createObservationContext(engine, request, index, migration);
     const {
       locations,
-      clusterSummaries: records,
+      clusterSummaries,
       inconclusiveOcps = [],
       isUnconfirmed = false,
-    } = await observeForAction(looking);
-    looking.runtime.inconclusiveOcps = inconclusiveOcps;
-    const [last = ''] = part.clusters.slice(-1);
-    // If no OCP lists them, only the refusal `primary first` shows that the roles have changed.
+    } = await observeForAction(context);
+    context.runtime.inconclusiveOcps = inconclusiveOcps;
+    const [lastCluster = ''] = migration.clusters.slice(-1);
+    // If no OCP lists them, only a `primary-first` rejection shows that the roles have changed.
     // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.
     const isStandby = (key: string) =>
-      records[key]?.type === 'STANDBY' ||
-      (key === last && part.history.stall?.failure?.kind === 'primary-first');
+      clusterSummaries[key]?.type === 'STANDBY' ||
+      (key === lastCluster && migration.history.stall?.failure?.kind === 'primary-first');
     const rank = (key: string) => Number(!isStandby(key));
-    const clusters = part.clusters.toSorted((a, b) => rank(a) - rank(b));
-    const other = way && findCompetingOcp(part, way);
-    const working = other === 'source' ? request.spec.target : request.spec.source;
-    const unreachableOcps = other === undefined ? [] : inconclusiveOcps.filter((ocp) => ocp !== working);
-    const { operation } = part;
+    const clusters = migration.clusters.toSorted((a, b) => rank(a) - rank(b));
+    const competingRole = recovery && findCompetingOcp(migration, recovery);
+    const receivingOcp = competingRole === 'source' ? request.spec.target : request.spec.source;
+    const unreachableOcps =
+      competingRole === undefined ? [] : inconclusiveOcps.filter((ocp) => ocp !== receivingOcp);
+    const { operation } = migration;
     const isOperationOcpUnreachable =
       operation.kind !== 'none' &&
-      unreachableOcps.includes(getOcpByRole(world, request, operation.intent.ocp).name);
-    return [at, { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable }];
+      unreachableOcps.includes(getOcpByRole(engine, request, operation.intent.ocp).name);
+    return [index, { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable }];
   };
-  return new Map(await Promise.all(parts.map(read)));
+  return new Map(await Promise.all(listAffectedIndexes(request, kind).map(observeMigrationAt)));
 }

@@ -1,4 +1,4 @@
-/** After a gap nothing begins by itself: the data may be an old copy, or the clock wrong. */
+/** Pauses pending migrations after downtime, because the data may be a restored backup or the clock may be wrong. */
 
 import { isPending } from '../../domain/migration/migration.ts';
 import type { RequestEvent } from '../../domain/request/events.ts';
@@ -6,36 +6,47 @@ import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { EngineContext } from '../context.ts';
 
 const DOWNTIME_THRESHOLD_MS = 15 * 60_000;
+/** How often the running process writes a heartbeat. */
 export const HEARTBEAT_INTERVAL_MS = 60_000;
 
-/** Gives a sign of life. If the last one is far from now, first pauses everything that has not begun, and returns true. */
-export async function pauseAfterDowntime(world: EngineContext): Promise<boolean> {
-  const { heartbeatStore, requestStore: store, clock } = world;
-  const last = await heartbeatStore.read();
+/**
+ * Writes a heartbeat. If the previous one is missing or more than 15 minutes off, it first pauses all
+ * approved requests that have pending migrations.
+ *
+ * @returns Whether downtime was detected.
+ */
+export async function pauseAfterDowntime(engine: EngineContext): Promise<boolean> {
+  const { heartbeatStore, requestStore, clock } = engine;
+  const lastHeartbeat = await heartbeatStore.read();
   const now = clock.now();
-  const awayMs = last === undefined ? Number.POSITIVE_INFINITY : Math.abs(now.getTime() - Date.parse(last));
-  if (awayMs < HEARTBEAT_INTERVAL_MS / 2) return false;
-  const isGap = awayMs > DOWNTIME_THRESHOLD_MS;
-  if (isGap) for (const { request } of await store.listActive()) await pauseRequest(world, request, last);
+  const downtimeMs =
+    lastHeartbeat === undefined
+      ? Number.POSITIVE_INFINITY
+      : Math.abs(now.getTime() - Date.parse(lastHeartbeat));
+  if (downtimeMs < HEARTBEAT_INTERVAL_MS / 2) return false;
+  const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;
+  if (wasDown)
+    for (const { request } of await requestStore.listActive())
+      await pauseRequest(engine, request, lastHeartbeat);
   await heartbeatStore.write(now.toISOString());
-  return isGap;
+  return wasDown;
 }
 
-/** A request that waits for approval needs no pause: people decide about it now. */
+/** A request that awaits approval needs no pause, because it cannot start without a new decision. */
 function needsDowntimePause({ isApproved, isPaused, migrations }: MigrationRequest): boolean {
   return isApproved && !isPaused && migrations.some(isPending);
 }
 
 async function pauseRequest(
-  world: EngineContext,
+  engine: EngineContext,
   request: MigrationRequest,
   downSince: string | undefined,
 ): Promise<void> {
   if (!needsDowntimePause(request)) return;
-  const at = world.clock.now().toISOString();
+  const at = engine.clock.now().toISOString();
   const event: RequestEvent = { type: 'paused', downSince, at, actor: 'moveout' };
-  const result = await world.requestStore.append(request, [event]);
-  // Somebody has changed the request since it was read.
-  if ('conflict' in result) return pauseRequest(world, result.conflict.request, downSince);
-  world.scheduler.enqueue(request.id);
+  const result = await engine.requestStore.append(request, [event]);
+  // After a concurrent change, the decision is made again on the current state.
+  if ('conflict' in result) return pauseRequest(engine, result.conflict.request, downSince);
+  engine.scheduler.enqueue(request.id);
 }

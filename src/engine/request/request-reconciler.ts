@@ -1,4 +1,4 @@
-/** Works on a request as a whole: reminds people, ends it when nobody decides, deletes its secrets, and archives it. */
+/** The reconciler for a request as a whole: reminders, expiry, follow-ups, deletion of secrets and archiving. */
 
 import { getDueAction } from '../../domain/request/deadlines.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
@@ -9,37 +9,41 @@ import { canHaveFollowUps, checkFollowUps } from '../follow-up/follow-up-checker
 import { deleteUnneededSecrets } from '../secrets/request-secrets.ts';
 import { getTimeAfter } from '../time.ts';
 
-/** Gives the time of the next pass. */
-export async function reconcileRequest(world: EngineContext, id: string): Promise<Date | undefined> {
+/**
+ * Reconciles everything about a request except its migrations.
+ *
+ * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
+ */
+export async function reconcileRequest(engine: EngineContext, requestId: string): Promise<Date | undefined> {
   for (;;) {
-    const stored = await world.requestStore.read(id);
+    const stored = await engine.requestStore.read(requestId);
     if (stored === undefined) return undefined;
     const { request } = stored;
-    // Runs each time, so that no caller has to report a change.
-    await deleteUnneededSecrets(world.secretStore, request);
-    await trackApprovedClusters(world, request);
-    await trackMissingClusters(world, request);
-    let isUnsure = false;
-    for (const part of request.migrations)
-      isUnsure = (await checkFollowUps(world, request, part)) || isUnsure;
-    const secondLook = isUnsure ? getTimeAfter(world, world.timeouts.debounceMs) : undefined;
-    if (hasEnded(request)) return secondLook ?? archiveWhenDone(world, request);
-    const due = getDueAction(request, world.clock.now(), world.schedulePolicy.approvalTtlMs);
-    if (due instanceof Date || due === undefined) return secondLook ?? due;
-    const at = world.clock.now().toISOString();
-    await world.requestStore.append(request, [{ ...due, at, actor: 'moveout' }]);
-    world.scheduler.enqueue(id);
+    // These are idempotent and run every time, so that no caller has to report a change.
+    await deleteUnneededSecrets(engine.secretStore, request);
+    await trackApprovedClusters(engine, request);
+    await trackMissingClusters(engine, request);
+    let hasUnconfirmed = false;
+    for (const migration of request.migrations)
+      hasUnconfirmed = (await checkFollowUps(engine, request, migration)) || hasUnconfirmed;
+    const recheckAt = hasUnconfirmed ? getTimeAfter(engine, engine.timeouts.debounceMs) : undefined;
+    if (hasEnded(request)) return recheckAt ?? archiveWhenDone(engine, request);
+    const due = getDueAction(request, engine.clock.now(), engine.schedulePolicy.approvalTtlMs);
+    if (due instanceof Date || due === undefined) return recheckAt ?? due;
+    const at = engine.clock.now().toISOString();
+    await engine.requestStore.append(request, [{ ...due, at, actor: 'moveout' }]);
+    engine.scheduler.enqueue(requestId);
   }
 }
 
-/** Archives the request once all its lines are posted, and the thread has nothing more to say in the morning. */
-async function archiveWhenDone(world: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
+/** Archives an ended request once all its events are posted to Slack and its daily reminders have ended. */
+async function archiveWhenDone(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   const { id, seq } = request;
-  world.runtimeStates.delete(id);
-  world.durationHistory.record(request);
-  const { postedSeq, areRemindersDone } = await world.requestStore.loadCursor(id);
-  if (postedSeq < seq) return getTimeAfter(world, world.timeouts.stalledPollMs);
-  if (canHaveFollowUps(world, request) && !areRemindersDone) return getTimeAfter(world, HOUR_MS);
-  await world.requestStore.archive(id);
+  engine.runtimeStates.delete(id);
+  engine.durationHistory.record(request);
+  const { postedSeq, areRemindersDone } = await engine.requestStore.loadCursor(id);
+  if (postedSeq < seq) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
+  if (canHaveFollowUps(engine, request) && !areRemindersDone) return getTimeAfter(engine, HOUR_MS);
+  await engine.requestStore.archive(id);
   return undefined;
 }

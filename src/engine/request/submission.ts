@@ -1,34 +1,41 @@
-/** Opens the request that a person has submitted in the form. */
+/** Creates a request from a submitted form. */
 import { createHash } from 'node:crypto';
 import type { RequestEvent, RequestSpec } from '../../domain/request/events.ts';
 import type { EngineContext } from '../context.ts';
 import { addSecrets, type RequestSecrets } from '../secrets/request-secrets.ts';
 
+/** The contents of a submitted form. */
 export interface RequestSubmission {
+  /** The ID of the Slack modal. The request ID is derived from it, which makes submitting idempotent. */
   readonly viewId: string;
   readonly spec: RequestSpec;
   readonly secrets: RequestSecrets;
 }
 
-/** Seals the key and opens the request; `busy` is the one that is open for that cluster. Throws when the store refuses; then nothing is kept. */
-export async function submitRequest(world: EngineContext, { viewId, spec, secrets }: RequestSubmission) {
+/**
+ * Stores the secrets and opens the request.
+ *
+ * @returns The `opened` request, or as `busy` another open request that includes one of its clusters.
+ * @throws {StorageError} If the request was not stored. Its secrets are deleted again.
+ */
+export async function submitRequest(engine: EngineContext, { viewId, spec, secrets }: RequestSubmission) {
   const id = deriveRequestId(viewId);
-  await addSecrets(world.secretStore, id, secrets);
-  const at = world.clock.now().toISOString();
+  await addSecrets(engine.secretStore, id, secrets);
+  const at = engine.clock.now().toISOString();
   const event: RequestEvent = { type: 'requested', at, actor: spec.requester, spec };
   // The error is rethrown below, unless the request was stored after all.
-  const result = await world.requestStore.open(id, event).catch((fault: unknown) => ({ fault }));
-  // Also when nobody knows yet whether it was stored.
-  world.scheduler.enqueue(id);
-  // The same form submitted twice: the first one has opened it, and needs the key.
-  const opened = 'opened' in result ? result.opened : await world.requestStore.read(id);
+  const result = await engine.requestStore.open(id, event).catch((error: unknown) => ({ error }));
+  // The request is enqueued even if the outcome of the write is unknown.
+  engine.scheduler.enqueue(id);
+  // If the form was submitted twice, the first submission has opened the request and still needs the secrets.
+  const opened = 'opened' in result ? result.opened : await engine.requestStore.read(id);
   if (opened !== undefined) return { opened };
-  await world.secretStore.delete(id);
-  if ('fault' in result) throw result.fault;
+  await engine.secretStore.delete(id);
+  if ('error' in result) throw result.error;
   return result;
 }
 
 function deriveRequestId(viewId: string): string {
-  const number = createHash('sha256').update(viewId).digest().readUIntBE(0, 6) % 36 ** 6;
-  return `MO-${number.toString(36).toUpperCase().padStart(6, '0')}`;
+  const hash = createHash('sha256').update(viewId).digest().readUIntBE(0, 6) % 36 ** 6;
+  return `MO-${hash.toString(36).toUpperCase().padStart(6, '0')}`;
 }

@@ -1,4 +1,4 @@
-/** Keeps the passwords and the key of a request sealed in the vault, and deletes each after its last use. */
+/** Keeps a request's passwords and encryption key in the secret store, and deletes each after its last use. */
 
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
@@ -16,89 +16,96 @@ const newHostSettingsSchema = z.object({
   hostTypeId: z.number().optional(),
 });
 
-/** Each by cluster, `name:obClusterId`, but for the key and the hosts. */
 const secretsSchema = z.object({
+  /** The key with which exported credentials are encrypted. */
   key: z.string().optional(),
-  /** Of root@sys. */
+  /** The root@sys passwords, by cluster key (`name:obClusterId`). */
   passwords: z.record(z.string(), z.string()).optional(),
-  /** Of proxyro@sys. */
+  /** The proxyro@sys passwords, by cluster key. */
   proxyro: z.record(z.string(), z.string()).optional(),
-  /** For hosts that an OCP does not know, by its name. */
+  /** The settings for hosts that an OCP must add during a takeover, by OCP name. */
   hosts: z.record(z.string(), newHostSettingsSchema).optional(),
 });
+/** The secrets that a request needs for its move-outs and takeovers. */
 export type RequestSecrets = Readonly<z.infer<typeof secretsSchema>>;
 
-/** Empty if nothing is sealed, or if another bot token has sealed it. */
-export async function loadRequestSecrets(secretStore: SecretStore, id: string): Promise<RequestSecrets> {
-  const sealed = await secretStore.get(id);
-  return sealed === undefined ? {} : secretsSchema.parse(JSON.parse(sealed));
+/** Loads a request's secrets. They are empty if none are stored, or if they were encrypted with another bot token. */
+export async function loadRequestSecrets(
+  secretStore: SecretStore,
+  requestId: string,
+): Promise<RequestSecrets> {
+  const json = await secretStore.get(requestId);
+  return json === undefined ? {} : secretsSchema.parse(JSON.parse(json));
 }
 
-/** One change at a time: each must read what the one before has written. */
+/** Serializes updates, because each must read what the previous one wrote. */
 const updateQueues = new WeakMap<SecretStore, PQueue>();
 
 function updateSecrets(
   secretStore: SecretStore,
-  id: string,
-  to: (known: RequestSecrets) => RequestSecrets,
+  requestId: string,
+  update: (stored: RequestSecrets) => RequestSecrets,
 ): Promise<void> {
   const queue = updateQueues.get(secretStore) ?? new PQueue({ concurrency: 1 });
   updateQueues.set(secretStore, queue);
   return queue.add(async () => {
-    const known = await loadRequestSecrets(secretStore, id);
-    const next = omitEmptyFields(to(known));
-    // Another token may have sealed them, and need them again.
-    if (isDeepStrictEqual(next, omitEmptyFields(known))) return;
-    await (Object.keys(next).length === 0
-      ? secretStore.delete(id)
-      : secretStore.put(id, JSON.stringify(next)));
+    const stored = await loadRequestSecrets(secretStore, requestId);
+    const updated = omitEmptyFields(update(stored));
+    // Skipping a no-op also protects secrets that were encrypted with another bot token, and so appear empty.
+    if (isDeepStrictEqual(updated, omitEmptyFields(stored))) return;
+    await (Object.keys(updated).length === 0
+      ? secretStore.delete(requestId)
+      : secretStore.put(requestId, JSON.stringify(updated)));
   });
 }
 
 const omitEmptyFields = (secrets: RequestSecrets) =>
-  Object.fromEntries(Object.entries(secrets).filter(([, one = {}]) => Object.keys(one).length > 0));
+  Object.fromEntries(Object.entries(secrets).filter(([, value = {}]) => Object.keys(value).length > 0));
 
+/** Merges secrets into those that are stored for a request. */
 export async function addSecrets(
   secretStore: SecretStore,
-  id: string,
+  requestId: string,
   secrets: RequestSecrets,
 ): Promise<void> {
-  await updateSecrets(secretStore, id, (known) => mergeSecrets(known, secrets));
+  await updateSecrets(secretStore, requestId, (stored) => mergeSecrets(stored, secrets));
 }
 
-export function mergeSecrets(known: RequestSecrets, newer: RequestSecrets): RequestSecrets {
+/** Merges two sets of secrets. For each cluster and OCP, the value in `newer` wins. */
+export function mergeSecrets(stored: RequestSecrets, newer: RequestSecrets): RequestSecrets {
   return {
-    ...known,
+    ...stored,
     ...newer,
-    passwords: { ...known.passwords, ...newer.passwords },
-    proxyro: { ...known.proxyro, ...newer.proxyro },
-    hosts: { ...known.hosts, ...newer.hosts },
+    passwords: { ...stored.passwords, ...newer.passwords },
+    proxyro: { ...stored.proxyro, ...newer.proxyro },
+    hosts: { ...stored.hosts, ...newer.hosts },
   };
 }
 
-/** Deletes the secrets that a request no longer needs. Safe to repeat. */
+/** Deletes the secrets that a request no longer needs. Idempotent. */
 export async function deleteUnneededSecrets(
   secretStore: SecretStore,
   request: MigrationRequest,
 ): Promise<void> {
   const { id, migrations, spec } = request;
   if (hasEnded(request)) return secretStore.delete(id);
-  const open = migrations.filter(({ outcome }) => outcome === undefined);
-  const isAnyToDeliver = open.some(({ clusters, history }) =>
-    clusters.some((one) => !history.delivered.includes(one)),
+  const unfinished = migrations.filter(({ outcome }) => outcome === undefined);
+  const hasUndeliveredCredentials = unfinished.some(({ clusters, history }) =>
+    clusters.some((key) => !history.delivered.includes(key)),
   );
-  const arriving = migrations.filter(needsPasswords).flatMap(({ clusters }) => clusters);
-  const isAnyArriving = spec.target !== undefined || open.some(({ destination }) => destination === 'source');
+  const clustersNeedingPasswords = migrations.filter(needsPasswords).flatMap(({ clusters }) => clusters);
+  const mayTakeOver =
+    spec.target !== undefined || unfinished.some(({ destination }) => destination === 'source');
   await updateSecrets(secretStore, id, ({ key, passwords, proxyro, hosts }) => ({
-    key: isAnyToDeliver ? key : undefined,
-    passwords: pickClusters(arriving, passwords),
-    proxyro: pickClusters(arriving, proxyro),
-    hosts: isAnyArriving ? hosts : undefined,
+    key: hasUndeliveredCredentials ? key : undefined,
+    passwords: pickClusters(clustersNeedingPasswords, passwords),
+    proxyro: pickClusters(clustersNeedingPasswords, proxyro),
+    hosts: mayTakeOver ? hosts : undefined,
   }));
 }
 
-function pickClusters(clusters: readonly string[], all: Readonly<Record<string, string>> = {}) {
-  return Object.fromEntries(Object.entries(all).filter(([key]) => clusters.includes(key)));
+function pickClusters(clusters: readonly string[], passwords: Readonly<Record<string, string>> = {}) {
+  return Object.fromEntries(Object.entries(passwords).filter(([key]) => clusters.includes(key)));
 }
 
 /** The secrets that were sent to an OCP for the takeover of a cluster (`name:obClusterId`). */
@@ -114,37 +121,42 @@ export interface SentSecrets {
  */
 export async function deleteRejectedSecret(
   secretStore: SecretStore,
-  id: string,
+  requestId: string,
   sent: SentSecrets,
   { kind, certainty }: Failure,
 ) {
   const field = kind && SECRET_FIELD_BY_FAILURE[kind];
   if (field === undefined || certainty !== 'definite') return;
-  await updateSecrets(secretStore, id, (known) => {
+  await updateSecrets(secretStore, requestId, (stored) => {
     if (field === 'hosts') {
-      const { credentialId, ...hostType } = known.hosts?.[sent.ocp] ?? {};
+      const { credentialId, ...hostType } = stored.hosts?.[sent.ocp] ?? {};
       const wasSent =
         credentialId !== undefined && credentialId === sent.secrets.hosts?.[sent.ocp]?.credentialId;
-      return wasSent ? { ...known, hosts: { ...known.hosts, [sent.ocp]: hostType } } : known;
+      return wasSent ? { ...stored, hosts: { ...stored.hosts, [sent.ocp]: hostType } } : stored;
     }
-    const { [sent.cluster]: password, ...others } = known[field] ?? {};
-    return password === sent.secrets[field]?.[sent.cluster] ? { ...known, [field]: others } : known;
+    const { [sent.cluster]: password, ...others } = stored[field] ?? {};
+    return password === sent.secrets[field]?.[sent.cluster] ? { ...stored, [field]: others } : stored;
   });
 }
 
-/** Deletes secrets that a crash left behind, of requests that were never opened or have ended. Called before requests are taken. */
+/**
+ * Deletes the secrets that a crash left behind for requests that were never opened or have ended. It must run
+ * before new requests are accepted.
+ */
 export async function deleteStaleSecrets({
   secretStore,
-  requestStore: store,
+  requestStore,
 }: Pick<EngineContext, 'secretStore' | 'requestStore'>): Promise<void> {
-  // Secrets of clusters go with their records. A damaged request keeps its own: it may be restored from a backup.
-  for (const id of (await secretStore.listIds()).filter((one) => REQUEST_ID_PATTERN.test(one))) {
-    const isNeeded = await store.read(id).then(
+  // The secrets of tracked clusters are skipped here, because they are deleted with their records.
+  for (const requestId of (await secretStore.listIds()).filter((secretId) =>
+    REQUEST_ID_PATTERN.test(secretId),
+  )) {
+    const isNeeded = await requestStore.read(requestId).then(
       (stored) => stored !== undefined && !hasEnded(stored.request),
-      // A request that cannot be read keeps its secrets. The store logs a damaged file when it opens.
+      // An unreadable request keeps its secrets, because it may be restored from a backup. The store logs it.
       (error: unknown) => ignoreOperationalError(error) ?? true,
     );
-    // A Moveout with another bot token may have sealed them, and need them again.
-    if (!isNeeded && (await secretStore.get(id)) !== undefined) await secretStore.delete(id);
+    // Secrets that cannot be decrypted are kept, because an instance with another bot token may need them.
+    if (!isNeeded && (await secretStore.get(requestId)) !== undefined) await secretStore.delete(requestId);
   }
 }

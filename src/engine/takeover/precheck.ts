@@ -1,4 +1,4 @@
-/** Asks an OCP whether it can take a cluster over, with the passwords that Moveout has. */
+/** Runs an OCP's takeover precheck, and interprets its result. */
 import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
@@ -21,28 +21,35 @@ import {
   type RequestSecrets,
 } from '../secrets/request-secrets.ts';
 
-/** A cluster has no majority without two of three zones, so one of these hosts must answer. */
+/** A working cluster has a majority of its zones, so one of three hosts in different zones must respond. */
 const MAX_PRECHECK_HOSTS = 3;
 
-/** The hosts through which an OCP can reach the cluster, one per zone; those that are offline come last. */
-function selectPrecheckHosts(move: ClusterSpec): readonly HostRef[] {
-  const hosts = listSpecHosts(move).toSorted(
+/** Selects the hosts through which to try the precheck, preferring one per zone and those that are online. */
+function selectPrecheckHosts(clusterSpec: ClusterSpec): readonly HostRef[] {
+  const hosts = listSpecHosts(clusterSpec).toSorted(
     (a, b) => Number(a.isOffline ?? false) - Number(b.isOffline ?? false),
   );
-  const isFirst = (host: HostRef) => hosts.find(({ zone }) => zone === host.zone) === host;
-  return hosts.toSorted((a, b) => Number(isFirst(b)) - Number(isFirst(a))).slice(0, MAX_PRECHECK_HOSTS);
+  const isFirstInZone = (host: HostRef) => hosts.find(({ zone }) => zone === host.zone) === host;
+  return hosts
+    .toSorted((a, b) => Number(isFirstInZone(b)) - Number(isFirstInZone(a)))
+    .slice(0, MAX_PRECHECK_HOSTS);
 }
 
-/** Why our user may not take clusters over in this OCP; undefined when it may, or when that cannot be found out. */
+/**
+ * Checks whether Moveout's OCP user may take clusters over.
+ *
+ * @returns OCP's message if permission is denied; `undefined` if it is granted or cannot be determined.
+ */
 export async function checkTakeoverPermission(ocp: OcpClient): Promise<string | undefined> {
-  // No cluster answers there, and the precheck changes nothing. Without a password OCP may not look at the permission.
-  const nowhere = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
-  const fault = await ocp.precheckTakeover(nowhere).catch((error: unknown) => {
+  // No cluster listens at this address, and a precheck changes nothing. The dummy password is needed because OCP
+  // may otherwise reject the call before it checks the permission.
+  const dummyParams = { address: '127.0.0.1', port: 1, rootSysPassword: 'none' };
+  const result = await ocp.precheckTakeover(dummyParams).catch((error: unknown) => {
     if (error instanceof OcpError) return error;
     throw error;
   });
-  if (!(fault instanceof OcpError)) return undefined;
-  const { kind, message } = fault.failure;
+  if (!(result instanceof OcpError)) return undefined;
+  const { kind, message } = result.failure;
   return kind === 'permission-denied' ? message : undefined;
 }
 
@@ -54,37 +61,43 @@ export type PrecheckStage =
   | { readonly kind: 'before-abort' }
   | { readonly kind: 'before-takeover' };
 
-/** Runs the OCP's precheck, trying one host after another until the result is conclusive. */
+/**
+ * Runs the OCP's precheck, trying one host after another until the result is conclusive.
+ *
+ * @returns The parameters for the takeover, or why it is not possible.
+ * @throws {OcpError} If the call was not sent, or if it got no response and no other host gave a probable
+ * cause.
+ */
 export async function runPrecheck(
   ocp: OcpClient,
-  move: ClusterSpec,
+  clusterSpec: ClusterSpec,
   secrets: RequestSecrets,
   stage: PrecheckStage = { kind: 'before-takeover' },
 ): Promise<(TakeoverParams & Pick<PrecheckResult, 'conflicts'>) | FailedCheck> {
-  const key = getClusterKey(move);
+  const key = getClusterKey(clusterSpec);
   const login = { rootSysPassword: secrets.passwords?.[key] ?? '', proxyroPassword: secrets.proxyro?.[key] };
-  let refused: Failure | OcpError = { message: 'it has no host.' };
+  let lastFailure: Failure | OcpError = { message: 'it has no host.' };
   let firstGuess: Failure | undefined;
-  for (const { address, sqlPort: port } of selectPrecheckHosts(move)) {
-    const order = { address, port, ...login };
-    const check = await fetchPrecheckResult(ocp, order);
-    if (check instanceof OcpError) {
-      refused = check;
+  for (const { address, sqlPort } of selectPrecheckHosts(clusterSpec)) {
+    const params = { address, port: sqlPort, ...login };
+    const result = await fetchPrecheckResult(ocp, params);
+    if (result instanceof OcpError) {
+      lastFailure = result;
       continue;
     }
-    const newHosts = resolveNewHostParams(ocp.name, move, check, secrets);
+    const newHosts = resolveNewHostParams(ocp.name, clusterSpec, result, secrets);
     // `newHosts` may be a failure that says what the new hosts lack.
-    const why = findPrecheckFailure(move, check, stage) ?? newHosts;
-    if (why === undefined || !('message' in why))
-      return { ...order, newHosts: why, conflicts: check.conflicts ?? [] };
-    if (isConclusive(why, check)) return explainRejection(ocp, move, why);
-    refused = why;
-    if (why.kind !== undefined) firstGuess ??= why;
+    const verdict = findPrecheckFailure(clusterSpec, result, stage) ?? newHosts;
+    if (verdict === undefined || !('message' in verdict))
+      return { ...params, newHosts: verdict, conflicts: result.conflicts ?? [] };
+    if (isConclusive(verdict, result)) return explainRejection(ocp, clusterSpec, verdict);
+    lastFailure = verdict;
+    if (verdict.kind !== undefined) firstGuess ??= verdict;
   }
   // A host that is down must not hide a probably wrong password, which counts toward the guess limit.
-  const failure = firstGuess ?? refused;
+  const failure = firstGuess ?? lastFailure;
   if (failure instanceof OcpError) throw failure;
-  return explainRejection(ocp, move, failure);
+  return explainRejection(ocp, clusterSpec, failure);
 }
 
 /** Whether the other hosts would get the same result. After a guess they might not: this host may be unreachable. */
@@ -92,27 +105,34 @@ function isConclusive({ certainty }: Failure, { cluster }: PrecheckResult): bool
   return certainty === undefined ? cluster !== undefined : certainty === 'definite';
 }
 
-async function explainRejection(ocp: OcpClient, move: ClusterSpec, failure: Failure): Promise<FailedCheck> {
-  if (failure.kind === 'record-exists') return { cannot: await explainStaleRecord(ocp, move, failure) };
-  const advice = move.status === 'STOPPED' ? ' It is stopped: start it first.' : '';
+async function explainRejection(
+  ocp: OcpClient,
+  clusterSpec: ClusterSpec,
+  failure: Failure,
+): Promise<FailedCheck> {
+  if (failure.kind === 'record-exists')
+    return { cannot: await explainStaleRecord(ocp, clusterSpec, failure) };
+  const advice = clusterSpec.status === 'STOPPED' ? ' It is stopped: start it first.' : '';
   const message = `OCP ${ocp.name} cannot take it over: ${failure.message}${advice}`;
   return { cannot: { ...failure, message, ocp: ocp.name } };
 }
 
-/** If an old record stands in the way, adds to the failure which one it is and what to do. */
+/** If a stale cluster record caused the failure, adds to the message which record it is and what to do about it. */
 export async function explainStaleRecord(
   ocp: OcpClient,
-  move: ClusterSpec,
+  clusterSpec: ClusterSpec,
   failure: Failure,
 ): Promise<Failure> {
   if (failure.kind !== 'record-exists') return failure;
   const record = (await ocp.listClusters()).find(
-    // The record may have lost its cluster id: then it has 0.
+    // A stale record may have lost its cluster ID, in which case OCP reports 0.
     ({ name, obClusterId, status }) =>
-      name === move.name && [0, move.obClusterId].includes(obClusterId) && status in STALE_RECORD_LABELS,
+      name === clusterSpec.name &&
+      [0, clusterSpec.obClusterId].includes(obClusterId) &&
+      status in STALE_RECORD_LABELS,
   );
   if (record === undefined) return failure;
-  const proxies = isMovedOut(record) ? (listLinkedProxies([move]) ?? []) : [];
+  const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
   const advice =
     proxies.length === 0
       ? `Delete the record (the database stays): OCP ${ocp.name}, Clusters.`
@@ -120,7 +140,7 @@ export async function explainStaleRecord(
   return {
     ...failure,
     ocp: ocp.name,
-    message: `OCP ${ocp.name} still has ${getClusterKey(move)} as ${STALE_RECORD_LABELS[record.status]}. ${advice}`,
+    message: `OCP ${ocp.name} still has ${getClusterKey(clusterSpec)} as ${STALE_RECORD_LABELS[record.status]}. ${advice}`,
   };
 }
 
@@ -129,62 +149,65 @@ const STALE_RECORD_LABELS: Readonly<Record<string, string>> = {
   TAKINGOVER: 'Taking Over',
 };
 
-/** If OCP refuses the precheck, that counts as "not valid". Gives the fault when no answer came. */
+/** Calls the precheck. A rejection becomes an invalid result, and an error with an unknown outcome is returned. */
 async function fetchPrecheckResult(
   ocp: OcpClient,
-  order: TakeoverParams,
+  params: TakeoverParams,
 ): Promise<PrecheckResult | OcpError> {
   try {
-    return await ocp.precheckTakeover(order);
+    return await ocp.precheckTakeover(params);
   } catch (error) {
     if (!(error instanceof OcpError) || error.nextTryMs !== undefined) throw error;
     return error.unanswered ? error : { valid: false, objections: [error.failure], unknownHosts: [] };
   }
 }
 
-/** OCP takes one credential and one port for all hosts that it does not know. */
+/**
+ * Builds the settings for the hosts that OCP must add. It accepts only one SSH credential and port for all of
+ * them.
+ */
 function resolveNewHostParams(
   ocp: string,
-  move: ClusterSpec,
+  clusterSpec: ClusterSpec,
   { unknownHosts }: PrecheckResult,
   { hosts = {} }: RequestSecrets,
 ): TakeoverParams['newHosts'] | Failure {
   if (unknownHosts.length === 0) return undefined;
-  const { credentialId, hostTypeId: typeId } = hosts[ocp] ?? {};
-  const unknown = listSpecHosts(move).filter(({ address }) => unknownHosts.includes(address));
-  const [sshPort = 22, ...others] = new Set(unknown.map((host) => host.sshPort));
+  const { credentialId, hostTypeId } = hosts[ocp] ?? {};
+  const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
+  const [sshPort = 22, ...otherPorts] = new Set(newHosts.map((host) => host.sshPort));
   const names = unknownHosts.join(', ');
   if (credentialId === undefined)
     return { message: `it needs an SSH credential for ${names}.`, kind: 'wrong-ssh-credential' };
-  if (typeId === undefined)
+  if (hostTypeId === undefined)
     return { message: `it has no host type for ${names}. Make one there: Hosts, Host Types.` };
-  if (others.length > 0)
+  if (otherPorts.length > 0)
     return { message: `its hosts have different SSH ports. Add ${names} as hosts there first.` };
-  return { credentialId, typeId, sshPort };
+  return { credentialId, typeId: hostTypeId, sshPort };
 }
 
 function findPrecheckFailure(
-  move: ClusterSpec,
+  clusterSpec: ClusterSpec,
   { valid, objections, cluster }: PrecheckResult,
   stage: PrecheckStage,
 ): Failure | undefined {
-  if (cluster !== undefined && getClusterKey(cluster) !== getClusterKey(move))
+  if (cluster !== undefined && getClusterKey(cluster) !== getClusterKey(clusterSpec))
     return { message: `another cluster answers there, ${getClusterKey(cluster)}.` };
   if (valid)
     return cluster === undefined ? { message: 'it does not say which cluster answers there.' } : undefined;
-  const reasons = objections.filter((objection) => !isWaived(objection, move, stage));
+  const reasons = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
   const [first = { message: 'it does not say why.' }] = reasons;
   if (reasons.length === 0 && objections.length > 0) return undefined;
-  const words = reasons.map(({ message }) => message);
+  const messages = reasons.map(({ message }) => message);
   const advice = reasons.some(({ kind }) => kind === 'idc-mismatch') ? [IDC_MISMATCH_ADVICE] : [];
-  return { ...first, message: [...words, ...advice].join(' ') || first.message };
+  return { ...first, message: [...messages, ...advice].join(' ') || first.message };
 }
 
 /** Whether the next steps resolve this objection. Once the cluster has moved out, a guess is not enough. */
-function isWaived({ kind, certainty }: Failure, move: ClusterSpec, stage: PrecheckStage): boolean {
+function isWaived({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage: PrecheckStage): boolean {
   if (stage.kind === 'before-takeover') return false;
   if (stage.kind === 'before-abort') return kind === 'still-managed' && certainty === 'definite';
-  const followsPrimary = move.type === 'STANDBY' && stage.clusterCount > 1;
+  const followsPrimary = clusterSpec.type === 'STANDBY' && stage.clusterCount > 1;
   return kind === 'still-managed' || (kind === 'primary-first' && followsPrimary);
 }
 
@@ -196,46 +219,55 @@ function findMissingPassword(
   key: string,
   isProxied: boolean,
 ): FailedCheck | undefined {
-  const again = (user: string) => `The password of ${user} is needed again.`;
+  const formatMessage = (user: string) => `The password of ${user} is needed again.`;
   if (passwords?.[key] === undefined)
-    return { cannot: { message: again('root@sys'), kind: 'wrong-password' } };
+    return { cannot: { message: formatMessage('root@sys'), kind: 'wrong-password' } };
   if (isProxied && proxyro?.[key] === undefined)
-    return { cannot: { message: again('proxyro@sys'), kind: 'wrong-proxyro-password' } };
+    return { cannot: { message: formatMessage('proxyro@sys'), kind: 'wrong-proxyro-password' } };
   return undefined;
 }
 
-/** Runs the precheck with the secrets that are sealed for the request. Deletes only a secret that is definitely wrong. */
+/**
+ * Runs the precheck with a request's stored secrets, and falls back to the password command if a password is
+ * missing or wrong. A stored secret is deleted only if OCP has definitely rejected it.
+ *
+ * @returns The parameters for the takeover, or why it is not possible.
+ */
 export async function precheckWithStoredSecrets(
-  { engine: world, request }: Pick<StepContext, 'engine' | 'request'>,
+  { engine, request }: Pick<StepContext, 'engine' | 'request'>,
   ocp: OcpClient,
-  move: ClusterSpec,
+  clusterSpec: ClusterSpec,
   stage?: PrecheckStage,
 ): Promise<TakeoverParams | FailedCheck> {
-  const key = getClusterKey(move);
+  const key = getClusterKey(clusterSpec);
   const { spec } = request;
-  const known = await loadRequestSecrets(world.secretStore, request.id);
-  const missing = findMissingPassword(known, key, spec.proxied?.includes(key) === true);
+  const stored = await loadRequestSecrets(engine.secretStore, request.id);
+  const missing = findMissingPassword(stored, key, spec.proxied?.includes(key) === true);
   const check = async (secrets: RequestSecrets) => {
-    const result = await runPrecheck(ocp, move, secrets, stage);
+    const result = await runPrecheck(ocp, clusterSpec, secrets, stage);
     const sent = { cluster: key, ocp: ocp.name, secrets };
-    if ('cannot' in result) await deleteRejectedSecret(world.secretStore, request.id, sent, result.cannot);
+    if ('cannot' in result) await deleteRejectedSecret(engine.secretStore, request.id, sent, result.cannot);
     return result;
   };
-  const order = missing ?? (await check(known));
-  // Run the password program only if the sealed password is missing or refused. It cannot mend an SSH credential.
-  const isWrong =
-    'cannot' in order && isCredentialFailure(order.cannot) && order.cannot.kind !== 'wrong-ssh-credential';
-  if (!isWrong || world.readPassword === undefined) return order;
+  const firstResult = missing ?? (await check(stored));
+  // The password command runs only for a missing or rejected password. It cannot fix an SSH credential.
+  const isPasswordWrong =
+    'cannot' in firstResult &&
+    isCredentialFailure(firstResult.cannot) &&
+    firstResult.cannot.kind !== 'wrong-ssh-credential';
+  if (!isPasswordWrong || engine.readPassword === undefined) return firstResult;
 
-  const read = await fetchProvidedPasswords(world.readPassword, spec, [move], {});
-  const unread = read.missing[key];
-  if (unread !== undefined) return missing ? { cannot: { ...missing.cannot, ...unread.cannot } } : order;
+  const provided = await fetchProvidedPasswords(engine.readPassword, spec, [clusterSpec], {});
+  const providerFailure = provided.missing[key];
+  if (providerFailure !== undefined)
+    return missing ? { cannot: { ...missing.cannot, ...providerFailure.cannot } } : firstResult;
 
-  const second = await check(mergeSecrets(known, read.secrets));
-  // What another bot token has sealed is not written over.
-  const isLocked =
-    Object.keys(known).length === 0 && (await world.secretStore.listIds()).includes(request.id);
+  const secondResult = await check(mergeSecrets(stored, provided.secrets));
+  // Secrets that were encrypted with another bot token must not be overwritten.
+  const isUndecryptable =
+    Object.keys(stored).length === 0 && (await engine.secretStore.listIds()).includes(request.id);
   // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
-  if (!('cannot' in second || isLocked)) await addSecrets(world.secretStore, request.id, read.secrets);
-  return second;
+  if (!('cannot' in secondResult || isUndecryptable))
+    await addSecrets(engine.secretStore, request.id, provided.secrets);
+  return secondResult;
 }

@@ -1,4 +1,4 @@
-/** Each secret is forgotten after its last use, and none before: until its part has ended, a cluster may have to go back. */
+/** Each secret is deleted after its last use and no earlier: until a migration has ended, it may be rolled back. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EventBody, MigrationEvent, RequestSpec } from '../../../src/domain/request/events.ts';
 import {
@@ -20,11 +20,11 @@ import {
 import { createMemoryBackend } from '../../support/memory-backend.ts';
 
 const LOYALTY = 'loyalty:1001';
-const both = <T>(one: T) => ({ [PAYMENTS]: one, [LOYALTY]: one });
+const forBothClusters = <T>(value: T) => ({ [PAYMENTS]: value, [LOYALTY]: value });
 const ALL: RequestSecrets = {
   key: 'Correct-Horse-7-Battery',
-  passwords: both('of root'),
-  proxyro: both('of proxyro'),
+  passwords: forBothClusters('of root'),
+  proxyro: forBothClusters('of proxyro'),
   hosts: { sh: { credentialId: 7, hostTypeId: 1 } },
 };
 
@@ -35,56 +35,61 @@ beforeEach(() => {
 
 const approved: EventBody = { type: 'approved' };
 const delivered: MigrationEvent = { type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.age' };
-const left: readonly MigrationEvent[] = [delivered, ...MOVE_OUT_EVENTS];
-const stopped: MigrationEvent = { type: 'stalled', reason: 'rejected' };
-const taken: readonly MigrationEvent[] = [...left, ...TAKEOVER_EVENTS];
-const arrived: MigrationEvent = { type: 'ended', outcome: 'migrated' };
+const movedOut: readonly MigrationEvent[] = [delivered, ...MOVE_OUT_EVENTS];
+const stalled: MigrationEvent = { type: 'stalled', reason: 'rejected' };
+const takenOver: readonly MigrationEvent[] = [...movedOut, ...TAKEOVER_EVENTS];
+const migrated: MigrationEvent = { type: 'ended', outcome: 'migrated' };
 
-const alone: Partial<RequestSpec> = { target: undefined };
+const withoutTarget: Partial<RequestSpec> = { target: undefined };
 
 describe.each<[string, EventBody[], Partial<RequestSpec>, string]>([
-  ['people vote', [], {}, 'key passwords proxyro hosts'],
+  ['the request awaits approval', [], {}, 'key passwords proxyro hosts'],
   [
-    'its credentials are delivered',
+    'the credentials are delivered',
     [approved, ...inFirstMigration(delivered)],
     {},
     'passwords proxyro hosts',
   ],
-  ['it is between two OCPs', [approved, ...inFirstMigration(...left)], {}, 'passwords proxyro hosts'],
+  ['the cluster is unmanaged', [approved, ...inFirstMigration(...movedOut)], {}, 'passwords proxyro hosts'],
   [
-    'the new OCP has refused it',
-    [approved, ...inFirstMigration(...left, stopped)],
+    'the target has rejected the takeover',
+    [approved, ...inFirstMigration(...movedOut, stalled)],
     {},
     'passwords proxyro hosts',
   ],
-  ['the new OCP has it', [approved, ...inFirstMigration(...taken)], {}, 'passwords proxyro hosts'],
-  ['it has arrived', [approved, ...inFirstMigration(...taken, arrived)], {}, ''],
-  ['it was cancelled', [{ type: 'closed', outcome: 'canceled' }], {}, ''],
   [
-    'it has moved out alone',
-    [approved, ...inFirstMigration(...left, { type: 'ended', outcome: 'moved-out' })],
-    alone,
+    'the target has taken the cluster over',
+    [approved, ...inFirstMigration(...takenOver)],
+    {},
+    'passwords proxyro hosts',
+  ],
+  ['the cluster is migrated', [approved, ...inFirstMigration(...takenOver, migrated)], {}, ''],
+  ['the request is canceled', [{ type: 'closed', outcome: 'canceled' }], {}, ''],
+  [
+    'the cluster has moved out without a target',
+    [approved, ...inFirstMigration(...movedOut, { type: 'ended', outcome: 'moved-out' })],
+    withoutTarget,
     '',
   ],
-])('%s', (_, events, change, expected) => {
-  it(`needs: ${expected}`, async () => {
+])('deleteUnneededSecrets when %s', (_, events, specOverrides, expected) => {
+  it(`keeps ${expected || 'nothing'}`, async () => {
     await addSecrets(secretStore, 'MO-7K3F2A', ALL);
-    const request = buildRequest(events, change);
+    const request = buildRequest(events, specOverrides);
     await deleteUnneededSecrets(secretStore, request);
-    const known = await loadRequestSecrets(secretStore, request.id);
-    const kept = Object.entries(known).filter(([, one]) => Object.keys(one ?? {}).length > 0);
-    expect(kept.map(([name]) => name).join(' ')).toBe(expected);
-    expect(JSON.stringify(known)).not.toContain(LOYALTY);
+    const stored = await loadRequestSecrets(secretStore, request.id);
+    const remaining = Object.entries(stored).filter(([, value]) => Object.keys(value ?? {}).length > 0);
+    expect(remaining.map(([name]) => name).join(' ')).toBe(expected);
+    expect(JSON.stringify(stored)).not.toContain(LOYALTY);
   });
 });
 
-it('of two parts the second one keeps its own, and the key', async () => {
+it('keeps the key and the passwords of the second migration after the first has ended', async () => {
   await addSecrets(secretStore, 'MO-7K3F2A', ALL);
   await deleteUnneededSecrets(
     secretStore,
-    buildRequest([approved, ...inFirstMigration(...taken, arrived)], TWO_MIGRATIONS),
+    buildRequest([approved, ...inFirstMigration(...takenOver, migrated)], TWO_MIGRATIONS),
   );
   const { key, passwords, proxyro } = await loadRequestSecrets(secretStore, 'MO-7K3F2A');
   expect(key).toBe(ALL.key);
-  for (const one of [passwords, proxyro]) expect(Object.keys(one ?? {})).toEqual([LOYALTY]);
+  for (const value of [passwords, proxyro]) expect(Object.keys(value ?? {})).toEqual([LOYALTY]);
 });
