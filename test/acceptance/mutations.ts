@@ -41,8 +41,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       'The target takes a cluster over only after its online hosts were deleted from the source, or after an operator has overridden that',
-    file: 'domain/migration/state-machine.ts',
-    search: '(hosts === undefined || getRemainingHosts(sight).some(isBlockingHost))',
+    file: 'domain/migration/guards.ts',
+    search: '(hosts === undefined || getRemainingHosts(input).some(isBlockingHost))',
     replacement: 'false',
   },
   {
@@ -74,8 +74,9 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: 'A standby moves out before its primary, even if another OCP manages the standby',
     file: 'domain/cluster/preflight.ts',
-    search: 'const there = listManagedClusters(listings)',
-    replacement: 'const there = listManagedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
+    search: 'const managedStandbys = listManagedClusters(listings)',
+    replacement:
+      'const managedStandbys = listManagedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
   },
   {
     title:

@@ -22,13 +22,13 @@ import {
 import {
   createMigrationState,
   findCompetingOcp,
-  foldMigration,
   isStalledOnHosts,
   listClustersForHostCheck,
   type MigrationState,
   mayHaveLeftSource,
   needsPasswords,
 } from '../../src/domain/migration/migration.ts';
+import { foldMigration } from '../../src/domain/migration/migration-fold.ts';
 import { decideNextStep, TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
 import type {
   ClusterLocations,

@@ -1,6 +1,7 @@
 /** A model of a request with several migrations, which an operator may pause, resume or cancel at any time. */
 
-import { foldMigration, mayHaveLeftSource } from '../../src/domain/migration/migration.ts';
+import { mayHaveLeftSource } from '../../src/domain/migration/migration.ts';
+import { foldMigration } from '../../src/domain/migration/migration-fold.ts';
 import {
   endWaitingIfClosed,
   type MigrationSequence,

@@ -1,36 +1,39 @@
-/** docs/state-machine.md is the table of the program, printed. `npx vitest run -u state-machine` prints it again. */
+/**
+ * Generates docs/state-machine.md from the transition table. Update it with `npx vitest run -u
+ * state-machine-docs`.
+ */
 import { expect, it } from 'vitest';
 import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
 
-const CALLS = {
-  any: 'Always first',
-  sent: 'A call is open, and its answer is missing',
-  task: 'A call is open, and Moveout follows its task',
-  succeeded: 'A call is open, and Moveout has noted its success',
-  none: 'No call is open',
+const SECTION_TITLES = {
+  any: 'In every state',
+  sent: 'An operation was sent, and its response is missing',
+  task: 'An operation has an OCP task',
+  succeeded: 'An operation has succeeded and awaits confirmation',
+  none: 'No operation is open',
 };
 
-const INTRO = `# How it moves
+const INTRO = `# The migration state machine
 
-A move is two calls: the old OCP moves the cluster out, then the new OCP takes it over. Each call starts a task in that OCP. A primary and
-its standbys move together: "all" and "one" mean these clusters.
+A migration consists of two operations: the source OCP moves the cluster out, and the target OCP takes it over. Each operation starts a task
+in that OCP. A primary and its standbys form one migration.
 
-Once a move is approved and its time has come, Moveout asks the OCPs again and again what they have. It reads the first table, then the one
-whose heading fits, and does what the first true row says. If none is true, it waits. If an OCP refuses a call, Moveout closes the call, stops,
-and asks a person. If no cluster has left yet, it also tries again by itself for two hours.
+Once a migration is approved and due, Moveout polls the OCPs. It evaluates the first table below, then the table for the current state, and
+applies the first transition whose condition holds. If none holds, it waits. If an OCP rejects an operation, Moveout closes the operation,
+stalls and asks an operator. If no cluster has moved out yet, it also retries automatically for two hours.
 
-- **Looks again**: for five minutes, or two minutes while a cluster is in no OCP.
-- **Stops**: it tells people in Slack, and goes on reading the tables.
+- **Rechecks**: Moveout keeps polling for five minutes, or for two minutes while a cluster is unmanaged.
+- **Stalls**: Moveout reports the problem in Slack and keeps evaluating the tables.
 
-This page is printed from \`src/domain/migration/state-machine.ts\`. When Moveout does something, the log names the row under \`next step\`.
+This page is generated from \`src/domain/migration/state-machine.ts\`. Moveout logs each transition that it applies, except those that wait.
 `;
 
-it('docs/state-machine.md has every row of the table', async () => {
-  const parts = Object.entries(CALLS).map(([call, title]) => {
-    const rows = TRANSITIONS.filter(([of]) => of === call).map(
-      ([, sees, , { says }]) => `| ${sees} | ${says} |`,
+it('docs/state-machine.md lists every transition', async () => {
+  const sections = Object.entries(SECTION_TITLES).map(([state, title]) => {
+    const rows = TRANSITIONS.filter(([operationState]) => operationState === state).map(
+      ([, condition, , { description }]) => `| ${condition} | ${description} |`,
     );
-    return [`## ${title}`, '', '| Moveout sees | and then it |', '| --- | --- |', ...rows, ''].join('\n');
+    return [`## ${title}`, '', '| When | Moveout |', '| --- | --- |', ...rows, ''].join('\n');
   });
-  await expect([INTRO, ...parts].join('\n')).toMatchFileSnapshot('../../docs/state-machine.md');
+  await expect([INTRO, ...sections].join('\n')).toMatchFileSnapshot('../../docs/state-machine.md');
 });

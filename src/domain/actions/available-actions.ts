@@ -1,4 +1,4 @@
-/** Which buttons a request has now. Who may press them is in who-may.ts. */
+/** Decides which actions a request currently offers. `permissions.ts` decides who may use them. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import { type FailedSubtask, isCredentialFailure } from '../migration/failure.ts';
@@ -14,117 +14,150 @@ import { isCanaryPending } from '../request/canary.ts';
 import type { ClusterLocation, ClusterLocations, RecoveryAction } from '../request/events.ts';
 import { findActiveMigration, hasEnded, type MigrationRequest } from '../request/request.ts';
 
-/** In the order in which a card has them. */
+/** All actions, in the order of their buttons on the card. */
 export const ACTION_KINDS = [
   'approve',
   'reject',
   'retry',
   'roll-back',
   'roll-forward',
-  /** OCP leaves out the steps that failed. */
+  /** Skips the failed subtasks. */
   'skip',
-  /** Those that could not begin are tried again. */
+  /** Retries the blocked migrations. */
   'retry-blocked',
   'resume',
   'pause',
-  /** What has not left stays where it is. */
+  /** Cancels the migrations that have not started. */
   'cancel',
   'hand-off',
 ] as const;
+/** Something that a user can do with a request. */
 export type ActionKind = (typeof ACTION_KINDS)[number];
 
-/** `places`: where the clusters of the part that is on its way were last seen. */
+/**
+ * Lists the actions that a request currently offers.
+ *
+ * @param locations Where the clusters of the active migration were last observed.
+ */
 export function getAvailableActions(
   request: MigrationRequest,
-  places?: ClusterLocations,
+  locations?: ClusterLocations,
 ): readonly ActionKind[] {
   const { migrations, isApproved, isClosed, isPaused } = request;
-  const part = findActiveMigration(request);
-  const ways = part === undefined ? [] : listRecoveryActions(part, places);
-  const isVote = !isApproved && !isClosed;
-  const isAnyWaiting = migrations.some(isPending);
-  const can: Readonly<Record<ActionKind, boolean>> = {
-    approve: isVote,
-    reject: isVote,
-    retry: ways.includes('retry'),
-    'roll-back': ways.includes('roll-back') && !isMoveOutIrreversible(part),
-    'roll-forward': ways.includes('roll-forward'),
-    skip: part !== undefined && listSkippableSubtasks(part).length > 0,
+  const migration = findActiveMigration(request);
+  const recoveryActions = migration === undefined ? [] : listRecoveryActions(migration, locations);
+  const isAwaitingApproval = !isApproved && !isClosed;
+  const hasPendingMigration = migrations.some(isPending);
+  const isAvailable: Readonly<Record<ActionKind, boolean>> = {
+    approve: isAwaitingApproval,
+    reject: isAwaitingApproval,
+    retry: recoveryActions.includes('retry'),
+    'roll-back': recoveryActions.includes('roll-back') && !isMoveOutIrreversible(migration),
+    'roll-forward': recoveryActions.includes('roll-forward'),
+    skip: migration !== undefined && listSkippableSubtasks(migration).length > 0,
     'retry-blocked': listBlockedIndexes(request).length > 0,
-    resume: isAnyWaiting && isPaused && part === undefined,
-    pause: isAnyWaiting && !isPaused && !isCanaryPending(request) && part !== undefined,
-    cancel: isAnyWaiting,
-    'hand-off': part !== undefined,
+    resume: hasPendingMigration && isPaused && migration === undefined,
+    pause: hasPendingMigration && !isPaused && !isCanaryPending(request) && migration !== undefined,
+    cancel: hasPendingMigration,
+    'hand-off': migration !== undefined,
   };
-  return hasEnded(request) ? [] : ACTION_KINDS.filter((kind) => can[kind]);
+  return hasEnded(request) ? [] : ACTION_KINDS.filter((kind) => isAvailable[kind]);
 }
 
-/** What can be done about a part that has stopped. Finish by Hand is always there. */
+/**
+ * Lists the recovery actions for a stalled migration. A hand-off is always possible and is not included.
+ *
+ * @param locations Observed locations, which override the recorded ones unless they are `unknown`.
+ */
 export function listRecoveryActions(
-  part: MigrationState,
-  places: ClusterLocations = {},
+  migration: MigrationState,
+  locations: ClusterLocations = {},
 ): readonly RecoveryAction[] {
-  const { operation, stallReason, destination, clusters, knownLocations } = part;
-  const seen = Object.entries(places).filter(([, place]) => place !== 'unknown');
-  const placesNow = { ...knownLocations, ...Object.fromEntries(seen) };
-  const isAny = (place: ClusterLocation) => clusters.some((cluster) => placesNow[cluster] === place);
-  if (stallReason === undefined || stallReason === 'managed-twice' || isAny('both') || isAny('other'))
+  const { operation, stallReason, destination, clusters, knownLocations } = migration;
+  const observed = Object.entries(locations).filter(([, location]) => location !== 'unknown');
+  const currentLocations = { ...knownLocations, ...Object.fromEntries(observed) };
+  const hasClusterLocated = (location: ClusterLocation) =>
+    clusters.some((cluster) => currentLocations[cluster] === location);
+  if (
+    stallReason === undefined ||
+    stallReason === 'managed-twice' ||
+    hasClusterLocated('both') ||
+    hasClusterLocated('other')
+  )
     return [];
-  const isLeaving = operation.kind !== 'none' && operation.intent.kind === 'move-out';
-  const isTaken = operation.kind !== 'none' && isTakenOverByOther(operation.intent, placesNow);
-  const can: Readonly<Record<RecoveryAction, boolean>> = {
-    // Not for one that left and is still listed: the list may be late.
-    retry: !isTaken && !(operation.kind === 'succeeded' && isLeaving),
-    // Not if a cluster may have arrived in the new OCP: then both would have it.
+  const isMovingOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
+  const isSuperseded = operation.kind !== 'none' && isTakenOverByOther(operation.intent, currentLocations);
+  const isAvailable: Readonly<Record<RecoveryAction, boolean>> = {
+    // A cluster that is still listed after a successful move-out is not retried, because the list may be stale.
+    retry: !isSuperseded && !(operation.kind === 'succeeded' && isMovingOut),
+    // If a cluster may have reached the target, a rollback would leave it managed by both OCPs.
     'roll-back':
       destination !== 'source' &&
-      mayHaveLeftSource(part) &&
-      !isAny('target') &&
+      mayHaveLeftSource(migration) &&
+      !hasClusterLocated('target') &&
       operation.kind !== 'succeeded',
-    // Also if the old OCP has stopped answering during the move-out: the person goes on without it.
+    // An operator may also continue without a source that became unreachable during the move-out.
     'roll-forward':
       (destination === 'source' && operation.kind !== 'succeeded') ||
-      (isLeaving && stallReason === 'unreachable'),
+      (isMovingOut && stallReason === 'unreachable'),
   };
-  return (['retry', 'roll-back', 'roll-forward'] as const).filter((way) => can[way]);
+  return (['retry', 'roll-back', 'roll-forward'] as const).filter((action) => isAvailable[action]);
 }
 
-/** There is no way back from a move-out that OCP cannot roll back. A take-over can be aborted instead. */
-function isMoveOutIrreversible(part?: Migration): boolean {
-  const isFinal = part?.history.stall?.task?.prohibitRollback === true;
-  return isFinal && part.operation.kind === 'task' && part.operation.intent.kind === 'move-out';
+/** Whether OCP prohibits rolling back the failed move-out. A takeover can be aborted instead. */
+function isMoveOutIrreversible(migration?: Migration): boolean {
+  const isRollbackProhibited = migration?.history.stall?.task?.prohibitRollback === true;
+  return (
+    isRollbackProhibited &&
+    migration.operation.kind === 'task' &&
+    migration.operation.intent.kind === 'move-out'
+  );
 }
 
-/** The parts that could not begin. The others go on without them. */
+/** Lists the indexes of the migrations that could not start. The others continue without them. */
 export function listBlockedIndexes({ migrations }: Pick<MigrationRequest, 'migrations'>): readonly number[] {
-  return migrations.flatMap((part, at) => (isPending(part) && part.stallReason !== undefined ? [at] : []));
+  return migrations.flatMap((migration, index) =>
+    isPending(migration) && migration.stallReason !== undefined ? [index] : [],
+  );
 }
 
+/** Lists the failed subtasks that OCP allows to be skipped. Empty unless the migration stalled on a task. */
 export function listSkippableSubtasks({ stallReason, history }: Migration): readonly FailedSubtask[] {
   const subtasks = stallReason === 'task-failed' ? (history.stall?.task?.subtasks ?? []) : [];
   return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
 }
 
-/** The OCP that may need new answers before it takes clusters over, and these clusters. Undefined if there is none. */
+/**
+ * Finds the takeover that an action leads to, if the user may have to enter credentials for it again.
+ *
+ * @returns The OCP's role and the clusters that it would take over; `undefined` if no input can be needed.
+ */
 export function findTakeoverNeedingInput(kind: ActionKind, request: MigrationRequest) {
   if (kind === 'retry-blocked') {
-    const held = listBlockedIndexes(request).flatMap((at) => request.migrations[at] ?? []);
-    const wrong = held.filter(({ history }) => isCredentialFailure(history.stall?.failure));
-    if (wrong.length === 0) return undefined;
-    return { side: 'target' as const, clusterSpecs: wrong.flatMap(({ clusterSpecs }) => clusterSpecs) };
+    const blocked = listBlockedIndexes(request).flatMap((index) => request.migrations[index] ?? []);
+    const withBadCredentials = blocked.filter(({ history }) => isCredentialFailure(history.stall?.failure));
+    if (withBadCredentials.length === 0) return undefined;
+    return {
+      side: 'target' as const,
+      clusterSpecs: withBadCredentials.flatMap(({ clusterSpecs }) => clusterSpecs),
+    };
   }
-  const part = findActiveMigration(request);
-  if (part === undefined || !Object.values(part.knownLocations).includes('none')) return undefined;
-  const goals: Partial<Record<ActionKind, Migration['destination']>> = {
+  const migration = findActiveMigration(request);
+  if (migration === undefined || !Object.values(migration.knownLocations).includes('none')) return undefined;
+  const destinationByAction: Partial<Record<ActionKind, Migration['destination']>> = {
     // Retry continues a failed task, which needs no passwords, and Take Over Anyway follows no rejection.
-    ...(part.operation.kind === 'task' || isStalledOnHosts(part) ? {} : { retry: part.destination }),
+    ...(migration.operation.kind === 'task' || isStalledOnHosts(migration)
+      ? {}
+      : { retry: migration.destination }),
     'roll-back': 'source',
-    'roll-forward': part.approvedDestination,
+    'roll-forward': migration.approvedDestination,
   };
-  const side = goals[kind] ?? 'none';
-  if (side === 'none') return undefined;
+  const destination = destinationByAction[kind] ?? 'none';
+  if (destination === 'none') return undefined;
   return {
-    side,
-    clusterSpecs: part.clusterSpecs.filter((move) => part.knownLocations[getClusterKey(move)] !== side),
+    side: destination,
+    clusterSpecs: migration.clusterSpecs.filter(
+      (cluster) => migration.knownLocations[getClusterKey(cluster)] !== destination,
+    ),
   };
 }

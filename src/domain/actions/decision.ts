@@ -1,4 +1,4 @@
-/** Decides what a click on a button leads to: events to store, or a refusal. */
+/** Decides the result of a user's action: events to store, or a denial. */
 
 import { isPending } from '../migration/migration.ts';
 import type { ClusterLocations, EventBody, RecoveryAction, RequestSpec } from '../request/events.ts';
@@ -11,29 +11,31 @@ import {
 } from './available-actions.ts';
 import { type Actor, checkPermission } from './permissions.ts';
 
+/** An action that a user submitted, with what they had been shown at the time. */
 export interface ActionInput {
   readonly kind: ActionKind;
-  /** The terms that the person read before approving. */
+  /** The spec that the user read before approving. */
   readonly spec?: RequestSpec | undefined;
-  /** What {@link createVersionToken} gave when the card was shown. */
+  /** The result of {@link createVersionToken} when the card was rendered. */
   readonly versionToken: string;
   readonly reason?: string | undefined;
-  /** The OCPs that the question named as silent: each may already have the cluster. */
+  /** The unreachable OCPs that the confirmation modal warned about. Each may already manage the cluster. */
   readonly unreachableOcps?: readonly string[] | undefined;
 }
 
-/** Where the clusters of a part are now, in the order in which they would leave now. */
+/** A fresh observation of a migration's clusters. `clusters` is in the current move-out order. */
 export interface CurrentLocations {
   readonly locations: ClusterLocations;
   readonly clusters: readonly string[];
-  /** An OCP says what nobody expected, and has said so for less than a minute. */
+  /** Whether the observation is unexpected and has lasted less than a minute. */
   readonly isUnconfirmed?: boolean;
-  /** The OCPs that may have a cluster by now, and do not answer. */
+  /** The unreachable OCPs that may manage one of the clusters by now. */
   readonly unreachableOcps?: readonly string[];
-  /** The OCP of the last call is one of them. */
+  /** Whether the OCP of the open operation is among them. */
   readonly isOperationOcpUnreachable?: boolean;
 }
 
+/** Why an action was denied. */
 export type Denial =
   | NonNullable<ReturnType<typeof checkPermission>>
   | 'stale-card'
@@ -43,59 +45,69 @@ export type Denial =
   | 'requester-unknown'
   | 'action-unavailable';
 
+/** The events that an action produces, or the reason why it is denied. */
 export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly refusal: Denial };
 
-/** What a button carries: the failures shown with it, and the parts that waited. If these have changed, the click is refused. */
+/**
+ * Creates the token that a button carries. It encodes which migrations are stalled or pending, and the latest
+ * failure. A click is denied if the token has changed since.
+ */
 export function createVersionToken({ migrations }: MigrationRequest, kind: ActionKind): string {
-  // Two people may vote at the same time.
+  // Approvers may decide at the same time without invalidating each other's cards.
   if (kind === 'approve' || kind === 'reject') return '';
-  // One letter a part, since Slack allows 150 characters.
-  const states = migrations.map((part) => {
-    if (part.stallReason !== undefined) return 'h';
-    return isPending(part) ? 'w' : '-';
+  // Each migration gets one character, because Slack allows only 150.
+  const states = migrations.map((migration) => {
+    if (migration.stallReason !== undefined) return 'h';
+    return isPending(migration) ? 'w' : '-';
   });
-  const failures = migrations.flatMap(({ stallReason, history }) =>
+  const failureSeqs = migrations.flatMap(({ stallReason, history }) =>
     stallReason === undefined ? [] : (history.stall?.seq ?? []),
   );
-  return [...states, Math.max(0, ...failures)].join('');
+  return [...states, Math.max(0, ...failureSeqs)].join('');
 }
 
-/** `now`: what was just read of each part that the action is about. */
+/**
+ * Checks an action against the user's permissions and the request's current state.
+ *
+ * @param observations A fresh observation of each migration that the action affects, by index.
+ */
 export function decideAction(
   request: MigrationRequest,
   action: ActionInput,
-  person: Actor,
-  now: ReadonlyMap<number, CurrentLocations>,
+  actor: Actor,
+  observations: ReadonlyMap<number, CurrentLocations>,
 ): ActionDecision {
   const { kind, versionToken, reason = '', spec = request.spec } = action;
-  const { locations, unreachableOcps = [] } = now.get(findActiveMigrationIndex(request) ?? -1) ?? {};
-  const refuse = (refusal: Denial) => ({ refusal });
-  const notAllowed = checkPermission(request.spec.requester, kind, person);
-  if (notAllowed !== undefined) return refuse(notAllowed);
-  const isUnasked = unreachableOcps.some((ocp) => action.unreachableOcps?.includes(ocp) !== true);
-  const isOther = JSON.stringify(spec) !== JSON.stringify(request.spec);
-  if (isUnasked || isOther || versionToken !== createVersionToken(request, kind)) return refuse('stale-card');
-  if ([...now.values()].some(({ isUnconfirmed }) => isUnconfirmed)) return refuse('observation-unconfirmed');
+  const { locations, unreachableOcps = [] } = observations.get(findActiveMigrationIndex(request) ?? -1) ?? {};
+  const deny = (refusal: Denial) => ({ refusal });
+  const permissionDenial = checkPermission(request.spec.requester, kind, actor);
+  if (permissionDenial !== undefined) return deny(permissionDenial);
+  const hasUnacknowledgedOcp = unreachableOcps.some((ocp) => action.unreachableOcps?.includes(ocp) !== true);
+  const hasSpecChanged = JSON.stringify(spec) !== JSON.stringify(request.spec);
+  if (hasUnacknowledgedOcp || hasSpecChanged || versionToken !== createVersionToken(request, kind))
+    return deny('stale-card');
+  if ([...observations.values()].some(({ isUnconfirmed }) => isUnconfirmed))
+    return deny('observation-unconfirmed');
   // Slack may deliver a click twice.
-  if (kind === 'approve' && hasApproved(request, person.id)) return { events: [] };
-  if (!getAvailableActions(request, locations).includes(kind)) return refuse('action-unavailable');
-  if (kind === 'reject' && reason.trim() === '') return refuse('reason-missing');
-  return { events: toActionEvents(request, action, now) };
+  if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
+  if (!getAvailableActions(request, locations).includes(kind)) return deny('action-unavailable');
+  if (kind === 'reject' && reason.trim() === '') return deny('reason-missing');
+  return { events: toActionEvents(request, action, observations) };
 }
 
 function toActionEvents(
   request: MigrationRequest,
   { kind, reason = '' }: ActionInput,
-  now: ReadonlyMap<number, CurrentLocations>,
+  observations: ReadonlyMap<number, CurrentLocations>,
 ): EventBody[] {
-  const at = findActiveMigrationIndex(request) ?? 0;
-  const decided = (migration: number, action: RecoveryAction, skip?: number[]): EventBody => {
+  const activeIndex = findActiveMigrationIndex(request) ?? 0;
+  const toRecoveryEvent = (migration: number, action: RecoveryAction, skip?: number[]): EventBody => {
     const {
       locations = {},
       clusters = request.migrations[migration]?.clusters ?? [],
       isOperationOcpUnreachable,
-    } = now.get(migration) ?? {};
-    const isGivenUp =
+    } = observations.get(migration) ?? {};
+    const abandonment =
       isOperationOcpUnreachable && action !== 'retry' ? ({ isOcpAbandoned: true } as const) : {};
     return {
       migration,
@@ -104,7 +116,7 @@ function toActionEvents(
       locations,
       clusters: [...clusters],
       ...(skip && { skip }),
-      ...isGivenUp,
+      ...abandonment,
     };
   };
   switch (kind) {
@@ -121,14 +133,20 @@ function toActionEvents(
     case 'retry':
     case 'roll-back':
     case 'roll-forward':
-      return [decided(at, kind)];
+      return [toRecoveryEvent(activeIndex, kind)];
     case 'skip': {
-      const part = request.migrations[at];
-      return [decided(at, 'retry', part && listSkippableSubtasks(part).map(({ id }) => id))];
+      const migration = request.migrations[activeIndex];
+      return [
+        toRecoveryEvent(
+          activeIndex,
+          'retry',
+          migration && listSkippableSubtasks(migration).map(({ id }) => id),
+        ),
+      ];
     }
     case 'retry-blocked':
-      return listBlockedIndexes(request).map((part) => decided(part, 'retry'));
+      return listBlockedIndexes(request).map((index) => toRecoveryEvent(index, 'retry'));
     case 'hand-off':
-      return [{ migration: at, type: 'ended', outcome: 'handed-off' }];
+      return [{ migration: activeIndex, type: 'ended', outcome: 'handed-off' }];
   }
 }

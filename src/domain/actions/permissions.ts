@@ -1,21 +1,27 @@
-/** Who may do what. What Slack says of a person is read in slack/users/user-directory.ts. */
+/** The rules for who may do what. `slack/users/user-directory.ts` fetches the facts from Slack. */
 import type { ActionKind } from './available-actions.ts';
 
-/** `member`: of the workspace, and perhaps not of the channel. */
+/**
+ * A role that a user can be checked for. A `member` belongs to the workspace, but not necessarily the
+ * channel.
+ */
 export type UserRole = 'requester' | 'approver' | 'viewer' | 'member';
 
-/** The people and user groups (`S...`) that may do something. */
+/** The Slack user IDs and user group IDs (`S...`) that may hold a role. */
 export interface Allowlist {
   readonly people: readonly string[];
   readonly groups: readonly string[];
 }
 
-/** Why somebody may not; `unknown` when Slack does not say who that is. */
+/** Why a user does not hold a role; `unknown` if Slack could not identify the user. */
 export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | 'unknown';
 
 /** The state of a user's Slack account; `unknown` when Slack did not report it. */
 export type AccountStatus = 'active' | 'deactivated' | 'unknown';
 
+/**
+ * The user who performs an action. `notRequester` and `notApprover` say why they lack that role, if they do.
+ */
 export interface Actor {
   readonly id: string;
   readonly isAdmin: boolean;
@@ -23,33 +29,38 @@ export interface Actor {
   readonly notApprover?: RoleDenial | undefined;
 }
 
-/** What Slack says of one person. Each question is a call, so the rule asks only what it needs. */
+/** Facts about one user. Each method calls Slack, so the rule asks only for what it needs. */
 interface Membership {
   isInChannel(): Promise<boolean>;
   isFullMember(): Promise<boolean>;
   isInGroup(id: string): Promise<boolean>;
 }
 
-/** Requesters and approvers are full members who are in the channel, and on `roster` if there is one. */
+/**
+ * Checks whether a user holds a role. Requesters and approvers must be full members of the workspace, in the
+ * channel, and on the allowlist if there is one.
+ *
+ * @returns Why the user does not hold the role, or `undefined` if they do.
+ */
 export async function checkRoleMembership(
-  person: string,
+  userId: string,
   role: UserRole,
-  roster: Allowlist | undefined,
+  allowlist: Allowlist | undefined,
   membership: Membership,
 ): Promise<RoleDenial | undefined> {
   if (role !== 'member' && !(await membership.isInChannel())) return 'not-in-channel';
   if (role === 'viewer') return undefined;
   if (!(await membership.isFullMember())) return 'not-full-member';
-  if (role === 'member' || roster === undefined || roster.people.includes(person)) return undefined;
-  const inGroups = await Promise.all(roster.groups.map((id) => membership.isInGroup(id)));
+  if (role === 'member' || allowlist === undefined || allowlist.people.includes(userId)) return undefined;
+  const inGroups = await Promise.all(allowlist.groups.map((id) => membership.isInGroup(id)));
   return inGroups.includes(true) ? undefined : 'not-on-allowlist';
 }
 
-/** Why somebody may not press this button of a request. */
-export function checkPermission(requester: string, kind: ActionKind, person: Actor) {
-  const { id, isAdmin, notApprover, notRequester } = person;
+/** Returns why a user may not perform an action on a request, or `undefined` if they may. */
+export function checkPermission(requester: string, kind: ActionKind, actor: Actor) {
+  const { id, isAdmin, notApprover, notRequester } = actor;
   const isOwn = id === requester;
   if (kind === 'approve' || kind === 'reject') return isOwn ? 'own-request' : notApprover;
-  // Everybody who may request or approve counts as on call, so that no cluster stays blocked at night.
+  // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
   return isOwn || isAdmin ? undefined : notApprover && notRequester;
 }

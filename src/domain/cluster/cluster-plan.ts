@@ -1,4 +1,4 @@
-/** Builds the move of a cluster as people approve it: its hosts, its state and the warnings. */
+/** Builds and queries the spec of a cluster: its hosts, status and warnings as the approvers see them. */
 import { classifyHost } from '../hosts/classification.ts';
 import type { ClusterSpec, ExcludedCluster, HostRef, RequestSpec } from '../request/events.ts';
 import { type Cluster, formatHostName, isOffline, type NamedHost, sortHosts } from './cluster.ts';
@@ -34,11 +34,12 @@ export function createClusterSpec(
   };
 }
 
+/** Lists all hosts in a cluster's spec, whether they are retained or deleted. */
 export function listSpecHosts({ retainedHosts, hostsToDelete }: ClusterSpec): readonly HostRef[] {
   return [...retainedHosts, ...hostsToDelete];
 }
 
-/** A name that no other host of the part has. Events name hosts so. */
+/** Returns a name for a host that is unique within its migration. Events identify hosts by this name. */
 export function getUniqueHostName(
   { clusterSpecs }: { readonly clusterSpecs: readonly ClusterSpec[] },
   host: NamedHost,
@@ -46,12 +47,15 @@ export function getUniqueHostName(
   return formatHostName(host, clusterSpecs.flatMap(listSpecHosts));
 }
 
-/** Names of the hosts that were added since the approval. */
-export function listAddedHosts(move: ClusterSpec, { hosts }: Cluster): readonly string[] {
-  const known = listSpecHosts(move).map(({ address }) => address);
-  return hosts.filter(({ address }) => !known.includes(address)).map((host) => formatHostName(host, hosts));
+/** Lists the names of the hosts that were added to a cluster since the request was made. */
+export function listAddedHosts(clusterSpec: ClusterSpec, { hosts }: Cluster): readonly string[] {
+  const knownAddresses = listSpecHosts(clusterSpec).map(({ address }) => address);
+  return hosts
+    .filter(({ address }) => !knownAddresses.includes(address))
+    .map((host) => formatHostName(host, hosts));
 }
 
+/** Marks clusters as excluded for a reason. Returns none if `reason` is `undefined`. */
 export function toExcludedClusters(
   clusters: readonly Omit<ExcludedCluster, 'reason'>[],
   reason: string | undefined,
@@ -60,14 +64,20 @@ export function toExcludedClusters(
   return clusters.map(({ id, name, obClusterId }) => ({ id, name, obClusterId, reason }));
 }
 
-/** The OBProxy clusters by which applications reach it; undefined when OCP did not say. Never those of a standby. */
+/**
+ * Lists the OBProxy clusters linked to these clusters, ignoring standbys; `undefined` if OCP did not report
+ * them.
+ */
 export function listLinkedProxies(clusters: readonly Pick<Cluster, 'type' | 'proxyClusters'>[]) {
   const primaries = clusters.filter(({ type }) => type !== 'STANDBY');
   if (primaries.some(({ proxyClusters }) => proxyClusters === undefined)) return undefined;
   return primaries.flatMap(({ proxyClusters }) => proxyClusters ?? []);
 }
 
-/** Whether the old OCP is to keep the address of the cluster for its OBProxies. Only if one may link to it, never for a standby. */
-export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, today: Cluster) {
-  return today.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && spec.keepClusterInfo;
+/**
+ * Whether the source should keep the cluster's address for its OBProxies. The request must ask for it, an
+ * OBProxy must possibly be linked, and the cluster must not currently be a standby.
+ */
+export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, current: Cluster) {
+  return current.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && spec.keepClusterInfo;
 }

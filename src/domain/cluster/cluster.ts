@@ -1,11 +1,12 @@
-/** The clusters, hosts and tasks of OCP as the rules see them. OCP may add statuses, so these are strings. */
+/** Clusters and hosts as the domain sees them. Statuses are plain strings, because OCP may add new ones. */
 import leven from 'leven';
 import { naturalCollator } from '../../lib/text.ts';
 import type { HostRef } from '../request/events.ts';
 
-/** `name:obClusterId` is the same in every OCP. `id` is the number that the OCP named `ocp` gives the cluster. */
+/** Identifies a cluster. `name:obClusterId` is the same in every OCP, while `id` is specific to `ocp`. */
 export type ClusterIdentity = Pick<ClusterSummary, 'ocp' | 'id' | 'name' | 'obClusterId'>;
 
+/** A cluster as it appears in an OCP's cluster list. */
 export interface ClusterSummary {
   readonly ocp: string;
   readonly id: number;
@@ -17,10 +18,11 @@ export interface ClusterSummary {
   readonly status: string;
   readonly obVersion?: string | undefined;
   readonly standbys: readonly { readonly name: string; readonly obClusterId: number }[];
-  /** Of its servers; empty if OCP's list does not name them. */
+  /** The addresses of its servers; empty if OCP's list does not include them. */
   readonly addresses: readonly string[];
 }
 
+/** Something that runs on a host, such as an `OB_CLUSTER`, an `OB_PROXY` or the `OCP_AGENT`. */
 export interface Service {
   readonly type: string;
   readonly name: string;
@@ -35,19 +37,22 @@ export interface InventoryHost extends Pick<HostRef, 'id' | 'name' | 'address'> 
   readonly services: readonly Service[];
 }
 
+/** One of a cluster's hosts, with its current status and services. */
 export interface Host extends HostRef, InventoryHost {}
 
+/** A cluster with its zones, hosts and linked services. */
 export interface Cluster extends ClusterSummary {
   readonly zones: readonly string[];
   readonly hosts: readonly Host[];
-  /** The OBProxy clusters that link to it; undefined when OCP did not say. */
+  /** The OBProxy clusters linked to the cluster; `undefined` if OCP did not report them. */
   readonly proxyClusters?: readonly string[] | undefined;
   readonly hasArbitration?: boolean | undefined;
 }
 
+/** The statuses in which OCP allows a cluster to move out. */
 export const STABLE_STATUSES = ['RUNNING', 'STOPPED', 'UNAVAILABLE'];
 
-/** OCP moves only such a cluster out. */
+/** Whether the cluster's status allows a move-out. */
 export function hasStableStatus({ status }: Pick<ClusterSummary, 'status'>): boolean {
   return STABLE_STATUSES.includes(status);
 }
@@ -57,38 +62,43 @@ export function isMovedOut({ status }: Pick<ClusterSummary, 'status'>): boolean 
   return status === 'MOVED_OUT';
 }
 
+/** Returns `name:obClusterId`, which identifies a cluster across OCPs. */
 export function getClusterKey(cluster: { readonly name: string; readonly obClusterId: number }): string {
   return `${cluster.name}:${cluster.obClusterId}`;
 }
 
+/** Whether OCP reports the host as offline. */
 export function isOffline(host: Pick<Host, 'status'>): boolean {
   return host.status === 'OFFLINE';
 }
 
-/** All services on the host except the cluster itself and OCP's agent. */
+/** Lists the services on a host other than the cluster itself and OCP's agent. */
 export function listOtherServices(
   host: Pick<Host, 'services'>,
   cluster: Pick<Cluster, 'name' | 'obClusterId'>,
 ) {
-  const isOwn = ({ type, name }: Service) => type === 'OB_CLUSTER' && name === getClusterKey(cluster);
-  return host.services.filter((one) => one.type !== 'OCP_AGENT' && !isOwn(one));
+  const isClusterItself = ({ type, name }: Service) =>
+    type === 'OB_CLUSTER' && name === getClusterKey(cluster);
+  return host.services.filter((service) => service.type !== 'OCP_AGENT' && !isClusterItself(service));
 }
 
+/** Returns a cluster's hosts sorted by zone, then by name. */
 export function sortHosts({ zones, hosts }: Pick<Cluster, 'zones' | 'hosts'>): Host[] {
   return hosts.toSorted(
     (a, b) => zones.indexOf(a.zone) - zones.indexOf(b.zone) || naturalCollator.compare(a.name, b.name),
   );
 }
 
-/** It takes both to tell hosts apart: two may have the same name, and with VPCs the same address. */
+/** The fields that tell hosts apart. Two hosts may share a name or, with VPCs, an address. */
 export type NamedHost = Pick<Host, 'name' | 'address'>;
 
-/** With its address where another host has the same name. */
-export function formatHostName(host: NamedHost, all: readonly NamedHost[]): string {
-  const isUnique = all.every(({ name, address }) => name !== host.name || address === host.address);
+/** Formats a host's name, adding its address if another of the hosts has the same name. */
+export function formatHostName(host: NamedHost, hosts: readonly NamedHost[]): string {
+  const isUnique = hosts.every(({ name, address }) => name !== host.name || address === host.address);
   return isUnique ? host.name : `${host.name} ${host.address}`;
 }
 
+/** An OCP's cluster list, or the reason why it could not be read. */
 export type OcpListing =
   /** `hosts` is read only to classify hosts. */
   | {
@@ -96,26 +106,29 @@ export type OcpListing =
       readonly clusters: readonly ClusterSummary[];
       readonly hosts?: readonly InventoryHost[];
     }
-  /** `unreadable` says why, as sentences. */
+  /** `unreadable` is the user-facing reason. */
   | { readonly ocp: string; readonly unreadable: string };
 
-/** Without those that have left their OCP. */
+/** Lists the clusters of all readable OCPs, except those that have moved out. */
 export function listManagedClusters(listings: readonly OcpListing[]): ClusterSummary[] {
-  const all = listings.flatMap((listing) => ('clusters' in listing ? listing.clusters : []));
-  return all.filter((one) => !isMovedOut(one));
+  const clusters = listings.flatMap((listing) => ('clusters' in listing ? listing.clusters : []));
+  return clusters.filter((cluster) => !isMovedOut(cluster));
 }
 
-/** People type `payments` or `payments:1001`, in any case. */
-export function matchesClusterName(typed: string, cluster: Omit<ClusterIdentity, 'id' | 'ocp'>): boolean {
-  const wanted = typed.toLowerCase();
-  return [cluster.name, getClusterKey(cluster)].some((one) => one.toLowerCase() === wanted);
+/** Whether user input is the cluster's name (`payments`) or key (`payments:1001`), ignoring case. */
+export function matchesClusterName(input: string, cluster: Omit<ClusterIdentity, 'id' | 'ocp'>): boolean {
+  const query = input.toLowerCase();
+  return [cluster.name, getClusterKey(cluster)].some((name) => name.toLowerCase() === query);
 }
 
-export function findSimilarClusters(listings: readonly OcpListing[], typed: string): ClusterSummary[] {
-  const wanted = typed.toLowerCase();
+/** Finds the managed clusters that a mistyped or partial name may refer to. */
+export function findSimilarClusters(listings: readonly OcpListing[], input: string): ClusterSummary[] {
+  const query = input.toLowerCase();
   return listManagedClusters(listings).filter(({ name }) => {
-    const known = name.toLowerCase();
-    return known.includes(wanted) || wanted.includes(known) || leven(known, wanted) <= MAX_EDIT_DISTANCE;
+    const candidate = name.toLowerCase();
+    return (
+      candidate.includes(query) || query.includes(candidate) || leven(candidate, query) <= MAX_EDIT_DISTANCE
+    );
   });
 }
 

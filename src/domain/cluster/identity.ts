@@ -1,4 +1,4 @@
-/** Whether two records are of one cluster: by name, number and the addresses of its servers. */
+/** Decides whether two records describe the same cluster, by its key and its server addresses. */
 
 import type { TrackedCluster } from '../follow-up/cluster-record.ts';
 import type { ClusterSpec } from '../request/events.ts';
@@ -7,18 +7,23 @@ import { listSpecHosts } from './cluster-plan.ts';
 
 type AddressedCluster = Pick<TrackedCluster, 'name' | 'obClusterId' | 'addresses'>;
 
-/** With the names of the hosts, since some OCPs list servers by name. */
-export function listServerAddresses(move: ClusterSpec): readonly string[] {
-  return listSpecHosts(move).flatMap(({ address, name }) => [address, name]);
+/** Lists the addresses and the names of a cluster's hosts, because some OCPs list servers by name. */
+export function listServerAddresses(clusterSpec: ClusterSpec): readonly string[] {
+  return listSpecHosts(clusterSpec).flatMap(({ address, name }) => [address, name]);
 }
 
-/** Whether two records are of the same servers: two OCPs often both have an `obcluster:1`. Undefined when that is not known. */
+/**
+ * Whether two records have the same key and share a server. The key alone is not enough, because two OCPs
+ * often each have an `obcluster:1`.
+ *
+ * @returns `undefined` if the keys match but `other` lists no addresses.
+ */
 export function isSameCluster(
-  one: ClusterSpec | AddressedCluster,
+  cluster: ClusterSpec | AddressedCluster,
   other: AddressedCluster,
 ): boolean | undefined {
-  if (getClusterKey(one) !== getClusterKey(other)) return false;
+  if (getClusterKey(cluster) !== getClusterKey(other)) return false;
   if (other.addresses.length === 0) return undefined;
-  const addresses = 'addresses' in one ? one.addresses : listServerAddresses(one);
+  const addresses = 'addresses' in cluster ? cluster.addresses : listServerAddresses(cluster);
   return addresses.some((address) => other.addresses.includes(address));
 }

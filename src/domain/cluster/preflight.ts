@@ -1,4 +1,4 @@
-/** The rules before a cluster leaves OCP, from the OCP documentation, "Migrate a cluster". */
+/** Moveout's checks before a move-out. They follow "Migrate a cluster" in the OCP documentation. */
 
 import { formatList, formatSortedList } from '../../lib/text.ts';
 import { classifyHost } from '../hosts/classification.ts';
@@ -15,40 +15,45 @@ import {
 } from './cluster.ts';
 import type { Task } from './task.ts';
 
+/** Everything that the preflight checks need to know about a cluster. */
 export interface ClusterFacts {
   readonly cluster: Cluster;
-  /** The task that runs on it or has failed. Read only if the cluster is not at rest. */
+  /** The cluster's running or failed task. It is read only if the cluster's status is not stable. */
   readonly task?: Task | undefined;
-  /** Of every OCP that is configured: a standby may be in any of them. */
+  /** The listings of all configured OCPs, because a standby may be in any of them. */
   readonly listings: readonly OcpListing[];
+  /** Whether the source's version supports move-out options, such as skipping offline hosts. */
   readonly hasMoveOutOptions: boolean;
-  /** It holds the data of its OCP: {@link isOcpsOwn}. */
+  /** Whether the cluster is known to store its OCP's own data. */
   readonly isMetadataCluster?: boolean;
-  /** Whose backup strategies OCP does not report: names of tenants, or for example `the cluster`. */
+  /** The scope keys of the backup strategies that OCP did not report; see `backup-scope.ts`. */
   readonly unreadBackups: readonly string[];
-  /** Its tenants that are the standby of a tenant in another cluster. */
+  /** The cluster's tenants that are standbys of a tenant in another cluster. */
   readonly followers?: readonly string[] | undefined;
 }
 
-/** One sentence for people; names from outside are not escaped in it. */
+/** The result of a check: a blocker or a warning. `text` is user-facing and contains unescaped names. */
 export interface Finding {
   readonly level: 'blocker' | 'warning';
   readonly text: string;
+  /** The standby that must move first, if that is the blocker. */
   readonly standby?: ClusterIdentity | undefined;
-  /** Perhaps true only because an OCP cannot be read now. */
+  /** Set if the finding may be due only to an OCP that cannot be read at the moment. */
   readonly isUnread?: true;
   /** The OCP that could not be read, if it is not the source. */
   readonly unreadableOcp?: string;
 }
 
-/** Where it goes, and with which clusters (by their keys). */
+/** Where a cluster is going, and with which other clusters. */
 export interface MigrationPlan {
+  /** The keys of all clusters in the same migration, including this one. */
   readonly together: readonly string[];
-  /** The others of the same request. */
+  /** The keys of the other clusters in the request. */
   readonly others?: readonly string[];
   readonly target?: string | undefined;
 }
 
+/** Runs all preflight checks for a cluster and returns their blockers and warnings. */
 export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[] {
   if (facts.isMetadataCluster) return [createBlocker(formatMetadataClusterMessage(facts.cluster.ocp))];
   return [
@@ -64,23 +69,23 @@ export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[
   ];
 }
 
-/** Puts the cluster before the text if several go together. */
+/** Prefixes a text with the cluster's key if the migration has several clusters. */
 export function prefixClusterKey(together: readonly unknown[], cluster: Cluster, text: string): string {
   return together.length === 1 ? text : `${getClusterKey(cluster)}: ${text}`;
 }
 
-const createBlocker = (text: string, more: Partial<Finding> = {}): Finding => ({
+const createBlocker = (text: string, details: Partial<Finding> = {}): Finding => ({
   level: 'blocker',
   text,
-  ...more,
+  ...details,
 });
 const createWarning = (text: string): Finding => ({ level: 'warning', text });
 
-/** OCP then refuses every further move-out, since it moves only RUNNING, STOPPED and UNAVAILABLE clusters. */
+/** Explains an aborted move-out. The cluster stays MOVINGOUT, so OCP rejects every further move-out. */
 export const ABORTED_MOVE_OUT_MESSAGE =
   'Somebody has aborted its move-out there, and OCP still lists it as MOVINGOUT.';
 
-/** OCP refuses to let its metadata cluster go. */
+/** Formats the explanation that an OCP's metadata cluster cannot move out. */
 export function formatMetadataClusterMessage(ocp: string): string {
   return `It holds the data of OCP ${ocp} itself, and must stay there.`;
 }
@@ -99,20 +104,20 @@ function checkClusterStatus({ cluster, task }: ClusterFacts): Finding[] {
 function checkStandbys({ cluster, listings }: ClusterFacts, { together }: MigrationPlan): Finding[] {
   const standbys = cluster.standbys.map(getClusterKey).filter((key) => !together.includes(key));
   if (cluster.type === 'STANDBY' || standbys.length === 0) return [];
-  const there = listManagedClusters(listings).filter(
-    // After a failover two may name each other.
+  const managedStandbys = listManagedClusters(listings).filter(
+    // After a failover, two primaries may list each other as standbys.
     (listed) => standbys.includes(getClusterKey(listed)) && listed.type !== 'PRIMARY',
   );
-  const unread = listings.flatMap((listing) => ('unreadable' in listing ? [listing] : []));
+  const unreadableListings = listings.flatMap((listing) => ('unreadable' in listing ? [listing] : []));
   const names = formatSortedList(standbys);
   return [
-    ...there.map((standby) =>
+    ...managedStandbys.map((standby) =>
       createBlocker(`Its standby ${getClusterKey(standby)} in OCP ${standby.ocp} must move first.`, {
         standby,
       }),
     ),
-    ...unread.map(({ ocp, unreadable: why }) =>
-      createBlocker(`OCP ${ocp} may still have its standby ${names}, and cannot be read: ${why}`, {
+    ...unreadableListings.map(({ ocp, unreadable: reason }) =>
+      createBlocker(`OCP ${ocp} may still have its standby ${names}, and cannot be read: ${reason}`, {
         isUnread: true,
       }),
     ),
@@ -121,10 +126,10 @@ function checkStandbys({ cluster, listings }: ClusterFacts, { together }: Migrat
 
 function listColocatedServices(cluster: Cluster, type: 'OB_PROXY' | 'OB_CLUSTER'): readonly string[] {
   const services = cluster.hosts.flatMap((host) => listOtherServices(host, cluster));
-  return [...new Set(services.filter((one) => one.type === type).map(({ name }) => name))];
+  return [...new Set(services.filter((service) => service.type === type).map(({ name }) => name))];
 }
 
-/** OBProxy out, cluster out, cluster in, OBProxy in: else two OCPs manage one host. */
+/** An OBProxy on the cluster's hosts must move out first, or two OCPs would manage the same host. */
 function checkColocatedProxies(cluster: Cluster): Finding[] {
   return listColocatedServices(cluster, 'OB_PROXY').map((name) =>
     createBlocker(
@@ -133,16 +138,18 @@ function checkColocatedProxies(cluster: Cluster): Finding[] {
   );
 }
 
-/** An OCP takes one cluster of a name and id. */
-function checkNameConflict({ cluster, listings }: ClusterFacts, to: string): Finding[] {
-  const own = cluster.hosts.map(({ address }) => address);
-  const other = listManagedClusters(listings).find(
-    (one) =>
-      one.ocp === to &&
-      getClusterKey(one) === getClusterKey(cluster) &&
-      !one.addresses.some((address) => own.includes(address)),
+/** An OCP cannot manage two clusters with the same key. */
+function checkNameConflict({ cluster, listings }: ClusterFacts, target: string): Finding[] {
+  const addresses = cluster.hosts.map(({ address }) => address);
+  const conflicting = listManagedClusters(listings).find(
+    (listed) =>
+      listed.ocp === target &&
+      getClusterKey(listed) === getClusterKey(cluster) &&
+      !listed.addresses.some((address) => addresses.includes(address)),
   );
-  return other === undefined ? [] : [createBlocker(`OCP ${to} already has a ${getClusterKey(cluster)}.`)];
+  return conflicting === undefined
+    ? []
+    : [createBlocker(`OCP ${target} already has a ${getClusterKey(cluster)}.`)];
 }
 
 function checkSharedHosts(cluster: Cluster, { together, others = [] }: MigrationPlan): Finding[] {
@@ -154,8 +161,9 @@ function checkSharedHosts(cluster: Cluster, { together, others = [] }: Migration
 /** With a target, every host must be either deleted or retained, so the migration waits for an unknown one. */
 function checkHostsAreKnown(facts: ClusterFacts, { target }: MigrationPlan): Finding[] {
   const { cluster, listings } = facts;
-  const wait = (text: string) => createBlocker(text, { isUnread: true });
-  if (cluster.hosts.length === 0) return [wait(`OCP ${cluster.ocp} reports no hosts for this cluster.`)];
+  const createUnreadBlocker = (text: string) => createBlocker(text, { isUnread: true });
+  if (cluster.hosts.length === 0)
+    return [createUnreadBlocker(`OCP ${cluster.ocp} reports no hosts for this cluster.`)];
   if (target === undefined) return warnOfUnknownHosts(facts);
   const unreadableOcps = cluster.hosts.flatMap((host) => {
     const disposition = classifyHost(host, facts);
@@ -164,12 +172,12 @@ function checkHostsAreKnown(facts: ClusterFacts, { target }: MigrationPlan): Fin
   return [...new Set(unreadableOcps)].map((ocp) => {
     const listing = listings.find((candidate) => candidate.ocp === ocp);
     if (ocp === cluster.ocp || listing === undefined || 'clusters' in listing)
-      return wait(`OCP ${ocp} does not report which services run on the cluster's hosts.`);
+      return createUnreadBlocker(`OCP ${ocp} does not report which services run on the cluster's hosts.`);
     const text =
       ocp === target
         ? listing.unreadable
         : `Moveout cannot check whether OCP ${ocp} uses the cluster's hosts. ${listing.unreadable} If OCP ${ocp} was decommissioned, remove it from OCP_NAMES.`;
-    return { ...wait(text), unreadableOcp: ocp };
+    return { ...createUnreadBlocker(text), unreadableOcp: ocp };
   });
 }
 
@@ -214,7 +222,7 @@ function checkOfflineHosts(facts: ClusterFacts, { target }: MigrationPlan): Find
 
 function checkUnmigratedSettings({ cluster, unreadBackups, followers = [] }: ClusterFacts): Finding[] {
   const { ocp, type, hasArbitration } = cluster;
-  const backups = `Write down how ${formatList(unreadBackups)} is backed up: OCP ${ocp} does not tell it, and forgets it.`;
+  const backupWarning = `Write down how ${formatList(unreadBackups)} is backed up: OCP ${ocp} does not tell it, and forgets it.`;
   return [
     ...(hasArbitration
       ? [createWarning('Its arbitration service must be in the new OCP before it: Arbitration Service.')]
@@ -225,6 +233,6 @@ function checkUnmigratedSettings({ cluster, unreadBackups, followers = [] }: Clu
         `Its tenant ${tenant} is the standby of one in another cluster. OCP ${ocp} forgets that: set it up again in the new one.`,
       ),
     ),
-    ...(unreadBackups.length === 0 ? [] : [{ ...createWarning(backups), isUnread: true as const }]),
+    ...(unreadBackups.length === 0 ? [] : [{ ...createWarning(backupWarning), isUnread: true as const }]),
   ];
 }

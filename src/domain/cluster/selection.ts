@@ -1,4 +1,4 @@
-/** "All 39 that can go": the clusters of an OCP that one request can move, and their order. */
+/** Selects and orders the clusters for a request that migrates everything eligible in an OCP. */
 
 import { naturalCollator } from '../../lib/text.ts';
 import { isMetadataCluster, type TrackedCluster } from '../follow-up/cluster-record.ts';
@@ -7,62 +7,85 @@ import { listLockKeys, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { type ClusterSummary, getClusterKey, hasStableStatus, isMovedOut } from './cluster.ts';
 
+/** The most clusters that one request may contain, including standbys. */
 export const MAX_CLUSTERS_PER_REQUEST = 50;
 
 type ClusterGroups = ReturnType<typeof groupWithStandbys>;
 
-/** The parts of a request: each chosen cluster behind its standbys among `listed`. */
+/** Groups the chosen clusters into migrations: each cluster is preceded by its standbys from `listed`. */
 export function groupWithStandbys(chosen: readonly ClusterSummary[], listed: readonly ClusterSummary[]) {
-  const standbysOf = ({ type, standbys }: ClusterSummary) => {
+  const listStandbys = ({ type, standbys }: ClusterSummary) => {
     const keys = type === 'STANDBY' ? [] : standbys.map(getClusterKey);
-    // After a failover two may name each other.
-    return listed.filter((one) => keys.includes(getClusterKey(one)) && one.type !== 'PRIMARY');
+    // After a failover, two primaries may list each other as standbys.
+    return listed.filter((cluster) => keys.includes(getClusterKey(cluster)) && cluster.type !== 'PRIMARY');
   };
-  const along = chosen.flatMap(standbysOf);
-  return chosen.filter((one) => !along.includes(one)).map((one) => [...standbysOf(one), one]);
+  const includedStandbys = chosen.flatMap(listStandbys);
+  return chosen
+    .filter((cluster) => !includedStandbys.includes(cluster))
+    .map((cluster) => [...listStandbys(cluster), cluster]);
 }
 
-/** Whether a cluster can go, as far as its OCP's list and our records tell. */
+/** Whether a cluster can move out, judging only by the cluster list and the tracked clusters. */
 function canMigrate(cluster: ClusterSummary, records: readonly TrackedCluster[]): boolean {
   return hasStableStatus(cluster) && !isMetadataCluster(records, cluster);
 }
 
-/** The parts that can go, and those with a cluster that cannot. Clusters of open requests are in neither. */
+/**
+ * Groups an OCP's clusters into migrations, and separates those that can start from those that cannot.
+ * Clusters that an open request has locked are omitted.
+ */
 export function partitionByEligibility(
   listed: readonly ClusterSummary[],
-  open: readonly Pick<MigrationRequest, 'spec'>[],
+  openRequests: readonly Pick<MigrationRequest, 'spec'>[],
   records: readonly TrackedCluster[],
 ) {
-  const claims = open.flatMap(({ spec }) => listLockKeys(spec));
-  const here = listed.filter((one) => !isMovedOut(one) && !claims.includes(toLockKey(one, one.ocp)));
-  const parts = groupWithStandbys(here, here);
-  const isFree = (part: ClusterGroups[number]) => part.every((one) => canMigrate(one, records));
-  return { free: parts.filter(isFree), busy: parts.filter((part) => !isFree(part)) };
+  const lockKeys = openRequests.flatMap(({ spec }) => listLockKeys(spec));
+  const candidates = listed.filter(
+    (cluster) => !isMovedOut(cluster) && !lockKeys.includes(toLockKey(cluster, cluster.ocp)),
+  );
+  const migrations = groupWithStandbys(candidates, candidates);
+  const isEligible = (migration: ClusterGroups[number]) =>
+    migration.every((cluster) => canMigrate(cluster, records));
+  return {
+    free: migrations.filter(isEligible),
+    busy: migrations.filter((migration) => !isEligible(migration)),
+  };
 }
 
-/** The first 50 clusters: those with the fewest hosts first, and next to each other if they share a host or an OBProxy. */
-export function selectFirstBatch(free: ClusterGroups, { hosts, proxies }: OcpResources): ClusterGroups {
-  const carried = hosts.map(({ services }) =>
+/**
+ * Selects as many migrations as fit into one request. Those with the fewest hosts come first, and those that
+ * share a host or an OBProxy are adjacent.
+ */
+export function selectFirstBatch(eligible: ClusterGroups, { hosts, proxies }: OcpResources): ClusterGroups {
+  const clusterKeysByHost = hosts.map(({ services }) =>
     services.flatMap(({ type, name }) => (type === 'OB_CLUSTER' ? [name] : [])),
   );
-  const hostCount = (part: ClusterGroups[number]) =>
-    carried.filter((keys) => containsAnyCluster(part, keys)).length;
-  const sorted = free
-    .map((part) => ({ part, count: hostCount(part), name: part.map(getClusterKey).at(-1) ?? '' }))
+  const countHosts = (migration: ClusterGroups[number]) =>
+    clusterKeysByHost.filter((keys) => containsAnyCluster(migration, keys)).length;
+  const sorted = eligible
+    .map((migration) => ({
+      part: migration,
+      count: countHosts(migration),
+      name: migration.map(getClusterKey).at(-1) ?? '',
+    }))
     .sort((a, b) => a.count - b.count || naturalCollator.compare(a.name, b.name))
-    .map(({ part }) => [part]);
-  // Hosts first, so that clusters on one host stay together within those of one OBProxy.
-  const shared = [...carried, ...proxies.map(({ serves }) => serves)].filter((keys) => keys.length > 1);
-  const row = shared.reduce(mergeNeighborGroups, sorted).flat();
-  return row.filter((_, at) => row.slice(0, at + 1).flat().length <= MAX_CLUSTERS_PER_REQUEST);
+    .map(({ part: migration }) => [migration]);
+  // Hosts are merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
+  const shared = [...clusterKeysByHost, ...proxies.map(({ serves }) => serves)].filter(
+    (keys) => keys.length > 1,
+  );
+  const ordered = shared.reduce(mergeNeighborGroups, sorted).flat();
+  return ordered.filter((_, index) => ordered.slice(0, index + 1).flat().length <= MAX_CLUSTERS_PER_REQUEST);
 }
 
-const containsAnyCluster = (part: ClusterGroups[number], keys: readonly string[]) =>
-  part.some((one) => keys.includes(getClusterKey(one)));
+const containsAnyCluster = (migration: ClusterGroups[number], keys: readonly string[]) =>
+  migration.some((cluster) => keys.includes(getClusterKey(cluster)));
 
-/** Joins the groups that have one of these clusters, in the place of the first group. */
+/** Merges all groups that contain one of these clusters, at the position of the first such group. */
 function mergeNeighborGroups(groups: ClusterGroups[], keys: readonly string[]): ClusterGroups[] {
-  const [first, ...others] = groups.filter((group) => group.some((part) => containsAnyCluster(part, keys)));
+  const [first, ...others] = groups.filter((group) =>
+    group.some((migration) => containsAnyCluster(migration, keys)),
+  );
   return groups
     .filter((group) => !others.includes(group))
     .map((group) => (group === first ? [first, ...others].flat() : group));

@@ -1,5 +1,6 @@
 import type { FailureKind } from '../migration/failure.ts';
 
+/** One step of an OCP task. */
 export interface Subtask {
   readonly id: number;
   readonly name: string;
@@ -7,22 +8,25 @@ export interface Subtask {
   readonly status: string;
   /** The address of the host it works on, when it works on one. */
   readonly host?: string | undefined;
+  /** How many times OCP has run the subtask. */
   readonly runTime?: number | undefined;
   readonly prohibitSkip?: boolean | undefined;
+  /** OCP's timeout for the subtask, in seconds. */
   readonly limitS?: number | undefined;
-  /** What its name suggests about its failure. This is always a guess. */
+  /** The cause of failure that the subtask's name suggests. This is always a guess. */
   readonly failureKind?: FailureKind | undefined;
   readonly startTime?: string | undefined;
   readonly finishTime?: string | undefined;
 }
 
+/** An asynchronous job in OCP, such as a move-out or a takeover. */
 export interface Task {
   readonly id: number;
   readonly name: string;
   readonly clusterId?: number | undefined;
-  /** `given up`: aborted or cancelled, which is final. `unknown`: a state that Moveout does not know. */
+  /** `aborted` includes canceled tasks and is final. `unknown` is a status that Moveout does not recognize. */
   readonly state: 'running' | 'failed' | 'succeeded' | 'rolled-back' | 'aborted' | 'unknown';
-  /** OCP undoes it, has undone it, or failed to. */
+  /** Whether a rollback of the task is running, has finished or has failed. */
   readonly isRollback: boolean;
   readonly status: string;
   readonly prohibitRollback: boolean;
@@ -31,7 +35,7 @@ export interface Task {
   readonly finishTime?: string | undefined;
 }
 
-/** Whether a task may belong to that cluster. Some of OCP's answers do not name the cluster. */
+/** Whether a task may belong to the cluster with this ID. Some OCP responses omit the cluster. */
 export function mayBelongToCluster({ clusterId }: Pick<Task, 'clusterId'>, id: number): boolean {
   return clusterId === undefined || clusterId === id;
 }

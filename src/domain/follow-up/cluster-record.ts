@@ -1,4 +1,7 @@
-/** The record that Moveout keeps of each cluster: what it had before it moved, and where it is. It outlives the request. */
+/**
+ * The tracked cluster: a record of a cluster's location and former backup strategies that outlives its
+ * request.
+ */
 import { z } from 'zod';
 import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/history.ts';
@@ -8,64 +11,82 @@ import { encodeBackupScope } from './backup-scope.ts';
 const trackedStrategySchema = z.object({
   /** The key of its scope; see `backup-scope.ts`. */
   tenant: z.string(),
-  /** In words, as it last ran; absent if no OCP has reported it. */
+  /** A user-facing description of the strategy as it last ran; absent if no OCP has reported it. */
   summary: z.string().optional(),
-  /** Why the OCP that has the cluster now did not take it; a sentence. */
+  /** Why the cluster's current OCP rejected the strategy, as a user-facing sentence. */
   rejection: z.string().optional(),
-  /** The last OCP did not report it, so this is how it ran before an earlier move. */
+  /** Set if the last source did not report the strategy, so it dates from an earlier migration. */
   isFromEarlierMigration: z.literal(true).optional(),
 });
 
+/** A backup strategy that a cluster had before it moved out. */
 export type TrackedStrategy = Readonly<z.infer<typeof trackedStrategySchema>>;
 
+/** Validates a stored {@link TrackedCluster}. */
 export const trackedClusterSchema = z.object({
   id: z.string().regex(/^CL-[0-9a-f]{12}$/),
   name: z.string(),
   obClusterId: z.number(),
-  /** Of its servers, and their names: some OCPs list those. */
+  /** The addresses and host names of its servers. Some OCPs list servers by name. */
   addresses: z.array(z.string()).readonly(),
+  /** The ID of the cluster's latest request. */
   request: z.string(),
-  /** That request still moves it, so Moveout lists no needs yet. */
+  /** Set while that request is migrating the cluster, which suppresses follow-ups. */
   isMigrating: z.literal(true).optional(),
   strategies: z.array(trackedStrategySchema).readonly(),
-  /** The OCP that it left last, or is about to leave. */
+  /** The OCP that the cluster last left, or is about to leave. */
   source: z.string(),
-  /** When it left, or when somebody pressed Finish by Hand. */
+  /** When the cluster moved out, or when its migration was handed off. */
   leftAt: z.iso.datetime().optional(),
-  /** Set if somebody pressed Finish by Hand while `from` still had it. `task`: the one that has failed there. */
+  /**
+   * Set if the migration was handed off while the source still managed the cluster. `task` is its failed
+   * task.
+   */
   handoff: z.object({ by: z.string(), task: z.number().optional() }).optional(),
-  /** Whether each OCP has it, by name, as it was last seen for sure. One without it may be switched off. */
+  /**
+   * Whether each OCP manages the cluster, by OCP name, as last confirmed. An OCP that does not may be
+   * decommissioned.
+   */
   locations: z.record(z.string(), z.boolean()).readonly(),
-  /** `from` has refused to let it go, since it holds the data of that OCP. Never ends. */
+  /** Set permanently once the source has rejected the move-out because the cluster stores its data. */
   isMetadataCluster: z.literal(true).optional(),
-  /** It had all that it needs, so Moveout reports only a second OCP that has it. */
+  /** Set once no follow-up is left. From then on, Moveout only reports if two OCPs manage the cluster. */
   isResolved: z.literal(true).optional(),
-  /** An OCP that Moveout does not know has it, as a person says. */
+  /** A user's statement that an OCP unknown to Moveout manages the cluster. */
   externalOcp: z.object({ ocp: z.string(), by: z.string() }).optional(),
 });
 
-/** One for each cluster that Moveout moves. The settings of its strategies are sealed beside it. */
+/**
+ * The record of a cluster that Moveout migrates. The settings of its backup strategies are stored separately,
+ * encrypted.
+ */
 export type TrackedCluster = Readonly<z.infer<typeof trackedClusterSchema>>;
 
-/** Updates the record before the cluster leaves. It keeps strategies from earlier moves that this OCP does not show. */
-export function mergeTrackedCluster(before: TrackedCluster | undefined, now: TrackedCluster): TrackedCluster {
-  const current = new Map(now.strategies.map((one) => [one.tenant, one]));
+/** Updates a record before a move-out, keeping earlier strategies that the current source does not report. */
+export function mergeTrackedCluster(
+  before: TrackedCluster | undefined,
+  latest: TrackedCluster,
+): TrackedCluster {
+  const current = new Map(latest.strategies.map((strategy) => [strategy.tenant, strategy]));
   const isUnread = (tenant: string) =>
     [tenant, encodeBackupScope({ kind: 'all-tenants' })].some(
-      (owner) => current.has(owner) && current.get(owner)?.summary === undefined,
+      (scope) => current.has(scope) && current.get(scope)?.summary === undefined,
     );
-  const known = (before?.strategies ?? []).map((one): TrackedStrategy => {
-    const newer = current.get(one.tenant);
+  const known = (before?.strategies ?? []).map((strategy): TrackedStrategy => {
+    const newer = current.get(strategy.tenant);
     if (newer?.summary !== undefined) return newer;
-    return one.summary !== undefined && isUnread(one.tenant) ? { ...one, isFromEarlierMigration: true } : one;
+    return strategy.summary !== undefined && isUnread(strategy.tenant)
+      ? { ...strategy, isFromEarlierMigration: true }
+      : strategy;
   });
-  const isNew = ({ tenant }: TrackedStrategy) => !known.some((one) => one.tenant === tenant);
-  return { ...before, ...now, strategies: [...known, ...now.strategies.filter(isNew)] };
+  const isNew = ({ tenant }: TrackedStrategy) => !known.some((strategy) => strategy.tenant === tenant);
+  return { ...before, ...latest, strategies: [...known, ...latest.strategies.filter(isNew)] };
 }
 
+/** Records that the cluster left its source. An earlier hand-off or external OCP no longer applies. */
 export function markMovedOut(before: TrackedCluster, leftAt: string): TrackedCluster {
-  const { handoff: _, externalOcp: _said, ...kept } = before;
-  return { ...kept, leftAt, locations: { [kept.source]: false } };
+  const { handoff: _, externalOcp: _externalOcp, ...tracked } = before;
+  return { ...tracked, leftAt, locations: { [tracked.source]: false } };
 }
 
 /**
@@ -98,38 +119,39 @@ export function hasLeftDuring(
   return request === id && leftAt !== undefined && leftAt >= requestedAt;
 }
 
-/** Updates the record of a cluster to what its part has done. */
+/** Updates a tracked cluster with the progress of its migration. `now` is an ISO 8601 time. */
 export function applyMigrationProgress(
-  kept: TrackedCluster,
-  part: Migration,
+  tracked: TrackedCluster,
+  migration: Migration,
   { source, target }: Pick<RequestSpec, 'source' | 'target'>,
   now: string,
 ) {
-  const { history, outcome, operation } = part;
-  const place = getFinalLocation(part, getClusterKey(kept));
-  const isNew = place !== 'source' && (kept.leftAt === undefined || kept.leftAt < (history.startedAt ?? ''));
-  const next = isNew ? markMovedOut(kept, now) : kept;
+  const { history, outcome, operation } = migration;
+  const location = getFinalLocation(migration, getClusterKey(tracked));
+  const hasJustLeft =
+    location !== 'source' && (tracked.leftAt === undefined || tracked.leftAt < (history.startedAt ?? ''));
+  const next = hasJustLeft ? markMovedOut(tracked, now) : tracked;
   if (outcome === undefined) return next;
   const { isMigrating: _, ...settled } = next;
-  // The first check expects the cluster there.
+  // The first follow-up check compares its observation with these locations.
   const locations = {
     ...next.locations,
-    ...toPresenceByOcp(place, source, 'source'),
-    ...toPresenceByOcp(place, target, 'target'),
+    ...toPresenceByOcp(location, source, 'source'),
+    ...toPresenceByOcp(location, target, 'target'),
   };
-  if (outcome !== 'handed-off' || place !== 'source') return { ...settled, locations };
+  if (outcome !== 'handed-off' || location !== 'source') return { ...settled, locations };
   const task =
     operation.kind === 'task' && history.stall?.reason === 'task-failed' ? operation.id : undefined;
   return { ...settled, locations, leftAt: now, handoff: { by: history.by ?? '', task } };
 }
 
 function toPresenceByOcp(
-  place: ClusterLocation | undefined,
+  location: ClusterLocation | undefined,
   ocp: string | undefined,
-  side: OcpRole,
+  role: OcpRole,
 ): TrackedCluster['locations'] {
-  if (ocp === undefined || place === undefined || place === 'unknown') return {};
-  return { [ocp]: place === side || place === 'both' };
+  if (ocp === undefined || location === undefined || location === 'unknown') return {};
+  return { [ocp]: location === role || location === 'both' };
 }
 
 function getFinalLocation({ knownLocations, outcome }: Migration, key: string): ClusterLocation | undefined {
@@ -139,18 +161,20 @@ function getFinalLocation({ knownLocations, outcome }: Migration, key: string): 
   )[outcome];
 }
 
-/** Whether the cluster holds the data of its OCP, and must stay there. */
+/** Whether a cluster is known to store its OCP's own data, which means that it cannot move out. */
 export function isMetadataCluster(
-  all: readonly TrackedCluster[],
+  trackedClusters: readonly TrackedCluster[],
   cluster: Pick<ClusterIdentity, 'ocp' | 'name' | 'obClusterId'>,
 ) {
-  return all.some(
-    (kept) =>
-      kept.isMetadataCluster && kept.source === cluster.ocp && getClusterKey(kept) === getClusterKey(cluster),
+  return trackedClusters.some(
+    (tracked) =>
+      tracked.isMetadataCluster &&
+      tracked.source === cluster.ocp &&
+      getClusterKey(tracked) === getClusterKey(cluster),
   );
 }
 
-/** A person says that a tenant is backed up already, or needs no backups. */
-export function dismissBackupStrategy(kept: TrackedCluster, tenant: string): TrackedCluster {
-  return { ...kept, strategies: kept.strategies.filter((one) => one.tenant !== tenant) };
+/** Stops tracking a strategy because a user says that the tenant is already backed up or needs no backups. */
+export function dismissBackupStrategy(tracked: TrackedCluster, tenant: string): TrackedCluster {
+  return { ...tracked, strategies: tracked.strategies.filter((strategy) => strategy.tenant !== tenant) };
 }

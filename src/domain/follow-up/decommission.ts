@@ -1,58 +1,83 @@
-/** What is left in an OCP that is to be switched off, in the order in which it must go. */
+/** Works out what is left in an OCP, and whether it can be decommissioned. */
 import { type ClusterSummary, getClusterKey, isMovedOut, type Service } from '../cluster/cluster.ts';
 import type { TrackedCluster } from './cluster-record.ts';
 import type { FollowUp } from './follow-up.ts';
 
-/** What an OCP manages beside its clusters. */
+/** What an OCP manages besides its clusters. */
 export interface OcpResources {
-  /** OBProxy clusters, and the `name:obClusterId` of those that they serve. */
+  /** Its OBProxy clusters, each with the keys (`name:obClusterId`) of the clusters that it serves. */
   readonly proxies: readonly Readonly<{ name: string; serves: readonly string[] }>[];
-  /** The addresses of its arbitration services; undefined where it does not tell. */
+  /** The addresses of its arbitration services; `undefined` if OCP does not report them. */
   readonly arbitration: readonly string[] | undefined;
   readonly hosts: readonly Readonly<{ name: string; address: string; services: readonly Service[] }>[];
 }
 
-/** `others`: clusters that may have been on its hosts. */
+/**
+ * Lists what an OCP still manages, in the order in which it must be removed.
+ *
+ * @param listed The OCP's cluster list.
+ * @param formerClusters Clusters that may have run on its hosts before.
+ */
 export function listRemainingResources(
   listed: readonly ClusterSummary[],
-  leftovers: OcpResources,
-  others: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'>[] = [],
+  resources: OcpResources,
+  formerClusters: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'>[] = [],
 ) {
-  const { proxies, arbitration = [], hosts } = leftovers;
-  const clusters = listed.filter((one) => !isMovedOut(one));
+  const { proxies, arbitration = [], hosts } = resources;
+  const clusters = listed.filter((cluster) => !isMovedOut(cluster));
   const keys = clusters.map(getClusterKey);
-  const seen = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
-  const isCarried = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
-  const carried = hosts.flatMap(({ services }) => services.filter(isCarried).map(({ name }) => name));
+  const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
+  const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
+  const hostedNames = hosts.flatMap(({ services }) =>
+    services.filter(isClusterOrProxy).map(({ name }) => name),
+  );
   const isIdle = ({ services }: OcpResources['hosts'][number]) =>
     services.every(({ type }) => type !== 'OB_CLUSTER');
   return {
-    /** They must go first: otherwise two OCPs manage their hosts. */
+    /** OBProxy clusters must move first, or two OCPs would manage their hosts. */
     proxies: proxies.map(({ name, serves }) => ({
       name,
       serves: serves.filter((key) => keys.includes(key)),
     })),
     arbitration,
     clusters,
-    /** On its hosts, but not in its lists: our user may lack the right to see them. */
-    hidden: [...new Set(carried)].filter((name) => !seen.includes(name)),
-    /** Hosts without a cluster: the OCP can be switched off all the same. `of`: a host that was down when its cluster moved stays behind. */
+    /**
+     * Clusters and OBProxies that run on its hosts but are not listed. Moveout's account may lack permission
+     * to see them.
+     */
+    hidden: [...new Set(hostedNames)].filter((name) => !listedNames.includes(name)),
+    /**
+     * Hosts without a cluster, which do not prevent decommissioning. `of` is the cluster that left the host
+     * behind, for example because it was offline.
+     */
     idleHosts: hosts.filter(isIdle).map(({ name, address }) => ({
       name,
-      of: others.find(({ addresses }) => addresses.includes(address)),
+      of: formerClusters.find(({ addresses }) => addresses.includes(address)),
     })),
   };
 }
+/** The OBProxies, arbitration services, clusters and hosts that an OCP still manages. */
 export type RemainingResources = ReturnType<typeof listRemainingResources>;
 
-/** Whether a cluster that has left this OCP may have to come back. One that lacks only backups is in another OCP. */
-export function mayReturnToOcp(ocp: string, { source }: TrackedCluster, needs: readonly FollowUp[]): boolean {
-  return source === ocp && needs.some((need) => !('strategy' in need));
+/**
+ * Whether a cluster that left this OCP may have to return. Follow-ups about backups do not count, because
+ * they imply that another OCP manages the cluster.
+ */
+export function mayReturnToOcp(
+  ocp: string,
+  { source }: TrackedCluster,
+  followUps: readonly FollowUp[],
+): boolean {
+  return source === ocp && followUps.some((followUp) => !('strategy' in followUp));
 }
 
 /**
- * `openRequests`: how many name it, as old or new OCP. `away`: how many clusters {@link mayReturnToOcp}.
- * `only this`: one cluster is left, which may hold the data of the OCP itself.
+ * Decides whether an OCP can be decommissioned.
+ *
+ * `openRequests` counts the requests with this OCP as source or target. The other count is of the clusters
+ * for which {@link mayReturnToOcp} holds.
+ *
+ * @returns `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster.
  */
 export function assessDecommission(
   { proxies, arbitration, clusters, hidden }: RemainingResources,

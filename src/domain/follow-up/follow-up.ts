@@ -1,81 +1,95 @@
-/** What a cluster still needs after its move. Needs are never stored: they follow from its record and from what the OCPs say now. */
+/** Derives what a cluster still needs after its migration. Follow-ups are never stored. */
 import { DAY_MS } from '../schedule/calendar.ts';
 import type { TrackedCluster, TrackedStrategy } from './cluster-record.ts';
 
-/** How an OCP backs a tenant up. `newest`: it waits for one backup by hand, and that is its newest so far. */
+/**
+ * The state of a backup strategy in an OCP: running (`on`), unreadable (`unread`), or waiting for a first
+ * manual backup, in which case `newest` is the time of the latest backup.
+ */
 export type ObservedBackup = 'on' | 'unread' | { readonly newest: Date | undefined };
 
+/** What the OCPs currently report about a tracked cluster. */
 export interface ObservedCluster {
-  /** Those that have it; undefined while none was seen with it, and not all answer. */
+  /** The OCPs that manage the cluster; `undefined` if none was seen to and some are unreachable. */
   readonly ocps: readonly string[] | undefined;
-  /** All of them answer, or may be switched off. */
+  /** Whether every OCP either responded or may have been decommissioned. */
   readonly isCertain: boolean;
-  /** The OCP that has it works on it, or a task of it has failed there. */
+  /** Whether the cluster has a running or failed task in its OCP. */
   readonly isBusy?: boolean;
-  /** Clusters that share a host with it, and are still in the OCP that it left; their keys. */
+  /** The keys of the clusters that share a host with it and are still in its source. */
   readonly neighbors?: readonly string[] | undefined;
-  /** Undefined where nobody has looked since the start. */
+  /** The backup state by scope key; `undefined` if it has not been read since Moveout started. */
   readonly backups?: ReadonlyMap<string, ObservedBackup> | undefined;
 }
 
+/** Something that a cluster still lacks after its migration. */
 export type FollowUp =
   | { readonly kind: 'unmanaged' }
-  /** Two manage it, each without the other. */
+  /** Several OCPs manage the cluster, unaware of each other. */
   | { readonly kind: 'managed-twice'; readonly ocps: readonly string[] }
   /** A cluster that shares a host with it is in another OCP, so two OCPs manage that host. */
   | { readonly kind: 'shared-host'; readonly neighbor: string }
   | { readonly kind: 'backups-off' | 'first-backup'; readonly strategy: TrackedStrategy }
-  /** People finish it by hand, and its failed task blocks the cluster. */
+  /** The migration was handed off, and its failed task still blocks the cluster. */
   | { readonly kind: 'handoff-task-failed' }
-  /** Nobody can say whether an OCP has it. */
+  /** It is unknown whether any OCP manages the cluster. */
   | { readonly kind: 'location-unknown' }
-  /** It is not known whether the tenant is backed up, so people read neither "fine" nor "off". */
+  /** It is unknown whether the tenant is backed up, so its backups are reported as neither on nor off. */
   | { readonly kind: 'backups-unknown'; readonly strategy: TrackedStrategy };
 
+/** Derives a cluster's follow-ups from its record and a current observation. */
 export function deriveFollowUps(
-  kept: TrackedCluster,
+  tracked: TrackedCluster,
   { ocps, backups, isBusy, neighbors = [] }: ObservedCluster,
 ): readonly FollowUp[] {
-  const { isMigrating, isResolved, strategies, leftAt, externalOcp, handoff, source } = kept;
+  const { isMigrating, isResolved, strategies, leftAt, externalOcp, handoff, source } = tracked;
   if (isMigrating) return [];
   if (ocps !== undefined && ocps.length > 1) return [{ kind: 'managed-twice', ocps }];
   if (isResolved) return [];
-  // Backups can only be set in the OCP that has the cluster, so until then this is its only need.
+  // Backups can be configured only in a managing OCP, so until there is one, nothing else is reported.
   if (ocps === undefined || ocps.length === 0)
     return externalOcp !== undefined ? [] : [{ kind: ocps === undefined ? 'location-unknown' : 'unmanaged' }];
-  // It never left: nothing was taken from it.
+  // A cluster that never moved out has lost nothing.
   if (leftAt === undefined) return [];
   if (handoff !== undefined && ocps.includes(source)) return isBusy ? [{ kind: 'handoff-task-failed' }] : [];
-  const apart = neighbors.map((neighbor) => ({ kind: 'shared-host' as const, neighbor }));
-  const unset = strategies.flatMap((strategy): FollowUp[] => {
-    const found = backups === undefined ? 'unread' : backups.get(strategy.tenant);
-    if (found === 'on') return [];
-    const isKnown = found !== 'unread' && (found !== undefined || strategy.summary !== undefined);
+  const hostFollowUps = neighbors.map((neighbor) => ({ kind: 'shared-host' as const, neighbor }));
+  const backupFollowUps = strategies.flatMap((strategy): FollowUp[] => {
+    const backup = backups === undefined ? 'unread' : backups.get(strategy.tenant);
+    if (backup === 'on') return [];
+    const isKnown = backup !== 'unread' && (backup !== undefined || strategy.summary !== undefined);
     if (!isKnown) return [{ kind: 'backups-unknown', strategy }];
-    if (found === undefined) return [{ kind: 'backups-off', strategy }];
-    const isBackedUp = found.newest !== undefined && found.newest >= new Date(leftAt);
+    if (backup === undefined) return [{ kind: 'backups-off', strategy }];
+    const isBackedUp = backup.newest !== undefined && backup.newest >= new Date(leftAt);
     return isBackedUp ? [] : [{ kind: 'first-backup', strategy }];
   });
-  return [...apart, ...unset];
+  return [...hostFollowUps, ...backupFollowUps];
 }
 
-/** For this long after a move Moveout reports a second OCP with the cluster, such as one that was restored from its backup. */
+/**
+ * How long after a move-out Moveout watches for a second managing OCP, such as a source restored from a
+ * backup.
+ */
 const TRACKING_PERIOD_MS = 30 * DAY_MS;
 
 /**
- * What is left of the record after a look; undefined when it can go.
- * It stays until one of our OCPs has the cluster, even if a person has named another OCP.
+ * Marks a record as resolved when no follow-up is left, and drops it after the tracking period. The record is
+ * kept until a configured OCP manages the cluster, even if a user has named an external one.
+ *
+ * @returns The record to store, or `undefined` if it can be deleted.
  */
 export function pruneTrackedCluster(
-  kept: TrackedCluster,
-  seen: ObservedCluster,
+  tracked: TrackedCluster,
+  observed: ObservedCluster,
   now: Date,
 ): TrackedCluster | undefined {
-  const { isMigrating, leftAt, handoff, source } = kept;
-  if (isMigrating || kept.isMetadataCluster || !seen.isCertain || !seen.ocps?.length) return kept;
+  const { isMigrating, leftAt, handoff, source } = tracked;
+  if (isMigrating || tracked.isMetadataCluster || !observed.isCertain || !observed.ocps?.length)
+    return tracked;
   if (leftAt === undefined || now.getTime() - Date.parse(leftAt) > TRACKING_PERIOD_MS)
-    return deriveFollowUps(kept, seen).some(({ kind }) => kind !== 'handoff-task-failed') ? kept : undefined;
-  const isStillThere = handoff !== undefined && seen.ocps.includes(source);
-  if (kept.isResolved || isStillThere || deriveFollowUps(kept, seen).length > 0) return kept;
-  return { ...kept, strategies: [], isResolved: true };
+    return deriveFollowUps(tracked, observed).some(({ kind }) => kind !== 'handoff-task-failed')
+      ? tracked
+      : undefined;
+  const isStillInSource = handoff !== undefined && observed.ocps.includes(source);
+  if (tracked.isResolved || isStillInSource || deriveFollowUps(tracked, observed).length > 0) return tracked;
+  return { ...tracked, strategies: [], isResolved: true };
 }

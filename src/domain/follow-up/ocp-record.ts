@@ -1,27 +1,33 @@
-/** What take-overs have shown of an OCP. It belongs to that OCP, whichever request has met it, and other requests read it. */
+/** What Moveout has learned about an OCP from earlier takeovers. All requests share this record. */
 import { z } from 'zod';
 import type { Failure } from '../migration/failure.ts';
 import type { Migration } from '../migration/history.ts';
 import type { MigrationEvent } from '../request/events.ts';
 
+/** Validates a stored {@link OcpRecord}. */
 export const ocpRecordSchema = z.object({
   id: z.string().regex(/^OCP-.+$/),
-  /** The last cluster, `name:obClusterId`, whose take-over has failed at the clock check. Ends when the OCP has added hosts. */
+  /**
+   * The key of the last cluster whose takeover failed the clock check. Cleared once the OCP has added hosts.
+   */
   clockCheckFailedFor: z.string().optional(),
-  /** What it said of SSH credentials that it refused, by their ids. Each ends when hosts were added with it. */
+  /** OCP's error message for each rejected SSH credential, by ID. Cleared once the credential has worked. */
   rejectedCredentials: z.record(z.string(), z.string()),
 });
+/** The problems that an OCP had when it added hosts during earlier takeovers. */
 export type OcpRecord = Readonly<z.infer<typeof ocpRecordSchema>>;
 
+/** Returns the ID under which an OCP's record is stored. */
 export function toOcpRecordId(ocp: string): string {
   return `OCP-${ocp}`;
 }
 
-export function findOcpRecord(all: readonly OcpRecord[], ocp: string | undefined): OcpRecord | undefined {
-  return ocp === undefined ? undefined : all.find(({ id }) => id === toOcpRecordId(ocp));
+/** Finds an OCP's record by the OCP's name; `undefined` if there is no record or no name. */
+export function findOcpRecord(records: readonly OcpRecord[], ocp: string | undefined): OcpRecord | undefined {
+  return ocp === undefined ? undefined : records.find(({ id }) => id === toOcpRecordId(ocp));
 }
 
-/** What a take-over that adds hosts has shown of its OCP. */
+/** The result of a takeover that had to add hosts to its OCP. */
 interface HostAdditionResult {
   readonly cluster: string;
   readonly credentialId: number;
@@ -29,7 +35,11 @@ interface HostAdditionResult {
   readonly failure?: Failure | undefined;
 }
 
-/** Undefined when the event says nothing about the OCP. `part` is as it was before it. */
+/**
+ * Extracts the result of adding hosts from an event, given the migration before that event.
+ *
+ * @returns `undefined` if the event reveals nothing about the OCP.
+ */
 export function toHostAdditionResult(
   { operation, history }: Migration,
   event: MigrationEvent,
@@ -37,27 +47,27 @@ export function toHostAdditionResult(
   const { credentialId } = history;
   if (operation.kind === 'none' || operation.intent.kind !== 'takeover' || credentialId === undefined)
     return undefined;
-  const about = { cluster: operation.intent.cluster, credentialId };
-  if (event.type === 'operation-succeeded') return about;
+  const attempt = { cluster: operation.intent.cluster, credentialId };
+  if (event.type === 'operation-succeeded') return attempt;
   const failure = event.type === 'stalled' || event.type === 'operation-rejected' ? event.failure : undefined;
   return failure?.kind === 'clock-skew' || failure?.kind === 'wrong-ssh-credential'
-    ? { ...about, failure }
+    ? { ...attempt, failure }
     : undefined;
 }
 
-/** The record after a take-over. Safe to repeat. */
+/** Updates or creates an OCP's record with the result of a takeover. It is idempotent. */
 export function applyHostAdditionResult(
-  known: OcpRecord | undefined,
+  record: OcpRecord | undefined,
   id: string,
-  shown: HostAdditionResult,
+  result: HostAdditionResult,
 ): OcpRecord {
-  const { cluster, credentialId, failure } = shown;
-  const { rejectedCredentials = {} } = known ?? {};
+  const { cluster, credentialId, failure } = result;
+  const { rejectedCredentials = {} } = record ?? {};
   if (failure === undefined) {
     const { [credentialId]: _, ...others } = rejectedCredentials;
     return { id, rejectedCredentials: others };
   }
   if (failure.kind === 'clock-skew')
-    return { ...known, id, rejectedCredentials, clockCheckFailedFor: cluster };
-  return { ...known, id, rejectedCredentials: { ...rejectedCredentials, [credentialId]: failure.message } };
+    return { ...record, id, rejectedCredentials, clockCheckFailedFor: cluster };
+  return { ...record, id, rejectedCredentials: { ...rejectedCredentials, [credentialId]: failure.message } };
 }

@@ -17,14 +17,14 @@ export function listApprovedHosts({ hostsToDelete, retainedHosts }: ClusterSpec)
  * @param inventory The source's hosts, or `undefined` if they could not be read: every host may then remain.
  */
 export function listRemainingHosts(
-  part: Pick<Migration, 'clusterSpecs' | 'hostDeletion'>,
-  move: ClusterSpec,
+  migration: Pick<Migration, 'clusterSpecs' | 'hostDeletion'>,
+  clusterSpec: ClusterSpec,
   inventory: readonly InventoryHost[] | undefined,
   facts: HostFacts,
 ): RemainingHost[] {
-  return listApprovedHosts(move).flatMap((approved): RemainingHost[] => {
-    const identity = { cluster: getClusterKey(move), name: getUniqueHostName(part, approved) };
-    if (part.hostDeletion.retained.includes(identity.name)) return [];
+  return listApprovedHosts(clusterSpec).flatMap((approved): RemainingHost[] => {
+    const identity = { cluster: getClusterKey(clusterSpec), name: getUniqueHostName(migration, approved) };
+    if (migration.hostDeletion.retained.includes(identity.name)) return [];
     if (inventory === undefined) {
       const disposition = { kind: 'unknown', unreadableOcps: [facts.cluster.ocp] } as const;
       return [{ ...identity, id: approved.id, status: 'unknown', disposition }];

@@ -12,7 +12,7 @@ import type { HostDisposition } from './classification.ts';
  */
 export type Clearance = 'provisional' | 'confirmed' | 'overridden';
 
-/** What the events of a migration say about its hosts. Hosts are named as `hostNameIn` names them. */
+/** What the events of a migration say about its hosts. Hosts are named as `getUniqueHostName` names them. */
 export interface HostDeletion {
   /** Hosts that were approved for deletion, but stay in the source. */
   readonly retained: readonly string[];

@@ -1,83 +1,89 @@
-/** How a failure is stored: OCP's words, what they mean, and the steps of a task that have failed. */
+/** The stored form of a failure: OCP's message, its classification, and the failed subtasks. */
 import { z } from 'zod';
 
-/** The kinds of fault that Moveout distinguishes. Only ocp/ reads OCP's codes and texts to find the kind. */
+/** Only `src/ocp` maps OCP's error codes and messages to these kinds. */
 const failureKindSchema = z.enum([
   'login-rejected',
   'permission-denied',
   'not-found',
-  /** The cluster holds OCP's own data, and must stay. */
+  /** The cluster stores the OCP's own data and cannot move out. */
   'metadata-cluster',
   'record-exists',
   'primary-first',
   'still-managed',
   /** The IDC or region of a host differs. */
   'idc-mismatch',
-  /** Of root@sys. */
+  /** The password of root@sys is wrong. */
   'wrong-password',
   'wrong-proxyro-password',
-  /** The one for SSH. */
   'wrong-ssh-credential',
   /** OCP cannot decrypt the password, perhaps because Moveout logs in with an access key. */
   'decryption-failed',
   'clock-skew',
-  /** The check of a host that is new to the OCP has failed, for a reason that Moveout does not recognize. */
+  /** The check of a newly added host failed for a reason that Moveout does not recognize. */
   'host-check-failed',
   'no-backup-strategy',
 ]);
+/** The causes of failure that Moveout distinguishes. */
 export type FailureKind = z.infer<typeof failureKindSchema>;
 
 /** `definite`: an error code or HTTP status has this one meaning. `probable`: a guess from text or an ambiguous code. */
 const certaintySchema = z.enum(['definite', 'probable']);
 
-/** What an error of OCP means, and how reliable that is. A guess never deletes a secret. */
+/** The cause of an OCP error, and how certain it is. Moveout never deletes a secret on a guess. */
 export interface FailureClassification {
   readonly kind: FailureKind;
   readonly certainty: z.infer<typeof certaintySchema>;
 }
 
-/** Faults that another answer of a person can mend, and which answer to ask for again. */
+/** For each failure that new credentials can fix, the form field that must be entered again. */
 export const SECRET_FIELD_BY_FAILURE: Partial<Record<FailureKind, 'passwords' | 'proxyro' | 'hosts'>> = {
   'wrong-password': 'passwords',
   'wrong-proxyro-password': 'proxyro',
   'wrong-ssh-credential': 'hosts',
 };
 
+/** Validates a stored {@link Failure}. */
 export const failureSchema = z.object({
-  /** A sentence for people, with OCP's own words. */
+  /** A user-facing sentence that includes OCP's own message. */
   message: z.string(),
   kind: failureKindSchema.optional(),
   /** Absent in data of 1.0.0, and if Moveout chose the kind itself, as for a missing secret. */
   certainty: certaintySchema.optional(),
-  /** Name of the OCP that it is about. */
+  /** The name of the OCP that the failure concerns. */
   ocp: z.string().optional(),
   code: z.string().optional(),
   /** Set when the failure did not come from an OCP. */
   origin: z.enum(['slack', 'moveout']).optional(),
 });
+/** An error in the form in which events store it. */
 export type Failure = Readonly<z.infer<typeof failureSchema>>;
 
 const failedSubtaskSchema = z.object({
   id: z.number(),
   name: z.string(),
   host: z.string().optional(),
-  /** The host does not answer, so Retry fails again. */
+  /** The host is offline, so a retry would fail again. */
   isOffline: z.literal(true).optional(),
   prohibitSkip: z.literal(true).optional(),
 });
+/** A failed subtask of an OCP task, as events store it. */
 export type FailedSubtask = Readonly<z.infer<typeof failedSubtaskSchema>>;
 
+/** Validates the stored details of a failed OCP task. */
 export const taskFailureSchema = z.object({
   prohibitRollback: z.boolean(),
-  /** Although the task has failed, the OCP no longer has the cluster. */
+  /** The OCP no longer manages the cluster, even though the task failed. */
   isGone: z.literal(true).optional(),
   subtasks: z.array(failedSubtaskSchema),
 });
 
+/** Whether entering another password or SSH credential may fix the failure. */
 export function isCredentialFailure(failure?: Failure): boolean {
   return failure?.kind !== undefined && failure.kind in SECRET_FIELD_BY_FAILURE;
 }
 
+/** The result of a check that did not pass. */
 export interface FailedCheck {
   readonly cannot: Failure;
 }

@@ -1,4 +1,4 @@
-/** What has happened to a part: when, by whom, why it stopped, and what people have decided. */
+/** The record of what happened to a migration: times, failures and operator decisions. */
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
 import type {
@@ -9,10 +9,11 @@ import type {
   RecoveryAction,
   StoredMigrationEvent,
 } from '../request/events.ts';
-import { getClearedClusters, isStalledOnHosts, type MigrationState, mayHaveLeftSource } from './migration.ts';
+import { isStalledOnHosts, type MigrationState, mayHaveLeftSource } from './migration.ts';
+import { getClearedClusters } from './migration-fold.ts';
 
 type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & {
-  /** The number of the event: a click carries it, and is refused when another failure has come since. */
+  /** The event's sequence number. Buttons carry it, so a click is denied if a newer failure has occurred. */
   readonly seq: number;
   /** When it failed. For a repeated failure to start, when the first one happened. */
   readonly at: string;
@@ -21,15 +22,19 @@ type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & 
   readonly ocp?: OcpRole | undefined;
 };
 
+/** Details that are folded from events but that the state machine does not use. Times are ISO 8601. */
 interface MigrationHistory {
   readonly scheduledFor?: string;
   readonly startedAt?: string | undefined;
   readonly endedAt?: string;
   readonly stalledAt?: string;
-  /** How long it was stopped since it began. */
+  /** The total duration of the stalls that have ended since the migration started. */
   readonly stalledMs: number;
+  /** Who ended the migration: a Slack user ID, or `moveout`. */
   readonly by?: string;
+  /** Why the migration ended, if the event gave a reason. */
   readonly reason?: string | undefined;
+  /** The most recent stall. It is kept after the migration continues. */
   readonly stall?: StallRecord;
   /** When it first failed to start since the last operator decision. */
   readonly firstFailureAt?: string | undefined;
@@ -38,33 +43,37 @@ interface MigrationHistory {
     readonly at: string;
     readonly action: RecoveryAction | 'skip' | 'take-over-anyway';
   }[];
-  /** The clusters whose credentials are with the requester. */
+  /** The clusters whose credential files were delivered to the requester. */
   readonly delivered: readonly string[];
-  /** Names of the files with their credentials. */
+  /** The names of those credential files. */
   readonly files: readonly string[];
-  /** Hosts that should have been deleted, and stay; by name. */
+  /** The names of hosts that were approved for deletion but remain in the source. */
   readonly remainingHosts: readonly string[];
-  /** The clusters whose hosts the old OCP has deleted, except `keptHosts`. */
+  /** The clusters whose hosts the source has deleted, apart from `remainingHosts`. */
   readonly clustersWithDeletedHosts: readonly string[];
-  /** The old OCP fell silent during a move-out, and people went on without it. */
+  /** Whether an operator continued without the source after it became unreachable during a move-out. */
   readonly isMoveOutUnconfirmed?: boolean | undefined;
+  /** The most recent OCP task. */
   readonly task?: { readonly intent: Operation; readonly id: number };
-  /** The newest task of the cluster before the last call. */
+  /** The ID of the cluster's newest task before the last operation was sent. */
   readonly lastTaskId: number;
-  /** The id of each cluster in the old and in the new OCP, by `name:obClusterId`. */
+  /** Each cluster's ID in the source and in the target, by cluster key. */
   readonly ids: Readonly<Record<string, Partial<Record<OcpRole, number>>>>;
-  /** When the first of its clusters had left its OCP. */
+  /** When the first move-out was confirmed. */
   readonly movedOutAt?: string;
+  /** Each cluster's OCP status before its last operation, by cluster key. */
   readonly statuses: Readonly<Record<string, string | undefined>>;
-  /** The SSH credential of the last take-over, if that adds hosts. */
+  /** The SSH credential of the last takeover, if that takeover adds hosts. */
   readonly credentialId?: number | undefined;
 }
 
+/** The transfer of one cluster, or of a primary together with its standbys: its state, specs and history. */
 export interface Migration extends MigrationState {
   readonly clusterSpecs: readonly ClusterSpec[];
   readonly history: MigrationHistory;
 }
 
+/** The history of a migration that has no events yet. */
 export const EMPTY_HISTORY: MigrationHistory = {
   decisions: [],
   delivered: [],
@@ -85,43 +94,51 @@ function addClusterId(
   return id === undefined ? ids : { ...ids, [cluster]: { ...ids[cluster], [ocp]: id } };
 }
 
-/** What an event adds to the notes. `was`, `now`: the part before and after it; `seq`: the number of the event. */
+/**
+ * Returns the history fields that an event changes.
+ *
+ * @param before The migration before the event.
+ * @param after Its state after the event.
+ * @param seq The event's sequence number in the request.
+ */
 export function foldHistory(
-  was: Migration,
-  now: MigrationState,
+  before: Migration,
+  after: MigrationState,
   event: StoredMigrationEvent,
   seq: number,
 ): Partial<MigrationHistory> {
-  return { ...foldStallTime(was, now, event), ...foldEventDetails(was, now, event, seq) };
+  return { ...foldStallTime(before, after, event), ...foldEventDetails(before, after, event, seq) };
 }
 
 function foldStallTime(
   { stallReason, history }: Migration,
-  now: MigrationState,
+  after: MigrationState,
   { type, at }: StoredMigrationEvent,
 ): Partial<MigrationHistory> {
   if (type === 'started') return { stalledMs: 0 };
-  if (stallReason === undefined) return now.stallReason === undefined ? {} : { stalledAt: at };
-  if (now.stallReason !== undefined) return {};
+  if (stallReason === undefined) return after.stallReason === undefined ? {} : { stalledAt: at };
+  if (after.stallReason !== undefined) return {};
   return { stalledMs: history.stalledMs + Date.parse(at) - Date.parse(history.stalledAt ?? at) };
 }
 
 /** Failures to start form one series, whatever their reasons, so they share one alert and one deadline. */
 function foldFailure(
   { firstFailureAt }: MigrationHistory,
-  part: MigrationState,
+  migration: MigrationState,
   stall: StallRecord,
 ): Partial<MigrationHistory> {
-  if (mayHaveLeftSource(part)) return { stall };
+  if (mayHaveLeftSource(migration)) return { stall };
   if (firstFailureAt === undefined) return { stall, firstFailureAt: stall.at };
   return { stall: { ...stall, at: firstFailureAt, isRepeat: true } };
 }
 
 /** Replaces what an earlier, provisional result said about the hosts of these clusters. */
-function foldDeletedHosts(part: Migration, clusters: readonly string[], stillListed: readonly string[]) {
-  const { history, clusterSpecs, hostDeletion } = part;
-  const hosts = clusterSpecs.filter((move) => clusters.includes(getClusterKey(move))).flatMap(listSpecHosts);
-  const names = hosts.map((host) => getUniqueHostName(part, host));
+function foldDeletedHosts(migration: Migration, clusters: readonly string[], stillListed: readonly string[]) {
+  const { history, clusterSpecs, hostDeletion } = migration;
+  const hosts = clusterSpecs
+    .filter((clusterSpec) => clusters.includes(getClusterKey(clusterSpec)))
+    .flatMap(listSpecHosts);
+  const names = hosts.map((host) => getUniqueHostName(migration, host));
   const ofOtherClusters = history.remainingHosts.filter((name) => !names.includes(name));
   return {
     remainingHosts: [...new Set([...ofOtherClusters, ...hostDeletion.retained, ...stillListed])],
@@ -130,12 +147,12 @@ function foldDeletedHosts(part: Migration, clusters: readonly string[], stillLis
 }
 
 function foldEventDetails(
-  was: Migration,
-  now: MigrationState,
+  before: Migration,
+  after: MigrationState,
   event: StoredMigrationEvent,
   seq: number,
 ): Partial<MigrationHistory> {
-  const { history, operation } = was;
+  const { history, operation } = before;
   const { at, actor: by } = event;
   const ocp = operation.kind === 'none' ? undefined : operation.intent.ocp;
   switch (event.type) {
@@ -169,33 +186,33 @@ function foldEventDetails(
         task: { intent: operation.intent, id: event.taskId },
       };
     case 'operation-rejected':
-      return foldFailure(history, now, { seq, at, ocp, reason: 'rejected', failure: event.failure });
+      return foldFailure(history, after, { seq, at, ocp, reason: 'rejected', failure: event.failure });
     case 'stalled':
-      return foldFailure(history, now, { ...event, seq, at, ocp });
+      return foldFailure(history, after, { ...event, seq, at, ocp });
     case 'operation-rolled-back':
       // Keep the earlier reason: it is more specific.
-      return now.stallReason === undefined && history.stall
+      return after.stallReason === undefined && history.stall
         ? {}
         : { stall: { seq, at, ocp, reason: 'task-rolled-back' } };
     case 'operation-confirmed':
       return { movedOutAt: history.movedOutAt ?? at };
     case 'hosts-deleted':
-      return foldDeletedHosts(was, getClearedClusters(was, event), event.remainingHosts);
+      return foldDeletedHosts(before, getClearedClusters(before, event), event.remainingHosts);
     case 'recovery-chosen': {
-      const isOverride = isStalledOnHosts(was) && event.action === 'retry';
-      const chosen = event.skip === undefined ? event.action : 'skip';
-      const decision = { by, at, action: isOverride ? 'take-over-anyway' : chosen } as const;
+      const isOverride = isStalledOnHosts(before) && event.action === 'retry';
+      const chosenAction = event.skip === undefined ? event.action : 'skip';
+      const decision = { by, at, action: isOverride ? 'take-over-anyway' : chosenAction } as const;
       // Take Over Anyway leaves these hosts in the source.
-      const keptHosts = isOverride ? (history.stall?.hosts ?? []) : [];
+      const retainedHosts = isOverride ? (history.stall?.hosts ?? []) : [];
       return {
-        remainingHosts: [...new Set([...history.remainingHosts, ...keptHosts])],
+        remainingHosts: [...new Set([...history.remainingHosts, ...retainedHosts])],
         decisions: [...history.decisions, decision],
         firstFailureAt: undefined,
         isMoveOutUnconfirmed:
           history.isMoveOutUnconfirmed ||
           (event.isOcpAbandoned && operation.kind !== 'none' && operation.intent.kind === 'move-out'),
-        // A part that has not left is checked again.
-        startedAt: mayHaveLeftSource(was) ? history.startedAt : undefined,
+        // A migration that has not left the source goes through the preflight checks again.
+        startedAt: mayHaveLeftSource(before) ? history.startedAt : undefined,
       };
     }
     case 'ended':

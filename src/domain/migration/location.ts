@@ -1,138 +1,167 @@
-/** Concludes where the clusters of a part are from what the OCPs show, and whether that needs a second look. */
+/** Derives where a migration's clusters are from what the OCPs report, and whether that is unexpected. */
 
 import type { HostObservation } from '../hosts/deletion.ts';
 import type { ClusterLocation, ClusterLocations, OcpRole, Operation } from '../request/events.ts';
 import { isPending, leadsToDestination, type MigrationState } from './migration.ts';
 
+/** An OCP task that moves out or takes over one of the migration's clusters. */
 export interface ObservedTask {
   readonly id: number;
   readonly clusterId?: number | undefined;
   readonly intent: Operation;
   readonly kind: 'running' | 'rolling-back' | 'failed' | 'succeeded' | 'rolled-back';
-  /** The task cannot be read: its state follows from the lists. */
+  /** The task could not be read, so its state was inferred from the cluster list. */
   readonly isInferred?: true;
 }
 
+/** What the OCPs currently report about a migration's clusters. */
 export interface Observation {
   readonly locations: ClusterLocations;
-  /** The task of our call; without a call one that works on a cluster. */
+  /** The task of the open operation or, if there is none, another task on one of the clusters. */
   readonly task?: ObservedTask | undefined;
-  /** Whether the OCP of our call lists its cluster; after a take-over only if it is at rest there. */
+  /**
+   * Whether the OCP of the open operation lists its cluster; `undefined` if that is unknown. After a
+   * takeover, the cluster counts only once its status is stable.
+   */
   readonly isListed?: boolean | undefined;
-  /** One of the clusters is new in an OCP, which still works on it. */
+  /** Whether an OCP is still working on a cluster that it has just taken over. */
   readonly isBusy?: boolean | undefined;
-  /** The old OCP has all of them. */
+  /** Whether the source lists all of the clusters. */
   readonly areAllInSource?: boolean | undefined;
   /** Read while clusters that have moved out are waiting for their hosts to be deleted. */
   readonly hosts?: HostObservation | undefined;
 }
 
+/** Whether the cluster list shows an operation's result: listed after a takeover, gone after a move-out. */
 export function isOperationDone({ kind }: Operation, { isListed }: Pick<Observation, 'isListed'>): boolean {
   return isListed === (kind === 'takeover');
 }
 
-/** Whether a part may end as `stays`. Not while the old OCP is silent: somebody may have moved the cluster out there. */
+/**
+ * Whether a migration may end as `not-migrated`. The source must confirm that it has all clusters, because
+ * someone may have moved one out in its console.
+ */
 export function canEndUnmigrated(
-  part: MigrationState,
+  migration: MigrationState,
   { areAllInSource }: Pick<Observation, 'areAllInSource'>,
 ): boolean {
-  return isPending(part) && areAllInSource === true;
+  return isPending(migration) && areAllInSource === true;
 }
 
-/** Whether an OCP must answer. One that has released the part may be switched off, but people may take a stopped part back there. */
+/**
+ * Whether the migration needs a response from an OCP.
+ *
+ * An OCP that has released the clusters may already be decommissioned. During a stall both are required,
+ * because an operator may roll back.
+ */
 export function isOcpRequired(
   { destination, knownLocations, operation, stallReason }: MigrationState,
   ocp: OcpRole,
 ): boolean {
-  const isCalled = operation.kind !== 'none' && operation.intent.ocp === ocp;
+  const hasOperation = operation.kind !== 'none' && operation.intent.ocp === ocp;
   return (
     stallReason !== undefined ||
     destination === ocp ||
-    isCalled ||
+    hasOperation ||
     Object.values(knownLocations).includes(ocp)
   );
 }
 
-/** `listed`: what the lists say of a cluster; undefined where that is not known. `elsewhere`: another OCP of ours has it. */
+/**
+ * Derives a cluster's location from which OCPs list it.
+ *
+ * @param presence Whether each OCP lists the cluster, or `undefined` if that is unknown. `other` stands for
+ * any configured OCP outside the request.
+ */
 export function resolveLocation(
-  part: MigrationState,
+  migration: MigrationState,
   cluster: string,
-  {
-    source,
-    target: there,
-    other = false,
-  }: Readonly<Record<OcpRole, boolean | undefined> & { other?: boolean }>,
+  presence: Readonly<Record<OcpRole, boolean | undefined> & { other?: boolean }>,
 ): ClusterLocation {
-  const inOld = source ?? (isOcpRequired(part, 'source') ? undefined : false);
-  const inNew = there ?? (isOcpRequired(part, 'target') ? undefined : false);
-  if (inOld && inNew) return 'both';
-  // The old OCP need not answer: people may have moved the cluster by hand and switched that OCP off.
-  if (inNew && (inOld === false || part.stallReason !== 'managed-twice')) return 'target';
-  // Somebody has moved the cluster out by hand. People must hear of that even if the new OCP does not answer.
-  if (inOld === false && inNew === undefined && part.knownLocations[cluster] === 'source') return 'none';
-  if (inOld === undefined || inNew === undefined) return 'unknown';
-  if (inOld) return 'source';
+  const { source, target, other = false } = presence;
+  const isInSource = source ?? (isOcpRequired(migration, 'source') ? undefined : false);
+  const isInTarget = target ?? (isOcpRequired(migration, 'target') ? undefined : false);
+  if (isInSource && isInTarget) return 'both';
+  // The source need not respond: someone may have migrated the cluster manually and decommissioned it.
+  if (isInTarget && (isInSource === false || migration.stallReason !== 'managed-twice')) return 'target';
+  // Someone moved the cluster out manually. That must be reported even if the target is unreachable.
+  if (isInSource === false && isInTarget === undefined && migration.knownLocations[cluster] === 'source')
+    return 'none';
+  if (isInSource === undefined || isInTarget === undefined) return 'unknown';
+  if (isInSource) return 'source';
   return other ? 'other' : 'none';
 }
 
-/** Whether the clusters are where our calls have moved them. If not, the list may be old, and needs a second look. */
+/**
+ * Whether an observation agrees with the recorded operations. An unexpected one may come from a stale cluster
+ * list, so it must be debounced.
+ */
 export function isObservationExpected(
   { knownLocations, operation, clusters }: MigrationState,
-  seen: Observation,
+  observation: Observation,
 ): boolean {
-  const { locations, task } = seen;
+  const { locations, task } = observation;
   if (
     task?.isInferred ||
-    (operation.kind === 'sent' && task === undefined && isOperationDone(operation.intent, seen))
+    (operation.kind === 'sent' && task === undefined && isOperationDone(operation.intent, observation))
   )
     return false;
   const isUnderWay =
     operation.kind === 'succeeded' || (operation.kind === 'task' && task && task.kind !== 'rolled-back');
-  const step = isUnderWay ? operation.intent : undefined;
+  const activeOperation = isUnderWay ? operation.intent : undefined;
   return clusters.every((cluster) => {
-    const place = locations[cluster] ?? 'unknown';
-    if (place === 'unknown' || place === knownLocations[cluster]) return true;
-    return step?.cluster === cluster && place === (step.kind === 'move-out' ? 'none' : step.ocp);
+    const location = locations[cluster] ?? 'unknown';
+    if (location === 'unknown' || location === knownLocations[cluster]) return true;
+    return (
+      activeOperation?.cluster === cluster &&
+      location === (activeOperation.kind === 'move-out' ? 'none' : activeOperation.ocp)
+    );
   });
 }
 
-/** Whether that OCP should list the cluster. If it does not, the hosts there show whether our user just may not see it. */
+/**
+ * Whether an OCP is expected to list a cluster. If it does not, its host list shows whether Moveout's account
+ * merely lacks permission to see the cluster.
+ */
 export function shouldListCluster(
   { knownLocations, operation, stallReason }: MigrationState,
   cluster: string,
   ocp: OcpRole,
 ): boolean {
-  const isOurs =
+  const hasOperation =
     operation.kind !== 'none' && operation.intent.cluster === cluster && operation.intent.ocp === ocp;
   // After a move-out the hosts may still name the cluster, which proves nothing.
-  if (isOurs && operation.intent.kind === 'move-out') return false;
-  if (isOurs && operation.kind === 'succeeded') return true;
+  if (hasOperation && operation.intent.kind === 'move-out') return false;
+  if (hasOperation && operation.kind === 'succeeded') return true;
   return knownLocations[cluster] === ocp || (stallReason !== undefined && ocp === 'target');
 }
 
-/** For a part without an open call: the task that runs on its clusters, else a failed one that must be retried or undone. */
+/**
+ * Finds the task that matters to a migration without an open operation: one that has not failed, or else a
+ * failed one that must be retried or rolled back first.
+ */
 export function findRelevantTask(
   { destination }: MigrationState,
-  places: ClusterLocations,
+  locations: ClusterLocations,
   tasks: readonly ObservedTask[],
 ): ObservedTask | undefined {
-  const isInTheWay = ({ intent }: ObservedTask) =>
+  const isObstacle = ({ intent }: ObservedTask) =>
     leadsToDestination(destination, intent) || (intent.kind === 'takeover' && destination !== 'none');
   const running = tasks.find(({ kind }) => kind !== 'failed');
-  return running ?? tasks.find((task) => isInTheWay(task) && !isTakenOverByOther(task.intent, places));
+  return running ?? tasks.find((task) => isObstacle(task) && !isTakenOverByOther(task.intent, locations));
 }
 
-/** A take-over that comes too late: another OCP has the cluster. */
-export function isTakenOverByOther({ kind, ocp, cluster }: Operation, places: ClusterLocations): boolean {
-  const others: readonly (ClusterLocation | undefined)[] = [
+/** Whether the operation is a takeover of a cluster that another OCP already manages. */
+export function isTakenOverByOther({ kind, ocp, cluster }: Operation, locations: ClusterLocations): boolean {
+  const otherLocations: readonly (ClusterLocation | undefined)[] = [
     'both',
     'other',
     ocp === 'source' ? 'target' : 'source',
   ];
-  return kind === 'takeover' && others.includes(places[cluster]);
+  return kind === 'takeover' && otherLocations.includes(locations[cluster]);
 }
 
-/** Stands in for a task that cannot be read: the lists show whether it has succeeded. */
+/** Infers the result of an unreadable task from the cluster list; `undefined` if that is unreadable too. */
 export function inferTask(
   id: number,
   intent: Operation,

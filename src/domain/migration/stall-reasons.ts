@@ -1,28 +1,34 @@
-/** Why a part has stopped and what helps, one row per reason. Card, thread, status and health use it. */
+/** The explanation and advice for each stall reason, shared by the card, thread, status and health reports. */
 
 import type { ActionKind } from '../actions/available-actions.ts';
 import type { StallReason } from '../request/events.ts';
 import { isCredentialFailure } from './failure.ts';
 import type { Migration } from './history.ts';
 
+/** The values that stall and warning messages refer to. */
 export interface StallMessageContext {
-  /** The one that was asked, such as `OCP sh`. */
+  /** The OCP concerned, such as `OCP sh`. */
   readonly ocp: string;
-  /** One that does not answer, or that should be gone. */
+  /** The host that is offline, or the hosts that should have been deleted. */
   readonly host: string;
   /** How many hosts `host` names. */
   readonly hostCount?: number;
-  /** OCP's own words, or the rule that stands against it; a sentence. */
+  /** OCP's error message or the preflight blocker, as a sentence. */
   readonly why: string;
 }
 
 interface StallMessage {
-  readonly says: (about: StallMessageContext) => string;
-  /** Ends with what to press. The way back is added where there is one. */
-  readonly helps: (about: StallMessageContext) => string;
-  /** The green button, if it is not Retry. A reason with `lasts` has none, since Moveout continues by itself. */
+  readonly says: (context: StallMessageContext) => string;
+  /** The advice, which ends with the button to click. Callers append the rollback option if there is one. */
+  readonly helps: (context: StallMessageContext) => string;
+  /**
+   * The primary button, if it is not Retry. A transient reason has none, because Moveout resumes
+   * automatically.
+   */
   readonly green?: ActionKind;
-  /** Moveout reports it only if it lasts: lists are late, and OCPs fall silent for a moment. */
+  /**
+   * Marks a transient reason, which is reported only if it persists: lists lag, and OCPs have brief outages.
+   */
   readonly lasts?: true;
 }
 
@@ -39,10 +45,12 @@ type StallMessageKey =
 
 const formatCause = ({ why }: StallMessageContext) => why;
 const formatFixAndRetry = () => 'Mend that and press Retry';
+/** Formats the instruction for disabling an OCP's clock check, without a final period. */
 export const formatClockCheckAdvice = (ocp: string) =>
   `Set the system parameter ocp.host.check.clock-diff.enable of ${ocp} to false`;
 const formatAutoResume = ({ ocp }: StallMessageContext) => `Moveout continues when ${ocp} answers`;
 
+/** The message for each stall reason, and for the special cases that {@link getStallMessage} recognizes. */
 export const STALL_MESSAGES: Readonly<Record<StallMessageKey, StallMessage>> = {
   blocked: { says: formatCause, helps: () => 'Press Retry when that has changed' },
   rejected: { says: formatCause, helps: formatFixAndRetry },
@@ -110,7 +118,7 @@ export const STALL_MESSAGES: Readonly<Record<StallMessageKey, StallMessage>> = {
   },
 };
 
-/** What is said while a part goes on all the same. */
+/** The messages for problems that do not stall the migration. */
 export const WARNING_MESSAGES = {
   unmanaged: { says: ({ why }: StallMessageContext) => `${why} Moveout tries again.` },
   'ocp-unreachable': {
@@ -125,7 +133,7 @@ export const WARNING_MESSAGES = {
   },
 } as const;
 
-/** Why a part has stopped, or why it did last. */
+/** Selects the message for a migration's current or most recent stall; `undefined` if it never stalled. */
 export function getStallMessage({
   history: { stall },
   knownLocations,
@@ -141,13 +149,18 @@ export function getStallMessage({
   if (stall.task?.subtasks[0]?.isOffline) return STALL_MESSAGES['host-offline'];
   if (kind === 'clock-skew' || kind === 'host-check-failed' || kind === 'record-exists')
     return STALL_MESSAGES[kind];
-  // Retry of a failed task asks nothing.
+  // Retrying a failed task does not ask for credentials again.
   return STALL_MESSAGES[
     isCredentialFailure(stall.failure) && stall.task === undefined ? 'wrong-credentials' : stall.reason
   ];
 }
 
-/** What stops `next` half-way in an OCP that must add its hosts. `failedFor`: the cluster that met it last. */
+/**
+ * Formats the warning that an OCP's clock check will probably fail again.
+ *
+ * @param failedFor The last cluster whose takeover failed that check.
+ * @param next The next cluster whose hosts the OCP must add.
+ */
 export function formatClockWarning(ocp: string, failedFor: string, next: string): string {
   return `${ocp} could not compare the clocks of the hosts of ${failedFor}. ${formatClockCheckAdvice(ocp)} first, or the move of ${next} stops half-way, too.`;
 }

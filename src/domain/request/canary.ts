@@ -1,10 +1,12 @@
-/** "Wait after the first one until somebody has looked": the first of several clusters moves alone. */
+/**
+ * The canary: the first migration of a request, after which the request pauses so that someone can check it.
+ */
 
 import type { MigrationState } from '../migration/migration.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import type { RequestSpec } from './events.ts';
 
-/** True until the first part has moved. */
+/** Whether the request has a canary, and no migration has succeeded yet. */
 export function isCanaryPending({
   spec,
   migrations,
@@ -15,5 +17,5 @@ export function isCanaryPending({
   return spec.pauseAfterFirst === true && !migrations.some(hasSucceeded);
 }
 
-/** The box of the form is ticked for more clusters than this. */
+/** The form preselects the canary option for requests with more clusters than this. */
 export const MAX_CLUSTERS_WITHOUT_CANARY = 5;

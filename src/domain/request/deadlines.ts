@@ -1,4 +1,4 @@
-/** When people are reminded to approve, and when a request or a part ends because nothing has begun. */
+/** When approvers are reminded, and when a request or migration expires because it has not started. */
 
 import type { Migration } from '../migration/history.ts';
 import { isPending } from '../migration/migration.ts';
@@ -6,13 +6,18 @@ import { DAY_MS, HOUR_MS } from '../schedule/calendar.ts';
 import type { LifecycleEvent, StartPolicy } from './events.ts';
 import type { MigrationRequest } from './request.ts';
 
-/** A part that could not begin for this long stays in its OCP. */
+/** How late a migration may start. One that stays blocked for this long ends as `not-migrated`. */
 export const MAX_START_DELAY_MS = 2 * HOUR_MS;
-/** A part ends if it has not begun this long after the approval. */
+/** How long an approval lasts. Migrations that have not started by then end as `not-migrated`. */
 export const APPROVAL_VALIDITY_MS = 30 * DAY_MS;
 const REMIND_AFTER_MS = 15 * 60_000;
 
-/** What is due now, or when it will be. Undefined when nothing will. */
+/**
+ * Checks whether a request is due for a reminder or has expired.
+ *
+ * @returns The event that is due now, or else the time of the next deadline; `undefined` if the request is
+ * closed.
+ */
 export function getDueAction(
   request: MigrationRequest,
   now: Date,
@@ -21,25 +26,28 @@ export function getDueAction(
   const expired = { type: 'closed', outcome: 'expired' } as const;
   if (request.isClosed) return undefined;
   if (request.isApproved) {
-    const lasts = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_VALIDITY_MS);
-    const isAnyLeft = request.migrations.some(isPending);
-    return isAnyLeft && now >= lasts ? expired : lasts;
+    const validUntil = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_VALIDITY_MS);
+    const hasPendingMigration = request.migrations.some(isPending);
+    return hasPendingMigration && now >= validUntil ? expired : validUntil;
   }
-  const asked = new Date(request.requestedAt);
-  const closes = getApprovalDeadline(asked, request.spec.start, approvalTtlMs);
-  if (now >= closes) return expired;
-  const remindAt = new Date(asked.getTime() + REMIND_AFTER_MS);
-  if (request.isReminded || remindAt >= closes) return closes;
+  const requestedAt = new Date(request.requestedAt);
+  const deadline = getApprovalDeadline(requestedAt, request.spec.start, approvalTtlMs);
+  if (now >= deadline) return expired;
+  const remindAt = new Date(requestedAt.getTime() + REMIND_AFTER_MS);
+  if (request.isReminded || remindAt >= deadline) return deadline;
   return now >= remindAt ? { type: 'reminded' } : remindAt;
 }
 
-/** Whether a part could not begin for two hours. Then it stays in its OCP. */
+/** Whether a migration has been blocked for {@link MAX_START_DELAY_MS}. */
 export function isPastStartDeadline({ stallReason, history }: Migration, now: Date): boolean {
   if (stallReason === undefined || history.stall === undefined) return false;
   return now.getTime() - Date.parse(history.stall.at) >= MAX_START_DELAY_MS;
 }
 
-/** Voting closes two hours after a chosen start, since nothing begins later than that. */
+/**
+ * Returns when an unapproved request expires. With a fixed start time, that is the latest possible start;
+ * otherwise it is `approvalTtlMs` after the request.
+ */
 export function getApprovalDeadline(requestedAt: Date, start: StartPolicy, approvalTtlMs: number): Date {
   return start.kind === 'at'
     ? new Date(Date.parse(start.at) + MAX_START_DELAY_MS)

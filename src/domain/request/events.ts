@@ -1,14 +1,15 @@
-/** What happened to a request, as plain JSON. The list of events is the truth; everything else is folded from it. */
+/** The stored events of a request. They are the source of truth, and all other state is folded from them. */
 import { z } from 'zod';
 import { failureSchema, taskFailureSchema } from '../migration/failure.ts';
 
+/** Matches a request ID, such as `MO-7K3F2A`. */
 export const REQUEST_ID_PATTERN = /^MO-[0-9A-Z]{6}$/;
 
 const userIdSchema = z.string().regex(/^[UW][A-Z0-9]+$/);
 const timestampSchema = z.iso.datetime();
 
 const hostRefSchema = z.object({
-  /** The host id, which the move-out takes; never a server id. */
+  /** OCP's host ID, which the move-out expects. It is not the server ID. */
   id: z.number(),
   name: z.string(),
   address: z.string(),
@@ -21,6 +22,7 @@ const hostRefSchema = z.object({
   /** Set on a host that is retained only because Moveout could not check what else runs on it. */
   isUseUnknown: z.literal(true).optional(),
 });
+/** A cluster's host as it was when the request was made. */
 export type HostRef = Readonly<z.infer<typeof hostRefSchema>>;
 
 const clusterIdentityShape = { id: z.number(), name: z.string(), obClusterId: z.number() };
@@ -33,11 +35,12 @@ const clusterSpecSchema = z.object({
   hostsToDelete: z.array(hostRefSchema),
   retainedHosts: z.array(hostRefSchema),
   warnings: z.array(z.string()),
-  /** Some of its hosts are new to the OCP that takes it over, which then compares their clocks. */
+  /** Set if the takeover adds hosts to the target, which then checks their clocks. */
   addsHosts: z.literal(true).optional(),
-  /** The OBProxy clusters that link to it; absent when OCP did not say. */
+  /** The OBProxy clusters linked to the cluster; absent if OCP did not report them. */
   proxyClusters: z.array(z.string()).readonly().optional(),
 });
+/** What was requested and approved for one cluster. `id` is its ID in the source. */
 export type ClusterSpec = Readonly<z.infer<typeof clusterSpecSchema>>;
 
 const startPolicySchema = z.discriminatedUnion('kind', [
@@ -45,13 +48,18 @@ const startPolicySchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('off-peak') }),
   z.object({ kind: z.literal('at'), at: timestampSchema }),
 ]);
+/** When a request may start: on approval, in off-peak hours, or at a fixed time. */
 export type StartPolicy = Readonly<z.infer<typeof startPolicySchema>>;
 
 const excludedClusterSchema = z.object({ ...clusterIdentityShape, reason: z.string() });
+/** A cluster that was selected but left out of the request, with a user-facing reason. */
 export type ExcludedCluster = Readonly<z.infer<typeof excludedClusterSchema>>;
 
-/** In minutes after midnight of a weekday; 0 is Sunday. `to` may lie in the next day. */
 const dayWindowSchema = z.object({ weekday: z.number(), from: z.number(), to: z.number() });
+/**
+ * A weekly time window. `weekday` 0 is Sunday. `from` and `to` are minutes after midnight, and `to` exceeds
+ * 1,440 if the window ends on the next day.
+ */
 export type DayWindow = Readonly<z.infer<typeof dayWindowSchema>>;
 
 const requestSpecSchema = z.object({
@@ -60,33 +68,33 @@ const requestSpecSchema = z.object({
   approvers: z.array(z.string().regex(/^[UWS][A-Z0-9]+$/)),
   requiredApprovals: z.number().int().min(1),
   start: startPolicySchema,
-  /** The off-peak hours that people have approved, even if the settings change. */
+  /** The off-peak hours as approved. They apply even if the settings change later. */
   hours: z.object({ timezone: z.string(), offPeak: z.array(dayWindowSchema).readonly() }).optional(),
   source: z.string(),
-  /** The OCP that takes them over; absent when the requester does that. */
+  /** The OCP that takes the clusters over; absent if the request only moves them out. */
   target: z.string().optional(),
-  /** The clusters whose applications use an OBProxy, by `name:obClusterId`. */
+  /** The keys (`name:obClusterId`) of the clusters that applications reach through an OBProxy. */
   proxied: z.array(z.string()).optional(),
-  /** In the order in which they go. A part is a cluster, or a primary behind its standbys. */
+  /** The migrations in execution order. Each is one cluster, or standbys followed by their primary. */
   migrations: z.array(z.array(clusterSpecSchema).min(1)).min(1),
   excluded: z.array(excludedClusterSchema),
   exportedInConsole: z.literal(true).optional(),
   keepClusterInfo: z.literal(true).optional(),
-  /** After the first cluster the others wait until somebody presses Continue. */
+  /** Makes the first migration a canary: the others wait until someone clicks Continue. */
   pauseAfterFirst: z.literal(true).optional(),
 });
-/** What the requester asks for and people approve. Moveout never does more than this. */
+/** What was requested and approved. It never changes, and Moveout never does more than this. */
 export type RequestSpec = Readonly<z.infer<typeof requestSpecSchema>>;
 
-/** The OCP that the clusters leave, or the one that takes them over. */
 const ocpRoleSchema = z.enum(['source', 'target']);
+/** The OCP that releases the clusters (`source`), or the one that takes them over (`target`). */
 export type OcpRole = z.infer<typeof ocpRoleSchema>;
-/** `elsewhere`: in an OCP of ours that is no part of the request. */
 const locationSchema = z.enum(['source', 'target', 'both', 'other', 'none', 'unknown']);
+/** Which OCP manages a cluster. `other` is a configured OCP outside the request; `none` means unmanaged. */
 export type ClusterLocation = z.infer<typeof locationSchema>;
 const clusterKeySchema = z.string();
 const locationsSchema = z.record(clusterKeySchema, locationSchema);
-/** Where each cluster is, by `name:obClusterId`. */
+/** The location of each cluster, by cluster key (`name:obClusterId`). */
 export type ClusterLocations = Readonly<Record<string, ClusterLocation>>;
 
 const operationSchema = z.object({
@@ -94,6 +102,7 @@ const operationSchema = z.object({
   cluster: clusterKeySchema,
   ocp: ocpRoleSchema,
 });
+/** A move-out or takeover of one cluster, and the OCP that performs it. */
 export type Operation = Readonly<z.infer<typeof operationSchema>>;
 
 const deletionRequestSchema = z.object({
@@ -106,19 +115,19 @@ export type DeletionRequest = Readonly<z.infer<typeof deletionRequestSchema>>;
 
 const retentionReasonSchema = z.discriminatedUnion('code', [
   z.object({ code: z.literal('in-use') }),
-  /** Only without a target. */
+  /** Occurs only in requests without a target. */
   z.object({ code: z.literal('unknown'), unreadableOcps: z.array(z.string()) }),
 ]);
 
 const stallReasonSchema = z.enum([
-  /** A rule forbids the move, or something that it needs is missing. Nothing has left. */
+  /** A preflight check failed, or a prerequisite is missing. No cluster has moved. */
   'blocked',
   'rejected',
   'task-failed',
   'task-rolled-back',
-  /** The answer to a call is missing, and neither OCP's tasks nor its list show the call. */
+  /** The response to an operation was lost, and neither OCP's tasks nor its cluster list show the operation. */
   'outcome-unknown',
-  /** An OCP cannot be read. It goes on by itself when that ends. */
+  /** An OCP cannot be read. The migration resumes automatically when it can. */
   'unreachable',
   'listing-mismatch',
   /** The cluster has moved out, but the source still has, or may have, an online host that should be deleted. */
@@ -126,37 +135,44 @@ const stallReasonSchema = z.enum([
   'managed-twice',
   'moved-externally',
 ]);
+/** Why a migration cannot start or continue. */
 export type StallReason = z.infer<typeof stallReasonSchema>;
 
 const recoveryActionSchema = z.enum(['retry', 'roll-back', 'roll-forward']);
-/** Retry, Back to the old OCP, On to where it was approved to go. */
+/** What an operator can do with a stalled migration: retry, return to the source, or continue as approved. */
 export type RecoveryAction = z.infer<typeof recoveryActionSchema>;
 
 const outcomeSchema = z.enum(['migrated', 'moved-out', 'rolled-back', 'not-migrated', 'handed-off']);
-/** `by hand`: people finish it in the consoles, and nobody watches it. */
+/** How a migration ended. `handed-off` means that an operator finishes it manually in the OCP consoles. */
 export type MigrationOutcome = z.infer<typeof outcomeSchema>;
 
 const defineEvent = <Type extends string, Shape extends z.ZodRawShape>(type: Type, shape: Shape) =>
   z.object({ type: z.literal(type), ...shape });
 
 const migrationEventSchemas = [
-  /** The part has a new start time, which the thread names. */
+  /** The migration has a new start time, which is announced in the thread. */
   defineEvent('scheduled', { until: timestampSchema }),
-  /** The rules hold, and its time has come. `clusters`: in today's order. Only version 1.0.0 wrote `keptHosts`. */
+  /**
+   * The preflight checks passed and the start time has come. `clusters` is in the current move-out order.
+   * Only version 1.0.0 wrote `remainingHosts`.
+   */
   defineEvent('started', {
     clusters: z.array(clusterKeySchema),
     remainingHosts: z.array(z.string()).optional(),
   }),
   /** These hosts were approved for deletion, but stay in the source. */
   defineEvent('hosts-retained', { hosts: z.array(z.string()), reason: retentionReasonSchema }),
-  /** `file`: its name in the direct messages of the requester. */
+  /** The requester received the credential file named `file` in a direct message. */
   defineEvent('credentials-delivered', { cluster: clusterKeySchema, file: z.string() }),
-  /** Stored before a call that moves a cluster. If the outcome is missing, Moveout looks for it and does not repeat the call. */
+  /**
+   * Stored before an operation is sent. If the response is lost, Moveout looks for the result and does not
+   * resend.
+   */
   defineEvent('operation-intended', {
     intent: operationSchema,
-    /** The cluster's newest task before the call, or 0: only a newer one can belong to the call. */
+    /** The ID of the cluster's newest task so far, or 0. Only a newer task can belong to this operation. */
     lastTaskId: z.number(),
-    /** Id of the leaving cluster in its OCP. */
+    /** For a move-out, the cluster's ID in the source. */
     clusterId: z.number().optional(),
     status: z.string().optional(),
     /** The SSH credential for hosts that are new to the OCP that takes the cluster over. */
@@ -166,9 +182,12 @@ const migrationEventSchemas = [
     /** The source has no hosts other than those to be deleted with this cluster, or by other open requests. */
     hasOnlyTheseHosts: z.literal(true).optional(),
   }),
-  /** OCP has accepted the call. `clusterId`: of the cluster in that OCP. */
+  /** OCP accepted the operation. `clusterId` is the cluster's ID in that OCP. */
   defineEvent('operation-accepted', { taskId: z.number(), clusterId: z.number().optional() }),
-  /** OCP did nothing, and can be asked again later. `wish`, `skip`: what people want done with a task that has failed. */
+  /**
+   * OCP did nothing, so the request can be sent again later. `pendingAction` and `skip` restore an operator's
+   * choice for a failed task.
+   */
   defineEvent('operation-deferred', {
     pendingAction: z.enum(['retry', 'roll-back']).optional(),
     skip: z.array(z.number()).optional(),
@@ -191,13 +210,18 @@ const migrationEventSchemas = [
   }),
   /** The source lists a host of these clusters again, for example after a rollback that failed. */
   defineEvent('hosts-reappeared', { clusters: z.array(clusterKeySchema) }),
-  /** The list of clusters shows what the task has done. */
+  /** The cluster list shows the result of the operation. */
   defineEvent('operation-confirmed', {}),
-  /** The backup strategies of its clusters were set where they arrived, as far as that OCP accepts them. */
+  /**
+   * The backup strategies were recreated in the OCP that took the clusters over, as far as it accepted them.
+   */
   defineEvent('backups-recreated', {}),
-  /** Rolled back or given up. `place`: where the lists have its cluster now. */
+  /** The operation was rolled back or aborted. `location` is where its cluster is now. */
   defineEvent('operation-rolled-back', { location: locationSchema }),
-  /** `task` when it was OCP's task that failed; `places`: where somebody has moved its clusters. */
+  /**
+   * The migration cannot continue. `task` is set if an OCP task failed, and `locations` if someone moved a
+   * cluster.
+   */
   defineEvent('stalled', {
     reason: stallReasonSchema,
     failure: failureSchema.optional(),
@@ -208,45 +232,55 @@ const migrationEventSchemas = [
     /** The source's inventory could not be read, so these hosts may already be gone. */
     isInventoryUnreadable: z.literal(true).optional(),
   }),
-  /** The part continues without a decision: the reason is gone, or somebody has mended it in a console. */
+  /**
+   * The migration continues without a decision: the cause has disappeared, or someone fixed it in a console.
+   */
   defineEvent('stall-cleared', {}),
-  /** What a person wants, with the places and the order of the clusters at that time. `skip`: the subtasks that OCP leaves out. */
+  /**
+   * An operator chose a recovery action. The event has the clusters' locations and order at that time, and
+   * `skip` lists the subtasks to skip.
+   */
   defineEvent('recovery-chosen', {
     action: recoveryActionSchema,
     locations: locationsSchema,
     clusters: z.array(clusterKeySchema),
     skip: z.array(z.number()).optional(),
-    /** The OCP of the last call does not answer, and the person goes on without it. */
+    /** The OCP of the open operation is unreachable, and the operator continues without it. */
     isOcpAbandoned: z.literal(true).optional(),
   }),
-  /** Stored before Moveout has OCP retry, skip or roll back a failed task, so that the call is sent only once. */
+  /** Stored before OCP is asked to retry, skip or roll back a failed task, so that it is asked only once. */
   defineEvent('task-recovery-sent', {}),
   defineEvent('ended', { outcome: outcomeSchema, reason: z.string().optional() }),
 ] as const;
+/** An event that concerns one migration of a request. */
 export type MigrationEvent = Readonly<z.infer<(typeof migrationEventSchemas)[number]>>;
 
 const lifecycleEventSchemas = [
   defineEvent('requested', { spec: requestSpecSchema }),
   defineEvent('approved', {}),
   defineEvent('reminded', {}),
-  /** No other part begins. A part that is on its way continues. */
+  /** No further migration starts. One that is in progress continues. */
   defineEvent('closed', {
     outcome: z.enum(['rejected', 'canceled', 'expired']),
     reason: z.string().optional(),
   }),
-  /** `awaySince`: the last sign of life before a gap, if that is why Moveout pauses it, and if it is known. */
+  /**
+   * `downSince` is the last heartbeat, if Moveout paused the request after downtime and knows when it began.
+   */
   defineEvent('paused', { downSince: timestampSchema.optional() }),
   defineEvent('resumed', {}),
 ] as const;
+/** An event that concerns the request as a whole. */
 export type LifecycleEvent = Readonly<z.infer<(typeof lifecycleEventSchemas)[number]>>;
 
-/** `at` is ISO 8601 UTC; `actor` is a Slack user id, or `moveout` itself. */
+/** `at` is ISO 8601 UTC; `actor` is a Slack user ID, or `moveout` itself. */
 const eventMetadataSchema = z.object({
   at: timestampSchema,
   actor: z.union([z.literal('moveout'), userIdSchema]),
 });
 const migrationIndexSchema = z.object({ migration: z.number().int().min(0) });
 
+/** Validates a stored {@link RequestEvent}. */
 export const eventSchema = z.intersection(
   eventMetadataSchema,
   z.union([
@@ -255,9 +289,13 @@ export const eventSchema = z.intersection(
   ]),
 );
 type EventMetadata = Readonly<z.infer<typeof eventMetadataSchema>>;
+/** An event before its time and actor are added. `migration` is an index into the request's migrations. */
 export type EventBody = LifecycleEvent | (MigrationEvent & Readonly<z.infer<typeof migrationIndexSchema>>);
+/** A lifecycle event with its time and actor. */
 export type StoredLifecycleEvent = LifecycleEvent & EventMetadata;
+/** A migration event with its time, its actor and the index of its migration. */
 export type StoredMigrationEvent = MigrationEvent &
   Readonly<z.infer<typeof migrationIndexSchema>> &
   EventMetadata;
+/** Any entry in a request's event log. */
 export type RequestEvent = StoredLifecycleEvent | StoredMigrationEvent;

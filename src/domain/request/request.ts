@@ -1,15 +1,15 @@
-/** A request as it stands after its events: a vote, and a row of parts. */
+/** Folds the events of a request into its current state: an approval and an ordered list of migrations. */
 import { formatError } from '../../lib/errors.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { EMPTY_HISTORY, foldHistory, type Migration } from '../migration/history.ts';
 import {
   createMigrationState,
-  foldMigration,
   hasSucceeded,
   isInProgress,
   isPending,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
+import { foldMigration } from '../migration/migration-fold.ts';
 import { isCanaryPending } from './canary.ts';
 import type {
   ClusterSpec,
@@ -22,29 +22,41 @@ import type {
 } from './events.ts';
 import { endWaitingIfClosed, type MigrationSequence, shouldPauseRequest } from './sequencing.ts';
 
+/** The current state of a request. Times are ISO 8601. */
 export interface MigrationRequest extends MigrationSequence {
   readonly id: string;
+  /** The number of events applied so far. */
   readonly seq: number;
   readonly spec: RequestSpec;
   readonly requestedAt: string;
   readonly isReminded: boolean;
   readonly approvals: readonly Readonly<{ user: string; at: string }>[];
   readonly closed?: Readonly<Omit<Extract<LifecycleEvent, { type: 'closed' }>, 'type'> & { by: string }>;
-  /** By a person, or by Moveout: because a part did not arrive, or after a gap. `part`: the one after which the others wait. */
+  /**
+   * Set while the request is paused, by a user or by Moveout. `migration` is the index of the migration whose
+   * end caused the pause, and `downSince` is the start of the downtime that did.
+   */
   readonly paused?:
     | Readonly<{ by: string; at: string; migration?: number; downSince?: string | undefined }>
     | undefined;
-  /** From when on the next part may begin, such as the last approval or the end of the part before. */
+  /**
+   * The earliest start of the next migration, such as the last approval or the end of the previous migration.
+   */
   readonly since: string;
   readonly migrations: readonly Migration[];
   readonly endedAt?: string;
 }
 
-/** Events in an order that Moveout never writes: the data are damaged, or from another version. */
+/** Thrown for a sequence of events that Moveout never writes. The data is corrupt or from another version. */
 export class InvalidHistoryError extends Error {
   override readonly name = 'InvalidHistoryError';
 }
 
+/**
+ * Builds a request from its complete event log.
+ *
+ * @throws {InvalidHistoryError} If the sequence of events is impossible.
+ */
 export function foldRequest(id: string, events: readonly RequestEvent[]): MigrationRequest {
   const [first, ...rest] = events;
   if (first?.type !== 'requested') throw new InvalidHistoryError(`${id}: the first event is not "requested"`);
@@ -55,10 +67,29 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     clusterSpecs,
     history: EMPTY_HISTORY,
   }));
-  const vote = { isApproved: false, isPaused: false, isClosed: false, isReminded: false, approvals: [] };
-  return rest.reduce(applyEvent, { id, seq: 1, spec, requestedAt: at, since: at, migrations, ...vote });
+  const initialState = {
+    isApproved: false,
+    isPaused: false,
+    isClosed: false,
+    isReminded: false,
+    approvals: [],
+  };
+  return rest.reduce(applyEvent, {
+    id,
+    seq: 1,
+    spec,
+    requestedAt: at,
+    since: at,
+    migrations,
+    ...initialState,
+  });
 }
 
+/**
+ * Applies one event to a request.
+ *
+ * @throws {InvalidHistoryError} If the event is impossible in the request's state.
+ */
 export function applyEvent(before: MigrationRequest, event: RequestEvent): MigrationRequest {
   const request = { ...before, seq: before.seq + 1 };
   try {
@@ -67,24 +98,28 @@ export function applyEvent(before: MigrationRequest, event: RequestEvent): Migra
       event.at,
     );
   } catch (error) {
-    const why = formatError(error);
-    throw new InvalidHistoryError(`${before.id}: event ${request.seq} "${event.type}" cannot be (${why})`, {
-      cause: error,
-    });
+    const reason = formatError(error);
+    throw new InvalidHistoryError(
+      `${before.id}: event ${request.seq} "${event.type}" is invalid (${reason})`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
 function endIfComplete(request: MigrationRequest, at: string): MigrationRequest {
   const migrations = endWaitingIfClosed(request.migrations, request.isClosed);
-  const isOver = request.endedAt === undefined && migrations.every(({ outcome }) => outcome !== undefined);
-  return { ...request, migrations, ...(isOver ? { endedAt: at } : {}) };
+  const hasJustEnded =
+    request.endedAt === undefined && migrations.every(({ outcome }) => outcome !== undefined);
+  return { ...request, migrations, ...(hasJustEnded ? { endedAt: at } : {}) };
 }
 
 function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEvent): MigrationRequest {
   const { at, actor } = event;
   switch (event.type) {
     case 'requested':
-      throw new Error('it was requested before');
+      throw new Error('the request already exists');
     case 'approved': {
       const approvals = [...request.approvals, { user: actor, at }];
       const isApproved = countMissingApprovals({ ...request, approvals }) === 0;
@@ -108,69 +143,80 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
 }
 
 /** A migration that recovered during a pause gets two new hours if it fails again after Resume. */
-function resetFailures(part: Migration): Migration {
-  if (part.stallReason !== undefined || part.history.firstFailureAt === undefined) return part;
-  return { ...part, history: { ...part.history, firstFailureAt: undefined } };
+function resetFailures(migration: Migration): Migration {
+  if (migration.stallReason !== undefined || migration.history.firstFailureAt === undefined) return migration;
+  return { ...migration, history: { ...migration.history, firstFailureAt: undefined } };
 }
 
 function applyMigrationEvent(request: MigrationRequest, event: StoredMigrationEvent): MigrationRequest {
-  const was = request.migrations[event.migration];
-  if (was === undefined) throw new Error(`there is no part ${event.migration}`);
-  const state = foldMigration(was, event);
-  const clusterSpecs = state.clusters.map((key) => getClusterSpec(was, key));
-  const history = { ...was.history, ...foldHistory(was, state, event, request.seq) };
-  const now: Migration = { ...state, clusterSpecs, history };
-  const migrations = request.migrations.with(event.migration, now);
-  // This counts as a Pause that the requester has pressed.
-  const isFirst = isCanaryPending(request) && hasSucceeded(now) && migrations.some(isPending);
-  const by = shouldPauseRequest(was, now) ? 'moveout' : isFirst ? request.spec.requester : undefined;
+  const before = request.migrations[event.migration];
+  if (before === undefined) throw new Error(`there is no migration ${event.migration}`);
+  const state = foldMigration(before, event);
+  const clusterSpecs = state.clusters.map((key) => getClusterSpec(before, key));
+  const history = { ...before.history, ...foldHistory(before, state, event, request.seq) };
+  const after: Migration = { ...state, clusterSpecs, history };
+  const migrations = request.migrations.with(event.migration, after);
+  const hasCanarySucceeded = isCanaryPending(request) && hasSucceeded(after) && migrations.some(isPending);
+  // The pause after the canary is attributed to the requester, who asked for it.
+  const canaryPausedBy = hasCanarySucceeded ? request.spec.requester : undefined;
+  const pausedBy = shouldPauseRequest(before, after) ? 'moveout' : canaryPausedBy;
   return {
     ...request,
     migrations,
-    since: releasesNextMigration(event, was) ? event.at : request.since,
-    ...(by && !request.isPaused
-      ? { isPaused: true, paused: { by, at: event.at, migration: event.migration } }
+    since: releasesNextMigration(event, before) ? event.at : request.since,
+    ...(pausedBy && !request.isPaused
+      ? { isPaused: true, paused: { by: pausedBy, at: event.at, migration: event.migration } }
       : {}),
   };
 }
 
-/** Then the data may be an old copy: its clusters may have moved since, or their move was cancelled. */
+/**
+ * Whether Moveout paused the request after downtime. The data may then come from an old backup, and the
+ * clusters may have moved or the request may have been canceled since.
+ */
 export function isPausedAfterDowntime({ paused }: Pick<MigrationRequest, 'paused'>): boolean {
   return paused?.by === 'moveout' && paused.migration === undefined;
 }
 
-/** Whether this event lets the next part begin. After a part that never left, the next one keeps the time that it had. */
-function releasesNextMigration({ type }: MigrationEvent, was: Migration): boolean {
+/** Whether an event resets the next migration's earliest start. The end of one that never started does not. */
+function releasesNextMigration({ type }: MigrationEvent, before: Migration): boolean {
   return (
     type === 'operation-rejected' ||
     type === 'recovery-chosen' ||
-    (type === 'ended' && mayHaveLeftSource(was))
+    (type === 'ended' && mayHaveLeftSource(before))
   );
 }
 
+/**
+ * Returns the spec of the migration's cluster with this key.
+ *
+ * @throws If the migration has no such cluster.
+ */
 export function getClusterSpec({ clusterSpecs }: Pick<Migration, 'clusterSpecs'>, key: string): ClusterSpec {
-  const move = clusterSpecs.find((one) => getClusterKey(one) === key);
-  if (move === undefined) throw new Error(`there is no cluster ${key}`);
-  return move;
+  const clusterSpec = clusterSpecs.find((candidate) => getClusterKey(candidate) === key);
+  if (clusterSpec === undefined) throw new Error(`there is no cluster ${key}`);
+  return clusterSpec;
 }
 
+/** Whether all migrations of the request have ended. */
 export function hasEnded({ endedAt }: Pick<MigrationRequest, 'endedAt'>): boolean {
   return endedAt !== undefined;
 }
 
-/** The part that has left, or is leaving, and has not ended; there is one at most. */
+/** Finds the index of the migration that is in progress. There is at most one. */
 export function findActiveMigrationIndex({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
-  const at = migrations.findIndex(isInProgress);
-  return at < 0 ? undefined : at;
+  const index = migrations.findIndex(isInProgress);
+  return index < 0 ? undefined : index;
 }
 
+/** Finds the migration that is in progress. There is at most one. */
 export function findActiveMigration(request: Pick<MigrationRequest, 'migrations'>): Migration | undefined {
   return request.migrations[findActiveMigrationIndex(request) ?? -1];
 }
 
-/** Whether its clusters may lack something: one of them has left an OCP, or people finish the move by hand. */
+/** Whether an ended migration may leave follow-ups: a cluster moved out, or the migration was handed off. */
 export function mayNeedFollowUp({ outcome, history }: Migration): boolean {
   return outcome === 'handed-off' || (outcome !== undefined && history.movedOutAt !== undefined);
 }
@@ -180,10 +226,12 @@ interface ApprovalState {
   readonly approvals: readonly Readonly<{ user: string; at: string }>[];
 }
 
+/** Counts the approvals that a request still needs. */
 export function countMissingApprovals({ spec, approvals }: ApprovalState): number {
   return Math.max(0, spec.requiredApprovals - approvals.length);
 }
 
-export function hasApproved({ approvals }: Pick<ApprovalState, 'approvals'>, person: string): boolean {
-  return approvals.some((approval) => approval.user === person);
+/** Whether a user has already approved the request. */
+export function hasApproved({ approvals }: Pick<ApprovalState, 'approvals'>, userId: string): boolean {
+  return approvals.some((approval) => approval.user === userId);
 }

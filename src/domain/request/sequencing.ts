@@ -1,4 +1,4 @@
-/** Which part of a request is next, and when the others wait for it. */
+/** Decides which migration of a request runs next, and when the others must wait. */
 import {
   isInProgress,
   isPending,
@@ -7,52 +7,62 @@ import {
   mayHaveLeftSource,
 } from '../migration/migration.ts';
 
+/** The fields of a request that determine which migration runs next. */
 export interface MigrationSequence {
   readonly migrations: readonly MigrationState[];
   readonly isApproved: boolean;
   readonly isPaused: boolean;
-  /** Rejected, cancelled or expired. */
+  /** Whether the request was rejected, was canceled or has expired. */
   readonly isClosed: boolean;
 }
 
 const isUnfinished = ({ outcome }: MigrationState) => outcome === undefined;
 
-/** The part to work on now, or what is waited for. */
 type NextInSequence = number | 'approval' | 'people' | 'Continue' | 'nothing';
 
+/** Returns the index of the migration to work on now, or the reason why there is none. */
 export function selectNextMigration({ migrations, isApproved, isPaused }: MigrationSequence): NextInSequence {
-  const onItsWay = migrations.findIndex(isInProgress);
-  // A part on its way comes first. If it has stopped, the others wait until a person decides.
-  if (onItsWay >= 0) return migrations[onItsWay]?.stallReason === undefined ? onItsWay : 'people';
+  const activeIndex = migrations.findIndex(isInProgress);
+  // A migration in progress comes first. If it is stalled, the others wait for it.
+  if (activeIndex >= 0) return migrations[activeIndex]?.stallReason === undefined ? activeIndex : 'people';
   if (!migrations.some(isUnfinished)) return 'nothing';
   if (!isApproved) return 'approval';
   if (isPaused) return 'Continue';
-  // A part that could not begin does not hold up the others.
-  const ready = migrations.findIndex(isReadyToStart);
-  return ready >= 0 ? ready : 'people';
+  // A blocked migration does not delay the others.
+  const readyIndex = migrations.findIndex(isReadyToStart);
+  return readyIndex >= 0 ? readyIndex : 'people';
 }
 
-/** It had begun, and will not arrive: rolled back, taken back, finished by hand. The others wait until somebody presses Continue. */
-export function shouldPauseRequest(was: MigrationState, now: MigrationState): boolean {
+/** Whether a started migration has just been rolled back or handed off, which pauses the request. */
+export function shouldPauseRequest(before: MigrationState, after: MigrationState): boolean {
   return (
-    was.outcome === undefined &&
-    mayHaveLeftSource(was) &&
-    (now.outcome === 'rolled-back' || now.outcome === 'handed-off')
+    before.outcome === undefined &&
+    mayHaveLeftSource(before) &&
+    (after.outcome === 'rolled-back' || after.outcome === 'handed-off')
   );
 }
 
-/** Whether Moveout works on this part: the next one, and any that is on its way or has stopped, even after Pause or Cancel. */
-export function shouldReconcile(row: MigrationSequence, at: number): boolean {
-  const part = row.migrations[at];
-  if (part === undefined || !isUnfinished(part)) return false;
-  return mayHaveLeftSource(part) || part.stallReason !== undefined || selectNextMigration(row) === at;
+/**
+ * Whether the reconciler must work on a migration: the next one, and any that is in progress or blocked, even
+ * if the request is paused or canceled.
+ */
+export function shouldReconcile(sequence: MigrationSequence, index: number): boolean {
+  const migration = sequence.migrations[index];
+  if (migration === undefined || !isUnfinished(migration)) return false;
+  return (
+    mayHaveLeftSource(migration) ||
+    migration.stallReason !== undefined ||
+    selectNextMigration(sequence) === index
+  );
 }
 
-/** Once a request is closed, parts that have not left end as `stays`, so that no button can begin them. */
-export function endWaitingIfClosed<P extends MigrationState>(
-  parts: readonly P[],
+/** Ends the pending migrations of a closed request as `not-migrated`, so that no button can start them. */
+export function endWaitingIfClosed<State extends MigrationState>(
+  migrations: readonly State[],
   isClosed: boolean,
-): readonly P[] {
-  if (!isClosed) return parts;
-  return parts.map((part) => (isPending(part) ? { ...part, outcome: 'not-migrated' } : part));
+): readonly State[] {
+  if (!isClosed) return migrations;
+  return migrations.map((migration) =>
+    isPending(migration) ? { ...migration, outcome: 'not-migrated' } : migration,
+  );
 }

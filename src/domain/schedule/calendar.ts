@@ -1,82 +1,89 @@
-/** Off-peak hours, in which OCP advises to migrate, and freeze dates, on the clock of one time zone. */
+/** Parses and evaluates off-peak hours and change freezes in one time zone. */
 import { DateTime, IANAZone } from 'luxon';
 import type { DayWindow } from '../request/events.ts';
 
-/** `from` belongs to it, `to` does not. */
+/** A period that includes `from` and excludes `to`. */
 export interface TimeRange {
   readonly from: Date;
   readonly to: Date;
 }
 
+/** The configured off-peak hours and change freezes. */
 export interface Calendar {
   readonly timezone: string;
-  /** Sorted by `from`. Absent when none are configured; then every hour is as good as another. */
+  /** Sorted by `from`. Absent if no off-peak hours are configured. */
   readonly offPeak?: readonly DayWindow[] | undefined;
   /** Sorted by `from`. */
   readonly freeze: readonly TimeRange[];
 }
 
+/** One hour in milliseconds. */
 export const HOUR_MS = 3_600_000;
+/** 24 hours in milliseconds. */
 export const DAY_MS = 24 * HOUR_MS;
 
-/** The off-peak hours within a time, without a freeze. Lazy, since time zones are slow to compute. */
+/** Yields the off-peak periods within a range, minus freezes. It is lazy because time zone math is slow. */
 export function* listOffPeakRanges(calendar: Calendar, within: TimeRange): Generator<TimeRange> {
-  let open: TimeRange = { from: within.from, to: within.from };
+  let current: TimeRange = { from: within.from, to: within.from };
   for (const next of listDailyWindows(calendar, within)) {
-    // Hours that meet are one window, also at midnight.
-    if (next.from <= open.to) open = { from: open.from, to: maxDate(open.to, next.to) };
+    // Windows that touch or overlap are merged, even across midnight.
+    if (next.from <= current.to) current = { from: current.from, to: maxDate(current.to, next.to) };
     else {
-      yield* excludeFreezes(open, calendar.freeze);
-      open = next;
+      yield* excludeFreezes(current, calendar.freeze);
+      current = next;
     }
   }
-  yield* excludeFreezes(open, calendar.freeze);
+  yield* excludeFreezes(current, calendar.freeze);
 }
 
-/** Day by day, as they are configured. */
+/** Yields the configured windows day by day, without merging them. */
 function* listDailyWindows({ timezone, offPeak = [] }: Calendar, within: TimeRange): Generator<TimeRange> {
   const today = DateTime.fromJSDate(within.from, { zone: timezone }).startOf('day');
-  // Those of yesterday may not be over.
+  // A window that started yesterday may still be open.
   for (let day = today.minus({ days: 1 }); day.toJSDate() < within.to; day = day.plus({ days: 1 }))
     for (const window of offPeak.filter(({ weekday }) => weekday === day.weekday % 7)) {
-      // More than 1,440 minutes lie in the next day. Some days begin at 01:00.
+      // Minutes beyond 1,440 roll over to the next day. The hour is set because daylight saving time makes some
+      // days start at 01:00.
       const from = maxDate(day.set({ hour: 0, minute: window.from }).toJSDate(), within.from);
       const to = day.set({ hour: 0, minute: window.to }).toJSDate();
       yield { from, to: to < within.to ? to : within.to };
     }
 }
 
-/** What a freeze leaves of these hours. */
+/** Yields the pieces of a range that lie outside all freezes, which must be sorted by `from`. */
 export function* excludeFreezes({ from, to }: TimeRange, freeze: readonly TimeRange[]): Generator<TimeRange> {
-  let open = from;
+  let start = from;
   for (const frozen of freeze) {
-    if (frozen.to <= open || frozen.from >= to) continue;
-    if (frozen.from > open) yield { from: open, to: frozen.from };
-    open = frozen.to;
+    if (frozen.to <= start || frozen.from >= to) continue;
+    if (frozen.from > start) yield { from: start, to: frozen.from };
+    start = frozen.to;
   }
-  if (open < to) yield { from: open, to };
+  if (start < to) yield { from: start, to };
 }
 
+/** Returns the later of two dates. */
 export function maxDate(a: Date, b: Date): Date {
   return a > b ? a : b;
 }
 
+/** Returns the most recent 09:00 in a time zone, at or before `now`. */
 export function getLastMorning(now: Date, timezone: string): Date {
-  const nine = DateTime.fromJSDate(now, { zone: timezone }).startOf('day').set({ hour: 9 });
-  return (nine.toMillis() <= now.getTime() ? nine : nine.minus({ days: 1 })).toJSDate();
+  const morning = DateTime.fromJSDate(now, { zone: timezone }).startOf('day').set({ hour: 9 });
+  return (morning.toMillis() <= now.getTime() ? morning : morning.minus({ days: 1 })).toJSDate();
 }
 
 const WEEKDAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
 const WINDOW_PATTERN = /^([a-z,-]+) (\d\d?):([0-5]\d)-(\d\d?):([0-5]\d)$/i;
-/** CST is Chicago or Beijing, and Etc/GMT+8 lies west of UTC: only areas and cities are clear. */
+/** Only area/city names are unambiguous: CST may mean Chicago or Beijing, and Etc/GMT+8 is west of UTC. */
 const UNAMBIGUOUS_TIMEZONE_PATTERN = /^(UTC|[A-Z]+\/[A-Z_/-]+)$/i;
 
+/** Returns a user-facing error unless the time zone is UTC or a valid area/city name. */
 export function validateTimezone(timezone: string): string | undefined {
   if (UNAMBIGUOUS_TIMEZONE_PATTERN.test(timezone) && IANAZone.isValidZone(timezone)) return undefined;
   return `"${timezone}" is no clear time zone; write UTC or an area and city such as Asia/Shanghai.`;
 }
 
-/** Reads `Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00`. */
+/** Parses off-peak hours such as `Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00`, or returns an error message. */
 export function parseOffPeak(text: string) {
   return parseList(
     text,
@@ -85,37 +92,42 @@ export function parseOffPeak(text: string) {
   );
 }
 
-/** Reads `2026-11-11; 2026-12-24..2027-01-02`, both ends included. */
+/**
+ * Parses freeze dates such as `2026-11-11; 2026-12-24..2027-01-02` (inclusive), or returns an error message.
+ */
 export function parseFreeze(text: string, timezone: string) {
   const hint = 'is no date, and no range of dates such as 2026-12-24..2027-01-02.';
-  return parseList(text, (part) => parseDateRange(part, timezone), hint);
+  return parseList(text, (entry) => parseDateRange(entry, timezone), hint);
 }
 
-/** The parsed parts, sorted by `from`; or a sentence about the first one that cannot be read. */
+/**
+ * Parses semicolon-separated entries and sorts them by `from`. `parseEntry` returns nothing for an invalid
+ * one.
+ */
 function parseList<T extends { readonly from: Date | number }>(
   text: string,
-  read: (part: string) => readonly T[],
+  parseEntry: (entry: string) => readonly T[],
   hint: string,
 ): readonly T[] | { readonly fault: string } {
-  const parts = text
+  const entries = text
     .replace(/;$/, '')
     .split(';')
-    .map((part) => part.trim());
-  const wrong = parts.find((part) => read(part).length === 0);
-  if (wrong !== undefined) return { fault: `"${wrong}" ${hint}` };
-  return parts.flatMap(read).sort((a, b) => Number(a.from) - Number(b.from));
+    .map((entry) => entry.trim());
+  const invalid = entries.find((entry) => parseEntry(entry).length === 0);
+  if (invalid !== undefined) return { fault: `"${invalid}" ${hint}` };
+  return entries.flatMap(parseEntry).sort((a, b) => Number(a.from) - Number(b.from));
 }
 
-function parseDateRange(part: string, zone: string): readonly TimeRange[] {
-  const dates = part.split('..').map((date) => DateTime.fromFormat(date, 'yyyy-MM-dd', { zone }));
-  const [first, last = first, ...more] = dates;
-  if (!first?.isValid || !last?.isValid || first > last || more.length > 0) return [];
+function parseDateRange(entry: string, zone: string): readonly TimeRange[] {
+  const dates = entry.split('..').map((date) => DateTime.fromFormat(date, 'yyyy-MM-dd', { zone }));
+  const [first, last = first, ...extra] = dates;
+  if (!first?.isValid || !last?.isValid || first > last || extra.length > 0) return [];
   return [{ from: first.toJSDate(), to: last.plus({ days: 1 }).toJSDate() }];
 }
 
-/** A window that ends before its start lasts past midnight. */
-function parseWindows(part: string): readonly DayWindow[] {
-  const [, days = '', ...times] = WINDOW_PATTERN.exec(part) ?? [];
+/** Parses an entry such as `Mon-Fri 22:00-06:00`. An end before the start means the next day. */
+function parseWindows(entry: string): readonly DayWindow[] {
+  const [, days = '', ...times] = WINDOW_PATTERN.exec(entry) ?? [];
   const [hour = 0, minute = 0, endHour = 0, endMinute = 0] = times.map(Number);
   const [from, end] = [hour * 60 + minute, endHour * 60 + endMinute];
   const weekdays = days.split(',').map(parseWeekdays);
@@ -123,11 +135,11 @@ function parseWindows(part: string): readonly DayWindow[] {
   return weekdays.flat().map((weekday) => ({ weekday, from, to: end > from ? end : end + 1_440 }));
 }
 
-/** `Fri-Mon`, or one day; none for what is no day. */
+/** Parses a weekday or a range such as `Fri-Mon`. Returns an empty list if it is invalid. */
 function parseWeekdays(range: string): number[] {
-  const [first = -1, last = first, ...more] = range
+  const [first = -1, last = first, ...extra] = range
     .split('-')
     .map((day) => WEEKDAYS.indexOf(day.toLowerCase()));
-  if (first < 0 || last < 0 || more.length > 0) return [];
+  if (first < 0 || last < 0 || extra.length > 0) return [];
   return Array.from({ length: ((last - first + 7) % 7) + 1 }, (_, day) => (first + day) % 7);
 }

@@ -1,4 +1,4 @@
-/** How long a request takes: from what earlier moves between the same OCPs took, and the hours in which parts may begin. */
+/** Estimates how long a request will take, from earlier migrations between the same OCPs and the calendar. */
 
 import type { Migration } from '../migration/history.ts';
 import { hasSucceeded, isInProgress } from '../migration/migration.ts';
@@ -7,14 +7,15 @@ import type { MigrationRequest } from '../request/request.ts';
 import { type Calendar, maxDate } from './calendar.ts';
 import { getNextStartTime } from './start-time.ts';
 
-/** How long one part took from one OCP to another, without the time in which it was stopped. */
+/** The duration of a successful migration between two OCPs, excluding the time it was stalled. */
 export interface PastMigration extends Pick<RequestSpec, 'source' | 'target'> {
   readonly ms: number;
 }
 
-/** Only the last ones count: the clusters of an OCP move in the order of their size. */
+/** Only recent migrations count, because an OCP's clusters are migrated in order of size. */
 const ESTIMATE_SAMPLE_SIZE = 20;
 
+/** Lists the durations of a request's successful migrations. */
 export function listPastMigrations({
   spec,
   migrations,
@@ -29,55 +30,66 @@ export function listPastMigrations({
   });
 }
 
-/** The median of the last moves between these two OCPs; undefined if there were none. `past`: the oldest first. */
+/**
+ * Returns the median duration of recent migrations between two OCPs, or `undefined` if there were none.
+ *
+ * @param past Earlier migrations, oldest first.
+ */
 export function getMedianDurationMs(
   { source, target }: Pick<RequestSpec, 'source' | 'target'>,
   past: readonly PastMigration[],
 ) {
-  const own = past
-    .filter((one) => one.source === source && one.target === target)
+  const recent = past
+    .filter((migration) => migration.source === source && migration.target === target)
     .slice(-ESTIMATE_SAMPLE_SIZE);
-  return own.map(({ ms }) => ms).sort((a, b) => a - b)[Math.floor(own.length / 2)];
+  return recent.map(({ ms }) => ms).sort((a, b) => a - b)[Math.floor(recent.length / 2)];
 }
 
 interface EstimatedNight {
   readonly begin: Date;
-  /** How many clusters arrive in it. */
+  /** How many clusters are migrated that night. */
   clusters: number;
 }
 
 /**
- * The nights that the parts that are left still take if each takes `ms`, as if it were approved or continued now.
- * Undefined if none is left, or if there is no time for one of them.
+ * Estimates when a request's remaining migrations will run, as if it were approved or resumed now.
+ *
+ * @param durationMs The expected duration of one migration.
+ * @returns `undefined` if no migration remains, or if one of them could never start.
  */
 export function estimateSchedule(
   { spec, migrations, approvals, isApproved }: MigrationRequest,
-  ms: number,
+  durationMs: number,
   now: Date,
-  times: { readonly calendar: Calendar },
+  settings: { readonly calendar: Calendar },
 ) {
-  const votes = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
-  const left = migrations.filter(({ outcome }) => outcome === undefined);
+  const assumedApprovals = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
+  const remaining = migrations.filter(({ outcome }) => outcome === undefined);
   const nights: EstimatedNight[] = [];
   let end = now;
-  for (const part of left.toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)))) {
+  for (const migration of remaining.toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)))) {
     const since = end.toISOString();
-    const begin =
-      getEffectiveStart(part, now) ?? getNextStartTime({ spec, approvals: votes, since }, end, times);
-    if (begin === 'never') return undefined;
+    const start =
+      getEffectiveStart(migration, now) ??
+      getNextStartTime({ spec, approvals: assumedApprovals, since }, end, settings);
+    if (start === 'never') return undefined;
     const night = nights.at(-1);
-    if (night === undefined || begin > end) nights.push({ begin, clusters: part.clusterSpecs.length });
-    else night.clusters += part.clusterSpecs.length;
-    end = maxDate(end, new Date(begin.getTime() + ms));
+    if (night === undefined || start > end)
+      nights.push({ begin: start, clusters: migration.clusterSpecs.length });
+    else night.clusters += migration.clusterSpecs.length;
+    end = maxDate(end, new Date(start.getTime() + durationMs));
   }
   return nights.length === 0
     ? undefined
-    : { nights: nights as readonly EstimatedNight[], end, ms: left.length * ms };
+    : { nights: nights as readonly EstimatedNight[], end, ms: remaining.length * durationMs };
 }
 
-/** Undefined if it has not begun. One that has stopped may take the whole time again. */
-function getEffectiveStart(part: Migration, now: Date): Date | undefined {
-  const { startedAt, stalledMs } = part.history;
-  if (!isInProgress(part)) return undefined;
-  return part.stallReason === undefined && startedAt ? new Date(Date.parse(startedAt) + stalledMs) : now;
+/**
+ * Returns the start time shifted by earlier stalls, or `undefined` if the migration is not in progress. A
+ * stalled migration counts as starting now, because it may need its full duration again.
+ */
+function getEffectiveStart(migration: Migration, now: Date): Date | undefined {
+  const { startedAt, stalledMs } = migration.history;
+  if (!isInProgress(migration)) return undefined;
+  return migration.stallReason === undefined && startedAt ? new Date(Date.parse(startedAt) + stalledMs) : now;
 }

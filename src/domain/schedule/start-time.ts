@@ -1,4 +1,4 @@
-/** When a part begins: one rule for the first and the others, whatever was chosen. */
+/** Computes when a migration may start. The same rule applies to every migration and start policy. */
 
 import { APPROVAL_VALIDITY_MS, getApprovalDeadline, MAX_START_DELAY_MS } from '../request/deadlines.ts';
 import type { StartPolicy } from '../request/events.ts';
@@ -7,16 +7,18 @@ import { type Calendar, excludeFreezes, HOUR_MS, listOffPeakRanges, maxDate } fr
 
 const MIN_OFF_PEAK_REMAINING_MS = HOUR_MS / 2;
 
-/** Ignores freeze dates: a time that was chosen within off-peak hours means the night, even on a frozen date. */
-function isOffPeak(calendar: Calendar, at: Date): boolean {
-  const [hours] = listOffPeakRanges(
+/** Whether a time is within off-peak hours. Freezes are ignored, because such a time still means "at night". */
+function isOffPeak(calendar: Calendar, time: Date): boolean {
+  const [range] = listOffPeakRanges(
     { ...calendar, freeze: [] },
-    { from: at, to: new Date(at.getTime() + 1) },
+    { from: time, to: new Date(time.getTime() + 1) },
   );
-  return hours !== undefined;
+  return range !== undefined;
 }
 
-/** Off-peak hours are set, and the requester has chosen another start. Form and card warn of that. */
+/**
+ * Whether off-peak hours are configured but another start policy was chosen. The form and card warn of that.
+ */
 export function mayMissOffPeak({ kind }: StartPolicy, offPeak: Calendar['offPeak'] = []): boolean {
   return offPeak.length > 0 && kind !== 'off-peak';
 }
@@ -27,38 +29,48 @@ interface StartConstraints {
   readonly approvedAt: Date;
 }
 
-/** `since`: the approval, the end of the part before, or Resume. An answer up to `now` means now. */
-export function getStartTime(choice: StartConstraints, since: Date, now: Date): Date | 'never' {
-  const { start, calendar, approvedAt } = choice;
-  const chosen = start.kind === 'at' ? new Date(start.at) : approvedAt;
-  const end = new Date(approvedAt.getTime() + APPROVAL_VALIDITY_MS);
-  const within = { from: maxDate(chosen, approvedAt), to: end };
-  // What misses one night waits for the next.
-  const isNightly = start.kind === 'off-peak' || (start.kind === 'at' && isOffPeak(calendar, chosen));
-  const needed = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
-  for (const { from, to } of isNightly
-    ? listOffPeakRanges(calendar, within)
-    : excludeFreezes(within, calendar.freeze)) {
-    const begin = maxDate(from, since);
-    if (to.getTime() - begin.getTime() <= needed) continue;
+/**
+ * Computes when a migration may start.
+ *
+ * @param since The earliest start: the approval, the end of the previous migration, or the last resume.
+ * @returns The start time, which is at or before `now` if the migration is due. `never` means that the start
+ * was missed or that no window is left before the approval expires.
+ */
+export function getStartTime(constraints: StartConstraints, since: Date, now: Date): Date | 'never' {
+  const { start, calendar, approvedAt } = constraints;
+  const requestedStart = start.kind === 'at' ? new Date(start.at) : approvedAt;
+  const expiresAt = new Date(approvedAt.getTime() + APPROVAL_VALIDITY_MS);
+  const within = { from: maxDate(requestedStart, approvedAt), to: expiresAt };
+  // A migration that misses one off-peak window waits for the next.
+  const isNightly = start.kind === 'off-peak' || (start.kind === 'at' && isOffPeak(calendar, requestedStart));
+  const minRemainingMs = isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0;
+  const windows = isNightly ? listOffPeakRanges(calendar, within) : excludeFreezes(within, calendar.freeze);
+  for (const { from, to } of windows) {
+    const startTime = maxDate(from, since);
+    if (to.getTime() - startTime.getTime() <= minRemainingMs) continue;
     const isMissed =
-      now.getTime() - begin.getTime() > MAX_START_DELAY_MS || to.getTime() - now.getTime() <= needed;
-    if (!isMissed) return begin;
-    return isNightly ? getStartTime(choice, now, now) : 'never';
+      now.getTime() - startTime.getTime() > MAX_START_DELAY_MS ||
+      to.getTime() - now.getTime() <= minRemainingMs;
+    if (!isMissed) return startTime;
+    return isNightly ? getStartTime(constraints, now, now) : 'never';
   }
   return 'never';
 }
 
+/**
+ * Computes when a request's next migration may start, using the approved off-peak hours. See {@link
+ * getStartTime}.
+ */
 export function getNextStartTime(
   { spec, approvals, since }: Pick<MigrationRequest, 'spec' | 'approvals' | 'since'>,
   now: Date,
   { calendar }: { readonly calendar: Calendar },
 ): Date | 'never' {
-  // After the clock was set back, stored times may lie in the future. They must not delay the part.
-  const happened = (at: string) => new Date(Math.min(Date.parse(at), now.getTime()));
-  const approvedAt = happened(approvals.at(-1)?.at ?? since);
-  // An approval after the deadline starts no move.
+  // After the clock was set back, stored times may be in the future. They must not delay the migration.
+  const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));
+  const approvedAt = clampToNow(approvals.at(-1)?.at ?? since);
+  // An approval after the deadline does not start a migration.
   const isLate = spec.start.kind === 'at' && approvedAt >= getApprovalDeadline(approvedAt, spec.start, 0);
-  const choice = { start: spec.start, calendar: { ...calendar, ...spec.hours }, approvedAt };
-  return isLate ? 'never' : getStartTime(choice, happened(since), now);
+  const constraints = { start: spec.start, calendar: { ...calendar, ...spec.hours }, approvedAt };
+  return isLate ? 'never' : getStartTime(constraints, clampToNow(since), now);
 }

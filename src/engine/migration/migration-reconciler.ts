@@ -16,7 +16,8 @@ import {
 import type { Failure } from '../../domain/migration/failure.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
-import { foldMigration, mayHaveLeftSource } from '../../domain/migration/migration.ts';
+import { mayHaveLeftSource } from '../../domain/migration/migration.ts';
+import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { STALL_MESSAGES } from '../../domain/migration/stall-reasons.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
 import type { MigrationEvent, RequestEvent } from '../../domain/request/events.ts';

@@ -1,4 +1,4 @@
-/** What people see of a cluster that moves, and which hosts leave with it. */
+/** Building a cluster's spec, and comparing it with the cluster later. */
 import { expect, it } from 'vitest';
 import {
   createClusterSpec,
@@ -11,10 +11,10 @@ import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../../fixtures/
 const plan = { together: ['orders:1002'] };
 
 it.each([
-  ['as chosen', buildOcpFacts(), [1, 3], { deleted: [1, 3], kept: [2], offline: [] }],
-  ['none of another cluster', buildOcpFacts(), [1, 99], { deleted: [1], kept: [2, 3], offline: [] }],
+  ['the selected hosts', buildOcpFacts(), [1, 3], { deleted: [1, 3], retained: [2], offline: [] }],
+  ['no host of another cluster', buildOcpFacts(), [1, 99], { deleted: [1], retained: [2, 3], offline: [] }],
   [
-    'none that carries something else',
+    'no host that runs another service',
     buildOcpFacts({
       hosts: [
         buildExampleHost(1),
@@ -23,31 +23,33 @@ it.each([
       ],
     }),
     [1, 2, 3],
-    { deleted: [1, 3], kept: [2], offline: [3] },
+    { deleted: [1, 3], retained: [2], offline: [3] },
   ],
-])('the hosts that leave with it: %s', (_, facts, chosen, expected) => {
-  const move = createClusterSpec(facts, chosen, plan);
-  const ids = (hosts: readonly { readonly id: number }[]) => hosts.map(({ id }) => id);
-  const offline = listSpecHosts(move).filter(({ isOffline }) => isOffline);
-  expect({ deleted: ids(move.hostsToDelete), kept: ids(move.retainedHosts), offline: ids(offline) }).toEqual(
-    expected,
-  );
+])('marks %s for deletion', (_, facts, chosen, expected) => {
+  const clusterSpec = createClusterSpec(facts, chosen, plan);
+  const listIds = (hosts: readonly { readonly id: number }[]) => hosts.map(({ id }) => id);
+  const offline = listSpecHosts(clusterSpec).filter(({ isOffline }) => isOffline);
+  expect({
+    deleted: listIds(clusterSpec.hostsToDelete),
+    retained: listIds(clusterSpec.retainedHosts),
+    offline: listIds(offline),
+  }).toEqual(expected);
 });
 
-it('a host that came since the approval is named', () => {
-  const move = createClusterSpec(buildOcpFacts(), [1], plan);
-  expect(listAddedHosts(move, ORDERS_CLUSTER)).toEqual([]);
+it('lists the hosts that were added since the approval', () => {
+  const clusterSpec = createClusterSpec(buildOcpFacts(), [1], plan);
+  expect(listAddedHosts(clusterSpec, ORDERS_CLUSTER)).toEqual([]);
   expect(
-    listAddedHosts(move, { ...ORDERS_CLUSTER, hosts: [...ORDERS_CLUSTER.hosts, buildExampleHost(4)] }),
+    listAddedHosts(clusterSpec, { ...ORDERS_CLUSTER, hosts: [...ORDERS_CLUSTER.hosts, buildExampleHost(4)] }),
   ).toEqual(['orders-4']);
 });
 
 it.each([
-  ['one address in common', 'orders', ['10.0.0.9', '10.0.0.3'], true],
-  ['none in common: two OCPs often both have such a one', 'orders', ['10.0.0.9'], false],
-  ['none listed', 'orders', [], undefined],
+  ['one shared address', 'orders', ['10.0.0.9', '10.0.0.3'], true],
+  ['the same key but no shared address', 'orders', ['10.0.0.9'], false],
+  ['no listed addresses', 'orders', [], undefined],
   ['another name', 'orders2', ['10.0.0.3'], false],
-])('the same cluster, by its servers: %s', (_, name, addresses, expected) => {
-  const move = createClusterSpec(buildOcpFacts(), [1], plan);
-  expect(isSameCluster(move, { name, obClusterId: 1002, addresses })).toBe(expected);
+])('compares clusters that have %s', (_, name, addresses, expected) => {
+  const clusterSpec = createClusterSpec(buildOcpFacts(), [1], plan);
+  expect(isSameCluster(clusterSpec, { name, obClusterId: 1002, addresses })).toBe(expected);
 });

@@ -6,7 +6,7 @@ import {
   matchesClusterName,
 } from '../../../src/domain/cluster/cluster.ts';
 
-function summary(
+function buildSummary(
   ocp: string,
   id: number,
   name: string,
@@ -16,21 +16,27 @@ function summary(
   return { ocp, id, name, obClusterId, type: 'PRIMARY', status, standbys: [], addresses: [] };
 }
 
-it.each(['shop', 'SHOP', 'shop:1001', 'Shop:1001'])('%s means shop:1001', (typed) => {
-  expect(matchesClusterName(typed, { name: 'shop', obClusterId: 1001 })).toBe(true);
-});
+it.each(['shop', 'SHOP', 'shop:1001', 'Shop:1001'])(
+  'matches the input "%s" to the cluster shop:1001',
+  (input) => {
+    expect(matchesClusterName(input, { name: 'shop', obClusterId: 1001 })).toBe(true);
+  },
+);
 
-it.each(['', ':1001', 'shop:', 'shop:1', 'shop:10011', 'sho'])('"%s" does not', (typed) => {
-  expect(matchesClusterName(typed, { name: 'shop', obClusterId: 1001 })).toBe(false);
-});
+it.each(['', ':1001', 'shop:', 'shop:1', 'shop:10011', 'sho'])(
+  'does not match the input "%s" to the cluster shop:1001',
+  (input) => {
+    expect(matchesClusterName(input, { name: 'shop', obClusterId: 1001 })).toBe(false);
+  },
+);
 
-it('one that has left its OCP is not there, and an OCP that cannot be read hides no other one', () => {
-  const here = summary('hz', 1, 'shop', 1001);
+it('lists managed clusters without moved-out ones, even if another OCP is unreadable', () => {
+  const managed = buildSummary('hz', 1, 'shop', 1001);
   const listings = [
     { ocp: 'dead', unreadable: 'connection refused' },
-    { ocp: 'hz', clusters: [here, summary('hz', 2, 'shop', 1001, 'MOVED_OUT')] },
+    { ocp: 'hz', clusters: [managed, buildSummary('hz', 2, 'shop', 1001, 'MOVED_OUT')] },
   ];
-  expect(listManagedClusters(listings)).toEqual([here]);
+  expect(listManagedClusters(listings)).toEqual([managed]);
 });
 
 it.each([
@@ -39,7 +45,7 @@ it.each([
   ['payments', 'pyments', true],
   ['payments', 'Payments-old', true],
   ['payments', 'loyalty', false],
-])('whoever types %2$s may have meant %1$s: %3$s', (name, typed, isClose) => {
-  const known = [{ ocp: 'hz', clusters: [summary('hz', 1, name, 1001)] }];
-  expect(findSimilarClusters(known, typed)).toHaveLength(isClose ? 1 : 0);
+])('suggests the cluster %s for the input %s: %s', (name, input, isSimilar) => {
+  const listings = [{ ocp: 'hz', clusters: [buildSummary('hz', 1, name, 1001)] }];
+  expect(findSimilarClusters(listings, input)).toHaveLength(isSimilar ? 1 : 0);
 });

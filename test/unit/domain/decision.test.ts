@@ -1,4 +1,4 @@
-/** Each button: when it is there, who may press it, and what is refused. */
+/** When each action is available, who may use it, and when it is denied. */
 import { describe, expect, it } from 'vitest';
 import { type ActionKind, getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import {
@@ -32,17 +32,17 @@ import {
 
 const approved: EventBody = { type: 'approved' };
 const paused: EventBody = { type: 'paused' };
-const cancelled: EventBody = { type: 'closed', outcome: 'canceled' };
+const canceled: EventBody = { type: 'closed', outcome: 'canceled' };
 const failure = { message: 'No.' };
-const stopped = (reason: StallReason): MigrationEvent => ({ type: 'stalled', reason, failure });
-const failed = (prohibitRollback: boolean, prohibitSkip?: true): MigrationEvent => {
+const stalled = (reason: StallReason): MigrationEvent => ({ type: 'stalled', reason, failure });
+const taskFailed = (prohibitRollback: boolean, prohibitSkip?: true): MigrationEvent => {
   const subtasks = [{ id: 81, name: 'Delete hosts', ...(prohibitSkip && { prohibitSkip }) }];
   return { type: 'stalled', reason: 'task-failed', failure, task: { prohibitRollback, subtasks } };
 };
 const sent: MigrationEvent = { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 };
-const leaving = MOVE_OUT_EVENTS.slice(0, 2);
-const arriving = [...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, 2)];
-const back: MigrationEvent = {
+const movingOut = MOVE_OUT_EVENTS.slice(0, 2);
+const takingOver = [...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, 2)];
+const rollBack: MigrationEvent = {
   type: 'recovery-chosen',
   action: 'roll-back',
   locations: {},
@@ -51,100 +51,124 @@ const back: MigrationEvent = {
 const withOne = (...events: readonly MigrationEvent[]) =>
   buildRequest([approved, ...inFirstMigration(...events)]);
 const withTwo = (...bodies: readonly EventBody[]) => buildRequest([approved, ...bodies], TWO_MIGRATIONS);
-const alone = (...events: readonly MigrationEvent[]) =>
+const withoutTarget = (...events: readonly MigrationEvent[]) =>
   buildRequest([approved, ...inFirstMigration(...events)], { target: undefined });
 
-const OFFERS: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?][] = [
-  ['people vote', buildRequest([]), ['approve', 'reject', 'cancel']],
-  ['it is approved', withOne(), ['cancel']],
-  ['a rule blocks it', withOne(stopped('blocked')), ['retry-blocked', 'cancel']],
+const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?][] = [
+  ['approval is pending', buildRequest([]), ['approve', 'reject', 'cancel']],
+  ['the request is approved', withOne(), ['cancel']],
+  ['a preflight check blocks the migration', withOne(stalled('blocked')), ['retry-blocked', 'cancel']],
   [
-    'OCP refused to let it go',
+    'the source rejected the move-out',
     withOne(sent, { type: 'operation-rejected', failure }),
     ['retry-blocked', 'cancel'],
   ],
-  ['it leaves', withOne(...leaving), ['hand-off']],
+  ['the move-out is running', withOne(...movingOut), ['hand-off']],
   [
-    'nobody knows whether it leaves',
-    withOne(sent, stopped('outcome-unknown')),
+    'the outcome of the move-out is unknown',
+    withOne(sent, stalled('outcome-unknown')),
     ['retry', 'roll-back', 'hand-off'],
   ],
   [
-    'the old OCP is silent',
-    withOne(...leaving, stopped('unreachable')),
+    'the source is unreachable',
+    withOne(...movingOut, stalled('unreachable')),
     ['retry', 'roll-back', 'roll-forward', 'hand-off'],
   ],
   [
-    'it has left, and is still listed',
-    withOne(...leaving, { type: 'operation-succeeded' }, stopped('listing-mismatch')),
+    'the cluster is still listed after its move-out',
+    withOne(...movingOut, { type: 'operation-succeeded' }, stalled('listing-mismatch')),
     ['hand-off'],
   ],
-  ['the move-out has failed', withOne(...leaving, failed(false)), ['retry', 'roll-back', 'skip', 'hand-off']],
-  ['it cannot be rolled back', withOne(...leaving, failed(true)), ['retry', 'skip', 'hand-off']],
   [
-    'its step cannot be skipped',
-    withOne(...leaving, failed(false, true)),
-    ['retry', 'roll-back', 'hand-off'],
-  ],
-  [
-    'the new OCP refuses it',
-    withOne(...MOVE_OUT_EVENTS, stopped('rejected')),
-    ['retry', 'roll-back', 'hand-off'],
-  ],
-  [
-    'the take-over has failed',
-    withOne(...arriving, failed(true)),
+    'the move-out has failed',
+    withOne(...movingOut, taskFailed(false)),
     ['retry', 'roll-back', 'skip', 'hand-off'],
   ],
-  ['it goes back', withOne(...MOVE_OUT_EVENTS, stopped('rejected'), back), ['hand-off']],
   [
-    'the old one refuses, too',
-    withOne(...MOVE_OUT_EVENTS, back, stopped('rejected')),
+    'the failed move-out cannot be rolled back',
+    withOne(...movingOut, taskFailed(true)),
+    ['retry', 'skip', 'hand-off'],
+  ],
+  [
+    'the failed subtask cannot be skipped',
+    withOne(...movingOut, taskFailed(false, true)),
+    ['retry', 'roll-back', 'hand-off'],
+  ],
+  [
+    'the target rejected the takeover',
+    withOne(...MOVE_OUT_EVENTS, stalled('rejected')),
+    ['retry', 'roll-back', 'hand-off'],
+  ],
+  [
+    'the takeover has failed',
+    withOne(...takingOver, taskFailed(true)),
+    ['retry', 'roll-back', 'skip', 'hand-off'],
+  ],
+  ['a rollback is running', withOne(...MOVE_OUT_EVENTS, stalled('rejected'), rollBack), ['hand-off']],
+  [
+    'the source rejected the rollback',
+    withOne(...MOVE_OUT_EVENTS, rollBack, stalled('rejected')),
     ['retry', 'roll-forward', 'hand-off'],
   ],
   [
-    'both OCPs have it',
-    withOne(...MOVE_OUT_EVENTS, stopped('managed-twice')),
+    'both OCPs manage the cluster',
+    withOne(...MOVE_OUT_EVENTS, stalled('managed-twice')),
     ['hand-off'],
     { [PAYMENTS]: 'both' },
   ],
-  ['it has arrived', withOne(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }), []],
-  ['it is in no OCP of ours', alone(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'moved-out' }), []],
-  ['one of two leaves', withTwo(...inFirstMigration(...leaving)), ['pause', 'cancel', 'hand-off']],
+  ['the cluster has migrated', withOne(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }), []],
   [
-    'the first of two goes alone',
-    buildRequest([approved, ...inFirstMigration(...leaving)], { ...TWO_MIGRATIONS, pauseAfterFirst: true }),
+    'a request without a target has ended',
+    withoutTarget(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'moved-out' }),
+    [],
+  ],
+  [
+    'the first of two migrations is running',
+    withTwo(...inFirstMigration(...movingOut)),
+    ['pause', 'cancel', 'hand-off'],
+  ],
+  [
+    'the canary is running',
+    buildRequest([approved, ...inFirstMigration(...movingOut)], { ...TWO_MIGRATIONS, pauseAfterFirst: true }),
     ['cancel', 'hand-off'],
   ],
   [
-    'the other one waits for Continue',
-    withTwo(...inFirstMigration(...leaving), paused),
+    'the request is paused during a migration',
+    withTwo(...inFirstMigration(...movingOut), paused),
     ['cancel', 'hand-off'],
   ],
   [
-    'Continue is next',
+    'the request is paused between migrations',
     withTwo(...inFirstMigration({ type: 'ended', outcome: 'migrated' }), paused),
     ['resume', 'cancel'],
   ],
-  ['the other one stays', withTwo(...inFirstMigration(...leaving), cancelled), ['hand-off']],
+  [
+    'the request was canceled during a migration',
+    withTwo(...inFirstMigration(...movingOut), canceled),
+    ['hand-off'],
+  ],
 ];
-const KINDS = [...new Set(OFFERS.flatMap(([, , kinds]) => kinds))];
+const KINDS = [...new Set(CASES.flatMap(([, , kinds]) => kinds))];
 const grace: Actor = { id: GRACE, isAdmin: false };
 
-const on = (request: MigrationRequest, kind: ActionKind, change: Partial<ActionInput> = {}): ActionInput => ({
+const buildAction = (
+  request: MigrationRequest,
+  kind: ActionKind,
+  change: Partial<ActionInput> = {},
+): ActionInput => ({
   kind,
   versionToken: createVersionToken(request, kind),
   reason: 'Not tonight',
   ...change,
 });
 
-it.each(OFFERS)('%s: what can be done, and nothing else', (_, request, kinds, locations) => {
+it.each(CASES)('offers and accepts only the applicable actions when %s', (_, request, kinds, locations) => {
   expect(getAvailableActions(request, locations)).toEqual(kinds);
-  const now = new Map(locations && [[0, { locations, clusters: [PAYMENTS] }]]);
+  const observations = new Map(locations && [[0, { locations, clusters: [PAYMENTS] }]]);
   for (const kind of KINDS) {
-    // Grace has approved, and a second click of hers is no fault.
-    const person = kind === 'approve' ? { id: 'U0LINUS', isAdmin: false } : grace;
-    const decision = decideAction(request, on(request, kind), person, now);
+    // Grace has already approved, and a repeated approval is never denied.
+    const actor = kind === 'approve' ? { id: 'U0LINUS', isAdmin: false } : grace;
+    const decision = decideAction(request, buildAction(request, kind), actor, observations);
     expect('events' in decision, kind).toBe(kinds.includes(kind));
     if (!('events' in decision)) continue;
     const events = decision.events.map((body) => ({ ...body, actor: GRACE, at: atMinute(60).toISOString() }));
@@ -152,102 +176,114 @@ it.each(OFFERS)('%s: what can be done, and nothing else', (_, request, kinds, lo
   }
 });
 
-function refusalOf(request: MigrationRequest, action: ActionInput, person = grace): Denial | undefined {
-  const decision = decideAction(request, action, person, new Map());
+function getDenial(request: MigrationRequest, action: ActionInput, actor = grace): Denial | undefined {
+  const decision = decideAction(request, action, actor, new Map());
   return 'refusal' in decision ? decision.refusal : undefined;
 }
 
-describe('who may', () => {
-  const neither = (why: RoleDenial) => ({ notRequester: why, notApprover: why });
-  const PEOPLE: readonly Actor[] = [
-    { id: ADA, isAdmin: true, ...neither('not-full-member') },
+describe('permissions', () => {
+  const withoutRoles = (denial: RoleDenial) => ({ notRequester: denial, notApprover: denial });
+  const ACTORS: readonly Actor[] = [
+    { id: ADA, isAdmin: true, ...withoutRoles('not-full-member') },
     grace,
     { id: 'U0ONCALL', isAdmin: false, notApprover: 'not-on-allowlist' },
-    { id: 'U0ADMIN', isAdmin: true, ...neither('not-in-channel') },
-    { id: 'U0GUEST', isAdmin: false, ...neither('not-full-member') },
+    { id: 'U0ADMIN', isAdmin: true, ...withoutRoles('not-in-channel') },
+    { id: 'U0GUEST', isAdmin: false, ...withoutRoles('not-full-member') },
   ];
-  const may = undefined;
-  const failedMove = withOne(...leaving, failed(false));
+  const allowed = undefined;
+  const failedMoveOut = withOne(...movingOut, taskFailed(false));
 
-  /** The requester, an approver, one who may only request, an administrator who is elsewhere, a guest. */
+  /**
+   * The columns are the requester, an approver, a user who may only request, an admin outside the channel,
+   * and a guest.
+   */
   it.each<[ActionKind, MigrationRequest, (Denial | undefined)[]]>([
     [
       'approve',
       buildRequest([]),
-      ['own-request', may, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
+      ['own-request', allowed, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
     ],
     [
       'reject',
       buildRequest([]),
-      ['own-request', may, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
+      ['own-request', allowed, 'not-on-allowlist', 'not-in-channel', 'not-full-member'],
     ],
-    ['cancel', buildRequest([]), [may, may, may, may, 'not-full-member']],
-    ['pause', withTwo(...inFirstMigration(...leaving)), [may, may, may, may, 'not-full-member']],
-    ['retry', failedMove, [may, may, may, may, 'not-full-member']],
-    ['skip', failedMove, [may, may, may, may, 'not-full-member']],
-    ['roll-back', failedMove, [may, may, may, may, 'not-full-member']],
-    ['hand-off', failedMove, [may, may, may, may, 'not-full-member']],
-  ])('%s', (kind, request, expected) => {
-    expect(PEOPLE.map((person) => refusalOf(request, on(request, kind), person))).toEqual(expected);
+    ['cancel', buildRequest([]), [allowed, allowed, allowed, allowed, 'not-full-member']],
+    [
+      'pause',
+      withTwo(...inFirstMigration(...movingOut)),
+      [allowed, allowed, allowed, allowed, 'not-full-member'],
+    ],
+    ['retry', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
+    ['skip', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
+    ['roll-back', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
+    ['hand-off', failedMoveOut, [allowed, allowed, allowed, allowed, 'not-full-member']],
+  ])('allows %s only for authorized users', (kind, request, expected) => {
+    expect(ACTORS.map((actor) => getDenial(request, buildAction(request, kind), actor))).toEqual(expected);
   });
 });
 
-describe('is refused', () => {
-  const failedMove = withOne(...leaving, failed(false));
-  const again = withOne(...leaving, failed(false), { type: 'stall-cleared' }, failed(false));
-  const asked = buildRequest([]);
+describe('decideAction', () => {
+  const failedMoveOut = withOne(...movingOut, taskFailed(false));
+  const failedAgain = withOne(...movingOut, taskFailed(false), { type: 'stall-cleared' }, taskFailed(false));
+  const unapproved = buildRequest([]);
 
   it.each<ActionKind>(['retry', 'skip', 'roll-back', 'hand-off'])(
-    '%s, when another failure has come since',
+    'denies %s if a newer failure has occurred',
     (kind) => {
-      expect(refusalOf(again, on(failedMove, kind))).toBe('stale-card');
-      expect(refusalOf(again, on(again, kind))).toBeUndefined();
+      expect(getDenial(failedAgain, buildAction(failedMoveOut, kind))).toBe('stale-card');
+      expect(getDenial(failedAgain, buildAction(failedAgain, kind))).toBeUndefined();
     },
   );
 
-  it('an approval of other terms than were read', () => {
-    const spec = { ...asked.spec, reason: 'Another one' };
-    expect(refusalOf(asked, on(asked, 'approve', { spec }))).toBe('stale-card');
-    expect(refusalOf(asked, on(asked, 'approve', { spec: asked.spec }))).toBeUndefined();
+  it('denies an approval if the user read a different spec', () => {
+    const spec = { ...unapproved.spec, reason: 'Another one' };
+    expect(getDenial(unapproved, buildAction(unapproved, 'approve', { spec }))).toBe('stale-card');
+    expect(
+      getDenial(unapproved, buildAction(unapproved, 'approve', { spec: unapproved.spec })),
+    ).toBeUndefined();
   });
 
-  const arrived: MigrationEvent = { type: 'ended', outcome: 'migrated' };
-  const second = (event: MigrationEvent): EventBody => ({ ...event, migration: 1 });
-  const THREE: Partial<RequestSpec> = {
+  const migrated: MigrationEvent = { type: 'ended', outcome: 'migrated' };
+  const inSecondMigration = (event: MigrationEvent): EventBody => ({ ...event, migration: 1 });
+  const THREE_MIGRATIONS: Partial<RequestSpec> = {
     migrations: [...(TWO_MIGRATIONS.migrations ?? []), [buildClusterSpec({ id: 3, name: 'search' })]],
   };
-  const row = (...events: readonly EventBody[]) => buildRequest([approved, ...events], THREE);
+  const withThree = (...events: readonly EventBody[]) =>
+    buildRequest([approved, ...events], THREE_MIGRATIONS);
 
-  /** What people saw, and what has happened when they answer. */
+  /** Each case has the events before the card was rendered, and those between then and the click. */
   it.each<[ActionKind, readonly EventBody[], readonly EventBody[]]>([
-    ['resume', [paused], [{ type: 'resumed' }, ...inFirstMigration(arrived), paused]],
-    ['cancel', [], inFirstMigration(...leaving)],
-    ['pause', inFirstMigration(...leaving), [...inFirstMigration(arrived), second(sent)]],
-    ['hand-off', inFirstMigration(...leaving), [...inFirstMigration(arrived), second(sent)]],
-  ])('%s, when it would be about another cluster now', (kind, before, since) => {
-    const [seen, now] = [row(...before), row(...before, ...since)];
-    expect(refusalOf(seen, on(seen, kind))).toBeUndefined();
-    expect(refusalOf(now, on(seen, kind))).toBe('stale-card');
-    expect(refusalOf(now, on(now, kind))).toBeUndefined();
+    ['resume', [paused], [{ type: 'resumed' }, ...inFirstMigration(migrated), paused]],
+    ['cancel', [], inFirstMigration(...movingOut)],
+    ['pause', inFirstMigration(...movingOut), [...inFirstMigration(migrated), inSecondMigration(sent)]],
+    ['hand-off', inFirstMigration(...movingOut), [...inFirstMigration(migrated), inSecondMigration(sent)]],
+  ])('denies %s if it would now affect another cluster', (kind, before, since) => {
+    const [shown, current] = [withThree(...before), withThree(...before, ...since)];
+    expect(getDenial(shown, buildAction(shown, kind))).toBeUndefined();
+    expect(getDenial(current, buildAction(shown, kind))).toBe('stale-card');
+    expect(getDenial(current, buildAction(current, kind))).toBeUndefined();
   });
 
-  it.each(['', ' '])('a rejection with %j as its reason', (reason) => {
+  it.each(['', ' '])('denies a rejection whose reason is %j', (reason) => {
     const request = buildRequest([]);
-    expect(refusalOf(request, on(request, 'reject', { reason }))).toBe('reason-missing');
+    expect(getDenial(request, buildAction(request, 'reject', { reason }))).toBe('reason-missing');
   });
 
-  it('a second vote of the same person', () => {
+  it('ignores a second approval by the same user', () => {
     const request = buildRequest([approved], { requiredApprovals: 2 });
-    expect(refusalOf(request, on(request, 'approve'))).toBeUndefined();
-    expect(decideAction(request, on(request, 'approve'), grace, new Map())).toEqual({ events: [] });
-    expect(refusalOf(request, on(request, 'approve'), { id: 'U0LINUS', isAdmin: false })).toBeUndefined();
+    expect(getDenial(request, buildAction(request, 'approve'))).toBeUndefined();
+    expect(decideAction(request, buildAction(request, 'approve'), grace, new Map())).toEqual({ events: [] });
+    expect(
+      getDenial(request, buildAction(request, 'approve'), { id: 'U0LINUS', isAdmin: false }),
+    ).toBeUndefined();
   });
 });
 
-it('Skip names the steps that OCP can leave out; a decision carries where the clusters are now', () => {
-  const request = withOne(...leaving, failed(false));
-  const now = new Map([[0, { locations: { [PAYMENTS]: 'source' as const }, clusters: [PAYMENTS] }]]);
-  expect(decideAction(request, on(request, 'skip'), grace, now)).toEqual({
+it('records the skippable subtasks and the current locations when a user skips', () => {
+  const request = withOne(...movingOut, taskFailed(false));
+  const observations = new Map([[0, { locations: { [PAYMENTS]: 'source' as const }, clusters: [PAYMENTS] }]]);
+  expect(decideAction(request, buildAction(request, 'skip'), grace, observations)).toEqual({
     events: [
       {
         migration: 0,

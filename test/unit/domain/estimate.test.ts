@@ -1,4 +1,4 @@
-/** When a request is done: what earlier moves took, without their stops, in the hours in which parts may begin. */
+/** Estimating when a request will finish from the duration of earlier migrations. */
 import { expect, it } from 'vitest';
 import type { MigrationEvent, StartPolicy } from '../../../src/domain/request/events.ts';
 import {
@@ -15,50 +15,50 @@ import {
   TAKEOVER_EVENTS,
 } from '../../fixtures/requests.ts';
 
-const MINUTE = 60_000;
-const BEGAN: MigrationEvent = { type: 'started', clusters: ['payments:1001'], remainingHosts: [] };
+const MINUTE_MS = 60_000;
+const STARTED: MigrationEvent = { type: 'started', clusters: ['payments:1001'], remainingHosts: [] };
 const NIGHTS = 'Mon-Sun 22:00-02:00';
-const at = (time: string) => new Date(`2026-11-${time}Z`);
-const partsOf = (count: number) =>
+const parseTime = (time: string) => new Date(`2026-11-${time}Z`);
+const buildMigrations = (count: number) =>
   Array.from({ length: count }, (_, index) => [buildClusterSpec({ id: index, name: `c${index}` })]);
 
 it.each<[string, string, StartPolicy['kind'], number, number, string, number[]]>([
   ['at any hour', '', 'on-approval', 3, 20, '02T11:00', [3]],
   ['in one night', NIGHTS, 'off-peak', 4, 60, '03T02:00', [4]],
-  // The last half hour of a night begins nothing.
+  // No migration starts in the last half hour of a window.
   ['in three nights', NIGHTS, 'off-peak', 11, 55, '05T00:45', [4, 4, 3]],
-  ['in the nights after a time within one', NIGHTS, 'at', 5, 60, '04T23:00', [4, 1]],
-  ['not at all in 30 days', 'Mon 22:00-23:00', 'off-peak', 9, 60, '', []],
-])('asked for at ten in the morning, %s', (_, hours, kind, count, minutes, end, nights) => {
-  const start = kind === 'at' ? { kind, at: at('03T22:00').toISOString() } : { kind };
-  const request = buildRequest([], { start, migrations: partsOf(count) });
+  ['in the nights after a fixed off-peak start', NIGHTS, 'at', 5, 60, '04T23:00', [4, 1]],
+  ['never, if they do not fit into 30 days', 'Mon 22:00-23:00', 'off-peak', 9, 60, '', []],
+])('schedules migrations requested at 10:00 %s', (_, hours, kind, count, minutes, end, nights) => {
+  const start = kind === 'at' ? { kind, at: parseTime('03T22:00').toISOString() } : { kind };
+  const request = buildRequest([], { start, migrations: buildMigrations(count) });
   const calendar = createTestCalendar(hours);
-  const plan = estimateSchedule(request, minutes * MINUTE, at('02T10:00'), { calendar });
-  expect(plan?.end).toEqual(end === '' ? undefined : at(end));
-  expect(plan?.nights.map(({ clusters }) => clusters) ?? []).toEqual(nights);
+  const estimate = estimateSchedule(request, minutes * MINUTE_MS, parseTime('02T10:00'), { calendar });
+  expect(estimate?.end).toEqual(end === '' ? undefined : parseTime(end));
+  expect(estimate?.nights.map(({ clusters }) => clusters) ?? []).toEqual(nights);
 });
 
-const SILENT: MigrationEvent = { type: 'stalled', reason: 'unreachable' };
+const UNREACHABLE: MigrationEvent = { type: 'stalled', reason: 'unreachable' };
 
 /** Each event comes a minute after the one before. */
 it.each<[string, readonly MigrationEvent[]]>([
-  ['without a stop', []],
-  ['with a stop of two minutes', [SILENT, SILENT]],
-])('a move took nine minutes, %s', (_, stops) => {
+  ['without a stall', []],
+  ['excluding a two-minute stall', [UNREACHABLE, UNREACHABLE]],
+])('measures a nine-minute migration %s', (_, stalls) => {
   const events = [
-    BEGAN,
+    STARTED,
     ...MOVE_OUT_EVENTS,
-    ...stops,
+    ...stalls,
     ...TAKEOVER_EVENTS,
     { type: 'ended', outcome: 'migrated' } as const,
   ];
   const { spec, ...request } = buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)]);
   const past = listPastMigrations({ spec, ...request });
-  expect(getMedianDurationMs(spec, past)).toBe(9 * MINUTE);
+  expect(getMedianDurationMs(spec, past)).toBe(9 * MINUTE_MS);
   expect(getMedianDurationMs({ ...spec, target: 'bj' }, past)).toBeUndefined();
 });
 
-it('the median of the last moves counts', () => {
+it('uses the median of the most recent migrations', () => {
   const past = [90, 90, 90, ...Array<number>(18).fill(4), 60, 60].map((ms) => ({
     source: 'hz',
     target: 'sh',

@@ -1,4 +1,4 @@
-/** What a cluster had and lacks, whichever request moved it. */
+/** Deriving follow-ups from tracked clusters, and merging and pruning those records. */
 import { expect, it } from 'vitest';
 import {
   dismissBackupStrategy,
@@ -15,104 +15,118 @@ import {
 } from '../../../src/domain/follow-up/follow-up.ts';
 import { TRACKED_CLUSTER } from '../../fixtures/requests.ts';
 
-const time = (minute: number) => new Date(Date.UTC(2026, 10, 2, 10, minute));
+const atMinute = (minute: number) => new Date(Date.UTC(2026, 10, 2, 10, minute));
 const WEEKLY: TrackedStrategy = { tenant: 'pay', summary: 'weekly' };
 const UNREAD: TrackedStrategy = { tenant: 'pay' };
 
-const LEFT = markMovedOut({ ...TRACKED_CLUSTER, strategies: [WEEKLY] }, time(1).toISOString());
-const seen = (ocps: readonly string[] | undefined): ObservedCluster => ({
+const MOVED_OUT = markMovedOut({ ...TRACKED_CLUSTER, strategies: [WEEKLY] }, atMinute(1).toISOString());
+const observeIn = (ocps: readonly string[] | undefined): ObservedCluster => ({
   ocps,
   isCertain: true,
   backups: new Map(),
 });
-const byHand = { by: 'U0ADA' };
-const elsewhere = { ocp: 'ocp-bj', by: 'U0ADA' };
+const handoff = { by: 'U0ADA' };
+const externalOcp = { ocp: 'ocp-bj', by: 'U0ADA' };
 
 it.each<[string, TrackedCluster, readonly string[] | undefined, readonly string[]]>([
-  ['not known is not "fine"', LEFT, undefined, ['location-unknown']],
-  ['two OCPs have it', LEFT, ['hz', 'sh'], ['managed-twice']],
-  ['its card says how it stands', { ...LEFT, isMigrating: true }, [], []],
-  ['another OCP has it, says Ada', { ...LEFT, externalOcp: elsewhere }, [], []],
-  ['and one of ours takes it over', { ...LEFT, externalOcp: elsewhere }, ['sh'], ['backups-off']],
+  ['the location is unknown', MOVED_OUT, undefined, ['location-unknown']],
+  ['two OCPs manage the cluster', MOVED_OUT, ['hz', 'sh'], ['managed-twice']],
+  ['the cluster is still migrating', { ...MOVED_OUT, isMigrating: true }, [], []],
+  ['a user named an external OCP', { ...MOVED_OUT, externalOcp }, [], []],
   [
-    'it leaves once more',
-    markMovedOut({ ...LEFT, externalOcp: elsewhere }, time(2).toISOString()),
+    'a configured OCP takes over from an external one',
+    { ...MOVED_OUT, externalOcp },
+    ['sh'],
+    ['backups-off'],
+  ],
+  [
+    'the cluster moves out again after an external OCP was named',
+    markMovedOut({ ...MOVED_OUT, externalOcp }, atMinute(2).toISOString()),
     [],
     ['unmanaged'],
   ],
   [
-    'people have moved it by hand before',
-    markMovedOut({ ...LEFT, handoff: byHand }, time(2).toISOString()),
+    'the cluster moves out again after a hand-off',
+    markMovedOut({ ...MOVED_OUT, handoff }, atMinute(2).toISOString()),
     ['hz'],
     ['backups-off'],
   ],
-])('%s', (_, kept, ocps, needs) => {
-  expect(deriveFollowUps(kept, seen(ocps)).map(({ kind }) => kind)).toEqual(needs);
+])('derives the follow-ups when %s', (_, tracked, ocps, expected) => {
+  expect(deriveFollowUps(tracked, observeIn(ocps)).map(({ kind }) => kind)).toEqual(expected);
 });
 
 it.each<[string, Partial<TrackedCluster>, boolean, readonly string[]]>([
-  ['it never left', { leftAt: undefined }, false, []],
-  ['people move it by hand', { handoff: byHand }, false, []],
-  ['its task has failed there', { handoff: byHand }, true, ['handoff-task-failed']],
-  ['it came back', {}, false, ['backups-off']],
-])('OCP hz has it, and %s', (_, change, isBusy, needs) => {
+  ['it never moved out', { leftAt: undefined }, false, []],
+  ['it was handed off', { handoff }, false, []],
+  ['it was handed off with a failed task', { handoff }, true, ['handoff-task-failed']],
+  ['it was rolled back', {}, false, ['backups-off']],
+])('derives the follow-ups of a cluster in its source when %s', (_, change, isBusy, expected) => {
   expect(
-    deriveFollowUps({ ...LEFT, ...change }, { ...seen(['hz']), isBusy }).map(({ kind }) => kind),
-  ).toEqual(needs);
+    deriveFollowUps({ ...MOVED_OUT, ...change }, { ...observeIn(['hz']), isBusy }).map(({ kind }) => kind),
+  ).toEqual(expected);
 });
 
 it.each<[string, TrackedStrategy, ObservedBackup | undefined, readonly string[]]>([
-  ['OCP sh runs it', WEEKLY, 'on', []],
-  ['OCP sh has none', WEEKLY, undefined, ['backups-off']],
-  ['nobody knows whether it had one', UNREAD, undefined, ['backups-unknown']],
-  ['OCP sh does not tell', WEEKLY, 'unread', ['backups-unknown']],
-  ['OCP sh waits for a first backup', WEEKLY, { newest: undefined }, ['first-backup']],
-  ['its last backup is older than the move', WEEKLY, { newest: time(0) }, ['first-backup']],
-  ['it has a new backup', UNREAD, { newest: time(2) }, []],
-])('a tenant had backups, and %s', (_, strategy, backup, needs) => {
+  ['the target runs the strategy', WEEKLY, 'on', []],
+  ['the target has no strategy', WEEKLY, undefined, ['backups-off']],
+  ['the original strategy is unknown', UNREAD, undefined, ['backups-unknown']],
+  ['the strategy in the target is unreadable', WEEKLY, 'unread', ['backups-unknown']],
+  ['the target waits for a first backup', WEEKLY, { newest: undefined }, ['first-backup']],
+  ['the last backup predates the move-out', WEEKLY, { newest: atMinute(0) }, ['first-backup']],
+  ['there is a new backup', UNREAD, { newest: atMinute(2) }, []],
+])('derives the backup follow-ups of a tenant when %s', (_, strategy, backup, expected) => {
   const backups = new Map(backup && [['pay', backup]]);
-  const found = deriveFollowUps({ ...LEFT, strategies: [strategy] }, { ...seen(['sh']), backups });
-  expect(found.map(({ kind }) => kind)).toEqual(needs);
+  const followUps = deriveFollowUps(
+    { ...MOVED_OUT, strategies: [strategy] },
+    { ...observeIn(['sh']), backups },
+  );
+  expect(followUps.map(({ kind }) => kind)).toEqual(expected);
 });
 
-it('before anybody has looked, nobody is told that backups are off, or not needed', () => {
-  const unseen = { ocps: ['sh'], isCertain: true };
-  expect(deriveFollowUps(LEFT, unseen)).toEqual([{ kind: 'backups-unknown', strategy: WEEKLY }]);
-  expect(deriveFollowUps(dismissBackupStrategy(LEFT, 'crm'), unseen)).toHaveLength(1);
-  expect(deriveFollowUps(dismissBackupStrategy(LEFT, 'pay'), unseen)).toEqual([]);
+it('reports backups as unknown until they are read or dismissed', () => {
+  const withoutBackups = { ocps: ['sh'], isCertain: true };
+  expect(deriveFollowUps(MOVED_OUT, withoutBackups)).toEqual([{ kind: 'backups-unknown', strategy: WEEKLY }]);
+  expect(deriveFollowUps(dismissBackupStrategy(MOVED_OUT, 'crm'), withoutBackups)).toHaveLength(1);
+  expect(deriveFollowUps(dismissBackupStrategy(MOVED_OUT, 'pay'), withoutBackups)).toEqual([]);
 });
 
-const fromMemory = { ...WEEKLY, isFromEarlierMigration: true };
-const [daily, crm, every] = [{ ...WEEKLY, summary: 'daily' }, { tenant: 'crm' }, { tenant: 'every tenant' }];
+const fromEarlier = { ...WEEKLY, isFromEarlierMigration: true };
+const [daily, crm, allTenants] = [
+  { ...WEEKLY, summary: 'daily' },
+  { tenant: 'crm' },
+  { tenant: 'every tenant' },
+];
 it.each<[string, TrackedStrategy[], object[]]>([
-  ['tells another one', [daily], [daily]],
-  ['is mute', [UNREAD], [fromMemory]],
-  ['is mute about all', [every], [fromMemory, every]],
+  ['reports a different one', [daily], [daily]],
+  ['cannot report it', [UNREAD], [fromEarlier]],
+  ['cannot report any strategy', [allTenants], [fromEarlier, allTenants]],
   ['has none', [], [WEEKLY]],
   ['has one more', [crm], [WEEKLY, crm]],
-])('it was weekly, and the next OCP %s', (_, strategies, expected) => {
-  expect(mergeTrackedCluster(LEFT, { ...TRACKED_CLUSTER, strategies }).strategies).toEqual(expected);
+])('merges a tracked backup strategy when the next source %s', (_, strategies, expected) => {
+  expect(mergeTrackedCluster(MOVED_OUT, { ...TRACKED_CLUSTER, strategies }).strategies).toEqual(expected);
 });
 
-const WELL = { ...LEFT, strategies: [] };
-const days = (count: number) => time(1 + count * 24 * 60);
+const WITHOUT_STRATEGIES = { ...MOVED_OUT, strategies: [] };
+const afterDays = (count: number) => atMinute(1 + count * 24 * 60);
 
-it('a record stays for 30 days after all is well: a second OCP may come back with the cluster', () => {
-  const kept = pruneTrackedCluster(WELL, seen(['sh']), days(1));
-  expect(kept).toMatchObject({ isResolved: true });
-  if (kept === undefined) return;
-  expect(deriveFollowUps(kept, seen([]))).toEqual([]);
-  expect(deriveFollowUps(kept, seen(['hz', 'sh']))).toEqual([{ kind: 'managed-twice', ocps: ['hz', 'sh'] }]);
-  expect(pruneTrackedCluster(kept, seen(['hz', 'sh']), days(31))).toBe(kept);
-  expect(pruneTrackedCluster(kept, seen(['sh']), days(31))).toBeUndefined();
+it('keeps a resolved record for 30 days to detect a second managing OCP', () => {
+  const tracked = pruneTrackedCluster(WITHOUT_STRATEGIES, observeIn(['sh']), afterDays(1));
+  expect(tracked).toMatchObject({ isResolved: true });
+  if (tracked === undefined) return;
+  expect(deriveFollowUps(tracked, observeIn([]))).toEqual([]);
+  expect(deriveFollowUps(tracked, observeIn(['hz', 'sh']))).toEqual([
+    { kind: 'managed-twice', ocps: ['hz', 'sh'] },
+  ]);
+  expect(pruneTrackedCluster(tracked, observeIn(['hz', 'sh']), afterDays(31))).toBe(tracked);
+  expect(pruneTrackedCluster(tracked, observeIn(['sh']), afterDays(31))).toBeUndefined();
 });
 
 it.each<[string, TrackedCluster, ObservedCluster]>([
-  ['it is moving', { ...WELL, isMigrating: true }, seen(['hz'])],
-  ['people still move it by hand', { ...WELL, handoff: byHand }, seen(['hz'])],
-  ['an OCP does not answer', WELL, { ...seen(['sh']), isCertain: false }],
-  ['people say that another OCP has it', { ...WELL, externalOcp: elsewhere }, seen([])],
-  ['it needs backups', LEFT, seen(['sh'])],
-])('a record stays as it is while %s', (_, kept, now) => {
-  expect(pruneTrackedCluster(kept, now, days(1))).toBe(kept);
+  ['the cluster is migrating', { ...WITHOUT_STRATEGIES, isMigrating: true }, observeIn(['hz'])],
+  ['a handed-off cluster is still in the source', { ...WITHOUT_STRATEGIES, handoff }, observeIn(['hz'])],
+  ['an OCP is unreachable', WITHOUT_STRATEGIES, { ...observeIn(['sh']), isCertain: false }],
+  ['only an external OCP manages the cluster', { ...WITHOUT_STRATEGIES, externalOcp }, observeIn([])],
+  ['the cluster needs backups', MOVED_OUT, observeIn(['sh'])],
+])('leaves a record unchanged while %s', (_, tracked, observed) => {
+  expect(pruneTrackedCluster(tracked, observed, afterDays(1))).toBe(tracked);
 });

@@ -22,7 +22,7 @@ describe('classifyHost', () => {
     [{ type: 'OB_PROXY', name: 'odp-pay' }, inUse('hz', 'odp-pay')],
     [{ type: 'NEVER_HEARD_OF', name: '' }, inUse('hz', '')],
     [UNREPORTED_SERVICES, { kind: 'unknown', unreadableOcps: ['hz'] }],
-  ])('judges a host that runs %o in the source', (service, expected) => {
+  ])('classifies a host that runs %o in the source', (service, expected) => {
     expect(classifyHost(buildExampleHost(1, [service]), buildOcpFacts())).toMatchObject(expected);
   });
 
@@ -53,7 +53,7 @@ describe('classifyHost', () => {
   it.each([
     ['OFFLINE', { kind: 'retain', reason: 'offline' }],
     ['ONLINE', DELETE],
-  ])('judges a host that was offline in the form and is %s now', (status, expected) => {
+  ])('classifies a host that was offline in the form and is %s now', (status, expected) => {
     expect(
       classifyHost({ ...buildExampleHost(1, [], status), deleteIfOnline: true }, buildOcpFacts()),
     ).toEqual(expected);
@@ -82,7 +82,7 @@ describe('the request form', () => {
     ['with a target', 'sh', true],
     ['without a target', undefined, undefined],
   ])('covers an unchecked offline host, and says so, only %s', (_, target, deleteIfOnline) => {
-    const move = createClusterSpec(
+    const clusterSpec = createClusterSpec(
       buildOcpFacts({ hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] }),
       [1],
       {
@@ -90,7 +90,7 @@ describe('the request form', () => {
         target,
       },
     );
-    expect(move.retainedHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
-    expect(move.warnings.some((text) => text.includes('back online'))).toBe(deleteIfOnline === true);
+    expect(clusterSpec.retainedHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
+    expect(clusterSpec.warnings.some((text) => text.includes('back online'))).toBe(deleteIfOnline === true);
   });
 });

@@ -1,4 +1,4 @@
-/** The table "Before the move-out" of the product, row by row. */
+/** The blockers and warnings that the preflight checks report before a move-out. */
 import { describe, expect, it } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import {
@@ -11,32 +11,32 @@ import type { Task } from '../../../src/domain/cluster/task.ts';
 import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const ALONE: MigrationPlan = { together: ['orders:1002'] };
-const INTO: MigrationPlan = { ...ALONE, target: 'sh' };
+const WITH_TARGET: MigrationPlan = { ...ALONE, target: 'sh' };
 const PAIR: MigrationPlan = { together: ['orders:1003', 'orders:1002'] };
 const standbys = [{ name: 'orders', obClusterId: 1003 }];
 const standby: ClusterSummary = { ...ORDERS_CLUSTER, ocp: 'sh', id: 9, obClusterId: 1003, type: 'STANDBY' };
 const listing = (...clusters: ClusterSummary[]) => ({ listings: [{ ocp: 'sh', clusters }] });
-/** One of the same name and id, in the OCP that it goes to. */
+/** A cluster with the same key in the target. */
 const namesake = (address: string, status = 'RUNNING') =>
   listing({ ...ORDERS_CLUSTER, ocp: 'sh', addresses: [address], status });
-const silent: Partial<ClusterFacts> = { listings: [{ ocp: 'sh', unreadable: 'Silent.' }] };
+const unreachable: Partial<ClusterFacts> = { listings: [{ ocp: 'sh', unreadable: 'Silent.' }] };
 const proxy = { hosts: [buildExampleHost(1), buildExampleHost(2, [{ type: 'OB_PROXY', name: 'odp-pay' }])] };
-const second = {
+const sharedHost = {
   hosts: [buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'coupons:7' }]), buildExampleHost(2)],
 };
-const down = { hosts: [buildExampleHost(1, [], 'OFFLINE')] };
+const allOffline = { hosts: [buildExampleHost(1, [], 'OFFLINE')] };
 const offline = { hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] };
 
-function found(
+function listFindings(
   level: Finding['level'],
   change: Partial<Cluster>,
-  more: Partial<ClusterFacts>,
+  facts: Partial<ClusterFacts>,
   plan: MigrationPlan,
 ) {
-  return runPreflight(buildOcpFacts(change, more), plan).filter((finding) => finding.level === level);
+  return runPreflight(buildOcpFacts(change, facts), plan).filter((finding) => finding.level === level);
 }
 
-describe('a state', () => {
+describe('the cluster status', () => {
   it.each([
     ['RUNNING', 0],
     ['STOPPED', 0],
@@ -45,51 +45,69 @@ describe('a state', () => {
     ['MOVINGOUT', 1],
     ['MOVED_OUT', 1],
     ['A_NEW_ONE', 1],
-  ])('%s blocks: %i', (status, count) => {
-    expect(found('blocker', { status }, {}, ALONE)).toHaveLength(count);
+  ])('%s produces %i blockers', (status, count) => {
+    expect(listFindings('blocker', { status }, {}, ALONE)).toHaveLength(count);
   });
 });
 
-describe('a task that ended badly', () => {
+describe('a cluster with an unfinished task', () => {
   const task = { id: 1003, name: 'x', status: 'x', isRollback: false, prohibitRollback: false, subtasks: [] };
   it.each<[string, Task['state'], RegExp]>([
     ['OPERATING', 'running', /Another task/],
     ['OPERATING', 'failed', /1003/],
     ['MOVINGOUT', 'failed', /1003/],
     ['MOVINGOUT', 'aborted', /aborted/],
-  ])('%s, and its task is %s', (status, state, says) => {
-    const [first] = found('blocker', { status }, { task: { ...task, state } }, ALONE);
-    expect(first?.text).toMatch(says);
+  ])('explains the blocker if the status is %s and the task is %s', (status, state, pattern) => {
+    const [first] = listFindings('blocker', { status }, { task: { ...task, state } }, ALONE);
+    expect(first?.text).toMatch(pattern);
   });
 });
 
 it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[]]>([
-  ['a standby until a failover', { standbys }, listing({ ...standby, type: 'PRIMARY' }), ALONE, []],
-  ['no host of a RUNNING one answers', down, {}, INTO, [{ isUnread: true }]],
-  ['nor of one that is down', { ...down, status: 'UNAVAILABLE' }, {}, INTO, []],
+  ['a former standby after a failover', { standbys }, listing({ ...standby, type: 'PRIMARY' }), ALONE, []],
+  ['a RUNNING cluster with all hosts offline', allOffline, {}, WITH_TARGET, [{ isUnread: true }]],
+  [
+    'an UNAVAILABLE cluster with all hosts offline',
+    { ...allOffline, status: 'UNAVAILABLE' },
+    {},
+    WITH_TARGET,
+    [],
+  ],
   ['a standby in another OCP', { standbys }, listing(standby), ALONE, [{ standby }]],
-  ['one that is MOVED_OUT', { standbys }, listing({ ...standby, status: 'MOVED_OUT' }), ALONE, []],
-  ['one that no OCP lists', { standbys }, listing(), ALONE, []],
-  ['an OCP that may have it, and is silent', { standbys }, silent, ALONE, [{ isUnread: true }]],
-  ['a silent OCP, and no standby', {}, silent, ALONE, []],
+  ['a MOVED_OUT standby', { standbys }, listing({ ...standby, status: 'MOVED_OUT' }), ALONE, []],
+  ['a standby that no OCP lists', { standbys }, listing(), ALONE, []],
+  ['an unreachable OCP that may manage a standby', { standbys }, unreachable, ALONE, [{ isUnread: true }]],
+  ['an unreachable OCP and no standby', {}, unreachable, ALONE, []],
   ['the primary of a standby', { type: 'STANDBY', standbys }, listing(standby), ALONE, []],
-  ['a standby that goes with it', { standbys }, listing(standby), PAIR, []],
-  ['an OBProxy on a host, into another OCP', proxy, {}, INTO, [{ text: expect.stringMatching('odp-pay') }]],
-  ['an OBProxy on a host, moved out alone', proxy, {}, ALONE, []],
-  ['another one of its name in the new OCP', {}, namesake('10.9.9.9'), INTO, [{ level: 'blocker' }]],
-  ['the record that another one left there', {}, namesake('10.9.9.9', 'MOVED_OUT'), INTO, []],
-  ['itself in the new OCP', {}, namesake('10.0.0.2'), INTO, []],
-  ['a namesake, moved out alone', {}, namesake('10.9.9.9'), ALONE, []],
-  ['a second cluster on a host', second, {}, INTO, []],
-])('blocks, or not: %s', (_, change, more, plan, expected) => {
-  expect(found('blocker', change, more, plan)).toMatchObject(expected);
+  ['a standby in the same migration', { standbys }, listing(standby), PAIR, []],
+  [
+    'an OBProxy on a host, with a target',
+    proxy,
+    {},
+    WITH_TARGET,
+    [{ text: expect.stringMatching('odp-pay') }],
+  ],
+  ['an OBProxy on a host, without a target', proxy, {}, ALONE, []],
+  ['a namesake in the target', {}, namesake('10.9.9.9'), WITH_TARGET, [{ level: 'blocker' }]],
+  ['a MOVED_OUT namesake in the target', {}, namesake('10.9.9.9', 'MOVED_OUT'), WITH_TARGET, []],
+  ['the same cluster in the target', {}, namesake('10.0.0.2'), WITH_TARGET, []],
+  ['a namesake, without a target', {}, namesake('10.9.9.9'), ALONE, []],
+  ['a second cluster on a host', sharedHost, {}, WITH_TARGET, []],
+])('reports the expected blockers for %s', (_, change, facts, plan, expected) => {
+  expect(listFindings('blocker', change, facts, plan)).toMatchObject(expected);
 });
 
 const noSkip = { hasMoveOutOptions: false };
 it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, string | undefined]>([
-  ['nothing', {}, {}, ALONE, undefined],
-  ['a second cluster on a host', second, {}, ALONE, 'coupons:7'],
-  ['one that goes with it', second, {}, { together: ['coupons:7', 'orders:1002'] }, undefined],
+  ['a healthy cluster', {}, {}, ALONE, undefined],
+  ['a second cluster on a host', sharedHost, {}, ALONE, 'coupons:7'],
+  [
+    'a second cluster in the same migration',
+    sharedHost,
+    {},
+    { together: ['coupons:7', 'orders:1002'] },
+    undefined,
+  ],
   [
     'an offline host, where OCP cannot skip it',
     offline,
@@ -99,10 +117,10 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, string 
   ],
   ['an offline host that OCP skips', offline, {}, ALONE, 'orders-2 is down: start it first.'],
   ['an arbitration service', { hasArbitration: true }, {}, ALONE, 'Arbitration Service'],
-  ['a tenant that follows one of another cluster', {}, { followers: ['crm'] }, ALONE, 'crm'],
-  ['a standby, whose tenants all do', { type: 'STANDBY' }, { followers: ['crm'] }, ALONE, undefined],
-  ['a backup strategy that OCP does not tell', {}, { unreadBackups: ['ledger'] }, ALONE, 'ledger'],
-])('warns of %s', (_, change, more, plan, name) => {
+  ['a standby tenant', {}, { followers: ['crm'] }, ALONE, 'crm'],
+  ['the tenants of a standby cluster', { type: 'STANDBY' }, { followers: ['crm'] }, ALONE, undefined],
+  ['a backup strategy that OCP does not report', {}, { unreadBackups: ['ledger'] }, ALONE, 'ledger'],
+])('reports the expected warnings for %s', (_, change, facts, plan, name) => {
   const expected = name === undefined ? [] : [{ text: expect.stringContaining(name) }];
-  expect(found('warning', change, more, plan)).toMatchObject(expected);
+  expect(listFindings('warning', change, facts, plan)).toMatchObject(expected);
 });

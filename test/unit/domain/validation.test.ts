@@ -3,7 +3,7 @@ import { validateEncryptionKey } from '../../../src/domain/request/validation.ts
 
 const SPECIALS = '~!@#%^&*_-+=\\|(){}[]:;,.?/';
 
-describe('the encryption key', () => {
+describe('validateEncryptionKey', () => {
   it.each([
     ['12 characters of three kinds', 'Abcdefghijk1'],
     ['32 characters', `Aa1${'x'.repeat(29)}`],
@@ -12,22 +12,22 @@ describe('the encryption key', () => {
     ['digits, upper case and specials', 'TIDE-RIVER-42'],
     ['every special character', `Aa${SPECIALS}`],
     ['a lone ampersand', 'Fish&Chips742'],
-  ])('may have %s', (_, key) => {
+  ])('accepts a key with %s', (_, key) => {
     expect(validateEncryptionKey(key)).toBeUndefined();
   });
 
   it.each([
-    ['nothing', '', '0 characters'],
+    ['no characters', '', '0 characters'],
     ['11 characters', 'Abcdefghij1', '11 characters'],
     ['33 characters', `Aa1${'x'.repeat(30)}`, '33 characters'],
     ['two kinds', 'abcdefghijk1', 'three of'],
-    ['a space before it, which is not trimmed', ' Abcdefghijk1', 'no spaces'],
+    ['a leading space', ' Abcdefghijk1', 'no spaces'],
     ['a dollar sign', 'Abcdefghijk1$', 'Use only'],
     ['a letter of another script', 'Пароль-Key-4242', 'Use only'],
     ['an emoji', 'Abcdefghijk1😀', 'Use only'],
     ['two hyphens from a phone', 'Abcdefghijk1—', 'two hyphens'],
     ['an escaped ampersand', 'Fish&amp;Chips7', 'Leave out'],
-  ])('may not have %s', (_, key, why) => {
-    expect(validateEncryptionKey(key)).toContain(why);
+  ])('rejects a key with %s', (_, key, message) => {
+    expect(validateEncryptionKey(key)).toContain(message);
   });
 });

@@ -3,7 +3,8 @@ import { formatMetadataClusterMessage } from '../../../domain/cluster/preflight.
 import type { Task } from '../../../domain/cluster/task.ts';
 import type { Failure } from '../../../domain/migration/failure.ts';
 import { isOperationDone } from '../../../domain/migration/location.ts';
-import { foldMigration, mayHaveLeftSource } from '../../../domain/migration/migration.ts';
+import { mayHaveLeftSource } from '../../../domain/migration/migration.ts';
+import { foldMigration } from '../../../domain/migration/migration-fold.ts';
 import type { MigrationEvent, Operation } from '../../../domain/request/events.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
 import { isRejection, OcpError } from '../../../ports/ocp-client.ts';

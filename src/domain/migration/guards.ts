@@ -1,0 +1,221 @@
+/** The conditions that the transitions in `state-machine.ts` test. */
+import { retainHostsInUse } from '../hosts/approved-hosts.ts';
+import { isBlockingHost, needsDeletionRequest, type RemainingHost } from '../hosts/deletion.ts';
+import type { ClusterLocation } from '../request/events.ts';
+import { isOperationDone, isTakenOverByOther, type Observation, type ObservedTask } from './location.ts';
+import { listClustersForHostCheck, type MigrationState } from './migration.ts';
+
+/** A migration's state, together with what the OCPs currently report about it. */
+export interface TransitionInput extends Observation {
+  readonly migration: MigrationState;
+}
+
+/** The condition under which a transition applies. */
+export type Guard = (input: TransitionInput) => boolean;
+
+/** A guard that always holds. */
+export function always(): boolean {
+  return true;
+}
+
+/** Creates a guard that holds if both guards do. */
+export function and(first: Guard, second: Guard): Guard {
+  return (input) => first(input) && second(input);
+}
+
+/** Negates a guard. */
+export function not(guard: Guard): Guard {
+  return (input) => !guard(input);
+}
+
+/** Lists the migration's clusters that were observed in a location, in move-out order. */
+export function filterByLocation(
+  { migration, locations }: Pick<TransitionInput, 'migration' | 'locations'>,
+  location: ClusterLocation,
+): readonly string[] {
+  return migration.clusters.filter((cluster) => locations[cluster] === location);
+}
+
+/** Creates a guard that holds if any cluster is in the location. */
+export function hasClusterLocated(location: ClusterLocation): Guard {
+  return (input) => filterByLocation(input, location).length > 0;
+}
+
+/** Creates a guard that holds if every cluster is in the location. */
+export function areAllLocated(location: ClusterLocation): Guard {
+  return (input) => filterByLocation(input, location).length === input.migration.clusters.length;
+}
+
+/** Creates a guard that holds if there is a task in one of the states, or in any state if none is given. */
+export function hasTask(...states: ObservedTask['kind'][]): Guard {
+  return ({ task }) => task !== undefined && (states.length === 0 || states.includes(task.kind));
+}
+
+/** Whether a cluster is still in the source and should leave it. */
+export function needsMoveOut(input: TransitionInput): boolean {
+  return input.migration.destination !== 'source' && hasClusterLocated('source')(input);
+}
+
+/** Whether a cluster is unmanaged and an OCP should take it over. */
+export function needsTakeover(input: TransitionInput): boolean {
+  return hasDestination(input) && hasClusterLocated('none')(input);
+}
+
+/** Whether the migration needs another operation but is stalled. */
+export function isAwaitingOperator(input: TransitionInput): boolean {
+  return input.migration.stallReason !== undefined && (needsMoveOut(input) || needsTakeover(input));
+}
+
+/** Whether an OCP is to take the clusters over. */
+export function hasDestination({ migration }: TransitionInput): boolean {
+  return migration.destination !== 'none';
+}
+
+/** Whether an OCP is still working on a cluster that it has just taken over. */
+export function isClusterBusy(input: TransitionInput): boolean {
+  return input.isBusy === true;
+}
+
+/** Whether the backup strategies were recreated after the last operation. */
+export function areBackupsRecreated({ migration }: TransitionInput): boolean {
+  return migration.areBackupsRecreated === true;
+}
+
+/** Whether all clusters are in the target, or have returned to the source. */
+export function hasReachedDestination(input: TransitionInput): boolean {
+  const { destination, knownLocations } = input.migration;
+  const isReturning =
+    destination === 'source' || Object.values(knownLocations).some((location) => location !== 'source');
+  return areAllLocated('target')(input) || (areAllLocated('source')(input) && isReturning);
+}
+
+/** Whether a cluster was observed somewhere other than its recorded location. */
+export function isMovedExternally({
+  migration,
+  locations,
+}: Pick<TransitionInput, 'migration' | 'locations'>): boolean {
+  return migration.clusters.some((cluster) => migration.knownLocations[cluster] !== locations[cluster]);
+}
+
+/** Whether the task has failed and an operator has chosen what to do with it. */
+export function hasPendingRecovery({ migration: { operation }, task }: TransitionInput): boolean {
+  return task?.kind === 'failed' && operation.kind === 'task' && operation.pendingAction !== undefined;
+}
+
+/** Whether the task is running again, which makes the stall or the pending retry obsolete. */
+export function isRetriedExternally({
+  migration: { operation, stallReason },
+  task,
+}: TransitionInput): boolean {
+  return (
+    stallReason !== undefined ||
+    (task?.kind === 'running' && operation.kind === 'task' && operation.pendingAction === 'retry')
+  );
+}
+
+/** Whether the cluster list shows the result of the open operation. */
+export function isOperationReflected(input: TransitionInput): boolean {
+  const { operation } = input.migration;
+  return operation.kind !== 'none' && isOperationDone(operation.intent, input);
+}
+
+/** Returns the hosts that may remain in the source. Once they were seen gone, only a successful read counts. */
+export function getRemainingHosts({ migration, hosts }: TransitionInput): readonly RemainingHost[] {
+  const { cleared } = migration.hostDeletion;
+  return (hosts?.remaining ?? []).filter(
+    ({ cluster, status }) => status !== 'unknown' || cleared[cluster] !== 'confirmed',
+  );
+}
+
+/** Lists the clusters whose hosts were seen gone, but that have a host in the source again. */
+export function listReappearedClusters(input: TransitionInput): string[] {
+  const { cleared } = input.migration.hostDeletion;
+  const clusters = getRemainingHosts(input).map(({ cluster }) => cluster);
+  return [...new Set(clusters)].filter((key) => cleared[key] === 'confirmed');
+}
+
+/** Whether the source lists a host again after it was seen gone. */
+export function hasReappearedHost(input: TransitionInput): boolean {
+  return listReappearedClusters(input).length > 0;
+}
+
+/** Whether a remaining host now runs another service. */
+export function hasHostInUse(input: TransitionInput): boolean {
+  return retainHostsInUse(getRemainingHosts(input)) !== undefined;
+}
+
+/** Lists the hosts that the source must still be asked to delete. */
+export function listHostsToRequest(input: TransitionInput): RemainingHost[] {
+  return getRemainingHosts(input).filter((host) => needsDeletionRequest(host, input.migration.hostDeletion));
+}
+
+/** Whether the source must still be asked to delete a host. */
+export function hasHostToRequest(input: TransitionInput): boolean {
+  return listHostsToRequest(input).length > 0;
+}
+
+/** Whether a host may delay the takeover. A missing observation counts, like an unreadable inventory. */
+export function mayHaveBlockingHost(input: TransitionInput): boolean {
+  const { migration, hosts } = input;
+  return (
+    listClustersForHostCheck(migration).length > 0 &&
+    (hosts === undefined || getRemainingHosts(input).some(isBlockingHost))
+  );
+}
+
+/** Whether a host may still block, and its deletion was rejected or is overdue. */
+export function hasDeletionFailed(input: TransitionInput): boolean {
+  const { migration, hosts } = input;
+  return (
+    mayHaveBlockingHost(input) &&
+    (hosts?.isOverdue === true || migration.hostDeletion.rejection !== undefined)
+  );
+}
+
+/** Whether no host blocks, and the events do not say so yet. */
+export function canClearHosts(input: TransitionInput): boolean {
+  const { migration } = input;
+  const clusters = listClustersForHostCheck(migration);
+  if (clusters.length === 0 || mayHaveBlockingHost(input)) return false;
+  const expected = getRemainingHosts(input).length > 0 ? 'provisional' : 'confirmed';
+  return (
+    migration.stallReason !== undefined ||
+    clusters.some((key) => migration.hostDeletion.cleared[key] !== expected)
+  );
+}
+
+/** Whether the OCP of the open operation reports too little to tell how far the operation is. */
+export function isOperationUnobservable(input: TransitionInput): boolean {
+  const { migration, task, isListed } = input;
+  if (migration.operation.kind === 'none') return false;
+  // After a rolled-back task, only the cluster lists show where the cluster is.
+  if (migration.operation.kind === 'task')
+    return task === undefined || (task.kind === 'rolled-back' && hasClusterLocated('unknown')(input));
+  return isListed === undefined && !(migration.operation.kind === 'sent' && task !== undefined);
+}
+
+/** Whether the cause of an `unreachable` or `managed-twice` stall has disappeared. */
+export function isStallResolved(input: TransitionInput): boolean {
+  const { stallReason, operation } = input.migration;
+  const isKnown =
+    operation.kind === 'none' ? !hasClusterLocated('unknown')(input) : !isOperationUnobservable(input);
+  return (
+    isKnown &&
+    (stallReason === 'unreachable' || (stallReason === 'managed-twice' && !hasClusterLocated('both')(input)))
+  );
+}
+
+/** Whether another OCP has taken the cluster over, so that a stalled or failed takeover must be abandoned. */
+export function isTakeoverSuperseded({
+  migration: { operation, stallReason },
+  locations,
+  task,
+}: TransitionInput): boolean {
+  const isHalted = stallReason !== undefined || task?.kind === 'failed';
+  return isHalted && operation.kind !== 'none' && isTakenOverByOther(operation.intent, locations);
+}
+
+/** Whether a task started in a console has failed while the migration is not stalled. */
+export function hasFailedExternalTask({ migration, task }: TransitionInput): boolean {
+  return task?.kind === 'failed' && migration.stallReason === undefined;
+}

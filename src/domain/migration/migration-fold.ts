@@ -1,0 +1,214 @@
+/** Applies events to the state of a migration. */
+import {
+  addDeletionRequests,
+  clearClusters,
+  type HostDeletion,
+  NO_HOST_DELETION,
+  resetClusters,
+  revokeClearance,
+} from '../hosts/deletion.ts';
+import type { ClusterLocation, MigrationEvent } from '../request/events.ts';
+import {
+  getRecoveryDestination,
+  isStalledOnHosts,
+  leadsToDestination,
+  listClustersForHostCheck,
+  type MigrationState,
+  type OperationState,
+} from './migration.ts';
+
+const NO_OPERATION = { kind: 'none' } as const;
+
+/**
+ * Applies an event to the state of a migration.
+ *
+ * @throws If the event is impossible in this state.
+ */
+export function foldMigration(migration: MigrationState, event: MigrationEvent): MigrationState {
+  return { ...foldOperation(migration, event), hostDeletion: foldHostDeletion(migration, event) };
+}
+
+function foldHostDeletion(migration: MigrationState, event: MigrationEvent): HostDeletion {
+  const { hostDeletion } = migration;
+  if (event.type === 'started') return { ...NO_HOST_DELETION, retained: event.remainingHosts ?? [] };
+  if (event.type === 'hosts-retained')
+    return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
+  if (event.type === 'operation-intended' && event.intent.kind === 'move-out') {
+    const reset = resetClusters(hostDeletion, [event.intent.cluster]);
+    const requested = addDeletionRequests(reset, { hosts: event.hostsToDelete ?? [] });
+    return { ...requested, mayInventoryBeEmpty: event.hasOnlyTheseHosts };
+  }
+  if (event.type === 'host-deletion-requested') return addDeletionRequests(hostDeletion, event);
+  if (event.type === 'hosts-deleted')
+    return clearClusters(
+      hostDeletion,
+      getClearedClusters(migration, event),
+      event.isProvisional ? 'provisional' : 'confirmed',
+    );
+  if (event.type === 'hosts-reappeared') return revokeClearance(hostDeletion, event.clusters);
+  if (event.type === 'recovery-chosen')
+    return clearClusters(hostDeletion, listOverriddenClusters(migration, event), 'overridden');
+  return hostDeletion;
+}
+
+/**
+ * Returns the clusters that a `hosts-deleted` event applies to, given the state before the event.
+ *
+ * @throws If the event names no clusters and no move-out has succeeded.
+ */
+export function getClearedClusters(
+  { operation }: MigrationState,
+  event: { readonly clusters?: string[] | undefined },
+): string[] {
+  if (event.clusters !== undefined) return event.clusters;
+  if (operation.kind !== 'succeeded') throw new Error('no move-out has succeeded');
+  return [operation.intent.cluster];
+}
+
+/** An operator overrides the wait with Take Over Anyway, or by continuing without a source that is unreachable. */
+function listOverriddenClusters(
+  migration: MigrationState,
+  { action, isOcpAbandoned }: Extract<MigrationEvent, { type: 'recovery-chosen' }>,
+): string[] {
+  const { operation } = migration;
+  const isOverride = action === 'retry' && isStalledOnHosts(migration);
+  if (operation.kind === 'none')
+    return isOverride
+      ? listClustersForHostCheck(migration).filter(
+          (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
+        )
+      : [];
+  // Version 1.0.0 stalled for hosts while the move-out was still open.
+  return isOverride || (isOcpAbandoned && operation.intent.ocp === 'source')
+    ? [operation.intent.cluster]
+    : [];
+}
+
+function foldOperation(migration: MigrationState, event: MigrationEvent): MigrationState {
+  const { stallReason: _, ...unstalled } = migration;
+  const { operation } = migration;
+  switch (event.type) {
+    case 'started':
+      // The event has the current order, because primary and standby may have switched roles since the
+      // approval.
+      return { ...unstalled, clusters: event.clusters };
+    case 'operation-intended': {
+      const { areBackupsRecreated: _reset, ...withoutBackups } = unstalled;
+      return { ...withoutBackups, operation: { kind: 'sent', intent: event.intent } };
+    }
+    case 'operation-accepted':
+      if (operation.kind !== 'sent') throw new Error('no operation was sent');
+      return { ...unstalled, operation: { kind: 'task', intent: operation.intent, id: event.taskId } };
+    case 'operation-deferred': {
+      const { pendingAction, skip } = event;
+      if (operation.kind !== 'task' || pendingAction === undefined)
+        return { ...unstalled, operation: NO_OPERATION };
+      return {
+        ...unstalled,
+        operation: { ...operation, pendingAction, ...(skip === undefined ? {} : { skip }) },
+      };
+    }
+    case 'operation-rejected':
+      return { ...unstalled, operation: NO_OPERATION, stallReason: 'rejected' };
+    case 'operation-succeeded':
+      if (operation.kind === 'none') throw new Error('no operation was sent');
+      return { ...unstalled, operation: { kind: 'succeeded', intent: operation.intent } };
+    case 'task-recovery-sent':
+      if (operation.kind !== 'task' || operation.pendingAction === undefined)
+        throw new Error('no recovery action is pending');
+      return { ...unstalled, operation: { kind: 'task', intent: operation.intent, id: operation.id } };
+    case 'operation-rolled-back':
+      return foldRolledBackOperation(unstalled, event.location);
+    case 'hosts-deleted':
+      return unstalled;
+    case 'backups-recreated':
+      return { ...migration, areBackupsRecreated: true };
+    case 'operation-confirmed': {
+      if (operation.kind !== 'succeeded') throw new Error('no task has succeeded');
+      const { kind, ocp, cluster } = operation.intent;
+      return {
+        ...unstalled,
+        operation: NO_OPERATION,
+        knownLocations: { ...migration.knownLocations, [cluster]: kind === 'move-out' ? 'none' : ocp },
+      };
+    }
+    case 'stalled':
+      return {
+        ...migration,
+        stallReason: event.reason,
+        knownLocations: { ...migration.knownLocations, ...event.locations },
+      };
+    case 'stall-cleared':
+      return { ...unstalled, operation: dropPendingRetry(operation) };
+    case 'recovery-chosen':
+      return foldRecoveryDecision(migration, event);
+    case 'ended':
+      return { ...unstalled, outcome: event.outcome };
+    case 'scheduled':
+    case 'credentials-delivered':
+    case 'hosts-retained':
+    case 'hosts-reappeared':
+    case 'host-deletion-requested':
+      return migration;
+  }
+}
+
+/** Drops a pending retry. It applied to an earlier failure, and a later one needs a new decision. */
+function dropPendingRetry(operation: OperationState): OperationState {
+  return operation.kind === 'task' && operation.pendingAction === 'retry'
+    ? { kind: 'task', intent: operation.intent, id: operation.id }
+    : operation;
+}
+
+function foldRolledBackOperation(migration: MigrationState, location: ClusterLocation): MigrationState {
+  const { operation, destination } = migration;
+  if (operation.kind === 'none') throw new Error('no operation was sent');
+  const knownLocations = { ...migration.knownLocations, [operation.intent.cluster]: location };
+  if (Object.values(knownLocations).every((known) => known === 'source'))
+    return { ...migration, operation: NO_OPERATION, knownLocations, destination: 'source' };
+  // If an operator asked for the rollback, it is expected and does not stall the migration.
+  return {
+    ...migration,
+    operation: NO_OPERATION,
+    knownLocations,
+    ...(leadsToDestination(destination, operation.intent) ? { stallReason: 'task-rolled-back' } : {}),
+  };
+}
+
+function foldRecoveryDecision(
+  { stallReason, ...migration }: MigrationState,
+  { action, locations, clusters, skip, isOcpAbandoned }: Extract<MigrationEvent, { type: 'recovery-chosen' }>,
+): MigrationState {
+  const { operation } = migration;
+  const destination = getRecoveryDestination(migration, action);
+  // While an operation is open, only its result decides where its cluster is.
+  const isReliable = ([cluster, location]: [string, ClusterLocation]) =>
+    location !== 'unknown' && !(operation.kind !== 'none' && operation.intent.cluster === cluster);
+  // Version 1.0.0 stalled for hosts before it confirmed the move-out.
+  const hasMovedOut = stallReason === 'hosts-not-deleted' && operation.kind === 'succeeded';
+  const movedOutLocation = hasMovedOut ? { [operation.intent.cluster]: 'none' as const } : {};
+  const knownLocations = {
+    ...migration.knownLocations,
+    ...Object.fromEntries(Object.entries(locations).filter(isReliable)),
+    ...movedOutLocation,
+  };
+  const next = { ...migration, clusters, destination, knownLocations };
+  if (operation.kind === 'none') return next;
+  if (isOcpAbandoned && operation.intent.ocp !== destination)
+    return {
+      ...next,
+      knownLocations: { ...knownLocations, [operation.intent.cluster]: 'none' },
+      operation: NO_OPERATION,
+    };
+  if (operation.kind === 'task') {
+    // The OCP has accepted this task, so it is retried or rolled back there first.
+    const pendingAction =
+      action !== 'roll-back' && leadsToDestination(destination, operation.intent) ? 'retry' : 'roll-back';
+    // Only a task that was seen to fail is retried. If its OCP was unreachable, Moveout keeps observing.
+    if (pendingAction === 'retry' && stallReason !== 'task-failed') return next;
+    return { ...next, operation: { ...operation, pendingAction, ...(skip === undefined ? {} : { skip }) } };
+  }
+  // An unreachable OCP may have accepted the operation, so Moveout keeps observing. In every other case the
+  // operator has checked that it was not accepted.
+  return stallReason === 'unreachable' ? next : { ...next, operation: { kind: 'none', isResend: true } };
+}
