@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import type { RequestEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import { StorageError, WriteOutcomeUnknownError } from './errors.ts';
+import { StorageError } from './errors.ts';
 
 /** A request's event log, and the state that is folded from it. */
 export interface StoredRequest {
