@@ -15,6 +15,7 @@ const noop = () => undefined;
 const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'password-of-the-ocps' };
 
+/** The running environment of a chaos test. */
 export type ChaosHarness = Awaited<ReturnType<typeof startChaosHarness>>;
 
 /**

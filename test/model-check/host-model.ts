@@ -48,6 +48,7 @@ export interface HostModel extends HostFaults {
   readonly overridden: readonly string[];
 }
 
+/** Creates the initial model, in which the host of every cluster is still listed. */
 export function createHostModel(clusters: readonly string[], faults: HostFaults): HostModel {
   return { ...faults, listed: Object.fromEntries(clusters.map((cluster) => [cluster, {}])), overridden: [] };
 }
@@ -60,6 +61,7 @@ export function withHost(model: HostModel, cluster: string): HostModel {
   return { ...model, listed };
 }
 
+/** Returns the model after the hosts of the given clusters were deleted. */
 export function withoutHosts(model: HostModel, clusters: readonly string[]): HostModel {
   const listed = Object.entries(model.listed).filter(([cluster]) => !clusters.includes(cluster));
   return { ...model, listed: Object.fromEntries(listed) };

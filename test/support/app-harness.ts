@@ -40,6 +40,7 @@ const FAST_TIMEOUTS = {
   healthCacheMs: 50,
 };
 
+/** How a test configures the bot and its simulators. */
 export interface AppHarnessOptions {
   /** Extra environment variables, such as `MOVEOUT_APPROVALS`. */
   readonly env?: Readonly<Record<string, string>>;
@@ -55,6 +56,7 @@ export interface AppHarnessOptions {
   readonly proxy?: URL;
 }
 
+/** The running bot with its Slack and OCP simulators. */
 export type AppHarness = Awaited<ReturnType<typeof startAppHarness>>;
 
 /** Starts the bot and the simulators. The caller must call `stop`. */

@@ -3,6 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type WaitOptions, waitUntil } from './wait-until.ts';
 
+/** A child process whose output and exit a test can observe. */
 export interface WatchedProcess {
   readonly pid: number;
   /** Returns the output so far. */

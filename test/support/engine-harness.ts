@@ -80,6 +80,7 @@ export function isWaitingForUser(request: MigrationRequest): boolean {
   return typeof selectNextMigration(request) !== 'number';
 }
 
+/** The engine with simulated OCPs and without Slack. */
 export type EngineHarness = Awaited<ReturnType<typeof createEngineHarness>>;
 
 /**

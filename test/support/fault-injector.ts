@@ -2,6 +2,7 @@
 import type { FailureKind } from '../../src/domain/migration/failure.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 
+/** How one call to a port misbehaves. */
 export type InjectedFault =
   /** The call throws and has no effect. */
   | { readonly kind: 'throws'; readonly error: Error }
@@ -14,6 +15,7 @@ export type InjectedFault =
   /** Another action runs right before the call. */
   | { readonly kind: 'preceded'; readonly action: () => Promise<unknown> };
 
+/** A call to a port, as the fault injector recorded it. */
 export interface RecordedCall {
   /** Such as `ocp.moveOut`. */
   readonly name: string;
@@ -27,6 +29,7 @@ export class SimulatedCrash extends Error {
   override readonly name = 'SimulatedCrash';
 }
 
+/** Creates a fault in which OCP rejects the call with the given message. */
 export function rejectWith(message: string, kind?: FailureKind): InjectedFault {
   return { kind: 'throws', error: new OcpError({ message, kind }, { unanswered: false }) };
 }
@@ -55,10 +58,12 @@ function createTimeoutError(): OcpError {
   return new OcpError({ message: 'OCP did not answer within 10 s.' }, { unanswered: true });
 }
 
+/** Creates a fault in which the call takes effect, but returns a transformed response. */
 export function alterResponse<T>(transform: (response: T) => T): InjectedFault {
   return { kind: 'altered', transform: (response) => transform(response as T) };
 }
 
+/** Creates an injector that records calls to ports, and makes selected ones fail or crash. */
 export function createFaultInjector() {
   const calls: RecordedCall[] = [];
   const pendingFaults = new Map<string, InjectedFault[]>();

@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import { connect, type Socket } from 'node:net';
 
+/** How the proxy treats a CONNECT request. */
 export type ProxyMode = 'allow' | 'refuse' | 'hang-up' | 'wait';
 
 /** Starts an HTTP CONNECT proxy whose mode decides how it treats tunnel requests. */

@@ -17,6 +17,7 @@ const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'pass:word of the test server' };
 const accessKey = { id: 'AKTEST', secret: 'SK-of-the-test-server' };
 
+/** Opens the OCP simulators in this process, with their data in a temporary directory. */
 export async function openInProcessOcps() {
   const directory = await mkdtemp(join(tmpdir(), 'moveout-ocps-'));
   const simulators = await openOcpSimulators({

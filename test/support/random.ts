@@ -1,5 +1,6 @@
 const MODULUS = 2_147_483_647;
 
+/** Picks a random seed for the deterministic generator. */
 export function createSeed(): number {
   return 1 + Math.floor(Math.random() * (MODULUS - 1));
 }

@@ -33,11 +33,13 @@ export async function stallOnFailedTakeover(harness: EngineHarness): Promise<str
   return id;
 }
 
+/** Starts a takeover without Moveout, as a user of the OCP console would. */
 export async function takeOverManually({ ocp }: OcpSimulator, address = '10.20.1.11'): Promise<void> {
   const newHosts = { credentialId: 7, typeId: 1, sshPort: 22 };
   await ocp.takeOver({ address, port: 2881, rootSysPassword: 'example-sys', newHosts });
 }
 
+/** Moves a cluster out without Moveout, and waits until the OCP no longer lists it. */
 export async function moveOutManually({ ocp }: OcpSimulator, key: string): Promise<void> {
   const find = async () => (await ocp.listClusters()).find((cluster) => getClusterKey(cluster) === key);
   await ocp.moveOut((await find())?.id ?? 0, { deleteHostIds: [], skipHostIds: [] });

@@ -11,8 +11,10 @@ import {
 } from '../../src/ocp/http/http-client.ts';
 import { OcpError } from '../../src/ports/ocp-client.ts';
 
+/** Responds to one request to the stub server. */
 export type StubHandler = (response: ServerResponse, request: IncomingMessage) => unknown;
 
+/** An HTTP server that stands in for an OCP and records the requests that it receives. */
 export interface StubOcpServer {
   readonly port: number;
   /** The received requests, each as `GET /path?query`. */
@@ -89,15 +91,18 @@ export async function captureOcpError(call: Promise<unknown>): Promise<OcpError>
   return result;
 }
 
+/** Creates a handler that responds with a value in OCP's success envelope. */
 export function replyWithData(value: unknown): StubHandler {
   return replyWithJson(200, { data: value, successful: true, status: 200, traceId: '5f0d2c1b7a9e4c33' });
 }
 
+/** Creates a handler that responds with plain JSON, without adding OCP's envelope. */
 export function replyWithJson(status: number, value: unknown): StubHandler {
   return (response) =>
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(value));
 }
 
+/** Creates a handler that responds with one page of a list, by default the only one. */
 export function replyWithPage(contents: readonly unknown[], page: object = {}): StubHandler {
   return replyWithData({
     contents,
@@ -105,6 +110,7 @@ export function replyWithPage(contents: readonly unknown[], page: object = {}): 
   });
 }
 
+/** Creates a handler that responds with OCP's error envelope. */
 export function replyWithError(status: number, code: number | string, message: string): StubHandler {
   const error = { code, message };
   return replyWithJson(status, { successful: false, status, traceId: '5f0d2c1b7a9e4c33', error });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
+/** How long a test waits for a condition. */
 export interface WaitOptions {
   readonly timeoutMs?: number;
 }

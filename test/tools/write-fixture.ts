@@ -1,5 +1,5 @@
 /**
- * Writes a release's data directory for released-data.test.ts: `npx tsx test/tools/write-fixture.ts 1.0.0`.
+ * Writes a release's data directory for compatibility.test.ts: `npx tsx test/tools/write-fixture.ts 1.0.0`.
  * Run it once per release, and never change the result afterward.
  */
 import { rm, writeFile } from 'node:fs/promises';

@@ -7,6 +7,7 @@ import type { JsonObject } from '../../../src/simulators/slack/shared/protocol.t
 /** The environment variable that names the samples directory. No samples are saved if it is unset. */
 export const SAMPLES_DIR_VARIABLE = 'MOVEOUT_BLOCK_SAMPLES';
 
+/** Saves the sent views and messages for validation, if a samples directory is configured. */
 export async function saveBlockSamples(sent: readonly JsonObject[]): Promise<void> {
   const directory = process.env[SAMPLES_DIR_VARIABLE];
   if (directory === undefined) return;

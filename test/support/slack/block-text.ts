@@ -18,6 +18,7 @@ export function getMessageText({ blocks = [], text, files = [] }: MessageSnapsho
   return [body, ...files.map(({ name }) => `(file: ${name})`)].filter((line) => line !== '').join('\n');
 }
 
+/** Returns what a user sees of a Slack text object, or an empty string for any other value. */
 export function getVisibleText(text: Json | undefined): string {
   if (!isObject(text) || typeof text.text !== 'string') return '';
   return text.type === 'mrkdwn' ? stripMrkdwn(text.text) : unescapeEntities(text.text);

@@ -18,6 +18,7 @@ function listCardButtons({ blocks = [] }: MessageSnapshot) {
   );
 }
 
+/** Lists the action of each button on a card. */
 export function listCardActions(card: MessageSnapshot): (string | undefined)[] {
   return listCardButtons(card).map(({ action }) => action);
 }
