@@ -126,8 +126,8 @@ export async function probeOcpReads(ocp: OcpClient): Promise<readonly string[]> 
     const tasks = (await tryRead(ocp.listTasks(id))) ?? [];
     if (tasks.some(({ state }) => state === 'unknown'))
       problems.add('A task has a status that is not known: /api/v2/tasks/instances, status.');
-    const { fault } = (await tryRead(ocp.fetchBackups(id))) ?? {};
-    if (fault !== undefined) problems.add(`A backup strategy cannot be read: ${fault}`);
+    const { parseError } = (await tryRead(ocp.fetchBackups(id))) ?? {};
+    if (parseError !== undefined) problems.add(`A backup strategy cannot be read: ${parseError}`);
   };
   const clusterIdByVersion = new Map(clusters.map((cluster) => [cluster.obVersion, cluster.id]));
   await Promise.all([...clusterIdByVersion.values()].map(probeCluster));

@@ -46,7 +46,12 @@ export async function openOcps(
   const options = { monotonicClock: systemMonotonicClock, onCall: logCall };
   if (config.isPractice) {
     const { openSandboxes } = await import('../practice/sandbox.ts');
-    return openSandboxes(config.ocps, { ...options, ocpPaceMs: config.ocpPaceMs, clock, log });
+    return openSandboxes(config.ocps, {
+      ...options,
+      subtaskDurationMs: config.subtaskDurationMs,
+      clock,
+      log,
+    });
   }
   const clients = config.ocps.map((connection) => createOcpClient(connection, options));
   return {

@@ -137,7 +137,7 @@ export function loadConfig(env: Environment = process.env) {
         ? join(dataDirectory, EXAMPLE_OCP_NAMES)
         : (settings.MOVEOUT_DATABASE_URL ?? dataDirectory),
     inventory: settings.MOVEOUT_INVENTORY,
-    ocpPaceMs: settings.MOVEOUT_OCP_PACE_MS,
+    subtaskDurationMs: settings.MOVEOUT_OCP_PACE_MS,
     localPort: settings.MOVEOUT_LOCAL_PORT,
     logLevel: settings.LOG_LEVEL,
     metricsPort: settings.MOVEOUT_METRICS_PORT,

@@ -33,7 +33,7 @@ function createValidatedSchema(findProblem: (text: string) => string | undefined
 }
 
 function getParseError(result: object): string | undefined {
-  return 'fault' in result ? String(result.fault) : undefined;
+  return 'error' in result ? String(result.error) : undefined;
 }
 
 /** Validates the settings for the channel, permissions, approvals and calendar. */
@@ -56,7 +56,7 @@ export function toCalendar(settings: z.infer<typeof policyEnvSchema>): Calendar 
   // The schema has already rejected invalid values, so a parse failure here means that the setting is unset.
   return {
     timezone,
-    offPeak: 'fault' in offPeak ? undefined : offPeak,
-    freeze: 'fault' in freeze ? [] : freeze,
+    offPeak: 'error' in offPeak ? undefined : offPeak,
+    freeze: 'error' in freeze ? [] : freeze,
   };
 }

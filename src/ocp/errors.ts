@@ -74,6 +74,6 @@ export function wrapTransportError(connection: OcpConnection, error: unknown): O
   const cause = isSent ? error : error.cause;
   return new OcpError(
     { message: formatUnreachableMessage(connection, cause), ocp: connection.name },
-    isSent ? { unanswered: true, cause } : { unanswered: false, nextTryMs: RECONNECT_DELAY_MS, cause },
+    isSent ? { outcome: 'unknown', cause } : { outcome: 'not-sent', retryAfterMs: RECONNECT_DELAY_MS, cause },
   );
 }

@@ -221,5 +221,5 @@ export function parseResponse<T>(
   if (parsed.success) return parsed.data;
   const field = z.core.toDotPath(parsed.error.issues[0]?.path ?? []);
   const message = `Moveout does not understand OCP ${connection.name}: ${path}${field === '' ? '' : `, ${field}`}.`;
-  throw new OcpError({ message }, { unanswered: true });
+  throw new OcpError({ message }, { outcome: 'unknown' });
 }

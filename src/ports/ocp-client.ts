@@ -9,25 +9,35 @@ import type { ObservedBackup } from '../domain/follow-up/follow-up.ts';
 import type { Failure } from '../domain/migration/failure.ts';
 import { OperationalError } from './errors.ts';
 
-/** A call to an OCP failed. `code` tells whether OCP rejected it, it was not sent, or its outcome is unknown. */
+/** What became of a failed call to an OCP. */
+type CallOutcome =
+  /** OCP received the call and did nothing. */
+  | { readonly outcome: 'rejected' }
+  /** OCP did not process the call: it was not sent, or was rate-limited. It is safe to repeat. */
+  | { readonly outcome: 'not-sent'; readonly retryAfterMs: number }
+  /** OCP may have executed the call: there was no response, or none that gives a reason. */
+  | { readonly outcome: 'unknown' };
+
+const CODE_BY_OUTCOME = {
+  rejected: 'ocp-rejected',
+  'not-sent': 'ocp-not-sent',
+  unknown: 'ocp-outcome-unknown',
+} as const;
+
+/** A call to an OCP failed. `outcome` tells whether OCP rejected it, it was not sent, or that is unknown. */
 export class OcpError extends OperationalError {
   override readonly name = 'OcpError';
-  readonly code: 'ocp-rejected' | 'ocp-not-sent' | 'ocp-outcome-unknown';
+  readonly code: (typeof CODE_BY_OUTCOME)[CallOutcome['outcome']];
   readonly failure: Failure;
-  /** Whether OCP may have executed the call: there was no response, or none that gives a reason. */
-  readonly unanswered: boolean;
-  /** The delay before a retry. Set only if OCP did not process the call: it was not sent, or was rate-limited. */
-  readonly nextTryMs: number | undefined;
-  constructor(
-    failure: Failure,
-    options: { unanswered: boolean; nextTryMs?: number | undefined; cause?: unknown },
-  ) {
+  readonly outcome: CallOutcome['outcome'];
+  /** The delay before a retry. Set only if the call was not sent. */
+  readonly retryAfterMs: number | undefined;
+  constructor(failure: Failure, options: CallOutcome & { readonly cause?: unknown }) {
     super(failure.message, { cause: options.cause });
     this.failure = failure;
-    this.unanswered = options.unanswered;
-    this.nextTryMs = options.nextTryMs;
-    if (options.unanswered) this.code = 'ocp-outcome-unknown';
-    else this.code = options.nextTryMs === undefined ? 'ocp-rejected' : 'ocp-not-sent';
+    this.outcome = options.outcome;
+    this.code = CODE_BY_OUTCOME[options.outcome];
+    this.retryAfterMs = options.outcome === 'not-sent' ? options.retryAfterMs : undefined;
   }
 }
 
@@ -35,21 +45,21 @@ export class OcpError extends OperationalError {
 export class RequestNotBuiltError extends OcpError {
   constructor(ocp: string, reason: string, cause: unknown) {
     const message = `Nothing was sent to OCP ${ocp}, because Moveout could not build and sign the request (${reason}).`;
-    super({ message, ocp, origin: 'moveout' }, { unanswered: false, nextTryMs: 2_000, cause });
+    super({ message, ocp, origin: 'moveout' }, { outcome: 'not-sent', retryAfterMs: 2_000, cause });
   }
 }
 
 /** Limits the time of a read from the named OCP. A timeout is thrown as an {@link OcpError}. */
 export function withOcpTimeout<T>(ocp: string, read: Promise<T>, timeoutMs: number): Promise<T> {
   const fallback = () => {
-    throw new OcpError({ message: `OCP ${ocp} did not answer in time.`, ocp }, { unanswered: true });
+    throw new OcpError({ message: `OCP ${ocp} did not answer in time.`, ocp }, { outcome: 'unknown' });
   };
   return pTimeout(read, { milliseconds: timeoutMs, fallback });
 }
 
 /** Whether an error means that OCP received the call and rejected it without doing anything. */
 export function isRejection(error: unknown): error is OcpError {
-  return error instanceof OcpError && !error.unanswered && error.nextTryMs === undefined;
+  return error instanceof OcpError && error.outcome === 'rejected';
 }
 
 /**
@@ -139,9 +149,9 @@ export type BackupStrategy = Readonly<z.infer<typeof backupStrategySchema>>;
 export interface BackupReport {
   readonly strategies: readonly BackupStrategy[];
   /** The scopes whose strategy OCP did not report; see `domain/follow-up/backup-scope.ts`. */
-  readonly unread: readonly string[];
+  readonly unreadable: readonly string[];
   /** Names the call or response field that could not be read. It contains no values. */
-  readonly fault?: string | undefined;
+  readonly parseError?: string | undefined;
   /** Every tenant has a strategy of its own, so none needs the cluster's. */
   readonly coversAllTenants?: boolean | undefined;
   /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */

@@ -29,7 +29,7 @@ import { redactSecrets } from './redaction.ts';
 /** The inputs of {@link openSandboxes}. */
 export interface SandboxOptions {
   /** How long each simulated subtask takes. */
-  readonly ocpPaceMs: number;
+  readonly subtaskDurationMs: number;
   readonly clock: Clock;
   /** Measures backoff. Changes to the system time do not affect it. */
   readonly monotonicClock: Clock;
@@ -62,7 +62,7 @@ export async function openSandboxes(connections: readonly OcpConnection[], optio
 
 async function openSandbox(
   connection: OcpConnection,
-  { ocpPaceMs, clock, monotonicClock, log, onCall }: SandboxOptions,
+  { subtaskDurationMs, clock, monotonicClock, log, onCall }: SandboxOptions,
   backends: readonly OcpBackend[],
 ) {
   const realOcp = createOcpHttpClient(connection, { monotonicClock, onCall });
@@ -74,7 +74,7 @@ async function openSandbox(
     file: name,
     adapter: new Memory<unknown>(),
     clock,
-    subtaskDurationMs: ocpPaceMs,
+    subtaskDurationMs: subtaskDurationMs,
     onWriteError,
     inventory: () => fetchInventory(realOcp, log),
     getPeers: () => backends.filter((other) => other !== backend),

@@ -135,6 +135,6 @@ export function guardWithLease(isLeaseHeld: () => boolean, runCall: CallRunner):
     if (isLeaseHeld()) return runCall(...args);
     const message = 'Moveout cannot reach its data, so it asks nothing of others.';
     // The lease is renewed every 5 s, so a retry after that may succeed.
-    throw new OcpError({ message, origin: 'moveout' }, { unanswered: false, nextTryMs: 5_000 });
+    throw new OcpError({ message, origin: 'moveout' }, { outcome: 'not-sent', retryAfterMs: 5_000 });
   };
 }

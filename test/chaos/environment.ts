@@ -26,7 +26,13 @@ export async function startChaosHarness(clusterCount: number, database?: Databas
   const inventory = join(directory, 'inventory.json');
   const names = Array.from({ length: clusterCount }, (_, index) => `c${index + 1}`);
   await writeFile(inventory, JSON.stringify(buildInventory(names)));
-  const { hz, sh } = await openOcpSimulators({ folder: directory, inventory, ocpPaceMs: 150, clock, log });
+  const { hz, sh } = await openOcpSimulators({
+    folder: directory,
+    inventory,
+    subtaskDurationMs: 150,
+    clock,
+    log,
+  });
   const [hzServer, shServer] = [await serveOcp(hz, user), await serveOcp(sh, user)];
   const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
   const dataDir = join(directory, 'data');

@@ -18,7 +18,7 @@ import {
 } from '../support/fault-injector.ts';
 
 const FAULTS_BY_NAME: Readonly<Record<string, InjectedFault>> = {
-  unanswered: NO_RESPONSE,
+  noResponse: NO_RESPONSE,
   answerLost: RESPONSE_LOST,
   delayed: DELAYED,
   refused: REJECTED,

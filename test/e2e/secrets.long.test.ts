@@ -30,7 +30,7 @@ function withEchoingError(backend: OcpBackend): OcpBackend {
     if (!isFirst) return backend.exportCredentials(cluster, key);
     isFirst = false;
     const message = `Cannot read {"secret":${JSON.stringify(key)}} of ${PASSWORD}, Authorization: Basic ${BASIC_AUTH}`;
-    throw new OcpError({ message, code: 'COM10001' }, { unanswered: false });
+    throw new OcpError({ message, code: 'COM10001' }, { outcome: 'rejected' });
   };
   return { ...backend, exportCredentials };
 }

@@ -136,7 +136,7 @@ function findRequestViolation(
       return 'two migrations are in progress at once';
   }
   const next = selectNextMigration(toSequence(requestState));
-  const isFinished = next === 'nothing';
+  const isFinished = next === 'none';
   const canProgress = (state: ModelState) => generateReconcilerTransitions(state).next().done !== true;
   const current = typeof next === 'number' ? requestState.migrationStates[next] : undefined;
   if (
@@ -178,7 +178,7 @@ export function checkRequestModel(migrationCount: number, modelFaults: ModelFaul
     initial: createInitialRequestState(migrationCount, modelFaults),
     getSuccessors: generateSuccessors,
     findViolation: findRequestViolation,
-    isTerminal: (requestState) => selectNextMigration(toSequence(requestState)) === 'nothing',
+    isTerminal: (requestState) => selectNextMigration(toSequence(requestState)) === 'none',
   });
   return { states: states.length, violations };
 }
@@ -200,7 +200,7 @@ export function sampleRequestModel(
   for (let sample = 0; sample < sampleCount; sample++) {
     const trace: string[] = [];
     let requestState = createInitialRequestState(migrationCount, modelFaults);
-    while (trace.length < 400 && selectNextMigration(toSequence(requestState)) !== 'nothing') {
+    while (trace.length < 400 && selectNextMigration(toSequence(requestState)) !== 'none') {
       const successors = [...generateSuccessors(requestState)];
       const uninterrupted = successors.filter(isUninterrupted);
       const candidates = uninterrupted.length > 0 && randomBelow(30) > 0 ? uninterrupted : successors;

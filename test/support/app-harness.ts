@@ -118,7 +118,7 @@ export async function startAppHarness({
         const { hz, sh } = await openOcpSimulators({
           ...config,
           folder: directory,
-          ocpPaceMs: 5,
+          subtaskDurationMs: 5,
           clock,
           log,
         });

@@ -68,8 +68,8 @@ const QUEUES = [
 export function summarizeState(request: MigrationRequest): string {
   if (hasEnded(request)) return request.migrations.map(({ outcome }) => outcome).join();
   const next = selectNextMigration(request);
-  if (typeof next === 'number') return 'moves';
-  if (next !== 'people') return next;
+  if (typeof next === 'number') return 'running';
+  if (next !== 'operator') return next;
   const active = request.migrations[findActiveMigrationIndex(request) ?? -1];
   const firstStalled = request.migrations.find(({ stallReason }) => stallReason !== undefined);
   return active?.stallReason ?? firstStalled?.stallReason ?? next;

@@ -31,21 +31,21 @@ export class SimulatedCrash extends Error {
 
 /** Creates a fault in which OCP rejects the call with the given message. */
 export function rejectWith(message: string, kind?: FailureKind): InjectedFault {
-  return { kind: 'throws', error: new OcpError({ message, kind }, { unanswered: false }) };
+  return { kind: 'throws', error: new OcpError({ message, kind }, { outcome: 'rejected' }) };
 }
 export const REJECTED: InjectedFault = rejectWith('OCP refused it.');
 export const THROTTLED: InjectedFault = {
   kind: 'throws',
-  error: new OcpError({ message: 'Too many.' }, { unanswered: false, nextTryMs: 60_000 }),
+  error: new OcpError({ message: 'Too many.' }, { outcome: 'not-sent', retryAfterMs: 60_000 }),
 };
 /** OCP refuses connections, as it does during a restart. */
 export const NOT_SENT: InjectedFault = {
   kind: 'throws',
-  error: new OcpError({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 }),
+  error: new OcpError({ message: 'OCP cannot be reached.' }, { outcome: 'not-sent', retryAfterMs: 2_000 }),
 };
 /** Simulates a gateway that sends the call twice: OCP accepts the first and rejects the second. */
 export function rejectAsDuplicate(message: string, kind?: FailureKind): InjectedFault {
-  const error = new OcpError({ message, kind }, { unanswered: false });
+  const error = new OcpError({ message, kind }, { outcome: 'rejected' });
   return alterResponse(() => {
     throw error;
   });
@@ -55,7 +55,7 @@ export const RESPONSE_LOST: InjectedFault = { kind: 'response-lost' };
 export const DELAYED: InjectedFault = { kind: 'delayed' };
 
 function createTimeoutError(): OcpError {
-  return new OcpError({ message: 'OCP did not answer within 10 s.' }, { unanswered: true });
+  return new OcpError({ message: 'OCP did not answer within 10 s.' }, { outcome: 'unknown' });
 }
 
 /** Creates a fault in which the call takes effect, but returns a transformed response. */

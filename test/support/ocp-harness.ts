@@ -23,7 +23,7 @@ export async function openInProcessOcps() {
   const simulators = await openOcpSimulators({
     folder: directory,
     inventory: undefined,
-    ocpPaceMs: 0,
+    subtaskDurationMs: 0,
     clock,
     log,
   });

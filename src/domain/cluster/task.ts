@@ -12,7 +12,7 @@ export interface Subtask {
   readonly runTime?: number | undefined;
   readonly prohibitSkip?: boolean | undefined;
   /** OCP's timeout for the subtask, in seconds. */
-  readonly limitS?: number | undefined;
+  readonly timeoutSeconds?: number | undefined;
   /** The cause of failure that the subtask's name suggests. This is always a guess. */
   readonly failureKind?: FailureKind | undefined;
   readonly startTime?: string | undefined;

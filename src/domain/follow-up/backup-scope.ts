@@ -43,7 +43,7 @@ export function encodeUnreadScope(scope: BackupScope): string {
   }
 }
 
-/** Converts an entry in the list of unread strategies to the `tenant` field of a strategy. */
+/** Converts an entry in the list of unreadable strategies to the `tenant` field of a strategy. */
 export function normalizeBackupScope(key: string): string {
   return encodeBackupScope(parseBackupScope(key));
 }

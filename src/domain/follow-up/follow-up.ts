@@ -3,10 +3,10 @@ import { DAY_MS } from '../schedule/calendar.ts';
 import type { TrackedCluster, TrackedStrategy } from './cluster-record.ts';
 
 /**
- * The state of a backup strategy in an OCP: running (`on`), unreadable (`unread`), or waiting for a first
+ * The state of a backup strategy in an OCP: running (`on`), `unreadable`, or waiting for a first
  * manual backup, in which case `newest` is the time of the latest backup.
  */
-export type ObservedBackup = 'on' | 'unread' | { readonly newest: Date | undefined };
+export type ObservedBackup = 'on' | 'unreadable' | { readonly newest: Date | undefined };
 
 /** What the OCPs currently report about a tracked cluster. */
 export interface ObservedCluster {
@@ -54,9 +54,9 @@ export function deriveFollowUps(
   if (handoff !== undefined && ocps.includes(source)) return isBusy ? [{ kind: 'handoff-task-failed' }] : [];
   const hostFollowUps = neighbors.map((neighbor) => ({ kind: 'shared-host' as const, neighbor }));
   const backupFollowUps = strategies.flatMap((strategy): FollowUp[] => {
-    const backup = backups === undefined ? 'unread' : backups.get(strategy.tenant);
+    const backup = backups === undefined ? 'unreadable' : backups.get(strategy.tenant);
     if (backup === 'on') return [];
-    const isKnown = backup !== 'unread' && (backup !== undefined || strategy.summary !== undefined);
+    const isKnown = backup !== 'unreadable' && (backup !== undefined || strategy.summary !== undefined);
     if (!isKnown) return [{ kind: 'backups-unknown', strategy }];
     if (backup === undefined) return [{ kind: 'backups-off', strategy }];
     const isBackedUp = backup.newest !== undefined && backup.newest >= new Date(leftAt);

@@ -171,7 +171,7 @@ export function decideNextStep(
   migration: MigrationState,
   observation: Observation,
   transitions = TRANSITIONS,
-): NextStep & { readonly row?: string } {
+): NextStep & { readonly transition?: string } {
   if (migration.outcome !== undefined) return { kind: 'wait' };
   const input = { ...observation, migration };
   const transition = transitions.find(
@@ -180,5 +180,5 @@ export function decideNextStep(
   );
   if (transition === undefined) return { kind: 'wait' };
   const [operationState, condition, , effect] = transition;
-  return { ...effect.step(input), row: `${operationState}: ${condition}` };
+  return { ...effect.step(input), transition: `${operationState}: ${condition}` };
 }

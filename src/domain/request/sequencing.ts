@@ -18,19 +18,19 @@ export interface MigrationSequence {
 
 const isUnfinished = ({ outcome }: MigrationState) => outcome === undefined;
 
-type NextInSequence = number | 'approval' | 'people' | 'Continue' | 'nothing';
+type NextInSequence = number | 'approval' | 'operator' | 'resume' | 'none';
 
 /** Returns the index of the migration to work on now, or the reason why there is none. */
 export function selectNextMigration({ migrations, isApproved, isPaused }: MigrationSequence): NextInSequence {
   const activeIndex = migrations.findIndex(isInProgress);
   // A migration in progress comes first. If it is stalled, the others wait for it.
-  if (activeIndex >= 0) return migrations[activeIndex]?.stallReason === undefined ? activeIndex : 'people';
-  if (!migrations.some(isUnfinished)) return 'nothing';
+  if (activeIndex >= 0) return migrations[activeIndex]?.stallReason === undefined ? activeIndex : 'operator';
+  if (!migrations.some(isUnfinished)) return 'none';
   if (!isApproved) return 'approval';
-  if (isPaused) return 'Continue';
+  if (isPaused) return 'resume';
   // A blocked migration does not delay the others.
   const readyIndex = migrations.findIndex(isReadyToStart);
-  return readyIndex >= 0 ? readyIndex : 'people';
+  return readyIndex >= 0 ? readyIndex : 'operator';
 }
 
 /** Whether a started migration has just been rolled back or handed off, which pauses the request. */

@@ -108,13 +108,13 @@ function parseList<T extends { readonly from: Date | number }>(
   text: string,
   parseEntry: (entry: string) => readonly T[],
   hint: string,
-): readonly T[] | { readonly fault: string } {
+): readonly T[] | { readonly error: string } {
   const entries = text
     .replace(/;$/, '')
     .split(';')
     .map((entry) => entry.trim());
   const invalid = entries.find((entry) => parseEntry(entry).length === 0);
-  if (invalid !== undefined) return { fault: `"${invalid}" ${hint}` };
+  if (invalid !== undefined) return { error: `"${invalid}" ${hint}` };
   return entries.flatMap(parseEntry).sort((a, b) => Number(a.from) - Number(b.from));
 }
 

@@ -41,7 +41,7 @@ async function snapshotBackupStrategies(
   clusterId: number,
   trackedClusterId: string,
 ) {
-  const { strategies, unread } = await ocp.fetchBackups(clusterId);
+  const { strategies, unreadable } = await ocp.fetchBackups(clusterId);
   const isRead = ({ tenant }: BackupStrategy) => strategies.some((strategy) => strategy.tenant === tenant);
   const earlierStrategies = (await loadBackupStrategies(secretStore, trackedClusterId)).filter(
     (strategy) => !isRead(strategy),
@@ -50,7 +50,7 @@ async function snapshotBackupStrategies(
     await secretStore.put(trackedClusterId, JSON.stringify([...earlierStrategies, ...strategies]));
   return [
     ...strategies.map(({ tenant, summary }): TrackedStrategy => ({ tenant, summary })),
-    ...unread.map((scope): TrackedStrategy => ({ tenant: normalizeBackupScope(scope) })),
+    ...unreadable.map((scope): TrackedStrategy => ({ tenant: normalizeBackupScope(scope) })),
   ];
 }
 

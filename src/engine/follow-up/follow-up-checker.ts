@@ -271,8 +271,8 @@ function toObservedBackups(
   { strategies: trackedStrategies }: TrackedCluster,
   backups: BackupReport,
 ): ReadonlyMap<string, ObservedBackup> {
-  const { strategies, unread, coversAllTenants, waiting = [] } = backups;
-  const areTenantsUnread = unread.some((key) => parseBackupScope(key).kind === 'all-tenants');
+  const { strategies, unreadable, coversAllTenants, waiting = [] } = backups;
+  const areTenantsUnread = unreadable.some((key) => parseBackupScope(key).kind === 'all-tenants');
   const unreadTenants = areTenantsUnread
     ? trackedStrategies.map(({ tenant }) => tenant).filter((key) => !isClusterScope(key))
     : [];
@@ -281,7 +281,9 @@ function toObservedBackups(
     ...covered.map((scope) => [encodeBackupScope(scope), 'on'] as const),
     ...strategies.map(({ tenant }) => [tenant, 'on'] as const),
     ...waiting.map(({ tenant, newest }) => [tenant, newest] as const),
-    ...[...unread.map(normalizeBackupScope), ...unreadTenants].map((scope) => [scope, 'unread'] as const),
+    ...[...unreadable.map(normalizeBackupScope), ...unreadTenants].map(
+      (scope) => [scope, 'unreadable'] as const,
+    ),
   ]);
 }
 

@@ -204,13 +204,13 @@ async function runStep(context: StepContext): Promise<StepResult> {
   const hosts = await observeHosts(context, observation);
   const decision = decideNextStep(migration, { ...observation, hosts });
   // While an OCP is unreachable, the same transition is selected every few seconds. It is logged only once.
-  if (decision.kind !== 'wait' && decision.row !== runtime.lastTransition)
+  if (decision.kind !== 'wait' && decision.transition !== runtime.lastTransition)
     engine.logTransition?.({
       request: request.id,
       clusters: migration.clusters.join(', '),
-      transition: decision.row,
+      transition: decision.transition,
     });
-  runtime.lastTransition = decision.row;
+  runtime.lastTransition = decision.transition;
   switch (decision.kind) {
     case 'record':
       return enrichEvents(context, decision.events, observation, hosts?.failure);

@@ -86,7 +86,7 @@ export function deferUnsentWrite(context: StepContext, ocp: string, error: OcpEr
   const unsentWrite = {
     firstAttemptAt: previous?.firstAttemptAt ?? now,
     lastAttemptAt: now,
-    delayMs: Math.max(error.nextTryMs ?? 0, backoffMs),
+    delayMs: Math.max(error.retryAfterMs ?? 0, backoffMs),
     failure: { ocp, ...error.failure },
     decisionCount: context.migration.history.decisions.length,
   };

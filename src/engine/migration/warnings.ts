@@ -60,7 +60,7 @@ function findSlowSubtaskWarning(
 ): WarningContent | undefined {
   const subtask = findCurrentSubtask(task);
   if (subtask === undefined || runningSubtask === undefined) return undefined;
-  const timeoutMs = (subtask.limitS ?? DEFAULT_SUBTASK_TIMEOUT_S) * 1_000;
+  const timeoutMs = (subtask.timeoutSeconds ?? DEFAULT_SUBTASK_TIMEOUT_S) * 1_000;
   if (!hasElapsed(engine, runningSubtask.since, timeoutMs)) return undefined;
   return { kind: 'slow-subtask', detail: formatSubtask(subtask) };
 }

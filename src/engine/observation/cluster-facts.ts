@@ -22,7 +22,7 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     Promise.all(engine.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
   if (cluster === undefined) throw new PreconditionError(`OCP ${ocp.name} no longer lists it.`);
-  const { unread: unreadBackups, followers = [] } = await ocp.fetchBackups(clusterId);
+  const { unreadable: unreadBackups, followers = [] } = await ocp.fetchBackups(clusterId);
   const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
   return {
     cluster,

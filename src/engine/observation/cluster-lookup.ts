@@ -116,7 +116,7 @@ export async function hasOnlineHost(ocp: OcpClient, record: ClusterSummary): Pro
 
 function createNoHostsError({ name }: OcpClient, record: ClusterSummary): OcpError {
   const message = `OCP ${name} lists ${getClusterKey(record)}, and does not tell its hosts.`;
-  return new OcpError({ message, ocp: name }, { unanswered: true });
+  return new OcpError({ message, ocp: name }, { outcome: 'unknown' });
 }
 
 /**

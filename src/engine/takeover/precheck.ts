@@ -157,8 +157,10 @@ async function fetchPrecheckResult(
   try {
     return await ocp.precheckTakeover(params);
   } catch (error) {
-    if (!(error instanceof OcpError) || error.nextTryMs !== undefined) throw error;
-    return error.unanswered ? error : { valid: false, objections: [error.failure], unknownHosts: [] };
+    if (!(error instanceof OcpError) || error.outcome === 'not-sent') throw error;
+    return error.outcome === 'unknown'
+      ? error
+      : { valid: false, objections: [error.failure], unknownHosts: [] };
   }
 }
 

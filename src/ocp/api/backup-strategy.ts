@@ -48,7 +48,7 @@ const apiStrategySchema = backupSettingsSchema.extend({
 const noStrategySchema = z.object({ id: z.never().optional(), backupEnabled: z.literal(false) }).optional();
 
 /**
- * Parses OCP's response to a backup strategy request. An invalid response is reported as unread, not
+ * Parses OCP's response to a backup strategy request. An invalid response is reported as unreadable, not
  * thrown.
  *
  * @param tenant The tenant whose strategy was requested, or the empty string for the cluster's.
@@ -63,19 +63,19 @@ export function parseBackupStrategy(data: unknown, tenant = ''): BackupReport {
   if (!isClusterScope(tenant) && backupDimension === 'CLUSTER') return mergeBackups([]);
   const isKeyMissing = !hasStorageKey(settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo);
   // OCP does not expose the settings of a secondary backup.
-  const unread =
+  const unreadable =
     secondaryBackupEnabled === true
       ? [encodeUnreadScope({ kind: 'second-copy', of: parseBackupScope(tenant) })]
       : [];
   return {
     strategies: [{ tenant, settings, isKeyMissing, summary: formatStrategySummary(settings) }],
-    unread,
+    unreadable,
   };
 }
 
 /** Creates a report stating that the strategy of a tenant or other backup scope could not be read. */
 export function createUnreadableBackups(tenant: string, reason?: string): BackupReport {
-  return { strategies: [], unread: [encodeUnreadScope(parseBackupScope(tenant))], fault: reason };
+  return { strategies: [], unreadable: [encodeUnreadScope(parseBackupScope(tenant))], parseError: reason };
 }
 
 /**
@@ -111,8 +111,8 @@ function stripSeconds(time: string): string {
 export function mergeBackups(reports: readonly BackupReport[]): BackupReport {
   return {
     strategies: reports.flatMap(({ strategies }) => strategies),
-    unread: reports.flatMap(({ unread }) => unread),
-    fault: reports.find(({ fault }) => fault !== undefined)?.fault,
+    unreadable: reports.flatMap(({ unreadable }) => unreadable),
+    parseError: reports.find(({ parseError }) => parseError !== undefined)?.parseError,
   };
 }
 

@@ -115,7 +115,7 @@ async function fetchLatestBackup(api: OcpHttpClient, clusterId: number, { id, na
   const path = `${getBackupPath(clusterId, id)}/task/dataBackupTasks`;
   const query = { page: 1, size: api.limits.pageSize };
   const parsed = backupTaskListSchema.safeParse(await ignoreRejection(api.get(path, query)));
-  if (!parsed.success) return { tenant, newest: 'unread' as const };
+  if (!parsed.success) return { tenant, newest: 'unreadable' as const };
   const completed = parsed.data.contents.filter(({ status }) => status === 'DONE');
   const finishTimes = completed.flatMap(({ finishTime }) => finishTime ?? []);
   finishTimes.sort((a, b) => b.getTime() - a.getTime());
@@ -127,9 +127,9 @@ const STRATEGY_PATH = 'config/backupStrategy';
 async function fetchStrategy(api: OcpHttpClient, path: string, tenant = ''): Promise<BackupReport> {
   try {
     const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`), tenant);
-    return report.fault === undefined
+    return report.parseError === undefined
       ? report
-      : { ...report, fault: `${path}/${STRATEGY_PATH}, ${report.fault}` };
+      : { ...report, parseError: `${path}/${STRATEGY_PATH}, ${report.parseError}` };
   } catch (error) {
     const { kind, message } = requireRejection(error);
     return kind === 'no-backup-strategy' ? mergeBackups([]) : createUnreadableBackups(tenant, message);
@@ -163,7 +163,7 @@ async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupSt
     const rejection = { status: 200, reasons: reasons.map(createMasker(extractSecrets(settings))) };
     throw new OcpError(
       { message: formatRejectionMessage(api.connection, request, rejection) },
-      { unanswered: false },
+      { outcome: 'rejected' },
     );
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;

@@ -24,7 +24,7 @@ export function createCredentialApi(api: OcpHttpClient) {
     async exportCredentials(cluster: ClusterIdentity, key: string) {
       if (credentialExport === 'console') {
         const message = `The credentials of OCP ${ocp} are exported in its console.`;
-        throw new OcpError({ message }, { unanswered: false });
+        throw new OcpError({ message }, { outcome: 'rejected' });
       }
       const request = {
         method: 'POST',
@@ -36,7 +36,10 @@ export function createCredentialApi(api: OcpHttpClient) {
       if (status === 200 && isEncrypted(bytes, key)) return { name, bytes };
       // OCP's response is not quoted, because it may echo the key.
       const message = `OCP ${ocp} gave no encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')}, and the permissions of its user.`;
-      throw new OcpError({ message }, { unanswered: status >= 500 && !isOcpResponse(bytes) });
+      throw new OcpError(
+        { message },
+        { outcome: status >= 500 && !isOcpResponse(bytes) ? 'unknown' : 'rejected' },
+      );
     },
   };
 }

@@ -113,13 +113,13 @@ function isRolledBack(subtasks: readonly ApiSubtask[]): boolean {
   return hasSubtaskWithStatus('PENDING') && !hasSubtaskWithStatus('SUCCESSFUL');
 }
 
-function toSubtask({ tags = [], timeout: limitS, ...record }: ApiSubtask): Subtask {
+function toSubtask({ tags = [], timeout: timeoutSeconds, ...record }: ApiSubtask): Subtask {
   // Only a subtask that works on a single host gets a `host`.
   const [host, ...otherHosts] = tags.flatMap(({ svrIp }) => svrIp ?? []);
   return {
     ...record,
     ...(record.status === 'DISREGARDED' && { status: 'SUCCESSFUL', operation: 'SKIP' }),
-    limitS,
+    timeoutSeconds,
     host: otherHosts.length === 0 ? host : undefined,
     failureKind: record.status === 'FAILED' ? guessFromText(record.name)?.kind : undefined,
   };

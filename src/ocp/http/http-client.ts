@@ -77,7 +77,7 @@ export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpO
       const message = `OCP ${ocp} got too many calls. Moveout tries again in ${RATE_LIMIT_BACKOFF_MS / 1_000} s.`;
       const rateLimitError = new OcpError(
         { message, ocp },
-        { unanswered: false, nextTryMs: RATE_LIMIT_BACKOFF_MS },
+        { outcome: 'not-sent', retryAfterMs: RATE_LIMIT_BACKOFF_MS },
       );
       backoff = { error: rateLimitError, untilMs: nowMs() + RATE_LIMIT_BACKOFF_MS };
       throw rateLimitError;

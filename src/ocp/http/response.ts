@@ -65,11 +65,11 @@ export function createResponseParser(connection: OcpConnection) {
     // request, so a POST may still have taken effect.
     if (isPage && status === 200 && isUnknownEndpoint) {
       const message = `OCP ${ocp} has no call ${request.method} ${request.path}.`;
-      throw new OcpError({ message }, { unanswered: request.method !== 'GET' });
+      throw new OcpError({ message }, { outcome: request.method !== 'GET' ? 'unknown' : 'rejected' });
     }
     const bodyDescription = isPage ? 'a web page' : 'something else';
     const message = `OCP ${ocp} did not answer as OCP's API does, but with ${bodyDescription} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}.`;
-    throw new OcpError({ message }, { unanswered: true });
+    throw new OcpError({ message }, { outcome: 'unknown' });
   };
 }
 
@@ -114,7 +114,7 @@ function unwrapEnvelope(
   // whether OCP executed the request.
   const isReason = (text: string) => !['', '0'].includes(text);
   const hasReason = [error.code, ...messages].some(isReason);
-  throw new OcpError(failure, { unanswered: status >= 500 && !hasReason });
+  throw new OcpError(failure, { outcome: status >= 500 && !hasReason ? 'unknown' : 'rejected' });
 }
 
 /** Whether a body has OCP's envelope, and so came from OCP rather than from a gateway. */

@@ -131,5 +131,5 @@ function withRequestStartHook(dispatcher: Dispatcher, onStart: () => void): Disp
  */
 export function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
   if (isReadOnly && method !== 'GET')
-    throw new OcpError({ message: `OCP ${name} is only read: nothing is sent.` }, { unanswered: false });
+    throw new OcpError({ message: `OCP ${name} is only read: nothing is sent.` }, { outcome: 'rejected' });
 }

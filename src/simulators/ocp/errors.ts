@@ -29,7 +29,7 @@ export type OcpErrorName = keyof typeof OCP_ERRORS;
 
 /** Creates the error for a request that OCP rejects without changing anything. */
 export function createOcpRejection(kind: OcpErrorName, message: string): OcpError {
-  return new OcpError({ message, code: OCP_ERRORS[kind].code }, { unanswered: false });
+  return new OcpError({ message, code: OCP_ERRORS[kind].code }, { outcome: 'rejected' });
 }
 
 export function getHttpStatus({ failure: { code } }: OcpError): number {

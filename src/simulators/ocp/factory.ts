@@ -17,7 +17,7 @@ interface OcpSimulatorPairOptions {
   /** The MOVEOUT_INVENTORY file, or undefined for the example. It is read only if no state is stored yet. */
   readonly inventory: string | undefined;
   /** How long each subtask takes. */
-  readonly ocpPaceMs: number;
+  readonly subtaskDurationMs: number;
   readonly clock: Clock;
   readonly log: Logger;
 }
@@ -63,13 +63,13 @@ async function openPersistentSimulator(
     readonly getPeers: () => readonly OcpSimulator[];
   },
 ): Promise<OcpSimulator> {
-  const { name, folder, inventory, ocpPaceMs, clock, log, getPeers } = options;
+  const { name, folder, inventory, subtaskDurationMs, clock, log, getPeers } = options;
   const file = join(folder ?? '', name === 'hz' ? 'ocp.json' : 'ocp-sh.json');
   return openOcpSimulator({
     name,
     getPeers,
     file,
-    subtaskDurationMs: ocpPaceMs,
+    subtaskDurationMs: subtaskDurationMs,
     clock,
     async inventory() {
       const sourceInventory =

@@ -15,7 +15,7 @@ async function main(): Promise<void> {
   const { hz, sh } = await openOcpSimulators({
     folder,
     inventory: config.MOVEOUT_INVENTORY,
-    ocpPaceMs: config.MOVEOUT_OCP_PACE_MS,
+    subtaskDurationMs: config.MOVEOUT_OCP_PACE_MS,
     clock: { now: () => new Date() },
     log: createLogger('info', writeToStderr),
   });

@@ -53,7 +53,7 @@ export function createInProcessTransport(
       if (backend.state().habits.isOff)
         throw new OcpError(
           { message: `OCP ${backend.name} does not answer.`, ocp: backend.name },
-          { unanswered: true },
+          { outcome: 'unknown' },
         );
       const context = {
         backend,

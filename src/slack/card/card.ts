@@ -22,7 +22,7 @@ import { renderCardButtons } from './buttons.ts';
 import { formatStartTime } from './confirmations.ts';
 
 interface CardContext extends RenderContext {
-  readonly times: EngineContext['schedulePolicy'];
+  readonly schedulePolicy: EngineContext['schedulePolicy'];
   /** A notice that no real cluster is affected, as in practice mode. */
   readonly notice?: string | undefined;
   /** Set if the card is shown to only one user, possibly outside the channel. */
@@ -107,7 +107,11 @@ function formatApprovalStatus(request: MigrationRequest, context: CardContext): 
   const { spec, requestedAt } = request;
   const startTime = formatStartTime(request, context);
   const when = startTime === 'now' ? 'starts when approved' : `starts ${startTime}`;
-  const deadline = getApprovalDeadline(new Date(requestedAt), spec.start, context.times.approvalTtlMs);
+  const deadline = getApprovalDeadline(
+    new Date(requestedAt),
+    spec.start,
+    context.schedulePolicy.approvalTtlMs,
+  );
   return compact([
     spec.migrations.length > 1 ? `one after another, ${when}` : when,
     `open until ${formatDayAndTime(deadline, context)}`,

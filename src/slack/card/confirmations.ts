@@ -148,7 +148,7 @@ export function formatStartTime(request: MigrationRequest, context: RenderContex
   const { spec, isApproved, isPaused } = request;
   const since = isApproved && !isPaused ? request.since : context.now.toISOString();
   const approvals = isApproved ? request.approvals : [];
-  const startTime = getNextStartTime({ spec, approvals, since }, context.now, context.times);
+  const startTime = getNextStartTime({ spec, approvals, since }, context.now, context.schedulePolicy);
   if (startTime === 'never') return 'never: no time is left for it';
   if (startTime <= context.now) return 'now';
   const isOffPeak = spec.start.kind === 'off-peak';

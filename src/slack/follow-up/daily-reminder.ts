@@ -18,7 +18,7 @@ export function getDailyReminder(
   admins: readonly string[],
 ) {
   const { spec, endedAt = '' } = request;
-  const morning = getLastMorning(context.now, context.times.calendar.timezone);
+  const morning = getLastMorning(context.now, context.schedulePolicy.calendar.timezone);
   if (morning <= new Date(lastCheckedAt)) return undefined;
   // A cluster that a later request has migrated is reported in that request's thread.
   const clusters = listRequestClusters(request, context);

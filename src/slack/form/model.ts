@@ -90,7 +90,7 @@ export interface FormModel extends FormDraft, LoadedClusters, RenderContext {
   readonly ocp: Pick<OcpClient, 'name' | 'manualExportInstructions' | 'notice'>;
   /** The clusters as first loaded, before the target OCP excluded any. */
   readonly loadedClusters: LoadedClusters;
-  readonly times: SchedulePolicy;
+  readonly schedulePolicy: SchedulePolicy;
   readonly requiredApprovals: number;
   readonly approverGroups: readonly string[];
   readonly targetOcpNames: readonly string[];
@@ -201,7 +201,7 @@ export function hasCanary({ migrations, values }: FormModel): boolean {
 export function toRequestSpec(form: FormModel): RequestSpec {
   const { userId, values, requiredApprovals, migrations, excluded, ocp } = form;
   const { reason = '', approvers = [], start, keepClusterInfo } = values;
-  const { timezone, offPeak = [] } = form.times.calendar;
+  const { timezone, offPeak = [] } = form.schedulePolicy.calendar;
   const prompts = getFormTakeoverPrompts(form);
   const hostsToDelete = listFormHosts(form).filter((host) => !isHostRetained(form, host));
   const hostIds = hostsToDelete.map(({ id }) => id);

@@ -10,7 +10,7 @@ import type { Clocks } from '../../engine/time.ts';
 /** Everything besides the request itself that messages are rendered from. */
 export interface RenderContext {
   readonly now: Date;
-  readonly times: Pick<SchedulePolicy, 'calendar'>;
+  readonly schedulePolicy: Pick<SchedulePolicy, 'calendar'>;
   readonly getRuntime?: (request: MigrationRequest, index: number) => RuntimeState;
   readonly warnings?: (request: MigrationRequest) => readonly MigrationWarning[];
   /** The tracked clusters, with their current follow-ups. */
@@ -32,7 +32,7 @@ export function createRenderContext(
   const { clock, schedulePolicy, ocpRecords, durationHistory } = engine;
   return {
     now: clock.now(),
-    times: schedulePolicy,
+    schedulePolicy,
     getRuntime,
     warnings,
     checkedClusters: listClusterFollowUps(engine),

@@ -120,9 +120,9 @@ function formatCurrentState(
   const migration = findActiveMigration(request);
   if (next === 'approval') return { icon: '⏳', texts: [formatApprovalQuestion(request)] };
   if (migration?.stallReason !== undefined) return formatStall(request, migration, context);
-  if (next === 'Continue') return { icon: '⏸', texts: [formatPause(request, context)] };
+  if (next === 'resume') return { icon: '⏸', texts: [formatPause(request, context)] };
   // `formatRequestStatus` adds a line for each blocked migration.
-  if (next === 'people') return { icon: '❌', texts: [] };
+  if (next === 'operator') return { icon: '❌', texts: [] };
   const unreachableWarning = context.warnings?.(request).find(isUnreachableWarning);
   if (unreachableWarning !== undefined)
     return { icon: '⚠', texts: [formatWarning(request, unreachableWarning, context)] };
@@ -135,7 +135,8 @@ function formatCurrentState(
     const text = hasMovedOut ? `${name} moves back to ${ocp}` : `${ocp} undoes the move of ${name}`;
     return { icon: '▶', texts: [text] };
   }
-  const startTime = migration === undefined ? getNextStartTime(request, context.now, context.times) : 'never';
+  const startTime =
+    migration === undefined ? getNextStartTime(request, context.now, context.schedulePolicy) : 'never';
   if (startTime === 'never' || startTime <= context.now)
     return { icon: '▶', texts: [formatMigrationHeadline(request)] };
   const lead = request.migrations.some(({ outcome }) => outcome !== undefined) ? ', the next one' : '';

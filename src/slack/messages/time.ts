@@ -12,10 +12,10 @@ export const OUTSIDE_OFF_PEAK_WARNING = '⚠ It may start outside of off-peak ho
 /** Formats a time such as `Tuesday 22:00 UTC+8`, adding the date if it is more than six days away. */
 export function formatDayAndTime(
   date: Date | string,
-  { now, times }: RenderContext,
+  { now, schedulePolicy }: RenderContext,
   format?: string,
 ): string {
-  const zone = times.calendar.timezone;
+  const zone = schedulePolicy.calendar.timezone;
   const time = DateTime.fromJSDate(new Date(date), { zone });
   const daysAway = Math.abs(time.diff(DateTime.fromJSDate(now, { zone }), 'days').days);
   // Readers may live in another time zone.
@@ -46,10 +46,10 @@ const roundUpEstimate = (ms: number) => Math.ceil(ms / ESTIMATE_STEP_MS) * ESTIM
 /** Estimates a request's schedule from past migrations. Returns `undefined` if none is comparable. */
 export function estimateRequestSchedule(
   request: MigrationRequest,
-  { pastMigrations = [], now, times }: RenderContext,
+  { pastMigrations = [], now, schedulePolicy }: RenderContext,
 ) {
   const ms = getMedianDurationMs(request.spec, [...pastMigrations, ...listPastMigrations(request)]);
-  return ms === undefined ? undefined : estimateSchedule(request, ms, now, times);
+  return ms === undefined ? undefined : estimateSchedule(request, ms, now, schedulePolicy);
 }
 
 /** Formats an estimated end, such as `about 03:10` or `on Thursday about 01:20`. */

@@ -15,10 +15,10 @@ export function getStallTime(request: MigrationRequest): string | undefined {
   if (hasEnded(request)) return undefined;
   const next = selectNextMigration(request);
   // A pause that a user requested is intentional, so it raises no alert.
-  if (next === 'Continue') return paused?.by === 'moveout' ? paused.at : undefined;
+  if (next === 'resume') return paused?.by === 'moveout' ? paused.at : undefined;
   const migration =
     findActiveMigration(request) ?? migrations.findLast(({ stallReason }) => stallReason !== undefined);
-  return next === 'people' ? migration?.history.stall?.at : undefined;
+  return next === 'operator' ? migration?.history.stall?.at : undefined;
 }
 
 /**

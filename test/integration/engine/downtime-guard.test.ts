@@ -24,9 +24,9 @@ afterEach(() => harness.close());
 const OFF_PEAK_START = { start: { kind: 'off-peak' } } as const;
 
 it.each([
-  ['pauses a scheduled request after 13 hours of downtime', 13 * HOUR_MS, 'Continue'],
-  ['pauses a scheduled request when the clock jumps eight hours ahead', 8 * HOUR_MS, 'Continue'],
-  ['pauses a scheduled request when the clock is set back', -8 * HOUR_MS, 'Continue'],
+  ['pauses a scheduled request after 13 hours of downtime', 13 * HOUR_MS, 'resume'],
+  ['pauses a scheduled request when the clock jumps eight hours ahead', 8 * HOUR_MS, 'resume'],
+  ['pauses a scheduled request when the clock is set back', -8 * HOUR_MS, 'resume'],
   ['does not pause a scheduled request after a short restart', 14 * MINUTE_MS, 'migrated'],
 ])('%s', async (_, downtimeMs, expected) => {
   const id = await harness.submitApprovedMigration(['payments'], {}, OFF_PEAK_START);
@@ -59,7 +59,7 @@ it.each([
 it('finishes the migration in progress after downtime, and pauses before the next one', async () => {
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
   harness.beforeNextCall('sh.takeOver', () => harness.simulateDowntime(HOUR_MS));
-  expect(summarizeState(await harness.run(id))).toBe('Continue');
+  expect(summarizeState(await harness.run(id))).toBe('resume');
   expect(harness.listAcceptedOperations()).toEqual(['ocp.moveOut', 'sh.takeOver']);
 });
 

@@ -223,7 +223,7 @@ it('keeps tracking an unmanaged cluster after a single stale list from the sourc
   harness.stubResponse('ocp.listClusters', () => staleList);
   // The details are stale too, so the cluster's hosts appear to be online.
   harness.stubResponse('ocp.fetchCluster', () => cluster);
-  harness.stubResponse('ocp.fetchBackups', () => ({ strategies: [], unread: [] }));
+  harness.stubResponse('ocp.fetchBackups', () => ({ strategies: [], unreadable: [] }));
   await checkAllClusters(harness.engine());
   expect(listClusterFollowUps(harness.engine())).toMatchObject([
     { isUnconfirmed: true, followUps: [{ kind: 'unmanaged' }] },

@@ -149,7 +149,7 @@ describe("the source's host list after the move-out", () => {
     const id = await migrateWithHostList(fault);
     const waiting = await runForMinutes(id, 9);
     expect([summarizeState(waiting), deriveWarnings(harness.engine(), waiting)]).toMatchObject([
-      'moves',
+      'running',
       [{ kind: 'unmanaged' }],
     ]);
     const stalled = await runForMinutes(id, 60);

@@ -18,7 +18,7 @@ it('sends no operation to an OCP without the leader lease, and continues once it
     const nextTickAt = await harness.tick(id);
     harness.advanceClock(Math.max(0, (nextTickAt ?? harness.now()).getTime() - harness.now().getTime()));
   }
-  expect(summarizeState(await harness.loadRequest(id))).toBe('moves');
+  expect(summarizeState(await harness.loadRequest(id))).toBe('running');
   expect(harness.listAcceptedOperations()).toEqual([]);
   holdsLease = true;
   expect(summarizeState(await harness.run(id))).toBe('moved-out');

@@ -69,7 +69,7 @@ it('warns about a target whose clock check failed until it has added hosts succe
   // The card already shows the failure, so there is no separate warning.
   expect(await loadRisks()).toBe('');
   await harness.click(id, GRACE, 'roll-back');
-  expect(summarizeState(await harness.run(id))).toBe('Continue');
+  expect(summarizeState(await harness.run(id))).toBe('resume');
   await harness.restart();
   expect(await loadRisks()).toMatch(/hosts of payments:1001.* loyalty /);
   // Other requests get the warning too, except for clusters whose hosts the target already has.

@@ -34,7 +34,7 @@ function failToConnect(times: number): void {
   for (let index = 0; index < times; index += 1)
     harness.beforeNextCall('ocp.moveOut', () => {
       harness.advanceClock(5 * MINUTE_MS);
-      throw new OcpError({ message: 'OCP cannot be reached.' }, { unanswered: false, nextTryMs: 2_000 });
+      throw new OcpError({ message: 'OCP cannot be reached.' }, { outcome: 'not-sent', retryAfterMs: 2_000 });
     });
 }
 
@@ -45,7 +45,10 @@ async function listFailures(id: string) {
   return events.flatMap((event, index) => {
     if (event.type !== 'operation-rejected' && event.type !== 'stalled') return [];
     const request = foldRequest(id, events.slice(0, index + 1));
-    const message = formatEventMessage(event, request, { times: schedulePolicy, now: new Date(event.at) });
+    const message = formatEventMessage(event, request, {
+      schedulePolicy: schedulePolicy,
+      now: new Date(event.at),
+    });
     return { request, at: event.at, line: message, isAlert: message?.includes(ADA) === true };
   });
 }

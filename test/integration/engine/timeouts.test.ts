@@ -22,7 +22,7 @@ const hangTask = (status: string, overrides: Partial<Task> = {}) =>
     ...task,
     state: 'running',
     ...overrides,
-    subtasks: subtasks.map((subtask) => ({ ...subtask, limitS: 600, status })),
+    subtasks: subtasks.map((subtask) => ({ ...subtask, timeoutSeconds: 600, status })),
   }));
 const minutesSince = (start: Date) => (harness.now().getTime() - start.getTime()) / 60_000;
 
@@ -123,7 +123,7 @@ it('keeps the reason for a rejection when the cluster list is unreadable right a
   await harness.close();
   const takeOver = async () => {
     harness.faults.inject('sh.listClusters', NO_RESPONSE);
-    throw new OcpError({ message: 'The data directories differ.' }, { unanswered: false });
+    throw new OcpError({ message: 'The data directories differ.' }, { outcome: 'rejected' });
   };
   harness = await createEngineHarness({ wrapOcp: (ocp) => (ocp.name === 'sh' ? { ...ocp, takeOver } : ocp) });
   const id = await harness.submitApprovedMigration(['payments']);

@@ -60,27 +60,27 @@ async function createStubClient(handlers: Readonly<Record<string, StubHandler>>)
 describe('fetchBackups', () => {
   it.each<[string, Readonly<Record<string, StubHandler>>, readonly string[]]>([
     [
-      'reports tenants as unread on an OCP before V4.3.2',
+      'reports tenants as unreadable on an OCP before V4.3.2',
       { '/api/v2/info': replyWithVersion('4.3.1') },
       ['pay'],
     ],
     [
-      'reports the cluster as unread without permission',
+      'reports the cluster as unreadable without permission',
       { [CLUSTER_STRATEGY]: replyWithError(403, 'IAM11000', 'no') },
       ['the cluster'],
     ],
     [
-      'reports all tenants as unread without permission to list them',
+      'reports all tenants as unreadable without permission to list them',
       { [`${CLUSTER}/tenants`]: replyWithError(403, 'IAM11000', 'no') },
       ['every tenant'],
     ],
     [
-      'reports a tenant as unread after a server error',
+      'reports a tenant as unreadable after a server error',
       { [TENANT_STRATEGY]: replyWithError(500, 'COM99999', 'no') },
       ['pay'],
     ],
     [
-      'reports the cluster as unread if OCP lacks the endpoint',
+      'reports the cluster as unreadable if OCP lacks the endpoint',
       { [CLUSTER_STRATEGY]: WEB_PAGE },
       ['the cluster'],
     ],
@@ -89,10 +89,10 @@ describe('fetchBackups', () => {
       { [TENANT_STRATEGY]: replyWithError(400, 20_300, 'too old') },
       [],
     ],
-  ])('%s', async (_name, handlers, unread) => {
+  ])('%s', async (_name, handlers, unreadable) => {
     const ocp = await createStubClient(handlers);
     await ocp.fetchTask(1);
-    expect(await ocp.fetchBackups(5)).toMatchObject({ strategies: [], unread });
+    expect(await ocp.fetchBackups(5)).toMatchObject({ strategies: [], unreadable });
     expect(server.requests.join()).not.toContain('/tenants/1/');
   });
 
@@ -112,8 +112,8 @@ describe('fetchBackups', () => {
       { newest: new Date('2026-01-05T18:00:00Z') },
     ],
     ['that there is no backup', replyWithData({ contents: [] }), { newest: undefined }],
-    ['unread without permission', replyWithError(403, 'IAM11000', 'no'), 'unread'],
-    ['unread for a malformed response', replyWithData([1]), 'unread'],
+    ['unreadable without permission', replyWithError(403, 'IAM11000', 'no'), 'unreadable'],
+    ['unreadable for a malformed response', replyWithData([1]), 'unreadable'],
   ])('reports %s for a strategy that needs a manual backup', async (_name, handler, newest) => {
     const ocp = await createStubClient({ [TENANT_STRATEGY]: replyWithData(RECORD), [TASKS]: handler });
     expect(await ocp.fetchBackups(5, true)).toMatchObject({
@@ -211,7 +211,7 @@ describe('createBackupStrategy', () => {
   it('throws without revealing keys when the response is lost and no strategy exists', async () => {
     const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: (response) => response.destroy() });
     const error = await captureOcpError(ocp.createBackupStrategy(5, clusterStrategy));
-    expect(error.unanswered).toBe(true);
+    expect(error.outcome).toBe('unknown');
     expect(`${error.stack}${JSON.stringify(error.failure)}${String(error.cause)}`).not.toMatch(SECRETS);
   });
 

@@ -166,7 +166,7 @@ it('copies backup strategies to the target by tenant name', async () => {
   const [clusterStrategy, invoices, ledger] = sourceBackups.strategies;
   if (!clusterStrategy || !invoices || !ledger) throw new Error('The example inventory lacks a strategy.');
   expect(sourceBackups).toMatchObject({
-    unread: [],
+    unreadable: [],
     strategies: [
       { isKeyMissing: false, summary: `${schedule}, NFS /obbackup/billing` },
       { tenant: 'invoices', isKeyMissing: false, summary: `${schedule}, NFS /obbackup/invoices` },
@@ -181,7 +181,7 @@ it('copies backup strategies to the target by tenant name', async () => {
   const waiting = [{ tenant: 'invoices', newest: { newest: undefined } }];
   expect(await sh.fetchBackups(clusterId, true)).toMatchObject({
     strategies: [clusterStrategy, invoices],
-    unread: [],
+    unreadable: [],
     waiting,
   });
 });
@@ -254,7 +254,7 @@ async function waitForTask(ocp: OcpClient, taskId: number): Promise<Task> {
 async function captureRejection(call: Promise<unknown>): Promise<OcpError> {
   const error = await call.catch((error: unknown) => error);
   if (!(error instanceof OcpError)) throw new Error('The call was not rejected.', { cause: error });
-  expect(error.unanswered).toBe(false);
+  expect(error.outcome).toBe('rejected');
   expect(error.message).toMatch(/^[A-Z].*\.$/s);
   return error;
 }

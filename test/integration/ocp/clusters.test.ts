@@ -77,7 +77,7 @@ describe('listClusters', () => {
     ['with malformed standbys', replyWithPage([{ ...SHOP, standbyClusters: ['shop:2'] }])],
   ])('throws for a list %s', async (_name, handler) => {
     const ocp = await createStubClient({ [CLUSTERS]: handler });
-    expect((await captureOcpError(ocp.listClusters())).unanswered).toBe(true);
+    expect((await captureOcpError(ocp.listClusters())).outcome).toBe('unknown');
   });
 });
 
@@ -136,7 +136,7 @@ describe('fetchCluster', () => {
 
   it("throws if the host list omits a server's host", async () => {
     const ocp = await createClientWithMissingHost('RUNNING');
-    expect((await captureOcpError(ocp.fetchCluster(5))).unanswered).toBe(true);
+    expect((await captureOcpError(ocp.fetchCluster(5))).outcome).toBe('unknown');
   });
 
   it('tolerates missing hosts during a move-out', async () => {

@@ -60,7 +60,7 @@ it.each<[string, boolean, StubHandler]>([
   ['a gateway fails', true, (response) => response.writeHead(502).end('<html>')],
 ])('classifies a failed export when %s (retryable: %s)', async (_, isRetryable, handler) => {
   const ocp = await createStubClient(handler);
-  expect((await captureOcpError(ocp.exportCredentials(SHOP, KEY))).unanswered).toBe(isRetryable);
+  expect((await captureOcpError(ocp.exportCredentials(SHOP, KEY))).outcome === 'unknown').toBe(isRetryable);
 });
 
 it('provides console instructions and sends nothing when no export endpoint is configured', async () => {

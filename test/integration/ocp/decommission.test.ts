@@ -34,7 +34,7 @@ it.each([PROXIES, ARBITRATION])(
   async (path) => {
     for (const handler of [replyWithError(500, 0, ''), replyWithPage([{ id: 1 }])]) {
       const ocp = await createStubClient({ [path]: handler });
-      expect((await captureOcpError(ocp.fetchResources())).unanswered).toBe(true);
+      expect((await captureOcpError(ocp.fetchResources())).outcome).toBe('unknown');
     }
   },
 );

@@ -35,13 +35,13 @@ describe('a read', () => {
 
   it('fails after three attempts', async () => {
     const server = await startStubOcpServer(dropConnection);
-    expect((await captureOcpError(server.createClient().ocp.listClusters())).unanswered).toBe(true);
+    expect((await captureOcpError(server.createClient().ocp.listClusters())).outcome).toBe('unknown');
     expect(server.requests).toHaveLength(3);
   });
 
   it.each([400, 403, 404, 409])('is not retried after HTTP %i', async (status) => {
     const server = await startStubOcpServer(replyWithError(status, 10001, 'no'));
-    expect((await captureOcpError(server.createClient().ocp.listClusters())).unanswered).toBe(false);
+    expect((await captureOcpError(server.createClient().ocp.listClusters())).outcome).toBe('not-sent');
     expect(server.requests).toHaveLength(1);
   });
 
@@ -90,11 +90,11 @@ describe('a write', () => {
     ['a rejected login', replyWithError(401, 0, 'x'), false],
     ["a gateway's 403, which may follow forwarding", replyWithHtml(403), true],
     ["a gateway's 429, which may follow forwarding", replyWithHtml(429), true],
-  ])('reports whether its outcome is unknown after %s', async (_name, handler, unanswered) => {
+  ])('reports whether its outcome is unknown after %s', async (_name, handler, isUnknown) => {
     const server = await startStubOcpServer(handler);
     const limits = handler === neverRespond ? { writeTimeoutMs: 200 } : {};
     const error = await captureOcpError(server.createClient({}, limits).ocp.retryTask(7));
-    expect(error.unanswered).toBe(unanswered);
+    expect(error.outcome === 'unknown').toBe(isUnknown);
     expect(error.message).not.toContain('secret page');
   });
 });
@@ -106,14 +106,17 @@ describe('a web page with HTTP 200', () => {
   ];
   it.each(reads)(
     'means that the endpoint is missing if other endpoints work: %s',
-    async (name, call, unanswered) => {
+    async (name, call, isUnknown) => {
       const server = await startStubOcpServer((response, request) =>
         (request.url?.includes('/clusters') ? replyWithPage([]) : replyWithHtml(200))(response, request),
       );
       const { ocp } = server.createClient();
       await ocp.listClusters();
       const error = await captureOcpError(call(ocp));
-      expect([error.unanswered, error.message]).toEqual([unanswered, expect.stringContaining(name)]);
+      expect([error.outcome === 'unknown', error.message]).toEqual([
+        isUnknown,
+        expect.stringContaining(name),
+      ]);
       expect(server.requests).toHaveLength(2);
     },
   );
@@ -122,7 +125,7 @@ describe('a web page with HTTP 200', () => {
     let handler: StubHandler = replyWithHtml(200);
     const server = await startStubOcpServer((response, request) => handler(response, request));
     const { ocp } = server.createClient();
-    const expected = { unanswered: true, message: expect.stringContaining('OCP_HZ_URL') };
+    const expected = { outcome: 'unknown', message: expect.stringContaining('OCP_HZ_URL') };
     expect(await captureOcpError(ocp.listClusters())).toMatchObject(expected);
     handler = replyWithPage([]);
     await ocp.listClusters();
@@ -160,7 +163,7 @@ describe('a rejected login', () => {
 describe('a response', () => {
   it('is limited to 16 MiB', async () => {
     const server = await startStubOcpServer(replyWithData('x'.repeat(17 * 1_048_576)));
-    expect((await captureOcpError(server.createClient().ocp.retryTask(7))).unanswered).toBe(true);
+    expect((await captureOcpError(server.createClient().ocp.retryTask(7))).outcome).toBe('unknown');
   });
 
   it('times out even if bytes keep trickling in', async () => {
@@ -169,7 +172,8 @@ describe('a response', () => {
       response.on('close', () => clearInterval(timer));
     });
     expect(
-      (await captureOcpError(server.createClient({}, { writeTimeoutMs: 200 }).ocp.retryTask(7))).unanswered,
+      (await captureOcpError(server.createClient({}, { writeTimeoutMs: 200 }).ocp.retryTask(7))).outcome ===
+        'unknown',
     ).toBe(true);
   });
 

@@ -28,7 +28,7 @@ describe('a call through a proxy', () => {
     const error = await captureOcpError(
       server.createClient({ proxy: await getProxyUrl() }).ocp.listClusters(),
     );
-    expect(error).toMatchObject({ unanswered: false, nextTryMs: 2_000 });
+    expect(error).toMatchObject({ outcome: 'not-sent', retryAfterMs: 2_000 });
     expect(error.message).toContain('OCP_HZ_PROXY');
     expect(server.requests).toEqual([]);
   });
@@ -39,7 +39,7 @@ describe('a call through a proxy', () => {
     const error = await captureOcpError(
       server.createClient({ proxy: url }, { writeTimeoutMs: 1_000 }).ocp.retryTask(7),
     );
-    expect(error).toMatchObject({ unanswered: false, nextTryMs: 2_000 });
+    expect(error).toMatchObject({ outcome: 'not-sent', retryAfterMs: 2_000 });
     expect(tunnels).toHaveLength(1);
   });
 
@@ -48,7 +48,7 @@ describe('a call through a proxy', () => {
     const { url, tunnels, releasePendingTunnels } = await startProxy('wait');
     const { ocp } = server.createClient({ proxy: url }, { writeTimeoutMs: 2_000 });
     const error = await captureOcpError(ocp.retryTask(7));
-    expect(error.nextTryMs).toBeDefined();
+    expect(error.retryAfterMs).toBeDefined();
     expect(tunnels).toHaveLength(1);
     releasePendingTunnels();
     // A request sent through the released tunnel would arrive before these two complete.

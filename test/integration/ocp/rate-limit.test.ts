@@ -25,7 +25,7 @@ it.each(CALLS)(
     let handler = replyWithError(429, 0, 'Too many.');
     const server = await startStubOcpServer((response, request) => handler(response, request));
     const { ocp } = server.createClient({ credentialExport: { path: '/export' } }, {}, () => now);
-    const throttled = { unanswered: false, nextTryMs: 10_000 };
+    const throttled = { outcome: 'not-sent', retryAfterMs: 10_000 };
     expect(await captureOcpError(call(ocp))).toMatchObject(throttled);
     now = new Date(NOW.getTime() + 9_999);
     for (const [, otherCall] of CALLS) expect(await captureOcpError(otherCall(ocp))).toMatchObject(throttled);

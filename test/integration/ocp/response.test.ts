@@ -34,9 +34,9 @@ describe('an error code', () => {
     [11252, '', false],
     [0, 'A backup runs.', false],
     [0, '', true],
-  ])('or a reason makes a server error a definite rejection: %j, %j', async (code, reason, unanswered) => {
+  ])('or a reason makes a server error a definite rejection: %j, %j', async (code, reason, isUnknown) => {
     const ocp = await createStubClient(replyWithError(500, code, reason));
-    expect((await captureOcpError(ocp.retryTask(7))).unanswered).toBe(unanswered);
+    expect((await captureOcpError(ocp.retryTask(7))).outcome === 'unknown').toBe(isUnknown);
   });
 });
 

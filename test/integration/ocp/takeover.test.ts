@@ -62,7 +62,7 @@ it.each([[undefined], [[]]])('rejects a passed precheck whose servers are %j', a
   const { precheckTakeover } = await createStubClient(
     replyWithData({ ...PRECHECK, result: { valid: true }, servers }),
   );
-  expect((await captureOcpError(precheckTakeover(PARAMS))).unanswered).toBe(true);
+  expect((await captureOcpError(precheckTakeover(PARAMS))).outcome).toBe('unknown');
 });
 
 it.each<[string, number, string | number, string]>([
@@ -77,7 +77,7 @@ it.each<[string, number, string | number, string]>([
     const { precheckTakeover, takeOver } = await createStubClient(replyWithError(...errorArgs));
     for (const call of [precheckTakeover, takeOver]) {
       const error = await captureOcpError(call(PARAMS));
-      expect(error).toMatchObject({ unanswered: false, failure: { kind } });
+      expect(error).toMatchObject({ outcome: 'rejected', failure: { kind } });
       expect(JSON.stringify(error.failure)).not.toMatch(SECRETS);
     }
   },
@@ -85,8 +85,8 @@ it.each<[string, number, string | number, string]>([
 
 it('recommends a username and password when OCP cannot decrypt passwords with an access key', async () => {
   const { precheckTakeover } = await createStubClient(replyWithError(500, 'COM30000', 'x'));
-  const { message, unanswered } = await captureOcpError(precheckTakeover(PARAMS));
-  expect([unanswered, message]).toEqual([
+  const { message, outcome } = await captureOcpError(precheckTakeover(PARAMS));
+  expect([outcome === 'unknown', message]).toEqual([
     false,
     expect.stringMatching(/OCP_HZ_USERNAME.*OCP_HZ_ACCESS_KEY_ID/),
   ]);
@@ -103,11 +103,11 @@ it.each<[string, StubHandler, boolean]>([
   ['a dropped connection', (response) => response.destroy(), true],
 ])(
   'sends a precheck or takeover once and reveals no password when OCP responds with %s',
-  async (_name, handler, unanswered) => {
+  async (_name, handler, isUnknown) => {
     const { precheckTakeover, takeOver } = await createStubClient(handler);
     for (const call of [precheckTakeover, takeOver]) {
       const error = await captureOcpError(call(PARAMS));
-      expect(error.unanswered).toBe(unanswered);
+      expect(error.outcome === 'unknown').toBe(isUnknown);
       expect(`${error.stack}${JSON.stringify(error.failure)}${String(error.cause)}`).not.toMatch(SECRETS);
     }
     expect(server.requestBodies).toHaveLength(2);

@@ -216,7 +216,7 @@ describe('a move-out', () => {
   it('is not sent until OCP reports its version', async () => {
     let handler = replyWithError(500, 0, '');
     const ocp = await createStubClient({ '/api/v2/info': (...call) => handler(...call) });
-    expect((await captureOcpError(ocp.moveOut(5, NO_OPTIONS))).unanswered).toBe(true);
+    expect((await captureOcpError(ocp.moveOut(5, NO_OPTIONS))).outcome).toBe('unknown');
     expect(server.requests.join()).not.toContain('POST');
     handler = replyWithJson(200, { buildVersion: '4.3.5' });
     expect(await ocp.hasMoveOutOptions()).toBe(true);

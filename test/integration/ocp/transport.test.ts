@@ -45,7 +45,7 @@ it.each<[string, (server: StubOcpServer) => Promise<OcpClient> | OcpClient]>([
   const server = await startStubOcpServer(replyWithPage([]), tls);
   const ocp = await createClient(server);
   for (const call of [() => ocp.takeOver(params), () => ocp.retryTask(7)])
-    expect(await captureOcpError(call())).toMatchObject({ unanswered: false, nextTryMs: 2_000 });
+    expect(await captureOcpError(call())).toMatchObject({ outcome: 'not-sent', retryAfterMs: 2_000 });
   expect(server.requests).toEqual([]);
 });
 
@@ -70,5 +70,5 @@ it('reports a request that cannot be signed as not sent, with the cause', async 
 it('reports an unknown outcome when the connection closes after the call was sent', async () => {
   const server = await startStubOcpServer((response) => response.destroy());
   const error = await captureOcpError(server.createClient().ocp.takeOver(params));
-  expect(error).toMatchObject({ unanswered: true, nextTryMs: undefined });
+  expect(error).toMatchObject({ outcome: 'unknown', retryAfterMs: undefined });
 });

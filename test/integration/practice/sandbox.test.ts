@@ -38,7 +38,7 @@ async function openSandbox(
   const log = { debug() {}, info() {}, warn: (line: string) => void warnings.push(line), error() {} };
   const clock = { now: () => new Date() };
   const sandboxes = await openSandboxes([connection], {
-    ocpPaceMs: 0,
+    subtaskDurationMs: 0,
     clock,
     monotonicClock: clock,
     log,

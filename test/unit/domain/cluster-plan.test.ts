@@ -6,16 +6,21 @@ import {
   listSpecHosts,
 } from '../../../src/domain/cluster/cluster-plan.ts';
 import { isSameCluster } from '../../../src/domain/cluster/identity.ts';
-import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const plan = { together: ['orders:1002'] };
 
 it.each([
-  ['the selected hosts', buildOcpFacts(), [1, 3], { deleted: [1, 3], retained: [2], offline: [] }],
-  ['no host of another cluster', buildOcpFacts(), [1, 99], { deleted: [1], retained: [2, 3], offline: [] }],
+  ['the selected hosts', buildClusterFacts(), [1, 3], { deleted: [1, 3], retained: [2], offline: [] }],
+  [
+    'no host of another cluster',
+    buildClusterFacts(),
+    [1, 99],
+    { deleted: [1], retained: [2, 3], offline: [] },
+  ],
   [
     'no host that runs another service',
-    buildOcpFacts({
+    buildClusterFacts({
       hosts: [
         buildExampleHost(1),
         buildExampleHost(2, [{ type: 'OMS', name: 'oms' }]),
@@ -37,7 +42,7 @@ it.each([
 });
 
 it('lists the hosts that were added since the approval', () => {
-  const clusterSpec = createClusterSpec(buildOcpFacts(), [1], plan);
+  const clusterSpec = createClusterSpec(buildClusterFacts(), [1], plan);
   expect(listAddedHosts(clusterSpec, ORDERS_CLUSTER)).toEqual([]);
   expect(
     listAddedHosts(clusterSpec, { ...ORDERS_CLUSTER, hosts: [...ORDERS_CLUSTER.hosts, buildExampleHost(4)] }),
@@ -50,6 +55,6 @@ it.each([
   ['no listed addresses', 'orders', [], undefined],
   ['another name', 'orders2', ['10.0.0.3'], false],
 ])('compares clusters that have %s', (_, name, addresses, expected) => {
-  const clusterSpec = createClusterSpec(buildOcpFacts(), [1], plan);
+  const clusterSpec = createClusterSpec(buildClusterFacts(), [1], plan);
   expect(isSameCluster(clusterSpec, { name, obClusterId: 1002, addresses })).toBe(expected);
 });

@@ -70,7 +70,7 @@ it.each<[string, TrackedStrategy, ObservedBackup | undefined, readonly string[]]
   ['the target runs the strategy', WEEKLY, 'on', []],
   ['the target has no strategy', WEEKLY, undefined, ['backups-off']],
   ['the original strategy is unknown', UNREAD, undefined, ['backups-unknown']],
-  ['the strategy in the target is unreadable', WEEKLY, 'unread', ['backups-unknown']],
+  ['the strategy in the target is unreadable', WEEKLY, 'unreadable', ['backups-unknown']],
   ['the target waits for a first backup', WEEKLY, { newest: undefined }, ['first-backup']],
   ['the last backup predates the move-out', WEEKLY, { newest: atMinute(0) }, ['first-backup']],
   ['there is a new backup', UNREAD, { newest: atMinute(2) }, []],

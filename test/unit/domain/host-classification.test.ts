@@ -4,7 +4,7 @@ import { type OcpListing, UNREPORTED_SERVICES } from '../../../src/domain/cluste
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import { runPreflight } from '../../../src/domain/cluster/preflight.ts';
 import { classifyHost } from '../../../src/domain/hosts/classification.ts';
-import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const DELETE = { kind: 'delete' };
 const UNREACHABLE: OcpListing = { ocp: 'bj', unreadable: 'OCP bj returned 503.' };
@@ -23,7 +23,7 @@ describe('classifyHost', () => {
     [{ type: 'NEVER_HEARD_OF', name: '' }, inUse('hz', '')],
     [UNREPORTED_SERVICES, { kind: 'unknown', unreadableOcps: ['hz'] }],
   ])('classifies a host that runs %o in the source', (service, expected) => {
-    expect(classifyHost(buildExampleHost(1, [service]), buildOcpFacts())).toMatchObject(expected);
+    expect(classifyHost(buildExampleHost(1, [service]), buildClusterFacts())).toMatchObject(expected);
   });
 
   const guest = buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'guest:7' }]);
@@ -47,7 +47,7 @@ describe('classifyHost', () => {
       inUse('sh', 'orders:7'),
     ],
   ])('%s', (_, listings, expected) => {
-    expect(classifyHost(buildExampleHost(1), buildOcpFacts({}, { listings }))).toMatchObject(expected);
+    expect(classifyHost(buildExampleHost(1), buildClusterFacts({}, { listings }))).toMatchObject(expected);
   });
 
   it.each([
@@ -55,7 +55,7 @@ describe('classifyHost', () => {
     ['ONLINE', DELETE],
   ])('classifies a host that was offline in the form and is %s now', (status, expected) => {
     expect(
-      classifyHost({ ...buildExampleHost(1, [], status), deleteIfOnline: true }, buildOcpFacts()),
+      classifyHost({ ...buildExampleHost(1, [], status), deleteIfOnline: true }, buildClusterFacts()),
     ).toEqual(expected);
   });
 });
@@ -67,13 +67,13 @@ describe('the request form', () => {
     ['waits for an unknown host with a target', 'sh', [{ level: 'blocker', isUnread: true }]],
     ['only warns of an unknown host without a target', undefined, [{ level: 'warning' }]],
   ])('%s', (_, target, findings) => {
-    expect(runPreflight(buildOcpFacts({}, { listings: [UNREACHABLE] }), { together, target })).toMatchObject(
-      findings,
-    );
+    expect(
+      runPreflight(buildClusterFacts({}, { listings: [UNREACHABLE] }), { together, target }),
+    ).toMatchObject(findings);
   });
 
   it('treats a cluster without hosts as unreadable', () => {
-    expect(runPreflight(buildOcpFacts({ hosts: [] }), { together })).toMatchObject([
+    expect(runPreflight(buildClusterFacts({ hosts: [] }), { together })).toMatchObject([
       { level: 'blocker', isUnread: true },
     ]);
   });
@@ -83,7 +83,7 @@ describe('the request form', () => {
     ['without a target', undefined, undefined],
   ])('covers an unchecked offline host, and says so, only %s', (_, target, deleteIfOnline) => {
     const clusterSpec = createClusterSpec(
-      buildOcpFacts({ hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] }),
+      buildClusterFacts({ hosts: [buildExampleHost(1), buildExampleHost(2, [], 'OFFLINE')] }),
       [1],
       {
         together,

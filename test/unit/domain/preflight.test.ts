@@ -8,7 +8,7 @@ import {
   runPreflight,
 } from '../../../src/domain/cluster/preflight.ts';
 import type { Task } from '../../../src/domain/cluster/task.ts';
-import { buildExampleHost, buildOcpFacts, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const ALONE: MigrationPlan = { together: ['orders:1002'] };
 const WITH_TARGET: MigrationPlan = { ...ALONE, target: 'sh' };
@@ -33,7 +33,7 @@ function listFindings(
   facts: Partial<ClusterFacts>,
   plan: MigrationPlan,
 ) {
-  return runPreflight(buildOcpFacts(change, facts), plan).filter((finding) => finding.level === level);
+  return runPreflight(buildClusterFacts(change, facts), plan).filter((finding) => finding.level === level);
 }
 
 describe('the cluster status', () => {

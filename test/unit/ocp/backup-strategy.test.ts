@@ -103,9 +103,12 @@ it.each<[string, readonly string[]]>([
   expect(extractSecrets(buildStrategy({ storage: { storageUrl } }))).toEqual(secrets);
 });
 
-it('reports a secondary backup as unread, because OCP does not return its settings', () => {
-  const { unread } = parseBackupStrategy(buildStrategy({ fields: { secondaryBackupEnabled: true } }), 'pay');
-  expect(unread).toEqual([expect.stringContaining('pay')]);
+it('reports a secondary backup as unreadable, because OCP does not return its settings', () => {
+  const { unreadable } = parseBackupStrategy(
+    buildStrategy({ fields: { secondaryBackupEnabled: true } }),
+    'pay',
+  );
+  expect(unreadable).toEqual([expect.stringContaining('pay')]);
 });
 
 it("keeps the settings that another OCP needs, and drops the source's IDs", () => {
@@ -148,6 +151,6 @@ it.each<[string, unknown, readonly string[]]>([
   ['a malformed time', buildStrategy({ plan: { backupScheduleTime: 215 } }), ['pay']],
   ['a list', { contents: [] }, ['pay']],
   ['a string', 'none', ['pay']],
-])('returns no tenant strategy for %s', (_name, data, unread) => {
-  expect(parseBackupStrategy(data, 'pay')).toMatchObject({ strategies: [], unread });
+])('returns no tenant strategy for %s', (_name, data, unreadable) => {
+  expect(parseBackupStrategy(data, 'pay')).toMatchObject({ strategies: [], unreadable });
 });

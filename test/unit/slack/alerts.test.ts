@@ -33,7 +33,12 @@ it.each([
     lastAlertMinute === undefined ? [] : [[alertKey, atMinute(lastAlertMinute)]],
   );
   expect(
-    listDueAlerts(request, { now: atMinute(nowMinute), times: UNRESTRICTED_SCHEDULE }, lastAlertTimes, []),
+    listDueAlerts(
+      request,
+      { now: atMinute(nowMinute), schedulePolicy: UNRESTRICTED_SCHEDULE },
+      lastAlertTimes,
+      [],
+    ),
   ).toHaveLength(expectedCount);
 });
 
@@ -41,7 +46,7 @@ it('alerts about a warning immediately, and mentions administrators from the sec
   const warnings = () => [
     { kind: 'storage-failed' as const, migrationIndex: 0, detail: 'The disk is full.' },
   ];
-  const context = { now: atMinute(64), times: UNRESTRICTED_SCHEDULE, warnings };
+  const context = { now: atMinute(64), schedulePolicy: UNRESTRICTED_SCHEDULE, warnings };
   const lastAlertTimes = new Map([[alertKey, context.now]]);
   const [alert] = listDueAlerts(request, context, lastAlertTimes, [ADMIN]);
   expect(alert?.text).toContain(`<@${ADA}> <@${GRACE}> The disk is full.`);

@@ -78,7 +78,7 @@ it.each<[string, readonly EventBody[]]>([
   }));
   const context = {
     now: atMinute(1_000),
-    times: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 1 },
+    schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 1 },
     checkedClusters,
   };
 

@@ -41,7 +41,7 @@ const rollBack: MigrationEvent = {
 
 const context = {
   now: atMinute(20),
-  times: UNRESTRICTED_SCHEDULE,
+  schedulePolicy: UNRESTRICTED_SCHEDULE,
   getRuntime: () => ({ inconclusiveOcps: ['hz'] }),
 };
 

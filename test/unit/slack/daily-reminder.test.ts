@@ -43,7 +43,7 @@ function getReminder(
   return getDailyReminder(
     REQUEST,
     REQUEST.endedAt ?? '',
-    { now, times: UNRESTRICTED_SCHEDULE, checkedClusters },
+    { now, schedulePolicy: UNRESTRICTED_SCHEDULE, checkedClusters },
     ['U0ADMIN'],
   );
 }

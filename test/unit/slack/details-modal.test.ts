@@ -9,7 +9,7 @@ import {
   UNRESTRICTED_SCHEDULE,
 } from '../../fixtures/requests.ts';
 
-const context = { now: atMinute(9), times: UNRESTRICTED_SCHEDULE };
+const context = { now: atMinute(9), schedulePolicy: UNRESTRICTED_SCHEDULE };
 
 it('does not summarize a handed-off migration as completed', () => {
   const formatLastLine = (outcome: 'migrated' | 'handed-off') =>

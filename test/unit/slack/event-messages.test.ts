@@ -26,11 +26,11 @@ async function runAndFormatLastEvent(
   until: (request: MigrationRequest) => boolean,
 ): Promise<string> {
   await harness.run(id, until);
-  const { requestStore, schedulePolicy: times } = harness.engine();
+  const { requestStore, schedulePolicy } = harness.engine();
   const stored = await requestStore.read(id);
   const lastEvent = stored?.events.at(-1);
   if (stored === undefined || lastEvent === undefined) throw new Error(`${id} has no events.`);
-  return formatEventMessage(lastEvent, stored.request, { times, now: harness.now() }) ?? '';
+  return formatEventMessage(lastEvent, stored.request, { schedulePolicy, now: harness.now() }) ?? '';
 }
 
 it('does not remind an approver who has already approved', async () => {
@@ -81,12 +81,12 @@ it("announces each migration's start time once, including one deferred to the ne
   );
   harness.beforeNextCall('ocp.fetchTask', () => harness.advanceClock(2 * 3_600_000));
   await harness.run(id);
-  const { requestStore, schedulePolicy: times } = harness.engine();
+  const { requestStore, schedulePolicy } = harness.engine();
   const stored = await requestStore.read(id);
   const lines = (stored?.events ?? []).flatMap((event, index, events) => {
     const requestAtEvent = foldRequest(id, events.slice(0, index + 1));
     return event.type === 'scheduled'
-      ? [formatEventMessage(event, requestAtEvent, { now: new Date(event.at), times })]
+      ? [formatEventMessage(event, requestAtEvent, { now: new Date(event.at), schedulePolicy })]
       : [];
   });
   expect(lines).toEqual([
@@ -101,7 +101,7 @@ it('reports a reason that blocks several migrations in one message and one card 
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
   const request = await harness.run(id);
   expect(request.migrations.map(({ stallReason }) => stallReason)).toEqual(['blocked', 'blocked', 'blocked']);
-  const context = { now: harness.now(), times: harness.engine().schedulePolicy };
+  const context = { now: harness.now(), schedulePolicy: harness.engine().schedulePolicy };
   const { events = [] } = (await harness.engine().requestStore.read(id)) ?? {};
   const lines = events.flatMap((event, index) =>
     event.type === 'stalled'

@@ -12,7 +12,7 @@ import {
   UNRESTRICTED_SCHEDULE,
 } from '../../fixtures/requests.ts';
 
-const context = { now: atMinute(30), times: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 0 } };
+const context = { now: atMinute(30), schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 0 } };
 const stall: MigrationEvent = {
   type: 'stalled',
   reason: 'hosts-not-deleted',

@@ -34,7 +34,7 @@ function formatStatusText(
   }));
   const status = formatRequestStatus(request, {
     now: atMinute(9),
-    times: UNRESTRICTED_SCHEDULE,
+    schedulePolicy: UNRESTRICTED_SCHEDULE,
     checkedClusters,
   });
   return [status.headline, ...status.lines].join(' ');

@@ -30,7 +30,7 @@ const movedExternally: MigrationEvent = {
 function formatHeadline(events: readonly MigrationEvent[], locations: ClusterLocations = {}): string {
   const context = {
     now: atMinute(20),
-    times: UNRESTRICTED_SCHEDULE,
+    schedulePolicy: UNRESTRICTED_SCHEDULE,
     getRuntime: () => ({ locations, inconclusiveOcps: ['sh'] }),
   };
   return formatRequestStatus(buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)]), context)

@@ -4,8 +4,11 @@ import type { FormModel } from '../../../src/slack/form/model.ts';
 import type { ViewState } from '../../../src/slack/modals/view-state.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
 
-const times = { calendar: createTestCalendar('Mon-Sun 22:00-05:00', '2026-12-10'), approvalTtlMs: 0 };
-const form = { times, now: new Date('2026-12-01T12:00:00Z') } as FormModel;
+const schedulePolicy = {
+  calendar: createTestCalendar('Mon-Sun 22:00-05:00', '2026-12-10'),
+  approvalTtlMs: 0,
+};
+const form = { schedulePolicy, now: new Date('2026-12-01T12:00:00Z') } as FormModel;
 
 function canStart(startTime: string, baseForm = form): boolean {
   const text = { type: 'plain_text', text: 'At a date and time' } as const;
@@ -34,7 +37,7 @@ it.each([
   ['2026-12-06T23:45:00Z', false],
 ])('validates a start at %s when whole weekends are off-peak (valid: %s)', (startTime, isValid) => {
   const calendar = createTestCalendar('Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00');
-  expect(canStart(startTime, { ...form, times: { ...times, calendar } })).toBe(isValid);
+  expect(canStart(startTime, { ...form, schedulePolicy: { ...schedulePolicy, calendar } })).toBe(isValid);
 });
 
 it.each([

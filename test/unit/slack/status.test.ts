@@ -55,7 +55,7 @@ it.each<[string, string, readonly MigrationEvent[], 'unmanaged' | undefined]>([
   const formatDetailsAtMinute = (minute: number) =>
     formatRequestStatus(request, {
       now: atMinute(minute),
-      times: UNRESTRICTED_SCHEDULE,
+      schedulePolicy: UNRESTRICTED_SCHEDULE,
       warnings,
     }).details.join();
   expect(formatDetailsAtMinute(20)).toMatch(new RegExp(`Done about 10:.*${suffix}$`));
@@ -71,7 +71,10 @@ it('shows that the other migrations wait for Continue while the canary runs', ()
       pauseAfterFirst: true,
     },
   );
-  const { details } = formatRequestStatus(request, { now: atMinute(20), times: UNRESTRICTED_SCHEDULE });
+  const { details } = formatRequestStatus(request, {
+    now: atMinute(20),
+    schedulePolicy: UNRESTRICTED_SCHEDULE,
+  });
   expect(details.join()).toContain('Continue');
   expect(details.join()).not.toContain('Then: ');
 });
@@ -87,6 +90,9 @@ it('keeps showing why a cluster was not migrated while others are running', () =
     [{ type: 'approved' }, ...notMigratedEvents, ...inMigration(1, ...buildMoveOutEvents(LOYALTY))],
     TWO_MIGRATIONS,
   );
-  const { details } = formatRequestStatus(request, { now: atMinute(20), times: UNRESTRICTED_SCHEDULE });
+  const { details } = formatRequestStatus(request, {
+    now: atMinute(20),
+    schedulePolicy: UNRESTRICTED_SCHEDULE,
+  });
   expect(details.find((line) => line.includes(reason))).toContain('payments');
 });

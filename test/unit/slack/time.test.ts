@@ -44,9 +44,9 @@ it.each([
     'Tuesday 15:30 UTC+5:30',
   ],
 ])('formats a day and time %s', (_, time, timezone, now, expected) => {
-  expect(formatDayAndTime(time, { now: new Date(now), times: { calendar: { timezone, freeze: [] } } })).toBe(
-    expected,
-  );
+  expect(
+    formatDayAndTime(time, { now: new Date(now), schedulePolicy: { calendar: { timezone, freeze: [] } } }),
+  ).toBe(expected);
 });
 
 it.each([

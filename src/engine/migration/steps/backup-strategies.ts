@@ -48,7 +48,7 @@ async function restoreClusterStrategies(
   { outcomes, isOverdue }: { readonly outcomes: Map<string, BackupOutcome>; readonly isOverdue: boolean },
 ): Promise<boolean> {
   const { id } = await requireListedCluster(ocp, tracked);
-  const { strategies: existing, unread } = await ocp.fetchBackups(id);
+  const { strategies: existing, unreadable } = await ocp.fetchBackups(id);
   // Only settings that match the signed record are used: the encrypted copy may be old and name another storage.
   // Both summaries were stored together and are never regenerated, so they serve as an opaque version token.
   const isWanted = ({ tenant, summary }: BackupStrategy) =>
@@ -70,7 +70,7 @@ async function restoreClusterStrategies(
     const { set, refused, notReady }: FlatBackupOutcome = outcome;
     rejections.set(strategy.tenant, refused ?? notReady);
     // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
-    isWaiting ||= notReady !== undefined || (set?.taskId !== undefined && unread.length === 0);
+    isWaiting ||= notReady !== undefined || (set?.taskId !== undefined && unreadable.length === 0);
   }
   const withRejection = (strategy: TrackedStrategy) => ({
     ...strategy,

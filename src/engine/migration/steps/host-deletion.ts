@@ -140,8 +140,8 @@ export async function requestHostDeletion(
     await getOcpByRole(context.engine, context.request, 'source').deleteHosts(hosts.map(({ id }) => id));
     return { events: [requested] };
   } catch (error) {
-    if (!(error instanceof OcpError) || error.nextTryMs !== undefined) throw error;
+    if (!(error instanceof OcpError) || error.outcome === 'not-sent') throw error;
     // If the response was lost, the next read of the inventory shows the outcome.
-    return { events: [error.unanswered ? requested : { ...requested, rejection: error.failure }] };
+    return { events: [error.outcome === 'unknown' ? requested : { ...requested, rejection: error.failure }] };
   }
 }

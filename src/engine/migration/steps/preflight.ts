@@ -57,7 +57,7 @@ export async function recheckPreflight(
     const facts = await fetchClusterFacts(engine, ocp, (await requireListedCluster(ocp, clusterSpec)).id);
     const blocker = runPreflight(facts, plan).find(({ level }) => level === 'blocker');
     if (blocker?.isUnread)
-      throw new OcpError({ message: blocker.text, ocp: blocker.unreadableOcp }, { unanswered: true });
+      throw new OcpError({ message: blocker.text, ocp: blocker.unreadableOcp }, { outcome: 'unknown' });
     if (blocker !== undefined)
       throw new PreconditionError(prefixClusterKey(plan.together, facts.cluster, blocker.text));
     if (plan.target !== undefined) await requireTargetReady(context, clusterSpec, facts.cluster);
@@ -88,7 +88,7 @@ async function requireTargetReady(
   // If they were unreadable in the form too, the approvers were warned.
   if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies) {
     const message = `OCP ${current.ocp} did not report which OBProxies link to ${getClusterKey(current)}.`;
-    throw new OcpError({ message, ocp: current.ocp }, { unanswered: true });
+    throw new OcpError({ message, ocp: current.ocp }, { outcome: 'unknown' });
   }
   if (proxies?.length && !hasKnownProxies)
     throw new PreconditionError('An OBProxy links to it since it was approved. Ask again.');

@@ -65,7 +65,7 @@ export async function sendOnce(
   } catch (error) {
     // The intent is stored, so the next reconciliation finds out whether OCP received the call.
     if (!(error instanceof OcpError)) throw error;
-    if (error.nextTryMs !== undefined) {
+    if (error.outcome === 'not-sent') {
       await context.record({ type: 'operation-deferred' });
       return deferUnsentWrite(context, ocp.name, error);
     }

@@ -30,8 +30,8 @@ export async function fetchTaskFailure(context: StepContext, task: Task, operati
   // The failure is reported even if its details cannot be read.
   const cluster = await ocp
     .fetchCluster(clusterId)
-    .catch((error: unknown) => ignoreOperationalError(error) ?? ('unread' as const));
-  const hosts = cluster === undefined || cluster === 'unread' ? [] : cluster.hosts;
+    .catch((error: unknown) => ignoreOperationalError(error) ?? ('unreadable' as const));
+  const hosts = cluster === undefined || cluster === 'unreadable' ? [] : cluster.hosts;
   const offlineHosts = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
   const failed = task.subtasks.filter(({ status }) => status === 'FAILED');
   const subtasks = failed.map(({ id: clusterId, name, host = '', prohibitSkip }) => ({
@@ -94,7 +94,7 @@ export async function recoverTask(context: StepContext): Promise<StepResult> {
   try {
     if (failure === undefined) await sendTaskRecovery(ocp, task, operation);
   } catch (error) {
-    if (error instanceof OcpError && error.nextTryMs !== undefined) {
+    if (error instanceof OcpError && error.outcome === 'not-sent') {
       const { pendingAction, skip } = operation;
       context.runtime.recoverySentAt = undefined;
       await context.record({ type: 'operation-deferred', pendingAction, skip: skip && [...skip] });

@@ -70,7 +70,7 @@ function toChannelItem(channel: SimulatedChannel, state: PageState): KeyedChild 
     isCurrent: route.app === undefined && channel.id === state.channel.id,
     name: formatChannelTitle(channel),
     caption: channel.kind === 'private' ? 'private' : '',
-    unread: countUnread(state, channel.id),
+    unreadable: countUnread(state, channel.id),
   });
 }
 
@@ -117,12 +117,12 @@ interface SidebarItem {
   readonly isCurrent: boolean;
   readonly name: string;
   readonly caption: string;
-  readonly unread?: number;
+  readonly unreadable?: number;
   readonly hasAvatar?: boolean;
 }
 
 function toKeyedItem(item: SidebarItem): KeyedChild {
-  const { href, isCurrent, name, caption, unread = 0, hasAvatar = false } = item;
+  const { href, isCurrent, name, caption, unreadable = 0, hasAvatar = false } = item;
   const build = (): HTMLElement =>
     createElement(
       'li',
@@ -133,7 +133,9 @@ function toKeyedItem(item: SidebarItem): KeyedChild {
         ...(hasAvatar ? [renderAvatar(name)] : []),
         createElement('span', { class: 'sidebar-name' }, name),
         createElement('small', {}, caption),
-        ...(unread === 0 ? [] : [createElement('b', { attributes: { title: 'unread' } }, String(unread))]),
+        ...(unreadable === 0
+          ? []
+          : [createElement('b', { attributes: { title: 'unreadable' } }, String(unreadable))]),
       ),
     );
   return { key: `${name} ${href}`, data: item, build };

@@ -23,14 +23,14 @@ export function getDefaultStart({ calendar }: SchedulePolicy): StartPolicy {
 /** The field that selects when a request starts: on approval, in off-peak hours, or at a given time. */
 export const START_TIME_FIELD: FormField = {
   id: START_BLOCK_ID,
-  render: ({ times, now, values: { start } }) => {
-    const { offPeak } = times.calendar;
+  render: ({ schedulePolicy, now, values: { start } }) => {
+    const { offPeak } = schedulePolicy.calendar;
     const nextOffPeak = getStartTime(
-      { start: { kind: 'off-peak' }, calendar: times.calendar, approvedAt: now },
+      { start: { kind: 'off-peak' }, calendar: schedulePolicy.calendar, approvedAt: now },
       now,
       now,
     );
-    const formatFrom = (time: Date) => (time > now ? formatDayAndTime(time, { times, now }) : 'now');
+    const formatFrom = (time: Date) => (time > now ? formatDayAndTime(time, { schedulePolicy, now }) : 'now');
     const fromText = nextOffPeak === 'never' ? '' : `, from ${formatFrom(nextOffPeak)}`;
     const options = [
       buildOption('When approved', START_WIRE_IDS['on-approval']),
@@ -52,13 +52,13 @@ export const START_TIME_FIELD: FormField = {
     ];
   },
   parse: parseStart,
-  validate: (_, { times, now, values: { start } }) => {
+  validate: (_, { schedulePolicy, now, values: { start } }) => {
     if (start.kind !== 'at') return undefined;
     if (start.at === '') return 'Choose a date and time.';
     const requestedTime = new Date(start.at);
     if (requestedTime < now) return 'That time is over.';
     const startTime = getStartTime(
-      { start, calendar: times.calendar, approvedAt: now },
+      { start, calendar: schedulePolicy.calendar, approvedAt: now },
       requestedTime,
       requestedTime,
     );
