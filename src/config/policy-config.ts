@@ -22,7 +22,7 @@ function createIdListSchema(idPrefixes: string, message: string) {
 
 const allowlistSchema = createIdListSchema('UWS', INVALID_ALLOWLIST).transform(
   (ids): Allowlist => ({
-    people: ids.filter((id) => !id.startsWith('S')),
+    users: ids.filter((id) => !id.startsWith('S')),
     groups: ids.filter((id) => id.startsWith('S')),
   }),
 );

@@ -5,7 +5,7 @@ import type { RequestStore } from '../ports/storage.ts';
 
 const DURATION_BUCKETS_SECONDS = [0.005, 0.02, 0.1, 0.3, 1, 3, 10, 30];
 
-const STATUS_LABELS = { approval: 'asked', people: 'stopped', Continue: 'paused', nothing: 'ended' } as const;
+const STATUS_LABELS = { approval: 'asked', operator: 'stopped', resume: 'paused', none: 'ended' } as const;
 
 /** Creates a registry with the default process metrics, and functions that record Moveout's own. */
 export function createMetrics() {

@@ -157,14 +157,14 @@ export interface BackupReport {
   /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */
   readonly waiting?: readonly { readonly tenant: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
   /** The names of the cluster's standby tenants. */
-  readonly followers?: readonly string[];
+  readonly standbyTenants?: readonly string[];
 }
 
 /** The result of creating a backup strategy. Its messages contain no secrets. */
 export type BackupOutcome =
   /** The strategy exists. `taskId` is the task that sets it up, if OCP needs one. */
   | { readonly set: { readonly taskId?: number | undefined } }
-  | { readonly refused: string }
+  | { readonly rejected: string }
   /** OCP does not list the tenant yet, or is still operating on it. */
   | { readonly notReady: string };
 

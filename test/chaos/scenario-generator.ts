@@ -19,9 +19,9 @@ import {
 
 const FAULTS_BY_NAME: Readonly<Record<string, InjectedFault>> = {
   noResponse: NO_RESPONSE,
-  answerLost: RESPONSE_LOST,
+  responseLost: RESPONSE_LOST,
   delayed: DELAYED,
-  refused: REJECTED,
+  rejected: REJECTED,
   throttled: THROTTLED,
 };
 /** Faults in these calls can interrupt a migration midway. */

@@ -27,7 +27,7 @@ const readAuditLog = () =>
   app
     .log()
     .split('\n')
-    .filter((line) => /"message":"(decision|refused)"/.test(line))
+    .filter((line) => /"message":"(decision|denied)"/.test(line))
     .map((line) => JSON.parse(line));
 
 it('denies approval to the requester and to a guest', async () => {
@@ -40,7 +40,7 @@ it('denies approval to the requester and to a guest', async () => {
 
 it('logs a command of a user outside the channel as denied', async () => {
   await app.olga.runCommand('/moveout list', 'C0GENERAL');
-  const denial = { message: 'refused', user: app.olga.id, action: 'list', reason: 'not-in-channel' };
+  const denial = { message: 'denied', user: app.olga.id, action: 'list', reason: 'not-in-channel' };
   await expect.poll(() => readAuditLog().at(-1), { timeout: 10_000 }).toMatchObject(denial);
 });
 

@@ -1,7 +1,4 @@
-/**
- * Generates docs/state-machine.md from the transition table. Update it with `npx vitest run -u
- * state-machine-docs`.
- */
+/** Generates docs/state-machine.md. Update it with `npx vitest run state-machine-docs -u`. */
 import { expect, it } from 'vitest';
 import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
 

@@ -138,7 +138,7 @@ export function findTakeoverNeedingInput(kind: ActionKind, request: MigrationReq
     const withBadCredentials = blocked.filter(({ history }) => isCredentialFailure(history.stall?.failure));
     if (withBadCredentials.length === 0) return undefined;
     return {
-      side: 'target' as const,
+      role: 'target' as const,
       clusterSpecs: withBadCredentials.flatMap(({ clusterSpecs }) => clusterSpecs),
     };
   }
@@ -155,7 +155,7 @@ export function findTakeoverNeedingInput(kind: ActionKind, request: MigrationReq
   const destination = destinationByAction[kind] ?? 'none';
   if (destination === 'none') return undefined;
   return {
-    side: destination,
+    role: destination,
     clusterSpecs: migration.clusterSpecs.filter(
       (cluster) => migration.knownLocations[getClusterKey(cluster)] !== destination,
     ),

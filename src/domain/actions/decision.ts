@@ -46,7 +46,7 @@ export type Denial =
   | 'action-unavailable';
 
 /** The events that an action produces, or the reason why it is denied. */
-export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly refusal: Denial };
+export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly denial: Denial };
 
 /**
  * Creates the token that a button carries. It encodes which migrations are stalled or pending, and the latest
@@ -79,7 +79,7 @@ export function decideAction(
 ): ActionDecision {
   const { kind, versionToken, reason = '', spec = request.spec } = action;
   const { locations, unreachableOcps = [] } = observations.get(findActiveMigrationIndex(request) ?? -1) ?? {};
-  const deny = (refusal: Denial) => ({ refusal });
+  const deny = (denial: Denial) => ({ denial });
   const permissionDenial = checkPermission(request.spec.requester, kind, actor);
   if (permissionDenial !== undefined) return deny(permissionDenial);
   const hasUnacknowledgedOcp = unreachableOcps.some((ocp) => action.unreachableOcps?.includes(ocp) !== true);

@@ -9,7 +9,7 @@ export type UserRole = 'requester' | 'approver' | 'viewer' | 'member';
 
 /** The Slack user IDs and user group IDs (`S...`) that may hold a role. */
 export interface Allowlist {
-  readonly people: readonly string[];
+  readonly users: readonly string[];
   readonly groups: readonly string[];
 }
 
@@ -51,7 +51,7 @@ export async function checkRoleMembership(
   if (role !== 'member' && !(await membership.isInChannel())) return 'not-in-channel';
   if (role === 'viewer') return undefined;
   if (!(await membership.isFullMember())) return 'not-full-member';
-  if (role === 'member' || allowlist === undefined || allowlist.people.includes(userId)) return undefined;
+  if (role === 'member' || allowlist === undefined || allowlist.users.includes(userId)) return undefined;
   const inGroups = await Promise.all(allowlist.groups.map((id) => membership.isInGroup(id)));
   return inGroups.includes(true) ? undefined : 'not-on-allowlist';
 }

@@ -29,7 +29,7 @@ export interface ClusterFacts {
   /** The scope keys of the backup strategies that OCP did not report; see `backup-scope.ts`. */
   readonly unreadBackups: readonly string[];
   /** The cluster's tenants that are standbys of a tenant in another cluster. */
-  readonly followers?: readonly string[] | undefined;
+  readonly standbyTenants?: readonly string[] | undefined;
 }
 
 /** The result of a check: a blocker or a warning. `text` is user-facing and contains unescaped names. */
@@ -220,7 +220,7 @@ function checkOfflineHosts(facts: ClusterFacts, { target }: MigrationPlan): Find
   ];
 }
 
-function checkUnmigratedSettings({ cluster, unreadBackups, followers = [] }: ClusterFacts): Finding[] {
+function checkUnmigratedSettings({ cluster, unreadBackups, standbyTenants = [] }: ClusterFacts): Finding[] {
   const { ocp, type, hasArbitration } = cluster;
   const backupWarning = `Write down how ${formatList(unreadBackups)} is backed up: OCP ${ocp} does not tell it, and forgets it.`;
   return [
@@ -228,7 +228,7 @@ function checkUnmigratedSettings({ cluster, unreadBackups, followers = [] }: Clu
       ? [createWarning('Its arbitration service must be in the new OCP before it: Arbitration Service.')]
       : []),
     // In a standby cluster every tenant is a standby, so that needs no warning.
-    ...(type === 'STANDBY' ? [] : followers).map((tenant) =>
+    ...(type === 'STANDBY' ? [] : standbyTenants).map((tenant) =>
       createWarning(
         `Its tenant ${tenant} is the standby of one in another cluster. OCP ${ocp} forgets that: set it up again in the new one.`,
       ),

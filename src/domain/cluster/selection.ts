@@ -47,8 +47,8 @@ export function partitionByEligibility(
   const isEligible = (migration: ClusterGroups[number]) =>
     migration.every((cluster) => canMigrate(cluster, records));
   return {
-    free: migrations.filter(isEligible),
-    busy: migrations.filter((migration) => !isEligible(migration)),
+    eligible: migrations.filter(isEligible),
+    ineligible: migrations.filter((migration) => !isEligible(migration)),
   };
 }
 

@@ -81,9 +81,9 @@ export function mayReturnToOcp(
  */
 export function assessDecommission(
   { proxies, arbitration, clusters, hidden }: RemainingResources,
-  { openRequests, away }: Readonly<Record<'openRequests' | 'away', number>>,
+  { openRequests, returningClusters }: Readonly<Record<'openRequests' | 'returningClusters', number>>,
 ): 'yes' | 'one-cluster-left' | 'no' {
-  if (openRequests + away > 0) return 'no';
+  if (openRequests + returningClusters > 0) return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }

@@ -85,5 +85,5 @@ export function isCredentialFailure(failure?: Failure): boolean {
 
 /** The result of a check that did not pass. */
 export interface FailedCheck {
-  readonly cannot: Failure;
+  readonly failure: Failure;
 }

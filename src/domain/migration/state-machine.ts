@@ -1,3 +1,7 @@
+/**
+ * The transition table of a migration. The first transition whose guard holds is taken.
+ * docs/state-machine.md is generated from it.
+ */
 import type { NextStep, TransitionEffect } from './effects.ts';
 import {
   abandonOperation,

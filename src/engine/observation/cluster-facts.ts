@@ -22,7 +22,7 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     Promise.all(engine.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
   if (cluster === undefined) throw new PreconditionError(`OCP ${ocp.name} no longer lists it.`);
-  const { unreadable: unreadBackups, followers = [] } = await ocp.fetchBackups(clusterId);
+  const { unreadable: unreadBackups, standbyTenants = [] } = await ocp.fetchBackups(clusterId);
   const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
   return {
     cluster,
@@ -31,7 +31,7 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     isMetadataCluster: isMetadataCluster(engine.trackedClusters.list(), cluster),
     listings,
     unreadBackups,
-    followers,
+    standbyTenants,
   };
 }
 

@@ -56,7 +56,7 @@ export async function handleAction(
     actor,
     await fetchCurrentLocations(engine, request, action.kind),
   );
-  if ('refusal' in decision) return { denial: decision.refusal, request };
+  if ('denial' in decision) return { denial: decision.denial, request };
   const denial = decision.events.length > 0 ? await checkRequester(engine, request, action.kind) : undefined;
   if (denial !== undefined) return { denial, request };
   // The secrets are saved only now, so that a denied action does not replace earlier ones.

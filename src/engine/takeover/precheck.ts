@@ -111,10 +111,10 @@ async function explainRejection(
   failure: Failure,
 ): Promise<FailedCheck> {
   if (failure.kind === 'record-exists')
-    return { cannot: await explainStaleRecord(ocp, clusterSpec, failure) };
+    return { failure: await explainStaleRecord(ocp, clusterSpec, failure) };
   const advice = clusterSpec.status === 'STOPPED' ? ' It is stopped: start it first.' : '';
   const message = `OCP ${ocp.name} cannot take it over: ${failure.message}${advice}`;
-  return { cannot: { ...failure, message, ocp: ocp.name } };
+  return { failure: { ...failure, message, ocp: ocp.name } };
 }
 
 /** If a stale cluster record caused the failure, adds to the message which record it is and what to do about it. */
@@ -223,9 +223,9 @@ function findMissingPassword(
 ): FailedCheck | undefined {
   const formatMessage = (user: string) => `The password of ${user} is needed again.`;
   if (passwords?.[key] === undefined)
-    return { cannot: { message: formatMessage('root@sys'), kind: 'wrong-password' } };
+    return { failure: { message: formatMessage('root@sys'), kind: 'wrong-password' } };
   if (isProxied && proxyro?.[key] === undefined)
-    return { cannot: { message: formatMessage('proxyro@sys'), kind: 'wrong-proxyro-password' } };
+    return { failure: { message: formatMessage('proxyro@sys'), kind: 'wrong-proxyro-password' } };
   return undefined;
 }
 
@@ -248,28 +248,28 @@ export async function precheckWithStoredSecrets(
   const check = async (secrets: RequestSecrets) => {
     const result = await runPrecheck(ocp, clusterSpec, secrets, stage);
     const sent = { cluster: key, ocp: ocp.name, secrets };
-    if ('cannot' in result) await deleteRejectedSecret(engine.secretStore, request.id, sent, result.cannot);
+    if ('failure' in result) await deleteRejectedSecret(engine.secretStore, request.id, sent, result.failure);
     return result;
   };
   const firstResult = missing ?? (await check(stored));
   // The password command runs only for a missing or rejected password. It cannot fix an SSH credential.
   const isPasswordWrong =
-    'cannot' in firstResult &&
-    isCredentialFailure(firstResult.cannot) &&
-    firstResult.cannot.kind !== 'wrong-ssh-credential';
+    'failure' in firstResult &&
+    isCredentialFailure(firstResult.failure) &&
+    firstResult.failure.kind !== 'wrong-ssh-credential';
   if (!isPasswordWrong || engine.readPassword === undefined) return firstResult;
 
   const provided = await fetchProvidedPasswords(engine.readPassword, spec, [clusterSpec], {});
   const providerFailure = provided.missing[key];
   if (providerFailure !== undefined)
-    return missing ? { cannot: { ...missing.cannot, ...providerFailure.cannot } } : firstResult;
+    return missing ? { failure: { ...missing.failure, ...providerFailure.failure } } : firstResult;
 
   const secondResult = await check(mergeSecrets(stored, provided.secrets));
   // Secrets that were encrypted with another bot token must not be overwritten.
   const isUndecryptable =
     Object.keys(stored).length === 0 && (await engine.secretStore.listIds()).includes(request.id);
   // Only the new passwords are stored, because an operator may have changed other secrets meanwhile.
-  if (!('cannot' in secondResult || isUndecryptable))
+  if (!('failure' in secondResult || isUndecryptable))
     await addSecrets(engine.secretStore, request.id, provided.secrets);
   return secondResult;
 }

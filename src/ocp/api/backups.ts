@@ -56,7 +56,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
       includeLatestBackup && version === MANUAL_FIRST_BACKUP_VERSION ? tenantsWithStrategy : [];
     return {
       ...report,
-      followers: allTenants.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
+      standbyTenants: allTenants.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
       coversAllTenants: tenants.length > 0 && tenantsWithStrategy.length === tenants.length,
       waiting: await queue.addAll(
         tenantsToCheck.map((tenant) => () => fetchLatestBackup(api, clusterId, tenant)),
@@ -66,10 +66,10 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
 
   async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
     const { tenant, isKeyMissing } = strategy;
-    if (isKeyMissing) return { refused: 'The storage key must be typed there.' };
+    if (isKeyMissing) return { rejected: 'The storage key must be typed there.' };
     if (isClusterScope(tenant)) return postStrategy(api, getBackupPath(clusterId), strategy);
     if ((await fetchVersion()) < MIN_TENANT_STRATEGY_VERSION)
-      return { refused: `Before V4.3.2, OCP ${ocp} takes strategies of tenants in its console only.` };
+      return { rejected: `Before V4.3.2, OCP ${ocp} takes strategies of tenants in its console only.` };
     const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === tenant);
     if (targetTenant?.status !== 'NORMAL')
       return { notReady: `Tenant ${tenant} is ${targetTenant?.status ?? 'not listed'} in OCP ${ocp}.` };
@@ -89,7 +89,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
     },
     createBackupStrategy: (clusterId: number, strategy: BackupStrategy) =>
       createStrategy(clusterId, strategy).catch((error: unknown) => ({
-        refused: requireRejection(error).message,
+        rejected: requireRejection(error).message,
       })),
   };
 }

@@ -15,7 +15,7 @@ const OCP_ERRORS = {
   idcMismatch: { code: 'OBE11037', status: 400 },
   preCheckFailed: { code: 'OBE11042', status: 400 },
   hostInfoMissing: { code: 'OBE11044', status: 400 },
-  cannotConnect: { code: 'CRD08003', status: 400 },
+  sshConnectionFailed: { code: 'CRD08003', status: 400 },
   managedElsewhere: { code: 'OBE11051', status: 400 },
   wrongPassword: { code: 'OBE11101', status: 500 },
   wrongProxyro: { code: 'OBE11406', status: 400 },

@@ -84,13 +84,13 @@ export async function prepareConfirmation(
   const confirmation = { ...pending, decision, text };
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return renderConfirmation(slack, confirmation);
-  const { side, clusterSpecs } = takeover;
+  const { role, clusterSpecs } = takeover;
   const options = {
     proxied: request.spec.proxied ?? [],
     arePasswordsProvided: engine.readPassword !== undefined,
   };
   const requirements = await fetchTakeoverRequirements(
-    getOcpByRole(engine, request, side),
+    getOcpByRole(engine, request, role),
     clusterSpecs,
     options,
   );
@@ -191,6 +191,6 @@ function reportDenial(
   denial: Denial,
   request: MigrationRequest,
 ) {
-  slack.log.warn('refused', { request: id, user: userId, action: kind, reason: denial });
+  slack.log.warn('denied', { request: id, user: userId, action: kind, reason: denial });
   return formatDenial(denial, request, formatChannel(slack.channel));
 }

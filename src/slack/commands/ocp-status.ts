@@ -39,7 +39,7 @@ export async function handleOcpStatusCommand(slack: SlackContext, ocp: OcpClient
   );
   const verdict = assessDecommission(remaining, {
     openRequests: openRequests.length,
-    away: returningClusters.length,
+    returningClusters: returningClusters.length,
   });
   const isArbitrationUnknown = resources.arbitration === undefined;
   const isMetadata = (cluster: ClusterSummary) => isMetadataCluster(trackedClusters, cluster);
@@ -65,7 +65,7 @@ export async function handleOcpStatusCommand(slack: SlackContext, ocp: OcpClient
     orphanedHosts.length > 0 &&
       `Not counted: hosts of clusters that it does not have: ${formatNameList(orphanedHosts)}`,
   ].filter((text) => text !== false);
-  const eligible = partitionByEligibility(remaining.clusters, openRequests, trackedClusters).free.flat();
+  const eligible = partitionByEligibility(remaining.clusters, openRequests, trackedClusters).eligible.flat();
   const steps =
     verdict === 'no'
       ? renderDecommissionSteps(

@@ -184,7 +184,7 @@ async function recordOverride(
   const { requester = '' } = stored?.request.spec ?? {};
   const denial = checkPermission(requester, 'retry', await fetchActor(slack.engine, userId));
   if (denial !== undefined && denial !== 'own-request') {
-    slack.log.warn('refused', { request, user: userId, action: description, reason: denial });
+    slack.log.warn('denied', { request, user: userId, action: description, reason: denial });
     return reply(formatAccessDenied(denial, formatChannel(slack.channel)));
   }
   // The decision is logged first, so that the log has it even if saving fails.

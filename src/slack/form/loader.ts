@@ -96,7 +96,7 @@ async function loadForm(
   const { schedulePolicy, users, ocps } = engine;
   const denial = await users.checkRole(userId, 'requester');
   if (denial !== undefined) {
-    slack.log.warn('refused', { user: userId, action: 'open form', reason: denial });
+    slack.log.warn('denied', { user: userId, action: 'open form', reason: denial });
     return renderNoticeModal(formatAccessDenied(denial, formatChannel(slack.channel)));
   }
   const selection =
@@ -138,7 +138,8 @@ async function resolveClusterName(
     const requests = await loadOpenRequests(slack);
     const trackedClusters = slack.engine.trackedClusters.list();
     const countEligible = (listing: OcpListing) =>
-      partitionByEligibility(listManagedClusters([listing]), requests, trackedClusters).free.flat().length;
+      partitionByEligibility(listManagedClusters([listing]), requests, trackedClusters).eligible.flat()
+        .length;
     const counts = listings.map((listing) => [listing.ocp, countEligible(listing)] as const);
     const intro = ['Which clusters?', ...formatUnreadableOcps(listings)].join('\n');
     return renderClusterPicker(matches, intro, new Map(query === '' ? counts : []));
@@ -226,8 +227,8 @@ async function fetchSelectedMigrations(
 ) {
   const listed = (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
   if (clusters === undefined) {
-    const { free, busy } = partitionByEligibility(listed, requests, engine.trackedClusters.list());
-    return [...selectFirstBatch(free, await ocp.fetchResources()), ...busy];
+    const { eligible, ineligible } = partitionByEligibility(listed, requests, engine.trackedClusters.list());
+    return [...selectFirstBatch(eligible, await ocp.fetchResources()), ...ineligible];
   }
   const selected = clusters.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
   return groupWithStandbys(selected, withStandbys ? listed : []);

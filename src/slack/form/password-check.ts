@@ -54,7 +54,7 @@ export async function checkCredentials(
   const secrets = provided?.secrets ?? input.secrets;
   const isLockedOut = provided === undefined && slack.passwordAttempts.isBlocked(userId);
   if (isLockedOut)
-    slack.log.warn('refused', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
+    slack.log.warn('denied', { user: userId, action: 'submit form', reason: 'too many wrong passwords' });
   const checkCluster = async (clusterSpec: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
     if (isLockedOut)
       return { kind: 'rejected', cluster: clusterSpec, reason: LOCKOUT_MESSAGE, account: 'passwords' };
@@ -62,8 +62,8 @@ export async function checkCredentials(
     // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
     const stage = { kind: 'before-move-out', clusterCount } as const;
     const check = missing ?? (await runPrecheck(target, clusterSpec, secrets, stage));
-    if ('cannot' in check) {
-      const { kind, message } = check.cannot;
+    if ('failure' in check) {
+      const { kind, message } = check.failure;
       const secretField = provided || kind === undefined ? undefined : SECRET_FIELD_BY_FAILURE[kind];
       return {
         kind: 'rejected',

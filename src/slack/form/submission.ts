@@ -24,7 +24,7 @@ import { renderForm, renderNoticeModal } from './view.ts';
 export async function submitForm(slack: SlackContext, viewId: string, form: FormModel, state: ViewState) {
   const denial = await slack.engine.users.checkRole(form.userId, 'requester');
   if (denial !== undefined) {
-    slack.log.warn('refused', { user: form.userId, action: 'submit form', reason: denial });
+    slack.log.warn('denied', { user: form.userId, action: 'submit form', reason: denial });
     const text = formatAccessDenied(denial, 'the channel');
     return { text, errors: { [PHRASE_BLOCK_ID]: text } };
   }
@@ -62,7 +62,7 @@ async function submitOrReportConflict(
     action: 'submit form',
     reason: 'cluster in open request',
   };
-  slack.log.warn('refused', { request: result.busy.request.id, ...denial });
+  slack.log.warn('denied', { request: result.busy.request.id, ...denial });
   const text = await formatRequestLine(slack, result.busy.request);
   return { text, ...renderNoticeModal(text, []) };
 }

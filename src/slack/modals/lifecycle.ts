@@ -125,7 +125,7 @@ export async function handleModalSubmission(
 ): Promise<void> {
   const userId = body.user.id;
   if (slack.modalSessions.get(view.id)?.userId !== userId) {
-    slack.log.warn('refused', { user: userId, action: 'submit form', reason: 'not their form' });
+    slack.log.warn('denied', { user: userId, action: 'submit form', reason: 'not their form' });
     return ack(buildErrorAction(view, WRONG_USER_MESSAGE));
   }
   const submit = async (): Promise<ModalResponse | undefined> => {

@@ -28,7 +28,7 @@ export async function authorizeViewer(
 ) {
   const denial = await findViewDenial(slack, userId, role);
   if (denial === undefined) return undefined;
-  slack.log.warn('refused', { user: userId, action, reason: denial });
+  slack.log.warn('denied', { user: userId, action, reason: denial });
   return formatAccessDenied(denial, formatChannel(slack.channel));
 }
 

@@ -9,11 +9,11 @@ afterEach(() => harness.close());
 /** Starts a source that has only two clusters, and approves a separate request for each. */
 async function requestBothClusters() {
   const example = createExampleInventory();
-  const isKept = ({ name }: { name: string }) => /^(payments|billing)/.test(name);
+  const isIncluded = ({ name }: { name: string }) => /^(payments|billing)/.test(name);
   const inventory = {
     ...example,
-    clusters: example.clusters.filter(isKept),
-    hosts: example.hosts.filter(isKept),
+    clusters: example.clusters.filter(isIncluded),
+    hosts: example.hosts.filter(isIncluded),
   };
   harness = await createEngineHarness({ inventory });
   return [

@@ -94,5 +94,5 @@ it('reports a missing SSH credential as such, and not as a wrong password', asyn
   const secretStore = createSecretStore(createMemoryBackend(), 'xoxb-test');
   await addSecrets(secretStore, 'MO-7K3F2A', { passwords: { [PAYMENTS]: 'right' } });
   const result = await runPrecheck(secretStore, 'of today', ['10.0.1.1']);
-  expect(result).toMatchObject({ cannot: { kind: 'wrong-ssh-credential' } });
+  expect(result).toMatchObject({ failure: { kind: 'wrong-ssh-credential' } });
 });

@@ -125,7 +125,7 @@ describe('fetchBackups', () => {
   it('lists standby tenants', async () => {
     const tenants = replyWithPage([{ id: 9, name: 'pay', status: 'NORMAL', role: 'STANDBY' }]);
     const ocp = await createStubClient({ [`${CLUSTER}/tenants`]: tenants });
-    expect((await ocp.fetchBackups(5)).followers).toEqual(['pay']);
+    expect((await ocp.fetchBackups(5)).standbyTenants).toEqual(['pay']);
   });
 
   it.each<[string, StubHandler]>([
@@ -170,7 +170,7 @@ describe('createBackupStrategy', () => {
   ])('reports %s as rejected without revealing keys', async (_name, handler) => {
     const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: handler });
     const outcome = await ocp.createBackupStrategy(5, clusterStrategy);
-    expect(outcome).toEqual({ refused: expect.stringMatching(/^OCP hz .*\.$/) });
+    expect(outcome).toEqual({ rejected: expect.stringMatching(/^OCP hz .*\.$/) });
     expect(JSON.stringify(outcome)).not.toMatch(SECRETS);
     expect(server.requests.filter((call) => call.startsWith('POST'))).toHaveLength(1);
   });
@@ -224,7 +224,7 @@ describe('createBackupStrategy', () => {
     [
       'an old OCP',
       { '/api/v2/info': replyWithVersion('4.3.1') },
-      { refused: expect.stringMatching(/V4\.3\.2/) },
+      { rejected: expect.stringMatching(/V4\.3\.2/) },
     ],
   ])('sends nothing to %s', async (_name, handlers, outcome) => {
     const ocp = await createStubClient(handlers);

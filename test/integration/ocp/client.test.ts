@@ -175,7 +175,9 @@ it('copies backup strategies to the target by tenant name', async () => {
   });
   for (const strategy of [clusterStrategy, invoices, invoices])
     expect(await sh.createBackupStrategy(clusterId, strategy)).toEqual({ set: {} });
-  expect(await sh.createBackupStrategy(clusterId, ledger)).toEqual({ refused: expect.stringMatching(/key/) });
+  expect(await sh.createBackupStrategy(clusterId, ledger)).toEqual({
+    rejected: expect.stringMatching(/key/),
+  });
   const unknownTenantStrategy = { ...invoices, tenant: 'nobody' };
   expect(await sh.createBackupStrategy(clusterId, unknownTenantStrategy)).toHaveProperty('notReady');
   const waiting = [{ tenant: 'invoices', newest: { newest: undefined } }];

@@ -41,7 +41,7 @@ describe('a read', () => {
 
   it.each([400, 403, 404, 409])('is not retried after HTTP %i', async (status) => {
     const server = await startStubOcpServer(replyWithError(status, 10001, 'no'));
-    expect((await captureOcpError(server.createClient().ocp.listClusters())).outcome).toBe('not-sent');
+    expect((await captureOcpError(server.createClient().ocp.listClusters())).outcome).toBe('rejected');
     expect(server.requests).toHaveLength(1);
   });
 

@@ -19,6 +19,8 @@ interface Snapshot {
 
 const V1_STATUSES: Readonly<Record<string, string>> = {
   arrived: 'migrated',
+  Continue: 'resume',
+  moves: 'running',
   refused: 'rejected',
   stays: 'not-migrated',
 };

@@ -53,8 +53,8 @@ export class SlackSimulatorControls {
     await this.#http.post('archive', { channel, archived });
   }
 
-  async join(channel: string, person: string): Promise<void> {
-    await this.#http.post('join', { channel, person });
+  async join(channel: string, user: string): Promise<void> {
+    await this.#http.post('join', { channel, user });
   }
 
   /** Changes the app's access: token validity, file uploads and the availability of user groups. */

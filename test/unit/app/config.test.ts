@@ -45,7 +45,7 @@ describe('loadConfig', () => {
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: `${DATABASE}?${TLS}` }, { data: `${DATABASE}?${TLS}` }],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE, OCP_NAMES: 'example' }, { data: 'data/example' }],
     [{ MOVEOUT_APPROVAL_TTL: '90m' }, { approvalTtlMs: 5_400_000 }],
-    [{ MOVEOUT_APPROVERS: 'S1 U1,S2,U1' }, { approvers: { people: ['U1'], groups: ['S1', 'S2'] } }],
+    [{ MOVEOUT_APPROVERS: 'S1 U1,S2,U1' }, { approvers: { users: ['U1'], groups: ['S1', 'S2'] } }],
     [{ MOVEOUT_ADMINS: 'U1' }, { admins: ['U1'] }],
     [
       { MOVEOUT_FREEZE: '2026-11-11', MOVEOUT_TIMEZONE: 'Asia/Shanghai' },

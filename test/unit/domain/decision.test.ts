@@ -178,7 +178,7 @@ it.each(CASES)('offers and accepts only the applicable actions when %s', (_, req
 
 function getDenial(request: MigrationRequest, action: ActionInput, actor = grace): Denial | undefined {
   const decision = decideAction(request, action, actor, new Map());
-  return 'refusal' in decision ? decision.refusal : undefined;
+  return 'denial' in decision ? decision.denial : undefined;
 }
 
 describe('permissions', () => {

@@ -117,8 +117,8 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, string 
   ],
   ['an offline host that OCP skips', offline, {}, ALONE, 'orders-2 is down: start it first.'],
   ['an arbitration service', { hasArbitration: true }, {}, ALONE, 'Arbitration Service'],
-  ['a standby tenant', {}, { followers: ['crm'] }, ALONE, 'crm'],
-  ['the tenants of a standby cluster', { type: 'STANDBY' }, { followers: ['crm'] }, ALONE, undefined],
+  ['a standby tenant', {}, { standbyTenants: ['crm'] }, ALONE, 'crm'],
+  ['the tenants of a standby cluster', { type: 'STANDBY' }, { standbyTenants: ['crm'] }, ALONE, undefined],
   ['a backup strategy that OCP does not report', {}, { unreadBackups: ['ledger'] }, ALONE, 'ledger'],
 ])('reports the expected warnings for %s', (_, change, facts, plan, name) => {
   const expected = name === undefined ? [] : [{ text: expect.stringContaining(name) }];

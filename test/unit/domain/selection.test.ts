@@ -39,8 +39,8 @@ it.each([
   ['gives a shared host priority over a shared OBProxy', [...unsharedHosts, 'b d'], ['a b c d'], 'a b d c'],
   ['places a cluster between its two neighbors', [...unsharedHosts, 'a c'], ['c d'], 'a c d b'],
 ])('%s', (_, hosts, proxies, order) => {
-  const free = ['d', 'c', 'b', 'a'].map((name) => [buildCluster(name)]);
-  expect(formatNames(selectFirstBatch(free, buildResources(hosts, proxies)))).toBe(order);
+  const eligible = ['d', 'c', 'b', 'a'].map((name) => [buildCluster(name)]);
+  expect(formatNames(selectFirstBatch(eligible, buildResources(hosts, proxies)))).toBe(order);
 });
 
 it('selects at most 50 clusters and keeps each standby with its primary', () => {
@@ -49,7 +49,7 @@ it('selects at most 50 clusters and keeps each standby with its primary', () => 
     return [buildCluster(`p${index}`, { standbys: [standby] }), standby];
   });
   const migrations = selectFirstBatch(
-    partitionByEligibility([...pairs.flat(), buildCluster('a')], [], []).free,
+    partitionByEligibility([...pairs.flat(), buildCluster('a')], [], []).eligible,
     buildResources([]),
   );
   expect(migrations.flat()).toHaveLength(49);
@@ -78,6 +78,6 @@ it('reports ineligible clusters and omits those in open requests', () => {
   ];
   const request = buildRequest([], { migrations: [[buildClusterSpec({ name: 'd', obClusterId: 1 })]] });
   const record: TrackedCluster = { ...TRACKED_CLUSTER, name: 'own', obClusterId: 1, isMetadataCluster: true };
-  const { free, busy } = partitionByEligibility(listed, [request], [record]);
-  expect([formatNames(free), formatNames(busy)]).toEqual(['a e', 'b own f+g']);
+  const { eligible, ineligible } = partitionByEligibility(listed, [request], [record]);
+  expect([formatNames(eligible), formatNames(ineligible)]).toEqual(['a e', 'b own f+g']);
 });

@@ -33,7 +33,7 @@ function createTestDirectory(responses: SlackResponses) {
     retryConfig: { retries: 0 },
     fetch: async (url) => Response.json({ ok: true, ...getResponses()[String(url).split('/').at(-1) ?? ''] }),
   });
-  const approvers = { people: [], groups: ['S0DBA'] };
+  const approvers = { users: [], groups: ['S0DBA'] };
   return createUserDirectory(client, {
     channel: 'C0ONCALL',
     identity: Promise.resolve({ teamId: 'T0TEAM' }),

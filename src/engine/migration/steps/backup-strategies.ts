@@ -67,8 +67,8 @@ async function restoreClusterStrategies(
     const isFinal = previous !== undefined && !('notReady' in previous);
     const outcome = isFinal ? previous : await ocp.createBackupStrategy(id, strategy).catch(toNotReady);
     outcomes.set(key, outcome);
-    const { set, refused, notReady }: FlatBackupOutcome = outcome;
-    rejections.set(strategy.tenant, refused ?? notReady);
+    const { set, rejected, notReady }: FlatBackupOutcome = outcome;
+    rejections.set(strategy.tenant, rejected ?? notReady);
     // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
     isWaiting ||= notReady !== undefined || (set?.taskId !== undefined && unreadable.length === 0);
   }
@@ -83,6 +83,6 @@ async function restoreClusterStrategies(
   return !isWaiting;
 }
 
-type FlatBackupOutcome = { set?: { taskId?: number | undefined }; refused?: string; notReady?: string };
+type FlatBackupOutcome = { set?: { taskId?: number | undefined }; rejected?: string; notReady?: string };
 
 const toNotReady = (error: unknown) => ({ notReady: toFailure(error).message });

@@ -101,5 +101,5 @@ async function requireTargetReady(
     currentSpec,
     stage,
   );
-  if ('cannot' in precheck) throw new PreconditionError(precheck.cannot);
+  if ('failure' in precheck) throw new PreconditionError(precheck.failure);
 }

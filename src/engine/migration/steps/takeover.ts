@@ -16,8 +16,8 @@ export async function startTakeover(context: StepContext, operation: Operation):
     ocp,
     getClusterSpec(context.migration, operation.cluster),
   );
-  if ('cannot' in precheck)
-    return { events: [{ type: 'stalled', reason: 'rejected', failure: precheck.cannot }] };
+  if ('failure' in precheck)
+    return { events: [{ type: 'stalled', reason: 'rejected', failure: precheck.failure }] };
   // An earlier takeover may have left a record of the cluster behind.
   const record = (await ocp.listClusters()).find((listed) => getClusterKey(listed) === operation.cluster);
   const credentialId = precheck.newHosts?.credentialId;

@@ -132,7 +132,7 @@ async function precheckBeforeAbort(
       kind: 'before-abort',
     },
   );
-  return 'cannot' in precheck ? precheck.cannot : undefined;
+  return 'failure' in precheck ? precheck.failure : undefined;
 }
 
 function requiresAbort(task: Task, { intent }: Pick<TaskOperationState, 'intent'>): boolean {

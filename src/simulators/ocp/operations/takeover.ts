@@ -100,7 +100,7 @@ function assertSshAccess(
   );
   if (inaccessibleHost !== undefined)
     throw createOcpRejection(
-      'cannotConnect',
+      'sshConnectionFailed',
       `Host ${inaccessibleHost.name} does not take this SSH credential.`,
     );
 }

@@ -67,8 +67,8 @@ export const controlHandlers: Readonly<Record<string, ControlHandler>> = {
     },
   ),
   join: defineHandler(
-    z.object({ channel: idSchema, person: idSchema }),
-    (workspace, { channel: channelId, person: userId }) => {
+    z.object({ channel: idSchema, user: idSchema }),
+    (workspace, { channel: channelId, user: userId }) => {
       const channel = workspace.channels.find(channelId);
       if (!channel) return UNKNOWN_ID;
       workspace.channels.join(channel, userId);

@@ -82,7 +82,7 @@ function toWorkspaceSnapshot(workspace: Workspace, user: SimulatedUser): Workspa
     team: { id: seed.team.id, name: seed.team.name },
     me: toUserSnapshot(user),
     bot: toUserSnapshot(bot),
-    people: allUsers.filter(({ kind }) => kind !== 'bot' && kind !== 'deleted').map(toUserSnapshot),
+    users: allUsers.filter(({ kind }) => kind !== 'bot' && kind !== 'deleted').map(toUserSnapshot),
     channels: channels
       .list()
       .filter((channel) => canSee(channel, user))

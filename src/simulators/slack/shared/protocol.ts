@@ -52,7 +52,7 @@ export interface WorkspaceSnapshot {
   readonly me: UserSnapshot;
   readonly bot: UserSnapshot;
   /** The users that the UI can switch to. */
-  readonly people: readonly UserSnapshot[];
+  readonly users: readonly UserSnapshot[];
   readonly channels: readonly SimulatedChannel[];
   readonly usergroups: readonly SimulatedUsergroup[];
   /** Whether a bot is connected. */

@@ -133,7 +133,7 @@ function renderChoices(context: ElementContext): HTMLElement {
   const isUserSelect = definition.type === 'multi_users_select';
   const type = definition.type === 'radio_buttons' ? 'radio' : 'checkbox';
   const options = isUserSelect
-    ? surface.workspace.people.map(({ id, real_name: text }) => ({ value: id, text: { text } }))
+    ? surface.workspace.users.map(({ id, real_name: text }) => ({ value: id, text: { text } }))
     : listOptions(definition);
   const selected = listSelectedValues(getState(context));
   const name = createDomId();

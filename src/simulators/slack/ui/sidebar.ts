@@ -42,7 +42,7 @@ export function createSidebar(sidebar: HTMLElement): (state: PageState) => void 
 
   return (state) => {
     const { workspace, channel } = state;
-    const { channels, people, bot, me } = workspace;
+    const { channels, users, bot, me } = workspace;
     const title = state.route.app === 'home' ? bot.real_name : formatChannelTitle(channel);
     summary.replaceChildren(
       createElement('strong', {}, workspace.team.name),
@@ -53,7 +53,7 @@ export function createSidebar(sidebar: HTMLElement): (state: PageState) => void 
       channels.filter(({ kind }) => kind !== 'im').map((entry) => toChannelItem(entry, state)),
       channels.filter(({ kind }) => kind === 'im').map((entry) => toChannelItem(entry, state)),
       [toHomeItem(state)],
-      people.map((user) => toUserItem(user, state)),
+      users.map((user) => toUserItem(user, state)),
       workspace.actions.filter(({ isAside }) => isAside === true).map(toActionItem),
     ];
     lists.forEach(({ heading, list }, index) => {

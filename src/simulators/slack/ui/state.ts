@@ -58,8 +58,8 @@ export async function fetchPageState(route: PageRoute): Promise<PageState> {
   };
 }
 
-export function findUser({ me, bot, people }: WorkspaceSnapshot, id: string): UserSnapshot | undefined {
-  return [me, bot, ...people].find((user) => user.id === id);
+export function findUser({ me, bot, users }: WorkspaceSnapshot, id: string): UserSnapshot | undefined {
+  return [me, bot, ...users].find((user) => user.id === id);
 }
 
 export function getUserName(workspace: WorkspaceSnapshot, id: string): string {
