@@ -85,7 +85,7 @@ it('does not overwrite secrets that were encrypted with another bot token', asyn
   const backend = createMemoryBackend();
   const otherTokenStore = createSecretStore(backend, 'xoxb-other');
   await addSecrets(otherTokenStore, 'MO-7K3F2A', { key: 'Correct-Horse-7-Battery' });
-  expect(await runPrecheck(createSecretStore(backend, 'xoxb-test'), 'right')).not.toHaveProperty('cannot');
+  expect(await runPrecheck(createSecretStore(backend, 'xoxb-test'), 'right')).not.toHaveProperty('failure');
   expect(await loadRequestSecrets(otherTokenStore, 'MO-7K3F2A')).toEqual({ key: 'Correct-Horse-7-Battery' });
 });
 

@@ -205,7 +205,7 @@ describe('createBackupStrategy', () => {
       [`POST ${CLUSTER_STRATEGY}`]: handler,
       [`GET ${CLUSTER_STRATEGY}`]: replyWithData(other),
     });
-    expect(await ocp.createBackupStrategy(5, clusterStrategy)).toHaveProperty('refused');
+    expect(await ocp.createBackupStrategy(5, clusterStrategy)).toHaveProperty('rejected');
   });
 
   it('throws without revealing keys when the response is lost and no strategy exists', async () => {

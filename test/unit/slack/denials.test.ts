@@ -33,7 +33,7 @@ async function openForm({ isAllowed = true } = {}) {
 it('logs a user who may not open the form', async () => {
   const { warn } = await openForm({ isAllowed: false });
   expect(warn.mock.calls).toEqual([
-    ['refused', { user: ADA, action: 'open form', reason: 'not-on-allowlist' }],
+    ['denied', { user: ADA, action: 'open form', reason: 'not-on-allowlist' }],
   ]);
 });
 
@@ -42,7 +42,7 @@ it('logs a submission by a user who lost the permission after opening the form',
   harness.denials.set(`${ADA} as requester`, 'not-in-channel');
   await submitForm(slack, 'V1', slack.modalSessions.get('V1') as FormModel, {});
   expect(warn.mock.calls).toEqual([
-    ['refused', { user: ADA, action: 'submit form', reason: 'not-in-channel' }],
+    ['denied', { user: ADA, action: 'submit form', reason: 'not-in-channel' }],
   ]);
 });
 
@@ -56,6 +56,6 @@ it("logs a submission of another user's form", async () => {
     vi.fn(),
   );
   expect(warn.mock.calls).toEqual([
-    ['refused', { user: GRACE, action: 'submit form', reason: 'not their form' }],
+    ['denied', { user: GRACE, action: 'submit form', reason: 'not their form' }],
   ]);
 });

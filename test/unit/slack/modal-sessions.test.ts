@@ -92,5 +92,5 @@ it('ignores a submission from a user who does not own the modal', async () => {
     async () => void decisions.push('approved'),
   );
   expect(decisions).toEqual([]);
-  expect(warn).toHaveBeenCalledWith('refused', expect.objectContaining({ user: 'UEVE' }));
+  expect(warn).toHaveBeenCalledWith('denied', expect.objectContaining({ user: 'UEVE' }));
 });
