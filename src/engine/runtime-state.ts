@@ -26,6 +26,8 @@ export interface RuntimeState {
   /** The OCP task of the current operation. */
   task?: Task | undefined;
   locations?: ClusterLocations | undefined;
+  /** The name of the OCP outside the request that manages a cluster, by cluster key. */
+  thirdOcps?: Readonly<Record<string, string>> | undefined;
   areAllInSource?: boolean | undefined;
   /** Each cluster's last record with a stable status, by cluster key. */
   clusterSummaries?: Readonly<Record<string, ClusterSummary>> | undefined;
@@ -39,7 +41,11 @@ export interface RuntimeState {
   waivedOcps?: readonly string[] | undefined;
   /** The error that is being retried. `value` is its message, and `key` identifies its cause. */
   transientError?:
-    | (TimedCondition & { readonly key: string; readonly isStorageFailure?: boolean | undefined })
+    | (TimedCondition & {
+        readonly key: string;
+        readonly failure: Failure;
+        readonly isStorageFailure?: boolean | undefined;
+      })
     | undefined;
   /** The current subtask, and since when it has been running. */
   runningSubtask?: TimedCondition | undefined;

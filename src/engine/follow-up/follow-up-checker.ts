@@ -21,13 +21,13 @@ import {
 } from '../../domain/follow-up/cluster-record.ts';
 import {
   deriveFollowUps,
-  type FollowUp,
   type ObservedBackup,
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../domain/follow-up/follow-up.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { type MigrationRequest, mayNeedFollowUp } from '../../domain/request/request.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { BackupReport, OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchListing } from '../observation/cluster-facts.ts';
@@ -38,18 +38,6 @@ import { trackCondition } from '../time.ts';
 import { findTrackedCluster, syncTrackedClusters, trackMissingClusters } from './cluster-recorder.ts';
 
 const CHECK_CONCURRENCY = 4;
-
-/** A tracked cluster and its open follow-ups. */
-export interface ClusterFollowUps {
-  readonly cluster: TrackedCluster;
-  readonly followUps: readonly FollowUp[];
-  /** The name of the OCP that manages the cluster, if one is known to. */
-  readonly ocp?: string | undefined;
-  /** When the cluster was last observed; `undefined` if it has not been since this process started. */
-  readonly observedAt?: Date | undefined;
-  /** An OCP has since reported an unexpected location, which a second observation must confirm. */
-  readonly isUnconfirmed?: boolean;
-}
 
 /** Derives the follow-ups of all tracked clusters from cached observations, without calling an OCP. */
 export function listClusterFollowUps({

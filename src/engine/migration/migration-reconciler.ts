@@ -183,6 +183,7 @@ function updateRuntimeState({ engine, runtime }: StepContext, observation: Detai
   runtime.clusterSummaries = { ...runtime.clusterSummaries, ...Object.fromEntries(stableSummaries) };
   runtime.locations = observation.locations;
   runtime.inconclusiveOcps = observation.inconclusiveOcps ?? runtime.inconclusiveOcps;
+  runtime.thirdOcps = observation.thirdOcps;
   runtime.areAllInSource = observation.areAllInSource;
 }
 

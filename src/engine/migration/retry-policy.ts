@@ -13,7 +13,7 @@ import { getTimeAfter, hasElapsed } from '../time.ts';
 function recordTransientError(
   context: StepContext,
   key: string,
-  message: string,
+  failure: Failure,
   isStorageFailure?: boolean,
 ): Date {
   const { engine, request, runtime } = context;
@@ -23,7 +23,7 @@ function recordTransientError(
     .list(request.id)
     .find(({ transientError }) => transientError?.key === key)?.transientError;
   const { since } = previous ?? sharedError ?? { since: engine.monotonicClock.now() };
-  runtime.transientError = { key, value: message, since, isStorageFailure };
+  runtime.transientError = { key, value: failure.message, failure, since, isStorageFailure };
   if (isStorageFailure || previous?.key !== key) engine.scheduler.enqueuePublish(request.id);
   return since;
 }
@@ -46,7 +46,7 @@ export function retryOrStall(
   const { spec } = request;
   const { ocp = role === 'source' ? spec.source : (spec.target ?? spec.source), origin } = failure;
   const message = STALL_MESSAGES[reason].says({ ocp: `OCP ${ocp}`, host: '', why: failure.message });
-  const since = recordTransientError(context, `${reason} ${origin ?? ocp}`, message);
+  const since = recordTransientError(context, `${reason} ${origin ?? ocp}`, { ...failure, message, ocp });
   // An unmanaged cluster is not monitored, so its migration stalls sooner.
   const stallAfterMs = hasUnmanagedCluster(migration)
     ? timeouts.unmanagedStallAfterMs
@@ -105,13 +105,14 @@ export function waitToResend(context: StepContext): StepResult | undefined {
 /** Schedules the next read of the source's hosts. If the last one failed, the card says so until the migration stalls. */
 export function waitForHosts(context: StepContext, failure: Failure | undefined): StepResult {
   if (failure === undefined) context.runtime.transientError = undefined;
-  else recordTransientError(context, `hosts ${context.request.spec.source}`, failure.message);
+  else recordTransientError(context, `hosts ${context.request.spec.source}`, failure);
   return { requeueAt: getTimeAfter(context.engine, context.engine.timeouts.retryDelayMs) };
 }
 
 /** Notes a storage error in memory so that the card can show it, because no event can be stored. Always rethrows. */
 export function recordStorageError(context: StepContext, error: unknown): never {
-  if (isStorageError(error)) recordTransientError(context, error.code, error.message, true);
+  if (isStorageError(error))
+    recordTransientError(context, error.code, { message: error.message, origin: 'moveout' }, true);
   throw error;
 }
 

@@ -25,6 +25,8 @@ import { observeOperationTask } from './task-reader.ts';
 export interface DetailedObservation extends Observation {
   /** The source's or target's record of each cluster, by cluster key. */
   readonly clusterSummaries: Readonly<Record<string, ClusterSummary>>;
+  /** The name of the OCP outside the request that manages a cluster, by cluster key. */
+  readonly thirdOcps?: Readonly<Record<string, string>>;
   /** The names of the OCPs that are unreachable. */
   readonly unreachableOcps: readonly string[];
   /** The names of the OCPs that did not confirm whether they manage the clusters; `undefined` if none was probed. */
@@ -184,6 +186,7 @@ async function probeAllOcps(
     ),
     unreachableOcps: listOcpNames(({ isUnreachable }) => isUnreachable === true),
     inconclusiveOcps: listOcpNames(({ isManaged }) => isManaged === undefined),
+    thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
     isListEmpty: probes.some((probe) => probe.isListEmpty),
     isSourceEmpty: probes.some(({ role, hasNoClusters }) => role === 'source' && hasNoClusters),
     explanation: [...managedElsewhere, ...claimed, ...requiredFirst].find(

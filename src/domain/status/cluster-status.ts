@@ -1,0 +1,186 @@
+/** Derives the status of each cluster: its phase, the state of its database, and who manages it. */
+import { getClusterKey } from '../cluster/cluster.ts';
+import { isSameCluster } from '../cluster/identity.ts';
+import { hasLeftDuring } from '../follow-up/cluster-record.ts';
+import type { Migration } from '../migration/history.ts';
+import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
+import type { ClusterLocation, ClusterSpec, RequestSpec } from '../request/events.ts';
+import type { MigrationRequest } from '../request/request.ts';
+import type { ClusterFollowUps } from './follow-up-status.ts';
+import type { MigrationObservation, RequestObservations } from './observations.ts';
+import { describeLastStall } from './problem.ts';
+import type { ClusterPhase, ClusterStatus, DatabaseStatus, ExternalChange, Management } from './status.ts';
+
+/** Everything that is known about one cluster of a request. */
+interface ClusterEvidence {
+  readonly request: MigrationRequest;
+  readonly migration: Migration;
+  readonly key: string;
+  readonly observation: MigrationObservation;
+  /** Its tracked record. Set only after its migration has ended, and not while another one is moving it. */
+  readonly tracked: ClusterFollowUps | undefined;
+}
+
+/** Derives the status of all clusters of a request. */
+export function listClusterStatuses(
+  request: MigrationRequest,
+  { migrations: observations = [], trackedClusters = [] }: RequestObservations,
+): ClusterStatus[] {
+  return request.migrations.flatMap((migration, migrationIndex) =>
+    migration.clusterSpecs.toReversed().map((clusterSpec): ClusterStatus => {
+      const { outcome, history } = migration;
+      const key = getClusterKey(clusterSpec);
+      const tracked = outcome === undefined ? undefined : findTracked(trackedClusters, clusterSpec);
+      const evidence = { request, migration, key, observation: observations[migrationIndex] ?? {}, tracked };
+      const management = deriveManagement(evidence);
+      const hasFailed = history.endedAt !== undefined && !hasSucceeded(migration);
+      return {
+        key,
+        label: getClusterLabel(request.spec, clusterSpec),
+        migrationIndex,
+        phase: deriveClusterPhase(migration, key),
+        database: deriveDatabaseStatus(evidence, clusterSpec, management),
+        management,
+        startedAt: history.startedAt,
+        movedOutAt: history.movedOutAt,
+        endedAt: history.endedAt,
+        handedOffBy: outcome === 'handed-off' ? history.by : undefined,
+        reason: history.reason === undefined ? undefined : { message: history.reason },
+        lastProblem: hasFailed ? describeLastStall(request.spec, migration, migrationIndex) : undefined,
+        externalChange: findExternalChange(evidence),
+      };
+    }),
+  );
+}
+
+type NamedCluster = Pick<ClusterSpec, 'name' | 'obClusterId'>;
+
+/** Returns a cluster's bare name if it is unique among several clusters of a request, and otherwise its key. */
+export function getClusterLabel(
+  spec: {
+    readonly migrations: readonly (readonly NamedCluster[])[];
+    readonly excluded: readonly NamedCluster[];
+  },
+  cluster: NamedCluster,
+): string {
+  const clusters = [...spec.migrations.flat(), ...spec.excluded];
+  const isUnique = clusters.length > 1 && clusters.filter(({ name }) => name === cluster.name).length === 1;
+  return isUnique ? cluster.name : getClusterKey(cluster);
+}
+
+function findTracked(
+  all: readonly ClusterFollowUps[],
+  clusterSpec: ClusterSpec,
+): ClusterFollowUps | undefined {
+  return all.find(({ cluster }) => !cluster.isMigrating && isSameCluster(clusterSpec, cluster) === true);
+}
+
+function deriveClusterPhase(migration: Migration, key: string): ClusterPhase {
+  const { outcome, stallReason, destination, knownLocations } = migration;
+  if (outcome !== undefined) return outcome;
+  if (!mayHaveLeftSource(migration)) return stallReason === undefined ? 'queued' : 'blocked';
+  if (stallReason !== undefined) return 'stalled';
+  if (destination === 'source') return 'rolling-back';
+  return knownLocations[key] === 'source' || destination === 'none' ? 'moving-out' : 'taking-over';
+}
+
+/** The newest evidence wins: the check after the end, then the last observation, then Moveout's own operations. */
+function deriveManagement(evidence: ClusterEvidence): Management {
+  const { request, migration, key, observation, tracked } = evidence;
+  const checked = tracked && deriveCheckedManagement(tracked);
+  if (checked !== undefined) return checked;
+  const location = locateCluster(evidence);
+  if (location === 'unknown') return { kind: 'unknown' };
+  if (location === 'other') return { kind: 'elsewhere', ocp: observation.thirdOcps?.[key] };
+  if (location === 'none')
+    return { kind: 'unmanaged', since: migration.history.movedOutAt ?? migration.history.stall?.at };
+  return { kind: 'managed', ocps: listOcpsByLocation(request.spec, location) };
+}
+
+function listOcpsByLocation(
+  { source, target }: RequestSpec,
+  location: 'source' | 'target' | 'both',
+): string[] {
+  const targets = target === undefined ? [] : [target];
+  return { source: [source], target: targets, both: [source, ...targets] }[location];
+}
+
+function deriveCheckedManagement({ cluster, followUps, ocp }: ClusterFollowUps): Management | undefined {
+  const [followUp] = followUps;
+  if (followUp?.kind === 'managed-twice') return { kind: 'managed', ocps: followUp.ocps };
+  if (followUp?.kind === 'unmanaged') return { kind: 'unmanaged', since: cluster.leftAt };
+  if (followUp?.kind === 'location-unknown') return { kind: 'unknown' };
+  if (ocp !== undefined) return { kind: 'managed', ocps: [ocp] };
+  const { externalOcp } = cluster;
+  if (externalOcp !== undefined)
+    return { kind: 'elsewhere', ocp: externalOcp.ocp, reportedBy: externalOcp.by };
+  // A resolved cluster raises no follow-up when it leaves its OCP, but it is no longer known to be managed.
+  return Object.values(cluster.locations).includes(false) ? { kind: 'unknown' } : undefined;
+}
+
+const LOCATION_BY_OUTCOME = {
+  migrated: 'target',
+  'moved-out': 'none',
+  'rolled-back': 'source',
+  'not-migrated': 'source',
+} as const;
+
+function locateCluster({ request, migration, key, observation }: ClusterEvidence): ClusterLocation {
+  const { outcome, operation, history, knownLocations, stallReason } = migration;
+  // Nothing observes a migration after its end, so its outcome is newer than its last observation.
+  if (outcome !== undefined && outcome !== 'handed-off') return LOCATION_BY_OUTCOME[outcome];
+  const observed = observation.locations?.[key] ?? 'unknown';
+  if (observed !== 'unknown') return observed;
+  if (stallReason === 'managed-twice') return history.stall?.locations?.[key] ?? 'both';
+  if (operation.kind !== 'none' && operation.intent.cluster === key) {
+    const { kind, ocp } = operation.intent;
+    const isReleased = operation.kind === 'succeeded' || history.stall?.task?.isGone === true;
+    if (kind === 'move-out' && isReleased) return 'none';
+    if (kind === 'move-out' && stallReason === 'outcome-unknown') return 'unknown';
+    if (operation.kind === 'succeeded') return confirmLocation(request.spec, ocp, observation);
+  }
+  return confirmLocation(request.spec, knownLocations[key] ?? 'unknown', observation);
+}
+
+/** A recorded location in an OCP no longer counts once that OCP fails to confirm it. */
+function confirmLocation(
+  spec: RequestSpec,
+  location: ClusterLocation,
+  { inconclusiveOcps = [] }: MigrationObservation,
+): ClusterLocation {
+  if (location !== 'source' && location !== 'target') return location;
+  return listOcpsByLocation(spec, location).some((ocp) => inconclusiveOcps.includes(ocp))
+    ? 'unknown'
+    : location;
+}
+
+function deriveDatabaseStatus(
+  { request, migration, key, observation }: ClusterEvidence,
+  clusterSpec: ClusterSpec,
+  management: Management,
+): DatabaseStatus {
+  const { history, stallReason, outcome } = migration;
+  const state = observation.databaseStates?.[key] ?? history.statuses[key] ?? clusterSpec.status;
+  if (management.kind === 'managed') return { state };
+  // If Moveout did not move the cluster out, someone may have deleted it.
+  const wasRemoved = stallReason === 'moved-externally' || outcome === 'not-migrated';
+  if (management.kind === 'unmanaged' && history.movedOutAt === undefined && wasRemoved)
+    return { state: undefined };
+  return { state, asOf: history.movedOutAt ?? history.startedAt ?? request.requestedAt };
+}
+
+function findExternalChange({ request, migration, tracked }: ClusterEvidence): ExternalChange | undefined {
+  if (tracked === undefined) return undefined;
+  const { cluster, ocp, isUnconfirmed } = tracked;
+  const { source, target } = request.spec;
+  if (cluster.request !== request.id) {
+    // A later request counts only if it has actually moved the cluster out.
+    const hasMoved = cluster.locations[cluster.source] === false;
+    return hasMoved ? { kind: 'later-request', requestId: cluster.request } : undefined;
+  }
+  if (migration.outcome === 'migrated' && target !== undefined && cluster.locations[target] === false)
+    return { kind: 'moved-in-console' };
+  if (migration.outcome !== 'not-migrated') return undefined;
+  if (hasLeftDuring(request, cluster) && ocp !== source) return { kind: 'moved-in-console' };
+  return isUnconfirmed ? { kind: 'unconfirmed' } : undefined;
+}

@@ -1,0 +1,37 @@
+import type { TrackedCluster } from '../follow-up/cluster-record.ts';
+import type { FollowUp } from '../follow-up/follow-up.ts';
+
+/** A tracked cluster and its open follow-ups. */
+export interface ClusterFollowUps {
+  readonly cluster: TrackedCluster;
+  readonly followUps: readonly FollowUp[];
+  /** The name of the OCP that manages the cluster, if one is known to. */
+  readonly ocp?: string | undefined;
+  /** When the cluster was last observed; `undefined` if it has not been since this process started. */
+  readonly observedAt?: Date | undefined;
+  /** An OCP has since reported an unexpected location, which a second observation must confirm. */
+  readonly isUnconfirmed?: boolean;
+}
+
+/** A single follow-up, together with its cluster. */
+export interface OpenFollowUp extends Pick<ClusterFollowUps, 'cluster' | 'ocp'> {
+  readonly followUp: FollowUp;
+}
+
+const URGENCY_RANK: Readonly<Record<FollowUp['kind'], number>> = {
+  'managed-twice': 0,
+  unmanaged: 1,
+  'handoff-task-failed': 2,
+  'location-unknown': 3,
+  'backups-off': 4,
+  'shared-host': 5,
+  'backups-unknown': 6,
+  'first-backup': 7,
+};
+
+/** Lists each follow-up of these clusters, the most urgent first. */
+export function listFollowUpsByUrgency(clusters: readonly ClusterFollowUps[]): OpenFollowUp[] {
+  return clusters
+    .flatMap(({ cluster, ocp, followUps }) => followUps.map((followUp) => ({ cluster, ocp, followUp })))
+    .sort((a, b) => URGENCY_RANK[a.followUp.kind] - URGENCY_RANK[b.followUp.kind]);
+}

@@ -1,0 +1,48 @@
+/** The inputs of the status besides the request's events. The engine collects them from its caches. */
+import type { Subtask, Task } from '../cluster/task.ts';
+import type { OcpRecord } from '../follow-up/ocp-record.ts';
+import type { Failure } from '../migration/failure.ts';
+import type { ClusterLocations } from '../request/events.ts';
+import type { Calendar } from '../schedule/calendar.ts';
+import type { PastMigration } from '../schedule/estimate.ts';
+import type { ClusterFollowUps } from './follow-up-status.ts';
+
+/** What the OCPs last reported about one migration. Empty until it is observed after a restart. */
+export interface MigrationObservation {
+  readonly locations?: ClusterLocations | undefined;
+  /** The name of the OCP outside the request that manages a cluster, by cluster key. */
+  readonly thirdOcps?: Readonly<Record<string, string>> | undefined;
+  /** The last stable state of each database, by cluster key. */
+  readonly databaseStates?: Readonly<Record<string, string>> | undefined;
+  /** The OCPs that did not confirm whether they manage the clusters. */
+  readonly inconclusiveOcps?: readonly string[] | undefined;
+  /** An unexpected observation awaits confirmation. Until then, all actions are denied. */
+  readonly isUnconfirmed?: boolean | undefined;
+  readonly task?: Task | undefined;
+  /** An error that has lasted long enough to be shown, but has not stalled the migration. */
+  readonly error?:
+    | { readonly failure: Failure; readonly since: string; readonly isStorage: boolean }
+    | undefined;
+  /** The running subtask, if it has exceeded its time limit. */
+  readonly slowSubtask?: { readonly subtask: Subtask; readonly since: string } | undefined;
+}
+
+/** Everything that was observed about one request. */
+export interface RequestObservations {
+  /** By migration index. */
+  readonly migrations?: readonly MigrationObservation[];
+  /** An internal error keeps the request from being reconciled, so the observations are not being updated. */
+  readonly hasInternalError?: boolean;
+  /** All tracked clusters, not only those of this request. */
+  readonly trackedClusters?: readonly ClusterFollowUps[];
+  readonly ocpRecords?: readonly OcpRecord[];
+  /** The migrations of ended requests, the oldest first. */
+  readonly pastMigrations?: readonly PastMigration[];
+}
+
+/** The time and the settings that a status depends on. */
+export interface StatusContext {
+  readonly now: Date;
+  readonly calendar: Calendar;
+  readonly approvalTtlMs: number;
+}

@@ -1,0 +1,196 @@
+/** Problems: the reasons why a migration is not making progress, as codes with parameters. */
+import { type FailedSubtask, type Failure, isCredentialFailure } from '../migration/failure.ts';
+import type { Migration } from '../migration/history.ts';
+import { isPending, mayHaveLeftSource } from '../migration/migration.ts';
+import { MAX_START_DELAY_MS } from '../request/deadlines.ts';
+import type { OcpRole, Operation, RequestSpec } from '../request/events.ts';
+import type { MigrationObservation } from './observations.ts';
+
+/** The operation whose task or request went wrong. */
+interface OperationProblem {
+  readonly ocp: string;
+  readonly operation: Operation['kind'];
+}
+
+/** What is wrong. `ocp` is the name of the OCP where it went wrong. */
+export type ProblemCause =
+  /** A preflight check fails, or an input is missing. */
+  | { readonly code: 'preflight-failed' }
+  /** OCP rejected a request, or its precheck failed. */
+  | ({ readonly code: 'rejected' | 'credentials-rejected' | 'record-exists' } & OperationProblem)
+  | ({
+      readonly code: 'task-failed' | 'clock-skew' | 'host-check-failed';
+      readonly subtasks: readonly FailedSubtask[];
+    } & OperationProblem)
+  | ({ readonly code: 'host-offline'; readonly hosts: readonly string[] } & OperationProblem)
+  | ({ readonly code: 'task-rolled-back' | 'outcome-unknown' | 'listing-mismatch' } & OperationProblem)
+  | { readonly code: 'ocp-unreachable'; readonly ocp: string }
+  /** Slack or Moveout itself failed, so no OCP is to blame. */
+  | { readonly code: 'non-ocp-failure' }
+  /** The source still lists these hosts, or its inventory cannot be read. */
+  | { readonly code: 'hosts-not-deleted' | 'hosts-unreadable'; readonly hosts: readonly string[] }
+  | { readonly code: 'managed-twice' | 'managed-by-other-ocp' | 'moved-externally' }
+  | {
+      readonly code: 'slow-subtask';
+      readonly ocp: string;
+      readonly subtask: Pick<FailedSubtask, 'name' | 'host'>;
+    }
+  | { readonly code: 'storage-failed' | 'internal-error' };
+
+/** The code of a {@link Problem}. */
+export type ProblemCode = ProblemCause['code'];
+
+/** A problem with one migration. */
+export type Problem = ProblemCause & {
+  readonly migrationIndex: number;
+  /** `blocked`: it cannot start. `stalled`: it has started and cannot continue. `delayed`: it is neither yet. */
+  readonly state: 'blocked' | 'stalled' | 'delayed';
+  readonly since?: string | undefined;
+  /** The underlying failure, with OCP's own words. */
+  readonly failure?: Failure | undefined;
+  /** When Moveout gives up on a blocked migration. */
+  readonly retryUntil?: string | undefined;
+  /** When an operator last clicked Retry, if the migration has failed again since. */
+  readonly retriedAt?: string | undefined;
+};
+
+type Route = Pick<RequestSpec, 'source' | 'target'>;
+
+const getOcpName = ({ source, target = source }: Route, role: OcpRole) =>
+  role === 'source' ? source : target;
+
+/** Describes a migration's most recent stall, even if it is over. `undefined` if it has never stalled. */
+export function describeLastStall(
+  route: Route,
+  migration: Migration,
+  migrationIndex: number,
+): Problem | undefined {
+  const { stall, decisions, movedOutAt = '' } = migration.history;
+  if (stall === undefined) return undefined;
+  const isBlocked = !mayHaveLeftSource(migration);
+  const lastDecision = decisions.at(-1);
+  // If the cluster has moved out since, the retry has worked, and this is a different problem.
+  const isRetried = lastDecision?.action === 'retry' && movedOutAt < lastDecision.at;
+  return {
+    ...classifyStall(route, migration, stall),
+    migrationIndex,
+    state: isBlocked ? 'blocked' : 'stalled',
+    since: stall.at,
+    failure: stall.failure,
+    retryUntil: isPending(migration)
+      ? new Date(Date.parse(stall.at) + MAX_START_DELAY_MS).toISOString()
+      : undefined,
+    retriedAt: isRetried ? lastDecision.at : undefined,
+  };
+}
+
+function classifyStall(
+  route: Route,
+  migration: Migration,
+  stall: NonNullable<Migration['history']['stall']>,
+): ProblemCause {
+  const { reason, failure, task, hosts = [] } = stall;
+  const { kind, ocp: role } = getAttemptedOperation(migration, stall.ocp);
+  const attempt = { ocp: failure?.ocp ?? getOcpName(route, role), operation: kind };
+  switch (reason) {
+    case 'managed-twice':
+      return { code: reason };
+    case 'moved-externally':
+      return {
+        code: Object.values(migration.knownLocations).includes('other') ? 'managed-by-other-ocp' : reason,
+      };
+    case 'hosts-not-deleted':
+      return { code: stall.isInventoryUnreadable ? 'hosts-unreadable' : reason, hosts };
+    case 'unreachable':
+      return classifyError(failure, attempt.ocp);
+    case 'task-rolled-back':
+    case 'outcome-unknown':
+    case 'listing-mismatch':
+      return { code: reason, ...attempt };
+    case 'task-failed':
+      return classifyTaskFailure(failure, task?.subtasks ?? [], attempt);
+    case 'blocked':
+    case 'rejected':
+      if (isCredentialFailure(failure)) return { code: 'credentials-rejected', ...attempt };
+      if (failure?.kind === 'record-exists') return { code: failure.kind, ...attempt };
+      if (failure?.kind === 'clock-skew' || failure?.kind === 'host-check-failed')
+        return { code: failure.kind, subtasks: [], ...attempt };
+      return reason === 'blocked' && !mayHaveLeftSource(migration)
+        ? { code: 'preflight-failed' }
+        : { code: 'rejected', ...attempt };
+  }
+}
+
+/** Returns the operation in progress, or else the one that was attempted in the OCP with this role. */
+function getAttemptedOperation(
+  { operation, knownLocations, destination }: Migration,
+  role: OcpRole | undefined,
+): Pick<Operation, 'kind' | 'ocp'> {
+  if (operation.kind !== 'none') return operation.intent;
+  const locations = Object.values(knownLocations);
+  if (destination === 'source' && locations.includes('none')) return { kind: 'takeover', ocp: 'source' };
+  const isMovingOut = role !== 'target' && (destination === 'none' || locations.includes('source'));
+  return isMovingOut ? { kind: 'move-out', ocp: 'source' } : { kind: 'takeover', ocp: 'target' };
+}
+
+function classifyError(failure: Failure | undefined, ocp: string): ProblemCause {
+  return failure?.origin === undefined ? { code: 'ocp-unreachable', ocp } : { code: 'non-ocp-failure' };
+}
+
+function classifyTaskFailure(
+  failure: Failure | undefined,
+  subtasks: readonly FailedSubtask[],
+  attempt: OperationProblem,
+): ProblemCause {
+  const offlineHosts = subtasks.flatMap(({ host, isOffline }) =>
+    isOffline && host !== undefined ? [host] : [],
+  );
+  if (offlineHosts.length > 0) return { code: 'host-offline', hosts: [...new Set(offlineHosts)], ...attempt };
+  const kind = failure?.kind;
+  if (kind === 'record-exists') return { code: kind, ...attempt };
+  return {
+    code: kind === 'clock-skew' || kind === 'host-check-failed' ? kind : 'task-failed',
+    subtasks,
+    ...attempt,
+  };
+}
+
+/** Lists the current problems of one migration. */
+export function listMigrationProblems(
+  route: Route,
+  migration: Migration,
+  migrationIndex: number,
+  { error, slowSubtask }: MigrationObservation,
+): Problem[] {
+  if (migration.outcome !== undefined) return [];
+  if (migration.stallReason !== undefined) {
+    const stall = describeLastStall(route, migration, migrationIndex);
+    return stall === undefined ? [] : [stall];
+  }
+  const ocp = getOcpName(route, getAttemptedOperation(migration, undefined).ocp);
+  const delayed = { migrationIndex, state: 'delayed' } as const;
+  const problems: Problem[] = [];
+  if (error !== undefined) {
+    const { failure, since, isStorage } = error;
+    const cause = isStorage
+      ? ({ code: 'storage-failed' } as const)
+      : classifyError(failure, failure.ocp ?? ocp);
+    problems.push({ ...cause, ...delayed, since, failure });
+  }
+  if (slowSubtask !== undefined) {
+    const { subtask, since } = slowSubtask;
+    problems.push({
+      code: 'slow-subtask',
+      ocp,
+      subtask: { name: subtask.name, host: subtask.host },
+      ...delayed,
+      since,
+    });
+  }
+  return problems;
+}
+
+/** Whether a problem is an outage that is too recent to mention anyone, or to fail the health check. */
+export function isBriefOutage({ state, code }: Problem): boolean {
+  return state === 'delayed' && (code === 'ocp-unreachable' || code === 'non-ocp-failure');
+}

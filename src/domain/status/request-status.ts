@@ -1,0 +1,283 @@
+import { type ActionKind, getAvailableActions } from '../actions/available-actions.ts';
+import { createVersionToken } from '../actions/decision.ts';
+import { findOcpRecord } from '../follow-up/ocp-record.ts';
+import { hasSucceeded, isPending } from '../migration/migration.ts';
+import { isCanaryPending } from '../request/canary.ts';
+import { getApprovalDeadline } from '../request/deadlines.ts';
+import {
+  countMissingApprovals,
+  findActiveMigrationIndex,
+  hasEnded,
+  type MigrationRequest,
+} from '../request/request.ts';
+import { selectNextMigration } from '../request/sequencing.ts';
+import { estimateSchedule, getMedianDurationMs, listPastMigrations } from '../schedule/estimate.ts';
+import { getNextStartTime } from '../schedule/start-time.ts';
+import { listClusterStatuses } from './cluster-status.ts';
+import { listFollowUpsByUrgency } from './follow-up-status.ts';
+import type { RequestObservations, StatusContext } from './observations.ts';
+import { listMigrationProblems, type Problem, type ProblemCode } from './problem.ts';
+import {
+  type ClusterStatus,
+  type Estimate,
+  isManagedTwice,
+  isUnmanaged,
+  listMigrationClusters,
+  type Pause,
+  type RequestPhase,
+  type RequestStatus,
+  type Severity,
+} from './status.ts';
+
+/** Derives where a request stands. Every view, the health check and the metrics use this one result. */
+export function deriveRequestStatus(
+  request: MigrationRequest,
+  observations: RequestObservations,
+  context: StatusContext,
+): RequestStatus {
+  const { id, spec, migrations, requestedAt, endedAt, approvals, closed } = request;
+  const clusters = listClusterStatuses(request, observations);
+  const problems = listProblems(request, observations, clusters);
+  const startsAt = findFutureStart(request, context);
+  const phase = deriveRequestPhase(request, clusters, startsAt);
+  const ownClusters = observations.trackedClusters?.filter(({ cluster }) => cluster.request === id) ?? [];
+  const followUps = listFollowUpsByUrgency(ownClusters);
+  const pause = derivePause(request);
+  const activeMigrationIndex = findActiveMigrationIndex(request);
+  const actions = getAvailableActions(
+    request,
+    observations.migrations?.[activeMigrationIndex ?? -1]?.locations,
+  );
+  const isUnconfirmed = observations.migrations?.some((observation) => observation.isUnconfirmed) === true;
+  return {
+    id,
+    phase,
+    severity: deriveSeverity({ phase, clusters, problems, followUps, endedAt }),
+    source: spec.source,
+    target: spec.target,
+    requestedAt,
+    approvedBy: approvals.map(({ user }) => user),
+    approval: phase === 'awaiting-approval' ? deriveApproval(request, context) : undefined,
+    startsAt,
+    startedAt: migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0],
+    endedAt,
+    attentionSince: findAttentionStart(phase, pause, problems),
+    pause,
+    isCanaryPending: isCanaryPending(request) && migrations.length > 1,
+    closed: closed && { outcome: closed.outcome, by: closed.by, reason: closed.reason },
+    progress: {
+      done: clusters.filter((cluster) => isAtDestination(cluster, spec)).length,
+      total: clusters.length,
+    },
+    estimate: deriveEstimate(request, observations, context, problems),
+    activeMigrationIndex,
+    hasTask: migrations.some(({ history }) => history.task !== undefined),
+    clusters,
+    problems,
+    clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
+    followUps,
+    actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
+    recommendedAction: isUnconfirmed ? undefined : recommendAction(actions, problems, pause),
+  };
+}
+
+/** Whether a cluster reached its approved destination. One that was handed off must have been seen there. */
+export function isAtDestination(
+  { phase, management, externalChange }: ClusterStatus,
+  { target }: { readonly target?: string | undefined },
+): boolean {
+  if (phase === 'migrated' || phase === 'moved-out') return true;
+  if (phase !== 'handed-off' || management.kind !== 'managed' || externalChange !== undefined) return false;
+  return management.ocps.every((ocp) => ocp === target);
+}
+
+function deriveRequestPhase(
+  request: MigrationRequest,
+  clusters: readonly ClusterStatus[],
+  startsAt: string | undefined,
+): RequestPhase {
+  if (hasEnded(request)) return deriveFinalPhase(request, clusters);
+  const next = selectNextMigration(request);
+  if (next === 'approval') return 'awaiting-approval';
+  if (next === 'operator') return 'needs-attention';
+  if (next === 'resume') return 'paused';
+  return startsAt === undefined ? 'running' : 'scheduled';
+}
+
+function deriveFinalPhase(
+  { spec, closed }: MigrationRequest,
+  clusters: readonly ClusterStatus[],
+): RequestPhase {
+  if (clusters.every((cluster) => isAtDestination(cluster, spec))) return 'completed';
+  if (clusters.every(({ phase }) => phase === 'not-migrated')) return closed?.outcome ?? 'incomplete';
+  return clusters.every(({ phase }) => phase === 'not-migrated' || phase === 'rolled-back')
+    ? 'rolled-back'
+    : 'incomplete';
+}
+
+const SEVERITY_RANK: Readonly<Record<Severity, number>> = { critical: 0, error: 1, warning: 2, none: 3 };
+
+/** Returns how urgent a problem is, given who manages the clusters of its migration. */
+export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus, 'clusters'>): Severity {
+  const clusters = listMigrationClusters(status, problem.migrationIndex);
+  // OCP is still working, so these are the normal unmanaged minutes, although more of them.
+  if (problem.code === 'slow-subtask') return 'warning';
+  if (
+    problem.code === 'managed-twice' ||
+    clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster))
+  )
+    return 'critical';
+  const isSelfHealing =
+    problem.state === 'delayed' && !['storage-failed', 'internal-error'].includes(problem.code);
+  return isSelfHealing ? 'warning' : 'error';
+}
+
+function listProblems(
+  request: MigrationRequest,
+  { migrations = [], hasInternalError }: RequestObservations,
+  clusters: readonly ClusterStatus[],
+): Problem[] {
+  const problems = request.migrations.flatMap((migration, index) =>
+    // After an internal error, the timers behind the delays are no longer updated.
+    listMigrationProblems(request.spec, migration, index, (!hasInternalError && migrations[index]) || {}),
+  );
+  if (hasInternalError)
+    problems.push({
+      code: 'internal-error',
+      state: 'delayed',
+      migrationIndex: findActiveMigrationIndex(request) ?? 0,
+    });
+  // At the same severity, a stall comes first, because it holds up the whole request.
+  const rank = (problem: Problem) =>
+    2 * SEVERITY_RANK[getProblemSeverity(problem, { clusters })] + Number(problem.state !== 'stalled');
+  return problems.sort((a, b) => rank(a) - rank(b));
+}
+
+/**
+ * Returns the problem that a request's headline is about.
+ * A blocked migration is that problem only if nothing else in the request can proceed.
+ */
+export function findMainProblem({
+  phase,
+  problems,
+}: Pick<RequestStatus, 'phase' | 'problems'>): Problem | undefined {
+  return (
+    problems.find(({ state }) => state !== 'blocked') ??
+    (phase === 'needs-attention' ? problems[0] : undefined)
+  );
+}
+
+function deriveSeverity(
+  status: Pick<RequestStatus, 'phase' | 'clusters' | 'problems' | 'followUps' | 'endedAt'>,
+): Severity {
+  const { phase, problems, followUps, endedAt } = status;
+  if (followUps.some(({ followUp }) => followUp.kind === 'managed-twice')) return 'critical';
+  const mainProblem = findMainProblem(status);
+  if (mainProblem !== undefined) return getProblemSeverity(mainProblem, status);
+  const hasWarning =
+    problems.length > 0 || phase === 'incomplete' || (endedAt !== undefined && followUps.length > 0);
+  return hasWarning ? 'warning' : 'none';
+}
+
+function deriveApproval(
+  request: MigrationRequest,
+  { approvalTtlMs }: StatusContext,
+): RequestStatus['approval'] {
+  const deadline = getApprovalDeadline(new Date(request.requestedAt), request.spec.start, approvalTtlMs);
+  return { missing: countMissingApprovals(request), expiresAt: deadline.toISOString() };
+}
+
+/** For a request that awaits approval or is paused, this assumes that it is approved or resumed now. */
+function findFutureStart(request: MigrationRequest, context: StatusContext): string | undefined {
+  if (hasEnded(request) || findActiveMigrationIndex(request) !== undefined) return undefined;
+  const { now } = context;
+  const at = now.toISOString();
+  const approvals = request.isApproved ? request.approvals : [{ user: request.spec.requester, at }];
+  const since = request.isApproved && !request.isPaused ? request.since : at;
+  const start = getNextStartTime({ spec: request.spec, approvals, since }, now, context);
+  return start !== 'never' && start > now ? start.toISOString() : undefined;
+}
+
+function derivePause(request: MigrationRequest): Pause | undefined {
+  const { paused, migrations } = request;
+  if (paused === undefined || hasEnded(request)) return undefined;
+  const { at: since, by, migration: migrationIndex, downSince } = paused;
+  if (migrationIndex === undefined)
+    return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
+  const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});
+  return { reason: isCanary ? 'canary' : 'after-failure', since, migrationIndex };
+}
+
+function findAttentionStart(
+  phase: RequestPhase,
+  pause: Pause | undefined,
+  problems: readonly Problem[],
+): string | undefined {
+  if (phase === 'paused')
+    return pause?.reason === 'downtime' || pause?.reason === 'after-failure' ? pause.since : undefined;
+  if (phase !== 'needs-attention') return undefined;
+  const stall = problems.find(({ state }) => state === 'stalled');
+  return (stall ?? problems.findLast(({ state }) => state === 'blocked'))?.since;
+}
+
+function deriveEstimate(
+  request: MigrationRequest,
+  { pastMigrations = [] }: RequestObservations,
+  context: StatusContext,
+  problems: readonly Problem[],
+): Estimate | undefined {
+  const medianMs = getMedianDurationMs(request.spec, [...pastMigrations, ...listPastMigrations(request)]);
+  const schedule =
+    medianMs === undefined ? undefined : estimateSchedule(request, medianMs, context.now, context);
+  if (schedule === undefined) return undefined;
+  const isRollingBack = request.migrations.some(
+    ({ outcome, destination }) => !outcome && destination === 'source',
+  );
+  return {
+    endsAt: schedule.end.toISOString(),
+    durationMs: schedule.ms,
+    nights: schedule.nights.map(({ begin, clusters }) => ({ startsAt: begin.toISOString(), clusters })),
+    isLowerBound: request.isPaused || isCanaryPending(request) || isRollingBack || problems.length > 0,
+  };
+}
+
+function findClockCheckRisk(
+  { spec, migrations }: MigrationRequest,
+  { ocpRecords = [] }: RequestObservations,
+  status: Pick<RequestStatus, 'clusters' | 'problems'>,
+): RequestStatus['clockCheckRisk'] {
+  const failedFor = findOcpRecord(ocpRecords, spec.target)?.clockCheckFailedFor;
+  const nextIndex = migrations.findIndex(
+    (migration) => isPending(migration) && migration.clusterSpecs.some(({ addsHosts }) => addsHosts),
+  );
+  const [next] = listMigrationClusters(status, nextIndex);
+  const isCurrentProblem = status.problems.some(({ code }) => code === 'clock-skew');
+  return failedFor === undefined || next === undefined || isCurrentProblem
+    ? undefined
+    : { failedFor, next: next.label };
+}
+
+/** What to click for each stall, in order of preference. Other stalls end automatically, or need an override. */
+const REMEDIES: Partial<Record<ProblemCode, readonly ActionKind[]>> = {
+  rejected: ['retry'],
+  'credentials-rejected': ['retry'],
+  'record-exists': ['roll-forward', 'retry'],
+  'task-failed': ['retry'],
+  'clock-skew': ['retry'],
+  'host-check-failed': ['retry'],
+  'host-offline': ['retry'],
+  'task-rolled-back': ['retry'],
+};
+
+function recommendAction(
+  available: readonly ActionKind[],
+  problems: readonly Problem[],
+  pause: Pause | undefined,
+): ActionKind | undefined {
+  const stall = problems.find(({ state }) => state === 'stalled');
+  // After downtime, only a user can tell whether the request is still wanted.
+  if (stall === undefined && pause?.reason === 'downtime') return undefined;
+  const candidates =
+    stall === undefined ? (['approve', 'resume', 'retry-blocked'] as const) : REMEDIES[stall.code];
+  return candidates?.find((kind) => available.includes(kind));
+}

@@ -1,0 +1,193 @@
+/** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
+import type { ActionKind } from '../actions/available-actions.ts';
+import type { Failure } from '../migration/failure.ts';
+import type { OpenFollowUp } from './follow-up-status.ts';
+import type { Problem } from './problem.ts';
+
+/** The phases of a request that has not ended. */
+export const OPEN_PHASES = [
+  'awaiting-approval',
+  'scheduled',
+  'running',
+  'needs-attention',
+  'paused',
+] as const;
+
+/** Where a request stands. */
+export type RequestPhase =
+  | (typeof OPEN_PHASES)[number]
+  /** Every cluster reached its approved destination. */
+  | 'completed'
+  /** It ended with a cluster that was not migrated or was handed off, and none of the other phases applies. */
+  | 'incomplete'
+  /** A migration was rolled back, and no cluster reached its destination. */
+  | 'rolled-back'
+  /** These three apply only if the request was closed before any cluster had left the source. */
+  | 'rejected'
+  | 'canceled'
+  | 'expired';
+
+/** How urgent a request or problem is. */
+export type Severity =
+  /** A migration has left a cluster unmanaged, or two OCPs manage it. */
+  | 'critical'
+  /** A migration needs attention, and its cluster is not known to be unmanaged. */
+  | 'error'
+  /** Moveout is still retrying, or follow-ups are open. */
+  | 'warning'
+  | 'none';
+
+/** What the request is doing, or has done, with one cluster. */
+export type ClusterPhase =
+  | 'queued'
+  | 'blocked'
+  | 'moving-out'
+  | 'taking-over'
+  | 'rolling-back'
+  | 'stalled'
+  | 'migrated'
+  | 'moved-out'
+  | 'rolled-back'
+  | 'not-migrated'
+  | 'handed-off';
+
+/** Who monitors and backs up a cluster, according to the latest evidence. */
+export type Management =
+  /** Two names mean a conflict. */
+  | { readonly kind: 'managed'; readonly ocps: readonly string[] }
+  /** An OCP outside the request. `reportedBy` is set if a user said so, and Moveout cannot check it. */
+  | { readonly kind: 'elsewhere'; readonly ocp?: string | undefined; readonly reportedBy?: string }
+  | { readonly kind: 'unmanaged'; readonly since?: string | undefined }
+  | { readonly kind: 'unknown' };
+
+/** The state of a database, such as `RUNNING`, as an OCP last reported it. */
+export interface DatabaseStatus {
+  /** `undefined` if someone removed the cluster in a console, so that the last report may be wrong. */
+  readonly state: string | undefined;
+  /** The time of that report. Set only if no OCP can see the cluster now. */
+  readonly asOf?: string | undefined;
+}
+
+/** The status of one cluster of a request. */
+export interface ClusterStatus {
+  /** `name:obClusterId` */
+  readonly key: string;
+  /** What users call it: the bare name if that is unique among several clusters, and otherwise the key. */
+  readonly label: string;
+  readonly migrationIndex: number;
+  readonly phase: ClusterPhase;
+  readonly database: DatabaseStatus;
+  readonly management: Management;
+  readonly startedAt?: string | undefined;
+  /** When the first cluster of its migration left the source. */
+  readonly movedOutAt?: string | undefined;
+  readonly endedAt?: string | undefined;
+  /** The user who handed it off. */
+  readonly handedOffBy?: string | undefined;
+  /** Why Moveout gave it up, if it did. */
+  readonly reason?: Failure | undefined;
+  /** The last problem of a migration that was rolled back, handed off or given up. */
+  readonly lastProblem?: Problem | undefined;
+  /** What happened to it outside this request. That never changes `phase`. */
+  readonly externalChange?: ExternalChange | undefined;
+}
+
+/** A move of a cluster that its request did not make. */
+export type ExternalChange =
+  | { readonly kind: 'later-request'; readonly requestId: string }
+  | { readonly kind: 'moved-in-console' }
+  /** An OCP has just reported an unexpected location, which a second observation must confirm. */
+  | { readonly kind: 'unconfirmed' };
+
+/** Why the queued migrations of a request wait for Resume. */
+export type Pause = { readonly since: string } & (
+  | { readonly reason: 'operator'; readonly by: string }
+  /** The migration at `migrationIndex` was the canary, or was rolled back or handed off. */
+  | { readonly reason: 'canary' | 'after-failure'; readonly migrationIndex: number }
+  | { readonly reason: 'downtime'; readonly downSince?: string | undefined }
+);
+
+/** When the remaining migrations are expected to run, going by earlier ones between the same OCPs. */
+export interface Estimate {
+  readonly endsAt: string;
+  readonly durationMs: number;
+  /** Each stretch of permitted hours, and how many clusters are migrated in it. */
+  readonly nights: readonly { readonly startsAt: string; readonly clusters: number }[];
+  /** The request is waiting for something, so `endsAt` is only the earliest possible end. */
+  readonly isLowerBound: boolean;
+}
+
+/** Where a request stands now, derived from its events and the latest observations. */
+export interface RequestStatus {
+  readonly id: string;
+  readonly phase: RequestPhase;
+  readonly severity: Severity;
+  readonly source: string;
+  readonly target?: string | undefined;
+  readonly requestedAt: string;
+  readonly approvedBy: readonly string[];
+  /** Set while the request awaits approval. */
+  readonly approval?: { readonly missing: number; readonly expiresAt: string } | undefined;
+  /** When the next migration starts, if that is in the future. */
+  readonly startsAt?: string | undefined;
+  readonly startedAt?: string | undefined;
+  readonly endedAt?: string | undefined;
+  /** Since when the request has been waiting for an operator who did not pause it. Alerts count from here. */
+  readonly attentionSince?: string | undefined;
+  readonly pause?: Pause | undefined;
+  /** Whether the request will pause after its first migration. */
+  readonly isCanaryPending: boolean;
+  /** Set once it was rejected or canceled, or has expired. `reason` is what the user typed. */
+  readonly closed?:
+    | {
+        readonly outcome: 'rejected' | 'canceled' | 'expired';
+        readonly by: string;
+        readonly reason?: string | undefined;
+      }
+    | undefined;
+  /** In clusters. `done` counts those that reached their approved destination. */
+  readonly progress: { readonly done: number; readonly total: number };
+  readonly estimate?: Estimate | undefined;
+  /** The migration that has left the source and has not ended. */
+  readonly activeMigrationIndex?: number | undefined;
+  /** Whether an OCP has started a task for this request. */
+  readonly hasTask: boolean;
+  /** In the order of their migrations. Within a migration, the primary comes first. */
+  readonly clusters: readonly ClusterStatus[];
+  /** The most urgent first. */
+  readonly problems: readonly Problem[];
+  /** The target's clock check failed for `failedFor`, and will probably fail for the cluster `next` too. */
+  readonly clockCheckRisk?: { readonly failedFor: string; readonly next: string } | undefined;
+  /** The most urgent first. */
+  readonly followUps: readonly OpenFollowUp[];
+  /** The decisions that the request accepts now, each with the version token that its button carries. */
+  readonly actions: readonly { readonly kind: ActionKind; readonly versionToken: string }[];
+  /** One of `actions`. It is never one that overrides a check. */
+  readonly recommendedAction?: ActionKind | undefined;
+}
+
+/** Lists the clusters of one migration, the primary first. Empty if `migrationIndex` is `undefined`. */
+export function listMigrationClusters(
+  { clusters }: Pick<RequestStatus, 'clusters'>,
+  migrationIndex: number | undefined,
+): readonly ClusterStatus[] {
+  return clusters.filter((cluster) => cluster.migrationIndex === migrationIndex);
+}
+
+/** Lists the clusters that are in any of these phases. */
+export function listClustersInPhase(
+  { clusters }: Pick<RequestStatus, 'clusters'>,
+  ...phases: readonly ClusterPhase[]
+): readonly ClusterStatus[] {
+  return clusters.filter(({ phase }) => phases.includes(phase));
+}
+
+/** Whether no OCP manages the cluster. */
+export function isUnmanaged({ management }: Pick<ClusterStatus, 'management'>): boolean {
+  return management.kind === 'unmanaged';
+}
+
+/** Whether two OCPs manage the cluster. */
+export function isManagedTwice({ management }: Pick<ClusterStatus, 'management'>): boolean {
+  return management.kind === 'managed' && management.ocps.length > 1;
+}

@@ -1,0 +1,94 @@
+/** Collects the engine's cached observations and derives a request's status from them. It calls no OCP. */
+import type { MigrationRequest } from '../domain/request/request.ts';
+import type { MigrationObservation, RequestObservations } from '../domain/status/observations.ts';
+import { deriveRequestStatus } from '../domain/status/request-status.ts';
+import type { RequestStatus } from '../domain/status/status.ts';
+import type { EngineContext } from './context.ts';
+import { listClusterFollowUps } from './follow-up/follow-up-checker.ts';
+import { findCurrentSubtask } from './migration/warnings.ts';
+import type { RuntimeState } from './runtime-state.ts';
+import { type Clocks, hasElapsed } from './time.ts';
+
+type TimerDependencies = Clocks & Pick<EngineContext, 'timeouts'>;
+
+/** The parts of the engine that a status is derived from. */
+export type StatusSources = TimerDependencies &
+  Pick<
+    EngineContext,
+    | 'runtimeStates'
+    | 'internalErrors'
+    | 'trackedClusters'
+    | 'followUpCache'
+    | 'ocpRecords'
+    | 'durationHistory'
+    | 'schedulePolicy'
+  >;
+
+/** Returns the current status of a request. */
+export function getRequestStatus(engine: StatusSources, request: MigrationRequest): RequestStatus {
+  const { calendar, approvalTtlMs } = engine.schedulePolicy;
+  const context = { now: engine.clock.now(), calendar, approvalTtlMs };
+  return deriveRequestStatus(request, collectObservations(engine, request), context);
+}
+
+/** Returns what was last observed about a request. */
+export function collectObservations(
+  engine: StatusSources,
+  { id }: Pick<MigrationRequest, 'id'>,
+): RequestObservations {
+  return {
+    migrations: engine.runtimeStates.list(id).map((runtime) => toObservation(engine, runtime)),
+    hasInternalError: engine.internalErrors.isBlocking(id),
+    trackedClusters: listClusterFollowUps(engine),
+    ocpRecords: engine.ocpRecords.list(),
+    pastMigrations: engine.durationHistory.list(),
+  };
+}
+
+function toObservation(engine: TimerDependencies, runtime: RuntimeState): MigrationObservation {
+  const { locations, thirdOcps, clusterSummaries = {}, inconclusiveOcps, unconfirmed, task } = runtime;
+  return {
+    locations,
+    thirdOcps,
+    databaseStates: Object.fromEntries(
+      Object.entries(clusterSummaries).map(([key, { status }]) => [key, status]),
+    ),
+    inconclusiveOcps,
+    isUnconfirmed: unconfirmed !== undefined,
+    task,
+    error: findLastingError(engine, runtime),
+    slowSubtask: findSlowSubtask(engine, runtime),
+  };
+}
+
+function findLastingError(
+  engine: TimerDependencies,
+  { transientError, unconfirmed }: RuntimeState,
+): MigrationObservation['error'] {
+  if (transientError === undefined) return undefined;
+  const { since, failure, isStorageFailure: isStorage = false } = transientError;
+  // An unexpected observation must be confirmed before users are warned.
+  if (!isStorage && unconfirmed !== undefined) return undefined;
+  const { stallAfterMs, warnAfterMs } = engine.timeouts;
+  if (!hasElapsed(engine, since, isStorage ? stallAfterMs : warnAfterMs)) return undefined;
+  return { failure, since: toWallClock(engine, since), isStorage };
+}
+
+/** Applies to subtasks for which OCP reports no time limit. */
+const DEFAULT_SUBTASK_TIMEOUT_SECONDS = 1_800;
+
+function findSlowSubtask(
+  engine: TimerDependencies,
+  { task, runningSubtask }: RuntimeState,
+): MigrationObservation['slowSubtask'] {
+  const subtask = findCurrentSubtask(task);
+  if (subtask === undefined || runningSubtask === undefined) return undefined;
+  const timeoutMs = (subtask.timeoutSeconds ?? DEFAULT_SUBTASK_TIMEOUT_SECONDS) * 1_000;
+  if (!hasElapsed(engine, runningSubtask.since, timeoutMs)) return undefined;
+  return { subtask, since: toWallClock(engine, runningSubtask.since) };
+}
+
+function toWallClock({ clock, monotonicClock }: Clocks, monotonicTime: Date): string {
+  const ageMs = monotonicClock.now().getTime() - monotonicTime.getTime();
+  return new Date(clock.now().getTime() - ageMs).toISOString();
+}
