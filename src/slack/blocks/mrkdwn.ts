@@ -33,6 +33,11 @@ export function formatCode(text: string, limit = 80): string {
   return `\`${escapeEntities(truncate(line, limit) || '(no name)')}\``;
 }
 
+/** Formats an external name without markup, for notification text. */
+export function formatPlainName(name: string): string {
+  return escapeEntities(truncate(toSingleLine(name), 80));
+}
+
 function escapeEntities(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -18,13 +18,13 @@ import { formatTime } from '../messages/time.ts';
 import { type ModalHeader, openModal, renderConfirmationModal } from '../modals/lifecycle.ts';
 import { getTextValue, type ViewState } from '../modals/view-state.ts';
 import {
+  type CheckedFollowUp,
   flattenFollowUps,
   formatFirstBackups,
   formatFollowUpRows,
   formatManagedElsewhere,
   formatPreviousStrategy,
   formatWithTenant,
-  type OpenFollowUp,
 } from './messages.ts';
 
 const MANAGED_ELSEWHERE_LABEL = 'Another OCP Has It';
@@ -81,7 +81,7 @@ export function renderFollowUps(
   ];
 }
 
-function renderFollowUpButton({ cluster, followUp }: OpenFollowUp) {
+function renderFollowUpButton({ cluster, followUp }: CheckedFollowUp) {
   if (followUp.kind === 'unmanaged')
     return buildButton(MANAGED_ELSEWHERE_LABEL, DISMISS_ACTION_ID, cluster.id);
   if (!('strategy' in followUp)) return undefined;

@@ -6,7 +6,7 @@ import type { TrackedCluster, TrackedStrategy } from '../../domain/follow-up/clu
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import type { ClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import {
   formatClusterKey,
@@ -37,10 +37,10 @@ const FOLLOW_UP_TEXTS: Readonly<
 };
 
 /** A single follow-up, together with its cluster. */
-export type OpenFollowUp = ClusterFollowUps & { readonly followUp: FollowUp };
+export type CheckedFollowUp = ClusterFollowUps & { readonly followUp: FollowUp };
 
 /** Returns one entry for each follow-up of each cluster. */
-export function flattenFollowUps(clusters: readonly ClusterFollowUps[]): readonly OpenFollowUp[] {
+export function flattenFollowUps(clusters: readonly ClusterFollowUps[]): readonly CheckedFollowUp[] {
   return clusters.flatMap((checked) => checked.followUps.map((followUp) => ({ ...checked, followUp })));
 }
 
@@ -57,7 +57,7 @@ export function listOpenFollowUps(
   request: MigrationRequest,
   context: RenderContext,
   migration?: Migration,
-): readonly OpenFollowUp[] {
+): readonly CheckedFollowUp[] {
   const matches = ({ cluster }: ClusterFollowUps) =>
     migration === undefined || migration.clusters.includes(getClusterKey(cluster));
   return flattenFollowUps(listRequestClusters(request, context).filter(matches));
@@ -66,7 +66,7 @@ export function listOpenFollowUps(
 /** Formats one line for all follow-ups of a kind, naming at most `maxNames` clusters. */
 function formatFollowUpKind(
   kind: UrgentFollowUpKind,
-  items: readonly OpenFollowUp[],
+  items: readonly CheckedFollowUp[],
   scope: NamingScope,
   context: RenderContext,
   maxNames: number,
@@ -95,7 +95,7 @@ function formatFollowUpKind(
   return [FOLLOW_UP_TEXTS[kind](shownNames, ocpNames, `${ocpNames}, Backup & Recovery${tenantPath}`)];
 }
 
-function formatFollowUpOcps(items: readonly OpenFollowUp[]): string {
+function formatFollowUpOcps(items: readonly CheckedFollowUp[]): string {
   const ocps = items.flatMap(({ cluster, ocp, followUp }) => {
     if (followUp.kind === 'shared-host') return cluster.source;
     return followUp.kind === 'managed-twice' ? followUp.ocps : (ocp ?? []);
@@ -103,11 +103,11 @@ function formatFollowUpOcps(items: readonly OpenFollowUp[]): string {
   return [...new Set(ocps)].map(formatOcpName).join(' and ') || 'each OCP';
 }
 
-const filterFirstBackups = (items: readonly OpenFollowUp[]) =>
+const filterFirstBackups = (items: readonly CheckedFollowUp[]) =>
   items.filter(({ followUp }) => followUp.kind === 'first-backup');
 
 /** Formats the instruction to start a first backup, with a line for each tenant that needs one. */
-export function formatFirstBackups(items: readonly OpenFollowUp[], scope: NamingScope): string[] {
+export function formatFirstBackups(items: readonly CheckedFollowUp[], scope: NamingScope): string[] {
   const matching = filterFirstBackups(items);
   if (matching.length === 0) return [];
   const tenantText = matching.length === 1 ? 'this tenant' : `each of these ${matching.length} tenants`;
@@ -160,7 +160,7 @@ export function formatFollowUpDetails(request: MigrationRequest, context: Render
 
 /** Formats one row per follow-up, except for first backups. */
 export function formatFollowUpRows(
-  items: readonly OpenFollowUp[],
+  items: readonly CheckedFollowUp[],
   scope: NamingScope,
   context: RenderContext,
 ) {

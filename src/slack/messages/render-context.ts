@@ -1,8 +1,9 @@
 import type { OcpRecord } from '../../domain/follow-up/ocp-record.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { PastMigration } from '../../domain/schedule/estimate.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { EngineCaches, EngineContext, SchedulePolicy } from '../../engine/context.ts';
-import { type ClusterFollowUps, listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
+import { listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
 import { deriveWarnings, type MigrationWarning } from '../../engine/migration/warnings.ts';
 import type { RuntimeState } from '../../engine/runtime-state.ts';
 import type { Clocks } from '../../engine/time.ts';

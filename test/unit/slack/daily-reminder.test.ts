@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import { deriveFollowUps, type FollowUp } from '../../../src/domain/follow-up/follow-up.ts';
-import type { ClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
+import type { ClusterFollowUps } from '../../../src/domain/status/follow-up-status.ts';
 import { getDailyReminder } from '../../../src/slack/follow-up/daily-reminder.ts';
 import {
   ADA,

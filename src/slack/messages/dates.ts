@@ -1,0 +1,47 @@
+/** Formats times and durations. A time always carries its zone, because readers may live in another one. */
+import { DateTime } from 'luxon';
+import prettyMilliseconds from 'pretty-ms';
+import type { ViewContext } from './view-context.ts';
+
+const formatInZone = (time: DateTime, format: string) =>
+  `${time.toFormat(format)} UTC${time.offset === 0 ? '' : time.toFormat('Z')}`;
+
+const toDateTime = (date: Date | string, zone: string) =>
+  DateTime.fromJSDate(new Date(date), { zone }).setLocale('en-US');
+
+/** Formats a time: `21:14 UTC` today, `Thursday 01:20 UTC+8` within six days, and otherwise with its date. */
+export function formatTime(date: Date | string, { now, timezone }: ViewContext): string {
+  const time = toDateTime(date, timezone);
+  const daysAway = Math.abs(time.startOf('day').diff(toDateTime(now, timezone).startOf('day'), 'days').days);
+  if (daysAway === 0) return formatInZone(time, 'HH:mm');
+  return formatInZone(time, daysAway > 6 ? 'cccc, MMMM d, HH:mm' : 'cccc HH:mm');
+}
+
+/** Formats a time with its full date, for text that is read much later: `2026-11-02 21:14 UTC`. */
+export function formatFullTime(date: Date | string, { timezone }: Pick<ViewContext, 'timezone'>): string {
+  return formatInZone(toDateTime(date, timezone), 'yyyy-MM-dd HH:mm');
+}
+
+/** Formats the time between two moments in at most two units, such as `3m 20s`. The minimum is `1s`. */
+export function formatElapsed(from: Date | string, to: Date | string): string {
+  const elapsedMs = new Date(to).getTime() - new Date(from).getTime();
+  return prettyMilliseconds(Math.max(1_000, elapsedMs), { unitCount: 2, secondsDecimalDigits: 0 });
+}
+
+/** Estimates are rounded up to this step, so that a card is not edited every minute. */
+const ESTIMATE_STEP_MS = 5 * 60_000;
+
+const roundUp = (ms: number) => Math.ceil(ms / ESTIMATE_STEP_MS) * ESTIMATE_STEP_MS;
+
+/** Formats an estimated time, rounded up to five minutes. */
+export function formatEstimatedTime(date: Date | string, context: ViewContext): string {
+  return formatTime(new Date(roundUp(new Date(date).getTime())), context);
+}
+
+/** Formats an estimated duration, such as `25 minutes` or `10 hours`. */
+export function formatEstimatedDuration(durationMs: number): string {
+  const hours = Math.round(durationMs / 3_600_000);
+  return hours < 2
+    ? prettyMilliseconds(roundUp(Math.max(1, durationMs)), { verbose: true })
+    : `${hours} hours`;
+}

@@ -1,0 +1,129 @@
+/** The headline of a request. It states the impact, and works alone as a notification. */
+import type { Problem } from '../../domain/status/problem.ts';
+import { findMainProblem } from '../../domain/status/request-status.ts';
+import {
+  type ClusterStatus,
+  isManagedTwice,
+  isUnmanaged,
+  listClustersInPhase,
+  listMigrationClusters,
+} from '../../domain/status/status.ts';
+import { formatCode, formatMention, formatPlainName } from '../blocks/mrkdwn.ts';
+import { formatTime } from './dates.ts';
+import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
+import type { RequestView } from './view-context.ts';
+
+/** Names a few clusters, or counts them if there are more. */
+type ClusterNamer = (clusters: readonly ClusterStatus[]) => string;
+
+const MAX_HEADLINE_NAMES = 2;
+
+/**
+ * Formats a request's headline, without its icon.
+ *
+ * @param style `plain` leaves out all markup, for notification text.
+ */
+export function formatHeadline(view: RequestView, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
+  const formatName = style === 'mrkdwn' ? formatCode : formatPlainName;
+  const name: ClusterNamer = (clusters) =>
+    clusters.length > MAX_HEADLINE_NAMES
+      ? formatCount(clusters.length, 'cluster')
+      : joinItems(clusters.map(({ label }) => formatName(label)));
+  const { status } = view;
+  const managedTwice = status.clusters.filter(isManagedTwice);
+  if (managedTwice.length > 0 && status.severity === 'critical')
+    return formatManagedTwice(managedTwice, name);
+  const problem = findMainProblem(status);
+  if (problem !== undefined) return formatProblemHeadline(problem, view, name);
+  return status.endedAt === undefined ? formatOpenHeadline(view, name) : formatFinalHeadline(view, name);
+}
+
+function formatManagedTwice(clusters: readonly ClusterStatus[], name: ClusterNamer): string {
+  const ocps = new Set(
+    clusters.flatMap(({ management }) => (management.kind === 'managed' ? management.ocps : [])),
+  );
+  return `${name(clusters)} ${selectPlural(clusters.length, 'is', 'are')} managed by both ${formatOcps([...ocps])}`;
+}
+
+function formatProblemHeadline(problem: Problem, view: RequestView, name: ClusterNamer): string {
+  const { status } = view;
+  const clusters = listMigrationClusters(status, problem.migrationIndex);
+  if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
+  const unmanaged = clusters.filter(isUnmanaged);
+  const management = unmanaged[0]?.management;
+  if (management?.kind === 'unmanaged') {
+    const since = management.since === undefined ? '' : ` since ${formatTime(management.since, view)}`;
+    return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
+  }
+  if (problem.code === 'outcome-unknown')
+    return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
+  if (problem.state === 'blocked')
+    return `Migration of ${name(listClustersInPhase(status, 'blocked'))} cannot start`;
+  return `Migration of ${name(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
+}
+
+function formatOpenHeadline(view: RequestView, name: ClusterNamer): string {
+  const { status } = view;
+  const { phase, source, target, startsAt } = status;
+  const all = name(status.clusters);
+  const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
+  if (phase === 'awaiting-approval')
+    return `Approval needed: ${target === undefined ? 'move' : 'migrate'} ${all} ${route}`;
+  if (phase === 'paused') return formatPauseHeadline(view, name);
+  if (phase === 'scheduled' && startsAt !== undefined) {
+    const queued = name(listClustersInPhase(status, 'queued'));
+    return `Scheduled for ${formatTime(startsAt, view)}: ${target === undefined ? 'move' : 'migrate'} ${queued} ${route}`;
+  }
+  const returning = listClustersInPhase(status, 'rolling-back');
+  if (returning.length > 0) return `Returning ${name(returning)} to OCP ${source}`;
+  return `${target === undefined ? 'Moving' : 'Migrating'} ${all} ${route}`;
+}
+
+function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): string {
+  const { pause } = status;
+  const queued = name(listClustersInPhase(status, 'queued', 'blocked'));
+  if (pause?.reason === 'canary') return 'Paused after the first cluster';
+  if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
+  if (pause?.reason === 'operator')
+    return `Paused by ${formatMention(pause.by)}, with ${queued} still queued`;
+  const clusters = listMigrationClusters(status, pause?.migrationIndex);
+  return clusters[0]?.phase === 'handed-off'
+    ? `Paused: the migration of ${name(clusters)} is being finished manually`
+    : `Paused: the migration of ${name(clusters)} was rolled back`;
+}
+
+function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
+  const outcome = formatOutcome(view, name);
+  const { followUps, clusters } = view.status;
+  // Then the outcome already says that the takeover is open.
+  const isAwaitingTakeover =
+    clusters.some(isUnmanaged) && followUps.every(({ followUp }) => followUp.kind === 'unmanaged');
+  if (followUps.length === 0 || (isAwaitingTakeover && view.status.target === undefined)) return outcome;
+  return `${outcome} · ${formatCount(followUps.length, 'follow-up')} open`;
+}
+
+function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
+  const { phase, source, target, clusters, progress } = status;
+  const all = name(clusters);
+  const destination = target === undefined ? `moved out of OCP ${source}` : `migrated to OCP ${target}`;
+  const unmanaged = clusters.filter(isUnmanaged);
+  if (phase === 'completed' && target === undefined && unmanaged.length > 0) {
+    const count = unmanaged.length;
+    return count === clusters.length
+      ? `${all} ${destination} and ${selectPlural(count, 'is', 'are')} waiting for your takeover`
+      : `${all} ${destination} · ${name(unmanaged)} ${selectPlural(count, 'is', 'are')} waiting for your takeover`;
+  }
+  if (phase === 'completed') return `${all} ${destination}`;
+  if (phase === 'rejected')
+    return `Rejected: ${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  if (phase === 'canceled')
+    return `Canceled: ${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  if (phase === 'expired')
+    return `Expired: ${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  if (phase === 'rolled-back')
+    return `Migration of ${name(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
+  if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;
+  const handedOff = listClustersInPhase(status, 'handed-off');
+  if (handedOff.length > 0) return `Migration of ${name(handedOff)} is being finished manually`;
+  return `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+}

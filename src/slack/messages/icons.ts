@@ -1,0 +1,27 @@
+import type { RequestPhase, RequestStatus, Severity } from '../../domain/status/status.ts';
+
+/** One icon per severity, the same on the card, in the thread and in lists. */
+export const SEVERITY_ICONS = { critical: '🚨', error: '❌', warning: '⚠️' } as const satisfies Record<
+  Exclude<Severity, 'none'>,
+  string
+>;
+
+/** The icon of each phase, for a request that has nothing to worry about. */
+export const PHASE_ICONS = {
+  'awaiting-approval': '⏳',
+  scheduled: '🕙',
+  running: '▶️',
+  'needs-attention': SEVERITY_ICONS.error,
+  paused: '⏸️',
+  completed: '✅',
+  incomplete: SEVERITY_ICONS.warning,
+  'rolled-back': '↩️',
+  rejected: '🚫',
+  canceled: '🚫',
+  expired: '⌛',
+} as const satisfies Record<RequestPhase, string>;
+
+/** Returns the icon for a request's severity, or else for its phase. */
+export function getStatusIcon({ severity, phase }: Pick<RequestStatus, 'severity' | 'phase'>): string {
+  return severity === 'none' ? PHASE_ICONS[phase] : SEVERITY_ICONS[severity];
+}

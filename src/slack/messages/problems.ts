@@ -1,0 +1,233 @@
+/** The catalog of problems: what is wrong and what to do next, for each code. */
+import type { ActionKind } from '../../domain/actions/available-actions.ts';
+import type { FailedSubtask } from '../../domain/migration/failure.ts';
+import type { Problem } from '../../domain/status/problem.ts';
+import { isUnmanaged, listClustersInPhase, listMigrationClusters } from '../../domain/status/status.ts';
+import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { formatButtonReference } from './action-labels.ts';
+import { formatTime } from './dates.ts';
+import { formatFailure } from './failures.ts';
+import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from './lists.ts';
+import type { RequestView } from './view-context.ts';
+
+/** The wording of a problem, as whole sentences in mrkdwn. */
+export interface ProblemText {
+  readonly problem: string;
+  readonly nextStep: string;
+}
+
+/** Formats a problem and its next step. The text refers only to buttons that the request offers. */
+export function formatProblem(problem: Problem, view: RequestView): ProblemText {
+  const [description, nextStep] = describeProblem(problem, view);
+  const retried = problem.retriedAt && `Retried at ${formatTime(problem.retriedAt, view)} without success.`;
+  return {
+    problem: compact([...description, retried]).join(' '),
+    nextStep: compact(nextStep).join(' '),
+  };
+}
+
+type Sentences = readonly (string | false | undefined)[];
+
+/** Formats a subtask's name and its host, if any. */
+export function formatSubtaskName({ name, host }: Pick<FailedSubtask, 'name' | 'host'>): string {
+  return `"${escapeText(name, 100)}"${host === undefined ? '' : ` on ${formatCode(host)}`}`;
+}
+
+/** Formats the instruction for an OCP whose clock check fails although the clocks agree. */
+export function formatClockCheckAdvice(ocp: string): string {
+  return `If the clocks are correct and your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`;
+}
+
+function describeProblem(problem: Problem, view: RequestView): [description: Sentences, nextStep: Sentences] {
+  const { status } = view;
+  const { source } = status;
+  const clusters = listMigrationClusters(status, problem.migrationIndex);
+  const names = formatClusters(clusters);
+  const detail = formatFailure(problem.failure);
+  const failedAt = problem.since === undefined ? '' : ` at ${formatTime(problem.since, view)}`;
+  const button = (kind: ActionKind) =>
+    status.actions.some((action) => action.kind === kind) && formatButtonReference(kind, status);
+  const retryButton = button(problem.state === 'blocked' ? 'retry-blocked' : 'retry');
+  const retry = retryButton && `Then click ${retryButton}.`;
+  const rollBackButton = problem.state === 'stalled' && button('roll-back');
+  const giveUp = rollBackButton && `To give up on this migration instead, click ${rollBackButton}.`;
+  const autoRetry =
+    problem.retryUntil && `Moveout retries automatically until ${formatTime(problem.retryUntil, view)}.`;
+
+  switch (problem.code) {
+    case 'preflight-failed':
+      return [
+        [detail || `A preflight check of ${names} failed.`],
+        ['Resolve this problem.', retry, autoRetry],
+      ];
+    case 'rejected':
+      return [
+        [`OCP ${problem.ocp} did not accept the ${problem.operation} of ${names}.`, detail],
+        [`Resolve the cause in OCP ${problem.ocp}.`, retry, autoRetry, giveUp],
+      ];
+    case 'credentials-rejected':
+      return [
+        [`OCP ${problem.ocp} cannot take over ${names} with the current credentials.`, detail],
+        [retryButton && `Click ${retryButton} and enter the credentials again.`, giveUp],
+      ];
+    case 'record-exists': {
+      const rollForward = button('roll-forward');
+      return [
+        [
+          `OCP ${problem.ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
+          detail,
+        ],
+        rollForward
+          ? [
+              `Click ${rollForward}, or ask OceanBase support to remove the old record from OCP ${problem.ocp}.`,
+            ]
+          : [`Have the old record removed from OCP ${problem.ocp}.`, retry, giveUp],
+      ];
+    }
+    case 'host-offline': {
+      const { hosts } = problem;
+      const [subject, object] =
+        hosts.length === 1
+          ? [`Host ${formatNames(hosts)} is`, 'host']
+          : [`Hosts ${formatNames(hosts)} are`, 'hosts'];
+      return [
+        [`${subject} offline, so the ${problem.operation} failed${failedAt}.`],
+        [`Start the ${object}.`, retry],
+      ];
+    }
+    case 'clock-skew':
+      return [
+        [`OCP ${problem.ocp}'s clock check failed for the hosts of ${names}.`, detail],
+        ["Check the hosts' clocks.", formatClockCheckAdvice(problem.ocp), retry],
+      ];
+    case 'host-check-failed':
+      return [
+        [`OCP ${problem.ocp} could not add the hosts of ${names}.`, detail],
+        [
+          `Read the task's log in OCP ${problem.ocp}, and fix the cause. If the log names none, the network may be blocking OCP's clock check.`,
+          retry,
+        ],
+      ];
+    case 'task-failed': {
+      const steps =
+        problem.subtasks.length > 0 &&
+        `Failed step: ${joinItems(problem.subtasks.map(formatSubtaskName), 3)}.`;
+      return [
+        [`The ${problem.operation} task in OCP ${problem.ocp} failed${failedAt}.`, steps, detail],
+        [`Open the task in OCP ${problem.ocp}'s Task Center, and fix the cause.`, retry, giveUp],
+      ];
+    }
+    case 'task-rolled-back':
+      return [
+        [`The ${problem.operation} task was rolled back in OCP ${problem.ocp}, but not by Moveout.`],
+        ['Find out who rolled the task back, and whether the migration is still wanted.', retry],
+      ];
+    case 'outcome-unknown':
+      return [
+        [`OCP ${problem.ocp} did not respond to the ${problem.operation} request, and shows no task for it.`],
+        [
+          'Moveout keeps checking.',
+          retryButton &&
+            `If OCP ${problem.ocp}'s Task Center has no ${problem.operation} task for ${names}, choose ${retryButton} from the menu.`,
+        ],
+      ];
+    case 'listing-mismatch':
+      return [
+        [
+          `The ${problem.operation} task in OCP ${problem.ocp} has finished, but OCP's cluster list does not show the result.`,
+        ],
+        [
+          `Check the state of ${names} in OCP ${problem.ocp}. Moveout resumes as soon as the list is up to date.`,
+        ],
+      ];
+    case 'ocp-unreachable': {
+      const dependentCount =
+        problem.ocp === status.target ? listClustersInPhase(status, 'migrated').length : 0;
+      const canReturn = problem.ocp !== source && clusters.some(isUnmanaged) && rollBackButton;
+      return [
+        [
+          `Moveout cannot get the responses it needs from OCP ${problem.ocp}.`,
+          detail,
+          dependentCount > 0 &&
+            `The ${formatCount(dependentCount, 'cluster')} already migrated ${selectPlural(dependentCount, 'depends', 'depend')} on OCP ${problem.ocp} too.`,
+        ],
+        [
+          `Check OCP ${problem.ocp}. Moveout resumes as soon as it responds.`,
+          canReturn && `If it will stay down, click ${canReturn}.`,
+        ],
+      ];
+    }
+    case 'non-ocp-failure':
+      return [
+        [detail],
+        [
+          "Moveout retries automatically. If the problem persists, ask Moveout's administrator to check the log.",
+        ],
+      ];
+    case 'hosts-not-deleted': {
+      const count = problem.hosts.length;
+      return [
+        [
+          `OCP ${source} still lists ${selectPlural(count, 'host', 'hosts')} ${formatNames(problem.hosts)}, so the takeover has not started.`,
+          detail,
+        ],
+        [
+          `In OCP ${source}, open Hosts and delete ${selectPlural(count, 'this host', `these ${count} hosts`)} from the inventory. The servers keep running, and Moveout then resumes. Do not delete the cluster.`,
+        ],
+      ];
+    }
+    case 'hosts-unreadable':
+      return [
+        [
+          `Moveout cannot check whether OCP ${source}'s inventory still lists ${formatNames(problem.hosts)}, so the takeover has not started.`,
+          detail,
+        ],
+        [`Check OCP ${source}. Moveout resumes as soon as it can read the host list.`],
+      ];
+    case 'managed-twice':
+      return [
+        [
+          'Two OCPs can run conflicting tasks on the cluster. Moveout is sending nothing until one has released it.',
+        ],
+        [
+          "Choose the OCP that keeps the cluster. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.",
+        ],
+      ];
+    case 'managed-by-other-ocp': {
+      const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
+      const unmanaged = clusters.filter(isUnmanaged);
+      const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
+      const handOff = button('hand-off');
+      return [
+        [`Someone took ${taken} over in an OCP that is not part of this request.`],
+        [
+          unmanaged.length > 0 && `Take ${formatClusters(unmanaged)} over in that OCP's console too.`,
+          handOff && `If ${taken} should stay there, click ${handOff}.`,
+          `Otherwise, use Migrate Cluster in that OCP's console to move ${taken} out again.`,
+        ],
+      ];
+    }
+    case 'moved-externally':
+      return [
+        [`Someone moved, renamed or deleted ${names} in an OCP console.`],
+        ['Find out who did that, and whether the migration is still wanted.', retry],
+      ];
+    case 'slow-subtask':
+      return [
+        [`Step ${formatSubtaskName(problem.subtask)} has exceeded its time limit in OCP ${problem.ocp}.`],
+        [
+          `Check the task's log in OCP ${problem.ocp}'s Task Center. The migration continues when the step finishes.`,
+        ],
+      ];
+    case 'storage-failed':
+      return [
+        ['Moveout cannot save its own data, so it is sending nothing to OCP.', detail],
+        ["Ask Moveout's administrator to check its storage. Moveout retries automatically."],
+      ];
+    case 'internal-error':
+      return [
+        ['Moveout hit an internal error and keeps retrying.'],
+        ["Ask Moveout's administrator to check the log."],
+      ];
+  }
+}

@@ -1,0 +1,15 @@
+import type { RequestSpec } from '../../domain/request/events.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
+
+/** What a view needs to format times. */
+export interface ViewContext {
+  readonly now: Date;
+  /** An IANA name, such as `Asia/Shanghai`. */
+  readonly timezone: string;
+}
+
+/** Everything that a view of one request renders from. */
+export interface RequestView extends ViewContext {
+  readonly spec: RequestSpec;
+  readonly status: RequestStatus;
+}
