@@ -30,9 +30,10 @@ export function formatSpecWarnings(
 
 /** Formats the clusters that were left out of a request as mrkdwn lines, one per reason. */
 export function formatSkippedClusters({ excluded }: Pick<RequestSpec, 'excluded'>): string[] {
-  return [...Map.groupBy(excluded, ({ reason }) => reason)].map(
-    ([reason, clusters]) => `Skipped: ${formatClusterNames(clusters, excluded)} (${escapeText(reason, 300)})`,
-  );
+  return [...new Set(excluded.map(({ reason }) => reason))].map((reason) => {
+    const clusters = excluded.filter((cluster) => cluster.reason === reason);
+    return `Skipped: ${formatClusterNames(clusters, excluded)} (${escapeText(reason, 300)})`;
+  });
 }
 
 function formatProxyWarning(clusters: readonly ClusterSpec[]): string | undefined {
