@@ -11,6 +11,7 @@ import {
 } from '../migration/migration.ts';
 import { foldMigration } from '../migration/migration-fold.ts';
 import { isCanaryPending } from './canary.ts';
+import { type Decision, toDecision } from './decision-log.ts';
 import type {
   ClusterSpec,
   LifecycleEvent,
@@ -31,6 +32,8 @@ export interface MigrationRequest extends MigrationSequence {
   readonly requestedAt: string;
   readonly isReminded: boolean;
   readonly approvals: readonly Readonly<{ user: string; at: string }>[];
+  /** Every decision of a user, the oldest first. */
+  readonly decisions: readonly Decision[];
   readonly closed?: Readonly<Omit<Extract<LifecycleEvent, { type: 'closed' }>, 'type'> & { by: string }>;
   /**
    * Set while the request is paused, by a user or by Moveout. `migration` is the index of the migration whose
@@ -73,6 +76,7 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     isClosed: false,
     isReminded: false,
     approvals: [],
+    decisions: [],
   };
   return rest.reduce(applyEvent, {
     id,
@@ -91,7 +95,9 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
  * @throws {InvalidHistoryError} If the event is impossible in the request's state.
  */
 export function applyEvent(before: MigrationRequest, event: RequestEvent): MigrationRequest {
-  const request = { ...before, seq: before.seq + 1 };
+  const decision = toDecision(event, before.migrations);
+  const decisions = decision === undefined ? before.decisions : [...before.decisions, decision];
+  const request = { ...before, seq: before.seq + 1, decisions };
   try {
     return endIfComplete(
       'migration' in event ? applyMigrationEvent(request, event) : applyLifecycleEvent(request, event),

@@ -17,6 +17,7 @@ import { listClusterStatuses } from './cluster-status.ts';
 import { listFollowUpsByUrgency } from './follow-up-status.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
 import { listMigrationProblems, type Problem, type ProblemCode } from './problem.ts';
+import { deriveRecoveryStatus } from './recovery-status.ts';
 import {
   type ClusterStatus,
   type Estimate,
@@ -57,6 +58,8 @@ export function deriveRequestStatus(
     target: spec.target,
     requestedAt,
     approvedBy: approvals.map(({ user }) => user),
+    decisions: request.decisions,
+    recovery: deriveRecoveryStatus(request),
     approval: phase === 'awaiting-approval' ? deriveApproval(request, context) : undefined,
     startsAt,
     startedAt: migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0],

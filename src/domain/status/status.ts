@@ -1,8 +1,10 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
 import type { ActionKind } from '../actions/available-actions.ts';
 import type { Failure } from '../migration/failure.ts';
+import type { Decision } from '../request/decision-log.ts';
 import type { OpenFollowUp } from './follow-up-status.ts';
 import type { Problem } from './problem.ts';
+import type { RecoveryStatus } from './recovery-status.ts';
 
 /** The phases of a request that has not ended. */
 export const OPEN_PHASES = [
@@ -126,6 +128,10 @@ export interface RequestStatus {
   readonly target?: string | undefined;
   readonly requestedAt: string;
   readonly approvedBy: readonly string[];
+  /** Every decision of a user, including the approvals, the oldest first. */
+  readonly decisions: readonly Decision[];
+  /** Set while a migration is active. */
+  readonly recovery?: RecoveryStatus | undefined;
   /** Set while the request awaits approval. */
   readonly approval?: { readonly missing: number; readonly expiresAt: string } | undefined;
   /** When the next migration starts, if that is in the future. */

@@ -1,0 +1,32 @@
+/** The facts that an operator needs before choosing a recovery action. */
+import { listSkippableSubtasks } from '../actions/available-actions.ts';
+import type { FailedSubtask } from '../migration/failure.ts';
+import type { Operation } from '../request/events.ts';
+import { findActiveMigration, type MigrationRequest } from '../request/request.ts';
+
+/** What the recovery actions would act on in the active migration. */
+export interface RecoveryStatus {
+  /** The open move-out or takeover. `ocp` is the OCP's name, and `taskId` is set while it has a task. */
+  readonly operation?:
+    | { readonly kind: Operation['kind']; readonly ocp: string; readonly taskId?: number | undefined }
+    | undefined;
+  /** Whether an operator has chosen to return the clusters to the source. */
+  readonly isReturning: boolean;
+  readonly skippableSubtasks: readonly FailedSubtask[];
+}
+
+/** Derives the recovery facts of the active migration; `undefined` if there is none. */
+export function deriveRecoveryStatus(request: MigrationRequest): RecoveryStatus | undefined {
+  const migration = findActiveMigration(request);
+  if (migration === undefined) return undefined;
+  const { source, target = source } = request.spec;
+  const { operation, destination } = migration;
+  const facts = {
+    isReturning: destination === 'source',
+    skippableSubtasks: listSkippableSubtasks(migration),
+  };
+  if (operation.kind === 'none') return facts;
+  const { kind, ocp: role } = operation.intent;
+  const taskId = operation.kind === 'task' ? operation.id : undefined;
+  return { ...facts, operation: { kind, ocp: role === 'source' ? source : target, taskId } };
+}
