@@ -15,6 +15,7 @@ import { estimateSchedule, getMedianDurationMs, listPastMigrations } from '../sc
 import { getNextStartTime } from '../schedule/start-time.ts';
 import { listClusterStatuses } from './cluster-status.ts';
 import { listFollowUpsByUrgency } from './follow-up-status.ts';
+import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
 import { listMigrationProblems, type Problem, type ProblemCode } from './problem.ts';
 import { deriveRecoveryStatus } from './recovery-status.ts';
@@ -79,6 +80,7 @@ export function deriveRequestStatus(
     problems,
     clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
     followUps,
+    manualSteps: listManualSteps(request, ownClusters),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
     recommendedAction: isUnconfirmed ? undefined : recommendAction(actions, problems, pause),
   };

@@ -3,6 +3,7 @@ import type { ActionKind } from '../actions/available-actions.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { OpenFollowUp } from './follow-up-status.ts';
+import type { ManualStep } from './manual-steps.ts';
 import type { Problem } from './problem.ts';
 import type { RecoveryStatus } from './recovery-status.ts';
 
@@ -166,6 +167,7 @@ export interface RequestStatus {
   readonly clockCheckRisk?: { readonly failedFor: string; readonly next: string } | undefined;
   /** The most urgent first. */
   readonly followUps: readonly OpenFollowUp[];
+  readonly manualSteps: readonly ManualStep[];
   /** The decisions that the request accepts now, each with the version token that its button carries. */
   readonly actions: readonly { readonly kind: ActionKind; readonly versionToken: string }[];
   /** One of `actions`. It is never one that overrides a check. */

@@ -1,0 +1,96 @@
+/** Manual steps: work that remains after a migration. Unlike a follow-up, Moveout cannot tell when it is done. */
+import { getClusterKey } from '../cluster/cluster.ts';
+import { getUniqueHostName, listLinkedProxies } from '../cluster/cluster-plan.ts';
+import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
+import type { Migration } from '../migration/history.ts';
+import { hasSucceeded } from '../migration/migration.ts';
+import type { MigrationRequest } from '../request/request.ts';
+import type { ClusterFollowUps } from './follow-up-status.ts';
+
+/** Something to do, or to avoid, after the migrations that have succeeded. */
+export type ManualStep =
+  /** These strategies date from an earlier migration, so their storage may have changed since. */
+  | {
+      readonly kind: 'verify-backup-storage';
+      readonly strategies: readonly {
+        readonly cluster: Pick<TrackedCluster, 'name' | 'obClusterId'>;
+        readonly strategy: TrackedStrategy;
+      }[];
+    }
+  | { readonly kind: 'move-obproxies'; readonly proxies: readonly string[] }
+  /** `clusters` are the keys of the clusters whose credentials are in `files`. */
+  | {
+      readonly kind: 'import-credentials';
+      readonly clusters: readonly string[];
+      readonly files: readonly string[];
+    }
+  /** The source still lists these hosts, and no OCP has taken their cluster over yet. */
+  | { readonly kind: 'delete-hosts'; readonly hosts: readonly string[] }
+  /** Both OCPs list these hosts. After Take Over Anyway, the source's inventory is no longer read. */
+  | { readonly kind: 'retain-hosts'; readonly hosts: readonly string[]; readonly isUncertain: boolean };
+
+/**
+ * Lists the manual steps of a request.
+ *
+ * @param clusters The tracked clusters whose latest request this is.
+ */
+export function listManualSteps(
+  { spec, migrations }: MigrationRequest,
+  clusters: readonly ClusterFollowUps[],
+): ManualStep[] {
+  const succeeded = migrations.filter(hasSucceeded);
+  const strategies = listRememberedStrategies(clusters);
+  const proxies = toSortedSet(listLinkedProxies(succeeded.flatMap(({ clusterSpecs }) => clusterSpecs)) ?? []);
+  const files = toSortedSet(succeeded.flatMap(({ history }) => history.files));
+  const steps: ManualStep[] = [];
+  if (strategies.length > 0) steps.push({ kind: 'verify-backup-storage', strategies });
+  if (proxies.length > 0) steps.push({ kind: 'move-obproxies', proxies });
+  if (spec.target !== undefined && files.length > 0) {
+    const delivered = toSortedSet(succeeded.flatMap(({ history }) => history.delivered));
+    steps.push({ kind: 'import-credentials', clusters: delivered, files });
+  }
+  return [...steps, ...listHostSteps(succeeded, spec.target !== undefined)];
+}
+
+const toSortedSet = (names: readonly string[]) =>
+  [...new Set(names)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+
+function listRememberedStrategies(clusters: readonly ClusterFollowUps[]) {
+  return clusters
+    .filter(({ followUps }) => followUps.length === 0)
+    .flatMap(({ cluster: { name, obClusterId, strategies } }) =>
+      strategies
+        .filter(({ isFromEarlierMigration }) => isFromEarlierMigration)
+        .map((strategy) => ({ cluster: { name, obClusterId }, strategy })),
+    );
+}
+
+function listHostSteps(succeeded: readonly Migration[], hasTarget: boolean): ManualStep[] {
+  const hosts = toSortedSet(
+    succeeded.flatMap((migration) => [
+      ...migration.history.remainingHosts,
+      ...(hasTarget ? listRetainedHosts(migration) : listHostsOfUnknownUse(migration)),
+    ]),
+  );
+  if (hosts.length === 0) return [];
+  if (!hasTarget) return [{ kind: 'delete-hosts', hosts }];
+  const isUncertain = succeeded.some(({ history }) =>
+    history.decisions.some(({ action }) => action === 'take-over-anyway'),
+  );
+  return [{ kind: 'retain-hosts', hosts, isUncertain }];
+}
+
+function listRetainedHosts(migration: Migration): string[] {
+  return migration.clusterSpecs.flatMap((clusterSpec) => {
+    // Once a cluster's hosts were checked, `remainingHosts` tells whether an offline one is still there.
+    const isChecked = migration.history.clustersWithDeletedHosts.includes(getClusterKey(clusterSpec));
+    const hosts = clusterSpec.retainedHosts.filter(({ deleteIfOnline }) => !(deleteIfOnline && isChecked));
+    return hosts.map((host) => getUniqueHostName(migration, host));
+  });
+}
+
+function listHostsOfUnknownUse(migration: Migration): string[] {
+  return migration.clusterSpecs
+    .flatMap(({ retainedHosts }) => retainedHosts.filter(({ isUseUnknown }) => isUseUnknown))
+    .map((host) => getUniqueHostName(migration, host));
+}

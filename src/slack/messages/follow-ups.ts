@@ -1,0 +1,256 @@
+/** The wording of follow-ups, of the checklist after a migration, and of the daily reminder. */
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
+import type { TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
+import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
+import { getClusterLabel } from '../../domain/status/cluster-status.ts';
+import type { OpenFollowUp } from '../../domain/status/follow-up-status.ts';
+import type { ManualStep } from '../../domain/status/manual-steps.ts';
+import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
+import { formatTime } from './dates.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
+import { formatCount, formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
+import type { RequestView, ViewContext } from './view-context.ts';
+
+/** With a `spec`, clusters are named as on that request's card. Without one, they are named by their keys. */
+export type FollowUpContext = ViewContext & { readonly spec?: RequestSpec };
+
+/** Follow-ups of one kind that share their next step, and therefore their line. */
+export type FollowUpGroup = readonly [OpenFollowUp, ...OpenFollowUp[]];
+
+type NamedCluster = Pick<TrackedCluster, 'name' | 'obClusterId'>;
+type Kind = FollowUp['kind'];
+
+/** What the catalog needs to know about a group. */
+interface GroupFacts<K extends Kind> {
+  /** The group's first follow-up and its cluster. */
+  readonly followUp: FollowUp & { readonly kind: K };
+  readonly cluster: TrackedCluster;
+  /** The names of the group's clusters, formatted, and their number. */
+  readonly names: string;
+  readonly count: number;
+  /** The tenants or clusters whose backups it concerns, formatted. */
+  readonly scopes: string;
+  /** The managing OCP, formatted. */
+  readonly ocp: string;
+  readonly context: FollowUpContext;
+}
+
+const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
+  'managed-twice': ({ followUp, names, count }) =>
+    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}. Choose one OCP to keep. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.`,
+  unmanaged: ({ cluster: { leftAt }, names, count, context }) =>
+    count === 1 && leftAt !== undefined
+      ? `${names} has had no monitoring or backups since ${formatTime(leftAt, context)}. In the new OCP's console, open Clusters and click Take Over.`
+      : `${names} ${selectPlural(count, 'has', 'have')} no monitoring or backups. In the new OCP's console, open Clusters and click Take Over.`,
+  'handoff-task-failed': ({ cluster: { handoff, source }, names }) => {
+    const task = handoff?.task === undefined ? 'an unfinished task' : `failed task ${handoff.task}`;
+    return `${formatMention(handoff?.by ?? '')} is finishing the migration of ${names} manually, and ${task} still blocks the cluster. Retry or roll back that task in OCP ${source}'s Task Center.`;
+  },
+  'location-unknown': ({ names }) =>
+    `Moveout cannot tell whether an OCP manages ${names}. Open Clusters in each OCP's console to check.`,
+  'backups-off': ({ scopes, ocp }) =>
+    `Backups are off for ${scopes}. Set them up in ${ocp} under Backup & Recovery.`,
+  'shared-host': ({ followUp, cluster, names, context }) => {
+    const neighbor = formatCode(findNeighborLabel(followUp.neighbor, context));
+    return `${neighbor} shares a host with ${names}, so two OCPs now manage that host. Migrate ${neighbor} out of OCP ${cluster.source} next.`;
+  },
+  'backups-unknown': ({ scopes, ocp }) =>
+    `Moveout cannot tell whether backups are on for ${scopes}. Check them in ${ocp} under Backup & Recovery.`,
+  'first-backup': ({ scopes, ocp }) =>
+    `A first backup is needed for ${scopes} before scheduled backups can run. In ${ocp}, open Backup & Recovery and click Back Up Now.`,
+};
+
+/** Groups follow-ups that can share a line, keeping their order. */
+export function groupFollowUps(followUps: readonly OpenFollowUp[]): FollowUpGroup[] {
+  const groups = new Map<string, FollowUpGroup>();
+  for (const item of followUps) {
+    const key = JSON.stringify([item.followUp.kind, getGroupDiscriminator(item)]);
+    const group = groups.get(key);
+    groups.set(key, group === undefined ? [item] : [...group, item]);
+  }
+  return [...groups.values()];
+}
+
+function getGroupDiscriminator({ cluster, ocp, followUp }: OpenFollowUp): unknown {
+  if (followUp.kind === 'managed-twice') return followUp.ocps;
+  if (followUp.kind === 'shared-host') return [followUp.neighbor, cluster.source];
+  return followUp.kind === 'handoff-task-failed' ? cluster.id : ocp;
+}
+
+/** Formats a group as one line without a bullet: what is missing, and what to do about it. */
+export function formatFollowUpGroup(
+  group: FollowUpGroup,
+  context: FollowUpContext,
+  maxNames = MAX_LIST_LENGTH,
+): string {
+  const [{ followUp, cluster, ocp }] = group;
+  const labels = [...new Set(group.map((item) => getLabel(item.cluster, context)))];
+  const names = formatNames(labels, maxNames);
+  return applyCatalog(followUp.kind, {
+    followUp,
+    cluster,
+    names,
+    count: labels.length,
+    scopes: formatScopes(group, names, context),
+    ocp: ocp === undefined ? 'the managing OCP' : `OCP ${ocp}`,
+    context,
+  });
+}
+
+function applyCatalog<K extends Kind>(kind: K, facts: GroupFacts<K>): string {
+  return CATALOG[kind](facts);
+}
+
+/** Formats follow-ups in their given order, one line per group and without bullets. */
+export function formatFollowUpLines(followUps: readonly OpenFollowUp[], context: FollowUpContext): string[] {
+  return groupFollowUps(followUps).map((group) => formatFollowUpGroup(group, context));
+}
+
+/** Returns the icon of a follow-up: critical if two OCPs manage the cluster, and otherwise a warning. */
+export function getFollowUpIcon({ followUp }: OpenFollowUp): string {
+  return SEVERITY_ICONS[followUp.kind === 'managed-twice' ? 'critical' : 'warning'];
+}
+
+function getLabel(cluster: NamedCluster, { spec }: Pick<FollowUpContext, 'spec'>): string {
+  return spec === undefined ? getClusterKey(cluster) : getClusterLabel(spec, cluster);
+}
+
+function findNeighborLabel(key: string, context: FollowUpContext): string {
+  const neighbor = context.spec?.migrations.flat().find((cluster) => getClusterKey(cluster) === key);
+  return neighbor === undefined ? key : getLabel(neighbor, context);
+}
+
+/** A line names this many tenants. It counts them if there are more. */
+const MAX_NAMED_TENANTS = 2;
+
+function formatScopes(group: FollowUpGroup, clusterNames: string, context: FollowUpContext): string {
+  const items = group.flatMap(({ cluster, followUp }) =>
+    'strategy' in followUp ? { cluster, key: followUp.strategy.tenant } : [],
+  );
+  if (items.length > MAX_NAMED_TENANTS && items.every(({ key }) => parseBackupScope(key).kind === 'tenant'))
+    return `${formatCount(items.length, 'tenant')} of ${clusterNames}`;
+  return joinItems(items.map(({ cluster, key }) => formatBackupScope(cluster, key, context)));
+}
+
+/** Names what a backup strategy applies to, such as ``tenant `points` of `loyalty` ``. */
+export function formatBackupScope(
+  cluster: NamedCluster,
+  scopeKey: string,
+  context: Pick<FollowUpContext, 'spec'> = {},
+): string {
+  const name = formatCode(getLabel(cluster, context));
+  const format = (scope: BackupScope): string => {
+    if (scope.kind === 'second-copy') return `the secondary backup of ${format(scope.of)}`;
+    if (scope.kind === 'tenant') return `tenant ${formatCode(scope.name)} of ${name}`;
+    return scope.kind === 'cluster' ? name : `the tenants of ${name}`;
+  };
+  return format(parseBackupScope(scopeKey));
+}
+
+/** Describes the backup strategy that a cluster or tenant had, and why the new OCP rejected it if it did. */
+export function formatPreviousStrategy(
+  cluster: NamedCluster,
+  { tenant, summary, rejection }: TrackedStrategy,
+  context: Pick<FollowUpContext, 'spec'> = {},
+): string {
+  const scope = formatBackupScope(cluster, tenant, context);
+  return compact([
+    summary === undefined
+      ? `Moveout could not read the previous backup strategy for ${scope}.`
+      : `Previous backup strategy for ${scope}: ${escapeText(summary, 400)}.`,
+    rejection !== undefined && escapeText(rejection, 300),
+  ]).join(' ');
+}
+
+/**
+ * Formats the full checklist of a request: all follow-ups, and then the manual steps.
+ * Items have no bullet. An item's details, such as previous backup strategies, follow it on further lines.
+ */
+export function formatChecklistLines(view: RequestView): string[] {
+  const { followUps, manualSteps } = view.status;
+  return [
+    ...groupFollowUps(followUps).map((group) =>
+      appendDetails(formatFollowUpGroup(group, view, group.length), listGroupDetails(group, view)),
+    ),
+    ...manualSteps.map((step) => formatManualStep(step, view)),
+  ];
+}
+
+const appendDetails = (line: string, details: readonly string[]) =>
+  [line, ...details.map((detail) => `      • ${detail}`)].join('\n');
+
+function listGroupDetails(group: FollowUpGroup, context: FollowUpContext): string[] {
+  return group.flatMap(({ cluster, followUp }) => {
+    if (followUp.kind === 'unmanaged')
+      return cluster.strategies.map((strategy) => formatPreviousStrategy(cluster, strategy, context));
+    if (!('strategy' in followUp)) return [];
+    if (followUp.kind !== 'first-backup') return formatPreviousStrategy(cluster, followUp.strategy, context);
+    return group.length > MAX_NAMED_TENANTS
+      ? `Back up ${formatBackupScope(cluster, followUp.strategy.tenant, context)}.`
+      : [];
+  });
+}
+
+function formatManualStep(step: ManualStep, view: RequestView): string {
+  const source = `OCP ${view.status.source}`;
+  const target = view.status.target === undefined ? 'the new OCP' : `OCP ${view.status.target}`;
+  switch (step.kind) {
+    case 'verify-backup-storage':
+      return appendDetails(
+        `Some backup strategies were restored from an earlier migration. In ${target}, open Backup & Recovery and check that they still use the right storage.`,
+        step.strategies.map(({ cluster, strategy }) => formatPreviousStrategy(cluster, strategy, view)),
+      );
+    case 'move-obproxies':
+      return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections.`;
+    case 'import-credentials':
+      return `${formatCredentialImport(view)} ${formatMention(view.spec.requester)} received ${formatNames(step.files)} by direct message, and has the encryption key.`;
+    case 'delete-hosts':
+      return `Before the takeover, open Hosts in ${source} and delete ${formatHosts(step.hosts)} from the inventory. The servers keep running.`;
+    case 'retain-hosts': {
+      const pronoun = selectPlural(step.hosts.length, 'this host', 'these hosts');
+      return `${source} ${step.isUncertain ? 'may still list' : 'still lists'} ${formatHosts(step.hosts)}. Do not delete ${pronoun} from ${source}'s inventory, because ${target} could then lose its connection to ${pronoun}.`;
+    }
+  }
+}
+
+const formatHosts = (hosts: readonly string[]) =>
+  `${selectPlural(hosts.length, 'host', 'hosts')} ${formatNames(hosts, hosts.length)}`;
+
+/** Formats the instruction to import the credential files into the target; `undefined` if there are none. */
+export function formatCredentialImport({ status }: RequestView): string | undefined {
+  const step = status.manualSteps.find((candidate) => candidate.kind === 'import-credentials');
+  if (step === undefined) return undefined;
+  const only = status.clusters.find(({ key }) => step.clusters.length === 1 && step.clusters.includes(key));
+  const subject = only === undefined ? formatCount(step.clusters.length, 'cluster') : formatCode(only.label);
+  return `Import the credentials of ${subject} into OCP ${status.target} under Credential Management.`;
+}
+
+/** The most lines that a reminder repeats. The checklist in the same thread has all of them. */
+const MAX_REMINDER_LINES = 3;
+
+/** Formats the daily reminder about a request's open follow-ups, addressed to the formatted `mentions`. */
+export function formatDailyReminder(view: RequestView, mentions: string): string {
+  const { followUps, severity } = view.status;
+  const icon = SEVERITY_ICONS[severity === 'critical' ? 'critical' : 'warning'];
+  const count = followUps.length;
+  const lines = formatFollowUpLines(followUps, view);
+  return compact([
+    `${icon} ${mentions} Reminder: ${formatCount(count, 'follow-up')} ${selectPlural(count, 'is', 'are')} still open.`,
+    ...lines.slice(0, MAX_REMINDER_LINES).map((line) => `☐ ${line}`),
+    lines.length > MAX_REMINDER_LINES && 'Run `/moveout status` to see the rest.',
+  ]).join('\n');
+}
+
+/** Formats the all-clear that ends the daily reminders. */
+export function formatFollowUpsResolved(clusters: readonly NamedCluster[], context: FollowUpContext): string {
+  const names = formatNames(clusters.map((cluster) => getLabel(cluster, context)));
+  return `${PHASE_ICONS.completed} No follow-ups are open. ${names} ${selectPlural(clusters.length, 'is', 'are')} monitored and backed up as before.`;
+}
+
+/** Says which OCP has taken a cluster over according to a user, and who said so. */
+export function formatMarkedAsTakenOver(cluster: TrackedCluster): string {
+  const { ocp = '', by = '' } = cluster.externalOcp ?? {};
+  return `${formatMention(by)} marked ${formatCode(getClusterKey(cluster))} as taken over by ${escapeText(ocp, 100)}.`;
+}
