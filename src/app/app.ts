@@ -2,6 +2,7 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
+import type { EngineContext } from '../engine/context.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
 import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
@@ -35,6 +36,8 @@ export interface AppOptions {
   readonly clock?: Clock | undefined;
   readonly startTicker?: SchedulerOptions['startTicker'];
   readonly scheduleHourly?: typeof runEveryHour;
+  /** Lets tests read the status of requests. */
+  onEngineCreated?(engine: EngineContext): void;
 }
 
 /** How long startup waits for Slack, and then for the OCPs, before it continues without them. */
@@ -95,6 +98,7 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
     timeouts,
     ticker: options.startTicker,
   });
+  options.onEngineCreated?.(engine);
   const slackApp = createSlackApp({
     config,
     api,

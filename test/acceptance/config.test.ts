@@ -1,7 +1,9 @@
 /** Acceptance tests for the requirements that depend on settings: off-peak hours and multiple approvals. */
+
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished } from 'vitest';
 import { OUTSIDE_OFF_PEAK_WARNING } from '../../src/slack/messages/time.ts';
+import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import {
   CHANNEL,
   fillRequestForm,
@@ -11,6 +13,7 @@ import {
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickAndReadDenial, clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 async function startApp(env: Readonly<Record<string, string>>) {
   const app = await startAppHarness({ env });
@@ -26,13 +29,13 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
   const countWarnings = () => form.text().match(/⚠/g)?.length ?? 0;
   expect(form.values.start?.start?.selected_option).toMatchObject({ value: 'off-peak' });
   const initialWarnings = countWarnings();
-  await form.select('When approved');
+  await form.select(FIELDS.start, START_WIRE_IDS['on-approval']);
   await expect.poll(() => form.refresh().then(countWarnings)).toBe(initialWarnings + 1);
-  await form.select('At a date and time');
+  await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForText(/Date and time/);
   expect(countWarnings()).toBe(initialWarnings + 1);
   // Approvers see the warning on the card, too.
-  await form.selectTime(/Date and time/, DateTime.utc().plus({ hours: 3 }).toJSDate());
+  await form.selectTime(FIELDS.startAt, DateTime.utc().plus({ hours: 3 }).toJSDate());
   await fillRequestForm(form);
   await form.submit();
   expect(getMessageText(await waitForCardAction(ada, 'approve', 'payments'))).toContain(

@@ -1,4 +1,5 @@
 /** Acceptance tests for the request form. */
+
 import { afterAll, expect, it } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
 import {
@@ -11,6 +12,7 @@ import {
 } from '../support/app-harness.ts';
 import { alterResponse, rejectWith } from '../support/fault-injector.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const app = await startAppHarness();
@@ -35,7 +37,7 @@ it('`/moveout payments` opens a form', async () => {
 
 it('The form has a checked box for each host that OCP will delete (above ten hosts: their names)', async () => {
   const threeHostForm = await openForm('payments');
-  expect(threeHostForm.listChecked().map((text) => text.split(' ')[0])).toEqual(
+  expect(threeHostForm.listChecked(FIELDS.hosts).map((text) => text.split(' ')[0])).toEqual(
     app.listHostNames('payments'),
   );
   await threeHostForm.close();
@@ -44,7 +46,7 @@ it('The form has a checked box for each host that OCP will delete (above ten hos
     alterResponse((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
   );
   const tenHostForm = await openForm('analytics');
-  expect(tenHostForm.listChecked()).toHaveLength(10);
+  expect(tenHostForm.listChecked(FIELDS.hosts)).toHaveLength(10);
   await tenHostForm.close();
   const manyHostForm = await openForm('analytics');
   for (const host of app.listHostNames('analytics')) expect(manyHostForm.text()).toContain(host);
@@ -74,10 +76,10 @@ it('No request is created until `move out` is typed', async () => {
   }
   const form = await openMoveOutForm(ada, 'coupons');
   await fillRequestForm(form);
-  await form.type(/Type move out/, 'move');
+  await form.type(FIELDS.phrase, 'move');
   expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['phrase']);
   expect(await countCards('coupons')).toBe(0);
-  await form.type(/Type move out/, 'Move Out');
+  await form.type(FIELDS.phrase, 'Move Out');
   await form.submit();
   await waitForCardAction(ada, 'approve', 'coupons');
 });
@@ -118,10 +120,10 @@ it('A standby moves out before its primary, even if another OCP manages the stan
   expect(form.view.submit).toBeUndefined();
 
   faults.clear();
-  await form.click('Check Again');
+  await form.click(BUTTONS.checkAgain);
   await form.waitForText(/Move Both/);
   expect(form.view.submit).toBeUndefined();
-  await form.click('Move Both');
+  await form.click(BUTTONS.withStandbys);
   await fillRequestForm(await selectNoTarget(await form.waitForText(/Type move out/)));
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'orders');

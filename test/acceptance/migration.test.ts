@@ -1,4 +1,5 @@
 /** Acceptance tests for a migration, from approval to completion. */
+
 import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
@@ -18,6 +19,7 @@ import {
 import { alterResponse, rejectWith } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 /** Simulates OCP V4.3.4 or earlier, where hosts are deleted by a separate call after the move-out. */
 let isLegacyOcp = false;
@@ -44,7 +46,7 @@ async function approveRequest(cluster: string): Promise<MessageSnapshot> {
 
 it('A checked host is deleted from the source OCP. An unchecked one stays (in a move-out without a target)', async () => {
   const form = await openMoveOutForm(ada, 'billing');
-  await form.uncheck(/^billing-b1 /);
+  await form.uncheck(FIELDS.hosts, /^billing-b1 /);
   await fillRequestForm(form);
   await form.submit();
   const card = await waitForCardAction(ada, 'mark-taken-over', await approveRequest('billing'));
@@ -53,7 +55,7 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
 
   isLegacyOcp = true;
   const legacyForm = await openMoveOutForm(ada, 'orders:1003');
-  await legacyForm.uncheck(/^orders-dr-b1 /);
+  await legacyForm.uncheck(FIELDS.hosts, /^orders-dr-b1 /);
   await fillRequestForm(legacyForm);
   await legacyForm.submit();
   await waitForCardAction(ada, 'mark-taken-over', await approveRequest('orders'));
@@ -66,8 +68,8 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
     alterResponse((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
   );
   const tenHostForm = await openMoveOutForm(ada, 'analytics');
-  await tenHostForm.uncheck(/^analytics-a1 /);
-  const checkedHosts = tenHostForm.listChecked().map((text) => text.split(' ')[0]);
+  await tenHostForm.uncheck(FIELDS.hosts, /^analytics-a1 /);
+  const checkedHosts = tenHostForm.listChecked(FIELDS.hosts).map((text) => text.split(' ')[0]);
   const retainedHosts = app.listHostNames('analytics').filter((host) => !checkedHosts.includes(host));
   await fillRequestForm(tenHostForm);
   await tenHostForm.submit();

@@ -1,5 +1,7 @@
 /** A deployment with allowlists, two required approvals and off-peak hours. */
+
 import { afterAll, expect, it } from 'vitest';
+import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import { fillRequestForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
@@ -8,6 +10,7 @@ import {
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 const formatHourFromNow = (hours: number) =>
   `${String((new Date().getUTCHours() + hours) % 24).padStart(2, '0')}:00`;
@@ -55,13 +58,13 @@ it('shows the same off-peak start time in the form, the card, the confirmation a
 
 it('requires the date field when a specific start time is selected', async () => {
   const form = await openMoveOutForm(ada, 'loyalty');
-  await form.select('At a date and time');
+  await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForText(/^Date and time/m);
   await fillRequestForm(form, { approvers: [] });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual(['Date and time']);
   const noon = new Date(Math.ceil(Date.now() / 86_400_000) * 86_400_000 + 129_600_000);
-  await form.selectTime('Date and time', noon);
+  await form.selectTime(FIELDS.startAt, noon);
   await form.submit();
   expect(getMessageText(await waitForCardAction(ada, 'approve', 'loyalty'))).toMatch(/starts .*12:00/);
 });
@@ -71,7 +74,7 @@ it('requires at least as many selected approvers as required approvals', async (
   await fillRequestForm(form, { approvers: [grace.id] });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual([expect.stringMatching(/^Ask/)]);
-  await form.selectUsers(/^Ask/, [grace.id, linus.id]);
+  await form.selectUsers(FIELDS.approvers, [grace.id, linus.id]);
   await form.submit();
   await waitForCardAction(ada, 'approve', 'coupons');
   expect(await app.controls.listRejectedCalls()).toEqual([]);

@@ -1,4 +1,5 @@
 /** The slash commands and the App Home: what they find, and in which order. */
+
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -10,6 +11,7 @@ import {
 } from '../support/app-harness.ts';
 import { flattenBlocks, getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { BUTTONS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -119,7 +121,7 @@ it("shows pending approvals and the user's recent requests in the App Home", asy
   await grace.waitForHome((_, text) => !text.includes('Waits for you'));
   await ada.openApp();
   await ada.waitForHome(/Your last requests\n.*payments:1001/);
-  await approverHome.click('Move Out a Cluster');
+  await approverHome.click(BUTTONS.newRequest);
   await (await grace.waitForView(/\[Next\]/)).close();
   expect(await controls.listRejectedCalls()).toEqual([]);
 });

@@ -1,4 +1,5 @@
 /** Decommissioning an OCP: one request for 50 clusters with 60-character names fits Slack's limits. */
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,6 +14,7 @@ import {
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const PASSWORD_LABEL = /^Password of root@sys/m;
@@ -72,7 +74,7 @@ it('puts 50 of 52 clusters into one request and offers the rest for the next', a
   expect(form.text()).toMatch(/ 07_ · 08-x/);
   // Changing the target does not fetch the clusters again.
   await selectNoTarget(form);
-  await form.select('OCP sh', { label: 'To' });
+  await form.select(FIELDS.target, 'sh');
   await form.waitForText(PASSWORD_LABEL);
   expect(listClusterFetches()).toHaveLength(51);
   await submitMigrationForm(ada);

@@ -2,6 +2,7 @@
  * Open follow-ups appear in the closing message, the daily reminder and every listing until they are
  * resolved.
  */
+
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import {
@@ -13,6 +14,7 @@ import {
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -69,7 +71,7 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
   const confirmation = await ada.waitForView(/Which one/);
   await confirmation.submit();
   expect(confirmation.errors).not.toEqual({});
-  await confirmation.type(/Which one/, 'ocp-bj');
+  await confirmation.type(FIELDS.otherOcp, 'ocp-bj');
   expect(await captureEphemeralReply(ada, () => confirmation.submit())).toMatch(
     /payments:1001 is in ocp-bj, says @U0ADA/,
   );
@@ -77,18 +79,18 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
 
   const statusMessage = await fetchStatusMessage();
   expect(getMessageText(statusMessage)).toMatch(/payments:1001 is in ocp-bj, says @U0ADA/);
-  await captureEphemeralReply(ada, () => ada.clickButton(statusMessage, 'It Has Not'));
+  await captureEphemeralReply(ada, () => ada.clickButton(statusMessage, BUTTONS.undoTakenOver));
   await waitForCardAction(ada, 'mark-taken-over', card);
   expect(getMessageText(await fetchStatusMessage())).toMatch(/No OCP watches payments/);
 
   await migrateCluster('billing');
   // Guests can see follow-ups but cannot dismiss them.
-  await (await guest.openHome()).click('Not Needed');
+  await (await guest.openHome()).click(BUTTONS.dismissFollowUp);
   const guestConfirmation = await guest.waitForView(/backups of billing/);
   expect(await captureEphemeralReply(guest, () => guestConfirmation.submit())).toMatch(/full members/);
   const backupOffStatus = await fetchStatusMessage();
   expect(getMessageText(backupOffStatus)).toContain('ledger');
-  await ada.clickButton(backupOffStatus, 'Not Needed');
+  await ada.clickButton(backupOffStatus, BUTTONS.dismissFollowUp);
   const dismissConfirmation = await ada.waitForView(/backups of billing/);
   await captureEphemeralReply(ada, () => dismissConfirmation.submit());
   expect(getMessageText(await fetchStatusMessage())).not.toContain('ledger');

@@ -1,4 +1,5 @@
 /** The request form: it reports blockers and preserves the user's input. */
+
 import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Memory } from 'lowdb';
@@ -8,6 +9,7 @@ import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
+import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import {
   fillRequestForm,
   openMoveOutForm,
@@ -18,6 +20,7 @@ import {
 import { alterResponse, NO_RESPONSE } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 /** Replaces the clusters with `loyalty` and `huge:2000`, which has 300 hosts in 12 zones. */
 function addHugeCluster({ clusters, hosts, ...rest }: Inventory): Inventory {
@@ -67,9 +70,9 @@ it('offers the standby of a blocked primary, and Check Again reruns the prefligh
   await ada.runCommand('/moveout orders:1002');
   const blockedForm = await ada.waitForView(/^🚫/m);
   expect(blockedForm.view.submit).toBeUndefined();
-  await blockedForm.click('Check Again');
+  await blockedForm.click(BUTTONS.checkAgain);
   await blockedForm.waitForText(/^🚫/m);
-  await blockedForm.click('Move Out orders:1003');
+  await blockedForm.click(BUTTONS.firstStandby);
   await blockedForm.waitForText(/✓ .*orders:1003/);
   expect(blockedForm.view.submit).toBeDefined();
   await blockedForm.close();
@@ -79,7 +82,7 @@ it('asks which cluster is meant when two OCPs have the same name', async () => {
   await ada.runCommand('/moveout loyalty');
   const picker = await ada.waitForView(/Which clusters/);
   expect(picker.text().match(/loyalty:1007/g)).toHaveLength(2);
-  await picker.check(/loyalty/);
+  await picker.check(FIELDS.picker, /loyalty/);
   await picker.submit();
   await picker.waitForText(/loyalty:1007 can move/);
   // There are two possible targets, so none is preselected.
@@ -90,7 +93,7 @@ it('asks which cluster is meant when two OCPs have the same name', async () => {
 it('excludes a cluster while another request migrates one with the same name and ID to the same target', async () => {
   await selectClusters(ada, 'loyalty:1007 — OCP hz');
   const firstForm = await ada.waitForView(/Type move out/);
-  await firstForm.select('OCP sh', { label: 'To' });
+  await firstForm.select(FIELDS.target, 'sh');
   await firstForm.waitForText(/root@sys/);
   await submitMigrationForm(ada);
   expect(firstForm.errors).toEqual({});
@@ -99,7 +102,7 @@ it('excludes a cluster while another request migrates one with the same name and
 
   const secondForm = await selectClusters(ada, 'huge', 'loyalty:1007 — OCP bj');
   await secondForm.waitForText(/Type move out/);
-  await secondForm.select('OCP sh', { label: 'To' });
+  await secondForm.select(FIELDS.target, 'sh');
   await secondForm.waitForText(new RegExp(`^loyalty stays .*${id}`, 'm'));
   await secondForm.close();
   await clickCardAction(ada, card, 'cancel');
@@ -111,7 +114,7 @@ it('reports an unreachable OCP instead of an unknown cluster, and Check Again re
   const modal = await ada.waitForView(/not answer/);
   expect(modal.text()).not.toContain('No cluster');
   faults.clear();
-  await modal.click('Check Again');
+  await modal.click(BUTTONS.checkAgain);
   await modal.waitForText(/payments:1001 can move/);
   await modal.close();
 });
@@ -123,17 +126,17 @@ it('reports a restart when a form that was opened before it is submitted or chan
   await form.submit();
   // The error appears at the last field, right above the submit button.
   expect(form.errors).toEqual({ 'Type move out to confirm': expect.stringContaining('restarted') });
-  await form.select('At a date and time');
+  await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForText(/restarted/);
   await form.close();
 });
 
 it('asks which hosts to retain when a cluster has 300', async () => {
   const form = await openMoveOutForm(ada, 'huge');
-  expect(form.listChecked()).toEqual([]);
+  expect(form.listChecked(FIELDS.hosts)).toEqual([]);
   expect(form.text()).toMatch(/^300 hosts leave .*\nKeep these hosts in OCP/m);
   await fillRequestForm(form);
-  for (const host of [/^huge-7 /, /^huge-299 /]) await form.check(host);
+  for (const host of [/^huge-7 /, /^huge-299 /]) await form.check(FIELDS.hosts, host);
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'huge');
   expect(getMessageText(card)).toMatch(/298 of .*300 hosts/);
@@ -142,9 +145,9 @@ it('asks which hosts to retain when a cluster has 300', async () => {
 it('preserves the input when the start option changes and after Ask Again, even if the cluster is busy', async () => {
   const form = await openMoveOutForm(ada, 'archive_2024');
   await fillRequestForm(form, { reason: 'Change 4812' });
-  await form.select('At a date and time');
+  await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForText(/Date and time/);
-  await form.selectTime('Date and time', new Date(Date.now() + 86_400_000));
+  await form.selectTime(FIELDS.startAt, new Date(Date.now() + 86_400_000));
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'archive');
   await clickCardAction(ada, card, 'cancel');
@@ -154,7 +157,7 @@ it('preserves the input when the start option changes and after Ask Again, even 
   await clickCardAction(ada, canceledCard, 'request-again');
   const reopenedForm = await ada.waitForView(/^🚫/m);
   faults.clear();
-  await reopenedForm.click('Check Again');
+  await reopenedForm.click(BUTTONS.checkAgain);
   await reopenedForm.waitForText(/Change 4812/);
   expect(reopenedForm.values).toMatchObject({
     ask: { ask: { selected_users: ['U0GRACE'] } },
@@ -168,15 +171,15 @@ it('preserves the input when the start option changes and after Ask Again, even 
 it('shows the date field when the start option changes during an OCP request', async () => {
   await ada.runCommand('/moveout orders:1002');
   const form = await ada.waitForView(/Move Both/);
-  await form.click('Move Both');
+  await form.click(BUTTONS.withStandbys);
   await form.waitForText(/Type move out/);
   const gate = { open: () => {} };
   const gateOpened = new Promise<void>((resolve) => {
     gate.open = resolve;
   });
   faults.inject('hz.listClusters', { kind: 'preceded', action: () => gateOpened }, 99);
-  await form.select('OCP sh', { label: 'To' });
-  await form.select('At a date and time');
+  await form.select(FIELDS.target, 'sh');
+  await form.select(FIELDS.start, START_WIRE_IDS.at);
   gate.open();
   await form.waitForText(/Password of root/);
   await submitMigrationForm(ada);

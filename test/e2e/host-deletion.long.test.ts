@@ -1,4 +1,5 @@
 /** What users see in Slack when Moveout cannot classify or delete a cluster's hosts. */
+
 import { Memory } from 'lowdb';
 import { expect, it, onTestFinished } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
@@ -13,6 +14,7 @@ import {
 import { NO_RESPONSE } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 const ALWAYS = 100_000;
 
@@ -35,7 +37,7 @@ it('blocks the form while a third OCP is unreachable and a target is chosen', as
   const { ada, faults } = await startAppWithThirdOcp();
   faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
   const form = await openMoveOutForm(ada, 'payments');
-  await form.select('OCP sh', { label: 'To' });
+  await form.select(FIELDS.target, 'sh');
   await form.waitForText(/\[Check Again\]/);
   await form.submit();
   expect(form.errors).toEqual({ To: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
@@ -44,7 +46,7 @@ it('blocks the form while a third OCP is unreachable and a target is chosen', as
 it.each(['bj', 'sh'])('waits for OCP %s by name if it becomes unreachable before the start', async (name) => {
   const { ada, grace, faults } = await startAppWithThirdOcp();
   const form = await openMoveOutForm(ada, 'payments');
-  await form.select('OCP sh', { label: 'To' });
+  await form.select(FIELDS.target, 'sh');
   await form.waitForText(/root@sys/);
   await submitMigrationForm(ada);
   const card = await waitForCardAction(grace, 'approve', 'payments');

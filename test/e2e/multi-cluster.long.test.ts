@@ -1,4 +1,5 @@
 /** Requests with several clusters, in which some are blocked, some stall and some leave follow-ups. */
+
 import { afterAll, expect, it } from 'vitest';
 import {
   fillRequestForm,
@@ -10,6 +11,7 @@ import {
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, listCardActions, waitForCardAction } from '../support/slack/card-driver.ts';
+import { BUTTONS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -67,7 +69,7 @@ it('rejects the form when another user has requested one of its clusters, and Ch
   await submitMoveOutForm(linus, 'coupons');
   await fillRequestForm(form);
   await form.submit();
-  await form.click('Check Again');
+  await form.click(BUTTONS.checkAgain);
   await form.waitForText(/Type move out/);
   await fillRequestForm(form);
   await form.submit();

@@ -1,4 +1,5 @@
 /** With MOVEOUT_PASSWORD_COMMAND set, users never type a password into Slack. */
+
 import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
@@ -11,6 +12,7 @@ import {
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const app = await startAppHarness({
@@ -21,14 +23,14 @@ const { ada, grace } = app;
 
 async function openMigrationForm(cluster: string) {
   const form = await openMoveOutForm(ada, cluster);
-  await form.select('OCP sh', { label: 'To' });
+  await form.select(FIELDS.target, 'sh');
   return form;
 }
 
 async function fillAndSubmit(form: ModalDriver) {
   await form.waitForText(/Applications reach/);
   expect(form.text()).not.toMatch(/Password of/);
-  await form.select('directly', { label: /Applications/ });
+  await form.select(FIELDS.connectionMode, 'direct');
   await fillRequestForm(form);
   await form.submit();
   return form;

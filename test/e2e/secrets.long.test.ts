@@ -2,6 +2,7 @@
  * Searches everything that Moveout stores, logs or sends to Slack for the encryption key, passwords and
  * tokens.
  */
+
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -16,6 +17,7 @@ import {
 } from '../support/app-harness.ts';
 import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 /** `SECRETS` holds only a fragment of each value, so escaping of the other characters cannot hide a leak. */
 const KEY = 'a&\\B9-Zebra77-Quartz';
@@ -73,9 +75,9 @@ it('never stores, logs or posts a secret, even when OCP and Slack echo it in err
   await fillRequestForm(form, { key: KEY, reason: `The key is ${KEY}` });
   await form.submit();
   expect(Object.keys(form.errors)).toEqual(['Reason']);
-  await form.select('OCP sh', { label: 'To' });
+  await form.select(FIELDS.target, 'sh');
   await form.waitForText(/root@sys/);
-  await form.type('Password of root@sys', 'example-sys');
+  await form.type(FIELDS.rootPassword, 'example-sys');
   await app.restart();
   await form.submit();
   expect(await findLeaks()).toEqual([]);

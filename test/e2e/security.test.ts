@@ -1,4 +1,5 @@
 /** Attempts to start a migration without a valid approval. */
+
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -15,6 +16,7 @@ import {
   listCardActions,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness({ env: { MOVEOUT_KEY_FILE: 'test/fixtures/data-key.txt' } });
 afterAll(() => app.stop());
@@ -99,7 +101,7 @@ it('ignores a form that an attacker with both tokens opened', async () => {
   };
   await callApi(slack, 'views.open', { trigger_id, view });
   const modal = await grace.waitForView(/Check Again/);
-  await modal.click('Check Again');
+  await modal.click(BUTTONS.checkAgain);
   await (await modal.waitForText(/restarted/)).close();
 });
 
@@ -130,7 +132,7 @@ it('stores a decision before acknowledging it', async () => {
   const otherCard = await submitMoveOutForm(ada, 'loyalty');
   await clickCardAction(grace, otherCard, 'reject');
   const confirmation = await waitForConfirmation(grace, 'reject');
-  await confirmation.type('Why?', 'Not tonight');
+  await confirmation.type(FIELDS.reason, 'Not tonight');
   await confirmation.submit();
   const otherId = /MO-\w{6}/.exec(JSON.stringify(otherCard.blocks))?.[0];
   // The request may already have been archived, which also means that the rejection was stored.

@@ -2,6 +2,7 @@
  * The form collects everything that the target needs, and creates no request that fails the target's
  * precheck.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
@@ -17,6 +18,7 @@ import {
 import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const app = await startAppHarness();
@@ -39,10 +41,10 @@ it('requires the proxyro password when applications connect through an OBProxy',
   const form = await openForm('analytics');
   await form.waitForText(/root@sys/);
   expect(form.text()).not.toContain('proxyro');
-  await form.select(/through an OBProxy/);
+  await form.select(FIELDS.connectionMode, 'proxy');
   await form.waitForText(/proxyro/);
-  await form.type(/proxyro/, 'wrong');
-  await form.type('Password of root@sys', 'example-sys');
+  await form.type(FIELDS.proxyroPassword, 'wrong');
+  await form.type(FIELDS.rootPassword, 'example-sys');
   await fillRequestForm(form);
   await form.submit();
   expect(Object.keys(form.errors)).toEqual([expect.stringContaining('proxyro')]);
@@ -55,7 +57,7 @@ it('requires the proxyro password when applications connect through an OBProxy',
 it('asks for one proxyro password for all clusters', async () => {
   const form = await selectClusters(ada, 'payments', 'billing', 'loyalty');
   await form.waitForText(/Type move out/);
-  await form.select(/through an OBProxy/);
+  await form.select(FIELDS.connectionMode, 'proxy');
   await form.waitForText(/proxyro/);
   expect(form.text().match(/Password of/g)).toHaveLength(2);
   await form.close();
@@ -65,16 +67,16 @@ it('requires all online hosts to be deleted, and retains an offline host', async
   await app.setHostStatus(5002, 'OFFLINE');
   const form = await openForm('billing');
   await form.waitForText(/root@sys/);
-  expect(form.listChecked()).toEqual([
+  expect(form.listChecked(FIELDS.hosts)).toEqual([
     expect.stringMatching(/^billing-a1 /),
     expect.stringMatching(/^billing-b1 /),
   ]);
-  await form.uncheck(/^billing-a1 /);
+  await form.uncheck(FIELDS.hosts, /^billing-a1 /);
   await submitMigrationForm(ada);
   expect(Object.entries(form.errors)).toEqual([
     [expect.stringMatching(/hosts/), expect.stringMatching(/hosts/)],
   ]);
-  await form.check(/^billing-a1 /);
+  await form.check(FIELDS.hosts, /^billing-a1 /);
   await form.submit();
   expect(getMessageText(await waitForCardAction(ada, 'approve', 'billing'))).toMatch(/2 of 3 hosts/);
 });
@@ -101,7 +103,7 @@ describe('a wrong password', () => {
     await ada.runCommand('/moveout loyalty');
     const form = await submitMigrationForm(ada, { password: 'wrong' });
     expect(Object.keys(form.errors)).toEqual(['Password of root@sys']);
-    await form.type('Password of root@sys', 'example-sys');
+    await form.type(FIELDS.rootPassword, 'example-sys');
     await form.submit();
     await waitForCardAction(ada, 'approve', 'loyalty');
   });
@@ -135,7 +137,7 @@ it('never falls back to a move-out without a target while a target is selected',
   expect(Object.keys(form.errors)).toEqual(['To']);
   await form.waitForText(/🚫/);
   faults.clear();
-  await form.select('I take it over myself', { label: 'To' });
+  await form.select(FIELDS.target, NO_TARGET);
   await form.waitForText(/✓ .*logistics/);
   await form.close();
 });
@@ -159,7 +161,7 @@ it('asks for the SSH credential ID when the target lists no credentials', async 
   const form = await openForm('logistics');
   await form.waitForText(/SSH credential/);
 
-  await form.type(/SSH credential/, '7');
+  await form.type(FIELDS.credential, '7');
   faults.clear();
   await form.close();
 });
@@ -175,11 +177,11 @@ it('locks out a user who guesses passwords', async () => {
   await linus.runCommand('/moveout payments');
   const form = await submitMigrationForm(linus, { password: 'guess' });
   for (let guess = 0; guess < 5; guess += 1) {
-    await form.type('Password of root@sys', `guess ${guess}`);
+    await form.type(FIELDS.rootPassword, `guess ${guess}`);
     await form.submit();
   }
   // Even the correct password is rejected now.
-  await form.type('Password of root@sys', 'example-sys');
+  await form.type(FIELDS.rootPassword, 'example-sys');
   await form.submit();
   expect(Object.keys(form.errors)).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 /** Migrations to another OCP, and the recovery actions when the target rejects the takeover. */
+
 import { afterAll, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
@@ -12,6 +13,7 @@ import {
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 const port = await findFreePort();
 const app = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: String(port) } });
@@ -47,7 +49,7 @@ it('migrates a cluster whose password changed after the form was submitted', asy
   await clickCardAction(grace, await waitForCardAction(ada, 'retry-blocked', card), 'retry-blocked');
   const confirmation = await waitForConfirmation(grace, 'retry-blocked');
   faults.clear();
-  await confirmation.type('Password of root@sys', 'example-sys');
+  await confirmation.type(FIELDS.rootPassword, 'example-sys');
   await confirmation.submit();
   const finishedCard = await waitForCardAction(ada, 'summary', card);
   expect(listCardActions(finishedCard)).not.toContain('mark-taken-over');
@@ -57,14 +59,14 @@ it('migrates a cluster whose password changed after the form was submitted', asy
 
 it('asks only for the rejected input when the takeover of a primary and its standby is retried', async () => {
   await ada.runCommand('/moveout orders:1002');
-  await (await ada.waitForView(/cannot move/)).click('Move Both');
+  await (await ada.waitForView(/cannot move/)).click(BUTTONS.withStandbys);
   const card = await submitAndApprove('orders:1002 with orders:1003', { credential: 'old-ssh' });
   const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 40_000 });
   await clickCardAction(ada, stalledCard, 'retry');
   const primaryRetry = await waitForConfirmation(ada, 'retry');
   // The modal asks only for the rejected SSH credential.
   expect(primaryRetry.text()).not.toMatch(/\[x\] old-ssh|Password/);
-  await primaryRetry.select('ops-ssh');
+  await primaryRetry.select(FIELDS.credential, /ops-ssh/);
   // The target takes over the primary and rejects the standby.
   faults.inject('sh.takeOver', {
     kind: 'preceded',
@@ -102,7 +104,7 @@ it('rolls back a cluster that the target keeps rejecting, and allows a new reque
   await clickCardAction(ada, stalledCard, 'retry');
   const retryModal = await waitForConfirmation(ada, 'retry');
   for (let guess = 0; guess < 6; guess += 1) {
-    await retryModal.type(/root@sys/, `guess ${guess}`);
+    await retryModal.type(FIELDS.rootPassword, `guess ${guess}`);
     await retryModal.submit();
     expect(Object.keys(retryModal.errors)).toEqual(['Password of root@sys']);
   }
@@ -111,7 +113,7 @@ it('rolls back a cluster that the target keeps rejecting, and allows a new reque
 
   // The stored password is reused for the rollback.
   expect(confirmation.text()).not.toContain('root@sys');
-  await confirmation.select('ops-ssh');
+  await confirmation.select(FIELDS.credential, /ops-ssh/);
   await confirmation.submit();
   await clickCardAction(ada, await waitForCardAction(ada, 'request-again', stalledCard), 'request-again');
   const reopenedForm = await ada.waitForView(/Type move out/);

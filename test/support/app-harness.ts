@@ -6,6 +6,9 @@ import { runShutdownHooks, type ShutdownHook, startMoveout } from '../../src/app
 import { openOcps } from '../../src/app/ocp-factory.ts';
 import { loadConfig } from '../../src/config/config.ts';
 import { DAY_MS, getLastMorning } from '../../src/domain/schedule/calendar.ts';
+import type { RequestPhase, RequestStatus } from '../../src/domain/status/status.ts';
+import type { EngineContext } from '../../src/engine/context.ts';
+import { getRequestStatus } from '../../src/engine/status-reader.ts';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/engine/timeouts.ts';
 import { formatError } from '../../src/lib/errors.ts';
 import { createLogger } from '../../src/observability/logger.ts';
@@ -18,11 +21,12 @@ import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/s
 import { createFaultInjector } from './fault-injector.ts';
 import { saveBlockSamples } from './slack/block-samples.ts';
 import { getMessageText } from './slack/block-text.ts';
-import { waitForCardAction } from './slack/card-driver.ts';
+import { getRequestId, waitForCardAction } from './slack/card-driver.ts';
 import { SlackSimulatorControls } from './slack/control-client.ts';
+import { FIELDS, FORM_CALLBACK_ID, NO_TARGET } from './slack/ids.ts';
 import type { ModalDriver } from './slack/modal-driver.ts';
 import { UserDriver } from './slack/user-driver.ts';
-import { waitUntil } from './wait-until.ts';
+import { type WaitOptions, waitUntil } from './wait-until.ts';
 
 export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
 export const CHANNEL = 'C0ONCALL';
@@ -82,6 +86,7 @@ export async function startAppHarness({
     return sourceOcp.state();
   }
   let consoleActions: () => readonly ConsoleAction[] = () => [];
+  let engine: EngineContext | undefined;
   let clockOffsetMs = 0;
   const clock = { now: () => new Date(Date.now() + clockOffsetMs) };
   let runHourlyCheck: () => unknown = () => undefined;
@@ -109,6 +114,9 @@ export async function startAppHarness({
         return () => clearInterval(timer);
       },
       onFatalError: (error) => fatalErrors.push(formatError(error)),
+      onEngineCreated(created) {
+        engine = created;
+      },
       async openOcps(_config, _log, directory) {
         if (config.ocps.length > 0) {
           const opened = await openOcps(config, log, directory, clock);
@@ -142,6 +150,13 @@ export async function startAppHarness({
     });
   }
 
+  async function getStatus(request: MessageSnapshot | string): Promise<RequestStatus> {
+    const id = typeof request === 'string' ? request : getRequestId(request);
+    const stored = await engine?.requestStore.read(id);
+    if (engine === undefined || stored === undefined) throw new Error(`There is no request ${id}.`);
+    return getRequestStatus(engine, stored.request);
+  }
+
   await start();
   const controls = new SlackSimulatorControls(slack.url);
   return {
@@ -151,6 +166,25 @@ export async function startAppHarness({
     controls,
     slack,
     dataDir,
+    /** Returns the status of a request, given its card or ID. The card in Slack may lag behind it. */
+    getStatus,
+    /** Waits until a request is in a phase, or its status satisfies a predicate. */
+    waitForStatus(
+      request: MessageSnapshot | string,
+      expected: RequestPhase | ((status: RequestStatus) => boolean),
+      waitOptions?: WaitOptions,
+    ): Promise<RequestStatus> {
+      return waitUntil(
+        async () => {
+          const status = await getStatus(request);
+          const isMatch = typeof expected === 'string' ? status.phase === expected : expected(status);
+          return isMatch ? status : undefined;
+        },
+        async () =>
+          `The status never matched ${expected}:\n${JSON.stringify(await getStatus(request), null, 2)}`,
+        waitOptions,
+      );
+    },
     /** Returns the log output so far. */
     log: () => logLines.join(''),
     /** The errors that made the bot shut itself down. */
@@ -206,31 +240,47 @@ function createUserDrivers({ url }: SlackSimulator) {
   };
 }
 
+/** Runs `/moveout` with the arguments, and returns the form, notice or cluster picker once it has loaded. */
+export function openForm(user: UserDriver, args = '', channel = CHANNEL): Promise<ModalDriver> {
+  return user.openModal(new RegExp(`^${FORM_CALLBACK_ID}`), () =>
+    user.runCommand(`/moveout ${args}`.trim(), channel),
+  );
+}
+
+/** Waits until the topmost modal is the request form, ready to be filled in. */
+export function waitForForm(user: UserDriver): Promise<ModalDriver> {
+  return user.waitForView((modal) => modal.hasField(FIELDS.phrase));
+}
+
 /** Opens the request form for a cluster and selects a move-out without a target. */
 export async function openMoveOutForm(
   user: UserDriver,
   cluster: string,
   channel = CHANNEL,
 ): Promise<ModalDriver> {
-  await user.runCommand(`/moveout ${cluster}`, channel);
-  // The form has no input fields yet if OCP sh cannot take over the cluster.
-  return selectNoTarget(await user.waitForView(/take it over myself|Type move out/));
+  const form = await openForm(user, cluster, channel);
+  // The target is the only field if OCP sh cannot take over the cluster.
+  return selectNoTarget(await form.waitFor(() => form.listFieldIds().length > 0));
 }
 
 /** Selects clusters by name prefix in the picker. Returns the modal, which then shows the request form. */
 export async function selectClusters(user: UserDriver, ...clusters: readonly string[]): Promise<ModalDriver> {
-  await user.runCommand('/moveout');
-  const picker = await user.waitForView(/\[Next\]/);
-  for (const cluster of clusters) await picker.check(new RegExp(`^${cluster}`));
+  const picker = await openForm(user);
+  for (const cluster of clusters) await picker.check(FIELDS.picker, new RegExp(`^${cluster}`));
   await picker.submit();
   return picker;
 }
 
+/** Selects a target OCP by name, and waits until the form has been updated for it. */
+export function selectTarget(form: ModalDriver, target: string): Promise<ModalDriver> {
+  return form.waitForChange(() => form.select(FIELDS.target, target));
+}
+
 /** Selects a move-out without a target, if the form offers that choice. */
 export async function selectNoTarget(form: ModalDriver): Promise<ModalDriver> {
-  if (!/take it over myself/.test(form.text())) return form;
-  await form.select('I take it over myself', { label: 'To' });
-  return form.waitForText(/\[x\] I take it over myself/);
+  if (!form.hasField(FIELDS.target)) return form;
+  await selectTarget(form, NO_TARGET);
+  return form.waitFor(() => form.hasField(FIELDS.phrase) && !form.hasField(FIELDS.rootPassword));
 }
 
 /** Fills in the fields that every request form has. `approvers` holds the approvers' user IDs. */
@@ -243,16 +293,12 @@ export async function fillRequestForm(
     phrase = 'move out',
   } = {},
 ): Promise<void> {
-  if (/Encryption key/.test(form.text())) await form.type(/Encryption key/, key);
-  await form.type('Reason', reason);
-  await form.selectUsers(/^Ask/, approvers);
-  await form.type(CONFIRMATION_LABEL, phrase);
+  await form.refresh();
+  if (form.hasField(FIELDS.key)) await form.type(FIELDS.key, key);
+  await form.type(FIELDS.reason, reason);
+  await form.selectUsers(FIELDS.approvers, approvers);
+  await form.type(FIELDS.phrase, phrase);
 }
-
-const CONFIRMATION_LABEL = /Type move out/;
-const PROXYRO_PASSWORD_LABEL = /Password of proxyro@sys/;
-const EXPORTED_LABEL = /I exported the credentials/;
-const ROOT_PASSWORD_LABEL = /^Password of root@sys$/;
 
 /** Requests a move-out and returns the request's card. */
 export async function submitMoveOutForm(
@@ -281,13 +327,14 @@ export async function submitMigrationForm(
     ...input
   }: MigrationFormInput = {},
 ): Promise<ModalDriver> {
-  const form = await user.waitForView(CONFIRMATION_LABEL);
+  const form = await waitForForm(user);
   // The field is absent if a password program supplies the password.
-  if (/root@sys/.test(form.text())) await form.type(ROOT_PASSWORD_LABEL, password);
-  if (/Applications reach/.test(form.text())) await form.select('directly');
-  if (PROXYRO_PASSWORD_LABEL.test(form.text())) await form.type(PROXYRO_PASSWORD_LABEL, proxyro);
-  if (/SSH credential/.test(form.text())) await form.select(credential);
-  if (EXPORTED_LABEL.test(form.text())) await form.check(EXPORTED_LABEL);
+  if (form.hasField(FIELDS.rootPassword)) await form.type(FIELDS.rootPassword, password);
+  if (form.hasField(FIELDS.connectionMode))
+    await form.waitForChange(() => form.select(FIELDS.connectionMode, 'direct'));
+  if (form.hasField(FIELDS.proxyroPassword)) await form.type(FIELDS.proxyroPassword, proxyro);
+  if (form.hasField(FIELDS.credential)) await form.select(FIELDS.credential, new RegExp(`^${credential}$`));
+  if (form.hasField(FIELDS.exported)) await form.check(FIELDS.exported);
   await fillRequestForm(form, input);
   await form.submit();
   return form;

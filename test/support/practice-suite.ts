@@ -15,10 +15,12 @@ import {
   captureEphemeralReply,
   fillRequestForm,
   startAppHarness,
+  waitForForm,
 } from './app-harness.ts';
 import { serveOcp } from './ocp-harness.ts';
-import { getMessageText } from './slack/block-text.ts';
+import { listActionIds } from './slack/button-finder.ts';
 import { clickCardAction, waitForCardAction } from './slack/card-driver.ts';
+import { BUTTONS, FIELDS } from './slack/ids.ts';
 import { waitUntil } from './wait-until.ts';
 
 const CLUSTER_NAMES =
@@ -102,14 +104,16 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     const { ada, grace } = harness;
     // The README's command must work, although the copy is named practice-hz.
     await ada.runCommand('/moveout status hz');
-    const status = await ada.waitForMessage(CHANNEL, /Not yet/);
-    await ada.clickButton(status, `All ${clusterCount} that can go`);
-    const form = await ada.waitForView(/root@sys/);
-    await form.type(/^Password of root@sys/, TYPED_PASSWORD);
-    await form.select('directly');
-    await form.select('old-ssh');
-    await form.check(/exported/);
-    await form.check(/^Wait after the first one/);
+    const status = await ada.waitForMessage(CHANNEL, ({ blocks }) =>
+      listActionIds(blocks).includes(BUTTONS.selectAll),
+    );
+    await ada.clickButton(status, BUTTONS.selectAll);
+    const form = await waitForForm(ada);
+    await form.type(FIELDS.rootPassword, TYPED_PASSWORD);
+    await form.select(FIELDS.connectionMode, 'direct');
+    await form.select(FIELDS.credential, /old-ssh/);
+    await form.check(FIELDS.exported);
+    await form.check(FIELDS.canary);
     await fillRequestForm(form);
     await form.submit();
     expect(form.errors).toEqual({});
@@ -128,13 +132,17 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
         () => 'No further move-out started.',
       );
       await harness.runConsoleActions(/practice-sh: Switch Off/);
-      const outageCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
-      expect(getMessageText(outageCard)).toMatch(new RegExp(`\\d of ${clusterCount} are in OCP practice-sh`));
+      await harness.waitForStatus(card, 'needs-attention', { timeoutMs: 30_000 });
+      expect((await harness.getStatus(card)).problems).toMatchObject([{ ocp: 'practice-sh' }]);
       // Moveout resumes automatically.
       await harness.runConsoleActions(/practice-sh: Switch On/);
     }
-    const finalCard = await waitForCardAction(ada, 'summary', card, { timeoutMs: 300_000 });
-    expect(getMessageText(finalCard)).toContain(`${clusterCount} clusters are in OCP practice-sh`);
+    await waitForCardAction(ada, 'summary', card, { timeoutMs: 300_000 });
+    expect(await harness.getStatus(card)).toMatchObject({
+      phase: 'completed',
+      target: 'practice-sh',
+      progress: { done: clusterCount },
+    });
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
     await expect.poll(fetchStatus, { timeout: 10_000, interval: 500 }).toMatch(/Yes: /);

@@ -13,7 +13,7 @@ const CARD = [actions(button({ value: 'MO-1' }), choices('overflow'))];
 it('omits the message from the payload of a click in an ephemeral message', async () => {
   const card = { channel: 'C0ONCALL', user: 'U0ADA', text: 'card', blocks: CARD };
   await harness.call('chat.postEphemeral', card);
-  await harness.ada.clickButton(await harness.ada.waitForMessage('C0ONCALL', /Go/), 'Go');
+  await harness.ada.clickButton(await harness.ada.waitForMessage('C0ONCALL', /Go/), 'go');
   const click = await harness.bot.waitForPayload('block_actions');
   expect(click).toMatchObject({ container: { is_ephemeral: true }, channel: { id: 'C0ONCALL' } });
   expect(click).not.toHaveProperty('message');
@@ -25,7 +25,7 @@ it('omits the channel and response_url from the payload of a click in the App Ho
   expect(opened).toMatchObject({ event: { type: 'app_home_opened', user: 'U0ADA', tab: 'home' } });
   expect(opened.event).not.toHaveProperty('view');
   await harness.call('views.publish', { user_id: 'U0ADA', view: { type: 'home', blocks: CARD } });
-  await (await harness.ada.openHome()).click('Go');
+  await (await harness.ada.openHome()).click('go');
   const click = await harness.bot.waitForPayload('block_actions');
   expect(click).toMatchObject({ user: ADA, container: { type: 'view' }, view: { type: 'home' } });
   for (const absent of ['channel', 'message', 'response_url']) expect(click).not.toHaveProperty(absent);

@@ -1,45 +1,86 @@
-/** Drives request cards by their available actions, so that tests do not depend on the wording. */
-import { filterObjects } from '../../../src/simulators/slack/shared/json.ts';
+/** Drives request cards by their actions and icons, so that tests do not depend on the wording. */
+import { REQUEST_ID_PATTERN } from '../../../src/domain/request/events.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
-import { listElements } from '../../../src/simulators/slack/shared/state-values.ts';
-import { parseButtonValue, toCardActionId } from '../../../src/slack/card/buttons.ts';
-import type { CardAction } from '../../../src/slack/wire-ids.ts';
+import { type CardAction, encodeCardAction, parseCardAction } from '../../../src/slack/wire-ids.ts';
 import type { WaitOptions } from '../wait-until.ts';
-import { getMessageText, getVisibleText } from './block-text.ts';
+import { getMessageText } from './block-text.ts';
+import { type Button, listButtons } from './button-finder.ts';
 import type { ModalDriver } from './modal-driver.ts';
 import type { UserDriver } from './user-driver.ts';
 
-function listCardButtons({ blocks = [] }: MessageSnapshot) {
-  return blocks.flatMap(listElements).flatMap(({ element }) =>
-    (element.type === 'overflow' ? filterObjects(element.options) : [element]).map(({ text, value }) => ({
-      action: parseButtonValue(String(value))?.action,
-      label: getVisibleText(text),
-    })),
-  );
+/** A card that the test has seen, a request ID, or a name in the first line of a card in the main channel. */
+export type CardReference = MessageSnapshot | string;
+
+function parseCardButton({ value }: Button) {
+  const [wireId = '', id = ''] = value.split('|');
+  return REQUEST_ID_PATTERN.test(id) ? { action: parseCardAction(wireId), id } : undefined;
 }
 
-/** Lists the action of each button on a card. */
-export function listCardActions(card: MessageSnapshot): (string | undefined)[] {
+function listCardButtons({ blocks }: Pick<MessageSnapshot, 'blocks'>) {
+  return listButtons(blocks).flatMap((button) => parseCardButton(button) ?? []);
+}
+
+/** Lists the action of each button and menu entry on a card. */
+export function listCardActions(card: Pick<MessageSnapshot, 'blocks'>): (CardAction | undefined)[] {
   return listCardButtons(card).map(({ action }) => action);
 }
 
-/** Waits until a card offers the action. A string selects the newest card whose first line contains it. */
+/** Returns the ID of a card's request. Throws if the message is not a card. */
+export function getRequestId(card: MessageSnapshot): string {
+  const id = listCardButtons(card)[0]?.id;
+  if (id === undefined) throw new Error(`This is not a card:\n${getMessageText(card)}`);
+  return id;
+}
+
+/** Waits until a card satisfies the predicate. If several match the reference, the newest one is returned. */
+export function waitForCard(
+  user: UserDriver,
+  card: CardReference,
+  predicate: (card: MessageSnapshot, text: string) => boolean = () => true,
+  waitOptions?: WaitOptions,
+): Promise<MessageSnapshot> {
+  function isExpectedCard(message: MessageSnapshot, text: string): boolean {
+    if (typeof card !== 'string') return message.ts === card.ts;
+    const id = listCardButtons(message)[0]?.id;
+    if (id === undefined || message.thread_ts !== undefined) return false;
+    return id === card || (text.split('\n')[0] ?? '').includes(card);
+  }
+  return user.waitForMessage(
+    typeof card === 'string' ? 'C0ONCALL' : card.channel,
+    (message, text) => isExpectedCard(message, text) && predicate(message, text),
+    waitOptions,
+  );
+}
+
+/** Waits until a card offers the action. */
 export function waitForCardAction(
   user: UserDriver,
   action: CardAction,
-  cardOrTitle: MessageSnapshot | string,
+  card: CardReference,
   waitOptions?: WaitOptions,
 ): Promise<MessageSnapshot> {
-  const isExpectedCard = ({ ts }: MessageSnapshot, text: string) =>
-    typeof cardOrTitle === 'string'
-      ? (text.split('\n')[0] ?? '').includes(cardOrTitle)
-      : ts === cardOrTitle.ts;
-  const channel = typeof cardOrTitle === 'string' ? 'C0ONCALL' : cardOrTitle.channel;
-  return user.waitForMessage(
-    channel,
-    (message, text) => isExpectedCard(message, text) && listCardActions(message).includes(action),
-    waitOptions,
-  );
+  return waitForCard(user, card, (message) => listCardActions(message).includes(action), waitOptions);
+}
+
+/** Waits until a card starts with an icon from `PHASE_ICONS` or `SEVERITY_ICONS`. */
+export function waitForCardIcon(
+  user: UserDriver,
+  icon: string,
+  card: CardReference,
+  waitOptions?: WaitOptions,
+): Promise<MessageSnapshot> {
+  return waitForCard(user, card, (_message, text) => text.startsWith(icon), waitOptions);
+}
+
+/** Clicks a card's button or menu entry, and leaves any modal that it opens to the caller. */
+export function clickCardButton(
+  user: UserDriver,
+  card: MessageSnapshot,
+  action: CardAction,
+): Promise<UserActionResult> {
+  if (!listCardActions(card).includes(action))
+    throw new Error(`"${action}" is not offered:\n${getMessageText(card)}`);
+  return user.clickButton(card, (button) => parseCardButton(button)?.action === action);
 }
 
 /** The actions that always open a confirmation modal. */
@@ -60,21 +101,32 @@ export async function clickCardAction(
   card: MessageSnapshot,
   action: CardAction,
 ): Promise<UserActionResult> {
-  const button = listCardButtons(card).find((candidate) => candidate.action === action);
-  if (button === undefined) throw new Error(`"${action}" is not offered:\n${getMessageText(card)}`);
-  const result = await user.clickButton(card, button.label);
+  const result = await clickCardButton(user, card, action);
   const confirmation = ACTIONS_WITH_CONFIRMATION.includes(action)
     ? await waitForConfirmation(user, action)
     : undefined;
-  const hasNoInputs = confirmation?.view.blocks.every(({ type }) => type !== 'input');
-  return confirmation && hasNoInputs ? confirmation.submit() : result;
+  return confirmation?.listFieldIds().length === 0 ? confirmation.submit() : result;
+}
+
+/** Returns the action ID of a card button, which is also the callback ID of its modal. */
+export function getCardCallbackId(action: CardAction): string {
+  return `card.${encodeCardAction(action).replaceAll(' ', '-')}`;
 }
 
 /** Waits for the action's confirmation modal. */
 export function waitForConfirmation(user: UserDriver, action: CardAction): Promise<ModalDriver> {
   return user.waitForView(
-    ({ view }) => view.submit !== undefined && view.callback_id === toCardActionId(action),
+    ({ view }) => view.submit !== undefined && view.callback_id === getCardCallbackId(action),
   );
+}
+
+/** Clicks a card action, and returns its modal once the content has loaded. */
+export async function openCardModal(
+  user: UserDriver,
+  card: MessageSnapshot,
+  action: CardAction,
+): Promise<ModalDriver> {
+  return user.openModal(getCardCallbackId(action), () => clickCardButton(user, card, action));
 }
 
 /** Clicks an action that the user may not perform, and returns the text of the denial. */
@@ -83,12 +135,7 @@ export async function clickAndReadDenial(
   card: MessageSnapshot,
   action: CardAction,
 ): Promise<string> {
-  const button = listCardButtons(card).find((candidate) => candidate.action === action);
-  await user.clickButton(card, button?.label ?? '');
-  const modal = await user.waitForView(
-    ({ view }, text) =>
-      view.callback_id === toCardActionId(action) && !/One moment|Asking the OCPs/.test(text),
-  );
+  const modal = await openCardModal(user, card, action);
   if (modal.view.submit !== undefined) throw new Error(`${user.id} was not denied:\n${modal.text()}`);
   await modal.close();
   return modal.text();

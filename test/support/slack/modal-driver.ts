@@ -15,7 +15,7 @@ import {
 } from '../../../src/simulators/slack/shared/state-values.ts';
 import { type WaitOptions, waitUntil } from '../wait-until.ts';
 import { flattenBlocks, getVisibleText } from './block-text.ts';
-import { findButton } from './button-finder.ts';
+import { type ButtonMatcher, buildClick, listActionIds } from './button-finder.ts';
 import type { ControlApiClient } from './control-http.ts';
 
 interface ModalDriverOptions {
@@ -26,7 +26,10 @@ interface ModalDriverOptions {
   readonly fetchView: () => Promise<ViewSnapshot | undefined>;
 }
 
-type TextMatcher = string | RegExp;
+/** A block ID, or a pattern for one. `FIELDS` lists them. */
+type FieldId = string | RegExp;
+/** An option's value, or a pattern for the name that it shows, such as that of a host. */
+type OptionMatcher = string | RegExp;
 
 const SINGLE_SELECT_TYPES = ['radio_buttons', 'static_select'];
 const MULTI_SELECT_TYPES = ['checkboxes', 'multi_static_select'];
@@ -36,8 +39,8 @@ export class ModalDriver {
   readonly #options: ModalDriverOptions;
   #view: ViewSnapshot;
   #values: StateValues;
-  /** Field errors of the last submission, by the label of the field. */
-  errors: { readonly [label: string]: string } = {};
+  /** Field errors of the last submission, by block ID. */
+  errors: { readonly [blockId: string]: string } = {};
 
   constructor(options: ModalDriverOptions) {
     this.#options = options;
@@ -76,67 +79,113 @@ export class ModalDriver {
     return view !== undefined;
   }
 
-  /** Waits until the modal's text matches. */
-  waitForText(pattern: RegExp, waitOptions?: WaitOptions): Promise<this> {
+  /** Waits until the modal satisfies the predicate. */
+  waitFor(predicate: (modal: this) => boolean, waitOptions?: WaitOptions): Promise<this> {
     return waitUntil(
-      async () => ((await this.refresh()) && pattern.test(this.text()) ? this : undefined),
-      () => `The modal never showed ${pattern}. It shows:\n${this.text()}`,
+      async () => ((await this.refresh()) && predicate(this) ? this : undefined),
+      () => `The modal never satisfied ${predicate}. It shows:\n${this.text()}`,
       waitOptions,
     );
   }
 
-  /** Replaces the text of the field with this label. */
-  async type(label: TextMatcher, text: string): Promise<UserActionResult | undefined> {
+  /** Waits until the modal's text matches. Use it for names and counts, not for sentences. */
+  waitForText(pattern: RegExp, waitOptions?: WaitOptions): Promise<this> {
+    return this.waitFor(() => pattern.test(this.text()), waitOptions);
+  }
+
+  /** Waits until the modal has the field. */
+  waitForField(id: FieldId, waitOptions?: WaitOptions): Promise<this> {
+    return this.waitFor(() => this.hasField(id), waitOptions);
+  }
+
+  /** Runs `action`, and waits until the bot has replaced the view. */
+  async waitForChange(action: () => Promise<unknown>): Promise<this> {
     await this.refresh();
-    const field = this.#findField(label, ({ element }) => element.type === 'plain_text_input');
-    return this.#fill(field, { value: text });
+    const { hash } = this.#view;
+    await action();
+    return this.waitFor(({ view }) => view.hash !== hash);
+  }
+
+  /** Lists the block ID of each field. */
+  listFieldIds(): string[] {
+    return this.#listFields().map(({ blockId }) => blockId);
+  }
+
+  hasField(id: FieldId): boolean {
+    return this.listFieldIds().some((blockId) => matchesId(blockId, id));
+  }
+
+  hasButton(actionId: string): boolean {
+    return listActionIds(this.#view.blocks).includes(actionId);
+  }
+
+  /** Returns the last submission's error for a field. */
+  getError(id: FieldId): string | undefined {
+    return Object.entries(this.errors).find(([blockId]) => matchesId(blockId, id))?.[1];
+  }
+
+  /** Returns a field's label, options and hint. */
+  getFieldText(id: FieldId): string {
+    return flattenBlocks([this.#findField(id).block]);
+  }
+
+  /** Lists the values of a field's options. */
+  listOptionValues(id: FieldId): string[] {
+    return listOptions(this.#findField(id).element).map(({ value }) => String(value));
+  }
+
+  /** Returns the value of the selected radio button or menu option. */
+  getSelected(id: FieldId): string | undefined {
+    const [option] = filterObjects([this.#getState(this.#findField(id)).selected_option ?? null]);
+    return option && String(option.value);
+  }
+
+  /** Replaces the text of a field. */
+  async type(id: FieldId, text: string): Promise<UserActionResult | undefined> {
+    await this.refresh();
+    return this.#fill(this.#findField(id, ['plain_text_input']), { value: text });
   }
 
   /** Selects users in a multi-user select. */
-  async selectUsers(label: TextMatcher, userIds: readonly string[]): Promise<UserActionResult | undefined> {
+  async selectUsers(id: FieldId, userIds: readonly string[]): Promise<UserActionResult | undefined> {
     await this.refresh();
-    const field = this.#findField(label, ({ element }) => element.type === 'multi_users_select');
-    return this.#fill(field, { selected_users: [...userIds] });
+    return this.#fill(this.#findField(id, ['multi_users_select']), { selected_users: [...userIds] });
   }
 
-  async selectTime(label: TextMatcher, time: Date): Promise<UserActionResult | undefined> {
+  async selectTime(id: FieldId, time: Date): Promise<UserActionResult | undefined> {
     await this.refresh();
-    const field = this.#findField(label, ({ element }) => element.type === 'datetimepicker');
+    const field = this.#findField(id, ['datetimepicker']);
     return this.#fill(field, { selected_date_time: Math.floor(time.getTime() / 1_000) });
   }
 
-  /** Selects a checkbox or a multi-select option by its visible text. */
-  check(option: TextMatcher): Promise<UserActionResult | undefined> {
-    return this.#toggle(option, true);
+  /** Selects a checkbox or a multi-select option. A field with a single checkbox needs no `option`. */
+  check(id: FieldId, option: OptionMatcher = 'yes'): Promise<UserActionResult | undefined> {
+    return this.#toggle(id, option, true);
   }
 
   /** Deselects a checkbox or a multi-select option. */
-  uncheck(option: TextMatcher): Promise<UserActionResult | undefined> {
-    return this.#toggle(option, false);
+  uncheck(id: FieldId, option: OptionMatcher = 'yes'): Promise<UserActionResult | undefined> {
+    return this.#toggle(id, option, false);
   }
 
-  /** Lists the visible texts of all selected checkboxes and multi-select options. */
-  listChecked(): string[] {
-    return this.#listFields().flatMap((field) =>
-      filterObjects(this.#getState(field).selected_options).map(({ text }) => getVisibleText(text)),
-    );
+  /** Lists the visible texts of a field's selected checkboxes or multi-select options. */
+  listChecked(id: FieldId): string[] {
+    const { selected_options: options } = this.#getState(this.#findField(id));
+    return filterObjects(options).map(({ text }) => getVisibleText(text));
   }
 
   /** Selects a radio button or a menu option. */
-  async select(
-    option: TextMatcher,
-    { label }: { label?: TextMatcher } = {},
-  ): Promise<UserActionResult | undefined> {
+  async select(id: FieldId, option: OptionMatcher): Promise<UserActionResult | undefined> {
     await this.refresh();
-    const { field, chosen } = this.#findOption(option, SINGLE_SELECT_TYPES, label);
-    return this.#fill(field, { selected_option: chosen });
+    const field = this.#findField(id, SINGLE_SELECT_TYPES);
+    return this.#fill(field, { selected_option: this.#findOption(field, option) });
   }
 
   /** Clicks a button inside the modal. */
-  async click(label: string): Promise<UserActionResult> {
+  async click(button: ButtonMatcher): Promise<UserActionResult> {
     await this.refresh();
-    const { state, ...ids } = findButton(this.#view.blocks, label);
-    return this.#post('click', { ...this.#buildActionTarget(ids), ...state, values: this.#values });
+    const container = { kind: 'view', view_id: this.#view.id };
+    return this.#post('click', { container, ...buildClick(this.#view.blocks, button), values: this.#values });
   }
 
   /** Clicks the submit button, and stores any field errors in `errors`. */
@@ -145,8 +194,7 @@ export class ModalDriver {
     if (this.#view.submit === undefined) throw new Error(`There is no submit button:\n${this.text()}`);
     const body = { view_id: this.#view.id, values: this.#values };
     const result = await this.#post<ViewSubmitResult>('submit', body);
-    const labeledErrors = Object.entries(result.errors ?? {}).map(([id, text]) => [this.#getLabel(id), text]);
-    this.errors = Object.fromEntries(labeledErrors);
+    this.errors = result.errors ?? {};
     await this.refresh();
     return result;
   }
@@ -156,31 +204,27 @@ export class ModalDriver {
     return this.#post('close', { view_id: this.#view.id });
   }
 
-  async #toggle(option: TextMatcher, isChecked: boolean): Promise<UserActionResult | undefined> {
+  async #toggle(
+    id: FieldId,
+    option: OptionMatcher,
+    isChecked: boolean,
+  ): Promise<UserActionResult | undefined> {
     await this.refresh();
-    const { field, chosen } = this.#findOption(option, MULTI_SELECT_TYPES);
+    const field = this.#findField(id, MULTI_SELECT_TYPES);
+    const chosen = this.#findOption(field, option);
     const others = filterObjects(this.#getState(field).selected_options).filter(
       ({ value }) => value !== chosen.value,
     );
     return this.#fill(field, { selected_options: isChecked ? [...others, chosen] : others });
   }
 
-  /** Finds the field of one of these types that has the option. */
-  #findOption(option: TextMatcher, types: readonly string[], label: TextMatcher = /(?:)/) {
-    const findMatchingOption = ({ element }: StatefulElement) =>
-      types.includes(String(element.type))
-        ? listOptions(element).find(({ text, description }) =>
-            [getVisibleText(text), `${getVisibleText(text)} — ${getVisibleText(description)}`].some((shown) =>
-              matchesText(shown, option),
-            ),
-          )
-        : undefined;
-    const field = this.#findField(
-      label,
-      (candidate) => findMatchingOption(candidate) !== undefined,
-      `"${option}"`,
+  #findOption({ blockId, element }: StatefulElement, matcher: OptionMatcher): JsonObject {
+    const option = listOptions(element).find(({ text, value }) =>
+      typeof matcher === 'string' ? value === matcher : matcher.test(getVisibleText(text)),
     );
-    return { field, chosen: findMatchingOption(field) ?? {} };
+    if (option === undefined)
+      throw new Error(`The field ${blockId} has no option ${matcher}. The modal shows:\n${this.text()}`);
+    return option;
   }
 
   /** Stores a field's value, and notifies the bot if the field dispatches actions. */
@@ -200,23 +244,13 @@ export class ModalDriver {
     return this.#values[blockId]?.[actionId] ?? getInitialState(element);
   }
 
-  #findField(
-    label: TextMatcher,
-    predicate: (field: StatefulElement) => boolean,
-    description = 'field',
-  ): StatefulElement {
-    const matches = this.#listFields().filter(
-      (field) => matchesText(getBlockLabel(field.block), label) && predicate(field),
+  #findField(id: FieldId, types?: readonly string[]): StatefulElement {
+    const [first, second] = this.#listFields().filter(
+      ({ blockId, element }) => matchesId(blockId, id) && (types?.includes(String(element.type)) ?? true),
     );
-    const [first, second] = matches;
     if (first && !second) return first;
-    const problem = first ? `More than one ${description}` : `No ${description}`;
-    throw new Error(`${problem} matches the label ${label}. The modal shows:\n${this.text()}`);
-  }
-
-  #getLabel(blockId: string): string {
-    const block = this.#view.blocks.find(({ block_id: id }) => id === blockId);
-    return block ? getBlockLabel(block) : blockId;
+    const problem = `${first ? 'More than one' : 'No'} field matches ${id}`;
+    throw new Error(`${problem} among ${this.listFieldIds().join(', ')}. The modal shows:\n${this.text()}`);
   }
 
   #buildActionTarget({ blockId, actionId }: Pick<StatefulElement, 'blockId' | 'actionId'>): object {
@@ -238,10 +272,6 @@ function mergeStateValues({ blocks }: ViewSnapshot, previous: StateValues): Stat
   return values;
 }
 
-function getBlockLabel(block: JsonObject): string {
-  return getVisibleText(block.label) || getVisibleText(block.text);
-}
-
-function matchesText(text: string, matcher: TextMatcher): boolean {
-  return matcher instanceof RegExp ? matcher.test(text) : text === matcher;
+function matchesId(blockId: string, id: FieldId): boolean {
+  return typeof id === 'string' ? blockId === id : id.test(blockId);
 }

@@ -1,5 +1,6 @@
 import type {
   FileSnapshot,
+  LoggedSlackCall,
   MessageSnapshot,
   UserActionResult,
   ViewSnapshot,
@@ -8,7 +9,7 @@ import type {
 import { buildStateValues } from '../../../src/simulators/slack/shared/state-values.ts';
 import { type WaitOptions, waitUntil } from '../wait-until.ts';
 import { getMessageText } from './block-text.ts';
-import { findButton } from './button-finder.ts';
+import { type ButtonMatcher, buildClick } from './button-finder.ts';
 import { ControlApiClient } from './control-http.ts';
 import { ModalDriver } from './modal-driver.ts';
 
@@ -130,6 +131,29 @@ export class UserDriver {
     return this.#waitForModal(() => this.#fetchTopView(), matcher, 'modal', waitOptions);
   }
 
+  /**
+   * Runs `action`, and returns the modal that it opens once the bot has replaced the loading placeholder.
+   *
+   * @param callbackId The expected callback ID, or a pattern for it.
+   */
+  async openModal(callbackId: string | RegExp, action: () => Promise<unknown>): Promise<ModalDriver> {
+    const previousId = (await this.#fetchTopView())?.id;
+    await action();
+    const modal = await this.waitForView(
+      ({ view: { id, callback_id: actual = '' } }) =>
+        id !== previousId &&
+        (typeof callbackId === 'string' ? actual === callbackId : callbackId.test(actual)),
+    );
+    const isUpdate = ({ method, ok, args }: LoggedSlackCall) =>
+      ok && method === 'views.update' && args.view_id === modal.view.id;
+    await waitUntil(
+      async () => (await this.#http.get<{ calls: readonly LoggedSlackCall[] }>('log')).calls.find(isUpdate),
+      () => `The modal never finished loading:\n${modal.text()}`,
+    );
+    await modal.refresh();
+    return modal;
+  }
+
   /** Opens the App Home, which notifies the bot if it subscribes to that event. */
   openApp(): Promise<UserActionResult> {
     return this.#http.post('open-app', { as: this.id, tab: 'home' });
@@ -148,17 +172,14 @@ export class UserDriver {
     return this.#waitForModal(fetchHome, matcher, 'home tab');
   }
 
-  /** Clicks a message's button or overflow menu option by its visible text. */
-  async clickButton(message: MessageSnapshot, label: string): Promise<UserActionResult> {
+  /** Clicks a message's button or menu entry. For cards, use the functions in card-driver.ts. */
+  async clickButton(message: MessageSnapshot, button: ButtonMatcher): Promise<UserActionResult> {
     const { channel, ts, blocks = [] } = message;
-    const { blockId, actionId, state } = findButton(blocks, label);
     return this.#http.post('click', {
       as: this.id,
       container: { kind: 'message', channel, ts },
-      block_id: blockId,
-      action_id: actionId,
       values: buildStateValues(blocks),
-      ...state,
+      ...buildClick(blocks, button),
     });
   }
 

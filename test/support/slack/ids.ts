@@ -1,0 +1,44 @@
+/**
+ * The IDs by which tests find fields, buttons and modals.
+ *
+ * They are repeated here on purpose: Slack sends them back after an upgrade, so a change must fail a test.
+ */
+
+/** The block IDs of input fields. A password field's ID ends with its cluster's key, or a count of clusters. */
+export const FIELDS = {
+  picker: 'form.pick',
+  target: 'to',
+  rootPassword: /^passwords /,
+  proxyroPassword: /^proxyro /,
+  connectionMode: 'reached',
+  credential: 'credential',
+  hostType: 'host-type',
+  hosts: 'hosts',
+  proxies: 'proxies',
+  exported: 'exported',
+  key: 'key',
+  reason: 'reason',
+  start: 'start',
+  startAt: 'start-at',
+  canary: 'first',
+  approvers: 'ask',
+  phrase: 'phrase',
+  otherOcp: 'ocp',
+} as const;
+
+/** The action IDs of buttons that are not on a card. */
+export const BUTTONS = {
+  checkAgain: 'form.open.again',
+  withStandbys: 'form.open.both',
+  firstStandby: 'form.open.0',
+  selectAll: 'form.open.all',
+  newRequest: 'form.open.home',
+  dismissFollowUp: 'need.ask',
+  undoTakenOver: 'need.here',
+} as const;
+
+/** The callback ID of the request form and of the notices that replace it. */
+export const FORM_CALLBACK_ID = 'form';
+
+/** The value of the target option for a move-out without a takeover. */
+export const NO_TARGET = '-';
