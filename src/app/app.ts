@@ -120,7 +120,7 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
   );
   const active = await engine.requestStore.listActive();
   for (const { request } of active) scheduler.enqueue(request.id);
-  monitor.metrics.registerRequestGauge(engine.requestStore);
+  monitor.serveStatus(engine);
   // The Slack app's OCP clients cache each response for two seconds, so health checks add few calls.
   monitor.checks.push(...createHealthChecks(slackApp.context, damagedFiles, slackApp.socketMonitor));
   log.info('ready', { version: moveout.version, requests: active.length, data: backend.location });

@@ -1,7 +1,9 @@
 /** The health checks behind `/healthz`, and the startup of the monitoring server. */
 
 import type { Config } from '../config/config.ts';
+import type { StatusReport } from '../domain/status/report.ts';
 import type { EngineContext } from '../engine/context.ts';
+import { loadStatusReport, type StatusSources } from '../engine/status-reader.ts';
 import type { createMetrics } from '../observability/metrics.ts';
 import type { HealthCheck } from '../observability/server.ts';
 import { CheckFailedError } from '../ports/errors.ts';
@@ -9,50 +11,57 @@ import type { SocketMonitor } from '../slack/app.ts';
 import { createInvalidTokenError, isTokenError, wrapSlackError } from '../slack/client/errors.ts';
 import type { SlackClients } from '../slack/client/web-client.ts';
 import type { SlackContext } from '../slack/context.ts';
-import { createRenderContext } from '../slack/messages/render-context.ts';
-import { formatRequestStatus, listPersistentWarnings } from '../slack/messages/status.ts';
-import { getStallTime } from '../slack/thread/alerts.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
 import type { StorageHandle } from '../storage/storage.ts';
 
-type MetricsRecorder = Pick<ReturnType<typeof createMetrics>, 'timeCall' | 'registerRequestGauge'>;
+type MetricsRecorder = Pick<ReturnType<typeof createMetrics>, 'timeCall'>;
 
 const NOOP_METRICS: MetricsRecorder = {
   timeCall: (_service, _call, send) => send(),
-  registerRequestGauge: () => undefined,
 };
 
 /**
  * Starts the health and metrics server if a port is configured. It also runs on a standby process.
  *
- * Only storage is checked at first. The caller adds to the returned `checks` as other components start.
+ * Only storage is checked at first. The caller adds to the returned `checks` as other components start,
+ * and calls `serveStatus` once it is the leader.
  */
 export async function startMonitoring(
-  { metricsPort: port, metricsHost: host }: Config,
-  { backend, lease }: Pick<StorageHandle, 'backend' | 'lease'>,
+  { metricsPort: port, metricsHost: host }: Pick<Config, 'metricsPort' | 'metricsHost'>,
+  {
+    backend,
+    lease,
+  }: Pick<StorageHandle, 'backend'> & { readonly lease: Pick<StorageHandle['lease'], 'isHeld'> },
   { log, internalErrors }: Pick<EngineContext, 'log' | 'internalErrors'>,
   healthCacheMs: number,
 ) {
   const checkStorage = () => (lease.isHeld() ? probeStorage(backend) : backend.list('active'));
   const checks: HealthCheck[] = [{ name: 'store', isCritical: true, run: checkStorage }];
-  if (port === undefined) return { metrics: NOOP_METRICS, checks, close: () => undefined };
+  if (port === undefined)
+    return { metrics: NOOP_METRICS, checks, serveStatus: () => undefined, close: () => undefined };
   // These modules are loaded lazily, because most installations do not serve metrics.
   const { createMetrics } = await import('../observability/metrics.ts');
   const { startMonitorServer } = await import('../observability/server.ts');
   const metrics = createMetrics();
   const onInternalError = (error: unknown) => internalErrors.report('monitoring', error);
+  let loadReport: (() => Promise<StatusReport>) | undefined;
   const serverOptions = {
     host,
     port,
     registry: metrics.registry,
     isLeader: lease.isHeld,
+    loadReport: async () => (lease.isHeld() ? loadReport?.() : undefined),
     checks,
     healthCacheMs,
     onInternalError,
   };
   const { url, close } = await startMonitorServer(serverOptions);
   log.info('serving health and metrics', { url });
-  return { metrics, checks, close };
+  const serveStatus = (engine: StatusSources & Pick<EngineContext, 'requestStore'>): void => {
+    loadReport = () => loadStatusReport(engine);
+    metrics.registerStatusGauges(loadReport);
+  };
+  return { metrics, checks, serveStatus, close };
 }
 
 /**
@@ -96,18 +105,21 @@ async function assertSlackConnected(
   });
 }
 
-/** Throws if a request is unreadable, is stalled, or has a persistent warning. */
-async function assertNoStalledRequests(
+/** Throws if a request is unreadable or needs an operator, or if two OCPs manage a cluster. Names only codes. */
+export async function assertNoStalledRequests(
   engine: EngineContext,
   damagedFiles: ReadonlySet<string>,
 ): Promise<void> {
-  const renderContext = createRenderContext(engine);
-  const stalled = (await engine.requestStore.listActive()).flatMap(({ request }) => {
-    if (getStallTime(request) === undefined && listPersistentWarnings(request, renderContext).length === 0)
-      return [];
-    const { headline, lines, details } = formatRequestStatus(request, renderContext);
-    return [[`${request.id}:`, headline, ...lines, ...details].join(' ')];
-  });
-  if (damagedFiles.size + stalled.length > 0)
-    throw new CheckFailedError([...damagedFiles, ...stalled].join('\n'));
+  const { requests, followUps } = await loadStatusReport(engine);
+  const alerting = requests
+    .filter(({ isAlerting }) => isAlerting)
+    .map(({ id, phase, problems }) => {
+      const causes = problems.map(({ code, clusters }) => `${code} (${clusters.join(', ')})`);
+      return `${id}: ${causes.join(', ') || phase}`;
+    });
+  const conflicts = followUps
+    .filter(({ kind }) => kind === 'managed-twice')
+    .map(({ request, kind, cluster }) => `${request}: ${kind} (${cluster})`);
+  const faults = [...damagedFiles, ...alerting, ...conflicts];
+  if (faults.length > 0) throw new CheckFailedError(faults.join('\n'));
 }

@@ -1,6 +1,8 @@
 /** Collects the engine's cached observations and derives a request's status from them. It calls no OCP. */
 import type { MigrationRequest } from '../domain/request/request.ts';
+import { listFollowUpsByUrgency } from '../domain/status/follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from '../domain/status/observations.ts';
+import { createStatusReport, type StatusReport } from '../domain/status/report.ts';
 import { deriveRequestStatus } from '../domain/status/request-status.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
 import type { EngineContext } from './context.ts';
@@ -29,6 +31,16 @@ export function getRequestStatus(engine: StatusSources, request: MigrationReques
   const { calendar, approvalTtlMs } = engine.schedulePolicy;
   const context = { now: engine.clock.now(), calendar, approvalTtlMs };
   return deriveRequestStatus(request, collectObservations(engine, request), context);
+}
+
+/** Loads the open requests, and returns what monitoring may know about them and about all follow-ups. */
+export async function loadStatusReport(
+  engine: StatusSources & Pick<EngineContext, 'requestStore'>,
+): Promise<StatusReport> {
+  const statuses = (await engine.requestStore.listActive()).map(({ request }) =>
+    getRequestStatus(engine, request),
+  );
+  return createStatusReport(statuses, listFollowUpsByUrgency(listClusterFollowUps(engine)));
 }
 
 /** Returns what was last observed about a request. */

@@ -1,11 +1,43 @@
-/** Prometheus metrics: call durations and the number of requests by status. */
+/** Prometheus metrics: call durations, and gauges for requests, unmanaged clusters and follow-ups. */
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
-import { selectNextMigration } from '../domain/request/sequencing.ts';
-import type { RequestStore } from '../ports/storage.ts';
+import { FOLLOW_UP_KINDS } from '../domain/status/follow-up-status.ts';
+import { countUnmanagedClusters, type StatusReport } from '../domain/status/report.ts';
+import { OPEN_PHASES } from '../domain/status/status.ts';
 
 const DURATION_BUCKETS_SECONDS = [0.005, 0.02, 0.1, 0.3, 1, 3, 10, 30];
 
-const STATUS_LABELS = { approval: 'asked', operator: 'stopped', resume: 'paused', none: 'ended' } as const;
+/** Counts each of `values` among `items`. Zeros are included, so that an alert rule always has a series. */
+const countEach = (values: readonly string[], items: readonly string[]) =>
+  Object.fromEntries(values.map((value) => [value, items.filter((item) => item === value).length]));
+
+const STATUS_GAUGES = [
+  {
+    name: 'moveout_requests',
+    help: 'Open requests, by phase.',
+    label: 'phase',
+    count: ({ requests }: StatusReport) =>
+      countEach(
+        OPEN_PHASES,
+        requests.map(({ phase }) => phase),
+      ),
+  },
+  {
+    name: 'moveout_unmanaged_clusters',
+    help: 'Clusters that no OCP monitors or backs up, by state.',
+    label: 'state',
+    count: countUnmanagedClusters,
+  },
+  {
+    name: 'moveout_follow_ups',
+    help: 'Open follow-ups, by kind.',
+    label: 'kind',
+    count: ({ followUps }: StatusReport) =>
+      countEach(
+        FOLLOW_UP_KINDS,
+        followUps.map(({ kind }) => kind),
+      ),
+  },
+];
 
 /** Creates a registry with the default process metrics, and functions that record Moveout's own. */
 export function createMetrics() {
@@ -30,20 +62,19 @@ export function createMetrics() {
       );
       return response;
     },
-    registerRequestGauge(requestStore: RequestStore): void {
-      new Gauge({
-        name: 'moveout_requests',
-        help: 'Requests that are not archived, by status.',
-        labelNames: ['status'],
-        registers: [registry],
-        async collect() {
-          this.reset();
-          for (const { request } of await requestStore.listActive()) {
-            const next = selectNextMigration(request);
-            this.inc({ status: typeof next === 'number' ? 'moving' : STATUS_LABELS[next] });
-          }
-        },
-      });
+    /** Registers the gauges. Only the leader does, so that a standby process never reports a misleading zero. */
+    registerStatusGauges(loadReport: () => Promise<StatusReport>): void {
+      for (const { name, help, label, count } of STATUS_GAUGES)
+        new Gauge({
+          name,
+          help,
+          labelNames: [label],
+          registers: [registry],
+          async collect() {
+            for (const [value, total] of Object.entries(count(await loadReport())))
+              this.set({ [label]: value }, total);
+          },
+        });
     },
   };
 }

@@ -1,8 +1,9 @@
-/** Serves health and metrics over HTTP. */
+/** Serves health, status and metrics over HTTP. */
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import pTimeout from 'p-timeout';
 import type { Registry } from 'prom-client';
+import type { StatusReport } from '../domain/status/report.ts';
 import { cacheResult } from '../lib/cache.ts';
 import { formatError } from '../lib/errors.ts';
 import { CheckFailedError, OperationalError, SetupError } from '../ports/errors.ts';
@@ -22,12 +23,14 @@ interface MonitorServerOptions {
   /** How long the result of `/healthz` is cached. */
   readonly healthCacheMs: number;
   isLeader(): boolean;
+  /** Loads the body of `/status`; `undefined` on a standby process, and until startup has finished. */
+  loadReport(): Promise<StatusReport | undefined>;
   onInternalError(error: unknown): void;
   readonly registry: Registry;
 }
 
 /**
- * Starts an HTTP server for `/livez`, `/healthz` and `/metrics`.
+ * Starts an HTTP server for `/livez`, `/healthz`, `/status` and `/metrics`.
  *
  * @throws {SetupError} If it cannot listen on the address.
  */
@@ -39,10 +42,16 @@ export async function startMonitorServer(options: MonitorServerOptions) {
     if (path === '/livez') return sendResponse(response, 200, 'alive\n');
     if (path === '/metrics')
       return sendResponse(response, 200, await registry.metrics(), registry.contentType);
-    if (path !== '/healthz') return sendResponse(response, 404, 'GET /livez, /healthz or /metrics\n');
+    if (path === '/status') {
+      const report = await options.loadReport();
+      return report === undefined
+        ? sendJson(response, 503, { error: 'not-leader' })
+        : sendJson(response, 200, report);
+    }
+    if (path !== '/healthz')
+      return sendResponse(response, 404, 'GET /livez, /healthz, /status or /metrics\n');
     const health = await fetchHealth();
-    const status = health.status === 'failing' ? 503 : 200;
-    sendResponse(response, status, `${JSON.stringify(health, undefined, 2)}\n`, 'application/json');
+    sendJson(response, health.status === 'failing' ? 503 : 200, health);
   }
   const server = createServer((request, response) => {
     void handleRequest(request.url?.split('?')[0], response).catch((error: unknown) => {
@@ -65,6 +74,10 @@ export async function startMonitorServer(options: MonitorServerOptions) {
   };
 }
 
+function sendJson(response: ServerResponse, status: number, body: object): void {
+  sendResponse(response, status, `${JSON.stringify(body, undefined, 2)}\n`, 'application/json');
+}
+
 function sendResponse(
   response: ServerResponse,
   status: number,
@@ -81,7 +94,10 @@ async function runHealthChecks(options: MonitorServerOptions) {
   let isFailing = false;
   const runCheck = async ({ name, isCritical, run }: HealthCheck) => {
     try {
-      await pTimeout(run(), { milliseconds: 2_000, message: new CheckFailedError('No answer within 2 s.') });
+      await pTimeout(run(), {
+        milliseconds: 2_000,
+        message: new CheckFailedError('No response within 2 seconds.'),
+      });
     } catch (error) {
       const isInternal = !(error instanceof OperationalError);
       if (isInternal) options.onInternalError(error);

@@ -29,6 +29,12 @@ it('fails the health check when the bot token is revoked', async () => {
   await waitForHealth('ok');
 });
 
+it('serves /status and the gauges once it has started', async () => {
+  const url = /.*"url":"(http:[^"]+)/s.exec(app.log())?.[1];
+  expect(await (await fetch(`${url}/status`)).json()).toEqual({ requests: [], followUps: [] });
+  expect(await (await fetch(`${url}/metrics`)).text()).toContain('moveout_requests{phase="running"} 0');
+});
+
 it('serves concurrent health probes from one cached check', async () => {
   const runCheck = vi.fn(async () => undefined);
   const checks = [{ name: 'slack', isCritical: true, run: runCheck }];
@@ -36,6 +42,7 @@ it('serves concurrent health probes from one cached check', async () => {
   const monitor = await startMonitorServer({
     ...options,
     registry: new Registry(),
+    loadReport: async () => undefined,
     onInternalError: () => undefined,
   });
   onTestFinished(monitor.close);

@@ -29,6 +29,9 @@ const URGENCY_RANK: Readonly<Record<FollowUp['kind'], number>> = {
   'first-backup': 7,
 };
 
+/** All kinds of follow-up. */
+export const FOLLOW_UP_KINDS: readonly string[] = Object.keys(URGENCY_RANK);
+
 /** Lists each follow-up of these clusters, the most urgent first. */
 export function listFollowUpsByUrgency(clusters: readonly ClusterFollowUps[]): OpenFollowUp[] {
   return clusters

@@ -1,0 +1,134 @@
+/**
+ * The status as monitoring sees it. The monitoring port is unauthenticated, so a report holds only IDs, codes,
+ * cluster names and times. Each field is copied explicitly, so that a new field of the status cannot leak.
+ */
+import { getClusterKey } from '../cluster/cluster.ts';
+import type { FollowUp } from '../follow-up/follow-up.ts';
+import type { ClusterLocation } from '../request/events.ts';
+import type { OpenFollowUp } from './follow-up-status.ts';
+import { isBriefOutage, type Problem, type ProblemCode } from './problem.ts';
+import { getProblemSeverity } from './request-status.ts';
+import {
+  type ClusterPhase,
+  type ClusterStatus,
+  listMigrationClusters,
+  type RequestStatus,
+  type Severity,
+} from './status.ts';
+
+interface ClusterReport {
+  /** `name:obClusterId` */
+  readonly cluster: string;
+  readonly phase: ClusterPhase;
+  readonly location: ClusterLocation;
+  readonly unmanagedSince?: string | undefined;
+  readonly endedAt?: string | undefined;
+}
+
+interface ProblemReport extends Pick<Problem, 'state' | 'since'> {
+  readonly code: ProblemCode;
+  readonly severity: Severity;
+  readonly clusters: readonly string[];
+}
+
+/** The part of a request's status that monitoring may see. */
+export interface RequestReport
+  extends Pick<
+    RequestStatus,
+    'id' | 'phase' | 'severity' | 'requestedAt' | 'startsAt' | 'attentionSince' | 'progress'
+  > {
+  readonly estimatedEnd?: string | undefined;
+  /** Whether someone should be paged. */
+  readonly isAlerting: boolean;
+  readonly clusters: readonly ClusterReport[];
+  readonly problems: readonly ProblemReport[];
+}
+
+/** The body of `GET /status`. The health check and the gauges are computed from it too. */
+export interface StatusReport {
+  /** The open requests. */
+  readonly requests: readonly RequestReport[];
+  /** The open follow-ups of all requests, including ended ones. */
+  readonly followUps: readonly {
+    readonly kind: FollowUp['kind'];
+    readonly cluster: string;
+    readonly request: string;
+  }[];
+}
+
+/** Creates the report for monitoring. An ended request is included only while it has a problem. */
+export function createStatusReport(
+  statuses: readonly RequestStatus[],
+  followUps: readonly OpenFollowUp[],
+): StatusReport {
+  return {
+    requests: statuses
+      .filter(({ endedAt, problems }) => endedAt === undefined || problems.length > 0)
+      .map(toRequestReport),
+    followUps: followUps.map(({ followUp, cluster }) => ({
+      kind: followUp.kind,
+      cluster: getClusterKey(cluster),
+      request: cluster.request,
+    })),
+  };
+}
+
+function toRequestReport(status: RequestStatus): RequestReport {
+  const { id, phase, severity, requestedAt, startsAt, attentionSince, progress, estimate, problems } = status;
+  const hasLastingDelay = problems.some((problem) => problem.state === 'delayed' && !isBriefOutage(problem));
+  return {
+    id,
+    phase,
+    severity,
+    isAlerting: attentionSince !== undefined || hasLastingDelay,
+    requestedAt,
+    startsAt,
+    attentionSince,
+    estimatedEnd: estimate?.endsAt,
+    progress,
+    clusters: status.clusters.map((cluster) => ({
+      cluster: cluster.key,
+      phase: cluster.phase,
+      location: toLocation(cluster, status),
+      unmanagedSince: cluster.management.kind === 'unmanaged' ? cluster.management.since : undefined,
+      endedAt: cluster.endedAt,
+    })),
+    problems: problems.map((problem) => ({
+      code: problem.code,
+      state: problem.state,
+      severity: getProblemSeverity(problem, status),
+      since: problem.since,
+      clusters: listMigrationClusters(status, problem.migrationIndex).map(({ key }) => key),
+    })),
+  };
+}
+
+function toLocation({ management }: ClusterStatus, { source, target }: RequestStatus): ClusterLocation {
+  if (management.kind === 'unknown') return 'unknown';
+  if (management.kind === 'unmanaged') return 'none';
+  if (management.kind === 'elsewhere') return 'other';
+  const [ocp, ...others] = management.ocps;
+  if (others.length > 0) return 'both';
+  if (ocp === source) return 'source';
+  return ocp === target ? 'target' : 'other';
+}
+
+/** Counts the clusters that no OCP manages, by why that is so. */
+export function countUnmanagedClusters({ requests, followUps }: StatusReport) {
+  const counts = {
+    /** The normal minutes between a move-out and its takeover. */
+    migrating: 0,
+    stalled: 0,
+    /** The migration has ended, for example because it had no target. */
+    'awaiting-takeover': followUps.filter(({ kind }) => kind === 'unmanaged').length,
+  };
+  for (const { clusters, problems } of requests) {
+    const critical = problems
+      .filter(({ severity }) => severity === 'critical')
+      .flatMap((problem) => problem.clusters);
+    for (const { cluster, location, endedAt } of clusters)
+      if (location === 'none' && endedAt === undefined)
+        counts[critical.includes(cluster) ? 'stalled' : 'migrating'] += 1;
+  }
+  return counts;
+}

@@ -1,0 +1,113 @@
+/** `/status`, the gauges and `/healthz`, served over HTTP from a real engine. */
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { assertNoStalledRequests, startMonitoring } from '../../../src/app/health-checks.ts';
+import { createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
+import { NO_RESPONSE } from '../../support/fault-injector.ts';
+import { createMemoryBackend } from '../../support/memory-backend.ts';
+import { stallOnRejectedTakeover } from '../../support/scenarios.ts';
+
+let harness: EngineHarness;
+let monitor: Awaited<ReturnType<typeof startMonitoring>>;
+let url: string;
+let isLeader: boolean;
+
+beforeEach(async () => {
+  harness = await createEngineHarness();
+  isLeader = true;
+  const engine = harness.engine();
+  const info = vi.fn();
+  monitor = await startMonitoring(
+    { metricsPort: 0, metricsHost: '127.0.0.1' },
+    { backend: createMemoryBackend(), lease: { isHeld: () => isLeader } },
+    { log: { ...engine.log, info }, internalErrors: engine.internalErrors },
+    0,
+  );
+  url = info.mock.calls[0]?.[1].url;
+  monitor.serveStatus(engine);
+  monitor.checks.push({
+    name: 'runs',
+    isCritical: true,
+    run: () => assertNoStalledRequests(engine, new Set()),
+  });
+});
+afterEach(async () => {
+  await monitor.close();
+  await harness.close();
+});
+
+const fetchText = async (path: string) => (await fetch(`${url}${path}`)).text();
+
+/** Returns the status gauges that are not zero. */
+async function fetchGauges(): Promise<string[]> {
+  return (await fetchText('/metrics')).split('\n').filter((line) => /^moveout_(?!call).* [1-9]/.test(line));
+}
+
+it('reports a stalled, unmanaged cluster in the same way everywhere', async () => {
+  const id = await stallOnRejectedTakeover(harness);
+  expect(JSON.parse(await fetchText('/status'))).toMatchObject({
+    requests: [
+      {
+        id,
+        phase: 'needs-attention',
+        severity: 'critical',
+        isAlerting: true,
+        clusters: [{ cluster: 'payments:1001', location: 'none', unmanagedSince: expect.any(String) }],
+        problems: [{ code: 'rejected', clusters: ['payments:1001'] }],
+      },
+    ],
+  });
+  expect(await fetchGauges()).toEqual([
+    'moveout_requests{phase="needs-attention"} 1',
+    'moveout_unmanaged_clusters{state="stalled"} 1',
+  ]);
+  const health = await fetch(`${url}/healthz`);
+  expect([health.status, await health.json()]).toEqual([
+    503,
+    { status: 'failing', faults: { runs: `${id}: rejected (payments:1001)` } },
+  ]);
+});
+
+it("reveals no user, reason, host, address or OCP's words", async () => {
+  await stallOnRejectedTakeover(harness);
+  for (const path of ['/status', '/healthz'])
+    expect(await fetchText(path)).not.toMatch(/U0[A-Z]|"test"|payments-a1|10\.20\.|directories/);
+});
+
+it('stays healthy during the normal minutes between move-out and takeover', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  harness.beforeNextCall('ocp.moveOut', () => harness.faults.inject('sh.precheckTakeover', NO_RESPONSE, 99));
+  await harness.run(id, ({ migrations }) => migrations[0]?.history.movedOutAt !== undefined);
+  expect(await fetchGauges()).toEqual([
+    'moveout_requests{phase="running"} 1',
+    'moveout_unmanaged_clusters{state="migrating"} 1',
+  ]);
+  expect((await fetch(`${url}/healthz`)).status).toBe(200);
+});
+
+it('counts a move-out without a target as a follow-up, not as an alert', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
+  await harness.run(id);
+  expect(JSON.parse(await fetchText('/status'))).toEqual({
+    requests: [],
+    followUps: [{ kind: 'unmanaged', cluster: 'payments:1001', request: id }],
+  });
+  expect(await fetchGauges()).toEqual([
+    'moveout_unmanaged_clusters{state="awaiting-takeover"} 1',
+    'moveout_follow_ups{kind="unmanaged"} 1',
+  ]);
+  expect((await fetch(`${url}/healthz`)).status).toBe(200);
+});
+
+it('counts a request that waits for next week as scheduled, not as running', async () => {
+  const at = new Date(harness.now().getTime() + 7 * 86_400_000).toISOString();
+  const id = await harness.submitMoveOut('payments', { start: { kind: 'at', at } });
+  await harness.approve(id);
+  await harness.tick(id);
+  expect(await fetchGauges()).toEqual(['moveout_requests{phase="scheduled"} 1']);
+});
+
+it('responds to /status with 503 unless it is the leader', async () => {
+  isLeader = false;
+  expect((await fetch(`${url}/status`)).status).toBe(503);
+});
