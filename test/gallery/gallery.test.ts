@@ -1,0 +1,39 @@
+/** Wording is checked here and nowhere else. After a change, run `npx vitest run test/gallery -u` and read the diff. */
+import { describe, expect, it } from 'vitest';
+import { parseMessageBlocks, parseView } from '../../src/simulators/slack/block-kit/block-parser.ts';
+import { SlackApiError } from '../../src/simulators/slack/errors.ts';
+import { countCodePoints, LIMITS } from '../../src/simulators/slack/limits.ts';
+import { GALLERY } from './index.ts';
+import { formatSample, type Sample, toPayload } from './sample.ts';
+
+function listViolations(sample: Sample): string[] {
+  const payload = toPayload(sample);
+  const { type, text = '', blocks = [] } = payload;
+  const result = type === 'modal' || type === 'home' ? parseView(payload, type) : parseMessageBlocks(blocks);
+  return [
+    ...(result instanceof SlackApiError ? [JSON.stringify(result)] : []),
+    ...(countCodePoints(String(text)) > LIMITS.message.updateText ? ['the text is too long'] : []),
+    ...(formatSample(sample).match(/\bundefined\b|\bNaN\b|\[object Object\]|Invalid DateTime/g) ?? []),
+  ].map((violation) => `${sample.name}: ${violation}`);
+}
+
+it('matches the snapshot', async () => {
+  const sections = Object.entries(GALLERY).flatMap(([area, samples]) => [
+    `## ${area}`,
+    ...samples
+      .filter(({ isLimitsOnly }) => !isLimitsOnly)
+      .map((sample) => `### ${sample.name}\n\n~~~\n${formatSample(sample)}\n~~~`),
+  ]);
+  await expect(`${['# Gallery', ...sections].join('\n\n')}\n`).toMatchFileSnapshot('gallery.snap.md');
+});
+
+describe.each(Object.entries(GALLERY))('%s', (_, samples) => {
+  it("stays within Slack's limits", () => {
+    expect(samples.flatMap(listViolations)).toEqual([]);
+  });
+
+  it('gives each sample its own name', () => {
+    const names = samples.map(({ name }) => name);
+    expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
+  });
+});

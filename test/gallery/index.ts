@@ -1,0 +1,8 @@
+/** The gallery: everything that users read, by area. */
+import { CARD_SAMPLES } from './cards.ts';
+import type { Sample } from './sample.ts';
+
+/** The samples of each area, in the order of the snapshot. */
+export const GALLERY: Readonly<Record<string, readonly Sample[]>> = {
+  Cards: CARD_SAMPLES,
+};

@@ -1,0 +1,394 @@
+/** Requests in every state and size. Each is folded from real events, and gets its status as in production. */
+import type { FollowUp } from '../../src/domain/follow-up/follow-up.ts';
+import type { Failure } from '../../src/domain/migration/failure.ts';
+import type { ClusterSpec, RequestEvent, RequestSpec } from '../../src/domain/request/events.ts';
+import type { MigrationRequest } from '../../src/domain/request/request.ts';
+import type { RequestObservations } from '../../src/domain/status/observations.ts';
+import type { ProblemCode } from '../../src/domain/status/problem.ts';
+import { deriveRequestStatus } from '../../src/domain/status/request-status.ts';
+import type { Pause, RequestPhase } from '../../src/domain/status/status.ts';
+import type { RequestView } from '../../src/slack/messages/view-context.ts';
+import { ADA, buildClusterSpec, EXAMPLE_SPEC, GRACE, UNRESTRICTED_SCHEDULE } from '../fixtures/requests.ts';
+import { Story } from './story.ts';
+
+/** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names. */
+export const SIZES = ['single', 'pair', 'batch', 'large'] as const;
+/** One of {@link SIZES}. */
+export type Size = (typeof SIZES)[number];
+
+function buildCluster(name: string, id: number, type = 'PRIMARY'): ClusterSpec {
+  const hostsToDelete = ['a', 'b', 'c'].map((zone, index) => ({
+    id: 10 * id + index,
+    name: `${name}-${zone}1`,
+    address: `10.0.${id}.${index + 1}`,
+    zone: `zone${index + 1}`,
+    sqlPort: 2881,
+    sshPort: 22,
+  }));
+  return buildClusterSpec({ id, name, obClusterId: 1000 + id, type, obVersion: '4.2.5.3', hostsToDelete });
+}
+
+const toMigrations = (names: readonly string[]) =>
+  names.map((name, index) => [buildCluster(name, index + 1)]);
+const LONG_NAMES = Array.from({ length: 50 }, (_, index) => `bank-${index + 1}-`.padEnd(60, 'x'));
+
+const LAYOUTS: Readonly<Record<Size, { migrations: ClusterSpec[][]; leadCount: number }>> = {
+  single: { migrations: toMigrations(['payments']), leadCount: 0 },
+  pair: {
+    migrations: [[buildCluster('payments-dr', 2, 'STANDBY'), buildCluster('payments', 1)]],
+    leadCount: 0,
+  },
+  batch: { migrations: toMigrations(['ledger', 'loyalty', 'logistics', 'orders', 'payments']), leadCount: 2 },
+  large: { migrations: toMigrations(LONG_NAMES), leadCount: 13 },
+};
+
+interface Scenario {
+  readonly tell: (story: Story) => Story;
+  readonly spec?: Partial<RequestSpec>;
+  /** The state needs a queued migration, so a request with only one gets a second. */
+  readonly needsQueue?: true;
+}
+
+const NO_TARGET = { target: undefined };
+const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: 'Another OCP task is running.' };
+const STRATEGY = { tenant: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
+const TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
+const SUBTASK = { id: 7, name: 'Install agent' };
+
+const migrated = (story: Story) => story.begin().migrateRest();
+const movingOut = (story: Story) => story.begin().start().run('move-out');
+const takingOver = (story: Story) => story.begin().moveOut().run('takeover');
+const blocked = (story: Story) =>
+  story.begin().stall({ reason: 'blocked', failure: { message: 'Another OCP task is running.' } });
+const failTask = (story: Story, failure: Failure, subtask: { name?: string; isOffline?: true } = {}) =>
+  story.stall({
+    reason: 'task-failed',
+    failure,
+    task: { prohibitRollback: false, subtasks: [{ ...SUBTASK, host: story.hosts[2], ...subtask }] },
+  });
+const failedTakeover = (story: Story) => failTask(takingOver(story), { message: 'No space left on device.' });
+const failedMoveOut = (story: Story) =>
+  failTask(
+    movingOut(story),
+    { message: 'Connection refused.' },
+    { name: 'Uninstall agent', isOffline: true },
+  );
+const rejectTakeover = (story: Story, failure: Failure) =>
+  story.begin().moveOut().send('takeover').record({ type: 'operation-rejected', failure });
+const returning = (story: Story) =>
+  failedTakeover(story).choose('roll-back').record({ type: 'operation-rolled-back', location: 'none' });
+const rolledBack = (story: Story) =>
+  returning(story).takeOver('source').record({ type: 'ended', outcome: 'rolled-back' });
+const handOff = (story: Story) => story.record({ type: 'ended', outcome: 'handed-off' }, GRACE);
+const cancel = (story: Story) =>
+  story.request.endedAt === undefined ? story.add({ type: 'closed', outcome: 'canceled' }, ADA) : story;
+const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}) =>
+  story
+    .begin()
+    .moveOut({ deletesHosts: false })
+    .stall({ reason: 'hosts-not-deleted', hosts: story.hosts.slice(0, 2), ...stall });
+const withFollowUp = (followUp: FollowUp): Scenario => ({
+  tell: (story) => migrated(story).track(() => [followUp]),
+});
+
+/** One scenario per phase. */
+export const PHASE_SCENARIOS = {
+  'awaiting-approval': { tell: (story) => story },
+  scheduled: {
+    spec: { start: { kind: 'at', at: '2026-11-05T01:00:00.000Z' } },
+    tell: (story) => story.approve().record({ type: 'scheduled', until: '2026-11-05T01:00:00.000Z' }),
+  },
+  running: { tell: takingOver },
+  'needs-attention': { tell: failedMoveOut },
+  paused: {
+    needsQueue: true,
+    tell: (story) =>
+      movingOut(story)
+        .add({ type: 'paused' })
+        .confirm()
+        .takeOver()
+        .record({ type: 'ended', outcome: 'migrated' }),
+  },
+  completed: { tell: (story) => migrated(story).track(() => []) },
+  incomplete: {
+    needsQueue: true,
+    tell: (story) =>
+      blocked(story)
+        .wait(120)
+        .record({ type: 'ended', outcome: 'not-migrated', reason: 'Another OCP task is running.' })
+        .next()
+        .migrateRest(),
+  },
+  'rolled-back': { tell: (story) => cancel(failedTakeoverFirst(story)) },
+  rejected: {
+    tell: (story) => story.add({ type: 'closed', outcome: 'rejected', reason: 'Not during the sale.' }),
+  },
+  canceled: { tell: cancel },
+  expired: { tell: (story) => story.wait(24 * 60).add({ type: 'closed', outcome: 'expired' }, 'moveout') },
+} as const satisfies Record<RequestPhase, Scenario>;
+
+/** Rolls back the very first migration, so that no cluster reaches the target. */
+function failedTakeoverFirst(story: Story): Story {
+  return failTask(story.approve().moveOut().run('takeover'), { message: 'No space left on device.' })
+    .choose('roll-back')
+    .record({ type: 'operation-rolled-back', location: 'none' })
+    .takeOver('source')
+    .record({ type: 'ended', outcome: 'rolled-back' });
+}
+
+/** One scenario per pause reason. */
+export const PAUSE_SCENARIOS = {
+  'pause-operator': PHASE_SCENARIOS.paused,
+  'pause-canary': {
+    needsQueue: true,
+    spec: { pauseAfterFirst: true },
+    tell: (story) => story.approve().migrate(),
+  },
+  'pause-after-failure': { needsQueue: true, tell: rolledBack },
+  'pause-downtime': {
+    tell: (story) => {
+      const downSince = story.begin().now;
+      return story.wait(12 * 60).add({ type: 'paused', downSince }, 'moveout');
+    },
+  },
+} as const satisfies Record<`pause-${Pause['reason']}`, Scenario>;
+
+/** One scenario per problem code. */
+export const PROBLEM_SCENARIOS = {
+  'problem-preflight-failed': { tell: blocked },
+  'problem-rejected': {
+    tell: (story) => rejectTakeover(story, { message: 'The OceanBase version is not supported.' }),
+  },
+  'problem-credentials-rejected': {
+    tell: (story) =>
+      rejectTakeover(story, { message: 'Access denied for user root@sys.', kind: 'wrong-password' }),
+  },
+  'problem-record-exists': {
+    tell: (story) => rejectTakeover(story, { message: 'The cluster already exists.', kind: 'record-exists' }),
+  },
+  'problem-task-failed': { tell: failedTakeover },
+  'problem-clock-skew': {
+    tell: (story) =>
+      failTask(
+        takingOver(story),
+        { message: 'clockdiff failed.', kind: 'clock-skew' },
+        { name: 'Pre check for create host' },
+      ),
+  },
+  'problem-host-check-failed': {
+    tell: (story) =>
+      failTask(
+        takingOver(story),
+        { message: 'Check failed.', kind: 'host-check-failed' },
+        { name: 'Pre check for create host' },
+      ),
+  },
+  'problem-host-offline': { tell: failedMoveOut },
+  'problem-task-rolled-back': {
+    tell: (story) => takingOver(story).record({ type: 'operation-rolled-back', location: 'none' }),
+  },
+  'problem-outcome-unknown': {
+    tell: (story) => story.begin().start().send('move-out').stall({ reason: 'outcome-unknown' }),
+  },
+  'problem-listing-mismatch': {
+    tell: (story) =>
+      takingOver(story)
+        .record({ type: 'operation-succeeded' })
+        .stall({ reason: 'listing-mismatch' })
+        .observe({ locations: story.locate('none') }),
+  },
+  'problem-ocp-unreachable': {
+    tell: (story) => story.begin().moveOut().wait(5).stall({ reason: 'unreachable', failure: TIMEOUT }),
+  },
+  'problem-non-ocp-failure': {
+    tell: (story) =>
+      story
+        .begin()
+        .stall({
+          reason: 'unreachable',
+          failure: { message: 'Slack did not accept the credential file.', origin: 'slack' },
+        }),
+  },
+  'problem-hosts-not-deleted': { tell: (story) => stallOnHosts(story) },
+  'problem-hosts-unreadable': { tell: (story) => stallOnHosts(story, { isInventoryUnreadable: true }) },
+  'problem-managed-twice': {
+    tell: (story) => takingOver(story).stall({ reason: 'managed-twice', locations: story.locate('both') }),
+  },
+  // Of a pair, only the primary is in the third OCP, and the standby is unmanaged.
+  'problem-managed-by-other-ocp': {
+    tell: (story) => {
+      const primary = story.begin().moveOut().keys.at(-1) ?? '';
+      const locations = { ...story.locate('none'), [primary]: 'other' } as const;
+      return story
+        .stall({ reason: 'moved-externally', locations })
+        .observe({ locations, thirdOcps: { [primary]: 'bj' } });
+    },
+  },
+  'problem-moved-externally': {
+    tell: (story) =>
+      story
+        .begin()
+        .start()
+        .stall({ reason: 'moved-externally', locations: story.locate('none') }),
+  },
+  'problem-slow-subtask': {
+    tell: (story) => {
+      const since = takingOver(story).now;
+      return story
+        .wait(35)
+        .observe({
+          slowSubtask: { subtask: { ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }, since },
+        });
+    },
+  },
+  'problem-storage-failed': {
+    tell: (story) => {
+      const failure = { message: 'The disk is full.', origin: 'moveout' } as const;
+      return movingOut(story).observe({ error: { failure, since: story.now, isStorage: true } });
+    },
+  },
+  'problem-internal-error': { tell: (story) => movingOut(story).observeRequest({ hasInternalError: true }) },
+} as const satisfies Record<`problem-${ProblemCode}`, Scenario>;
+
+/** One scenario per follow-up kind. */
+export const FOLLOW_UP_SCENARIOS = {
+  'follow-up-unmanaged': { ...withFollowUp({ kind: 'unmanaged' }), spec: NO_TARGET },
+  'follow-up-managed-twice': withFollowUp({ kind: 'managed-twice', ocps: ['hz', 'sh'] }),
+  'follow-up-shared-host': withFollowUp({ kind: 'shared-host', neighbor: 'coupons:1091' }),
+  'follow-up-backups-off': withFollowUp({ kind: 'backups-off', strategy: STRATEGY }),
+  'follow-up-first-backup': withFollowUp({ kind: 'first-backup', strategy: STRATEGY }),
+  'follow-up-backups-unknown': withFollowUp({ kind: 'backups-unknown', strategy: { tenant: 'points' } }),
+  'follow-up-location-unknown': { ...withFollowUp({ kind: 'location-unknown' }), spec: NO_TARGET },
+  'follow-up-handoff-task-failed': {
+    tell: (story) =>
+      cancel(handOff(failedMoveOut(story))).track(({ handoff }) =>
+        handoff ? [{ kind: 'handoff-task-failed' }] : [],
+      ),
+  },
+} as const satisfies Record<`follow-up-${FollowUp['kind']}`, Scenario>;
+
+const OTHER_SCENARIOS = {
+  'awaiting-second-approval': {
+    spec: { requiredApprovals: 2, approvers: [GRACE, 'U0LINUS'], excluded: [SEARCH], pauseAfterFirst: true },
+    tell: (story) => story.approve(),
+  },
+  'awaiting-approval-without-target': { spec: NO_TARGET, tell: (story) => story },
+  'moving-out': { tell: movingOut },
+  'rolling-back': { tell: (story) => returning(story).run('takeover', { ocp: 'source' }) },
+  'running-with-pause-requested': {
+    needsQueue: true,
+    tell: (story) => takingOver(story).add({ type: 'paused' }),
+  },
+  'running-after-cancel': { needsQueue: true, tell: (story) => cancel(takingOver(story)) },
+  'running-with-blocked': {
+    needsQueue: true,
+    tell: (story) => blocked(story).next().start().run('move-out'),
+  },
+  'brief-outage': {
+    tell: (story) =>
+      takingOver(story).observe({ error: { failure: TIMEOUT, since: story.now, isStorage: false } }),
+  },
+  'failed-again': {
+    tell: (story) =>
+      failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {
+        message: 'No space left on device.',
+      }),
+  },
+  'stalled-with-follow-ups': {
+    needsQueue: true,
+    tell: (story) =>
+      failTask(
+        story.begin().migrate().next().start().run('move-out'),
+        { message: 'Connection refused.' },
+        { isOffline: true },
+      ).track(() => [{ kind: 'backups-off', strategy: STRATEGY }]),
+  },
+  'handed-off': {
+    tell: (story) =>
+      cancel(handOff(failedTakeover(story))).track(({ locations }) =>
+        locations.sh ? [] : [{ kind: 'unmanaged' }],
+      ),
+  },
+  'completed-with-follow-ups': {
+    spec: { excluded: [SEARCH] },
+    tell: (story) =>
+      migrated(story).track((_, index) =>
+        index > 0
+          ? [{ kind: 'first-backup', strategy: STRATEGY }]
+          : [
+              { kind: 'backups-off', strategy: STRATEGY },
+              { kind: 'shared-host', neighbor: 'coupons:1091' },
+            ],
+      ),
+  },
+  'migrated-again-later': {
+    tell: (story) => {
+      const { trackedClusters = [] } = migrated(story).track(() => []).observations;
+      const later = { request: 'MO-8ZZ2B4', source: 'sh', locations: { sh: false, bj: true } };
+      return story.observeRequest({
+        trackedClusters: trackedClusters.map((entry) => ({
+          ...entry,
+          ocp: 'bj',
+          cluster: { ...entry.cluster, ...later },
+        })),
+      });
+    },
+  },
+} as const satisfies Record<string, Scenario>;
+
+const SCENARIOS = {
+  ...PHASE_SCENARIOS,
+  ...PAUSE_SCENARIOS,
+  ...PROBLEM_SCENARIOS,
+  ...FOLLOW_UP_SCENARIOS,
+  ...OTHER_SCENARIOS,
+};
+
+/** The name of a state that the gallery shows. */
+export type FixtureName = keyof typeof SCENARIOS;
+
+/** A request in one state and size. */
+export interface RequestFixture {
+  readonly name: FixtureName;
+  readonly size: Size;
+  /** The name and the size, for use as a sample's name. */
+  readonly title: string;
+  readonly events: readonly RequestEvent[];
+  readonly request: MigrationRequest;
+  readonly observations: RequestObservations;
+  readonly view: RequestView;
+}
+
+/** Builds a request in the named state. `overrides` changes what was requested. */
+export function buildFixture(
+  name: FixtureName,
+  size: Size = 'single',
+  overrides: Partial<RequestSpec> = {},
+): RequestFixture {
+  const scenario: Scenario = SCENARIOS[name];
+  const layout = LAYOUTS[size];
+  const queue = scenario.needsQueue && layout.migrations.length === 1 ? [[buildCluster('orders', 3)]] : [];
+  const migrations = [...layout.migrations, ...queue];
+  const spec = {
+    ...EXAMPLE_SPEC,
+    reason: 'Change 4812: retire OCP hz',
+    migrations,
+    ...scenario.spec,
+    ...overrides,
+  };
+  const { events, request, observations, now } = scenario.tell(new Story(spec, layout.leadCount));
+  const context = { ...UNRESTRICTED_SCHEDULE, now: new Date(now), approvalTtlMs: 24 * 3_600_000 };
+  const status = deriveRequestStatus(request, observations, context);
+  const view = { spec, status, now: context.now, timezone: context.calendar.timezone };
+  return { name, size, title: `${name} (${size})`, events, request, observations, view };
+}
+
+let allFixtures: readonly RequestFixture[] | undefined;
+
+/** Lists every state in the given sizes, by default in all of them. */
+export function listFixtures(sizes: readonly Size[] = SIZES): RequestFixture[] {
+  allFixtures ??= (Object.keys(SCENARIOS) as FixtureName[]).flatMap((name) =>
+    SIZES.map((size) => buildFixture(name, size)),
+  );
+  return allFixtures.filter(({ size }) => sizes.includes(size));
+}
