@@ -163,9 +163,12 @@ export type ApiTask = z.infer<typeof apiTaskSchema>;
 
 type RawFields = Readonly<Record<string, unknown>>;
 
+/** Declared once, because zod compiles an object schema on its first use. */
+const rawFieldsSchema = z.looseObject({});
+
 function withNormalizer<T>(schema: z.ZodType<T>, normalize: (fields: RawFields) => RawFields): z.ZodType<T> {
   return z.preprocess((data) => {
-    const fields = z.looseObject({}).safeParse(data);
+    const fields = rawFieldsSchema.safeParse(data);
     return fields.success ? normalize(fields.data) : data;
   }, schema);
 }
