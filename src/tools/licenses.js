@@ -12,12 +12,20 @@ const EMOJI_FONT = {
   texts: [readFileSync('src/simulators/slack/ui/emoji-license.txt', 'utf8')],
 };
 
+const SYMBOL_FONT = {
+  name: 'DejaVu Sans',
+  version: '2.37',
+  license: 'Bitstream-Vera',
+  purl: 'pkg:github/dejavu-fonts/dejavu-fonts@version_2_37',
+  texts: [readFileSync('src/simulators/slack/ui/symbols-license.txt', 'utf8')],
+};
+
 /** Writes the SBOM and the license texts for every package that esbuild's `metafiles` list as an input. */
 export function writeLicenseFiles(metafiles) {
   const files = metafiles.flatMap(({ inputs }) => Object.keys(inputs));
   const folders = new Set(files.flatMap((file) => PACKAGE_FOLDER_PATTERN.exec(file)?.[0] ?? []));
   const moveout = readPackage('.');
-  const bundled = [...[...folders].sort().map(readPackage), EMOJI_FONT];
+  const bundled = [...[...folders].sort().map(readPackage), EMOJI_FONT, SYMBOL_FONT];
   // Some packages are installed in several folders.
   const dependencies = [...new Map(bundled.map((dependency) => [dependency.purl, dependency])).values()];
   const bom = {

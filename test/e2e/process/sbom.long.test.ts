@@ -62,7 +62,7 @@ describe('the packages in the build', () => {
     expect(new Set(listed)).toEqual(new Set(bundled));
   });
 
-  it('have their license texts in one file, together with the font license', () => {
+  it('have their license texts in one file, together with the font licenses', () => {
     for (const { name, version } of components) expect(licenseTexts).toContain(`\n${name} ${version}: `);
     const files = packageDirs.flatMap((dir) =>
       readdirSync(dir)
@@ -70,8 +70,8 @@ describe('the packages in the build', () => {
         .map((file) => join(dir, file)),
     );
     expect(files.length).toBeGreaterThan(100);
-    const fontLicense = 'src/simulators/slack/ui/emoji-license.txt';
-    const missing = [...files, fontLicense].filter(
+    const fontLicenses = ['emoji', 'symbols'].map((font) => `src/simulators/slack/ui/${font}-license.txt`);
+    const missing = [...files, ...fontLicenses].filter(
       (file) => !licenseTexts.includes(readFileSync(file, 'utf8')),
     );
     expect(missing).toEqual([]);

@@ -41,11 +41,16 @@ function renderSection(
   { text, fields, accessory, ...block }: JsonObject,
   surface: BlockSurface,
 ): HTMLElement {
-  const texts = [text, ...filterObjects(fields)].filter(isObject);
+  const fieldLines = filterObjects(fields).map((field) => renderTextLine(field, surface));
   return createElement(
     'div',
     { class: 'with-accessory' },
-    createElement('div', { class: 'text' }, ...texts.map((item) => renderTextLine(item, surface))),
+    createElement(
+      'div',
+      { class: 'text' },
+      ...(isObject(text) ? [renderTextLine(text, surface)] : []),
+      ...(fieldLines.length > 0 ? [createElement('div', { class: 'fields' }, ...fieldLines)] : []),
+    ),
     ...(isObject(accessory)
       ? [renderElement(createElementContext({ ...block, accessory }, accessory, surface))]
       : []),
