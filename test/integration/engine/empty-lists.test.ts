@@ -1,7 +1,8 @@
 /** An empty cluster list is no evidence that a cluster has left an OCP. */
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
-import { listUnmanagedClusters } from '../../../src/slack/messages/stall.ts';
+import { isUnmanaged } from '../../../src/domain/status/status.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { createEngineHarness, type EngineHarness, summarizeState } from '../../support/engine-harness.ts';
 import { NO_RESPONSE } from '../../support/fault-injector.ts';
 
@@ -26,10 +27,7 @@ async function reconcileForMinutes(id: string, minutes: number): Promise<void> {
 }
 
 async function listUnmanaged(id: string) {
-  const request = await harness.loadRequest(id);
-  return request.migrations.flatMap((migration) =>
-    listUnmanagedClusters(request, migration, createRenderContext(harness.engine())),
-  );
+  return getRequestStatus(harness.engine(), await harness.loadRequest(id)).clusters.filter(isUnmanaged);
 }
 
 it.each([true, false])(

@@ -1,11 +1,10 @@
 /** Clusters that someone moves in the consoles while no migration of theirs is running. */
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DAY_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
-import { listUnmigratedClusters } from '../../../src/slack/messages/outcome.ts';
-import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
-import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { ADA, createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
 import { moveOutManually, takeOverManually } from '../../support/scenarios.ts';
 
@@ -38,21 +37,21 @@ async function observeTwice(id: string): Promise<void> {
 
 const listFollowUps = () =>
   listClusterFollowUps(harness.engine()).flatMap(({ followUps }) => followUps.map(({ kind }) => kind));
-const loadCardStatus = async (id: string) =>
-  formatRequestStatus(await harness.loadRequest(id), createRenderContext(harness.engine()));
+const loadStatus = async (id: string) => getRequestStatus(harness.engine(), await harness.loadRequest(id));
+const MOVED_TO_TARGET = {
+  management: { kind: 'managed', ocps: ['sh'] },
+  externalChange: { kind: 'moved-in-console' },
+};
 
 it('reports the real location and the missing backups of a canceled cluster', async () => {
   const id = await scheduleMigration();
   await moveInConsoles();
   await harness.click(id, ADA, 'cancel');
   await harness.tick(id);
-  expect((await loadCardStatus(id)).headline).not.toContain('stays in');
+  expect((await loadStatus(id)).clusters[0]?.externalChange).toBeDefined();
   await observeTwice(id);
   expect(listFollowUps()).toContain('backups-off');
-  expect(await loadCardStatus(id)).toMatchObject({ icon: '⚠', headline: expect.stringContaining('OCP sh') });
-  expect(
-    listUnmigratedClusters(await harness.loadRequest(id), createRenderContext(harness.engine())),
-  ).toEqual([]);
+  expect(await loadStatus(id)).toMatchObject({ severity: 'warning', clusters: [MOVED_TO_TARGET] });
 
   // The request stays active for its morning reminders.
   const { requestStore } = harness.engine();
@@ -68,7 +67,9 @@ it('reports a cluster that was moved out while its request expired without appro
   await observeTwice(id);
   expect((await harness.loadRequest(id)).closed?.outcome).toBe('expired');
   expect(listFollowUps()).toEqual(['unmanaged']);
-  expect((await loadCardStatus(id)).headline).not.toContain('stays in');
+  expect((await loadStatus(id)).clusters).toMatchObject([
+    { management: { kind: 'unmanaged' }, externalChange: { kind: 'moved-in-console' } },
+  ]);
 });
 
 it('reports on the latest request when an earlier one for the cluster was canceled too', async () => {
@@ -79,7 +80,7 @@ it('reports on the latest request when an earlier one for the cluster was cancel
   await moveInConsoles();
   await harness.click(id, ADA, 'cancel');
   await observeTwice(id);
-  expect((await loadCardStatus(id)).headline).toContain('OCP sh');
+  expect((await loadStatus(id)).clusters).toMatchObject([MOVED_TO_TARGET]);
 });
 
 it('creates no follow-up for a canceled cluster that is still in its source', async () => {
@@ -87,7 +88,7 @@ it('creates no follow-up for a canceled cluster that is still in its source', as
   await harness.click(id, ADA, 'cancel');
   await observeTwice(id);
   expect(listFollowUps()).toEqual([]);
-  expect((await loadCardStatus(id)).icon).toBe('🚫');
+  expect(await loadStatus(id)).toMatchObject({ phase: 'canceled', severity: 'none' });
 });
 
 it('repeats an unconfirmed observation after a minute when the request is archived', async () => {

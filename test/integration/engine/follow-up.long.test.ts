@@ -2,14 +2,14 @@
  * A migrated cluster gets its backup strategies back, and whatever it still lacks is reported as a
  * follow-up. This holds across requests and repeated migrations.
  */
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { deleteStaleSecrets } from '../../../src/engine/secrets/request-secrets.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import type { BackupOutcome } from '../../../src/ports/ocp-client.ts';
-import { isAtDestination } from '../../../src/slack/messages/outcome.ts';
-import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
 import {
   createEngineHarness,
   type EngineHarness,
@@ -148,17 +148,12 @@ it('tracks a handed-off cluster from its failed task until it reaches the target
   await expect.poll(() => harness.fetchClusterStatus(harness.hz, 'logistics:1005')).toBeUndefined();
   await advanceOneDay();
   expect(listFollowUps()).toEqual(['unmanaged']);
-  const loadArrivalFlags = async () => {
-    const request = await harness.loadRequest(id);
-    return request.migrations.map((migration) =>
-      isAtDestination(request, migration, createRenderContext(harness.engine())),
-    );
-  };
-  expect(await loadArrivalFlags()).toEqual([false]);
+  const loadProgress = async () => getRequestStatus(harness.engine(), await harness.loadRequest(id)).progress;
+  expect(await loadProgress()).toEqual({ done: 0, total: 1 });
   await takeOverManually(harness.sh, '10.20.5.11');
   await expect.poll(() => harness.fetchClusterStatus(harness.sh, 'logistics:1005')).toBe('RUNNING');
   await advanceOneDay();
-  expect(await loadArrivalFlags()).toEqual([true]);
+  expect(await loadProgress()).toEqual({ done: 1, total: 1 });
 });
 
 const NOT_READY: BackupOutcome = { notReady: 'It is RESTORING.' };

@@ -1,8 +1,9 @@
 /** Requirement 5: the target takes a cluster over only after its online hosts were deleted from the source. */
+
 import { afterEach, describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
-import { deriveWarnings } from '../../../src/engine/migration/warnings.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import type { OcpSimulator } from '../../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../../src/simulators/ocp/state/example-inventory.ts';
@@ -148,9 +149,13 @@ describe("the source's host list after the move-out", () => {
     harness = await createEngineHarness({ wrapOcp: asLegacyOcp });
     const id = await migrateWithHostList(fault);
     const waiting = await runForMinutes(id, 9);
-    expect([summarizeState(waiting), deriveWarnings(harness.engine(), waiting)]).toMatchObject([
+    expect([summarizeState(waiting), getRequestStatus(harness.engine(), waiting)]).toMatchObject([
       'running',
-      [{ kind: 'unmanaged' }],
+      {
+        severity: 'critical',
+        problems: [{ state: 'delayed', ocp: 'hz' }],
+        clusters: [{ management: { kind: 'unmanaged' } }],
+      },
     ]);
     const stalled = await runForMinutes(id, 60);
     expect([summarizeState(stalled), stalled.migrations[0]?.history.stall?.hosts]).toEqual([STALLED, HOSTS]);

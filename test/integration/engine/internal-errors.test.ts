@@ -1,12 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { hasUnmanagedCluster } from '../../../src/domain/migration/migration.ts';
-import { getStallMessage, STALL_MESSAGES } from '../../../src/domain/migration/stall-reasons.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
-import { deriveWarnings } from '../../../src/engine/migration/warnings.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { SlackError } from '../../../src/ports/errors.ts';
-import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
-import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
-import { listDueAlerts } from '../../../src/slack/thread/alerts.ts';
 import {
   ADA,
   createEngineHarness,
@@ -15,6 +11,7 @@ import {
   summarizeState,
 } from '../../support/engine-harness.ts';
 import { type InjectedFault, NO_RESPONSE } from '../../support/fault-injector.ts';
+import { listDueAlertTexts } from '../../support/thread-messages.ts';
 
 const BUG_TEXT = 'Cannot destructure property';
 const BUG: InjectedFault = { kind: 'throws', error: new TypeError(BUG_TEXT) };
@@ -27,8 +24,8 @@ beforeEach(async () => {
 afterEach(() => harness.close());
 
 const listErrorLines = () => harness.logEntries.filter(({ level }) => level === 'error');
-const listWarnings = (request: MigrationRequest) =>
-  deriveWarnings(harness.engine(), request).map(({ kind }) => kind);
+const listProblemCodes = (request: MigrationRequest) =>
+  getRequestStatus(harness.engine(), request).problems.map(({ code }) => code);
 
 /** Reconciles once a minute, for longer than any stall takes. */
 async function runForTwentyMinutes(id: string): Promise<MigrationRequest> {
@@ -66,10 +63,8 @@ it.each([
   const request = await runForTwentyMinutes(id);
 
   expect(request.migrations.map(({ stallReason, outcome }) => stallReason ?? outcome)).toEqual([undefined]);
-  expect(listWarnings(request)).toEqual(['internal-error']);
-  expect(
-    JSON.stringify([request, formatRequestStatus(request, createRenderContext(harness.engine()))]),
-  ).not.toContain(BUG_TEXT);
+  expect(listProblemCodes(request)).toEqual(['internal-error']);
+  expect(JSON.stringify([request, getRequestStatus(harness.engine(), request)])).not.toContain(BUG_TEXT);
   expect(listErrorLines()[0]).toMatchObject({ request: id, stack: expect.stringContaining(BUG_TEXT) });
   expect(listErrorLines().length).toBeLessThan(15);
   expect(harness.engine().internalErrors.isRecent()).toBe(true);
@@ -91,10 +86,12 @@ it('logs a TypeError in the move-out call, and does not send the call again', as
 
 it('mentions the operators when an internal error leaves a cluster unmanaged', async () => {
   const request = await runForTwentyMinutes(await breakWhileUnmanaged('sh.precheckTakeover'));
-  const alerts = listDueAlerts(request, createRenderContext(harness.engine()), new Map(), []).map(
-    ({ text }) => text,
-  );
-  expect(alerts).toEqual([expect.stringMatching(new RegExp(`<@${ADA}>.*no OCP.*internal error`))]);
+  expect(getRequestStatus(harness.engine(), request)).toMatchObject({
+    severity: 'critical',
+    problems: [{ code: 'internal-error' }],
+    clusters: [{ management: { kind: 'unmanaged' } }],
+  });
+  expect(listDueAlertTexts(harness, request)).toEqual([expect.stringContaining(`<@${ADA}>`)]);
 });
 
 it('lets an operator hand off a migration whose observation throws', async () => {
@@ -111,8 +108,7 @@ it('does not blame an OCP when Slack rejects the credential file', async () => {
     { kind: 'throws', error: new SlackError('Slack is down.') },
     ALWAYS,
   );
-  const { migrations } = await harness.run(id);
-  expect(migrations.map(getStallMessage)).toEqual([STALL_MESSAGES['non-ocp-failure']]);
+  expect(listProblemCodes(await harness.run(id))).toEqual(['non-ocp-failure']);
   expect(listErrorLines()).toEqual([]);
 });
 

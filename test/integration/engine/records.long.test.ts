@@ -1,13 +1,12 @@
 /** What Moveout records about a cluster or an OCP carries over to other requests and survives a restart. */
+
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { runPreflight } from '../../../src/domain/cluster/preflight.ts';
 import { applyHostAdditionResult } from '../../../src/domain/follow-up/ocp-record.ts';
 import { listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
-import { listUnmigratedClusters } from '../../../src/slack/messages/outcome.ts';
-import { createRenderContext } from '../../../src/slack/messages/render-context.ts';
-import { formatKnownRisks } from '../../../src/slack/messages/status.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import {
   createEngineHarness,
   type EngineHarness,
@@ -24,14 +23,22 @@ afterEach(() => harness.close());
 
 const PAIR = ['orders:1003', 'orders:1002'];
 
+const listMetadataClusters = () =>
+  harness
+    .engine()
+    .trackedClusters.list()
+    .filter(({ isMetadataCluster }) => isMetadataCluster)
+    .map(getClusterKey);
+const loadClockCheckRisk = async (id: string) =>
+  getRequestStatus(harness.engine(), await harness.loadRequest(id)).clockCheckRisk;
+
 it('blocks a metadata cluster once OCP has rejected its move-out, also after a restart', async () => {
   const requestId = await harness.submitMoveOut('ocp_meta');
   await harness.approve(requestId);
   const request = await harness.run(requestId);
   expect(summarizeState(request)).toBe('not-migrated');
   await harness.restart();
-  // The card does not offer to request the cluster again.
-  expect(listUnmigratedClusters(request, createRenderContext(harness.engine()))).toEqual([]);
+  expect(listMetadataClusters()).toEqual(['ocp_meta:1']);
   const [hz] = harness.engine().ocps;
   const clusters = await hz?.listClusters();
   const id = clusters?.find(({ name }) => name === 'ocp_meta')?.id ?? 0;
@@ -47,9 +54,7 @@ it('records a metadata cluster even if its standby was moved out before the reje
   await harness.click(id, GRACE, 'roll-back');
   const request = await harness.run(id);
   expect(summarizeState(request)).toBe('rolled-back');
-  expect(listUnmigratedClusters(request, createRenderContext(harness.engine())).map(getClusterKey)).toEqual([
-    'orders:1003',
-  ]);
+  expect(listMetadataClusters()).toEqual(['orders:1002']);
 });
 
 /** Removes hosts from the target, so that a takeover must add them and check their clocks. */
@@ -63,15 +68,13 @@ it('warns about a target whose clock check failed until it has added hosts succe
   for (const name of ['payments', 'loyalty', 'billing']) removeTargetHosts(name);
   await harness.sh.setBehavior({ checksClocks: true });
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
-  const loadRisks = async () =>
-    formatKnownRisks(await harness.loadRequest(id), createRenderContext(harness.engine())).join();
   expect(summarizeState(await harness.run(id))).toBe('task-failed');
   // The card already shows the failure, so there is no separate warning.
-  expect(await loadRisks()).toBe('');
+  expect(await loadClockCheckRisk(id)).toBeUndefined();
   await harness.click(id, GRACE, 'roll-back');
   expect(summarizeState(await harness.run(id))).toBe('resume');
   await harness.restart();
-  expect(await loadRisks()).toMatch(/hosts of payments:1001.* loyalty /);
+  expect(await loadClockCheckRisk(id)).toEqual({ failedFor: 'payments:1001', next: 'loyalty' });
   // Other requests get the warning too, except for clusters whose hosts the target already has.
   const start = { kind: 'at', at: new Date(harness.now().getTime() + 3_600_000).toISOString() } as const;
   const otherId = await harness.submitApprovedMigration(
@@ -79,13 +82,11 @@ it('warns about a target whose clock check failed until it has added hosts succe
     {},
     { start },
   );
-  const loadOtherRisks = async () =>
-    formatKnownRisks(await harness.loadRequest(otherId), createRenderContext(harness.engine())).join();
-  expect(await loadOtherRisks()).toMatch(/hosts of payments:1001.* billing /);
+  expect(await loadClockCheckRisk(otherId)).toEqual({ failedFor: 'payments:1001', next: 'billing' });
   await harness.sh.setBehavior({ checksClocks: false });
   await harness.click(id, GRACE, 'resume');
   expect(summarizeState(await harness.run(id))).toBe('rolled-back,migrated');
-  expect(await loadOtherRisks()).toBe('');
+  expect(await loadClockCheckRisk(otherId)).toBeUndefined();
 });
 
 it('remembers a rejected SSH credential until hosts are added with it', () => {

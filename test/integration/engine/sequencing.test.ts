@@ -1,9 +1,10 @@
 /** How the other migrations of a request behave when one finishes, is blocked, stalls or is rolled back. */
+
 import { afterEach, describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
-import { getStallTime } from '../../../src/slack/thread/alerts.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
 import { createEngineHarness, type EngineHarness, GRACE } from '../../support/engine-harness.ts';
 import { alterResponse, REJECTED } from '../../support/fault-injector.ts';
@@ -46,7 +47,7 @@ it('pauses once after the canary until an operator resumes', async () => {
   const paused = await harness.run(id, ({ isPaused }) => isPaused);
   expect(listStates(paused)).toEqual(['blocked', 'migrated', 'scheduled']);
   // A planned pause does not count as a stall.
-  expect(getStallTime(paused)).toBeUndefined();
+  expect(getRequestStatus(harness.engine(), paused).attentionSince).toBeUndefined();
   await harness.click(id, GRACE, 'resume');
   expect(listStates(await harness.run(id))).toEqual(['blocked', 'migrated', 'migrated']);
 });

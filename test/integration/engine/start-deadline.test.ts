@@ -1,10 +1,10 @@
 /** A migration that cannot start is retried for two hours, with one alert, however its failures are worded. */
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { foldRequest, hasEnded, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import { hasEnded, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import { HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { OcpError } from '../../../src/ports/ocp-client.ts';
-import { getStallTime } from '../../../src/slack/thread/alerts.ts';
-import { formatEventMessage } from '../../../src/slack/thread/event-messages.ts';
 import {
   ADA,
   createEngineHarness,
@@ -13,6 +13,7 @@ import {
   summarizeState,
 } from '../../support/engine-harness.ts';
 import { rejectWith } from '../../support/fault-injector.ts';
+import { replayThread } from '../../support/thread-messages.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -40,17 +41,9 @@ function failToConnect(times: number): void {
 
 /** Lists each failure with the request's state at that time and the thread message about it. */
 async function listFailures(id: string) {
-  const { requestStore, schedulePolicy } = harness.engine();
-  const events = (await requestStore.read(id))?.events ?? [];
-  return events.flatMap((event, index) => {
-    if (event.type !== 'operation-rejected' && event.type !== 'stalled') return [];
-    const request = foldRequest(id, events.slice(0, index + 1));
-    const message = formatEventMessage(event, request, {
-      schedulePolicy: schedulePolicy,
-      now: new Date(event.at),
-    });
-    return { request, at: event.at, line: message, isAlert: message?.includes(ADA) === true };
-  });
+  return (await replayThread(harness, id))
+    .filter(({ event }) => event.type === 'operation-rejected' || event.type === 'stalled')
+    .map(({ event, request, text }) => ({ request, at: event.at, text, isAlert: text.includes(ADA) }));
 }
 
 function expectEndAfterTwoHours(request: MigrationRequest, firstFailureAt = ''): void {
@@ -67,7 +60,8 @@ it('alerts once and ends after two hours when each rejection has a new task numb
   const failures = await listFailures(id);
   expectEndAfterTwoHours(request, failures[0]?.at);
   expect(failures.filter(({ isAlert }) => isAlert)).toHaveLength(1);
-  expect(new Set(failures.map((failure) => getStallTime(failure.request))).size).toBe(1);
+  const statuses = failures.map((failure) => getRequestStatus(harness.engine(), failure.request));
+  expect(new Set(statuses.map(({ attentionSince }) => attentionSince))).toEqual(new Set([failures[0]?.at]));
 });
 
 it('keeps the deadline when a migration is blocked, rejected and unreachable in turn', async () => {
@@ -116,7 +110,7 @@ it('mentions users once when several clusters are rejected together, and posts e
   await harness.run(id);
   const failures = await listFailures(id);
   expect(failures.map(({ isAlert }) => isAlert)).toEqual([true, false, false]);
-  expect(failures.map(({ line: message }) => /\d{4}(?= is running)/.exec(message ?? '')?.[0])).toEqual([
+  expect(failures.map(({ text }) => /\d{4}(?= is running)/.exec(text)?.[0])).toEqual([
     '7001',
     '7002',
     '7003',

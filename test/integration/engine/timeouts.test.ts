@@ -1,8 +1,9 @@
 /** Every wait has a timeout, and leads to a warning or a stall in time. */
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import type { Task } from '../../../src/domain/cluster/task.ts';
-import { deriveWarnings } from '../../../src/engine/migration/warnings.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { OcpError } from '../../../src/ports/ocp-client.ts';
 import { createEngineHarness, type EngineHarness, summarizeState } from '../../support/engine-harness.ts';
 import { alterResponse, NO_RESPONSE, NOT_SENT, RESPONSE_LOST } from '../../support/fault-injector.ts';
@@ -14,8 +15,8 @@ beforeEach(async () => {
 });
 afterEach(() => harness.close());
 
-const loadWarningKinds = async (id: string) =>
-  deriveWarnings(harness.engine(), await harness.loadRequest(id)).map(({ kind }) => kind);
+const loadProblemCodes = async (id: string) =>
+  getRequestStatus(harness.engine(), await harness.loadRequest(id)).problems.map(({ code }) => code);
 /** Freezes all subtasks in `status`, each with a time limit of ten minutes. */
 const hangTask = (status: string, overrides: Partial<Task> = {}) =>
   alterResponse<Task>(({ subtasks, ...task }) => ({
@@ -40,12 +41,13 @@ it('warns within a minute and stalls within three when the target is unreachable
   });
   const reported: string[] = [];
   const request = await harness.run(id, (current) => {
-    const [firstWarning] = deriveWarnings(harness.engine(), current);
-    if (firstWarning !== undefined && reported.length === 0)
-      reported.push(`${firstWarning.kind} ${Math.ceil(minutesSince(outageStart))}`);
+    const { problems, severity } = getRequestStatus(harness.engine(), current);
+    const [problem] = problems;
+    if (problem !== undefined && reported.length === 0)
+      reported.push(`${problem.code} ${problem.state} ${severity} ${Math.ceil(minutesSince(outageStart))}`);
     return summarizeState(current) === 'unreachable';
   });
-  expect(reported).toEqual(['unmanaged 1']);
+  expect(reported).toEqual(['ocp-unreachable delayed critical 1']);
   expect(minutesSince(outageStart)).toBeLessThan(3);
   expect(getAvailableActions(request)).toEqual(['retry', 'roll-back', 'hand-off']);
   harness.faults.clear();
@@ -90,7 +92,7 @@ it('does not warn about an unmanaged cluster while its arrival in the target is 
   harness.stubResponse('sh.listTasks', () => [], 900);
   const reported: string[] = [];
   const request = await harness.run(id, (current) => {
-    reported.push(...deriveWarnings(harness.engine(), current).map(({ detail }) => detail));
+    reported.push(...getRequestStatus(harness.engine(), current).problems.map(({ code }) => code));
     return false;
   });
   expect([summarizeState(request), ...reported]).toEqual(['migrated']);
@@ -101,9 +103,9 @@ it('warns about a subtask that exceeds its time limit, and continues the migrati
   harness.faults.inject('ocp.fetchTask', hangTask('RUNNING'), 9999);
   const start = harness.now();
   await harness.run(id, () => minutesSince(start) > 9);
-  expect(await loadWarningKinds(id)).toEqual([]);
+  expect(await loadProblemCodes(id)).toEqual([]);
   await harness.run(id, () => minutesSince(start) > 11);
-  expect(await loadWarningKinds(id)).toEqual(['slow-subtask']);
+  expect(await loadProblemCodes(id)).toEqual(['slow-subtask']);
   harness.faults.clear();
   expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
@@ -116,7 +118,7 @@ it('warns about a task whose subtasks never start, even if some polls fail', asy
   }
   const start = harness.now();
   await harness.run(id, () => minutesSince(start) > 11);
-  expect(await loadWarningKinds(id)).toEqual(['slow-subtask']);
+  expect(await loadProblemCodes(id)).toEqual(['slow-subtask']);
 });
 
 it('keeps the reason for a rejection when the cluster list is unreadable right after it', async () => {
@@ -147,12 +149,12 @@ it('warns about a hanging rollback, without counting the time for which the task
   await harness.provideSecrets(id);
   harness.advanceClock(3_600_000);
   await harness.click(id, 'U0GRACE', 'roll-back');
-  expect(await loadWarningKinds(id)).toEqual([]);
+  expect(await loadProblemCodes(id)).toEqual([]);
   await harness.tick(id);
   harness.faults.inject('sh.fetchTask', hangTask('RUNNING', { isRollback: true }), 9999);
   const start = harness.now();
   await harness.run(id, () => minutesSince(start) > 11);
-  expect(await loadWarningKinds(id)).toEqual(['slow-subtask']);
+  expect(await loadProblemCodes(id)).toEqual(['slow-subtask']);
 });
 
 it('stalls once more and offers a retry when the source becomes unreachable during a rollback', async () => {
