@@ -104,8 +104,9 @@ export function waitToResend(context: StepContext): StepResult | undefined {
 
 /** Schedules the next read of the source's hosts. If the last one failed, the card says so until the migration stalls. */
 export function waitForHosts(context: StepContext, failure: Failure | undefined): StepResult {
+  const { source } = context.request.spec;
   if (failure === undefined) context.runtime.transientError = undefined;
-  else recordTransientError(context, `hosts ${context.request.spec.source}`, failure);
+  else recordTransientError(context, `hosts ${source}`, { ocp: source, ...failure });
   return { requeueAt: getTimeAfter(context.engine, context.engine.timeouts.retryDelayMs) };
 }
 
