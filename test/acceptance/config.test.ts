@@ -2,7 +2,6 @@
 
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished } from 'vitest';
-import { OUTSIDE_OFF_PEAK_WARNING } from '../../src/slack/messages/time.ts';
 import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import {
   CHANNEL,
@@ -12,7 +11,12 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickAndReadDenial, clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickAndReadDenial,
+  clickCardAction,
+  openCardModal,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 
 async function startApp(env: Readonly<Record<string, string>>) {
@@ -26,21 +30,25 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
   const day = DateTime.utc().plus({ days: 2 }).toFormat('ccc', { locale: 'en' });
   const { ada } = await startApp({ MOVEOUT_OFF_PEAK: `${day} 01:00-05:00` });
   const form = await openMoveOutForm(ada, 'payments');
-  const countWarnings = () => form.text().match(/⚠/g)?.length ?? 0;
-  expect(form.values.start?.start?.selected_option).toMatchObject({ value: 'off-peak' });
+  const countWarnings = (text = form.text()) => text.match(/⚠/g)?.length ?? 0;
+  expect(form.getSelected(FIELDS.start)).toBe(START_WIRE_IDS['off-peak']);
   const initialWarnings = countWarnings();
   await form.select(FIELDS.start, START_WIRE_IDS['on-approval']);
-  await expect.poll(() => form.refresh().then(countWarnings)).toBe(initialWarnings + 1);
+  await expect
+    .poll(() => form.refresh().then(() => countWarnings()), { timeout: 10_000 })
+    .toBe(initialWarnings + 1);
   await form.select(FIELDS.start, START_WIRE_IDS.at);
-  await form.waitForText(/Date and time/);
+  await form.waitForField(FIELDS.startAt);
   expect(countWarnings()).toBe(initialWarnings + 1);
   // Approvers see the warning on the card, too.
   await form.selectTime(FIELDS.startAt, DateTime.utc().plus({ hours: 3 }).toJSDate());
   await fillRequestForm(form);
   await form.submit();
-  expect(getMessageText(await waitForCardAction(ada, 'approve', 'payments'))).toContain(
-    OUTSIDE_OFF_PEAK_WARNING,
-  );
+  const card = await waitForCardAction(ada, 'approve', 'payments');
+  await clickCardAction(ada, card, 'cancel');
+  await waitForCardAction(ada, 'request-again', card);
+  const offPeakCard = await submitMoveOutForm(ada, 'payments');
+  expect(countWarnings(getMessageText(card))).toBe(countWarnings(getMessageText(offPeakCard)) + 1);
 });
 
 it('Only channel members approve, never their own request, and never twice', async () => {
@@ -55,9 +63,10 @@ it('Only channel members approve, never their own request, and never twice', asy
   expect(app.getOcpState().tasks).toEqual([]);
   await clickCardAction(linus, card, 'approve');
   const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
-  await clickCardAction(ada, finishedCard, 'details');
-  const details = await ada.waitForView(/Change 4812/);
-  expect(details.text().match(/U0(GRACE|LINUS|OUTSIDE)/g)).toEqual([grace.id, linus.id]);
+  expect((await app.getStatus(card)).approvedBy).toEqual([grace.id, linus.id]);
+  const details = await openCardModal(ada, finishedCard, 'details');
+  expect(details.text()).toMatch(/U0GRACE.*U0LINUS/s);
+  expect(details.text()).not.toContain(olga.id);
 
   // Being on the allowlist does not replace channel membership, and a repeated approval does not count even
   // if another approval came in between.
@@ -66,17 +75,12 @@ it('Only channel members approve, never their own request, and never twice', asy
   const form = await openMoveOutForm(secondApp.ada, 'payments');
   await fillRequestForm(form, { approvers, reason: 'Change 4813' });
   const submitAndListErrors = async () => Object.keys((await form.submit()).errors ?? {});
-  expect(await submitAndListErrors()).toEqual(['ask']);
+  expect(await submitAndListErrors()).toEqual([FIELDS.approvers]);
   await secondApp.controls.join(CHANNEL, olga.id);
   await expect.poll(submitAndListErrors, { interval: 200, timeout: 20_000 }).toEqual([]);
   const secondCard = await waitForCardAction(secondApp.ada, 'approve', 'payments');
   for (const user of [secondApp.grace, secondApp.linus, secondApp.grace, secondApp.olga])
     await clickCardAction(user, secondCard, 'approve');
-  await clickCardAction(
-    secondApp.ada,
-    await waitForCardAction(secondApp.ada, 'mark-taken-over', secondCard),
-    'details',
-  );
-  const secondDetails = await secondApp.ada.waitForView(/Change 4813/);
-  expect(secondDetails.text().match(/U0(GRACE|LINUS|OUTSIDE)/g)).toEqual(approvers);
+  await waitForCardAction(secondApp.ada, 'mark-taken-over', secondCard);
+  expect((await secondApp.getStatus(secondCard)).approvedBy).toEqual(approvers);
 });

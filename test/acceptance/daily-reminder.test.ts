@@ -8,7 +8,6 @@ import { clickCardAction, waitForCardAction } from '../support/slack/card-driver
 
 /** 09:00 in this time zone is 03:30 UTC, so a cron job that runs on the hour in UTC would miss it. */
 const zone = 'Asia/Kolkata';
-const REMINDER_PATTERN = /^@U0ADA @U0GRACE\n⚠ .*payments/;
 
 it('At 09:00 open follow-ups are reported (with the real node-cron and a controlled clock)', async () => {
   const app = await startAppHarness({ useRealCron: true, env: { MOVEOUT_TIMEZONE: zone } });
@@ -20,17 +19,22 @@ it('At 09:00 open follow-ups are reported (with the real node-cron and a control
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'mark-taken-over', card);
-  const fetchReplyTexts = async () => (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
-  await ada.waitForReply(card, /^⚠ @U0ADA .*payments/);
+  await ada.waitForReply(card, (_reply, text) => text.includes('@U0ADA') && text.includes('payments'));
+  const fetchReplies = () => ada.fetchReplies(card.channel, card.ts);
 
   const todayAtNine = DateTime.fromObject({ hour: 9 }, { zone });
   const reminderTime = todayAtNine.plus({ days: todayAtNine > DateTime.now() ? 0 : 1 }).toJSDate();
+  // Let the thread settle, so that any later reply is the reminder.
+  await pause(1_500);
+  const earlierReplies = await fetchReplies();
   // The clock is frozen just before 09:00, so node-cron does not fire yet.
   vi.useFakeTimers({ toFake: ['Date'], now: reminderTime.getTime() - 100 });
   await app.restart();
   // Give the restarted app time to post anything that is pending.
   await pause(700);
-  expect(await fetchReplyTexts()).not.toContainEqual(expect.stringMatching(REMINDER_PATTERN));
+  expect(await fetchReplies()).toHaveLength(earlierReplies.length);
   vi.setSystemTime(reminderTime);
-  await ada.waitForReply(card, REMINDER_PATTERN);
+  const reminder = await ada.waitForReply(card, ({ ts }) => earlierReplies.every((reply) => reply.ts !== ts));
+  for (const expected of ['@U0ADA', '@U0GRACE', 'payments'])
+    expect(getMessageText(reminder)).toContain(expected);
 });

@@ -4,6 +4,7 @@ import { afterAll, expect, it } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
 import {
   fillRequestForm,
+  openForm,
   openMoveOutForm,
   selectClusters,
   selectNoTarget,
@@ -13,30 +14,23 @@ import {
 import { alterResponse, rejectWith } from '../support/fault-injector.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
-import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
 const { ada, grace, faults } = app;
 
-/** Opens the form with its defaults, which select OCP sh as the target. */
-async function openForm(cluster: string): Promise<ModalDriver> {
-  await ada.runCommand(`/moveout ${cluster}`);
-  return ada.waitForView(/Check Again|Ask for Approval/);
-}
-
 const countCards = async (cluster: string) =>
   (await ada.fetchMessages()).filter(({ text }) => text.includes(cluster)).length;
 
 it('`/moveout payments` opens a form', async () => {
-  const form = await openForm('payments');
+  const form = await openForm(ada, 'payments');
   expect(form.view.submit).toBeDefined();
   expect(form.text()).toContain('payments:1001');
   await form.close();
 });
 
 it('The form has a checked box for each host that OCP will delete (above ten hosts: their names)', async () => {
-  const threeHostForm = await openForm('payments');
+  const threeHostForm = await openForm(ada, 'payments');
   expect(threeHostForm.listChecked(FIELDS.hosts).map((text) => text.split(' ')[0])).toEqual(
     app.listHostNames('payments'),
   );
@@ -45,10 +39,10 @@ it('The form has a checked box for each host that OCP will delete (above ten hos
     'hz.fetchCluster',
     alterResponse((cluster: Cluster) => ({ ...cluster, hosts: cluster.hosts.slice(0, 10) })),
   );
-  const tenHostForm = await openForm('analytics');
+  const tenHostForm = await openForm(ada, 'analytics');
   expect(tenHostForm.listChecked(FIELDS.hosts)).toHaveLength(10);
   await tenHostForm.close();
-  const manyHostForm = await openForm('analytics');
+  const manyHostForm = await openForm(ada, 'analytics');
   for (const host of app.listHostNames('analytics')) expect(manyHostForm.text()).toContain(host);
   await manyHostForm.close();
 });
@@ -58,10 +52,10 @@ it('The key has 12 to 32 characters from three character classes; any other key 
   const longestKey = 'Key3'.repeat(8);
   for (const key of ['Short-key-1', `${longestKey}x`, `${longestKey} `, 'only-two-kinds-of-signs']) {
     await fillRequestForm(form, { key });
-    expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['key']);
+    expect(Object.keys((await form.submit()).errors ?? {})).toEqual([FIELDS.key]);
   }
   await fillRequestForm(form, { key: longestKey, phrase: 'not yet' });
-  expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['phrase']);
+  expect(Object.keys((await form.submit()).errors ?? {})).toEqual([FIELDS.phrase]);
   await fillRequestForm(form, { key: 'long-enough1' });
   await form.submit();
   await waitForCardAction(ada, 'approve', 'billing');
@@ -71,13 +65,13 @@ it('No request is created until `move out` is typed', async () => {
   for (const clusters of [['payments'], ['payments', 'loyalty']]) {
     await selectClusters(ada, ...clusters);
     const migrationForm = await submitMigrationForm(ada, { phrase: 'do not move out' });
-    expect(Object.keys(migrationForm.errors)).toEqual([expect.stringMatching(/Type move out/)]);
+    expect(Object.keys(migrationForm.errors)).toEqual([FIELDS.phrase]);
     await migrationForm.close();
   }
   const form = await openMoveOutForm(ada, 'coupons');
   await fillRequestForm(form);
   await form.type(FIELDS.phrase, 'move');
-  expect(Object.keys((await form.submit()).errors ?? {})).toEqual(['phrase']);
+  expect(Object.keys((await form.submit()).errors ?? {})).toEqual([FIELDS.phrase]);
   expect(await countCards('coupons')).toBe(0);
   await form.type(FIELDS.phrase, 'Move Out');
   await form.submit();
@@ -90,7 +84,7 @@ it('Only a STOPPED, RUNNING or UNAVAILABLE cluster can be migrated', async () =>
       'hz.fetchCluster',
       alterResponse((cluster: Cluster) => ({ ...cluster, status })),
     );
-    const form = await openForm(name);
+    const form = await openForm(ada, name);
     await form.close();
     return form.view.submit !== undefined;
   };
@@ -116,15 +110,15 @@ it('A standby moves out before its primary, even if another OCP manages the stan
     alterResponse((clusters: ClusterSummary[]) => [...clusters, ...remoteStandbys]),
     99,
   );
-  const form = await openForm('orders:1002');
+  const form = await openForm(ada, 'orders:1002');
   expect(form.view.submit).toBeUndefined();
 
   faults.clear();
   await form.click(BUTTONS.checkAgain);
-  await form.waitForText(/Move Both/);
+  await form.waitFor(() => form.hasButton(BUTTONS.withStandbys));
   expect(form.view.submit).toBeUndefined();
   await form.click(BUTTONS.withStandbys);
-  await fillRequestForm(await selectNoTarget(await form.waitForText(/Type move out/)));
+  await fillRequestForm(await selectNoTarget(await form.waitForField(FIELDS.phrase)));
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'orders');
   await clickCardAction(grace, card, 'approve');
@@ -141,18 +135,18 @@ it('A standby moves out before its primary, even if another OCP manages the stan
 it("If OCP does not allow Moveout's user to move out or take over clusters, users learn that before anyone approves", async () => {
   // OCP has no API for checking the move-out permission, so only a missing read permission is detected.
   faults.inject('hz.fetchCluster', rejectWith('Not for this user.', 'permission-denied'));
-  const clusterDeniedForm = await openForm('logistics');
+  const clusterDeniedForm = await openForm(ada, 'logistics');
   expect(clusterDeniedForm.view.submit).toBeUndefined();
   expect(clusterDeniedForm.text()).toContain('Not for this user.');
   await clusterDeniedForm.close();
 
   faults.inject('sh.fetchHostOptions', rejectWith('Not for this user.', 'permission-denied'));
-  const hostsDeniedForm = await openForm('logistics');
+  const hostsDeniedForm = await openForm(ada, 'logistics');
   expect(hostsDeniedForm.text()).toContain('Not for this user.');
   await hostsDeniedForm.close();
 
   faults.inject('sh.precheckTakeover', rejectWith('Not for this user.', 'permission-denied'), 99);
-  await openForm('logistics');
+  await openForm(ada, 'logistics');
   const form = await submitMigrationForm(ada);
   faults.clear();
   expect(Object.values(form.errors)).toEqual([expect.stringContaining('Not for this user.')]);

@@ -4,8 +4,10 @@ import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
+import type { RequestStatus } from '../../src/domain/status/status.ts';
 import { DEFAULT_TIMEOUTS } from '../../src/engine/timeouts.ts';
 import type { FileSnapshot, MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
 import {
   captureEphemeralReply,
   ENCRYPTION_KEY,
@@ -18,7 +20,14 @@ import {
 } from '../support/app-harness.ts';
 import { alterResponse, rejectWith } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  getRequestId,
+  openCardModal,
+  waitForCardAction,
+  waitForCardIcon,
+  waitForConfirmation,
+} from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 
 /** Simulates OCP V4.3.4 or earlier, where hosts are deleted by a separate call after the move-out. */
@@ -38,6 +47,9 @@ const app = await startAppHarness({
 afterAll(() => app.stop());
 const { ada, grace, faults } = app;
 
+/** Whether an approved request has ended or waits for an operator. */
+const isAtRest = ({ phase }: RequestStatus) => phase !== 'awaiting-approval' && phase !== 'running';
+
 async function approveRequest(cluster: string): Promise<MessageSnapshot> {
   const card = await waitForCardAction(ada, 'approve', cluster);
   await clickCardAction(grace, card, 'approve');
@@ -51,7 +63,8 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
   await form.submit();
   const card = await waitForCardAction(ada, 'mark-taken-over', await approveRequest('billing'));
   expect(app.listHostNames('billing')).toEqual(['billing-b1']);
-  await ada.waitForReply(card, /^✓ .*: billing-a1, billing-c1$/m);
+  const progress = await ada.waitForReply(card, /^\s*✓ .*billing-a1.*billing-c1/m);
+  expect(getMessageText(progress)).not.toMatch(/billing-a1.*billing-b1/);
 
   isLegacyOcp = true;
   const legacyForm = await openMoveOutForm(ada, 'orders:1003');
@@ -79,7 +92,8 @@ it('A checked host is deleted from the source OCP. An unchecked one stays (in a 
 
 it('A host that runs another service has no box and stays', async () => {
   const form = await openMoveOutForm(ada, 'archive_2024');
-  expect(form.text().match(/\[.\] archive-\S+/g)).toEqual(['[x] archive-2024-b1']);
+  expect(form.listOptionValues(FIELDS.hosts)).toHaveLength(1);
+  expect(form.listChecked(FIELDS.hosts)).toEqual([expect.stringMatching(/^archive-2024-b1 /)]);
   await fillRequestForm(form);
   await form.submit();
   await waitForCardAction(ada, 'mark-taken-over', await approveRequest('archive_2024'));
@@ -93,9 +107,10 @@ it('The target takes a cluster over only after its online hosts were deleted fro
   await ada.runCommand('/moveout payments');
   await submitMigrationForm(ada);
   const card = await approveRequest('payments');
-  const stalledCard = await ada.waitForUpdate(card, /^[^⏳▶]/u);
+  await app.waitForStatus(card, isAtRest);
   expect([app.listHostNames('payments').length, countTakeovers()]).toEqual([3, 0]);
-  await clickCardAction(ada, stalledCard, 'retry');
+  await waitForCardIcon(ada, SEVERITY_ICONS.critical, card);
+  await clickCardAction(ada, await waitForCardAction(ada, 'retry', card), 'retry');
   await (await waitForConfirmation(ada, 'retry')).submit();
   await waitForCardAction(ada, 'summary', card);
   expect(countTakeovers()).toBe(1);
@@ -110,7 +125,8 @@ it('The requester receives the credential file before the cluster moves out, and
   const card = await submitMoveOutForm(ada, 'coupons', { key: ENCRYPTION_KEY });
   await app.controls.setApp({ uploads: false });
   await clickCardAction(grace, card, 'approve');
-  const stalledCard = await ada.waitForUpdate(card, /^[^⏳▶]/u);
+  expect(await app.waitForStatus(card, isAtRest)).toMatchObject({ phase: 'needs-attention' });
+  const stalledCard = await waitForCardAction(ada, 'retry-blocked', card);
   await app.controls.setApp({ uploads: true });
   await clickCardAction(ada, stalledCard, 'retry-blocked');
   await waitForCardAction(ada, 'mark-taken-over', card);
@@ -139,12 +155,16 @@ it("View Task shows OCP's task and its subtasks", async () => {
   await clickCardAction(grace, card, 'approve');
   const stalledCard = await waitForCardAction(ada, 'retry', card);
   const task = app.getOcpState().tasks.at(-1)?.record;
-  await clickCardAction(ada, stalledCard, 'task');
-  const moveOutModal = await ada.waitForView(new RegExp(`OCP task ${task?.id}`));
-  const subtaskPatterns = (task ? [task, ...task.subtasks] : []).map(
-    ({ name, status }) => `${name}.* ${status}`,
-  );
-  expect(moveOutModal.text()).toMatch(new RegExp(subtaskPatterns.join('.*'), 's'));
+  const moveOutModal = await openCardModal(ada, stalledCard, 'task');
+  expect(moveOutModal.text()).toContain(String(task?.id));
+  const names = (task ? [task, ...task.subtasks] : []).map(({ name }) => name);
+  expect(moveOutModal.text()).toMatch(new RegExp(names.join('.*'), 's'));
+  const failedSubtask = task?.subtasks.find(({ status }) => status === 'FAILED');
+  const failedLines = moveOutModal
+    .text()
+    .split('\n')
+    .filter((line) => line.includes(SEVERITY_ICONS.error));
+  expect(failedLines).toContainEqual(expect.stringContaining(failedSubtask?.name ?? 'a failed subtask'));
   await moveOutModal.close();
 
   // After the move-out, the modal shows the target's takeover task.
@@ -156,9 +176,8 @@ it("View Task shows OCP's task and its subtasks", async () => {
   for (const { id, status } of app.getOcpState().hosts)
     if (status === 'OFFLINE') await app.setHostStatus(id, 'ONLINE');
   await clickCardAction(ada, stalledCard, 'retry');
-  await clickCardAction(ada, await waitForCardAction(ada, 'summary', card), 'task');
-  const takeoverModal = await ada.waitForView(/OCP task/);
-  expect(takeoverModal.text()).toContain(`OCP task ${takeoverTask?.id}`);
+  const takeoverModal = await openCardModal(ada, await waitForCardAction(ada, 'summary', card), 'task');
+  expect(takeoverModal.text()).toContain(String(takeoverTask?.id));
   expect(takeoverModal.text()).toContain(takeoverTask?.name);
   await takeoverModal.close();
 });
@@ -170,7 +189,9 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   faults.inject('hz.moveOut', { kind: 'preceded', action: () => setHostStatus('OFFLINE') });
   // The task advances to its second subtask without any other change.
   let pollCount = 0;
+  let secondSubtask: string | undefined;
   const keepRunning = (task: Task): Task => {
+    secondSubtask = task.subtasks[1]?.name;
     const runningIndex = ++pollCount < 25 ? 0 : 1;
     const subtasks = task.subtasks.map((subtask, index) => ({
       ...subtask,
@@ -181,9 +202,13 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   faults.inject('hz.fetchTask', alterResponse(keepRunning), 9_999);
   const card = await submitMoveOutForm(ada, 'loyalty');
   await clickCardAction(grace, card, 'approve');
-  await ada.waitForReply(card, /^▶ 2 /m);
+  const progress = await ada.waitForReply(card, (_reply, text) =>
+    text
+      .split('\n')
+      .some((line) => line.includes('▶') && secondSubtask !== undefined && line.includes(secondSubtask)),
+  );
   faults.clear();
-  const progress = await ada.waitForReply(card, /^❌ .* on loyalty-b1$/m);
+  await ada.waitForUpdate(progress, /❌ .*loyalty-b1/);
 
   // The task succeeds, but OCP still lists the cluster.
   let isListed = true;
@@ -194,12 +219,22 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   );
   await setHostStatus('ONLINE');
   await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'retry');
-  const pendingProgress = await ada.waitForUpdate(progress, /^(❌ \D+|✓ .*list.*)$/mu);
-  expect(getMessageText(pendingProgress)).not.toMatch(/^✓ .*list/m);
+  const status = await app.waitForStatus(
+    card,
+    ({ endedAt, problems }) =>
+      endedAt !== undefined || problems.some(({ code }) => code === 'listing-mismatch'),
+  );
+  expect(status.endedAt).toBeUndefined();
+  const fetchNewestProgress = async () =>
+    (await ada.fetchReplies(card.channel, card.ts))
+      .map(getMessageText)
+      .findLast((text) => /^\s*✓ /m.test(text)) ?? '';
+  const countDoneSteps = (text: string) => text.match(/^\s*✓ /gm)?.length ?? 0;
+  const doneBefore = countDoneSteps(await fetchNewestProgress());
   isListed = false;
   await waitForCardAction(ada, 'mark-taken-over', card);
-  const finalProgress = await ada.waitForUpdate(progress, /^✓ .*list/m);
-  expect(getMessageText(finalProgress)).not.toMatch(/^[▶·❌]/m);
+  await expect.poll(fetchNewestProgress, { timeout: 10_000 }).not.toMatch(/^\s*[▶·❌]/m);
+  expect(countDoneSteps(await fetchNewestProgress())).toBeGreaterThan(doneBefore);
 });
 
 it('`/moveout status` shows where a request stands', async () => {
@@ -209,10 +244,10 @@ it('`/moveout status` shows where a request stands', async () => {
   const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status'));
   const card = await submitMoveOutForm(ada, 'orders:1003');
   const otherCard = await submitMoveOutForm(ada, 'payments');
-  const [id, otherId] = [card, otherCard].map((message) => /MO-\w{6}/.exec(getMessageText(message))?.[0]);
+  const [id, otherId] = [card, otherCard].map(getRequestId);
   const pendingStatus = await fetchStatus();
   for (const requestId of [id, otherId])
-    expect(pendingStatus).toMatch(new RegExp(`^⏳ .*${requestId}$`, 'm'));
+    expect(pendingStatus).toMatch(new RegExp(`^${PHASE_ICONS['awaiting-approval']} .*${requestId}`, 'm'));
   let runningStatus = '';
   faults.inject('hz.exportCredentials', {
     kind: 'preceded',
@@ -221,6 +256,6 @@ it('`/moveout status` shows where a request stands', async () => {
   faults.inject('hz.moveOut', rejectWith('A backup runs.'));
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'retry-blocked', card);
-  expect(runningStatus).toMatch(new RegExp(`^▶ .*${id}$`, 'm'));
-  expect(await fetchStatus()).toMatch(new RegExp(`^❌ .*A backup runs.*${id}$`, 'm'));
+  expect(runningStatus).toMatch(new RegExp(`^${PHASE_ICONS.running} .*${id}`, 'm'));
+  expect(await fetchStatus()).toMatch(new RegExp(`^${SEVERITY_ICONS.error} .*orders.*${id}`, 'm'));
 });

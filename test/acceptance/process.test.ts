@@ -6,7 +6,7 @@ import type { OcpBackend } from '../../src/simulators/ocp/backend.ts';
 import { formatOcpTime } from '../../src/simulators/ocp/errors.ts';
 import type { SimulatedTask } from '../../src/simulators/ocp/state/schemas.ts';
 import { startChaosHarness } from '../chaos/environment.ts';
-import { CHANNEL, startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
+import { CHANNEL, openForm, startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
 import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
@@ -80,8 +80,7 @@ it('An invalid setting stops startup and is named; an unexpected OCP response is
     await server.stop();
     await stop();
   });
-  await app.ada.runCommand('/moveout payments');
-  const modal = await app.ada.waitForView(/Check Again|Ask for Approval/);
+  const modal = await openForm(app.ada, 'payments');
   expect(modal.view.submit).toBeUndefined();
   expect(modal.text()).toContain('standbyClusters');
 });

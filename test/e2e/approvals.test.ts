@@ -1,13 +1,16 @@
 /** A deployment with allowlists, two required approvals and off-peak hours. */
 
 import { afterAll, expect, it } from 'vitest';
+import { PHASE_ICONS } from '../../src/slack/messages/icons.ts';
 import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
-import { fillRequestForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
+import { fillRequestForm, openForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
   clickCardAction,
+  clickCardButton,
   listCardActions,
   waitForCardAction,
+  waitForCardIcon,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
@@ -27,8 +30,8 @@ afterAll(() => app.stop());
 const { ada, grace, linus } = app;
 
 it('denies the form to a user who is not on the requester allowlist', async () => {
-  await grace.runCommand('/moveout payments');
-  const modal = await grace.waitForView(/list/);
+  const modal = await openForm(grace, 'payments');
+  expect(app.log()).toMatch(/"message":"denied".*U0GRACE/);
   expect(modal.view.submit).toBeUndefined();
   await modal.close();
 });
@@ -42,16 +45,19 @@ it('shows the same off-peak start time in the form, the card, the confirmation a
   const card = await waitForCardAction(ada, 'approve', 'payments');
   await ada.waitForReply(card, ({ text }) => text.includes('<!subteam^S0DBA>'));
   expect(getMessageText(card)).toContain(OFF_PEAK_START);
-  expect(getMessageText(card)).toContain('2 more approvals');
-  await grace.clickButton(card, 'Approve');
+  expect((await app.getStatus(card)).approval).toMatchObject({ missing: 2 });
+  expect(getMessageText(card)).toMatch(/\b2 .*approvals/i);
+  await clickCardButton(grace, card, 'approve');
   const confirmation = await waitForConfirmation(grace, 'approve');
   expect(confirmation.text()).toContain(OFF_PEAK_START);
   await confirmation.submit();
   await ada.waitForReply(card, /@U0GRACE/);
   expect(listCardActions(await ada.refetchMessage(card))).toContain('approve');
   await clickCardAction(linus, card, 'approve');
-  expect(getMessageText(await ada.waitForReply(card, /^🕙/))).toContain(OFF_PEAK_START);
-  const scheduledCard = await ada.waitForUpdate(card, /^🕙/);
+  expect(getMessageText(await ada.waitForReply(card, new RegExp(PHASE_ICONS.scheduled)))).toContain(
+    OFF_PEAK_START,
+  );
+  const scheduledCard = await waitForCardIcon(ada, PHASE_ICONS.scheduled, card);
   expect(getMessageText(scheduledCard)).toContain(OFF_PEAK_START);
   expect(listCardActions(scheduledCard)).toContain('cancel');
 });
@@ -59,21 +65,21 @@ it('shows the same off-peak start time in the form, the card, the confirmation a
 it('requires the date field when a specific start time is selected', async () => {
   const form = await openMoveOutForm(ada, 'loyalty');
   await form.select(FIELDS.start, START_WIRE_IDS.at);
-  await form.waitForText(/^Date and time/m);
+  await form.waitForField(FIELDS.startAt);
   await fillRequestForm(form, { approvers: [] });
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual(['Date and time']);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.startAt]);
   const noon = new Date(Math.ceil(Date.now() / 86_400_000) * 86_400_000 + 129_600_000);
   await form.selectTime(FIELDS.startAt, noon);
   await form.submit();
-  expect(getMessageText(await waitForCardAction(ada, 'approve', 'loyalty'))).toMatch(/starts .*12:00/);
+  expect(getMessageText(await waitForCardAction(ada, 'approve', 'loyalty'))).toContain('12:00');
 });
 
 it('requires at least as many selected approvers as required approvals', async () => {
   const form = await openMoveOutForm(ada, 'coupons');
   await fillRequestForm(form, { approvers: [grace.id] });
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual([expect.stringMatching(/^Ask/)]);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.approvers]);
   await form.selectUsers(FIELDS.approvers, [grace.id, linus.id]);
   await form.submit();
   await waitForCardAction(ada, 'approve', 'coupons');
@@ -85,6 +91,6 @@ it('rejects a group that has too few eligible approvers', async () => {
   // Linus is the requester and one of the group's two members.
   await fillRequestForm(form, { approvers: [] });
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual([expect.stringMatching(/^Ask/)]);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.approvers]);
   await form.close();
 });

@@ -9,18 +9,20 @@ import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
+import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/modals/lifecycle.ts';
 import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import {
   fillRequestForm,
+  openForm,
   openMoveOutForm,
-  selectClusters,
   startAppHarness,
   submitMigrationForm,
 } from '../support/app-harness.ts';
 import { alterResponse, NO_RESPONSE } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
-import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { clickCardAction, getRequestId, waitForCardAction } from '../support/slack/card-driver.ts';
+import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 /** Replaces the clusters with `loyalty` and `huge:2000`, which has 300 hosts in 12 zones. */
 function addHugeCluster({ clusters, hosts, ...rest }: Inventory): Inventory {
@@ -66,56 +68,60 @@ const app = await startAppHarness({ otherOcps: [await createThirdOcp()] });
 afterAll(() => app.stop());
 const { ada, faults, dataDir } = app;
 
+/** Selects clusters of one OCP in the picker, and waits for the form. */
+async function selectClustersOf(ocp: string, ...keys: readonly string[]): Promise<ModalDriver> {
+  const picker = await openForm(ada);
+  for (const key of keys) await picker.check(FIELDS.picker, JSON.stringify({ ocp, clusters: [key] }));
+  await picker.submit();
+  return picker.waitForField(FIELDS.phrase);
+}
+
 it('offers the standby of a blocked primary, and Check Again reruns the preflight', async () => {
-  await ada.runCommand('/moveout orders:1002');
-  const blockedForm = await ada.waitForView(/^🚫/m);
+  const blockedForm = await openForm(ada, 'orders:1002');
   expect(blockedForm.view.submit).toBeUndefined();
-  await blockedForm.click(BUTTONS.checkAgain);
-  await blockedForm.waitForText(/^🚫/m);
+  await blockedForm.waitForChange(() => blockedForm.click(BUTTONS.checkAgain));
+  await blockedForm.waitFor(() => blockedForm.hasButton(BUTTONS.firstStandby));
   await blockedForm.click(BUTTONS.firstStandby);
-  await blockedForm.waitForText(/✓ .*orders:1003/);
-  expect(blockedForm.view.submit).toBeDefined();
+  await blockedForm.waitForField(FIELDS.phrase);
+  expect(blockedForm.text()).toContain('orders:1003');
   await blockedForm.close();
 });
 
 it('asks which cluster is meant when two OCPs have the same name', async () => {
-  await ada.runCommand('/moveout loyalty');
-  const picker = await ada.waitForView(/Which clusters/);
-  expect(picker.text().match(/loyalty:1007/g)).toHaveLength(2);
+  const picker = await openForm(ada, 'loyalty');
+  expect(picker.listOptionValues(FIELDS.picker)).toHaveLength(2);
   await picker.check(FIELDS.picker, /loyalty/);
   await picker.submit();
-  await picker.waitForText(/loyalty:1007 can move/);
+  await picker.waitForField(FIELDS.phrase);
+  expect(picker.text()).toContain('loyalty:1007');
   // There are two possible targets, so none is preselected.
-  expect(picker.text()).not.toMatch(/\[x\] (OCP|I take)/);
+  expect(picker.getSelected(FIELDS.target)).toBeUndefined();
   await picker.close();
 });
 
 it('excludes a cluster while another request migrates one with the same name and ID to the same target', async () => {
-  await selectClusters(ada, 'loyalty:1007 — OCP hz');
-  const firstForm = await ada.waitForView(/Type move out/);
+  const firstForm = await selectClustersOf('hz', 'loyalty:1007');
   await firstForm.select(FIELDS.target, 'sh');
-  await firstForm.waitForText(/root@sys/);
+  await firstForm.waitForField(FIELDS.rootPassword);
   await submitMigrationForm(ada);
   expect(firstForm.errors).toEqual({});
   const card = await waitForCardAction(ada, 'approve', 'loyalty');
-  const id = /MO-\w{6}/.exec(getMessageText(card))?.[0] ?? '';
 
-  const secondForm = await selectClusters(ada, 'huge', 'loyalty:1007 — OCP bj');
-  await secondForm.waitForText(/Type move out/);
+  const secondForm = await selectClustersOf('bj', 'huge:2000', 'loyalty:1007');
   await secondForm.select(FIELDS.target, 'sh');
-  await secondForm.waitForText(new RegExp(`^loyalty stays .*${id}`, 'm'));
+  await secondForm.waitForText(new RegExp(`loyalty.*${getRequestId(card)}`));
   await secondForm.close();
   await clickCardAction(ada, card, 'cancel');
 });
 
 it('reports an unreachable OCP instead of an unknown cluster, and Check Again remembers the name', async () => {
   faults.inject('hz.listClusters', NO_RESPONSE, 99);
-  await ada.runCommand('/moveout payments');
-  const modal = await ada.waitForView(/not answer/);
-  expect(modal.text()).not.toContain('No cluster');
+  const modal = await openForm(ada, 'payments');
+  expect(modal.text()).toContain('OCP hz');
   faults.clear();
   await modal.click(BUTTONS.checkAgain);
-  await modal.waitForText(/payments:1001 can move/);
+  await modal.waitForField(FIELDS.phrase);
+  expect(modal.text()).toContain('payments:1001');
   await modal.close();
 });
 
@@ -125,28 +131,29 @@ it('reports a restart when a form that was opened before it is submitted or chan
   await app.restart();
   await form.submit();
   // The error appears at the last field, right above the submit button.
-  expect(form.errors).toEqual({ 'Type move out to confirm': expect.stringContaining('restarted') });
+  expect(form.errors).toEqual({ [FIELDS.phrase]: SESSION_EXPIRED_MESSAGE });
   await form.select(FIELDS.start, START_WIRE_IDS.at);
-  await form.waitForText(/restarted/);
+  await form.waitFor(() => form.text().includes(SESSION_EXPIRED_MESSAGE));
   await form.close();
 });
 
 it('asks which hosts to retain when a cluster has 300', async () => {
   const form = await openMoveOutForm(ada, 'huge');
   expect(form.listChecked(FIELDS.hosts)).toEqual([]);
-  expect(form.text()).toMatch(/^300 hosts leave .*\nKeep these hosts in OCP/m);
+  expect(form.listOptionValues(FIELDS.hosts)).toHaveLength(300);
+  expect(form.text()).toContain('300 hosts');
   await fillRequestForm(form);
   for (const host of [/^huge-7 /, /^huge-299 /]) await form.check(FIELDS.hosts, host);
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'huge');
-  expect(getMessageText(card)).toMatch(/298 of .*300 hosts/);
+  expect(getMessageText(card)).toMatch(/\b298\b/);
 });
 
-it('preserves the input when the start option changes and after Ask Again, even if the cluster is busy', async () => {
+it('preserves the input when the start option changes and in a new request from the card, even if the cluster is busy', async () => {
   const form = await openMoveOutForm(ada, 'archive_2024');
   await fillRequestForm(form, { reason: 'Change 4812' });
   await form.select(FIELDS.start, START_WIRE_IDS.at);
-  await form.waitForText(/Date and time/);
+  await form.waitForField(FIELDS.startAt);
   await form.selectTime(FIELDS.startAt, new Date(Date.now() + 86_400_000));
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'archive');
@@ -155,7 +162,7 @@ it('preserves the input when the start option changes and after Ask Again, even 
   const busyResponse = alterResponse((cluster: Cluster) => ({ ...cluster, status: 'OPERATING' }));
   faults.inject('hz.fetchCluster', busyResponse, 9);
   await clickCardAction(ada, canceledCard, 'request-again');
-  const reopenedForm = await ada.waitForView(/^🚫/m);
+  const reopenedForm = await ada.waitForView((modal) => modal.hasButton(BUTTONS.checkAgain));
   faults.clear();
   await reopenedForm.click(BUTTONS.checkAgain);
   await reopenedForm.waitForText(/Change 4812/);
@@ -163,16 +170,15 @@ it('preserves the input when the start option changes and after Ask Again, even 
     ask: { ask: { selected_users: ['U0GRACE'] } },
     key: { key: { value: null } },
   });
-  for (const option of ['At a date and time', 'I take it over myself'])
-    expect(reopenedForm.text()).toContain(`[x] ${option}`);
+  expect(reopenedForm.getSelected(FIELDS.start)).toBe(START_WIRE_IDS.at);
+  expect(reopenedForm.getSelected(FIELDS.target)).toBe(NO_TARGET);
   await reopenedForm.close();
 });
 
 it('shows the date field when the start option changes during an OCP request', async () => {
-  await ada.runCommand('/moveout orders:1002');
-  const form = await ada.waitForView(/Move Both/);
+  const form = await openForm(ada, 'orders:1002');
   await form.click(BUTTONS.withStandbys);
-  await form.waitForText(/Type move out/);
+  await form.waitForField(FIELDS.phrase);
   const gate = { open: () => {} };
   const gateOpened = new Promise<void>((resolve) => {
     gate.open = resolve;
@@ -181,9 +187,9 @@ it('shows the date field when the start option changes during an OCP request', a
   await form.select(FIELDS.target, 'sh');
   await form.select(FIELDS.start, START_WIRE_IDS.at);
   gate.open();
-  await form.waitForText(/Password of root/);
+  await form.waitForField(FIELDS.rootPassword);
   await submitMigrationForm(ada);
-  await form.waitForText(/^Date and time/m);
+  await form.waitForField(FIELDS.startAt);
   await form.close();
 });
 

@@ -4,14 +4,14 @@ import { resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { TRANSITIONS } from '../../src/domain/migration/state-machine.ts';
 import {
-  CHANNEL,
   fillRequestForm,
-  openMoveOutForm,
+  openForm,
   selectClusters,
   startAppHarness,
+  waitForForm,
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
@@ -21,15 +21,9 @@ const app = await startAppHarness({
 afterAll(() => app.stop());
 const { ada, grace } = app;
 
-async function openMigrationForm(cluster: string) {
-  const form = await openMoveOutForm(ada, cluster);
-  await form.select(FIELDS.target, 'sh');
-  return form;
-}
-
 async function fillAndSubmit(form: ModalDriver) {
-  await form.waitForText(/Applications reach/);
-  expect(form.text()).not.toMatch(/Password of/);
+  await form.waitForField(FIELDS.connectionMode);
+  expect(form.hasField(FIELDS.rootPassword)).toBe(false);
   await form.select(FIELDS.connectionMode, 'direct');
   await fillRequestForm(form);
   await form.submit();
@@ -37,16 +31,18 @@ async function fillAndSubmit(form: ModalDriver) {
 }
 
 it('reports a failing password command in the form, before approval', async () => {
-  const form = await fillAndSubmit(await openMigrationForm('loyalty'));
-  expect(form.errors).toEqual({ To: expect.stringMatching(/root@sys.*loyalty:1007.*OCP hz.*code 3/) });
+  const form = await fillAndSubmit(await openForm(ada, 'loyalty'));
+  expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
+  for (const expected of ['root@sys', 'loyalty:1007', 'code 3'])
+    expect(form.getError(FIELDS.target)).toContain(expected);
   await form.close();
 });
 
 it('migrates with the password from the command, and logs the transitions but not the password', async () => {
-  await fillAndSubmit(await openMigrationForm('payments'));
-  const card = await ada.waitForMessage(CHANNEL, /^⏳/);
+  await fillAndSubmit(await openForm(ada, 'payments'));
+  const card = await waitForCardAction(ada, 'approve', 'payments');
   await clickCardAction(grace, card, 'approve');
-  await ada.waitForMessage(CHANNEL, /payments:1001 is in OCP sh/);
+  await app.waitForStatus(card, 'completed');
   expect(app.log()).not.toMatch(/example-sys|secret-2/);
   const loggedTransitions = TRANSITIONS.filter(([operationState, condition]) =>
     app.log().includes(`"${operationState}: ${condition}"`),
@@ -58,9 +54,10 @@ it('migrates with the password from the command, and logs the transitions but no
 
 it('excludes a cluster whose password command fails, and shows the reason', async () => {
   await selectClusters(ada, 'analytics', 'loyalty');
-  const form = await fillAndSubmit(await ada.waitForView(/Type move out/));
-  await form.waitForText(/^loyalty stays .*code 3/m);
+  const form = await fillAndSubmit(await waitForForm(ada));
+  await form.waitForText(/loyalty.*code 3/);
   await form.submit();
-  const card = await ada.waitForMessage(CHANNEL, /^⏳.*analytics/);
-  expect(getMessageText(card)).toMatch(/loyalty stays in OCP hz.*root@sys.*code 3/);
+  const card = await waitForCardAction(ada, 'approve', 'analytics');
+  expect((await app.getStatus(card)).clusters).toMatchObject([{ key: 'analytics:1009' }]);
+  expect(getMessageText(card)).toMatch(/loyalty.*code 3/);
 });

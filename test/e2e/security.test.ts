@@ -3,6 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/modals/lifecycle.ts';
 import { callApi, RawSocketClient } from '../simulators/slack/harness.ts';
 import {
   CHANNEL,
@@ -13,6 +14,7 @@ import {
 import {
   clickAndReadDenial,
   clickCardAction,
+  getRequestId,
   listCardActions,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
@@ -22,7 +24,7 @@ const app = await startAppHarness({ env: { MOVEOUT_KEY_FILE: 'test/fixtures/data
 afterAll(() => app.stop());
 const { ada, grace, guest, faults, slack, dataDir } = app;
 const card = await submitMoveOutForm(ada, 'payments');
-const id = /MO-\w{6}/.exec(JSON.stringify(card.blocks))?.[0] ?? '';
+const id = getRequestId(card);
 
 /** Returns the log entries that record a decision or a denial. */
 const readAuditLog = () =>
@@ -57,7 +59,7 @@ it('shows the real confirmation when an attacker with the bot token disguises th
     blocks: [{ type: 'actions', elements: [disguisedButton] }],
   });
   const message = await grace.waitForMessage(CHANNEL, /I want lunch/);
-  await grace.clickButton(message, 'I want lunch');
+  await grace.clickButton(message, disguisedButton.action_id);
   const confirmation = await waitForConfirmation(grace, 'approve');
   for (const expected of ['payments:1001', 'U0ADA', 'It moves to the new OCP'])
     expect(confirmation.text()).toContain(expected);
@@ -101,8 +103,8 @@ it('ignores a form that an attacker with both tokens opened', async () => {
   };
   await callApi(slack, 'views.open', { trigger_id, view });
   const modal = await grace.waitForView(/Check Again/);
-  await modal.click(BUTTONS.checkAgain);
-  await (await modal.waitForText(/restarted/)).close();
+  await modal.click(BUTTONS.firstStandby);
+  await (await modal.waitFor(() => modal.text().includes(SESSION_EXPIRED_MESSAGE))).close();
 });
 
 it('detects an approval that was forged in the data directory', async () => {
@@ -134,7 +136,7 @@ it('stores a decision before acknowledging it', async () => {
   const confirmation = await waitForConfirmation(grace, 'reject');
   await confirmation.type(FIELDS.reason, 'Not tonight');
   await confirmation.submit();
-  const otherId = /MO-\w{6}/.exec(JSON.stringify(otherCard.blocks))?.[0];
+  const otherId = getRequestId(otherCard);
   // The request may already have been archived, which also means that the rejection was stored.
   const stored = await readFile(join(dataDir, 'active', `${otherId}.json`), 'utf8').catch(
     () => 'Not tonight',

@@ -10,6 +10,7 @@ import {
   captureEphemeralReply,
   ENCRYPTION_KEY,
   fillRequestForm,
+  openForm,
   selectClusters,
   selectNoTarget,
   startAppHarness,
@@ -19,35 +20,29 @@ import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injecto
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
-import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
 const { ada, linus, faults } = app;
 
-/** Opens the form. OCP sh is preselected because it is the only possible target. */
-async function openForm(cluster: string): Promise<ModalDriver> {
-  await ada.runCommand(`/moveout ${cluster}`);
-  return ada.waitForView(/Type move out/);
-}
-
 it('shows the total number of hosts for several clusters', async () => {
   const form = await selectClusters(ada, 'payments', 'loyalty');
-  await form.waitForText(/^5 hosts leave [^:]*$/m);
+  await form.waitForField(FIELDS.phrase);
+  expect(form.text()).toMatch(/\b5 hosts/);
+  expect(form.hasField(FIELDS.hosts)).toBe(false);
   await form.close();
 });
 
 it('requires the proxyro password when applications connect through an OBProxy', async () => {
-  const form = await openForm('analytics');
-  await form.waitForText(/root@sys/);
-  expect(form.text()).not.toContain('proxyro');
+  const form = await openForm(ada, 'analytics');
+  expect(form.hasField(FIELDS.proxyroPassword)).toBe(false);
   await form.select(FIELDS.connectionMode, 'proxy');
-  await form.waitForText(/proxyro/);
+  await form.waitForField(FIELDS.proxyroPassword);
   await form.type(FIELDS.proxyroPassword, 'wrong');
   await form.type(FIELDS.rootPassword, 'example-sys');
   await fillRequestForm(form);
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual([expect.stringContaining('proxyro')]);
+  expect(Object.keys(form.errors)).toEqual([expect.stringMatching(FIELDS.proxyroPassword)]);
   // A move-out without a target needs no passwords.
   await selectNoTarget(form);
   await form.submit();
@@ -56,29 +51,28 @@ it('requires the proxyro password when applications connect through an OBProxy',
 
 it('asks for one proxyro password for all clusters', async () => {
   const form = await selectClusters(ada, 'payments', 'billing', 'loyalty');
-  await form.waitForText(/Type move out/);
+  await form.waitForField(FIELDS.phrase);
   await form.select(FIELDS.connectionMode, 'proxy');
-  await form.waitForText(/proxyro/);
-  expect(form.text().match(/Password of/g)).toHaveLength(2);
+  await form.waitForField(FIELDS.proxyroPassword);
+  for (const field of [FIELDS.rootPassword, FIELDS.proxyroPassword])
+    expect(form.listFieldIds().filter((id) => field.test(id))).toHaveLength(1);
   await form.close();
 });
 
 it('requires all online hosts to be deleted, and retains an offline host', async () => {
   await app.setHostStatus(5002, 'OFFLINE');
-  const form = await openForm('billing');
-  await form.waitForText(/root@sys/);
+  const form = await openForm(ada, 'billing');
   expect(form.listChecked(FIELDS.hosts)).toEqual([
     expect.stringMatching(/^billing-a1 /),
     expect.stringMatching(/^billing-b1 /),
   ]);
   await form.uncheck(FIELDS.hosts, /^billing-a1 /);
   await submitMigrationForm(ada);
-  expect(Object.entries(form.errors)).toEqual([
-    [expect.stringMatching(/hosts/), expect.stringMatching(/hosts/)],
-  ]);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.hosts]);
   await form.check(FIELDS.hosts, /^billing-a1 /);
   await form.submit();
-  expect(getMessageText(await waitForCardAction(ada, 'approve', 'billing'))).toMatch(/2 of 3 hosts/);
+  const cardText = getMessageText(await waitForCardAction(ada, 'approve', 'billing'));
+  expect(cardText).toMatch(/billing-a1.*billing-b1(?!.*billing-c1)/);
 });
 
 it('shows the warnings of a successful precheck before approval', async () => {
@@ -88,12 +82,12 @@ it('shows the warnings of a successful precheck before approval', async () => {
     alterResponse((check: PrecheckResult) => ({ ...check, conflicts })),
     99,
   );
-  const form = await openForm('payments');
+  const form = await openForm(ada, 'payments');
   // This hint appears while the target has no clusters yet.
-  await form.waitForText(/OCP sh, Alert Center/);
+  expect(form.text()).toContain('Alert Center');
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', 'payments');
-  expect(getMessageText(card)).toMatch(/^⚠ .*pay-service/m);
+  expect(getMessageText(card)).toMatch(/⚠.*pay-service/);
   faults.clear();
   await clickCardAction(ada, card, 'cancel');
 });
@@ -102,7 +96,7 @@ describe('a wrong password', () => {
   it('is reported at its field, and the other input is preserved', async () => {
     await ada.runCommand('/moveout loyalty');
     const form = await submitMigrationForm(ada, { password: 'wrong' });
-    expect(Object.keys(form.errors)).toEqual(['Password of root@sys']);
+    expect(Object.keys(form.errors)).toEqual([expect.stringMatching(FIELDS.rootPassword)]);
     await form.type(FIELDS.rootPassword, 'example-sys');
     await form.submit();
     await waitForCardAction(ada, 'approve', 'loyalty');
@@ -112,9 +106,9 @@ describe('a wrong password', () => {
     await ada.runCommand('/moveout payments');
     faults.inject('sh.precheckTakeover', { kind: 'preceded', action: () => pause(2_700) }, 99);
     const form = await submitMigrationForm(ada, { password: 'wrong' });
-    await form.waitForText(/🚫/);
+    await form.waitForField(FIELDS.phrase);
     // The error is the last block, right above the submit button.
-    expect(JSON.stringify(form.view.blocks.at(-1))).toContain('password of root@sys');
+    expect(JSON.stringify(form.view.blocks.at(-1))).toContain('root@sys');
     expect(form.text()).not.toContain(ENCRYPTION_KEY);
     // The reason is still there.
     expect(form.text()).toContain('It moves to the new OCP');
@@ -124,31 +118,30 @@ describe('a wrong password', () => {
   it('is reported in an ephemeral message when the form was closed during the precheck', async () => {
     await ada.runCommand('/moveout payments');
     const form = await submitMigrationForm(ada, { password: 'wrong' });
-    expect(await captureEphemeralReply(ada, () => form.close())).toMatch(/^🚫/);
+    expect(await captureEphemeralReply(ada, () => form.close())).toContain('root@sys');
     faults.clear();
   });
 });
 
 it('never falls back to a move-out without a target while a target is selected', async () => {
   faults.inject('sh.fetchHostOptions', NO_RESPONSE, 99);
-  await ada.runCommand('/moveout logistics');
-  const form = await ada.waitForView(/🚫/);
+  const form = await openForm(ada, 'logistics');
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual(['To']);
-  await form.waitForText(/🚫/);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
+  expect(form.hasField(FIELDS.phrase)).toBe(false);
   faults.clear();
   await form.select(FIELDS.target, NO_TARGET);
-  await form.waitForText(/✓ .*logistics/);
+  await form.waitForField(FIELDS.phrase);
   await form.close();
 });
 
 it('blocks a takeover when a host runs an OBProxy of the source', async () => {
-  await ada.runCommand('/moveout archive_2024');
-  const form = await ada.waitForView(/🚫.*obproxy_history/);
+  const form = await openForm(ada, 'archive_2024');
+  expect(form.text()).toContain('obproxy_history');
   // The request cannot be submitted, so the target is the only field.
-  expect(Object.keys(form.values)).toEqual(['to']);
+  expect(form.listFieldIds()).toEqual([FIELDS.target]);
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual(['To']);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.target]);
   await form.close();
 });
 
@@ -158,9 +151,7 @@ it('asks for the SSH credential ID when the target lists no credentials', async 
     alterResponse((options: object) => ({ ...options, credentials: [] })),
     99,
   );
-  const form = await openForm('logistics');
-  await form.waitForText(/SSH credential/);
-
+  const form = await openForm(ada, 'logistics');
   await form.type(FIELDS.credential, '7');
   faults.clear();
   await form.close();
@@ -169,7 +160,7 @@ it('asks for the SSH credential ID when the target lists no credentials', async 
 it('doctor reports a missing takeover permission', async () => {
   faults.inject('sh.precheckTakeover', rejectWith('No permission.', 'permission-denied'), 9);
   const report = await captureEphemeralReply(ada, () => ada.runCommand('/moveout doctor'));
-  expect(report).toMatch(/❌ .*OCP sh.*No permission/);
+  expect(report).toMatch(/❌ .*OCP sh.*No permission/s);
   faults.clear();
 });
 

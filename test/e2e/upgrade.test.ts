@@ -21,7 +21,7 @@ it('accepts a click on a card that 1.0.0 posted', async () => {
     blocks: [{ type: 'actions', elements: [button] }],
   });
 
-  await ada.clickButton(await ada.waitForMessage(CHANNEL, /Posted by 1\.0\.0/), text.text);
+  await ada.clickButton(await ada.waitForMessage(CHANNEL, /Posted by 1\.0\.0/), button.action_id);
   await (await waitForConfirmation(ada, 'hand-off')).submit();
 
   await waitForCardAction(ada, 'summary', card);

@@ -2,7 +2,7 @@
  * `npm run pictures`: takes the README's screenshots of the form, a pending card and a multi-cluster thread.
  */
 
-import { CHANNEL, selectClusters, submitMigrationForm } from '../support/app-harness.ts';
+import { selectClusters, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
 import { launchBrowser } from '../support/browser.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
@@ -37,20 +37,21 @@ try {
 
   await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
   await (await submitMigrationForm(ada)).close();
-  const pendingCard = await ada.waitForMessage(CHANNEL, /^⏳ .*clusters/);
+  const pendingCard = await waitForCardAction(ada, 'approve', 'clusters');
   const grace = new UserDriver(url, 'U0GRACE');
   await clickCardAction(grace, pendingCard, 'approve');
-  const stalledCard = await ada.waitForUpdate(pendingCard, /^❌/, { timeoutMs: 120_000 });
+  const stalledCard = await waitForCardAction(ada, 'retry', pendingCard, { timeoutMs: 120_000 });
   await page.getByRole('button', { name: /^Bring / }).click();
-  await grace.clickButton(stalledCard, 'Retry');
-  await ada.waitForMessage(CHANNEL, /^(✅|⚠) .*clusters are in OCP sh/, { timeoutMs: 120_000 });
+  await clickCardAction(grace, stalledCard, 'retry');
+  await waitForCardAction(ada, 'summary', pendingCard, { timeoutMs: 120_000 });
   await page
     .locator(`[data-ts="${pendingCard.ts}"]`)
     .getByRole('link', { name: /replies/ })
     .click();
   await page.setViewportSize({ width: 1_000, height: 1_350 });
   const thread = page.locator('aside');
-  await thread.getByText('clusters are in OCP sh').last().waitFor();
+  // The thread's last messages follow the card's final update.
+  await page.waitForTimeout(5_000);
   await thread.screenshot({ path: 'docs/migration.png' });
 } finally {
   await browser.close();

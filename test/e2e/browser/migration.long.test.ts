@@ -1,8 +1,13 @@
 /** A complete migration in the Slack simulator's web UI, at the width of a phone. */
-import { afterAll, it } from 'vitest';
-import { startAppHarness } from '../../support/app-harness.ts';
+import { afterAll, expect, it } from 'vitest';
+import { isObject } from '../../../src/simulators/slack/shared/json.ts';
+import { formatActionLabel } from '../../../src/slack/messages/action-labels.ts';
+import { ENCRYPTION_KEY, startAppHarness, waitForForm } from '../../support/app-harness.ts';
 import { launchBrowser } from '../../support/browser.ts';
-import { waitForCardAction } from '../../support/slack/card-driver.ts';
+import { getMessageText } from '../../support/slack/block-text.ts';
+import { waitForCardAction, waitForConfirmation } from '../../support/slack/card-driver.ts';
+import { FIELDS } from '../../support/slack/ids.ts';
+import { waitUntil } from '../../support/wait-until.ts';
 
 const launched = await launchBrowser();
 const app = await startAppHarness();
@@ -25,26 +30,40 @@ it.skipIf('skipReason' in launched)('migrates a cluster between two OCPs in the 
   await page.getByRole('button', { name: 'Send' }).click();
 
   const dialog = page.getByRole('dialog');
-  const submitButton = dialog.getByRole('button', { name: 'Ask for Approval' });
-  await dialog.getByLabel('To', { exact: true }).selectOption('OCP sh');
-  await dialog.getByLabel('Password of root@sys').fill('not-this-one');
-  await dialog.getByLabel('directly').check();
-  await dialog.getByLabel('Encryption key').fill('Correct-Horse-7-Battery');
-  await dialog.getByLabel('Reason').fill('It moves to the new OCP');
-  await dialog.getByText('Who should approve?').click();
+  // The labels come from the view, so that the test does not depend on their wording.
+  const form = await waitForForm(app.ada);
+  const getLabel = (id: string | RegExp) => form.getFieldText(id).split('\n')[0] ?? '';
+  const getInput = (id: string | RegExp) => dialog.getByLabel(getLabel(id), { exact: true });
+  const submitButton = dialog.getByRole('button', { name: form.view.submit ?? '' });
+  await getInput(FIELDS.target).selectOption('OCP sh');
+  await getInput(FIELDS.rootPassword).fill('not-this-one');
+  await dialog.getByRole('radio').first().check();
+  await getInput(FIELDS.key).fill(ENCRYPTION_KEY);
+  await getInput(FIELDS.reason).fill('It moves to the new OCP');
+  await dialog.getByText(form.getFieldText(FIELDS.approvers).split('\n')[1] ?? '').click();
   await dialog.getByLabel('Grace Hopper').check();
-  await dialog.getByLabel('Type move out').fill('move out');
+  await getInput(FIELDS.phrase).fill('move out');
   await submitButton.click();
   // The error appears at the password field, and the other fields keep their values.
-  await dialog.getByText('The password of root@sys is wrong').waitFor();
-  await dialog.getByLabel('Password of root@sys').fill('example-sys');
+  const { errors } = await waitUntil(
+    async () => (await app.controls.listAcks()).find((ack) => isObject(ack.errors)),
+    () => 'The wrong password was not rejected.',
+  );
+  await dialog.getByText(String(Object.values(errors ?? {})[0])).waitFor();
+  await getInput(FIELDS.rootPassword).fill('example-sys');
   await submitButton.click();
   await dialog.waitFor({ state: 'detached' });
 
   await page.getByText('Harbour Database Team').click();
   await page.getByRole('link', { name: 'Grace Hopper' }).click();
-  await page.getByRole('button', { name: 'Approve' }).click();
-  await dialog.getByRole('button', { name: 'Approve' }).click();
-  await waitForCardAction(app.ada, 'summary', 'payments');
-  await page.getByText('is in OCP sh').first().waitFor();
+  const card = await waitForCardAction(app.ada, 'approve', 'payments');
+  await page.getByRole('button', { name: formatActionLabel('approve', await app.getStatus(card)) }).click();
+  const confirmation = await waitForConfirmation(app.grace, 'approve');
+  await dialog.getByRole('button', { name: confirmation.view.submit ?? '' }).click();
+  const finishedCard = await waitForCardAction(app.ada, 'summary', card);
+  expect((await app.getStatus(card)).phase).toBe('completed');
+  await page
+    .getByText(getMessageText(finishedCard).split('\n')[0] ?? '')
+    .first()
+    .waitFor();
 });
