@@ -6,16 +6,23 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import PQueue from 'p-queue';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
+import type { CardAction } from '../../src/slack/wire-ids.ts';
 import { ENCRYPTION_KEY, selectNoTarget, submitMigrationForm } from '../support/app-harness.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { createSeed, createSeededRandom } from '../support/random.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  clickCardButton,
+  listCardActions,
+  waitForCard,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
+import { waitForClosingMessage } from '../support/slack/closing-message.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { type ChaosHarness, startChaosHarness } from './environment.ts';
 
-const CHANNEL = 'C0ONCALL';
-const ROOT_PASSWORD_LABEL = /^Password of root@sys/;
 const CLUSTERS_PER_ROUND = 6;
 /** The minimum time that one round's migrations take. */
 const MIN_MIGRATION_MS = 17_500;
@@ -92,7 +99,7 @@ async function runRound(
   await disturb();
   // Approve again if the click was lost in a kill.
   for (const card of cards)
-    if (getMessageText(await ada.refetchMessage(card)).startsWith('⏳')) await approve(grace, card);
+    if (listCardActions(await ada.refetchMessage(card)).includes('approve')) await approve(grace, card);
   const completionViolations = await Promise.all(names.map((name) => driveToCompletion(ada, grace, name)));
   const invariantViolations = await Promise.all(
     names.map((name, index) => checkInvariants(harness, ada, name, index % 2 === 1)),
@@ -108,49 +115,56 @@ async function approve(grace: UserDriver, card: MessageSnapshot): Promise<void> 
 
 async function submitRequest(ada: UserDriver, name: string, hasTarget: boolean): Promise<MessageSnapshot> {
   await ada.runCommand(`/moveout ${name}`);
-  const form = await ada.waitForView(/Type move out/, LONG_WAIT);
+  const form = await ada.waitForView((modal) => modal.hasField(FIELDS.phrase), LONG_WAIT);
   if (!hasTarget) await selectNoTarget(form);
   const { errors } = await submitMigrationForm(ada);
   if (Object.keys(errors).length > 0) throw new Error(`The form was rejected: ${JSON.stringify(errors)}`);
-  const cardPattern = new RegExp(`^⏳ .*\\b${name}:1\\b`);
-  const posted = await ada.waitForMessage(CHANNEL, cardPattern, LONG_WAIT).catch(async (cause: unknown) => {
-    throw new Error(`No card was posted. The modal shows: ${(await ada.fetchTopModal())?.text()}`, { cause });
-  });
+  const posted = await waitForCardAction(ada, 'approve', `${name}:1`, LONG_WAIT).catch(
+    async (cause: unknown) => {
+      throw new Error(`No card was posted. The modal shows: ${(await ada.fetchTopModal())?.text()}`, {
+        cause,
+      });
+    },
+  );
   await (await ada.fetchTopModal())?.close();
   return posted;
 }
 
 /** Retries whenever the card needs attention, until the migration ends. Returns any violations. */
 async function driveToCompletion(ada: UserDriver, grace: UserDriver, name: string): Promise<string[]> {
-  // Excluding `@` skips thread replies, which start with a mention.
-  const cardPattern = new RegExp(`^(✅|⚠|❓|❌|🚫|⌛) [^@]*\\b${name}:1\\b`);
+  const isSettled = (card: MessageSnapshot) =>
+    listCardActions(card).some(
+      (action) => action === 'summary' || action === 'request-again' || isRetry(action),
+    );
   // An unexpected observation is debounced for a minute, and clicks are denied until then.
   for (let attempt = 0; attempt < 60; attempt += 1) {
-    const card = await ada.waitForMessage(CHANNEL, cardPattern, STALL_WAIT).catch(() => undefined);
+    const card = await waitForCard(ada, `${name}:1`, isSettled, STALL_WAIT).catch(() => undefined);
     if (card === undefined) return [`${name} never finished.`];
-    const text = getMessageText(card);
-    if (SUCCESS_PATTERN.test(text)) return [];
-    if (/^(🚫|⌛)/.test(text)) return [`${name} did not move: ${text}`];
-    await operatorQueue.add(() => retryStalledMigration(grace, card));
+    const actions = listCardActions(card);
+    if (actions.includes('request-again')) return [`${name} did not move: ${getMessageText(card)}`];
+    const retry = actions.find(isRetry);
+    if (retry === undefined) return [];
+    await operatorQueue.add(() => retryStalledMigration(grace, card, retry));
     await sleep(1_500);
   }
   return [`${name} kept stalling.`];
 }
 
-/** Matches the message for a completed move-out or migration. */
-const SUCCESS_PATTERN = /^(✅|⚠) .*(has moved|is in OCP sh)/;
+const isRetry = (action: CardAction | undefined) => action === 'retry' || action === 'retry-blocked';
 
-async function retryStalledMigration(grace: UserDriver, card: MessageSnapshot): Promise<void> {
-  const label = /\bSend Again\b/.test(getMessageText(card)) ? 'Send Again' : 'Retry';
+async function retryStalledMigration(
+  grace: UserDriver,
+  card: MessageSnapshot,
+  retry: CardAction,
+): Promise<void> {
   // Close any modal that an earlier click left open.
   await (await grace.fetchTopModal())?.close();
   // The migration may have resumed automatically, and not every click opens a confirmation modal.
-  const view = await grace
-    .clickButton(card, label)
+  const view = await clickCardButton(grace, card, retry)
     .then(() => grace.waitForView(({ view }) => view.submit !== undefined, { timeoutMs: 5_000 }))
     .catch(() => undefined);
   // The modal asks for the password only if the OCP needs it.
-  if (/root@sys/.test(view?.text() ?? '')) await view?.type(ROOT_PASSWORD_LABEL, 'example-sys');
+  if (view?.hasField(FIELDS.rootPassword)) await view.type(FIELDS.rootPassword, 'example-sys');
   await view?.submit();
 }
 
@@ -176,8 +190,13 @@ async function checkInvariants(
 
 /** Checks that no thread message is missing. Duplicates are allowed. */
 async function checkThread(ada: UserDriver, card: MessageSnapshot): Promise<string[]> {
-  const results = [/can you approve/, /approved\./, SUCCESS_PATTERN].map((pattern) =>
-    ada.waitForReply(card, pattern, LONG_WAIT).then(
+  const results = [
+    // The request for approval, and the approval.
+    ada.waitForReply(card, /^@U0GRACE/, LONG_WAIT),
+    ada.waitForReply(card, /^👍 @U0GRACE/, LONG_WAIT),
+    waitForClosingMessage(ada, card, LONG_WAIT),
+  ].map((reply) =>
+    reply.then(
       () => [],
       (error: unknown) => [`A message is missing: ${error}`],
     ),

@@ -1,7 +1,9 @@
 /** Users are alerted about a stalled request even when the channel, OCP or storage is unavailable. */
+
 import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
+import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
 import {
   type AppHarness,
   CHANNEL,
@@ -16,6 +18,7 @@ import {
   clickCardAction,
   listCardActions,
   waitForCardAction,
+  waitForCardIcon,
 } from '../support/slack/card-driver.ts';
 
 let app: AppHarness;
@@ -67,7 +70,7 @@ it('retries an alert when the direct message fails too', async () => {
 it('tells the requester and the approver that a request cannot be approved in an archived channel', async () => {
   app = await startAppHarness();
   const { ada, grace, controls } = app;
-  await ada.waitForReply(await submitMoveOutForm(ada, 'payments'), /can you approve/);
+  await ada.waitForReply(await submitMoveOutForm(ada, 'payments'), /@U0GRACE/);
   await controls.setArchived(CHANNEL, true);
   for (const user of [ada, grace]) await user.waitForDirectMessage(/payments:1001.*is_archived/s);
 });
@@ -83,7 +86,7 @@ it('reposts open cards after the channel changes, and denies access to users out
   await app.restart('G0DBA');
   const card = await ada.waitForMessage('G0DBA', (message) => listCardActions(message).includes('approve'));
   await ada.waitForReply(card, /@U0GRACE/);
-  expect(await clickAndReadDenial(linus, ephemeralCard, 'details')).toMatch(/Only members of/);
+  expect(await clickAndReadDenial(linus, ephemeralCard, 'details')).toContain('#G0DBA');
   // The card of a finished request stays in the previous channel.
   await captureEphemeralReply(ada, () => ada.runCommand('/moveout history', 'G0DBA'), 'G0DBA');
   const history = await ada.waitForMessage('G0DBA', /coupons/);
@@ -98,17 +101,21 @@ it('shows on the card and in the thread that an unreachable OCP delays the start
   const card = await submitMoveOutForm(ada, 'payments');
   faults.inject('hz.fetchCluster', NO_RESPONSE, 999);
   await clickCardAction(grace, card, 'approve');
-  await ada.waitForUpdate(card, /did not answer/);
-  await ada.waitForReply(card, /@U0ADA @U0GRACE .*did not answer/);
+  const { problems } = await app.waitForStatus(card, 'needs-attention');
+  expect(problems).toMatchObject([{ code: 'ocp-unreachable', ocp: 'hz' }]);
+  await waitForCardIcon(ada, SEVERITY_ICONS.error, card);
+  await ada.waitForReply(card, /@U0ADA @U0GRACE .*OCP hz/s);
   faults.clear();
   faults.inject('hz.listClusters', NO_RESPONSE, 99);
-  expect(await captureEphemeralReply(ada, () => ada.runCommand('/moveout list'))).not.toMatch(/^0/);
+  expect(await captureEphemeralReply(ada, () => ada.runCommand('/moveout list'))).toMatch(
+    new RegExp(`(${SEVERITY_ICONS.warning}|${SEVERITY_ICONS.error}).*OCP hz`),
+  );
   faults.clear();
   const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
   // The modal warns that it shows the last known state of the task.
   faults.inject('hz.fetchTask', NO_RESPONSE, 99);
   await clickCardAction(ada, finishedCard, 'task');
-  await ada.waitForView(/^⚠ .*did not answer/m);
+  await ada.waitForView(new RegExp(`^${SEVERITY_ICONS.warning} .*OCP hz`, 'm'));
 });
 
 it('reports a storage failure during a migration once, and posts no duplicate messages', async () => {
@@ -122,7 +129,8 @@ it('reports a storage failure during a migration once, and posts no duplicate me
   };
   app.faults.inject('hz.moveOut', { kind: 'preceded', action: breakStorage });
   await clickCardAction(grace, card, 'approve');
-  await ada.waitForReply(card, /@U0ADA @U0GRACE .*cannot be written/s);
+  await app.waitForStatus(card, ({ problems }) => problems.some(({ code }) => code === 'storage-failed'));
+  await ada.waitForReply(card, /@U0ADA @U0GRACE /);
   rmSync(tempFilesDir);
   renameSync(movedDir, tempFilesDir);
   await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });

@@ -1,4 +1,5 @@
 /** After a backup is restored, a request that was canceled since the backup must not start. */
+
 import { cp, rm } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
@@ -7,7 +8,7 @@ import { createTempDir } from '../support/temp-directory.ts';
 
 const atHour = (hour: number) => new Date(`2026-11-02T${hour}:10:00Z`);
 
-it('pauses a due request from a restored backup until an operator clicks Continue', async () => {
+it('pauses a due request from a restored backup until an operator resumes it', async () => {
   vi.useFakeTimers({ toFake: ['Date'], now: atHour(10) });
   const app = await startAppHarness({ env: { MOVEOUT_OFF_PEAK: 'Mon-Sun 22:00-23:30' } });
   onTestFinished(async () => {
@@ -28,7 +29,7 @@ it('pauses a due request from a restored backup until an operator clicks Continu
     await rm(dataDir, { recursive: true });
     await cp(backupDir, dataDir, { recursive: true });
   });
-  await grace.waitForReply(card, /@U0ADA @U0GRACE .*10:10.*22:10/);
+  await grace.waitForReply(card, /@U0ADA @U0GRACE .*10:10.*22:10/s);
   const pausedCard = await waitForCardAction(grace, 'resume', card);
   expect(app.getOcpState().tasks).toEqual([]);
   expect(app.log()).toMatch(/"user":"moveout","action":"paused"/);

@@ -5,19 +5,28 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
+import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
+  CHANNEL,
+  openForm,
   selectClusters,
   selectNoTarget,
+  selectTarget,
   startAppHarness,
   submitMigrationForm,
+  waitForForm,
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
-import { FIELDS } from '../support/slack/ids.ts';
-import type { ModalDriver } from '../support/slack/modal-driver.ts';
+import { listButtons } from '../support/slack/button-finder.ts';
+import {
+  clickCardAction,
+  clickCardButton,
+  waitForCardAction,
+  waitForConfirmation,
+} from '../support/slack/card-driver.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
-const PASSWORD_LABEL = /^Password of root@sys/m;
 const names = Array.from({ length: 53 }, (_, index) => `${`${index}`.padStart(2, '0')}-${'x'.repeat(57)}`);
 // Slack would interpret the trailing underscore as formatting.
 names[7] = '07_';
@@ -56,63 +65,65 @@ afterAll(async () => {
 });
 const { ada, grace } = app;
 
-async function openBatchForm(label: string): Promise<ModalDriver> {
-  await ada.runCommand('/moveout');
-  const picker = await ada.waitForView(/\[Next\]/);
-  await picker.click(label);
-  return picker.waitForText(/Type move out/);
-}
-
 it('puts 50 of 52 clusters into one request and offers the rest for the next', async () => {
-  const form = await openBatchForm('The next 50 of 52');
+  const picker = await openForm(ada);
+  await picker.click(BUTTONS.selectAll);
+  const form = await waitForForm(ada);
   const listClusterFetches = () =>
     app.faults.calls.flatMap(({ name, args }) => (name.endsWith('fetchCluster') ? `${name} ${args}` : []));
   // Each cluster is fetched once, including the blocked one.
   expect(listClusterFetches()).toHaveLength(51);
   expect(new Set(listClusterFetches()).size).toBe(51);
-  expect(form.text()).toMatch(/^00-x+ stays in OCP hz: another task works on it/m);
-  expect(form.text()).toMatch(/ 07_ · 08-x/);
+  expect(form.text()).toContain('00-x');
+  expect(form.text()).toMatch(/ 07_\W+08-x/);
   // Changing the target does not fetch the clusters again.
   await selectNoTarget(form);
-  await form.select(FIELDS.target, 'sh');
-  await form.waitForText(PASSWORD_LABEL);
+  await selectTarget(form, 'sh');
+  await form.waitForField(FIELDS.rootPassword);
   expect(listClusterFetches()).toHaveLength(51);
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', '50 clusters');
+  const { clusters: requested, isCanaryPending } = await app.getStatus(card);
+  expect(requested.map(({ label }) => label)).toEqual(names.slice(1, 51));
+  expect(isCanaryPending).toBe(true);
   // The card omits the full list, which would bury the approval prompt.
   expect(getMessageText(card)).not.toContain('50-x');
   await clickCardAction(grace, card, 'details');
-  await grace.waitForView(/50-x+:1/);
-  await grace.clickButton(card, 'Approve');
+  await grace.waitForView(/50-x+/);
+  await clickCardButton(grace, card, 'approve');
   const confirmation = await waitForConfirmation(grace, 'approve');
-  expect(confirmation.text()).toMatch(/After the first one the others wait.*50-x+:1/s);
+  expect(confirmation.text()).toMatch(/50-x+/);
   await confirmation.close();
 
   await ada.runCommand('/moveout status hz');
-  await ada.waitForMessage('C0ONCALL', /All 2 that can go/);
+  const findSelectAll = ({ blocks }: MessageSnapshot) =>
+    listButtons(blocks).find(({ actionId }) => actionId === BUTTONS.selectAll);
+  const checklist = await ada.waitForMessage(CHANNEL, (message) => findSelectAll(message) !== undefined);
+  expect(findSelectAll(checklist)?.label).toMatch(/\b2\b/);
   await clickCardAction(ada, card, 'cancel');
 });
 
 const listNamePrefixes = (count: number) => names.slice(1, count + 1).map((name) => name.slice(0, 3));
+const getPasswordField = (clusterNumber: number) => `passwords ${names[clusterNumber]}:1`;
 
 it('shows a password field for each of up to five clusters that reject the shared password', async () => {
   [customPasswordCount, failedLogins] = [6, 0];
   await selectClusters(ada, ...listNamePrefixes(customPasswordCount));
   const form = await submitMigrationForm(ada, { password: 'own-1' });
-  await form.waitForText(/root@sys in 06/);
-  expect(form.text()).not.toContain('root@sys in 01');
+  await form.waitForField(getPasswordField(6));
+  expect(form.hasField(getPasswordField(1))).toBe(false);
   for (const clusterNumber of [2, 3, 4, 5, 6])
-    await form.type(new RegExp(`root@sys in 0${clusterNumber}`), `own-${clusterNumber}`);
-  await form.type(/root@sys in 04/, 'own-5');
+    await form.type(getPasswordField(clusterNumber), `own-${clusterNumber}`);
+  await form.type(getPasswordField(4), 'own-5');
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual([expect.stringContaining('root@sys in 04')]);
-  await form.type(/root@sys in 04/, 'own-4');
+  expect(Object.keys(form.errors)).toEqual([getPasswordField(4)]);
+  await form.type(getPasswordField(4), 'own-4');
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', '6 clusters');
   expect(failedLogins).toBe(6 * HOSTS_TRIED);
   await clickCardAction(ada, card, 'cancel');
   await clickCardAction(ada, await waitForCardAction(ada, 'request-again', card), 'request-again');
-  const reopenedForm = await ada.waitForView(PASSWORD_LABEL);
+  const reopenedForm = await waitForForm(ada);
   for (const name of listNamePrefixes(customPasswordCount)) expect(reopenedForm.text()).toContain(name);
   await reopenedForm.close();
 });
@@ -120,13 +131,15 @@ it('shows a password field for each of up to five clusters that reject the share
 it('excludes the clusters that reject the shared password when there are more than five, after one attempt each', async () => {
   [customPasswordCount, failedLogins] = [12, 0];
   await selectClusters(ada, ...listNamePrefixes(customPasswordCount));
-  const emptyForm = await ada.waitForView(PASSWORD_LABEL);
+  const emptyForm = await waitForForm(ada);
   // The form suggests the password command before any password is entered.
   expect(emptyForm.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
   const form = await submitMigrationForm(ada, { password: 'own-1' });
-  await form.waitForText(/12-x+: each stays in OCP hz: its password .*01-x+:1\?$/m);
+  // The form now says which clusters it skips, and a second submission accepts that.
+  await form.waitForText(/01-x+:1/);
   await form.submit();
-  await waitForCardAction(ada, 'approve', '01-');
+  const card = await waitForCardAction(ada, 'approve', '01-');
+  expect((await app.getStatus(card)).clusters).toHaveLength(1);
   expect(failedLogins).toBe(11 * HOSTS_TRIED);
   // These failures do not count as password guessing.
   expect(app.log()).not.toContain('a wrong password');

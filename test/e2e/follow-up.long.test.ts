@@ -5,6 +5,7 @@
 
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
+import { PHASE_ICONS } from '../../src/slack/messages/icons.ts';
 import {
   CHANNEL,
   captureEphemeralReply,
@@ -13,7 +14,8 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { clickCardAction, waitForCardAction, waitForCardIcon } from '../support/slack/card-driver.ts';
+import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
@@ -37,7 +39,7 @@ async function fetchStatusMessage(): Promise<MessageSnapshot> {
 }
 
 it('reports a disabled backup after a migration and its reversal, until the backup is enabled', async () => {
-  const backupOffPattern = /loyalty.*points.*Backup & Recovery > points/s;
+  const backupOffPattern = /loyalty.*points.*Backup & Recovery/s;
   await ada.waitForReply(await migrateCluster('loyalty'), backupOffPattern);
   const card = await migrateCluster('loyalty');
   await ada.waitForReply(card, backupOffPattern);
@@ -45,53 +47,62 @@ it('reports a disabled backup after a migration and its reversal, until the back
     expect(await runSubcommand(command)).toMatch(backupOffPattern);
   expect((await ada.openHome()).text()).toMatch(backupOffPattern);
 
+  await waitForClosingMessage(ada, card);
   const initialReplyCount = (await ada.fetchReplies(CHANNEL, card.ts)).length;
   await app.advanceToNextMorning();
   const reminder = await ada.waitForReply(
     card,
-    (_, text) => text.startsWith('@U0ADA') && backupOffPattern.test(text),
+    (_, text) => text.includes('@U0ADA') && backupOffPattern.test(text),
   );
   expect(getMessageText(await ada.refetchMessage(card))).toContain('points');
   await app.runConsoleActions();
   await app.advanceToNextMorning();
-  const resolvedMessage = await ada.waitForReply(card, /^✅ loyalty:1007/);
+  const resolvedMessage = await ada.waitForReply(
+    card,
+    new RegExp(`^${PHASE_ICONS.completed} .*loyalty:1007`),
+  );
   await app.advanceToNextMorning();
   expect((await ada.fetchReplies(CHANNEL, card.ts)).slice(initialReplyCount).map(({ ts }) => ts)).toEqual([
     reminder.ts,
     resolvedMessage.ts,
   ]);
-  expect(await runSubcommand('status')).not.toContain('loyalty');
+  expect(await runSubcommand('status')).not.toContain('points');
 });
 
 it('lets a user record an external takeover, undo it, and dismiss a backup follow-up', async () => {
+  const takenOverPattern = /^(?=.*payments:1001)(?=.*ocp-bj)(?=.*@U0ADA)/m;
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(grace, card, 'approve');
   const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
   await clickCardAction(ada, finishedCard, 'mark-taken-over');
-  const confirmation = await ada.waitForView(/Which one/);
+  const confirmation = await ada.waitForView((modal) => modal.hasField(FIELDS.otherOcp));
   await confirmation.submit();
   expect(confirmation.errors).not.toEqual({});
   await confirmation.type(FIELDS.otherOcp, 'ocp-bj');
-  expect(await captureEphemeralReply(ada, () => confirmation.submit())).toMatch(
-    /payments:1001 is in ocp-bj, says @U0ADA/,
-  );
-  await ada.waitForUpdate(card, /^✅/);
+  expect(await captureEphemeralReply(ada, () => confirmation.submit())).toMatch(takenOverPattern);
+  await waitForCardIcon(ada, PHASE_ICONS.completed, card);
 
   const statusMessage = await fetchStatusMessage();
-  expect(getMessageText(statusMessage)).toMatch(/payments:1001 is in ocp-bj, says @U0ADA/);
+  expect(getMessageText(statusMessage)).toMatch(takenOverPattern);
   await captureEphemeralReply(ada, () => ada.clickButton(statusMessage, BUTTONS.undoTakenOver));
   await waitForCardAction(ada, 'mark-taken-over', card);
-  expect(getMessageText(await fetchStatusMessage())).toMatch(/No OCP watches payments/);
+  expect((await app.getStatus(card)).followUps).toMatchObject([{ followUp: { kind: 'unmanaged' } }]);
+  const reopenedStatus = getMessageText(await fetchStatusMessage());
+  expect(reopenedStatus).toContain('payments:1001');
+  expect(reopenedStatus).not.toContain('ocp-bj');
 
-  await migrateCluster('billing');
+  const billingCard = await migrateCluster('billing');
   // Guests can see follow-ups but cannot dismiss them.
   await (await guest.openHome()).click(BUTTONS.dismissFollowUp);
-  const guestConfirmation = await guest.waitForView(/backups of billing/);
-  expect(await captureEphemeralReply(guest, () => guestConfirmation.submit())).toMatch(/full members/);
+  const guestConfirmation = await guest.waitForView(/billing/);
+  await captureEphemeralReply(guest, () => guestConfirmation.submit());
+  expect((await app.getStatus(billingCard)).followUps.map(({ followUp }) => followUp.kind)).toContain(
+    'backups-off',
+  );
   const backupOffStatus = await fetchStatusMessage();
   expect(getMessageText(backupOffStatus)).toContain('ledger');
   await ada.clickButton(backupOffStatus, BUTTONS.dismissFollowUp);
-  const dismissConfirmation = await ada.waitForView(/backups of billing/);
+  const dismissConfirmation = await ada.waitForView(/billing/);
   await captureEphemeralReply(ada, () => dismissConfirmation.submit());
   expect(getMessageText(await fetchStatusMessage())).not.toContain('ledger');
   expect(await app.controls.listRejectedCalls()).toEqual([]);

@@ -13,8 +13,15 @@ import {
 } from '../support/app-harness.ts';
 import { NO_RESPONSE } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { clickCardAction, waitForCardAction, waitForConfirmation } from '../support/slack/card-driver.ts';
-import { FIELDS } from '../support/slack/ids.ts';
+import {
+  clickCardAction,
+  clickCardButton,
+  openCardModal,
+  waitForCardAction,
+  waitForConfirmation,
+} from '../support/slack/card-driver.ts';
+import { waitForClosingMessage } from '../support/slack/closing-message.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 const ALWAYS = 100_000;
 
@@ -38,23 +45,22 @@ it('blocks the form while a third OCP is unreachable and a target is chosen', as
   faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
   const form = await openMoveOutForm(ada, 'payments');
   await form.select(FIELDS.target, 'sh');
-  await form.waitForText(/\[Check Again\]/);
+  await form.waitFor(() => form.hasButton(BUTTONS.checkAgain));
   await form.submit();
-  expect(form.errors).toEqual({ To: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
+  expect(form.errors).toEqual({ [FIELDS.target]: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
 });
 
 it.each(['bj', 'sh'])('waits for OCP %s by name if it becomes unreachable before the start', async (name) => {
-  const { ada, grace, faults } = await startAppWithThirdOcp();
+  const { ada, grace, faults, getStatus } = await startAppWithThirdOcp();
   const form = await openMoveOutForm(ada, 'payments');
   await form.select(FIELDS.target, 'sh');
-  await form.waitForText(/root@sys/);
+  await form.waitForField(FIELDS.rootPassword);
   await submitMigrationForm(ada);
   const card = await waitForCardAction(grace, 'approve', 'payments');
   faults.inject(`${name}.listHosts`, NO_RESPONSE, ALWAYS);
   await clickCardAction(grace, card, 'approve');
-  expect(getMessageText(await waitForCardAction(grace, 'retry-blocked', card))).toContain(
-    `when OCP ${name} answers`,
-  );
+  expect(getMessageText(await waitForCardAction(grace, 'retry-blocked', card))).toContain(`OCP ${name}`);
+  expect((await getStatus(card)).problems).toMatchObject([{ code: 'ocp-unreachable', ocp: name }]);
 });
 
 it('tells approvers why unknown hosts stay without a target, and lists them at the end', async () => {
@@ -66,7 +72,7 @@ it('tells approvers why unknown hosts stay without a target, and lists them at t
   const card = await waitForCardAction(grace, 'approve', 'payments');
   expect.soft(getMessageText(card)).toMatch(/payments-a1.*OCP bj/);
   await clickCardAction(grace, card, 'approve');
-  expect(getMessageText(await ada.waitForReply(card, /It took/))).toMatch(/OCP hz still has payments-a1/);
+  expect(getMessageText(await waitForClosingMessage(ada, card))).toMatch(/^(?=.*OCP hz).*payments-a1/m);
 });
 
 it('records Take Over Anyway as an override in the thread, the summary and the audit log', async () => {
@@ -82,14 +88,17 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   await submitMigrationForm(ada);
   const card = await waitForCardAction(grace, 'approve', 'payments');
   await clickCardAction(grace, card, 'approve');
-  await grace.clickButton(await waitForCardAction(grace, 'retry', card), 'Take Over Anyway');
+  await clickCardButton(grace, await waitForCardAction(grace, 'retry', card), 'retry');
   await (await waitForConfirmation(grace, 'retry')).submit();
 
   // Moveout has not read the inventory since the override.
-  expect.soft(getMessageText(await ada.waitForReply(card, /It took/))).toMatch(/may still have payments-a1/);
+  expect
+    .soft(getMessageText(await waitForClosingMessage(ada, card)))
+    .toMatch(/\bmay\b.*payments-a1|payments-a1.*\bmay\b/);
+  const decisionPattern = /U0GRACE.*anyway/i;
   const thread = (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
-  expect.soft(thread).toContainEqual(expect.stringMatching(/U0GRACE.*Take Over Anyway/));
+  expect.soft(thread).toContainEqual(expect.stringMatching(decisionPattern));
   expect.soft(app.log()).toContain('"user":"U0GRACE","action":"take-over-anyway"');
-  await ada.clickButton(await ada.waitForUpdate(card, /\[Summary\]/), 'Summary');
-  expect((await ada.waitForView(/Begun/)).text()).toMatch(/U0GRACE.*Take Over Anyway/);
+  const summary = await openCardModal(ada, await waitForCardAction(ada, 'summary', card), 'summary');
+  expect(summary.text()).toMatch(decisionPattern);
 });

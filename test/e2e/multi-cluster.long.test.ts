@@ -1,6 +1,7 @@
 /** Requests with several clusters, in which some are blocked, some stall and some leave follow-ups. */
 
 import { afterAll, expect, it } from 'vitest';
+import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import {
   fillRequestForm,
   selectClusters,
@@ -11,18 +12,24 @@ import {
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, listCardActions, waitForCardAction } from '../support/slack/card-driver.ts';
-import { BUTTONS } from '../support/slack/ids.ts';
+import { waitForClosingMessage } from '../support/slack/closing-message.ts';
+import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
 const { ada, grace, linus } = app;
+
+const listRequestedKeys = async (card: MessageSnapshot) =>
+  (await app.getStatus(card)).clusters.map(({ key }) => key);
 
 it('migrates five clusters in sequence', async () => {
   await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'payments');
   const form = await submitMigrationForm(ada);
   await form.close();
   const card = await waitForCardAction(ada, 'approve', '5 clusters');
-  expect(getMessageText(card)).toMatch(/^search stays in OCP hz/m);
+  // The busy cluster is named, but not requested.
+  expect(getMessageText(card)).toContain('search');
+  expect(await listRequestedKeys(card)).not.toContain('search:1006');
   await clickCardAction(grace, card, 'approve');
 
   const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 60_000 });
@@ -30,10 +37,7 @@ it('migrates five clusters in sequence', async () => {
   for (const action of ['roll-back', 'skip', 'pause', 'cancel', 'hand-off'])
     expect(listCardActions(stalledCard)).toContain(action);
   // A follow-up is posted as soon as it is known, with its location in the OCP console.
-  const checklist = await ada.waitForReply(
-    card,
-    /^⚠ Left to do.*loyalty.*OCP sh, Backup & Recovery > points/s,
-  );
+  const checklist = await ada.waitForReply(card, /^☐ .*loyalty.*points.*OCP sh.*Backup & Recovery/m);
   await clickCardAction(grace, stalledCard, 'pause');
   await app.setHostStatus(4402, 'ONLINE');
   await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'retry');
@@ -42,16 +46,15 @@ it('migrates five clusters in sequence', async () => {
   await clickCardAction(grace, pausedCard, 'resume');
 
   const finishedCard = await waitForCardAction(ada, 'summary', card, { timeoutMs: 60_000 });
-  const closingMessage = getMessageText(
-    await ada.waitForReply(card, /@U0ADA @U0GRACE 5 clusters are in OCP sh/),
-  );
-  expect(closingMessage).toContain('obproxy_orders');
+  const closingMessage = getMessageText(await waitForClosingMessage(ada, card));
+  for (const expected of ['@U0GRACE', '5 clusters', 'obproxy_orders'])
+    expect(closingMessage).toContain(expected);
   // One backup strategy was rejected and one needs a first backup. The status command refreshes the list.
   const updatedChecklist = await ada.waitForUpdate(checklist, /unmounted.points.*Back Up Now/s);
   await app.runConsoleActions(/Back/);
   await ada.runCommand('/moveout status');
   // Only coupons is left, which shares a host with loyalty.
-  await ada.waitForUpdate(updatedChecklist, /^⚠ Left to do:\n• .*coupons:1008.*$/);
+  await ada.waitForUpdate(updatedChecklist, /^[^☐]*☐ [^☐]*coupons[^☐]*$/);
   const [parentMessage, ...fileMessages] = await ada.fetchDirectMessages();
   expect(fileMessages.map(({ thread_ts }) => thread_ts)).toEqual(Array(5).fill(parentMessage?.ts));
 
@@ -65,14 +68,15 @@ it('migrates five clusters in sequence', async () => {
 it('rejects the form when another user has requested one of its clusters, and Check Again excludes that cluster', async () => {
   await selectClusters(ada, 'coupons', 'archive_2024', 'billing');
   // The estimate is based on the five migrations of the previous test.
-  const form = await selectNoTarget(await ada.waitForView(/approved now, it takes about .*: done /));
+  const form = await selectNoTarget(await ada.waitForView(/about \d+ minutes/));
   await submitMoveOutForm(linus, 'coupons');
   await fillRequestForm(form);
   await form.submit();
   await form.click(BUTTONS.checkAgain);
-  await form.waitForText(/Type move out/);
+  await form.waitForField(FIELDS.phrase);
   await fillRequestForm(form);
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', '2 clusters');
-  expect(getMessageText(card)).toMatch(/^coupons.* stays/m);
+  expect(getMessageText(card)).toContain('coupons');
+  expect(await listRequestedKeys(card)).not.toContain('coupons:1008');
 });

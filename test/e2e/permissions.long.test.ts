@@ -1,4 +1,5 @@
 /** What each kind of user may do, and how denials are explained. */
+
 import { afterAll, expect, it } from 'vitest';
 import {
   CHANNEL,
@@ -14,6 +15,7 @@ import {
   waitForCardAction,
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -47,8 +49,8 @@ it('refers a non-member to the channel, and grants access after they join', asyn
 it('runs doctor for full members but not for guests', async () => {
   const runDoctor = (user: typeof olga) =>
     captureEphemeralReply(user, () => user.runCommand('/moveout doctor'));
-  expect(await runDoctor(olga)).toMatch(/^[✓❌]/);
-  expect(await runDoctor(guest)).not.toMatch(/^[✓❌]/);
+  expect(await runDoctor(olga)).toContain('OCP sh');
+  expect(await runDoctor(guest)).not.toContain('OCP sh');
 });
 
 it('names a selected approver who is not allowed to approve', async () => {
@@ -61,7 +63,7 @@ it('names a selected approver who is not allowed to approve', async () => {
   ] as const) {
     await fillRequestForm(form, { approvers: [grace.id, id] });
     await form.submit();
-    expect(form.errors).toEqual({ Ask: expect.stringContaining(name) });
+    expect(form.errors).toEqual({ [FIELDS.approvers]: expect.stringContaining(name) });
   }
   await form.close();
 });

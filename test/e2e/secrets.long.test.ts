@@ -74,9 +74,9 @@ it('never stores, logs or posts a secret, even when OCP and Slack echo it in err
   const form = await openMoveOutForm(ada, 'payments');
   await fillRequestForm(form, { key: KEY, reason: `The key is ${KEY}` });
   await form.submit();
-  expect(Object.keys(form.errors)).toEqual(['Reason']);
+  expect(Object.keys(form.errors)).toEqual([FIELDS.reason]);
   await form.select(FIELDS.target, 'sh');
-  await form.waitForText(/root@sys/);
+  await form.waitForField(FIELDS.rootPassword);
   await form.type(FIELDS.rootPassword, 'example-sys');
   await app.restart();
   await form.submit();

@@ -1,8 +1,10 @@
 /** The proxy in front of Slack goes down during a migration. */
+
 import { afterAll, expect, it } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { startHttpProxy } from '../support/http-proxy.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 
 const proxy = await startHttpProxy('allow');
 const app = await startAppHarness({ proxy: proxy.url });
@@ -27,6 +29,6 @@ it('restarts and continues a migration while Slack is unreachable, then posts th
     .not.toContainEqual(expect.objectContaining({ name: 'payments' }));
   proxy.setMode('allow');
   await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 30_000 });
-  await ada.waitForReply(card, /^⚠ @U0ADA/);
+  await waitForClosingMessage(ada, card);
   expect(await ada.fetchDirectMessages()).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 /** Slack rejects messages, uploads or connections: Moveout reports the failure and recovers. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, expect, it } from 'vitest';
 import {
@@ -8,7 +9,12 @@ import {
   startAppHarness,
   submitMoveOutForm,
 } from '../support/app-harness.ts';
-import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import {
+  clickCardAction,
+  getRequestId,
+  listCardActions,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -30,7 +36,10 @@ it('reposts a deleted card', async () => {
   await controls.deleteMessage(CHANNEL, card.ts);
   const repostedCard = await ada.waitForMessage(
     CHANNEL,
-    ({ ts }, text) => ts !== card.ts && /^⏳ .*loyalty/.test(text),
+    (message) =>
+      message.ts !== card.ts &&
+      listCardActions(message).includes('approve') &&
+      getRequestId(message) === getRequestId(card),
   );
   await clickCardAction(grace, repostedCard, 'approve');
   await waitForCardAction(ada, 'mark-taken-over', repostedCard);

@@ -3,11 +3,19 @@
 import { afterAll, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
-import { captureEphemeralReply, startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
+import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
+import {
+  captureEphemeralReply,
+  openForm,
+  startAppHarness,
+  submitMigrationForm,
+  waitForForm,
+} from '../support/app-harness.ts';
 import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
+  clickAndReadDenial,
   clickCardAction,
   listCardActions,
   waitForCardAction,
@@ -54,18 +62,19 @@ it('migrates a cluster whose password changed after the form was submitted', asy
   const finishedCard = await waitForCardAction(ada, 'summary', card);
   expect(listCardActions(finishedCard)).not.toContain('mark-taken-over');
   const list = await captureEphemeralReply(ada, () => ada.runCommand('/moveout list payments'));
-  expect(list).toMatch(/^OCP sh\npayments:1001$/m);
+  expect(list).toMatch(/OCP sh.*payments:1001/s);
+  expect(list.match(/payments:1001/g)).toHaveLength(1);
 });
 
 it('asks only for the rejected input when the takeover of a primary and its standby is retried', async () => {
-  await ada.runCommand('/moveout orders:1002');
-  await (await ada.waitForView(/cannot move/)).click(BUTTONS.withStandbys);
-  const card = await submitAndApprove('orders:1002 with orders:1003', { credential: 'old-ssh' });
+  await (await openForm(ada, 'orders:1002')).click(BUTTONS.withStandbys);
+  const card = await submitAndApprove('orders:1003', { credential: 'old-ssh' });
   const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 40_000 });
   await clickCardAction(ada, stalledCard, 'retry');
   const primaryRetry = await waitForConfirmation(ada, 'retry');
   // The modal asks only for the rejected SSH credential.
-  expect(primaryRetry.text()).not.toMatch(/\[x\] old-ssh|Password/);
+  expect(primaryRetry.hasField(FIELDS.rootPassword)).toBe(false);
+  expect(primaryRetry.getFieldText(FIELDS.credential)).not.toContain('[x] old-ssh');
   await primaryRetry.select(FIELDS.credential, /ops-ssh/);
   // The target takes over the primary and rejects the standby.
   faults.inject('sh.takeOver', {
@@ -76,7 +85,7 @@ it('asks only for the rejected input when the takeover of a primary and its stan
   await clickCardAction(ada, await ada.waitForUpdate(card, /disk is full/), 'retry');
   const standbyRetry = await waitForConfirmation(ada, 'retry');
   // Only the primary needs the proxyro password, and it has already been taken over.
-  expect(standbyRetry.text()).not.toContain('proxyro');
+  expect(standbyRetry.hasField(FIELDS.proxyroPassword)).toBe(false);
   await standbyRetry.submit();
   await waitForCardAction(ada, 'summary', card, { timeoutMs: 40_000 });
 });
@@ -92,13 +101,12 @@ it('rolls back a cluster that the target keeps rejecting, and allows a new reque
   await expect
     .poll(async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).status, { timeout: 10_000 })
     .toBe(503);
-  await clickCardAction(guest, stalledCard, 'retry');
-  expect((await guest.waitForView(/full members/)).view.submit).toBeUndefined();
+  await clickAndReadDenial(guest, stalledCard, 'retry');
   faults.inject('sh.listClusters', NO_RESPONSE, 99);
   await clickCardAction(grace, stalledCard, 'roll-back');
   const confirmation = await waitForConfirmation(grace, 'roll-back');
   // The modal warns that someone may have taken the cluster over in the unreachable target's console.
-  expect(confirmation.text()).toContain('OCP sh does not say');
+  expect(confirmation.text()).toMatch(new RegExp(`${SEVERITY_ICONS.warning}.*OCP sh`));
   faults.clear();
   // Guessing passwords in the Retry modal locks that user out, as in the form. Other users are unaffected.
   await clickCardAction(ada, stalledCard, 'retry');
@@ -106,18 +114,19 @@ it('rolls back a cluster that the target keeps rejecting, and allows a new reque
   for (let guess = 0; guess < 6; guess += 1) {
     await retryModal.type(FIELDS.rootPassword, `guess ${guess}`);
     await retryModal.submit();
-    expect(Object.keys(retryModal.errors)).toEqual(['Password of root@sys']);
+    expect(Object.keys(retryModal.errors)).toEqual([expect.stringMatching(FIELDS.rootPassword)]);
   }
-  expect(retryModal.errors).toEqual({ 'Password of root@sys': expect.stringContaining('15 minutes') });
+  expect(retryModal.getError(FIELDS.rootPassword)).toContain('15 minutes');
   await retryModal.close();
 
   // The stored password is reused for the rollback.
-  expect(confirmation.text()).not.toContain('root@sys');
+  expect(confirmation.hasField(FIELDS.rootPassword)).toBe(false);
   await confirmation.select(FIELDS.credential, /ops-ssh/);
   await confirmation.submit();
   await clickCardAction(ada, await waitForCardAction(ada, 'request-again', stalledCard), 'request-again');
-  const reopenedForm = await ada.waitForView(/Type move out/);
-  for (const expected of ['analytics:1009', 'root@sys']) expect(reopenedForm.text()).toContain(expected);
+  const reopenedForm = await waitForForm(ada);
+  expect(reopenedForm.text()).toContain('analytics:1009');
+  expect(reopenedForm.hasField(FIELDS.rootPassword)).toBe(true);
   await reopenedForm.close();
   expect(await app.controls.listRejectedCalls()).toEqual([]);
 });

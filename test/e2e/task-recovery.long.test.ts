@@ -1,9 +1,11 @@
 /** The recovery actions for a failed move-out task. */
+
 import { afterAll, expect, it } from 'vitest';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { captureEphemeralReply, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 
 const app = await startAppHarness({ env: { MOVEOUT_ADMINS: 'U0OUTSIDE' } });
 afterAll(() => app.stop());
@@ -36,14 +38,15 @@ it('completes a move-out after one subtask is skipped and the next is retried', 
   const stalledCard = await skipSubtask(card);
   await app.setHostStatus(4002, 'ONLINE');
   await clickCardAction(linus, stalledCard, 'retry');
-  await ada.waitForReply(card, /^⚠ @U0ADA/);
+  await waitForClosingMessage(ada, card);
+  expect((await app.getStatus(card)).phase).toBe('completed');
 });
 
 it('names a host that remains in the source after Skip in the closing message', async () => {
   const card = await startStalledMigration('logistics', 4402);
   await clickCardAction(linus, await skipSubtask(card), 'skip');
-  const closingMessage = getMessageText(await ada.waitForReply(card, /^⚠ @U0ADA/));
-  expect(closingMessage).toMatch(/^• OCP hz .*logistics-c1/m);
+  const closingMessage = getMessageText(await waitForClosingMessage(ada, card));
+  expect(closingMessage).toMatch(/^(?=.*OCP hz).*logistics-c1/m);
 });
 
 it('lets an administrator outside the channel hand off a migration', async () => {
