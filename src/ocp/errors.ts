@@ -1,5 +1,5 @@
 /** Builds the errors and messages for requests that OCP rejects or does not answer. */
-import type { FailureKind } from '../domain/migration/failure.ts';
+import type { Failure, FailureKind } from '../domain/migration/failure.ts';
 import { findRootCause } from '../lib/errors.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './http/connection.ts';
@@ -8,41 +8,46 @@ const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE
 
 /** Describes a timeout, certificate error or connection failure, and names the settings to check. */
 export function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
-  if (cause instanceof Error && cause.name === 'TimeoutError') return `OCP ${name} did not answer in time.`;
+  if (cause instanceof Error && cause.name === 'TimeoutError') return `OCP ${name} did not respond in time.`;
   const urlSetting = getOcpSettingName(name, 'URL');
   const rootCause = cause instanceof Error ? findRootCause(cause) : {};
   const code = 'code' in rootCause ? String(rootCause.code) : 'no connection';
   if (CERTIFICATE_ERROR_PATTERN.test(code))
-    return `The certificate of OCP ${name} is refused (${code}). Renew it, or check ${urlSetting} and ${getOcpSettingName(name, 'CA_FILE')}.`;
+    return `OCP ${name}'s certificate is not trusted (${code}). Renew the certificate, or check ${urlSetting} and ${getOcpSettingName(name, 'CA_FILE')}.`;
   const settings = proxy === undefined ? urlSetting : `${urlSetting} and ${getOcpSettingName(name, 'PROXY')}`;
-  return `OCP ${name} cannot be reached (${code}). Check that it runs, and ${settings}.`;
+  return `OCP ${name} cannot be reached (${code}). Make sure that it is running, and check ${settings}.`;
 }
 
 /**
- * Describes why OCP rejected a request, with advice for login and permission errors.
+ * Describes a rejection: OCP's own words as `detail`, and advice for login and permission errors as `message`.
  *
  * The caller must already have masked any secrets in `reasons`.
  */
-export function formatRejectionMessage(
+export function describeRejection(
   { name, login }: OcpConnection,
   { method, path }: OcpHttpRequest,
   { status, kind, reasons }: { status: number; kind?: FailureKind | undefined; reasons: readonly string[] },
-): string {
+): Pick<Failure, 'message' | 'detail'> {
   const usesPassword = login.kind === 'user';
   const userSettings = `${getOcpSettingName(name, 'USERNAME')} and ${getOcpSettingName(name, 'PASSWORD')}`;
   const keySettings = `${getOcpSettingName(name, 'ACCESS_KEY_ID')} and ${getOcpSettingName(name, 'ACCESS_KEY_SECRET')}`;
-  const reason = joinReasons(reasons) || `HTTP ${status}.`;
+  const detail = joinReasons(reasons) || `HTTP ${status}.`;
   if (kind === 'login-rejected') {
     const advice = usesPassword
-      ? `Check that account in OCP, and ${userSettings}. Moveout tries again in 5 minutes.`
-      : `Check ${keySettings}, that its clock and ours agree, and that no proxy changes the signed request.`;
-    return `OCP ${name} does not accept the login: ${reason} ${advice}`;
+      ? `Check ${userSettings}, and that the account is not locked. Moveout waits 5 minutes before it logs in again.`
+      : `Check ${keySettings}, that OCP's and Moveout's clocks agree, and that no proxy alters the signed request.`;
+    return { detail, message: `Moveout cannot log in to OCP ${name}. ${advice}` };
   }
-  const rejection = `OCP ${name} refused: ${reason}`;
   if (kind === 'decryption-failed' && !usesPassword)
-    return `${rejection} It cannot read passwords that come with an access key. Set ${userSettings} in place of ${keySettings}.`;
-  if (kind !== 'permission-denied') return rejection;
-  return `${rejection} Its user for Moveout may lack the permission for ${method} ${path}; docs/ocp.md has the list.`;
+    return {
+      detail,
+      message: `OCP ${name} cannot decrypt passwords that are sent with an access key. Set ${userSettings} instead of ${keySettings}.`,
+    };
+  if (kind !== 'permission-denied') return { detail };
+  return {
+    detail,
+    message: `Moveout's OCP user may lack permission for ${method} ${path}. See docs/ocp.md for the required permissions.`,
+  };
 }
 
 const MAX_REASON_LENGTH = 400;

@@ -223,6 +223,6 @@ export function parseResponse<T>(
   const parsed = schema.safeParse(data);
   if (parsed.success) return parsed.data;
   const field = z.core.toDotPath(parsed.error.issues[0]?.path ?? []);
-  const message = `Moveout does not understand OCP ${connection.name}: ${path}${field === '' ? '' : `, ${field}`}.`;
+  const message = `Moveout does not understand a response from OCP ${connection.name}: ${path}${field === '' ? '' : `, ${field}`}.`;
   throw new OcpError({ message }, { outcome: 'unknown' });
 }

@@ -29,7 +29,7 @@ export class OcpNotConfiguredError extends OperationalError {
   override readonly name = 'OcpNotConfiguredError';
   readonly code = 'ocp-not-configured';
   constructor(ocp: string) {
-    super(`OCP ${ocp} is no longer configured. Configure it again.`);
+    super(`OCP ${ocp} is no longer configured. Add it to OCP_NAMES again.`);
   }
 }
 
@@ -56,18 +56,26 @@ export class WriteOutcomeUnknownError extends OperationalError {
   override readonly name = 'WriteOutcomeUnknownError';
   readonly code = 'write-outcome-unknown';
   constructor(cause: unknown) {
-    super('Moveout cannot reach its data, so nobody knows yet whether that was saved.', { cause });
+    super('Moveout cannot reach its storage, so it is not yet known whether the change was saved.', {
+      cause,
+    });
   }
 }
 
-/** A precondition is not met, so nothing was done. The message is a sentence for users. */
+/** Returns the message of an error that carries a failure. A cause appears as its code, which suits only the log. */
+export function toErrorMessage({ cause, message, detail, ocp }: Failure): string {
+  const quote = detail && `${ocp === undefined ? 'OCP' : `OCP ${ocp}`} reported: "${detail}"`;
+  return [cause && JSON.stringify(cause), quote, message].filter(Boolean).join(' ');
+}
+
+/** A precondition is not met, so nothing was done. An adapter may give the reason as a sentence for users. */
 export class PreconditionError extends OperationalError {
   override readonly name = 'PreconditionError';
   readonly code = 'precondition-failed';
   readonly failure: Failure;
   constructor(reason: string | Failure) {
     const failure = typeof reason === 'string' ? { message: reason } : reason;
-    super(failure.message);
+    super(toErrorMessage(failure));
     this.failure = failure;
   }
 }

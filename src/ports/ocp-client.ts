@@ -7,7 +7,7 @@ import type { Task } from '../domain/cluster/task.ts';
 import type { OcpResources } from '../domain/follow-up/decommission.ts';
 import type { ObservedBackup } from '../domain/follow-up/follow-up.ts';
 import type { Failure } from '../domain/migration/failure.ts';
-import { OperationalError } from './errors.ts';
+import { OperationalError, toErrorMessage } from './errors.ts';
 
 /** What became of a failed call to an OCP. */
 type CallOutcome =
@@ -33,7 +33,7 @@ export class OcpError extends OperationalError {
   /** The delay before a retry. Set only if the call was not sent. */
   readonly retryAfterMs: number | undefined;
   constructor(failure: Failure, options: CallOutcome & { readonly cause?: unknown }) {
-    super(failure.message, { cause: options.cause });
+    super(toErrorMessage(failure), { cause: options.cause });
     this.failure = failure;
     this.outcome = options.outcome;
     this.code = CODE_BY_OUTCOME[options.outcome];
@@ -52,7 +52,7 @@ export class RequestNotBuiltError extends OcpError {
 /** Limits the time of a read from the named OCP. A timeout is thrown as an {@link OcpError}. */
 export function withOcpTimeout<T>(ocp: string, read: Promise<T>, timeoutMs: number): Promise<T> {
   const fallback = () => {
-    throw new OcpError({ message: `OCP ${ocp} did not answer in time.`, ocp }, { outcome: 'unknown' });
+    throw new OcpError({ message: `OCP ${ocp} did not respond in time.`, ocp }, { outcome: 'unknown' });
   };
   return pTimeout(read, { milliseconds: timeoutMs, fallback });
 }

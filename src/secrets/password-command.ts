@@ -34,7 +34,7 @@ export function createPasswordCommand(
       return password;
     } catch (error) {
       const [ocp, name, obClusterId, user] = args;
-      const summary = `${program} gave no password of ${user} in ${name}:${obClusterId} of OCP ${ocp}`;
+      const summary = `${program} did not return the ${user} password for ${name}:${obClusterId} in OCP ${ocp}`;
       throw new PreconditionError(`${summary}: ${formatError(error)}.`);
     }
   }
@@ -76,7 +76,7 @@ async function runCommand(
   const message = `it took longer than ${milliseconds / 1_000} s`;
   try {
     const [code, signal] = await pTimeout(once(child, 'close'), { milliseconds, message });
-    if (code !== 0) throw new Error(`it ended with ${signal ?? `code ${code}`}`);
+    if (code !== 0) throw new Error(`it exited with ${signal ?? `code ${code}`}`);
     return output;
   } catch (error) {
     killProcessGroup(child.pid);

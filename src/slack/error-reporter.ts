@@ -1,11 +1,13 @@
 /** Reports the errors of Slack listeners, and decides what users may read of them. */
+
 import { formatError } from '../lib/errors.ts';
-import { OperationalError } from '../ports/errors.ts';
+import { OperationalError, PreconditionError } from '../ports/errors.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { LogFields } from '../ports/runtime.ts';
 import { wrapSlackError } from './client/errors.ts';
 import type { SlackContext } from './context.ts';
 import { INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
+import { formatPlainFailure } from './messages/failures.ts';
 
 /** Logs an error and returns a message that is safe to show. Internal error details are never included. */
 export function reportError(
@@ -16,6 +18,7 @@ export function reportError(
 ): string {
   const error = wrapSlackError(thrown);
   engine.internalErrors.report(operation, error, fields);
-  if (error instanceof OcpError) return error.message;
+  if (error instanceof OcpError || error instanceof PreconditionError)
+    return formatPlainFailure(error.failure);
   return error instanceof OperationalError ? formatError(error) : INTERNAL_ERROR_MESSAGE;
 }

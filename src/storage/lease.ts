@@ -133,7 +133,7 @@ type CallRunner = <T>(service: string, method: string, call: () => Promise<T>) =
 export function guardWithLease(isLeaseHeld: () => boolean, runCall: CallRunner): CallRunner {
   return async (...args) => {
     if (isLeaseHeld()) return runCall(...args);
-    const message = 'Moveout cannot reach its data, so it asks nothing of others.';
+    const message = 'Moveout cannot reach its storage, so it is not sending any requests.';
     // The lease is renewed every 5 s, so a retry after that may succeed.
     throw new OcpError({ message, origin: 'moveout' }, { outcome: 'not-sent', retryAfterMs: 5_000 });
   };

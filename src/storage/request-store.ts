@@ -124,8 +124,8 @@ export async function openRequestStore(
 }
 
 function throwUnreadableRequest(): never {
-  const reason = 'The file of an open request cannot be read, and it may have the same cluster.';
-  throw new StorageError(`${reason} \`/moveout doctor\` names it.`);
+  const reason = 'The file of an open request cannot be read, and that request may include the same cluster.';
+  throw new StorageError(`${reason} Run /moveout doctor to see which file.`);
 }
 
 /**

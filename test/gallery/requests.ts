@@ -50,7 +50,8 @@ interface Scenario {
 }
 
 const NO_TARGET = { target: undefined };
-const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: 'Another OCP task is running.' };
+const OTHER_TASK: Failure = { cause: { code: 'other-task-running', ocp: 'hz', cluster: 'search:1090' } };
+const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: OTHER_TASK };
 const STRATEGY = { tenant: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
 const TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
 const SUBTASK = { id: 7, name: 'Install agent' };
@@ -66,13 +67,9 @@ const failTask = (story: Story, failure: Failure, subtask: { name?: string; isOf
     failure,
     task: { prohibitRollback: false, subtasks: [{ ...SUBTASK, host: story.hosts[2], ...subtask }] },
   });
-const failedTakeover = (story: Story) => failTask(takingOver(story), { message: 'No space left on device.' });
+const failedTakeover = (story: Story) => failTask(takingOver(story), { detail: 'No space left on device.' });
 const failedMoveOut = (story: Story) =>
-  failTask(
-    movingOut(story),
-    { message: 'Connection refused.' },
-    { name: 'Uninstall agent', isOffline: true },
-  );
+  failTask(movingOut(story), { detail: 'Connection refused.' }, { name: 'Uninstall agent', isOffline: true });
 const rejectTakeover = (story: Story, failure: Failure) =>
   story.begin().moveOut().send('takeover').record({ type: 'operation-rejected', failure });
 const returning = (story: Story) =>
@@ -115,7 +112,7 @@ export const PHASE_SCENARIOS = {
     tell: (story) =>
       blocked(story)
         .wait(120)
-        .record({ type: 'ended', outcome: 'not-migrated', reason: 'Another OCP task is running.' })
+        .record({ type: 'ended', outcome: 'not-migrated', reason: OTHER_TASK })
         .next()
         .migrateRest(),
   },
@@ -129,7 +126,7 @@ export const PHASE_SCENARIOS = {
 
 /** Rolls back the very first migration, so that no cluster reaches the target. */
 function failedTakeoverFirst(story: Story): Story {
-  return failTask(story.approve().moveOut().run('takeover'), { message: 'No space left on device.' })
+  return failTask(story.approve().moveOut().run('takeover'), { detail: 'No space left on device.' })
     .choose('roll-back')
     .record({ type: 'operation-rolled-back', location: 'none' })
     .takeOver('source')
@@ -157,21 +154,21 @@ export const PAUSE_SCENARIOS = {
 export const PROBLEM_SCENARIOS = {
   'problem-preflight-failed': { tell: blocked },
   'problem-rejected': {
-    tell: (story) => rejectTakeover(story, { message: 'The OceanBase version is not supported.' }),
+    tell: (story) => rejectTakeover(story, { detail: 'The OceanBase version is not supported.' }),
   },
   'problem-credentials-rejected': {
     tell: (story) =>
-      rejectTakeover(story, { message: 'Access denied for user root@sys.', kind: 'wrong-password' }),
+      rejectTakeover(story, { detail: 'Access denied for user root@sys.', kind: 'wrong-password' }),
   },
   'problem-record-exists': {
-    tell: (story) => rejectTakeover(story, { message: 'The cluster already exists.', kind: 'record-exists' }),
+    tell: (story) => rejectTakeover(story, { detail: 'The cluster already exists.', kind: 'record-exists' }),
   },
   'problem-task-failed': { tell: failedTakeover },
   'problem-clock-skew': {
     tell: (story) =>
       failTask(
         takingOver(story),
-        { message: 'clockdiff failed.', kind: 'clock-skew' },
+        { detail: 'clockdiff failed.', kind: 'clock-skew' },
         { name: 'Pre check for create host' },
       ),
   },
@@ -179,7 +176,7 @@ export const PROBLEM_SCENARIOS = {
     tell: (story) =>
       failTask(
         takingOver(story),
-        { message: 'Check failed.', kind: 'host-check-failed' },
+        { detail: 'Check failed.', kind: 'host-check-failed' },
         { name: 'Pre check for create host' },
       ),
   },
@@ -202,12 +199,10 @@ export const PROBLEM_SCENARIOS = {
   },
   'problem-non-ocp-failure': {
     tell: (story) =>
-      story
-        .begin()
-        .stall({
-          reason: 'unreachable',
-          failure: { message: 'Slack did not accept the credential file.', origin: 'slack' },
-        }),
+      story.begin().stall({
+        reason: 'unreachable',
+        failure: { message: 'Slack did not accept the credential file.', origin: 'slack' },
+      }),
   },
   'problem-hosts-not-deleted': { tell: (story) => stallOnHosts(story) },
   'problem-hosts-unreadable': { tell: (story) => stallOnHosts(story, { isInventoryUnreadable: true }) },
@@ -234,11 +229,9 @@ export const PROBLEM_SCENARIOS = {
   'problem-slow-subtask': {
     tell: (story) => {
       const since = takingOver(story).now;
-      return story
-        .wait(35)
-        .observe({
-          slowSubtask: { subtask: { ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }, since },
-        });
+      return story.wait(35).observe({
+        slowSubtask: { subtask: { ...SUBTASK, status: 'RUNNING', host: story.hosts[0] }, since },
+      });
     },
   },
   'problem-storage-failed': {
@@ -291,7 +284,7 @@ const OTHER_SCENARIOS = {
   'failed-again': {
     tell: (story) =>
       failTask(failedTakeover(story).choose('retry').record({ type: 'task-recovery-sent' }), {
-        message: 'No space left on device.',
+        detail: 'No space left on device.',
       }),
   },
   'stalled-with-follow-ups': {
@@ -299,7 +292,7 @@ const OTHER_SCENARIOS = {
     tell: (story) =>
       failTask(
         story.begin().migrate().next().start().run('move-out'),
-        { message: 'Connection refused.' },
+        { detail: 'Connection refused.' },
         { isOffline: true },
       ).track(() => [{ kind: 'backups-off', strategy: STRATEGY }]),
   },

@@ -133,7 +133,7 @@ export function observeHost(
   };
   const third: OcpListing =
     model.unreadable === 'third'
-      ? { ocp: 'third', unreadable: 'It is down.' }
+      ? { ocp: 'third', unreadable: { message: 'Timed out.' } }
       : { ocp: 'third', clusters: [], hosts: listInventory('third') };
   const facts = {
     cluster: { ...clusterSpec, ocp: 'source' },

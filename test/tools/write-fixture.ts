@@ -46,7 +46,7 @@ await seedRequests(harness);
 await harness.engine().ocpRecords.update('OCP-sh', () => ({
   id: 'OCP-sh',
   clockCheckFailedFor: 'loans:1003',
-  rejectedCredentials: { 17: 'OCP sh refused it.' },
+  rejectedCredentials: { 17: { detail: 'SSH login failed.' } },
 }));
 await createHeartbeatStore(backend).write(harness.now().toISOString());
 await writeFile(`${directory}.json`, `${JSON.stringify(await loadStorageSnapshot(backend), undefined, 2)}\n`);

@@ -1,5 +1,7 @@
 /** Builds and queries the spec of a cluster: its hosts, status and warnings as the approvers see them. */
+
 import { classifyHost } from '../hosts/classification.ts';
+import type { Failure } from '../migration/failure.ts';
 import type { ClusterSpec, ExcludedCluster, HostRef, RequestSpec } from '../request/events.ts';
 import { type Cluster, formatHostName, isOffline, type NamedHost, sortHosts } from './cluster.ts';
 import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
@@ -30,7 +32,9 @@ export function createClusterSpec(
     proxyClusters,
     hostsToDelete: chosen,
     retainedHosts: hosts.filter((host) => !chosen.includes(host)).map(markRetained),
-    warnings: runPreflight(facts, plan).flatMap(({ level, text }) => (level === 'warning' ? [text] : [])),
+    warnings: runPreflight(facts, plan).flatMap((finding) =>
+      finding.level === 'warning' ? [finding.warning] : [],
+    ),
   };
 }
 
@@ -58,7 +62,7 @@ export function listAddedHosts(clusterSpec: ClusterSpec, { hosts }: Cluster): re
 /** Marks clusters as excluded for a reason. Returns none if `reason` is `undefined`. */
 export function toExcludedClusters(
   clusters: readonly Omit<ExcludedCluster, 'reason'>[],
-  reason: string | undefined,
+  reason: Failure | undefined,
 ): ExcludedCluster[] {
   if (reason === undefined) return [];
   return clusters.map(({ id, name, obClusterId }) => ({ id, name, obClusterId, reason }));

@@ -1,6 +1,8 @@
 /** Clusters and hosts as the domain sees them. Statuses are plain strings, because OCP may add new ones. */
+
 import leven from 'leven';
 import { naturalCollator } from '../../lib/text.ts';
+import type { Failure } from '../migration/failure.ts';
 import type { HostRef } from '../request/events.ts';
 
 /** Identifies a cluster. `name:obClusterId` is the same in every OCP, while `id` is specific to `ocp`. */
@@ -107,7 +109,7 @@ export type OcpListing =
       readonly hosts?: readonly InventoryHost[];
     }
   /** `unreadable` is the user-facing reason. */
-  | { readonly ocp: string; readonly unreadable: string };
+  | { readonly ocp: string; readonly unreadable: Failure };
 
 /** Lists the clusters of all readable OCPs, except those that have moved out. */
 export function listManagedClusters(listings: readonly OcpListing[]): ClusterSummary[] {

@@ -1,7 +1,9 @@
 /** Moveout's checks before a move-out. They follow "Migrate a cluster" in the OCP documentation. */
 
-import { formatList, formatSortedList } from '../../lib/text.ts';
+import { naturalCollator } from '../../lib/text.ts';
 import { classifyHost } from '../hosts/classification.ts';
+import { type Failure, getFailureDescription } from '../migration/failure.ts';
+import type { FailureCause } from '../migration/failure-cause.ts';
 import {
   type Cluster,
   type ClusterIdentity,
@@ -14,6 +16,7 @@ import {
   type OcpListing,
 } from './cluster.ts';
 import type { Task } from './task.ts';
+import type { ClusterWarning } from './warning.ts';
 
 /** Everything that the preflight checks need to know about a cluster. */
 export interface ClusterFacts {
@@ -32,17 +35,18 @@ export interface ClusterFacts {
   readonly standbyTenants?: readonly string[] | undefined;
 }
 
-/** The result of a check: a blocker or a warning. `text` is user-facing and contains unescaped names. */
-export interface Finding {
-  readonly level: 'blocker' | 'warning';
-  readonly text: string;
+/** A finding that keeps a cluster from moving out. */
+export interface Blocker {
+  readonly level: 'blocker';
+  readonly failure: Failure;
   /** The standby that must move first, if that is the blocker. */
   readonly standby?: ClusterIdentity | undefined;
-  /** Set if the finding may be due only to an OCP that cannot be read at the moment. */
+  /** Set if the blocker may be due only to an OCP that cannot be read at the moment. */
   readonly isUnread?: true;
-  /** The OCP that could not be read, if it is not the source. */
-  readonly unreadableOcp?: string;
 }
+
+/** The result of a check: a blocker or a warning. */
+export type Finding = Blocker | { readonly level: 'warning'; readonly warning: ClusterWarning };
 
 /** Where a cluster is going, and with which other clusters. */
 export interface MigrationPlan {
@@ -55,7 +59,8 @@ export interface MigrationPlan {
 
 /** Runs all preflight checks for a cluster and returns their blockers and warnings. */
 export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[] {
-  if (facts.isMetadataCluster) return [createBlocker(formatMetadataClusterMessage(facts.cluster.ocp))];
+  if (facts.isMetadataCluster)
+    return [createBlocker({ code: 'metadata-cluster', ...identify(facts.cluster) })];
   return [
     ...checkClusterStatus(facts),
     ...checkStandbys(facts, plan),
@@ -69,36 +74,23 @@ export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[
   ];
 }
 
-/** Prefixes a text with the cluster's key if the migration has several clusters. */
-export function prefixClusterKey(together: readonly unknown[], cluster: Cluster, text: string): string {
-  return together.length === 1 ? text : `${getClusterKey(cluster)}: ${text}`;
-}
+const identify = (cluster: Cluster) => ({ ocp: cluster.ocp, cluster: getClusterKey(cluster) });
+const sortNames = (names: readonly string[]) => names.toSorted(naturalCollator.compare);
 
-const createBlocker = (text: string, details: Partial<Finding> = {}): Finding => ({
-  level: 'blocker',
-  text,
-  ...details,
-});
-const createWarning = (text: string): Finding => ({ level: 'warning', text });
-
-/** Explains an aborted move-out. The cluster stays MOVINGOUT, so OCP rejects every further move-out. */
-export const ABORTED_MOVE_OUT_MESSAGE =
-  'Somebody has aborted its move-out there, and OCP still lists it as MOVINGOUT.';
-
-/** Formats the explanation that an OCP's metadata cluster cannot move out. */
-export function formatMetadataClusterMessage(ocp: string): string {
-  return `It holds the data of OCP ${ocp} itself, and must stay there.`;
-}
+const createBlocker = (cause: FailureCause): Blocker => ({ level: 'blocker', failure: { cause } });
+const createUnreadBlocker = (failure: Failure): Blocker => ({ level: 'blocker', failure, isUnread: true });
+const createWarning = (warning: ClusterWarning): Finding => ({ level: 'warning', warning });
 
 function checkClusterStatus({ cluster, task }: ClusterFacts): Finding[] {
-  const { status, ocp } = cluster;
+  const { status } = cluster;
+  const subject = identify(cluster);
   if (hasStableStatus(cluster)) return [];
   if (status === 'MOVINGOUT' && task?.state === 'aborted')
-    return [createBlocker(`${ABORTED_MOVE_OUT_MESSAGE} Ask OceanBase's support.`)];
+    return [createBlocker({ code: 'move-out-aborted', ...subject })];
   if (task?.state === 'failed')
-    return [createBlocker(`Its task ${task.id} has failed there. End that first: OCP ${ocp}, Task Center.`)];
-  if (status === 'OPERATING') return [createBlocker('Another task works on it there.')];
-  return [createBlocker(`It is ${status} there. Only a RUNNING, STOPPED or UNAVAILABLE cluster can move.`)];
+    return [createBlocker({ code: 'other-task-failed', ...subject, taskId: task.id })];
+  if (status === 'OPERATING') return [createBlocker({ code: 'other-task-running', ...subject })];
+  return [createBlocker({ code: 'unsupported-status', ...subject, status })];
 }
 
 function checkStandbys({ cluster, listings }: ClusterFacts, { together }: MigrationPlan): Finding[] {
@@ -109,16 +101,21 @@ function checkStandbys({ cluster, listings }: ClusterFacts, { together }: Migrat
     (listed) => standbys.includes(getClusterKey(listed)) && listed.type !== 'PRIMARY',
   );
   const unreadableListings = listings.flatMap((listing) => ('unreadable' in listing ? [listing] : []));
-  const names = formatSortedList(standbys);
   return [
-    ...managedStandbys.map((standby) =>
-      createBlocker(`Its standby ${getClusterKey(standby)} in OCP ${standby.ocp} must move first.`, {
-        standby,
+    ...managedStandbys.map((standby) => ({
+      ...createBlocker({
+        code: 'standby-first',
+        ocp: standby.ocp,
+        cluster: getClusterKey(cluster),
+        standby: getClusterKey(standby),
       }),
-    ),
-    ...unreadableListings.map(({ ocp, unreadable: reason }) =>
-      createBlocker(`OCP ${ocp} may still have its standby ${names}, and cannot be read: ${reason}`, {
-        isUnread: true,
+      standby,
+    })),
+    ...unreadableListings.map(({ ocp, unreadable }) =>
+      createUnreadBlocker({
+        ...getFailureDescription(unreadable),
+        cause: { code: 'standbys-unknown', ocp, standbys: sortNames(standbys) },
+        ocp,
       }),
     ),
   ];
@@ -132,9 +129,7 @@ function listColocatedServices(cluster: Cluster, type: 'OB_PROXY' | 'OB_CLUSTER'
 /** An OBProxy on the cluster's hosts must move out first, or two OCPs would manage the same host. */
 function checkColocatedProxies(cluster: Cluster): Finding[] {
   return listColocatedServices(cluster, 'OB_PROXY').map((name) =>
-    createBlocker(
-      `The OBProxy ${name} is on its hosts. Move it out first: OCP ${cluster.ocp}, OBProxy > ${name} > More > Migrate Cluster.`,
-    ),
+    createBlocker({ code: 'proxy-on-hosts', ...identify(cluster), proxy: name }),
   );
 }
 
@@ -149,21 +144,20 @@ function checkNameConflict({ cluster, listings }: ClusterFacts, target: string):
   );
   return conflicting === undefined
     ? []
-    : [createBlocker(`OCP ${target} already has a ${getClusterKey(cluster)}.`)];
+    : [createBlocker({ code: 'name-conflict', ocp: target, cluster: getClusterKey(cluster) })];
 }
 
 function checkSharedHosts(cluster: Cluster, { together, others = [] }: MigrationPlan): Finding[] {
   return listColocatedServices(cluster, 'OB_CLUSTER')
     .filter((name) => !together.includes(name) && !others.includes(name))
-    .map((name) => createWarning(`${name} is on one of its hosts, too. Move it in the same night.`));
+    .map((name) => createWarning({ code: 'shared-host', neighbor: name }));
 }
 
 /** With a target, every host must be either deleted or retained, so the migration waits for an unknown one. */
 function checkHostsAreKnown(facts: ClusterFacts, { target }: MigrationPlan): Finding[] {
   const { cluster, listings } = facts;
-  const createUnreadBlocker = (text: string) => createBlocker(text, { isUnread: true });
   if (cluster.hosts.length === 0)
-    return [createUnreadBlocker(`OCP ${cluster.ocp} reports no hosts for this cluster.`)];
+    return [createUnreadBlocker({ cause: { code: 'hosts-unreported', ...identify(cluster) } })];
   if (target === undefined) return warnOfUnknownHosts(facts);
   const unreadableOcps = cluster.hosts.flatMap((host) => {
     const disposition = classifyHost(host, facts);
@@ -171,13 +165,13 @@ function checkHostsAreKnown(facts: ClusterFacts, { target }: MigrationPlan): Fin
   });
   return [...new Set(unreadableOcps)].map((ocp) => {
     const listing = listings.find((candidate) => candidate.ocp === ocp);
+    const subject = { ocp, cluster: getClusterKey(cluster) };
     if (ocp === cluster.ocp || listing === undefined || 'clusters' in listing)
-      return createUnreadBlocker(`OCP ${ocp} does not report which services run on the cluster's hosts.`);
-    const text =
-      ocp === target
-        ? listing.unreadable
-        : `Moveout cannot check whether OCP ${ocp} uses the cluster's hosts. ${listing.unreadable} If OCP ${ocp} was decommissioned, remove it from OCP_NAMES.`;
-    return { ...createUnreadBlocker(text), unreadableOcp: ocp };
+      return createUnreadBlocker({ cause: { code: 'services-unreported', ...subject } });
+    const failure = { ...getFailureDescription(listing.unreadable), ocp };
+    return createUnreadBlocker(
+      ocp === target ? failure : { ...failure, cause: { code: 'host-use-unknown', ...subject } },
+    );
   });
 }
 
@@ -189,13 +183,9 @@ function warnOfUnknownHosts(facts: ClusterFacts): Finding[] {
     return disposition.kind === 'unknown' ? [{ host, ocps: disposition.unreadableOcps }] : [];
   });
   if (unknown.length === 0) return [];
-  const names = formatSortedList(unknown.map(({ host }) => formatHostName(host, hosts)));
-  const unreadable = formatList([...new Set(unknown.flatMap(({ ocps }) => ocps))].map((ocp) => `OCP ${ocp}`));
-  return [
-    createWarning(
-      `Staying in OCP ${source}'s inventory: ${names}. Moveout could not check in ${unreadable} whether other services use these hosts.`,
-    ),
-  ];
+  const names = sortNames(unknown.map(({ host }) => formatHostName(host, hosts)));
+  const unreadableOcps = [...new Set(unknown.flatMap(({ ocps }) => ocps))];
+  return [createWarning({ code: 'unknown-hosts-retained', ocp: source, hosts: names, unreadableOcps })];
 }
 
 function checkOfflineHosts(facts: ClusterFacts, { target }: MigrationPlan): Finding[] {
@@ -205,34 +195,29 @@ function checkOfflineHosts(facts: ClusterFacts, { target }: MigrationPlan): Find
   } = facts;
   const offline = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
   if (offline.length === 0) return [];
-  const text = `OCP ${ocp} reaches none of its hosts, and says that it runs. Is that OCP being upgraded?`;
   if (offline.length === hosts.length && status === 'RUNNING')
-    return [createBlocker(text, { isUnread: true })];
-  const [are, them] = offline.length === 1 ? ['is', 'it'] : ['are', 'them'];
-  const cannotSkip = hasMoveOutOptions ? '' : `, or the task of OCP ${ocp} fails`;
+    return [createUnreadBlocker({ cause: { code: 'all-hosts-offline', ...identify(facts.cluster) } })];
   const deletable = hosts
     .filter((host) => target !== undefined && isOffline(host) && classifyHost(host, facts).kind === 'delete')
     .map((host) => formatHostName(host, hosts));
-  const deletion = `A host that is back online before the takeover is deleted from OCP ${ocp}'s inventory, and its server keeps running: ${formatSortedList(deletable)}.`;
   return [
-    createWarning(`${formatSortedList(offline)} ${are} down: start ${them} first${cannotSkip}.`),
-    ...(deletable.length > 0 ? [createWarning(deletion)] : []),
+    createWarning({ code: 'hosts-offline', ocp, hosts: sortNames(offline), canSkip: hasMoveOutOptions }),
+    ...(deletable.length > 0
+      ? [createWarning({ code: 'deleted-if-online', ocp, hosts: sortNames(deletable) })]
+      : []),
   ];
 }
 
 function checkUnmigratedSettings({ cluster, unreadBackups, standbyTenants = [] }: ClusterFacts): Finding[] {
   const { ocp, type, hasArbitration } = cluster;
-  const backupWarning = `Write down how ${formatList(unreadBackups)} is backed up: OCP ${ocp} does not tell it, and forgets it.`;
   return [
-    ...(hasArbitration
-      ? [createWarning('Its arbitration service must be in the new OCP before it: Arbitration Service.')]
-      : []),
+    ...(hasArbitration ? [createWarning({ code: 'arbitration-service' })] : []),
     // In a standby cluster every tenant is a standby, so that needs no warning.
     ...(type === 'STANDBY' ? [] : standbyTenants).map((tenant) =>
-      createWarning(
-        `Its tenant ${tenant} is the standby of one in another cluster. OCP ${ocp} forgets that: set it up again in the new one.`,
-      ),
+      createWarning({ code: 'standby-tenant', tenant }),
     ),
-    ...(unreadBackups.length === 0 ? [] : [{ ...createWarning(backupWarning), isUnread: true as const }]),
+    ...(unreadBackups.length > 0
+      ? [createWarning({ code: 'backups-unread', ocp, scopes: unreadBackups })]
+      : []),
   ];
 }

@@ -1,6 +1,8 @@
 /** What Moveout has learned about an OCP from earlier takeovers. All requests share this record. */
+
 import { z } from 'zod';
 import type { Failure } from '../migration/failure.ts';
+import { failureSchema } from '../migration/failure.ts';
 import type { Migration } from '../migration/history.ts';
 import type { MigrationEvent } from '../request/events.ts';
 
@@ -11,8 +13,8 @@ export const ocpRecordSchema = z.object({
    * The key of the last cluster whose takeover failed the clock check. Cleared once the OCP has added hosts.
    */
   clockCheckFailedFor: z.string().optional(),
-  /** OCP's error message for each rejected SSH credential, by ID. Cleared once the credential has worked. */
-  rejectedCredentials: z.record(z.string(), z.string()),
+  /** The failure of each rejected SSH credential, by ID. Cleared once the credential has worked. */
+  rejectedCredentials: z.record(z.string(), failureSchema),
 });
 /** The problems that an OCP had when it added hosts during earlier takeovers. */
 export type OcpRecord = Readonly<z.infer<typeof ocpRecordSchema>>;
@@ -69,5 +71,5 @@ export function applyHostAdditionResult(
   }
   if (failure.kind === 'clock-skew')
     return { ...record, id, rejectedCredentials, clockCheckFailedFor: cluster };
-  return { ...record, id, rejectedCredentials: { ...rejectedCredentials, [credentialId]: failure.message } };
+  return { ...record, id, rejectedCredentials: { ...rejectedCredentials, [credentialId]: failure } };
 }

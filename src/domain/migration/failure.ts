@@ -1,5 +1,7 @@
-/** The stored form of a failure: OCP's message, its classification, and the failed subtasks. */
+/** The stored form of a failure: its description, its classification, and the failed subtasks. */
+
 import { z } from 'zod';
+import { failureCauseSchema } from './failure-cause.ts';
 
 /** Only `src/ocp` maps OCP's error codes and messages to these kinds. */
 const failureKindSchema = z.enum([
@@ -45,8 +47,12 @@ export const SECRET_FIELD_BY_FAILURE: Partial<Record<FailureKind, 'passwords' | 
 
 /** Validates a stored {@link Failure}. */
 export const failureSchema = z.object({
-  /** A user-facing sentence that includes OCP's own message. */
-  message: z.string(),
+  /** Set if Moveout detected the failure itself. */
+  cause: failureCauseSchema.optional(),
+  /** The sentences of an adapter (OCP client, Slack, storage) about a failed call. Never written by the engine. */
+  message: z.string().optional(),
+  /** OCP's own words, with secrets masked. They are shown as a quotation. */
+  detail: z.string().optional(),
   kind: failureKindSchema.optional(),
   /** Absent in data of 1.0.0, and if Moveout chose the kind itself, as for a missing secret. */
   certainty: certaintySchema.optional(),
@@ -58,6 +64,11 @@ export const failureSchema = z.object({
 });
 /** An error in the form in which events store it. */
 export type Failure = Readonly<z.infer<typeof failureSchema>>;
+
+/** Returns only the fields that describe a failure, so that it can explain another without classifying it. */
+export function getFailureDescription({ cause, message, detail }: Failure): Failure {
+  return { ...(cause && { cause }), ...(message && { message }), ...(detail && { detail }) };
+}
 
 const failedSubtaskSchema = z.object({
   id: z.number(),

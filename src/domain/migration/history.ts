@@ -1,4 +1,5 @@
 /** The record of what happened to a migration: times, failures and operator decisions. */
+
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
 import type {
@@ -9,6 +10,7 @@ import type {
   RecoveryAction,
   StoredMigrationEvent,
 } from '../request/events.ts';
+import type { Failure } from './failure.ts';
 import { isStalledOnHosts, type MigrationState, mayHaveLeftSource } from './migration.ts';
 import { getClearedClusters } from './migration-fold.ts';
 
@@ -33,7 +35,7 @@ interface MigrationHistory {
   /** Who ended the migration: a Slack user ID, or `moveout`. */
   readonly by?: string;
   /** Why the migration ended, if the event gave a reason. */
-  readonly reason?: string | undefined;
+  readonly reason?: Failure | undefined;
   /** The most recent stall. It is kept after the migration continues. */
   readonly stall?: StallRecord;
   /** When it first failed to start since the last operator decision. */

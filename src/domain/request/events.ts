@@ -1,5 +1,7 @@
 /** The stored events of a request. They are the source of truth, and all other state is folded from them. */
+
 import { z } from 'zod';
+import { clusterWarningSchema } from '../cluster/warning.ts';
 import { failureSchema, taskFailureSchema } from '../migration/failure.ts';
 
 /** Matches a request ID, such as `MO-7K3F2A`. */
@@ -34,7 +36,7 @@ const clusterSpecSchema = z.object({
   obVersion: z.string().optional(),
   hostsToDelete: z.array(hostRefSchema),
   retainedHosts: z.array(hostRefSchema),
-  warnings: z.array(z.string()),
+  warnings: z.array(clusterWarningSchema),
   /** Set if the takeover adds hosts to the target, which then checks their clocks. */
   addsHosts: z.literal(true).optional(),
   /** The OBProxy clusters linked to the cluster; absent if OCP did not report them. */
@@ -51,8 +53,8 @@ const startPolicySchema = z.discriminatedUnion('kind', [
 /** When a request may start: on approval, in off-peak hours, or at a fixed time. */
 export type StartPolicy = Readonly<z.infer<typeof startPolicySchema>>;
 
-const excludedClusterSchema = z.object({ ...clusterIdentityShape, reason: z.string() });
-/** A cluster that was selected but left out of the request, with a user-facing reason. */
+const excludedClusterSchema = z.object({ ...clusterIdentityShape, reason: failureSchema });
+/** A cluster that was selected but left out of the request, and why. */
 export type ExcludedCluster = Readonly<z.infer<typeof excludedClusterSchema>>;
 
 const dayWindowSchema = z.object({ weekday: z.number(), from: z.number(), to: z.number() });
@@ -250,7 +252,7 @@ const migrationEventSchemas = [
   }),
   /** Stored before OCP is asked to retry, skip or roll back a failed task, so that it is asked only once. */
   defineEvent('task-recovery-sent', {}),
-  defineEvent('ended', { outcome: outcomeSchema, reason: z.string().optional() }),
+  defineEvent('ended', { outcome: outcomeSchema, reason: failureSchema.optional() }),
 ] as const;
 /** An event that concerns one migration of a request. */
 export type MigrationEvent = Readonly<z.infer<(typeof migrationEventSchemas)[number]>>;

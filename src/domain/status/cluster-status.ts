@@ -45,7 +45,7 @@ export function listClusterStatuses(
         movedOutAt: history.movedOutAt,
         endedAt: history.endedAt,
         handedOffBy: outcome === 'handed-off' ? history.by : undefined,
-        reason: history.reason === undefined ? undefined : { message: history.reason },
+        reason: history.reason,
         lastProblem: hasFailed ? describeLastStall(request.spec, migration, migrationIndex) : undefined,
         externalChange: findExternalChange(evidence),
       };

@@ -36,6 +36,6 @@ export function endIfPastDeadline(
   )
     return result;
   return {
-    events: [{ type: 'ended', outcome: 'not-migrated', reason: migration.history.stall?.failure?.message }],
+    events: [{ type: 'ended', outcome: 'not-migrated', reason: migration.history.stall?.failure }],
   };
 }

@@ -7,7 +7,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { listBlockedIndexes } from '../../domain/actions/available-actions.ts';
 import { hasStableStatus } from '../../domain/cluster/cluster.ts';
-import { ABORTED_MOVE_OUT_MESSAGE } from '../../domain/cluster/preflight.ts';
 import {
   applyHostAdditionResult,
   toHostAdditionResult,
@@ -18,7 +17,6 @@ import type { Migration } from '../../domain/migration/history.ts';
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
 import { mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
-import { STALL_MESSAGES } from '../../domain/migration/stall-reasons.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
 import type { MigrationEvent, RequestEvent } from '../../domain/request/events.ts';
 import {
@@ -45,6 +43,7 @@ import { getTimeAfter, trackCondition } from '../time.ts';
 import { endIfPastDeadline, isUnblocked } from './blocked-retry.ts';
 import {
   handleStepError,
+  mayBeTransient,
   recordStorageError,
   retryOrStall,
   waitForHosts,
@@ -253,7 +252,7 @@ function waitForStart({ engine, request, migration, runtime }: StepContext): Ste
   const startTime = getNextStartTime(request, now, engine.schedulePolicy);
   if (startTime === 'never')
     return canEndUnmigrated(migration, runtime)
-      ? { events: [{ type: 'ended', outcome: 'not-migrated', reason: 'It could not begin in time.' }] }
+      ? { events: [{ type: 'ended', outcome: 'not-migrated', reason: { cause: { code: 'start-missed' } } }] }
       : undefined;
   if (startTime <= now) return undefined;
   const until = startTime.toISOString();
@@ -275,12 +274,12 @@ async function enrichEvents(
   if (event?.type === 'stalled') {
     if (event.isInventoryUnreadable) return { events: [{ ...event, failure: inventoryFailure }] };
     if (event.reason === 'unreachable')
-      return retryOrStall(context, 'unreachable', { message: explanation ?? '', ocp: inconclusiveOcps[0] });
+      return retryOrStall(context, 'unreachable', { ...explanation, ocp: inconclusiveOcps[0] });
     // These reasons concern the operation's OCP, whereas the explanation may be about another one.
-    if (STALL_MESSAGES[event.reason].lasts) return retryOrStall(context, event.reason);
+    if (mayBeTransient(event.reason)) return retryOrStall(context, event.reason);
     // The explanation names the third OCP that manages the cluster.
     if (Object.values(event.locations ?? {}).includes('other') && explanation !== undefined)
-      return { events: [{ ...event, failure: { message: explanation } }] };
+      return { events: [{ ...event, failure: explanation }] };
     if (operation.kind === 'task' && runtime.task !== undefined)
       return { events: [{ ...event, ...(await fetchTaskFailure(context, runtime.task, operation.intent)) }] };
   }
@@ -290,8 +289,12 @@ async function enrichEvents(
   if (event?.type === 'ended') {
     // Follow-ups are checked first, so that the message about the outcome can list them.
     await checkFollowUps(engine, request, { ...migration, ...foldMigration(migration, event) });
-    const isAborted = Object.values(clusterSummaries).some(({ status }) => status === 'MOVINGOUT');
-    if (isAborted) return { events: [{ ...event, reason: ABORTED_MOVE_OUT_MESSAGE }] };
+    const [cluster, summary] =
+      Object.entries(clusterSummaries).find(([, { status }]) => status === 'MOVINGOUT') ?? [];
+    if (cluster !== undefined && summary !== undefined)
+      return {
+        events: [{ ...event, reason: { cause: { code: 'move-out-aborted', ocp: summary.ocp, cluster } } }],
+      };
   }
   return { events };
 }

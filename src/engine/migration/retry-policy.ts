@@ -1,6 +1,5 @@
-import type { Failure } from '../../domain/migration/failure.ts';
+import { type Failure, getFailureDescription } from '../../domain/migration/failure.ts';
 import { hasUnmanagedCluster, type MigrationState } from '../../domain/migration/migration.ts';
-import { STALL_MESSAGES } from '../../domain/migration/stall-reasons.ts';
 import type { OcpRole, StallReason } from '../../domain/request/events.ts';
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { OcpError } from '../../ports/ocp-client.ts';
@@ -8,6 +7,11 @@ import type { StepContext, StepResult } from '../context.ts';
 import { toFailure } from '../failure-mapping.ts';
 import type { UnsentWrite } from '../runtime-state.ts';
 import { getTimeAfter, hasElapsed } from '../time.ts';
+
+/** Whether a stall is recorded only if its cause persists, because lists lag and OCPs have brief outages. */
+export function mayBeTransient(reason: StallReason): boolean {
+  return reason === 'unreachable' || reason === 'outcome-unknown' || reason === 'listing-mismatch';
+}
 
 /** Notes an error in memory, and returns when the errors began. Errors with the same cause share a `key`. */
 function recordTransientError(
@@ -23,7 +27,7 @@ function recordTransientError(
     .list(request.id)
     .find(({ transientError }) => transientError?.key === key)?.transientError;
   const { since } = previous ?? sharedError ?? { since: engine.monotonicClock.now() };
-  runtime.transientError = { key, value: failure.message, failure, since, isStorageFailure };
+  runtime.transientError = { key, value: key, failure, since, isStorageFailure };
   if (isStorageFailure || previous?.key !== key) engine.scheduler.enqueuePublish(request.id);
   return since;
 }
@@ -37,7 +41,7 @@ function recordTransientError(
 export function retryOrStall(
   context: StepContext,
   reason: StallReason,
-  failure: Failure = { message: '' },
+  failure: Failure = {},
   failingSince?: Date,
 ): StepResult {
   const { engine, request, migration } = context;
@@ -45,14 +49,21 @@ export function retryOrStall(
   const role = findResponsibleRole(migration, reason);
   const { spec } = request;
   const { ocp = role === 'source' ? spec.source : (spec.target ?? spec.source), origin } = failure;
-  const message = STALL_MESSAGES[reason].says({ ocp: `OCP ${ocp}`, host: '', why: failure.message });
-  const since = recordTransientError(context, `${reason} ${origin ?? ocp}`, { ...failure, message, ocp });
+  const since = recordTransientError(context, `${reason} ${origin ?? ocp}`, { ...failure, ocp });
   // An unmanaged cluster is not monitored, so its migration stalls sooner.
   const stallAfterMs = hasUnmanagedCluster(migration)
     ? timeouts.unmanagedStallAfterMs
     : timeouts.stallAfterMs;
   if (hasElapsed(engine, failingSince ?? since, stallAfterMs) && migration.stallReason !== reason)
-    return { events: [{ type: 'stalled', reason, failure: { message, ocp, ...(origin && { origin }) } }] };
+    return {
+      events: [
+        {
+          type: 'stalled',
+          reason,
+          failure: { ...getFailureDescription(failure), ocp, ...(origin && { origin }) },
+        },
+      ],
+    };
   return {
     requeueAt: getTimeAfter(
       engine,

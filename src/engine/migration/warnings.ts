@@ -44,7 +44,8 @@ function findErrorWarning(
   { transientError, unconfirmed, locations = {} }: RuntimeState,
 ): WarningContent | undefined {
   if (transientError === undefined) return undefined;
-  const { since, value, isStorageFailure } = transientError;
+  const { since, failure, isStorageFailure } = transientError;
+  const value = failure.message ?? '';
   const { stallAfterMs, warnAfterMs } = engine.timeouts;
   if (isStorageFailure)
     return hasElapsed(engine, since, stallAfterMs) ? { kind: 'storage-failed', detail: value } : undefined;

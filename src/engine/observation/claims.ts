@@ -30,7 +30,7 @@ export function applyClaims(
   else if (isManaged === false && !hasNoClusters) runtime.claims.delete(claim);
   if (isManaged || !runtime.claims.has(claim)) return observation;
 
-  const explanation = `OCP ${ocp} has listed ${key}, and does not confirm whether it manages it.`;
+  const explanation = { cause: { code: 'claim-unconfirmed', ocp, cluster: key } } as const;
   return { ...observation, isManaged: undefined, isUnreachable: true, isClaimed: true, explanation };
 }
 

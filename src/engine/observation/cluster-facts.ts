@@ -21,7 +21,7 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     ocp.hasMoveOutOptions(),
     Promise.all(engine.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
-  if (cluster === undefined) throw new PreconditionError(`OCP ${ocp.name} no longer lists it.`);
+  if (cluster === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp: ocp.name } });
   const { unreadable: unreadBackups, standbyTenants = [] } = await ocp.fetchBackups(clusterId);
   const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
   return {
@@ -48,7 +48,7 @@ export async function fetchListing(ocp: OcpClient, timeoutMs: number): Promise<O
   try {
     return { ocp: ocp.name, clusters: await withOcpTimeout(ocp.name, ocp.listClusters(), timeoutMs) };
   } catch (error) {
-    return { ocp: ocp.name, unreadable: toFailure(error).message };
+    return { ocp: ocp.name, unreadable: toFailure(error) };
   }
 }
 
@@ -59,9 +59,9 @@ export async function fetchListingWithHosts(ocp: OcpClient, timeoutMs: number): 
     const [clusters, hosts] = await withOcpTimeout(ocp.name, lists, timeoutMs);
     // A managed cluster has hosts, so this list is incomplete.
     if (hosts.length === 0 && clusters.some(hasStableStatus))
-      return { ocp: ocp.name, unreadable: `OCP ${ocp.name} lists clusters, but no hosts.` };
+      return { ocp: ocp.name, unreadable: { cause: { code: 'empty-host-list', ocp: ocp.name } } };
     return { ocp: ocp.name, clusters, hosts };
   } catch (error) {
-    return { ocp: ocp.name, unreadable: toFailure(error).message };
+    return { ocp: ocp.name, unreadable: toFailure(error) };
   }
 }

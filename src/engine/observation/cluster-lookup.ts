@@ -25,7 +25,9 @@ export async function requireListedCluster(
 ): Promise<ClusterSummary> {
   const record = await findListedCluster(ocp, await ocp.listClusters(), cluster);
   if (record === undefined)
-    throw new PreconditionError(`OCP ${ocp.name} no longer lists ${getClusterKey(cluster)}.`);
+    throw new PreconditionError({
+      cause: { code: 'not-listed', ocp: ocp.name, cluster: getClusterKey(cluster) },
+    });
   return record;
 }
 
@@ -115,8 +117,8 @@ export async function hasOnlineHost(ocp: OcpClient, record: ClusterSummary): Pro
 }
 
 function createNoHostsError({ name }: OcpClient, record: ClusterSummary): OcpError {
-  const message = `OCP ${name} lists ${getClusterKey(record)}, and does not tell its hosts.`;
-  return new OcpError({ message, ocp: name }, { outcome: 'unknown' });
+  const cause = { code: 'hosts-unreported', ocp: name, cluster: getClusterKey(record) } as const;
+  return new OcpError({ cause, ocp: name }, { outcome: 'unknown' });
 }
 
 /**

@@ -1,6 +1,8 @@
 /** Observes a migration: where its clusters are and which task is running. Every decision is based on this. */
+
 import pTimeout from 'p-timeout';
 import { type ClusterSummary, getClusterKey, hasStableStatus } from '../../domain/cluster/cluster.ts';
+import { type Failure, getFailureDescription } from '../../domain/migration/failure.ts';
 import {
   findRelevantTask,
   inferTask,
@@ -41,7 +43,7 @@ export interface DetailedObservation extends Observation {
    */
   readonly isUnconfirmed?: boolean;
   /** A message for users that explains an unknown or unexpected location. */
-  readonly explanation?: string | undefined;
+  readonly explanation?: Failure | undefined;
 }
 
 const OCP_ROLES = ['source', 'target'] as const;
@@ -65,7 +67,7 @@ export async function observeMigration(context: ObservationContext): Promise<Det
       ...EMPTY_OBSERVATION,
       unreachableOcps,
       inconclusiveOcps: unreachableOcps,
-      explanation: error.message,
+      explanation: getFailureDescription(error.failure),
     };
   }
 }
@@ -115,7 +117,7 @@ function debounceObservation(
   runtime.unconfirmed = unconfirmed;
   if (!needsSecondObservation(engine, unconfirmed, observation.isListEmpty)) return observation;
   const locations = Object.fromEntries(migration.clusters.map((key) => [key, 'unknown' as const]));
-  const explanation = 'An OCP lists it where Moveout has not moved it. Moveout looks again in a minute.';
+  const explanation: Failure = { cause: { code: 'unexpected-location' } };
   return {
     ...observation,
     locations,

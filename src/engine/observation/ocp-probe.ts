@@ -1,6 +1,8 @@
 /** Probes a single OCP for the clusters of a migration. */
+
 import { type ClusterSummary, getClusterKey, isMovedOut, isOffline } from '../../domain/cluster/cluster.ts';
 import { isSameCluster } from '../../domain/cluster/identity.ts';
+import { type Failure, getFailureDescription } from '../../domain/migration/failure.ts';
 import { isOcpRequired, type ObservedTask, shouldListCluster } from '../../domain/migration/location.ts';
 import type { ClusterSpec, OcpRole } from '../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
@@ -29,7 +31,7 @@ export interface OcpObservation {
   /** Whether this OCP manages the cluster; `undefined` if that is unknown. */
   readonly isManaged: boolean | undefined;
   readonly task?: ObservedTask;
-  readonly explanation?: string | undefined;
+  readonly explanation?: Failure | undefined;
   readonly isUnreachable?: true;
   /** The OCP lists no clusters at all, although it should list this one. */
   readonly isListEmpty?: boolean;
@@ -79,12 +81,11 @@ export async function probeOcp(
       }),
     );
   } catch (error) {
-    const { message } = toFailure(error);
     const unknown = {
       ocp: name,
       role,
       isManaged: undefined,
-      explanation: message,
+      explanation: getFailureDescription(toFailure(error)),
       isUnreachable: true,
     } as const;
     return migration.clusterSpecs.map((clusterSpec) => ({
@@ -117,11 +118,11 @@ async function probeUnlistedCluster(
     return {
       isManaged: undefined,
       isUnreachable: true,
-      explanation: `OCP ${ocp.name} lists no clusters and no hosts.`,
+      explanation: { cause: { code: 'empty-lists', ocp: ocp.name } },
     };
   const services = hosts.flatMap((host) => host.services);
   if (!services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key)) return { isManaged: false };
-  const explanation = `OCP ${ocp.name} does not show ${key} to Moveout's user, and has it on its hosts.`;
+  const explanation: Failure = { cause: { code: 'hidden-cluster', ocp: ocp.name, cluster: key } };
   return { isManaged: undefined, explanation };
 }
 
@@ -139,7 +140,7 @@ async function probeListedCluster(
     const isExpected =
       isKnownLocation || (migration.operation.kind !== 'none' && migration.operation.intent.ocp === role);
     if (isExpected || (await hasOnlineHost(ocp, record))) return { isManaged: true };
-    const explanation = `OCP ${ocp.name} lists ${key}, and reaches none of its hosts.`;
+    const explanation: Failure = { cause: { code: 'hosts-unreachable', ocp: ocp.name, cluster: key } };
     return { isManaged: undefined, isUnreachable: true, explanation };
   }
   const kind = OPERATION_BY_STATUS[status];
@@ -147,7 +148,7 @@ async function probeListedCluster(
   if (kind === undefined || task === undefined)
     return {
       isManaged: undefined,
-      explanation: `OCP ${ocp.name} lists ${key} as ${status}, and shows no task for it.`,
+      explanation: { cause: { code: 'task-missing', ocp: ocp.name, cluster: key, status } },
     };
   // An aborted takeover leaves only a record behind. After an aborted move-out, the cluster is still managed.
   if (task.state === 'aborted') return { isManaged: kind === 'move-out' };
@@ -196,7 +197,9 @@ export async function probeThirdOcp(
         const isUnverified = !isStale && clusters !== undefined && mayList(clusters, clusterSpec);
         return { ...identity, isManaged: undefined, isUnreachable: true, isUnverified };
       }
-      const explanation = `Somebody has taken it over in OCP ${ocp.name}.`;
+      const explanation: Failure = {
+        cause: { code: 'taken-over-elsewhere', ocp: ocp.name, cluster: identity.key },
+      };
       return {
         ...identity,
         isManaged: probe.isManaged,

@@ -29,7 +29,7 @@ export async function fetchProvidedPasswords(
       if (proxied.includes(key)) proxyro[key] = await readPassword(source, clusterSpec, 'proxyro@sys');
     } catch (error) {
       if (!(error instanceof PreconditionError)) throw error;
-      missing[key] = { failure: { message: error.message } };
+      missing[key] = { failure: error.failure };
     }
   };
   await Promise.all(clusterSpecs.map(fetchPasswords));

@@ -4,7 +4,6 @@ import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-p
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
 import type { ClusterSpec, HostRef } from '../../domain/request/events.ts';
-import { formatSortedList } from '../../lib/text.ts';
 import {
   type OcpClient,
   OcpError,
@@ -49,8 +48,7 @@ export async function checkTakeoverPermission(ocp: OcpClient): Promise<string | 
     throw error;
   });
   if (!(result instanceof OcpError)) return undefined;
-  const { kind, message } = result.failure;
-  return kind === 'permission-denied' ? message : undefined;
+  return result.failure.kind === 'permission-denied' ? result.message : undefined;
 }
 
 /** When a precheck runs, which decides the objections that may be waived. */
@@ -76,7 +74,7 @@ export async function runPrecheck(
 ): Promise<(TakeoverParams & Pick<PrecheckResult, 'conflicts'>) | FailedCheck> {
   const key = getClusterKey(clusterSpec);
   const login = { rootSysPassword: secrets.passwords?.[key] ?? '', proxyroPassword: secrets.proxyro?.[key] };
-  let lastFailure: Failure | OcpError = { message: 'it has no host.' };
+  let lastFailure: Failure | OcpError = { cause: { code: 'hosts-unreported', ocp: ocp.name, cluster: key } };
   let firstGuess: Failure | undefined;
   for (const { address, sqlPort } of selectPrecheckHosts(clusterSpec)) {
     const params = { address, port: sqlPort, ...login };
@@ -87,8 +85,8 @@ export async function runPrecheck(
     }
     const newHosts = resolveNewHostParams(ocp.name, clusterSpec, result, secrets);
     // `newHosts` may be a failure that says what the new hosts lack.
-    const verdict = findPrecheckFailure(clusterSpec, result, stage) ?? newHosts;
-    if (verdict === undefined || !('message' in verdict))
+    const verdict = findPrecheckFailure(ocp.name, clusterSpec, result, stage) ?? newHosts;
+    if (verdict === undefined || 'sshPort' in verdict)
       return { ...params, newHosts: verdict, conflicts: result.conflicts ?? [] };
     if (isConclusive(verdict, result)) return explainRejection(ocp, clusterSpec, verdict);
     lastFailure = verdict;
@@ -112,12 +110,10 @@ async function explainRejection(
 ): Promise<FailedCheck> {
   if (failure.kind === 'record-exists')
     return { failure: await explainStaleRecord(ocp, clusterSpec, failure) };
-  const advice = clusterSpec.status === 'STOPPED' ? ' It is stopped: start it first.' : '';
-  const message = `OCP ${ocp.name} cannot take it over: ${failure.message}${advice}`;
-  return { failure: { ...failure, message, ocp: ocp.name } };
+  return { failure: { ...failure, ocp: ocp.name } };
 }
 
-/** If a stale cluster record caused the failure, adds to the message which record it is and what to do about it. */
+/** If a stale cluster record caused the failure, adds that record to it as the cause. */
 export async function explainStaleRecord(
   ocp: OcpClient,
   clusterSpec: ClusterSpec,
@@ -129,25 +125,20 @@ export async function explainStaleRecord(
     ({ name, obClusterId, status }) =>
       name === clusterSpec.name &&
       [0, clusterSpec.obClusterId].includes(obClusterId) &&
-      status in STALE_RECORD_LABELS,
+      ['MOVED_OUT', 'TAKINGOVER'].includes(status),
   );
   if (record === undefined) return failure;
   const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
-  const advice =
-    proxies.length === 0
-      ? `Delete the record (the database stays): OCP ${ocp.name}, Clusters.`
-      : `It keeps applications behind ${formatSortedList(proxies)} connected, so delete the record only if nothing else helps.`;
+  const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
+  const cluster = getClusterKey(clusterSpec);
+  // OCP's own words would only repeat the cause.
+  const { detail: _, ...classified } = failure;
   return {
-    ...failure,
+    ...classified,
     ocp: ocp.name,
-    message: `OCP ${ocp.name} still has ${getClusterKey(clusterSpec)} as ${STALE_RECORD_LABELS[record.status]}. ${advice}`,
+    cause: { code: 'stale-record', ocp: ocp.name, cluster, status, proxies },
   };
 }
-
-const STALE_RECORD_LABELS: Readonly<Record<string, string>> = {
-  MOVED_OUT: 'Moved Out',
-  TAKINGOVER: 'Taking Over',
-};
 
 /** Calls the precheck. A rejection becomes an invalid result, and an error with an unknown outcome is returned. */
 async function fetchPrecheckResult(
@@ -178,31 +169,34 @@ function resolveNewHostParams(
   const { credentialId, hostTypeId } = hosts[ocp] ?? {};
   const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
   const [sshPort = 22, ...otherPorts] = new Set(newHosts.map((host) => host.sshPort));
-  const names = unknownHosts.join(', ');
+  const subject = { ocp, hosts: unknownHosts };
   if (credentialId === undefined)
-    return { message: `it needs an SSH credential for ${names}.`, kind: 'wrong-ssh-credential' };
-  if (hostTypeId === undefined)
-    return { message: `it has no host type for ${names}. Make one there: Hosts, Host Types.` };
-  if (otherPorts.length > 0)
-    return { message: `its hosts have different SSH ports. Add ${names} as hosts there first.` };
+    return { cause: { code: 'ssh-credential-missing', ...subject }, kind: 'wrong-ssh-credential' };
+  if (hostTypeId === undefined) return { cause: { code: 'host-type-missing', ...subject } };
+  if (otherPorts.length > 0) return { cause: { code: 'ssh-ports-differ', ...subject } };
   return { credentialId, typeId: hostTypeId, sshPort };
 }
 
 function findPrecheckFailure(
+  ocp: string,
   clusterSpec: ClusterSpec,
   { valid, objections, cluster }: PrecheckResult,
   stage: PrecheckStage,
 ): Failure | undefined {
-  if (cluster !== undefined && getClusterKey(cluster) !== getClusterKey(clusterSpec))
-    return { message: `another cluster answers there, ${getClusterKey(cluster)}.` };
-  if (valid)
-    return cluster === undefined ? { message: 'it does not say which cluster answers there.' } : undefined;
+  const key = getClusterKey(clusterSpec);
+  const found = cluster && getClusterKey(cluster);
+  if (found === undefined ? valid : found !== key)
+    return { cause: { code: 'identity-unconfirmed', ocp, cluster: key, found } };
+  if (valid) return undefined;
   const reasons = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
-  const [first = { message: 'it does not say why.' }] = reasons;
   if (reasons.length === 0 && objections.length > 0) return undefined;
-  const messages = reasons.map(({ message }) => message);
-  const advice = reasons.some(({ kind }) => kind === 'idc-mismatch') ? [IDC_MISMATCH_ADVICE] : [];
-  return { ...first, message: [...messages, ...advice].join(' ') || first.message };
+  const isStopped = clusterSpec.status === 'STOPPED';
+  const hasIdcMismatch = reasons.some(({ kind }) => kind === 'idc-mismatch');
+  return {
+    ...reasons[0],
+    cause: { code: 'precheck-failed', ocp, isStopped, hasIdcMismatch },
+    detail: reasons.flatMap(({ detail }) => detail ?? []).join(' ') || undefined,
+  };
 }
 
 /** Whether the next steps resolve this objection. Once the cluster has moved out, a guess is not enough. */
@@ -213,19 +207,16 @@ function isWaived({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage:
   return kind === 'still-managed' || (kind === 'primary-first' && followsPrimary);
 }
 
-const IDC_MISMATCH_ADVICE =
-  'Make both the same: in the cluster with ALTER SYSTEM ALTER ZONE … SET IDC (or REGION), or at the host in the new OCP.';
-
 function findMissingPassword(
   { passwords, proxyro }: RequestSecrets,
   key: string,
   isProxied: boolean,
 ): FailedCheck | undefined {
-  const formatMessage = (user: string) => `The password of ${user} is needed again.`;
+  const missing = { code: 'password-missing', cluster: key } as const;
   if (passwords?.[key] === undefined)
-    return { failure: { message: formatMessage('root@sys'), kind: 'wrong-password' } };
+    return { failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' } };
   if (isProxied && proxyro?.[key] === undefined)
-    return { failure: { message: formatMessage('proxyro@sys'), kind: 'wrong-proxyro-password' } };
+    return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
   return undefined;
 }
 

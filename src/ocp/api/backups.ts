@@ -1,8 +1,10 @@
 /** Reads the backup strategies of a cluster and its tenants, and recreates them after a migration. */
+
 import PQueue from 'p-queue';
 import { z } from 'zod';
 import { encodeBackupScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import { createMasker } from '../../lib/redaction.ts';
+import { toErrorMessage } from '../../ports/errors.ts';
 import {
   type BackupOutcome,
   type BackupReport,
@@ -11,7 +13,7 @@ import {
   OcpError,
   requireRejection,
 } from '../../ports/ocp-client.ts';
-import { formatRejectionMessage } from '../errors.ts';
+import { describeRejection } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets, lenientStringSchema } from '../http/response.ts';
 import { fetchAllPages } from '../pagination.ts';
@@ -66,10 +68,12 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
 
   async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
     const { tenant, isKeyMissing } = strategy;
-    if (isKeyMissing) return { rejected: 'The storage key must be typed there.' };
+    if (isKeyMissing) return { rejected: 'The storage key must be entered in the OCP console.' };
     if (isClusterScope(tenant)) return postStrategy(api, getBackupPath(clusterId), strategy);
     if ((await fetchVersion()) < MIN_TENANT_STRATEGY_VERSION)
-      return { rejected: `Before V4.3.2, OCP ${ocp} takes strategies of tenants in its console only.` };
+      return {
+        rejected: `OCP ${ocp} is older than V4.3.2, so tenant strategies can only be created in its console.`,
+      };
     const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === tenant);
     if (targetTenant?.status !== 'NORMAL')
       return { notReady: `Tenant ${tenant} is ${targetTenant?.status ?? 'not listed'} in OCP ${ocp}.` };
@@ -79,7 +83,10 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
   return {
     async fetchBackups(clusterId: number, includeLatestBackup = false) {
       const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
-        createUnreadableBackups(encodeBackupScope({ kind: 'all-tenants' }), requireRejection(error).message),
+        createUnreadableBackups(
+          encodeBackupScope({ kind: 'all-tenants' }),
+          toErrorMessage(requireRejection(error)),
+        ),
       );
       const [clusterReport, tenantReport] = await Promise.all([
         fetchStrategy(api, getBackupPath(clusterId)),
@@ -89,7 +96,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
     },
     createBackupStrategy: (clusterId: number, strategy: BackupStrategy) =>
       createStrategy(clusterId, strategy).catch((error: unknown) => ({
-        rejected: requireRejection(error).message,
+        rejected: toErrorMessage(requireRejection(error)),
       })),
   };
 }
@@ -159,10 +166,10 @@ async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupSt
     const result = response.data?.backupObjectOpsResultList[0];
     if (result?.beSuccessful === true) return { set: { taskId: result.taskIdList[0] } };
     // OCP can also reject a strategy with HTTP 200.
-    const reasons = result === undefined ? ['Its answer cannot be read'] : [result.hint, result.errorCode];
+    const reasons = result === undefined ? [] : [result.hint, result.errorCode];
     const rejection = { status: 200, reasons: reasons.map(createMasker(extractSecrets(settings))) };
     throw new OcpError(
-      { message: formatRejectionMessage(api.connection, request, rejection) },
+      { ...describeRejection(api.connection, request, rejection), ocp: api.connection.name },
       { outcome: 'rejected' },
     );
   } catch (error) {

@@ -23,7 +23,7 @@ export function createCredentialApi(api: OcpHttpClient) {
       credentialExport === 'console' ? formatConsoleExportInstructions(ocp) : undefined,
     async exportCredentials(cluster: ClusterIdentity, key: string) {
       if (credentialExport === 'console') {
-        const message = `The credentials of OCP ${ocp} are exported in its console.`;
+        const message = `Credentials must be exported manually in OCP ${ocp}'s console.`;
         throw new OcpError({ message }, { outcome: 'rejected' });
       }
       const request = {
@@ -35,7 +35,7 @@ export function createCredentialApi(api: OcpHttpClient) {
       const name = `${cluster.name.replaceAll(/[^A-Za-z0-9_-]/g, '_')}-${cluster.obClusterId}-credentials.osf`;
       if (status === 200 && isEncrypted(bytes, key)) return { name, bytes };
       // OCP's response is not quoted, because it may echo the key.
-      const message = `OCP ${ocp} gave no encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')}, and the permissions of its user.`;
+      const message = `OCP ${ocp} did not return an encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')} and the permissions of Moveout's OCP user.`;
       throw new OcpError(
         { message },
         { outcome: status >= 500 && !isOcpResponse(bytes) ? 'unknown' : 'rejected' },

@@ -40,7 +40,7 @@ export async function fetchExportHint(api: OcpHttpClient): Promise<string | unde
   if (template === undefined) return undefined;
   return template.includes('{')
     ? `Moveout can export the credentials of OCP ${ocp}: set ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')}="${template}".`
-    : `OCP ${ocp} exports credentials by ${template}. That names no cluster, so Moveout cannot use it.`;
+    : `OCP ${ocp} exports credentials through ${template}. That endpoint does not identify a cluster, so Moveout cannot use it.`;
 }
 
 /**

@@ -63,7 +63,7 @@ export function createTakeoverApi(api: OcpHttpClient, lists: OcpListFetchers) {
       return {
         valid: result.valid,
         objections: [...new Set(messages)].map((text) => ({
-          message: mask(text),
+          detail: mask(text),
           ...guessFromText(text),
         })),
         unknownHosts: [...new Set(unknownAddresses)],

@@ -51,8 +51,8 @@ export function createTaskApi(api: OcpHttpClient, hasMoveOutOptions: () => Promi
       const { log } = subtaskLogSchema.parse(
         await api.get(`${TASKS_PATH}/${taskId}/subtasks/${subtaskId}/log`),
       );
-      const message = extractFailureReason(log, createMasker(secrets));
-      return message === undefined ? undefined : { message, ...guessFromText(message) };
+      const detail = extractFailureReason(log, createMasker(secrets));
+      return detail === undefined ? undefined : { detail, ...guessFromText(detail) };
     },
     retryTask: (taskId: number) => postTaskAction(`${taskId}/retry`),
     skipSubtask: (taskId: number, subtaskId: number) =>

@@ -74,7 +74,7 @@ export function createOcpHttpClient(connection: OcpConnection, options: OcpHttpO
       const response = await transport.send(request, timeoutMs);
       status = response.status;
       if (status !== 429 || !isOcpResponse(response.body)) return response;
-      const message = `OCP ${ocp} got too many calls. Moveout tries again in ${RATE_LIMIT_BACKOFF_MS / 1_000} s.`;
+      const message = `OCP ${ocp} is rate-limiting requests. Moveout will retry in ${RATE_LIMIT_BACKOFF_MS / 1_000} seconds.`;
       const rateLimitError = new OcpError(
         { message, ocp },
         { outcome: 'not-sent', retryAfterMs: RATE_LIMIT_BACKOFF_MS },

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { createMasker } from '../../lib/redaction.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
 import { classifyError } from '../error-classifier.ts';
-import { formatRejectionMessage } from '../errors.ts';
+import { describeRejection } from '../errors.ts';
 import { encodeBasicAuth } from './auth.ts';
 import type { OcpHttpRequest } from './connection.ts';
 import { getOcpSettingName, type OcpConnection } from './connection.ts';
@@ -64,11 +64,11 @@ export function createResponseParser(connection: OcpConnection) {
     // OCP serves its console page for unknown paths. A gateway may also return a page after forwarding the
     // request, so a POST may still have taken effect.
     if (isPage && status === 200 && isUnknownEndpoint) {
-      const message = `OCP ${ocp} has no call ${request.method} ${request.path}.`;
+      const message = `OCP ${ocp} does not support ${request.method} ${request.path}.`;
       throw new OcpError({ message }, { outcome: request.method !== 'GET' ? 'unknown' : 'rejected' });
     }
-    const bodyDescription = isPage ? 'a web page' : 'something else';
-    const message = `OCP ${ocp} did not answer as OCP's API does, but with ${bodyDescription} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}.`;
+    const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
+    const message = `OCP ${ocp} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}.`;
     throw new OcpError({ message }, { outcome: 'unknown' });
   };
 }
@@ -101,7 +101,7 @@ function unwrapEnvelope(
   const classification = classifyError({ status, code: error.code, messages });
   const code = mask(error.code);
   const failure = {
-    message: formatRejectionMessage(connection, request, {
+    ...describeRejection(connection, request, {
       status,
       kind: classification?.kind,
       reasons: messages.map(mask),

@@ -131,5 +131,8 @@ function withRequestStartHook(dispatcher: Dispatcher, onStart: () => void): Disp
  */
 export function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
   if (isReadOnly && method !== 'GET')
-    throw new OcpError({ message: `OCP ${name} is only read: nothing is sent.` }, { outcome: 'rejected' });
+    throw new OcpError(
+      { message: `OCP ${name} is read-only, so the request was not sent.` },
+      { outcome: 'rejected' },
+    );
 }

@@ -7,6 +7,7 @@ import type { EngineContext } from '../../engine/context.ts';
 import { formatSortedList } from '../../lib/text.ts';
 import { buildContextBlock, buildSections, type MessageContent, pluralize } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { formatClusterWarning } from '../messages/findings.ts';
 import {
   formatClusterKey,
   formatClusterNames,
@@ -83,10 +84,14 @@ export function formatSpecLines(spec: RequestSpec, maxNames = Number.POSITIVE_IN
 /** Formats the spec's preflight warnings, each once, with the clusters that it affects. */
 export function formatPreflightWarnings(spec: RequestSpec): string[] {
   const clusterSpecs = spec.migrations.flat();
-  return [...new Set(clusterSpecs.flatMap(({ warnings }) => warnings))].map((text) => {
-    const affected = clusterSpecs.filter(({ warnings }) => warnings.includes(text));
-    return `⚠ ${clusterSpecs.length === 1 ? '' : `${formatClusterNames(spec, affected)}: `}${escapeText(text, 1_000)}`;
-  });
+  return [...new Set(clusterSpecs.flatMap(({ warnings }) => warnings.map(formatClusterWarning)))].map(
+    (text) => {
+      const affected = clusterSpecs.filter(({ warnings }) =>
+        warnings.map(formatClusterWarning).includes(text),
+      );
+      return `⚠ ${clusterSpecs.length === 1 ? '' : `${formatClusterNames(spec, affected)}: `}${text}`;
+    },
+  );
 }
 
 /** `Change 4900 · asked by Ada, approved by Grace` */

@@ -1,4 +1,5 @@
 /** The content of the Details and Summary modals. */
+
 import { formatHostName } from '../../domain/cluster/cluster.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
@@ -6,6 +7,7 @@ import type { MigrationRequest } from '../../domain/request/request.ts';
 import { pluralize } from '../blocks/builders.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatChecklistItems } from '../follow-up/checklist.ts';
+import { formatClusterWarning } from '../messages/findings.ts';
 import { formatClusterKey, formatMigrationName, formatOcpName, formatRoute } from '../messages/names.ts';
 import {
   formatCurrentLocation,
@@ -60,7 +62,7 @@ function formatClusterDetails(clusterSpec: ClusterSpec, ocp: string): string[] {
       'Offline',
       allHosts.filter(({ isOffline }) => isOffline),
     ),
-    ...warnings.map((text) => `⚠ ${escapeText(text, 1_000)}`),
+    ...warnings.map((warning) => `⚠ ${formatClusterWarning(warning)}`),
   ]);
 }
 

@@ -9,6 +9,7 @@ import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { renderFollowUps } from '../follow-up/listeners.ts';
+import { formatFailure } from '../messages/failures.ts';
 import { formatClusterKey, formatOcpName } from '../messages/names.ts';
 import { createRenderContext } from '../messages/render-context.ts';
 import { renderNoMatch } from './status.ts';
@@ -27,7 +28,7 @@ export async function handleListCommand(slack: SlackContext, query: string): Pro
 
 /** Lists an OCP's matching clusters, unhealthy ones first. RUNNING and PRIMARY are not shown. */
 function formatOcpListing(listing: OcpListing, query: string): string[] {
-  if ('unreadable' in listing) return [`⚠ ${escapeText(listing.unreadable, 500)}`];
+  if ('unreadable' in listing) return [`⚠ ${formatFailure(listing.unreadable)}`];
   const rankRunning = ({ status }: ClusterSummary) => Number(status === 'RUNNING');
   const clusters = listing.clusters
     .filter(

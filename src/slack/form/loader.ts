@@ -1,4 +1,5 @@
 /** Opens the request form and loads its clusters from OCP. */
+
 import type { ModalView } from '@slack/types';
 import PQueue from 'p-queue';
 import {
@@ -28,6 +29,8 @@ import { escapeText, formatChannel, formatCode } from '../blocks/mrkdwn.ts';
 import { loadOpenRequests, type SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
+import { formatFailure } from '../messages/failures.ts';
+import { formatFinding } from '../messages/findings.ts';
 import { formatClusterKey, formatOcpName } from '../messages/names.ts';
 import { createRenderContext } from '../messages/render-context.ts';
 import { formatRequestLine } from '../messages/request-line.ts';
@@ -174,7 +177,7 @@ export async function explainUnmatchedName(
 
 function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
   return listings.flatMap((listing) =>
-    'unreadable' in listing ? [`⚠ ${escapeText(listing.unreadable, 500)}`] : [],
+    'unreadable' in listing ? [`⚠ ${formatFailure(listing.unreadable)}`] : [],
   );
 }
 
@@ -197,8 +200,8 @@ async function loadClusters(
   const loaded = excludeMigrations({ migrations, excluded: [] }, (migration) => {
     const openRequest = findConflict(migration);
     return openRequest
-      ? `Somebody has asked for it already (${openRequest.id}).`
-      : listBlockers(migration)[0]?.text;
+      ? { cause: { code: 'already-requested', requestId: openRequest.id } }
+      : listBlockers(migration)[0]?.failure;
   });
   if (loaded.migrations.length > 0) return loaded;
   const texts = migrations.map((migration) => {
@@ -206,7 +209,7 @@ async function loadClusters(
     const openRequest = findConflict(migration);
     if (openRequest) return formatRequestLine(slack, openRequest, primary && getClusterKey(primary));
     const intro = `🚫 *${primary && formatClusterKey(primary)} cannot move out of ${formatOcpName(ocp.name)} now.*`;
-    return [intro, ...listBlockers(migration).map(({ text }) => escapeText(text, 600))].join('\n');
+    return [intro, ...listBlockers(migration).map(formatFinding)].join('\n');
   });
   const text = (await Promise.all(texts)).join('\n') || `${formatOcpName(ocp.name)} no longer lists it.`;
   const standbys = migrations.flatMap((migration) =>

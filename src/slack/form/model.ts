@@ -5,12 +5,12 @@ import { z } from 'zod';
 import { getClusterKey, type Host, isOffline, sortHosts } from '../../domain/cluster/cluster.ts';
 import { createClusterSpec, toExcludedClusters } from '../../domain/cluster/cluster-plan.ts';
 import {
+  type Blocker,
   type ClusterFacts,
-  type Finding,
   type MigrationPlan,
-  prefixClusterKey,
   runPreflight,
 } from '../../domain/cluster/preflight.ts';
+import type { Failure } from '../../domain/migration/failure.ts';
 import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
 import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
@@ -130,7 +130,7 @@ export interface FormField {
 /** Moves every migration for which `getExclusionReason` returns a reason to `excluded`. */
 export function excludeMigrations<T extends LoadedClusters>(
   loaded: T,
-  getExclusionReason: (migration: readonly ClusterFacts[]) => string | undefined,
+  getExclusionReason: (migration: readonly ClusterFacts[]) => Failure | undefined,
 ): T {
   const listClusters = (migration: readonly ClusterFacts[]) => migration.map(({ cluster }) => cluster);
   const excluded = loaded.migrations.flatMap((migration) =>
@@ -169,12 +169,10 @@ function toPreflightPlan(
 }
 
 /** Runs the preflight checks for a migration, and returns the findings that block it. */
-export function listBlockers(migration: readonly ClusterFacts[], target?: string): Finding[] {
+export function listBlockers(migration: readonly ClusterFacts[], target?: string): Blocker[] {
   const plan = toPreflightPlan(migration, target);
   return migration.flatMap((facts) =>
-    runPreflight(facts, plan)
-      .filter(({ level }) => level === 'blocker')
-      .map((finding) => ({ ...finding, text: prefixClusterKey(migration, facts.cluster, finding.text) })),
+    runPreflight(facts, plan).filter((finding) => finding.level === 'blocker'),
   );
 }
 

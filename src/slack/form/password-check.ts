@@ -1,16 +1,18 @@
 /** Verifies passwords and the SSH credential with the target OCP's precheck, and limits password guessing. */
+
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { ClusterWarning } from '../../domain/cluster/warning.ts';
 import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
-import { SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
+import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
 import { getOcpByName } from '../../engine/ocp-lookup.ts';
 import { fetchProvidedPasswords } from '../../engine/secrets/password-provider.ts';
 import type { RequestSecrets } from '../../engine/secrets/request-secrets.ts';
 import { runPrecheck } from '../../engine/takeover/precheck.ts';
 import type { PasswordField, TakeoverPrompts } from '../../engine/takeover/required-inputs.ts';
-import { formatList } from '../../lib/text.ts';
 import type { SlackContext } from '../context.ts';
+import { formatPlainFailure } from '../messages/failures.ts';
 import { getPasswordBlockId } from './fields/takeover.ts';
 import { MAX_WRONG_PASSWORDS } from './password-attempts.ts';
 
@@ -26,6 +28,8 @@ interface ClusterRejection {
   readonly cluster: ClusterSpec;
   /** Why the OCP cannot take the cluster over, as a message for the user. */
   readonly reason: string;
+  /** The same as a code, for storing. Absent if the user is locked out. */
+  readonly failure?: Failure;
   /** The account whose password is wrong. Absent if the rejection has another cause. */
   readonly account?: PasswordField | undefined;
 }
@@ -63,22 +67,25 @@ export async function checkCredentials(
     const stage = { kind: 'before-move-out', clusterCount } as const;
     const check = missing ?? (await runPrecheck(target, clusterSpec, secrets, stage));
     if ('failure' in check) {
-      const { kind, message } = check.failure;
+      const { failure } = check;
+      const { kind } = failure;
       const secretField = provided || kind === undefined ? undefined : SECRET_FIELD_BY_FAILURE[kind];
       return {
         kind: 'rejected',
         cluster: clusterSpec,
-        reason: message,
+        reason: formatPlainFailure(failure),
+        failure,
         account: secretField === 'hosts' ? undefined : secretField,
       };
     }
     const { conflicts = [], newHosts } = check;
-    const conflictWarning = `Applications that log in by ${formatList(conflicts)} lose the database: OCP ${target.name} has that service name already.`;
     const credentialRejection = newHosts && targetRecord?.rejectedCredentials[newHosts.credentialId];
-    const warnings = [
-      ...(conflicts.length > 0 ? [conflictWarning] : []),
+    const warnings: ClusterWarning[] = [
+      ...(conflicts.length > 0
+        ? [{ code: 'service-name-conflict', ocp: target.name, serviceNames: conflicts } as const]
+        : []),
       ...(credentialRejection
-        ? [`${credentialRejection} Mend that SSH credential first, or this move stops half-way, too.`]
+        ? [{ code: 'ssh-credential-failed', ocp: target.name, failure: credentialRejection } as const]
         : []),
     ];
     return {

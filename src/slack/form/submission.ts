@@ -5,6 +5,7 @@ import { type RequestSubmission, submitRequest } from '../../engine/request/subm
 import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
+import { formatPlainFailure } from '../messages/failures.ts';
 import { formatRequestLine } from '../messages/request-line.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
 import type { ViewState } from '../modals/view-state.ts';
@@ -41,8 +42,10 @@ export async function submitForm(slack: SlackContext, viewId: string, form: Form
   const { requester, migrations } = spec;
   const checkInput = { userId: requester, ocp: prompts.ocp, migrations, spec, secrets };
   const result = await checkCredentials(slack, checkInput).catch(toFailure);
-  if ('message' in result)
-    return rerenderForm(form, result.message, { [TARGET_OCP_BLOCK_ID]: result.message });
+  if (!('wrongPasswords' in result)) {
+    const message = formatPlainFailure(result);
+    return rerenderForm(form, message, { [TARGET_OCP_BLOCK_ID]: message });
+  }
   if (result.wrongPasswords.length + result.rejections.length > 0) return renderRemainingForm(form, result);
   return submitOrReportConflict(slack, {
     viewId,
@@ -67,9 +70,6 @@ async function submitOrReportConflict(
   return { text, ...renderNoticeModal(text, []) };
 }
 
-const DIFFERENT_PASSWORD_MESSAGE =
-  'Its password is another one. Ask for it in a request of its own, or set MOVEOUT_PASSWORD_COMMAND.';
-
 /** Shows the form again after a failed precheck, without the clusters that cannot be part of this request. */
 function renderRemainingForm(
   form: FormModel,
@@ -78,7 +78,7 @@ function renderRemainingForm(
   const findRejectionReason = (migration: readonly ClusterFacts[]) =>
     rejections.find(({ cluster: clusterSpec }) =>
       migration.some(({ cluster }) => getClusterKey(cluster) === getClusterKey(clusterSpec)),
-    )?.reason;
+    )?.failure;
   const accepted = { ...excludeMigrations(form, findRejectionReason), enteredSecrets: verifiedSecrets };
   const overLimitKeys =
     getFormTakeoverPrompts(accepted)?.passwords.flatMap((prompt) =>
@@ -86,7 +86,7 @@ function renderRemainingForm(
     ) ?? [];
   const remaining = excludeMigrations(accepted, (migration) =>
     migration.some(({ cluster }) => overLimitKeys.includes(getClusterKey(cluster)))
-      ? DIFFERENT_PASSWORD_MESSAGE
+      ? { cause: { code: 'different-password' } }
       : undefined,
   );
   const reason = rejections[0]?.reason ?? '';
@@ -110,7 +110,7 @@ function rerenderForm(
   errorMessage?: string,
   errors?: ModalResponse['errors'],
 ): ModalResponse {
-  const reason = errorMessage ?? form.excluded.at(-1)?.reason ?? '';
+  const reason = errorMessage ?? formatPlainFailure(form.excluded.at(-1)?.reason);
   return {
     ...renderForm(form, errorMessage),
     text: `🚫 Nobody was asked. ${escapeText(reason, 1_000)}`,

@@ -1,11 +1,16 @@
 /** The catalog of preflight findings, and the warnings that the requester and the approvers both see. */
+
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
+import type { Finding } from '../../domain/cluster/preflight.ts';
+import type { ClusterWarning } from '../../domain/cluster/warning.ts';
+import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
-import { compact, escapeText } from '../blocks/mrkdwn.ts';
+import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
-import { formatNames } from './lists.ts';
+import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
 
 type NamedCluster = Pick<ClusterSpec, 'name' | 'obClusterId'>;
 
@@ -17,9 +22,11 @@ export function formatSpecWarnings(
   spec: Pick<RequestSpec, 'migrations' | 'keepClusterInfo' | 'start' | 'hours'>,
 ): string[] {
   const clusters = spec.migrations.flat();
-  const findings = [...new Set(clusters.flatMap(({ warnings }) => warnings))].map((text) => {
-    const affected = clusters.filter(({ warnings }) => warnings.includes(text));
-    return `${clusters.length === 1 ? '' : `${formatClusterNames(affected, clusters)}: `}${escapeText(text, 1_000)}`;
+  const entries = clusters.flatMap((cluster) => cluster.warnings.map((warning) => ({ cluster, warning })));
+  const findings = groupEqual(entries, ({ warning }) => warning).map((group) => {
+    const text = formatClusterWarning(group[0].warning);
+    const affected = group.map(({ cluster }) => cluster);
+    return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters)}: ${text}`;
   });
   return compact([
     spec.keepClusterInfo !== true && formatProxyWarning(clusters),
@@ -30,10 +37,82 @@ export function formatSpecWarnings(
 
 /** Formats the clusters that were left out of a request as mrkdwn lines, one per reason. */
 export function formatSkippedClusters({ excluded }: Pick<RequestSpec, 'excluded'>): string[] {
-  return [...new Set(excluded.map(({ reason }) => reason))].map((reason) => {
-    const clusters = excluded.filter((cluster) => cluster.reason === reason);
-    return `Skipped: ${formatClusterNames(clusters, excluded)} (${escapeText(reason, 300)})`;
+  return groupEqual(excluded, ({ reason }) => formatFailureSummary(reason) ?? reason).map((group) => {
+    const [{ reason }] = group;
+    const names = formatClusterNames(group, excluded);
+    const summary = formatFailureSummary(reason);
+    return summary === undefined
+      ? `Skipped: ${names}. ${formatFailure(reason)}`
+      : `Skipped: ${names} (${summary})`;
   });
+}
+
+/** Formats a blocker or a warning as whole sentences in mrkdwn. */
+export function formatFinding(finding: Finding): string {
+  return finding.level === 'blocker' ? formatFailure(finding.failure) : formatClusterWarning(finding.warning);
+}
+
+/** Formats a warning as whole sentences in mrkdwn, without an icon or the name of its cluster. */
+export function formatClusterWarning(warning: ClusterWarning): string {
+  switch (warning.code) {
+    case 'legacy':
+      return escapeText(warning.detail, 1_000);
+    case 'shared-host':
+      return `A host is shared with ${formatCode(warning.neighbor)}. Migrate that cluster right afterward, so that the host is not managed by two OCPs for long.`;
+    case 'unknown-hosts-retained':
+      return `Staying in OCP ${warning.ocp}'s inventory: ${formatNames(warning.hosts)}. Moveout could not check in ${formatOcps(warning.unreadableOcps)} whether other services use ${selectPlural(warning.hosts.length, 'this host', 'these hosts')}.`;
+    case 'hosts-offline': {
+      const names = formatNames(warning.hosts);
+      const [state, hosts] =
+        warning.hosts.length === 1
+          ? [`Host ${names} is offline.`, 'the host']
+          : [`Hosts ${names} are offline.`, 'the hosts'];
+      return warning.canSkip
+        ? `${state} Start ${hosts} before the migration.`
+        : `${state} Start ${hosts} first, or the move-out will fail in OCP ${warning.ocp}.`;
+    }
+    case 'deleted-if-online':
+      return `Any of these hosts that is back online before the takeover will be deleted from OCP ${warning.ocp}'s inventory: ${formatNames(warning.hosts)}. The servers keep running.`;
+    case 'arbitration-service':
+      return "The cluster uses an arbitration service. Add that service to the new OCP under Arbitration Service before the cluster's takeover.";
+    case 'standby-tenant':
+      return `Tenant ${formatCode(warning.tenant)} is the standby of a tenant in another cluster. OCP's record of that relationship is not migrated, so set it up again in the new OCP.`;
+    case 'backups-unread':
+      return `OCP ${warning.ocp} did not report the backup strategy for ${joinItems(warning.scopes.map((key) => formatScope(parseBackupScope(key))))}. Write the settings down now, because the move-out deletes them.`;
+    case 'service-name-conflict':
+      return `OCP ${warning.ocp} already uses the ${selectPlural(warning.serviceNames.length, 'service name', 'service names')} ${formatNames(warning.serviceNames)}. Applications that connect by service name will lose their connection.`;
+    case 'ssh-credential-failed':
+      return compact([
+        `An earlier takeover in OCP ${warning.ocp} failed with this SSH credential.`,
+        formatFailure(warning.failure),
+        'Fix the credential first, or this cluster may be left unmanaged.',
+      ]).join(' ');
+  }
+}
+
+function formatScope(scope: BackupScope): string {
+  switch (scope.kind) {
+    case 'cluster':
+      return 'the cluster';
+    case 'tenant':
+      return `tenant ${formatCode(scope.name)}`;
+    case 'all-tenants':
+      return "the cluster's tenants";
+    case 'second-copy':
+      return `the second backup copy of ${formatScope(scope.of)}`;
+  }
+}
+
+/** Groups the items whose values are structurally equal, in order of first appearance. */
+function groupEqual<T>(items: readonly T[], getValue: (item: T) => unknown): [T, ...T[]][] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const key = JSON.stringify(getValue(item));
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
 }
 
 function formatProxyWarning(clusters: readonly ClusterSpec[]): string | undefined {

@@ -9,6 +9,7 @@ import type { MigrationRequest } from '../../domain/request/request.ts';
 import { lowercaseFirstWord } from '../../lib/text.ts';
 import { escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import { listOpenFollowUps, listRequestClusters } from '../follow-up/messages.ts';
+import { formatPlainFailure } from './failures.ts';
 import {
   type ClusterName,
   formatClusterNames,
@@ -157,7 +158,10 @@ export function isAtDestination(
 
 /** Formats the clusters that were excluded from a request, grouped by reason. */
 export function formatExcludedClusters(spec: RequestSpec): string[] {
-  const entries = spec.excluded.map((cluster) => ({ clusterSpecs: [cluster], why: cluster.reason }));
+  const entries = spec.excluded.map((cluster) => ({
+    clusterSpecs: [cluster],
+    why: formatPlainFailure(cluster.reason),
+  }));
   const formatText = ({ why }: { readonly why: string }) =>
     `stays in ${formatOcpName(spec.source)}: ${escapeText(lowercaseFirstWord(why), 300)}`;
   return formatGroupedLines(spec, entries, formatText, entries.length);
@@ -244,7 +248,10 @@ function formatNotMigratedReason(request: MigrationRequest, migration: Migration
   const { closed, isApproved } = request;
   const { endedAt, reason } = migration.history;
   if (endedAt !== undefined || closed === undefined) {
-    const text = reason === undefined ? formatStallReason(request, migration) : escapeText(reason, 400);
+    const text =
+      reason === undefined
+        ? formatStallReason(request, migration)
+        : escapeText(formatPlainFailure(reason), 400);
     return lowercaseFirstWord(text || 'It did not move.');
   }
   const closedBy = formatMention(closed.by);

@@ -8,7 +8,7 @@ import { getStallMessage, type StallMessageContext } from '../../domain/migratio
 import type { ClusterSpec, Operation } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RuntimeState } from '../../engine/runtime-state.ts';
-import { escapeText } from '../blocks/mrkdwn.ts';
+import { formatFailure } from './failures.ts';
 import { formatHostNames, formatMigrationName, formatOcpByRole, formatOcpName } from './names.ts';
 import type { RenderContext } from './render-context.ts';
 import { formatTime } from './time.ts';
@@ -127,7 +127,7 @@ function createReasonContext(
     ocp: stall?.failure?.ocp ? formatOcpName(stall.failure.ocp) : formatOcpByRole(spec, stall?.ocp),
     host: formatHostNames(hosts),
     hostCount: hosts.length,
-    why: escapeText(stall?.failure?.message ?? '', 500),
+    why: formatFailure(stall?.failure),
   };
 }
 

@@ -25,8 +25,8 @@ export async function wrapDiskErrors<T>(
     return await work();
   } catch (error) {
     if (!isSystemError(error)) throw error;
-    const [, reason = 'the system refuses'] = getSystemErrorMap().get(error.errno) ?? [];
-    throw new StorageError(`The data of Moveout cannot be ${action}: ${reason} (${path}, ${error.code}).`, {
+    const [, reason = 'unknown system error'] = getSystemErrorMap().get(error.errno) ?? [];
+    throw new StorageError(`Moveout's data cannot be ${action}: ${reason} (${path}, ${error.code}).`, {
       cause: error,
     });
   }

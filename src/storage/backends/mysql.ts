@@ -221,9 +221,9 @@ const TLS_REQUIRED_CODES = ['PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED', 'ER_SECURE_TRANS
 function toStorageError(error: unknown): StorageError {
   const { code = 'no answer', sqlState = '' }: Partial<QueryError> = error instanceof Error ? error : {};
   if (TLS_REQUIRED_CODES.includes(code))
-    return new StorageError('The database of Moveout wants TLS. Add it to MOVEOUT_DATABASE_URL.', {
+    return new StorageError("Moveout's database requires TLS. Enable it in MOVEOUT_DATABASE_URL.", {
       cause: error,
     });
   const ErrorClass = /^(28|42)/.test(sqlState) ? StorageError : StorageUnavailableError;
-  return new ErrorClass(`The database of Moveout cannot be used now (${code}).`, { cause: error });
+  return new ErrorClass(`Moveout's database is unavailable (${code}).`, { cause: error });
 }

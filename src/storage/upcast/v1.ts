@@ -1,7 +1,8 @@
 /**
  * Converts records from format 1, which Moveout 1.0.0 wrote, to format 2.
  *
- * The formats differ only in their names. Each event becomes exactly one event, because cursors and
+ * The formats differ in their names, and format 1 has sentences where format 2 has codes.
+ * Each event becomes exactly one event, because cursors and
  * the buttons of posted cards refer to events by position. Nothing is validated here: unexpected
  * input passes through unchanged, and the record's schema rejects it afterward.
  */
@@ -45,7 +46,14 @@ function mapValues(convert: Upcast): Upcast {
 
 const upcastLocation = mapLiterals({ old: 'source', new: 'target', neither: 'none', elsewhere: 'other' });
 
+const toLegacyCode: Upcast = (value) =>
+  typeof value === 'string' ? { code: 'legacy', detail: value } : value;
+
+const toLegacyFailure: Upcast = (value) =>
+  typeof value === 'string' ? { cause: toLegacyCode(value) } : value;
+
 const upcastFailure = mapFields({
+  message: ['cause', toLegacyCode],
   kind: mapLiterals({
     'login refused': 'login-rejected',
     'no permission': 'permission-denied',
@@ -65,7 +73,11 @@ const upcastFailure = mapFields({
   }),
 });
 
-const upcastClusterSpec = mapFields({ deleteHosts: 'hostsToDelete', keepHosts: 'retainedHosts' });
+const upcastClusterSpec = mapFields({
+  deleteHosts: 'hostsToDelete',
+  keepHosts: 'retainedHosts',
+  warnings: mapItems(toLegacyCode),
+});
 
 const upcastRequestSpec = mapFields({
   ask: 'approvers',
@@ -74,7 +86,7 @@ const upcastRequestSpec = mapFields({
   ocp: 'source',
   to: 'target',
   parts: ['migrations', mapItems(mapItems(upcastClusterSpec))],
-  leftOut: ['excluded', mapItems(mapFields({ why: 'reason' }))],
+  leftOut: ['excluded', mapItems(mapFields({ why: ['reason', toLegacyFailure] }))],
 });
 
 const upcastEventType = mapLiterals({
@@ -126,8 +138,8 @@ const upcastOutcome = mapLiterals({
   cancelled: 'canceled',
 });
 
-/** A field name has the same meaning in every event type, so one table serves them all. */
-const upcastEvent = mapFields({
+/** These fields have the same meaning in every event type, so one table serves them all. */
+const upcastEventFields = mapFields({
   type: upcastEventType,
   part: 'migration',
   terms: ['spec', upcastRequestSpec],
@@ -145,6 +157,12 @@ const upcastEvent = mapFields({
   way: ['action', mapLiterals({ back: 'roll-back', on: 'roll-forward' })],
   isGivenUp: 'isOcpAbandoned',
 });
+
+const upcastEndReason = mapFields({ reason: toLegacyFailure });
+
+/** Only the `reason` of an `ended` event is Moveout's own sentence. That of a `closed` event is a user's. */
+const upcastEvent: Upcast = (event) =>
+  upcastEventFields(isObject(event) && event.type === 'ended' ? upcastEndReason(event) : event);
 
 /** Converts a stored request: its events and its Slack cursor. */
 export const upcastRequestRecord = mapFields({
@@ -171,5 +189,5 @@ export const upcastClusterRecord = mapFields({
 /** Converts the record of an OCP. */
 export const upcastOcpRecord = mapFields({
   clocksFailedFor: 'clockCheckFailedFor',
-  refusedCredentials: 'rejectedCredentials',
+  refusedCredentials: ['rejectedCredentials', mapValues(toLegacyFailure)],
 });

@@ -96,7 +96,10 @@ describe('an OCP outside the request', () => {
       harness.faults.inject(`bj.${call}`, NO_RESPONSE, 9_999);
       const waiting = await harness.run(id);
       expect([summarizeState(waiting), harness.listAcceptedOperations()]).toEqual(['unreachable', []]);
-      expect(waiting.migrations[0]?.history.stall?.failure?.message).toMatch(/OCP bj.*OCP_NAMES/);
+      expect(waiting.migrations[0]?.history.stall?.failure?.cause).toMatchObject({
+        code: 'host-use-unknown',
+        ocp: 'bj',
+      });
 
       harness.faults.clear();
       expect(summarizeState(await runForMinutes(id, 30))).toBe('migrated');

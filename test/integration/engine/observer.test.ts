@@ -109,7 +109,10 @@ it('reports a takeover by a third OCP and offers only a hand-off', async () => {
   const id = await stallOnRejectedTakeover(harness);
   if (harness.thirdOcp) await takeOverManually(harness.thirdOcp);
   const request = await harness.run(id, (current) => summarizeState(current) === 'moved-externally');
-  expect(request.migrations[0]?.history.stall?.failure?.message).toContain('OCP bj');
+  expect(request.migrations[0]?.history.stall?.failure?.cause).toMatchObject({
+    code: 'taken-over-elsewhere',
+    ocp: 'bj',
+  });
   expect(getAvailableActions(request, { [PAYMENTS]: 'other' })).toEqual(['hand-off']);
   await harness.provideSecrets(id);
   expect(await harness.click(id, GRACE, 'retry')).toHaveProperty('denial');

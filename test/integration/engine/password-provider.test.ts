@@ -68,7 +68,7 @@ async function runPrecheck(
 ) {
   const precheckTakeover: OcpClient['precheckTakeover'] = async ({ rootSysPassword }) => {
     const valid = rootSysPassword === 'right';
-    const objections = valid ? [] : [{ message: 'Its password is wrong.', kind: 'wrong-password' as const }];
+    const objections = valid ? [] : [{ detail: 'Its password is wrong.', kind: 'wrong-password' as const }];
     return { valid, objections, unknownHosts, cluster: buildClusterSpec() };
   };
   const request = buildRequest([]);

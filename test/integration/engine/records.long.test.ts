@@ -125,7 +125,7 @@ it('records which OCP reported a failure', async () => {
     (check: object) => ({
       ...check,
       valid: false,
-      objections: [{ message: 'Execute clock diff failed', kind: 'clock-skew' }],
+      objections: [{ detail: 'Execute clock diff failed', kind: 'clock-skew' }],
     }),
     200,
   );

@@ -277,13 +277,13 @@ describe('a failed check of new hosts', () => {
 
   it("shows OCP's reason without passwords, and does not blame the clocks", async () => {
     const { failure, clockCheckFailedFor } = await failHostCheck('No space left on /home (example-sys)');
-    expect(failure?.message).toContain('No space left on /home (***)');
+    expect(failure?.detail).toContain('No space left on /home (***)');
     expect([failure?.kind, clockCheckFailedFor]).toEqual(['host-check-failed', undefined]);
   });
 
   it('warns the next cluster if the log names the clock check', async () => {
     const { failure, clockCheckFailedFor } = await failHostCheck('Execute clock diff failed');
-    expect(failure).toMatchObject({ kind: 'clock-skew', message: expect.stringContaining('clock diff') });
+    expect(failure).toMatchObject({ kind: 'clock-skew', detail: expect.stringContaining('clock diff') });
     expect(clockCheckFailedFor).toMatch(/^logistics:/);
   });
 });

@@ -179,6 +179,9 @@ it("names the source's leftover cluster record when it blocks a rollback", async
   await harness.click(id, GRACE, 'roll-back');
   const request = await harness.run(id);
   expect(summarizeState(request)).toBe('rejected');
-  expect(request.migrations[0]?.history.stall?.failure?.message).toMatch(/Moved Out/);
+  expect(request.migrations[0]?.history.stall?.failure?.cause).toMatchObject({
+    code: 'stale-record',
+    status: 'moved-out',
+  });
   expect(getAvailableActions(request)).toEqual(['retry', 'roll-forward', 'hand-off']);
 });

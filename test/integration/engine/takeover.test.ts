@@ -66,7 +66,7 @@ it.each([
   ['the move-out', 'delivery.deliver'],
 ])("moves nothing out when the target's precheck begins to fail before %s", async (_, call) => {
   const id = await harness.submitApprovedMigration(['payments']);
-  const failedPrecheck = { valid: false, objections: [{ message: 'The disk is full.' }], unknownHosts: [] };
+  const failedPrecheck = { valid: false, objections: [{ detail: 'The disk is full.' }], unknownHosts: [] };
   harness.beforeNextCall(call, () =>
     harness.faults.inject('sh.precheckTakeover', { kind: 'altered', transform: () => failedPrecheck }, 9),
   );
@@ -265,9 +265,9 @@ describe('manual changes in an OCP console', () => {
       harness.stubResponse<object[]>('ocp.listTasks', (listed) => listed.map(asAborted), 999);
     });
     const request = await harness.run(id);
-    expect([summarizeState(request), request.migrations[0]?.history.reason]).toEqual([
+    expect([summarizeState(request), request.migrations[0]?.history.reason?.cause?.code]).toEqual([
       'rolled-back',
-      expect.stringMatching(/aborted/),
+      'move-out-aborted',
     ]);
   });
 

@@ -77,7 +77,7 @@ it('ignores a single wrong-password objection from a target that has just recove
   );
   expect(summarizeState(await harness.run(id))).toBe('unreachable');
   harness.faults.clear();
-  const objections = [{ message: 'Check its password.', kind: 'wrong-password' }];
+  const objections = [{ detail: 'Check its password.', kind: 'wrong-password' }];
   harness.stubResponse('sh.precheckTakeover', (precheck) => ({
     ...(precheck as object),
     valid: false,

@@ -33,7 +33,7 @@ it.each(['', ':1001', 'shop:', 'shop:1', 'shop:10011', 'sho'])(
 it('lists managed clusters without moved-out ones, even if another OCP is unreadable', () => {
   const managed = buildSummary('hz', 1, 'shop', 1001);
   const listings = [
-    { ocp: 'dead', unreadable: 'connection refused' },
+    { ocp: 'dead', unreadable: { message: 'Timed out.' } },
     { ocp: 'hz', clusters: [managed, buildSummary('hz', 2, 'shop', 1001, 'MOVED_OUT')] },
   ];
   expect(listManagedClusters(listings)).toEqual([managed]);

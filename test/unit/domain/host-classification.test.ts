@@ -7,7 +7,7 @@ import { classifyHost } from '../../../src/domain/hosts/classification.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const DELETE = { kind: 'delete' };
-const UNREACHABLE: OcpListing = { ocp: 'bj', unreadable: 'OCP bj returned 503.' };
+const UNREACHABLE: OcpListing = { ocp: 'bj', unreadable: { message: 'OCP bj returned 503.' } };
 const inUse = (ocp: string, name: string) => ({ kind: 'retain', reason: 'in-use', usedBy: [{ ocp, name }] });
 const withServer = (address: string, obClusterId: number): OcpListing => ({
   ocp: 'sh',
@@ -91,6 +91,8 @@ describe('the request form', () => {
       },
     );
     expect(clusterSpec.retainedHosts.map((host) => host.deleteIfOnline)).toEqual([deleteIfOnline]);
-    expect(clusterSpec.warnings.some((text) => text.includes('back online'))).toBe(deleteIfOnline === true);
+    expect(clusterSpec.warnings.some(({ code }) => code === 'deleted-if-online')).toBe(
+      deleteIfOnline === true,
+    );
   });
 });

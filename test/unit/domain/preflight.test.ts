@@ -19,7 +19,9 @@ const listing = (...clusters: ClusterSummary[]) => ({ listings: [{ ocp: 'sh', cl
 /** A cluster with the same key in the target. */
 const namesake = (address: string, status = 'RUNNING') =>
   listing({ ...ORDERS_CLUSTER, ocp: 'sh', addresses: [address], status });
-const unreachable: Partial<ClusterFacts> = { listings: [{ ocp: 'sh', unreadable: 'Silent.' }] };
+const unreachable: Partial<ClusterFacts> = {
+  listings: [{ ocp: 'sh', unreadable: { message: 'Timed out.' } }],
+};
 const proxy = { hosts: [buildExampleHost(1), buildExampleHost(2, [{ type: 'OB_PROXY', name: 'odp-pay' }])] };
 const sharedHost = {
   hosts: [buildExampleHost(1, [{ type: 'OB_CLUSTER', name: 'coupons:7' }]), buildExampleHost(2)],
@@ -52,14 +54,14 @@ describe('the cluster status', () => {
 
 describe('a cluster with an unfinished task', () => {
   const task = { id: 1003, name: 'x', status: 'x', isRollback: false, prohibitRollback: false, subtasks: [] };
-  it.each<[string, Task['state'], RegExp]>([
-    ['OPERATING', 'running', /Another task/],
-    ['OPERATING', 'failed', /1003/],
-    ['MOVINGOUT', 'failed', /1003/],
-    ['MOVINGOUT', 'aborted', /aborted/],
-  ])('explains the blocker if the status is %s and the task is %s', (status, state, pattern) => {
+  it.each<[string, Task['state'], object]>([
+    ['OPERATING', 'running', { code: 'other-task-running' }],
+    ['OPERATING', 'failed', { code: 'other-task-failed', taskId: 1003 }],
+    ['MOVINGOUT', 'failed', { code: 'other-task-failed', taskId: 1003 }],
+    ['MOVINGOUT', 'aborted', { code: 'move-out-aborted' }],
+  ])('explains the blocker if the status is %s and the task is %s', (status, state, cause) => {
     const [first] = listFindings('blocker', { status }, { task: { ...task, state } }, ALONE);
-    expect(first?.text).toMatch(pattern);
+    expect(first).toMatchObject({ failure: { cause } });
   });
 });
 
@@ -85,7 +87,7 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[
     proxy,
     {},
     WITH_TARGET,
-    [{ text: expect.stringMatching('odp-pay') }],
+    [{ failure: { cause: { code: 'proxy-on-hosts', proxy: 'odp-pay' } } }],
   ],
   ['an OBProxy on a host, without a target', proxy, {}, ALONE, []],
   ['a namesake in the target', {}, namesake('10.9.9.9'), WITH_TARGET, [{ level: 'blocker' }]],
@@ -98,9 +100,9 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[
 });
 
 const noSkip = { hasMoveOutOptions: false };
-it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, string | undefined]>([
+it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object | undefined]>([
   ['a healthy cluster', {}, {}, ALONE, undefined],
-  ['a second cluster on a host', sharedHost, {}, ALONE, 'coupons:7'],
+  ['a second cluster on a host', sharedHost, {}, ALONE, { neighbor: 'coupons:7' }],
   [
     'a second cluster in the same migration',
     sharedHost,
@@ -113,14 +115,20 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, string 
     offline,
     noSkip,
     ALONE,
-    'orders-2 is down: start it first, or',
+    { hosts: ['orders-2'], canSkip: false },
   ],
-  ['an offline host that OCP skips', offline, {}, ALONE, 'orders-2 is down: start it first.'],
-  ['an arbitration service', { hasArbitration: true }, {}, ALONE, 'Arbitration Service'],
-  ['a standby tenant', {}, { standbyTenants: ['crm'] }, ALONE, 'crm'],
+  ['an offline host that OCP skips', offline, {}, ALONE, { hosts: ['orders-2'], canSkip: true }],
+  ['an arbitration service', { hasArbitration: true }, {}, ALONE, { code: 'arbitration-service' }],
+  ['a standby tenant', {}, { standbyTenants: ['crm'] }, ALONE, { tenant: 'crm' }],
   ['the tenants of a standby cluster', { type: 'STANDBY' }, { standbyTenants: ['crm'] }, ALONE, undefined],
-  ['a backup strategy that OCP does not report', {}, { unreadBackups: ['ledger'] }, ALONE, 'ledger'],
-])('reports the expected warnings for %s', (_, change, facts, plan, name) => {
-  const expected = name === undefined ? [] : [{ text: expect.stringContaining(name) }];
+  [
+    'a backup strategy that OCP does not report',
+    {},
+    { unreadBackups: ['ledger'] },
+    ALONE,
+    { scopes: ['ledger'] },
+  ],
+])('reports the expected warnings for %s', (_, change, facts, plan, warning) => {
+  const expected = warning === undefined ? [] : [{ warning }];
   expect(listFindings('warning', change, facts, plan)).toMatchObject(expected);
 });

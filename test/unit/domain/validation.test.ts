@@ -17,17 +17,17 @@ describe('validateEncryptionKey', () => {
   });
 
   it.each([
-    ['no characters', '', '0 characters'],
-    ['11 characters', 'Abcdefghij1', '11 characters'],
-    ['33 characters', `Aa1${'x'.repeat(30)}`, '33 characters'],
-    ['two kinds', 'abcdefghijk1', 'three of'],
-    ['a leading space', ' Abcdefghijk1', 'no spaces'],
-    ['a dollar sign', 'Abcdefghijk1$', 'Use only'],
-    ['a letter of another script', 'Пароль-Key-4242', 'Use only'],
-    ['an emoji', 'Abcdefghijk1😀', 'Use only'],
-    ['two hyphens from a phone', 'Abcdefghijk1—', 'two hyphens'],
-    ['an escaped ampersand', 'Fish&amp;Chips7', 'Leave out'],
-  ])('rejects a key with %s', (_, key, message) => {
-    expect(validateEncryptionKey(key)).toContain(message);
+    ['no characters', '', 'wrong-length'],
+    ['11 characters', 'Abcdefghij1', 'wrong-length'],
+    ['33 characters', `Aa1${'x'.repeat(30)}`, 'wrong-length'],
+    ['two kinds', 'abcdefghijk1', 'too-few-classes'],
+    ['a leading space', ' Abcdefghijk1', 'invalid-character'],
+    ['a dollar sign', 'Abcdefghijk1$', 'invalid-character'],
+    ['a letter of another script', 'Пароль-Key-4242', 'invalid-character'],
+    ['an emoji', 'Abcdefghijk1😀', 'invalid-character'],
+    ['two hyphens from a phone', 'Abcdefghijk1—', 'long-dash'],
+    ['an escaped ampersand', 'Fish&amp;Chips7', 'html-entity'],
+  ])('rejects a key with %s', (_, key, code) => {
+    expect(validateEncryptionKey(key)?.code).toBe(code);
   });
 });

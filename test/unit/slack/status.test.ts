@@ -84,7 +84,7 @@ it('keeps showing why a cluster was not migrated while others are running', () =
   const notMigratedEvents = inMigration(
     0,
     { type: 'stalled', reason: 'blocked', failure: { message: reason } },
-    { type: 'ended', outcome: 'not-migrated', reason },
+    { type: 'ended', outcome: 'not-migrated', reason: { message: reason } },
   );
   const request = buildRequest(
     [{ type: 'approved' }, ...notMigratedEvents, ...inMigration(1, ...buildMoveOutEvents(LOYALTY))],

@@ -3,7 +3,7 @@
 import { isClusterScope } from '../../../domain/follow-up/backup-scope.ts';
 import type { TrackedCluster, TrackedStrategy } from '../../../domain/follow-up/cluster-record.ts';
 import type { OcpRole } from '../../../domain/request/events.ts';
-import { ignoreOperationalError } from '../../../ports/errors.ts';
+import { ignoreOperationalError, toErrorMessage } from '../../../ports/errors.ts';
 import type { BackupOutcome, BackupStrategy, OcpClient } from '../../../ports/ocp-client.ts';
 import type { EngineContext, StepContext, StepResult } from '../../context.ts';
 import { toFailure } from '../../failure-mapping.ts';
@@ -85,4 +85,4 @@ async function restoreClusterStrategies(
 
 type FlatBackupOutcome = { set?: { taskId?: number | undefined }; rejected?: string; notReady?: string };
 
-const toNotReady = (error: unknown) => ({ notReady: toFailure(error).message });
+const toNotReady = (error: unknown) => ({ notReady: toErrorMessage(toFailure(error)) });

@@ -1,5 +1,7 @@
 /** Delivers the credentials of all clusters in a migration to the requester, before the first move-out. */
+
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import { getFailureDescription } from '../../../domain/migration/failure.ts';
 import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { isRejection } from '../../../ports/ocp-client.ts';
@@ -32,14 +34,13 @@ export async function sendNextCredentials(context: StepContext): Promise<Migrati
 /** Returns the name of the delivered file. After a crash, the file may be delivered twice. */
 async function sendCredentials({ engine, request }: StepContext, clusterSpec: ClusterSpec): Promise<string> {
   const { key } = await loadRequestSecrets(engine.secretStore, request.id);
-  if (key === undefined)
-    throw new PreconditionError('The encryption key is lost. Ask again, with a new one.');
+  if (key === undefined) throw new PreconditionError({ cause: { code: 'encryption-key-lost' } });
   const ocp = getOcpByRole(engine, request, 'source');
   try {
     const file = await ocp.exportCredentials(await requireListedCluster(ocp, clusterSpec), key);
     await engine.delivery.deliver(request, clusterSpec, file, ocp.importInstructions);
     return file.name;
   } catch (error) {
-    throw isRejection(error) ? new PreconditionError(error.message) : error;
+    throw isRejection(error) ? new PreconditionError(getFailureDescription(error.failure)) : error;
   }
 }

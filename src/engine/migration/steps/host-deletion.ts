@@ -69,22 +69,19 @@ async function fetchInventory(
 ): Promise<{ readonly hosts?: readonly InventoryHost[]; readonly failure?: Failure }> {
   const { engine, request, migration } = context;
   const source = getOcpByRole(engine, request, 'source');
-  const unreadable = (message: string) => ({ failure: { message, ocp: source.name } });
+  const unreadable = (failure?: Failure) => ({ failure: { ...failure, ocp: source.name } });
   // Hosts are deleted only while the source confirms that it has released their cluster.
-  if (observation.inconclusiveOcps?.includes(source.name))
-    return unreadable(observation.explanation ?? `OCP ${source.name} is unreachable.`);
+  if (observation.inconclusiveOcps?.includes(source.name)) return unreadable(observation.explanation);
   try {
     const hosts = await source.listHosts();
     if (
       observation.isSourceEmpty &&
       hosts.some((host) => !isOffline(host) && runsMovedOutCluster(host, migration))
     )
-      return unreadable(
-        `OCP ${source.name} returned an empty cluster list, but its hosts still run the cluster.`,
-      );
+      return unreadable({ cause: { code: 'empty-cluster-list', ocp: source.name } });
     // An OCP that is restarting, or has revoked our role, also returns an empty list.
     if (hosts.length > 0 || (await isEmptyInventoryExpected(context))) return { hosts };
-    return unreadable(`OCP ${source.name} returned an empty host list.`);
+    return unreadable({ cause: { code: 'empty-host-list', ocp: source.name } });
   } catch (error) {
     return { failure: toFailure(error) };
   }

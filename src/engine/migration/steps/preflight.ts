@@ -2,7 +2,7 @@
 
 import { type Cluster, getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { listAddedHosts, listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
-import { type MigrationPlan, prefixClusterKey, runPreflight } from '../../../domain/cluster/preflight.ts';
+import { type MigrationPlan, runPreflight } from '../../../domain/cluster/preflight.ts';
 import {
   listRemainingHosts,
   retainHostsInUse,
@@ -10,7 +10,6 @@ import {
 } from '../../../domain/hosts/approved-hosts.ts';
 import type { RemainingHost } from '../../../domain/hosts/deletion.ts';
 import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
-import { formatSortedList } from '../../../lib/text.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { OcpError } from '../../../ports/ocp-client.ts';
 import type { StepContext } from '../../context.ts';
@@ -55,11 +54,9 @@ export async function recheckPreflight(
   const hosts: RemainingHost[] = [];
   for (const clusterSpec of migration.clusterSpecs) {
     const facts = await fetchClusterFacts(engine, ocp, (await requireListedCluster(ocp, clusterSpec)).id);
-    const blocker = runPreflight(facts, plan).find(({ level }) => level === 'blocker');
-    if (blocker?.isUnread)
-      throw new OcpError({ message: blocker.text, ocp: blocker.unreadableOcp }, { outcome: 'unknown' });
-    if (blocker !== undefined)
-      throw new PreconditionError(prefixClusterKey(plan.together, facts.cluster, blocker.text));
+    const blocker = runPreflight(facts, plan).find((finding) => finding.level === 'blocker');
+    if (blocker?.isUnread) throw new OcpError(blocker.failure, { outcome: 'unknown' });
+    if (blocker !== undefined) throw new PreconditionError(blocker.failure);
     if (plan.target !== undefined) await requireTargetReady(context, clusterSpec, facts.cluster);
     clusters.push(facts.cluster);
     hosts.push(...listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts));
@@ -77,21 +74,19 @@ async function requireTargetReady(
   current: Cluster,
 ): Promise<void> {
   const { engine, request, migration } = context;
+  const cluster = getClusterKey(clusterSpec);
   const addedHosts = listAddedHosts(clusterSpec, current);
   if (addedHosts.length > 0)
-    throw new PreconditionError(
-      `${formatSortedList(addedHosts)} came to it since it was approved. Ask again.`,
-    );
-  const hasKnownProxies =
-    clusterSpec.proxyClusters?.length || request.spec.proxied?.includes(getClusterKey(clusterSpec));
+    throw new PreconditionError({ cause: { code: 'hosts-added', cluster, hosts: addedHosts } });
+  const hasKnownProxies = clusterSpec.proxyClusters?.length || request.spec.proxied?.includes(cluster);
   const proxies = listLinkedProxies([current]);
   // If they were unreadable in the form too, the approvers were warned.
   if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies) {
-    const message = `OCP ${current.ocp} did not report which OBProxies link to ${getClusterKey(current)}.`;
-    throw new OcpError({ message, ocp: current.ocp }, { outcome: 'unknown' });
+    const cause = { code: 'proxies-unreported', ocp: current.ocp, cluster } as const;
+    throw new OcpError({ cause, ocp: current.ocp }, { outcome: 'unknown' });
   }
   if (proxies?.length && !hasKnownProxies)
-    throw new PreconditionError('An OBProxy links to it since it was approved. Ask again.');
+    throw new PreconditionError({ cause: { code: 'proxy-linked', cluster } });
   // Primary and standby may have changed roles since the approval.
   const currentSpec = { ...clusterSpec, type: current.type };
   const stage = { kind: 'before-move-out', clusterCount: migration.clusterSpecs.length } as const;

@@ -1,5 +1,4 @@
 import type { ClusterSummary } from '../../../domain/cluster/cluster.ts';
-import { formatMetadataClusterMessage } from '../../../domain/cluster/preflight.ts';
 import type { Task } from '../../../domain/cluster/task.ts';
 import type { Failure } from '../../../domain/migration/failure.ts';
 import { isOperationDone } from '../../../domain/migration/location.ts';
@@ -96,10 +95,11 @@ async function handleRejection(
       tracked.id,
       (record) => record && { ...record, isMetadataCluster: true },
     );
+  const cause = { code: 'metadata-cluster', ocp: ocp.name, cluster: operation.cluster } as const;
   // If its standby has already moved out, an operator must decide how to continue.
   return mayHaveLeftSource(migration)
     ? [rejected]
-    : [rejected, { type: 'ended', outcome: 'not-migrated', reason: formatMetadataClusterMessage(ocp.name) }];
+    : [rejected, { type: 'ended', outcome: 'not-migrated', reason: { cause } }];
 }
 
 /** Whether the OCP may have accepted the operation even though it responded with a rejection. */

@@ -5,7 +5,6 @@ import type { Failure, FailureClassification } from '../../../domain/migration/f
 import type { OperationState } from '../../../domain/migration/migration.ts';
 import type { Operation } from '../../../domain/request/events.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
-import { formatSubtask } from '../../../lib/text.ts';
 import { ignoreOperationalError } from '../../../ports/errors.ts';
 import { type OcpClient, OcpError, requireRejection } from '../../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../../context.ts';
@@ -41,16 +40,11 @@ export async function fetchTaskFailure(context: StepContext, task: Task, operati
     isOffline: offlineHosts.includes(host) || undefined,
     prohibitSkip: prohibitSkip || undefined,
   }));
-  const [first] = subtasks;
   const cause = failed[0] && (await fetchCause(context, operation, task, failed[0]));
-  const subject =
-    first === undefined ? `Task ${task.id} of OCP ${ocp.name}` : `OCP's step ${formatSubtask(first)}`;
-  const message =
-    cause === undefined ? `${subject} failed.` : `${subject} failed: ${cause.message.replace(/\.?$/, '.')}`;
   const isUnmanaged = cluster === undefined && runtime.locations?.[operation.cluster] === 'none';
   const isGone = (operation.kind === 'move-out' && isUnmanaged) || undefined;
   return {
-    failure: { message, ...guessTaskFailure(failed[0], cause) },
+    failure: { detail: cause?.detail, ...guessTaskFailure(failed[0], cause) },
     task: { prohibitRollback: task.prohibitRollback, subtasks, isGone },
   };
 }

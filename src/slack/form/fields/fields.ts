@@ -3,6 +3,7 @@
 import { validateConfirmationPhrase, validateEncryptionKey } from '../../../domain/request/validation.ts';
 import { mergeSecrets, type RequestSecrets } from '../../../engine/secrets/request-secrets.ts';
 import { buildCheckbox, buildSection, buildTextInput } from '../../blocks/builders.ts';
+import { formatInputError } from '../../messages/input-errors.ts';
 import {
   getSelectedValue,
   getSelectedValues,
@@ -71,7 +72,7 @@ const FORM_FIELDS: readonly FormField[] = [
         hint: 'Make one up and store it: nobody can recover it. 12 to 32 characters, three of: digits, upper case, lower case, signs.',
       }),
     ],
-    validate: (state) => validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID)),
+    validate: (state) => formatInputError(validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID))),
   },
   {
     id: REASON_BLOCK_ID,
@@ -104,7 +105,7 @@ const FORM_FIELDS: readonly FormField[] = [
   {
     id: PHRASE_BLOCK_ID,
     render: () => [buildTextInput({ id: PHRASE_BLOCK_ID, label: 'Type move out to confirm' })],
-    validate: (state) => validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID)),
+    validate: (state) => formatInputError(validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID))),
   },
 ];
 

@@ -4,6 +4,7 @@ import { fetchTakeoverRequirements } from '../../../engine/takeover/required-inp
 import { buildOption, buildSelect } from '../../blocks/builders.ts';
 import { loadOpenRequests, type SlackContext } from '../../context.ts';
 import { reportError } from '../../error-reporter.ts';
+import { formatPlainFailure } from '../../messages/failures.ts';
 import { getSelectedValue } from '../../modals/view-state.ts';
 import {
   excludeMigrations,
@@ -59,13 +60,13 @@ export async function loadTargetRequirements(
   const requests = await loadOpenRequests(slack);
   const remaining = excludeMigrations(form, (migration) => {
     const conflict = findConflictingRequest(requests, migration, target);
-    const rule = `OCP ${target} takes only one cluster of a name and number`;
     return conflict === undefined
-      ? listBlockers(migration, target)[0]?.text
-      : `${rule}, and ${conflict.id} brings the other one.`;
+      ? listBlockers(migration, target)[0]?.failure
+      : { cause: { code: 'name-reserved', ocp: target, requestId: conflict.id } };
   });
   const clusters = remaining.migrations.flat().map(({ cluster }) => cluster);
-  if (clusters.length === 0) return { ...form, targetError: remaining.excluded.at(-1)?.reason };
+  if (clusters.length === 0)
+    return { ...form, targetError: formatPlainFailure(remaining.excluded.at(-1)?.reason) };
   try {
     const proxied = await findProvidedProxyroPasswords(engine, clusters);
     const arePasswordsProvided = engine.readPassword !== undefined;

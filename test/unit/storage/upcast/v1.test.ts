@@ -18,7 +18,10 @@ const IDENTITY = { id: 1, name: 'payments', obClusterId: 1001 };
 const HOST = { id: 1, name: 'a1', address: '10.0.1.1', zone: 'zone1', sqlPort: 2881, sshPort: 22 };
 const OFFLINE_HOST = { ...HOST, id: 2, isOffline: true, deleteIfOnline: true, isUseUnknown: true };
 const DELETIONS = [{ cluster: CLUSTER, name: 'a1', isOffline: true }];
-const FAILURE = { message: 'No.', certainty: 'probable', ocp: 'old', code: 'E1', origin: 'slack' };
+const toLegacy = (detail: string) => ({ code: 'legacy', detail });
+const FAILURE_FIELDS = { certainty: 'probable', ocp: 'old', code: 'E1', origin: 'slack' };
+const V1_FAILURE = { message: 'No.', ...FAILURE_FIELDS };
+const FAILURE = { cause: toLegacy('No.'), ...FAILURE_FIELDS };
 const TASK = {
   prohibitRollback: true,
   isGone: true,
@@ -122,8 +125,10 @@ function pairRequested(v1Start: object, v2Start = v1Start): Pair {
     start: v2Start,
     source: 'old',
     target: 'new',
-    migrations: [[{ ...cluster, hostsToDelete: [HOST], retainedHosts: [OFFLINE_HOST] }]],
-    excluded: [{ ...IDENTITY, reason: 'failed' }],
+    migrations: [
+      [{ ...cluster, warnings: [toLegacy('stays')], hostsToDelete: [HOST], retainedHosts: [OFFLINE_HOST] }],
+    ],
+    excluded: [{ ...IDENTITY, reason: { cause: toLegacy('failed') } }],
   };
   return [
     { type: 'requested', terms },
@@ -194,7 +199,7 @@ const MIGRATION_EVENTS: readonly Pair[] = [
     },
   ],
   [
-    { type: 'host deletion requested', hosts: DELETIONS, rejection: { ...FAILURE, kind: 'not found' } },
+    { type: 'host deletion requested', hosts: DELETIONS, rejection: { ...V1_FAILURE, kind: 'not found' } },
     { type: 'host-deletion-requested', hosts: DELETIONS, rejection: { ...FAILURE, kind: 'not-found' } },
   ],
   [
@@ -205,7 +210,7 @@ const MIGRATION_EVENTS: readonly Pair[] = [
     {
       type: 'stopped',
       why: 'failed',
-      failure: { ...FAILURE, kind: 'clocks differ' },
+      failure: { ...V1_FAILURE, kind: 'clocks differ' },
       places: { [CLUSTER]: 'neither' },
       ...STALLED,
     },
@@ -222,7 +227,7 @@ const MIGRATION_EVENTS: readonly Pair[] = [
     { type: 'operation-deferred', pendingAction, skip: [4] },
   ]),
   ...pairEach(FAILURE_KINDS, (v1, v2) => [
-    { type: 'refused', failure: { ...FAILURE, kind: v1 } },
+    { type: 'refused', failure: { ...V1_FAILURE, kind: v1 } },
     { type: 'operation-rejected', failure: { ...FAILURE, kind: v2 } },
   ]),
   ...pairEach(LOCATIONS, (place, location) => [
@@ -239,7 +244,7 @@ const MIGRATION_EVENTS: readonly Pair[] = [
   ]),
   ...pairEach(OUTCOMES, (how, outcome) => [
     { type: 'ended', how, reason: 'out' },
-    { type: 'ended', outcome, reason: 'out' },
+    { type: 'ended', outcome, reason: { cause: toLegacy('out') } },
   ]),
 ];
 
@@ -318,6 +323,6 @@ it('converts an OCP record', () => {
   expect(ocpRecordSchema.parse(upcastOcpRecord(v1))).toEqual({
     id: 'OCP-sh',
     clockCheckFailedFor: CLUSTER,
-    rejectedCredentials: { 17: 'No.' },
+    rejectedCredentials: { 17: { cause: toLegacy('No.') } },
   });
 });

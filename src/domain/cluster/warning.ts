@@ -1,0 +1,25 @@
+/** The warnings about a cluster, as codes. `slack/messages/findings.ts` words them. */
+import { z } from 'zod';
+import { failureSchema } from '../migration/failure.ts';
+import { defineCode, legacyCodeSchema, namesSchema } from '../migration/failure-cause.ts';
+
+const ocp = z.string();
+
+/** Validates a stored {@link ClusterWarning}. */
+export const clusterWarningSchema = z.discriminatedUnion('code', [
+  legacyCodeSchema,
+  /** `neighbor` is the key of a cluster outside the request. */
+  defineCode('shared-host', { neighbor: z.string() }),
+  defineCode('unknown-hosts-retained', { ocp, hosts: namesSchema, unreadableOcps: namesSchema }),
+  defineCode('hosts-offline', { ocp, hosts: namesSchema, canSkip: z.boolean() }),
+  defineCode('deleted-if-online', { ocp, hosts: namesSchema }),
+  defineCode('arbitration-service', {}),
+  defineCode('standby-tenant', { tenant: z.string() }),
+  /** `scopes` are keys from `backup-scope.ts`. */
+  defineCode('backups-unread', { ocp, scopes: namesSchema }),
+  defineCode('service-name-conflict', { ocp, serviceNames: namesSchema }),
+  /** An earlier takeover failed with the chosen SSH credential. */
+  defineCode('ssh-credential-failed', { ocp, failure: failureSchema }),
+]);
+/** Something that the requester and the approvers should know about a cluster. It does not block the migration. */
+export type ClusterWarning = Readonly<z.infer<typeof clusterWarningSchema>>;

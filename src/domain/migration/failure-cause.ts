@@ -1,0 +1,90 @@
+/** The causes of failure that Moveout detects itself, as codes. `slack/messages/failures.ts` words them. */
+import { z } from 'zod';
+
+/** Defines one member of a union of codes with parameters. */
+export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(code: Code, shape: Shape) =>
+  z.object({ code: z.literal(code), ...shape });
+
+/** Validates a list of cluster, host, tenant or OCP names. */
+export const namesSchema = z.array(z.string()).readonly();
+
+/** A sentence that version 1.0.0 stored instead of a code. */
+export const legacyCodeSchema = defineCode('legacy', { detail: z.string() });
+
+const ocp = z.string();
+/** A cluster key, `name:obClusterId`. */
+const cluster = z.string();
+
+const preflightCauseSchemas = [
+  defineCode('metadata-cluster', { ocp, cluster }),
+  /** The cluster stays MOVINGOUT, so OCP rejects every further move-out. */
+  defineCode('move-out-aborted', { ocp, cluster }),
+  defineCode('other-task-failed', { ocp, cluster, taskId: z.number() }),
+  defineCode('other-task-running', { ocp, cluster }),
+  defineCode('unsupported-status', { ocp, cluster, status: z.string() }),
+  /** `ocp` manages the standby. */
+  defineCode('standby-first', { ocp, cluster, standby: cluster }),
+  defineCode('standbys-unknown', { ocp, standbys: namesSchema }),
+  defineCode('proxy-on-hosts', { ocp, cluster, proxy: z.string() }),
+  defineCode('name-conflict', { ocp, cluster }),
+  defineCode('services-unreported', { ocp, cluster }),
+  /** `ocp` is neither the source nor the target. */
+  defineCode('host-use-unknown', { ocp, cluster }),
+  defineCode('all-hosts-offline', { ocp, cluster }),
+  defineCode('hosts-added', { cluster, hosts: namesSchema }),
+  defineCode('proxies-unreported', { ocp, cluster }),
+  defineCode('proxy-linked', { cluster }),
+  defineCode('encryption-key-lost', {}),
+  defineCode('start-missed', {}),
+] as const;
+
+const selectionCauseSchemas = [
+  defineCode('already-requested', { requestId: z.string() }),
+  /** Another request is migrating a cluster with the same key to or from `ocp`. */
+  defineCode('name-reserved', { ocp, requestId: z.string() }),
+  /** The form has no room for another password field. */
+  defineCode('different-password', {}),
+] as const;
+
+const precheckCauseSchemas = [
+  /** OCP's objections, if it gave any, are the failure's `detail`. */
+  defineCode('precheck-failed', { ocp, isStopped: z.boolean(), hasIdcMismatch: z.boolean() }),
+  defineCode('stale-record', {
+    ocp,
+    cluster,
+    status: z.enum(['moved-out', 'taking-over']),
+    proxies: namesSchema,
+  }),
+  defineCode('ssh-credential-missing', { ocp, hosts: namesSchema }),
+  defineCode('host-type-missing', { ocp, hosts: namesSchema }),
+  defineCode('ssh-ports-differ', { ocp, hosts: namesSchema }),
+  /** `found` is the cluster that responded at the address; absent if OCP did not name it. */
+  defineCode('identity-unconfirmed', { ocp, cluster, found: cluster.optional() }),
+  defineCode('password-missing', { cluster, account: z.enum(['root@sys', 'proxyro@sys']) }),
+] as const;
+
+const observationCauseSchemas = [
+  defineCode('not-listed', { ocp, cluster: cluster.optional() }),
+  defineCode('hosts-unreported', { ocp, cluster }),
+  defineCode('empty-host-list', { ocp }),
+  /** The OCP's hosts still run the cluster. */
+  defineCode('empty-cluster-list', { ocp }),
+  defineCode('empty-lists', { ocp }),
+  defineCode('hidden-cluster', { ocp, cluster }),
+  defineCode('hosts-unreachable', { ocp, cluster }),
+  defineCode('task-missing', { ocp, cluster, status: z.string() }),
+  defineCode('claim-unconfirmed', { ocp, cluster }),
+  defineCode('taken-over-elsewhere', { ocp, cluster }),
+  defineCode('unexpected-location', {}),
+] as const;
+
+/** Validates a stored {@link FailureCause}. */
+export const failureCauseSchema = z.discriminatedUnion('code', [
+  legacyCodeSchema,
+  ...preflightCauseSchemas,
+  ...selectionCauseSchemas,
+  ...precheckCauseSchemas,
+  ...observationCauseSchemas,
+]);
+/** What Moveout found to be wrong, as a code with parameters. */
+export type FailureCause = Readonly<z.infer<typeof failureCauseSchema>>;
