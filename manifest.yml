@@ -1,6 +1,6 @@
 display_information:
   name: Moveout
-  description: Move an OceanBase cluster out of OCP, with approval and a thread that reports until it is done.
+  description: Migrate OceanBase clusters between OCPs, with approvals and progress updates in Slack.
   background_color: "#1f3a5f"
 features:
   app_home:
@@ -12,7 +12,7 @@ features:
     always_online: true
   slash_commands:
     - command: /moveout
-      description: Move an OceanBase cluster out of OCP
+      description: Migrate an OceanBase cluster to another OCP
       usage_hint: "[cluster | list | status | history | doctor | help]"
       should_escape: false
 oauth_config:

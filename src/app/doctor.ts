@@ -28,30 +28,34 @@ export function createDiagnosticChecks(options: {
   const client = options.clients.interactive;
   return [
     {
-      name: 'Permissions in Slack',
+      name: 'Slack permissions',
       async run() {
         const { response_metadata } = await client.auth.test();
         const grantedScopes = response_metadata?.scopes;
         const missingScopes = REQUIRED_SCOPES.filter((scope) => grantedScopes?.includes(scope) === false);
         if (missingScopes.length === 0) return undefined;
         throw new CheckFailedError(
-          `Missing: ${missingScopes.join(', ')}. Install the app again with manifest.yml.`,
+          `The Slack app is missing these scopes: ${missingScopes.join(', ')}. Update it with manifest.yml and reinstall it.`,
         );
       },
     },
     { name: 'Slack app', run: options.socketMonitor.assertSoleInstance },
     {
-      name: 'Channel of the cards',
+      name: 'Slack channel',
       async run() {
         const { channel: info } = await client.conversations.info({ channel });
         if (info?.is_archived === true)
-          throw new CheckFailedError(`${channel} is archived. Set another MOVEOUT_CHANNEL.`);
+          throw new CheckFailedError(
+            `Channel ${channel} is archived. Set MOVEOUT_CHANNEL to another channel.`,
+          );
         if (info?.is_member !== true)
-          throw new CheckFailedError(`Moveout is not in ${channel}. Type /invite @Moveout there.`);
+          throw new CheckFailedError(
+            `Moveout is not a member of channel ${channel}. Run /invite @Moveout in that channel.`,
+          );
         return config.approvers === undefined && info.is_private !== true ? PUBLIC_CHANNEL_HINT : undefined;
       },
     },
-    createMembersOnlyCheck(`Data in ${backend.location}`, async () => {
+    createMembersOnlyCheck(`Storage (${backend.location})`, async () => {
       await probeStorage(backend);
       const { problems } = await verifyRequests(backend);
       if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
@@ -59,9 +63,9 @@ export function createDiagnosticChecks(options: {
     }),
     ...listEndpoints(config)
       .filter(({ url }) => isUnencrypted(url))
-      .map(({ label }) => createMembersOnlyCheck(`Address of ${label}`, async () => NO_TLS_HINT)),
+      .map(({ label }) => createMembersOnlyCheck(`Connection to ${label}`, async () => NO_TLS_HINT)),
     ...(ocpConnections.exportHints ?? []).map(({ ocp, run }) =>
-      createMembersOnlyCheck(`Credentials of OCP ${ocp}`, run),
+      createMembersOnlyCheck(`Credential export from OCP ${ocp}`, run),
     ),
     ...ocpConnections.ocps.map((ocp) =>
       createMembersOnlyCheck(`OCP ${ocp.name}`, async () => {
@@ -73,10 +77,14 @@ export function createDiagnosticChecks(options: {
           canCheckTakeover &&
           (await pTimeout(checkTakeoverPermission(ocp), { milliseconds: 4_000, message: false }));
         if (permissionProblem)
-          problems.push(`${permissionProblem} Without it no cluster can move there, nor back.`);
+          problems.push(
+            `${permissionProblem} Without this permission, no cluster can be migrated or returned to this OCP.`,
+          );
         if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
         const isEmpty = (await ocp.listClusters()).length === 0;
-        return isEmpty ? 'It lists no cluster. If it has some, its user may not see them.' : undefined;
+        return isEmpty
+          ? "This OCP lists no clusters. If it has any, give Moveout's OCP user permission to view them."
+          : undefined;
       }),
     ),
   ];
@@ -87,9 +95,9 @@ function createMembersOnlyCheck(name: string, run: DiagnosticCheck['run']): Diag
 }
 
 const PUBLIC_CHANNEL_HINT =
-  'Everybody can join it, and then approve. Set MOVEOUT_APPROVERS, and only those people can.';
+  'The channel is public, so anyone can join it and approve requests. Set MOVEOUT_APPROVERS to restrict who can approve.';
 const NO_TLS_HINT =
-  'Moveout calls it without TLS: others on the network can read and change what is sent. Use https, or ssl for a database.';
+  'This connection does not use TLS, so others on the network can read or alter the traffic. Use https for an OCP, or the ssl option for a database.';
 
 function listEndpoints({ ocps, data }: Pick<Config, 'data' | 'ocps'>) {
   const database = tryParseUrl(data);
@@ -120,14 +128,18 @@ export async function probeOcpReads(ocp: OcpClient): Promise<readonly string[]> 
   const clusters = ((await tryRead(ocp.listClusters())) ?? []).filter((cluster) => !isMovedOut(cluster));
   const hostOptions = await tryRead(ocp.fetchHostOptions());
   if (hostOptions !== undefined && hostOptions.credentials === undefined)
-    problems.add('It does not tell its SSH credentials: /api/v2/profiles/me/credentials.');
+    problems.add(
+      "OCP did not list its SSH credentials. Check that Moveout's OCP user can read /api/v2/profiles/me/credentials.",
+    );
   const probeCluster = async (id: number) => {
     await tryRead(ocp.fetchCluster(id));
     const tasks = (await tryRead(ocp.listTasks(id))) ?? [];
     if (tasks.some(({ state }) => state === 'unknown'))
-      problems.add('A task has a status that is not known: /api/v2/tasks/instances, status.');
+      problems.add(
+        'OCP reported a task status that Moveout does not recognize (/api/v2/tasks/instances, status).',
+      );
     const { parseError } = (await tryRead(ocp.fetchBackups(id))) ?? {};
-    if (parseError !== undefined) problems.add(`A backup strategy cannot be read: ${parseError}`);
+    if (parseError !== undefined) problems.add(`Moveout could not read a backup strategy: ${parseError}`);
   };
   const clusterIdByVersion = new Map(clusters.map((cluster) => [cluster.obVersion, cluster.id]));
   await Promise.all([...clusterIdByVersion.values()].map(probeCluster));

@@ -1,8 +1,9 @@
-import { buildMessage, type MessageContent, pluralize } from '../blocks/builders.ts';
+import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import { formatSummary } from '../card/details-modal.ts';
 import type { SlackContext } from '../context.ts';
 import { createRenderContext } from '../messages/render-context.ts';
-import { formatRequestLine } from '../messages/request-line.ts';
+import { formatRequestLine } from '../request-list.ts';
+import { renderHistory } from '../views/commands.ts';
 import { handleStatusCommand, loadRequestById } from './status.ts';
 
 /** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
@@ -13,5 +14,5 @@ export async function handleHistoryCommand(slack: SlackContext, query: string): 
   const ended = await slack.engine.requestStore.listEnded(20, query === '' ? undefined : query);
   if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
   const lines = await Promise.all(ended.map(({ request }) => formatRequestLine(slack, request, query)));
-  return buildMessage(pluralize(ended.length, 'ended request'), lines);
+  return renderHistory(lines);
 }

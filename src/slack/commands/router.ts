@@ -1,4 +1,5 @@
 /** Routes the `/moveout` slash command to its subcommands. */
+
 import type { App } from '@slack/bolt';
 import { ACTION_KINDS } from '../../domain/actions/available-actions.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
@@ -6,36 +7,28 @@ import { SlackError } from '../../ports/errors.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import type { SlackContext } from '../context.ts';
 import { openForm } from '../form/loader.ts';
+import type { SubcommandName } from '../messages/commands.ts';
 import { authorizeViewer } from '../users/view-access.ts';
+import { renderHelp } from '../views/commands.ts';
 import { handleDoctorCommand } from './doctor.ts';
-import { type HelpEntry, renderHelp } from './help.ts';
 import { handleHistoryCommand } from './history.ts';
 import { handleListCommand } from './list.ts';
 import { handleStatusCommand } from './status.ts';
 
-interface Subcommand extends HelpEntry {
+interface Subcommand {
+  readonly name: SubcommandName;
   handle(slack: SlackContext, argument: string, userId: string): Promise<MessageContent> | MessageContent;
   /** Set if workspace members outside the channel may use the subcommand, too. */
   readonly isOpenToWorkspace?: true;
 }
 
-/** The subcommands of `/moveout`, in the order in which `help` lists them. */
+/** The subcommands of `/moveout`. */
 export const SUBCOMMANDS: readonly Subcommand[] = [
-  { name: 'list', usage: '[part of a name]', help: 'the clusters of every OCP', handle: handleListCommand },
-  {
-    name: 'status',
-    usage: '[cluster, request or OCP]',
-    help: 'what waits and runs now; can an OCP be switched off?',
-    handle: handleStatusCommand,
-  },
-  { name: 'history', usage: '[cluster]', help: 'the last move-outs', handle: handleHistoryCommand },
-  {
-    name: 'doctor',
-    help: 'is everything set up as it should be?',
-    handle: handleDoctorCommand,
-    isOpenToWorkspace: true,
-  },
-  { name: 'help', help: 'this text', handle: () => renderHelp(SUBCOMMANDS), isOpenToWorkspace: true },
+  { name: 'list', handle: handleListCommand },
+  { name: 'status', handle: handleStatusCommand },
+  { name: 'history', handle: handleHistoryCommand },
+  { name: 'doctor', handle: handleDoctorCommand, isOpenToWorkspace: true },
+  { name: 'help', handle: renderHelp, isOpenToWorkspace: true },
 ];
 
 /** Registers the slash command. Text that is not a subcommand opens the request form. */

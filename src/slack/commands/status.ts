@@ -2,25 +2,25 @@ import pTimeout from 'p-timeout';
 import { matchesClusterName, type OcpListing } from '../../domain/cluster/cluster.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { checkOpenFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
+import { checkOpenFollowUps, listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
 import { COMMAND_TIMEOUT_MS, fetchListings } from '../../engine/observation/cluster-facts.ts';
-import {
-  buildMessage,
-  buildSection,
-  formatLink,
-  type MessageContent,
-  pluralize,
-} from '../blocks/builders.ts';
+import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
 import { renderCard } from '../card/card.ts';
 import { loadOpenRequests, type SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
-import { renderFollowUps } from '../follow-up/listeners.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
-import { formatClusterKey } from '../messages/names.ts';
+import { SEVERITY_ICONS } from '../messages/icons.ts';
 import { createRenderContext } from '../messages/render-context.ts';
-import { formatStatusLines } from '../messages/request-line.ts';
-import { getStallTime } from '../thread/alerts.ts';
+import { loadListedRequests } from '../request-list.ts';
+import { createViewContext } from '../request-view.ts';
+import {
+  appendCardLink,
+  renderAmbiguousStatus,
+  renderStatusOverview,
+  renderUnmatchedName,
+} from '../views/commands.ts';
+import { renderFollowUps } from '../views/follow-ups.ts';
 import { handleOcpStatusCommand } from './ocp-status.ts';
 
 /** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
@@ -31,27 +31,15 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
   );
   await pTimeout(followUpCheck, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
   const openRequests = await loadOpenRequests(slack);
-  const context = createRenderContext(slack.engine);
-  if (query === '') {
-    const { text, blocks } = buildMessage(
-      pluralize(openRequests.length, 'open request'),
-      await formatStatusLines(slack, openRequests),
-    );
-    const followUpBlocks = renderFollowUps(context);
-    // Stalled requests come first.
-    return {
-      text,
-      blocks: openRequests.some(getStallTime)
-        ? [...blocks, ...followUpBlocks]
-        : [...followUpBlocks, ...blocks],
-    };
-  }
+  if (query === '') return loadOverview(slack, openRequests);
   const ocpName = query.toLowerCase().replace(/^ocp /, '');
   // In practice mode, users may omit the prefix of the OCP's name.
   const ocp = slack.engine.ocps.find(({ name }) => [ocpName, `practice-${ocpName}`].includes(name));
   if (ocp !== undefined)
     return handleOcpStatusCommand(slack, ocp).catch((error: unknown) =>
-      buildMessage(`⚠ ${escapeText(reportError(slack, 'status command', error), 800)}`),
+      buildMessage(
+        `${SEVERITY_ICONS.warning} ${escapeText(reportError(slack, 'status command', error), 800)}`,
+      ),
     );
   const requestById = await loadRequestById(slack, query);
   const matches = requestById
@@ -59,24 +47,38 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
     : openRequests.filter((candidate) =>
         candidate.spec.migrations.flat().some((clusterSpec) => matchesClusterName(query, clusterSpec)),
       );
-  if (matches.length > 1) return buildMessage('Which one?', await formatStatusLines(slack, matches));
+  if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
   const [request] = matches;
-  if (request !== undefined) {
-    const card = renderCard(request, { ...context, isPrivate: true });
-    const cardLink = buildSection(
-      formatLink(await slack.fetchCardLink(request.id), 'Its card in the channel'),
-    );
-    return { text: card.text, blocks: [...card.blocks, cardLink] };
-  }
-  const { text, blocks } = await renderNoMatch(
+  if (request === undefined) return loadClusterStatus(slack, query);
+  const card = renderCard(request, { ...createRenderContext(slack.engine), isPrivate: true });
+  return appendCardLink(card, await slack.fetchCardLink(request.id));
+}
+
+async function loadOverview(slack: SlackContext, open: readonly MigrationRequest[]): Promise<MessageContent> {
+  const { engine } = slack;
+  const ended = open.length === 0 ? await engine.requestStore.listEnded(1) : [];
+  const [lastFinished] = await loadListedRequests(
+    slack,
+    ended.map(({ request }) => request),
+  );
+  return renderStatusOverview({
+    ...createViewContext(engine),
+    openRequests: await loadListedRequests(slack, open),
+    trackedClusters: listClusterFollowUps(engine),
+    lastFinished,
+  });
+}
+
+/** Responds for a cluster that is in no open request, with its last request and its follow-ups. */
+async function loadClusterStatus(slack: SlackContext, query: string): Promise<MessageContent> {
+  const { engine } = slack;
+  const { text, blocks } = await explainNoMatch(
     slack,
     query,
-    await fetchListings(slack.engine, COMMAND_TIMEOUT_MS),
+    await fetchListings(engine, COMMAND_TIMEOUT_MS),
   );
-  const matchingClusters = context.checkedClusters.filter(({ cluster }) =>
-    matchesClusterName(query, cluster),
-  );
-  return { text, blocks: [...blocks, ...renderFollowUps(context, matchingClusters)] };
+  const matches = listClusterFollowUps(engine).filter(({ cluster }) => matchesClusterName(query, cluster));
+  return { text, blocks: [...blocks, ...renderFollowUps(matches, createViewContext(engine))] };
 }
 
 /** Loads the request whose ID is `query`, ignoring case. Resolves to `undefined` if there is none. */
@@ -88,13 +90,12 @@ export async function loadRequestById(
   return REQUEST_ID_PATTERN.test(id) ? (await engine.requestStore.read(id))?.request : undefined;
 }
 
-/** Renders the response to a name that matched nothing, with up to three suggestions. */
-export async function renderNoMatch(
+/** Responds to a name that matched nothing, and suggests similar ones. */
+export async function explainNoMatch(
   slack: SlackContext,
   query: string,
   listings: readonly OcpListing[],
 ): Promise<MessageContent> {
   const { text, suggestions } = await explainUnmatchedName(slack, query, listings);
-  const names = suggestions.slice(0, 3).map(formatClusterKey).join(' or ');
-  return buildMessage(names === '' ? text : `${text} Did you mean ${names}?`);
+  return renderUnmatchedName(text, suggestions);
 }

@@ -171,11 +171,14 @@ export function formatPreviousStrategy(
 export function formatChecklistLines(view: RequestView): string[] {
   const { followUps, manualSteps } = view.status;
   return [
-    ...groupFollowUps(followUps).map((group) =>
-      appendDetails(formatFollowUpGroup(group, view, group.length), listGroupDetails(group, view)),
-    ),
+    ...groupFollowUps(followUps).map((group) => formatChecklistItem(group, view)),
     ...manualSteps.map((step) => formatManualStep(step, view)),
   ];
+}
+
+/** Formats a group with all of its names, followed by its details on further lines. */
+export function formatChecklistItem(group: FollowUpGroup, context: FollowUpContext): string {
+  return appendDetails(formatFollowUpGroup(group, context, group.length), listGroupDetails(group, context));
 }
 
 const appendDetails = (line: string, details: readonly string[]) =>

@@ -46,5 +46,5 @@ it('still reports on an OCP whose takeover precheck hangs', async () => {
   const hint = diagnosticChecks.at(-1)?.run();
   // This is just under doctor's timeout for one check.
   await vi.advanceTimersByTimeAsync(7_900);
-  expect(await Promise.race([hint, 'late'])).toContain('It lists no cluster');
+  expect(await Promise.race([hint, 'late'])).toContain('no clusters');
 });

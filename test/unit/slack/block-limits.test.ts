@@ -14,7 +14,7 @@ import { formatDetails, formatSummary } from '../../../src/slack/card/details-mo
 import { fetchTaskLines } from '../../../src/slack/card/task-modal.ts';
 import type { SlackContext } from '../../../src/slack/context.ts';
 import { formatChecklist } from '../../../src/slack/follow-up/checklist.ts';
-import { renderFollowUps } from '../../../src/slack/follow-up/listeners.ts';
+import { renderFollowUps } from '../../../src/slack/views/follow-ups.ts';
 import {
   atMinute,
   buildClusterSpec,
@@ -84,7 +84,7 @@ it.each<[string, readonly EventBody[]]>([
 
   const card = renderCard(request, context);
   expect(card.text.length).toBeLessThan(LIMITS.message.updateText);
-  for (const blocks of [card.blocks, renderFollowUps(context)])
+  for (const blocks of [card.blocks, renderFollowUps(checkedClusters, { now: context.now, timezone: 'UTC' })])
     expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
   for (const kind of getAvailableActions(request))
     expect(formatConfirmation(kind, request, context).length, kind).toBeLessThan(LIMITS.section.text);

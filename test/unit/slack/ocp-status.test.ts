@@ -1,4 +1,5 @@
 /** `/moveout status hz` must never wrongly report an OCP as safe to decommission, because users act on it. */
+
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
@@ -8,9 +9,10 @@ import { createDurationHistory } from '../../../src/engine/duration-history.ts';
 import { createFollowUpCache } from '../../../src/engine/follow-up/follow-up-cache.ts';
 import { createRuntimeStateStore } from '../../../src/engine/runtime-state.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
-import type { MessageContent } from '../../../src/slack/blocks/builders.ts';
-import { handleOcpStatusCommand } from '../../../src/slack/commands/ocp-status.ts';
+import { loadDecommissionReport } from '../../../src/slack/commands/ocp-status.ts';
 import type { SlackContext } from '../../../src/slack/context.ts';
+import { PHASE_ICONS } from '../../../src/slack/messages/icons.ts';
+import { type DecommissionReport, renderDecommissionReport } from '../../../src/slack/views/decommission.ts';
 import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 import { buildRequest, TRACKED_CLUSTER, UNRESTRICTED_SCHEDULE } from '../../fixtures/requests.ts';
 
@@ -23,13 +25,13 @@ interface OcpScenario extends Partial<OcpResources> {
   readonly targetClusters?: readonly ClusterSummary[];
 }
 
-async function runStatusCommand({
+async function loadReport({
   clusters = [],
   spec,
   trackedCluster,
   targetClusters = [],
   ...resources
-}: OcpScenario): Promise<MessageContent> {
+}: OcpScenario): Promise<DecommissionReport> {
   const ocp: Partial<OcpClient> = {
     name: 'hz',
     listClusters: async () => clusters,
@@ -51,7 +53,7 @@ async function runStatusCommand({
     },
     ocpRecords: { list: () => [] },
   };
-  return handleOcpStatusCommand(
+  return loadDecommissionReport(
     { engine, fetchCardLink: async () => undefined } as unknown as SlackContext,
     ocp as OcpClient,
   );
@@ -68,36 +70,41 @@ const METADATA_CLUSTER = {
   locations: { hz: true },
 } as const;
 
-it.each<[string, OcpScenario, RegExp]>([
-  ['no remaining resources', {}, /Yes:/],
-  ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, /orders:1002.*Yes, if/],
+it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdict'], isSafe: boolean]>([
+  ['no remaining resources', {}, 'yes', true],
+  ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, 'one-cluster-left', false],
   [
     'only its known metadata cluster',
     { clusters: [ORDERS_CLUSTER], trackedCluster: METADATA_CLUSTER },
-    /Yes: only orders:1002/,
+    'one-cluster-left',
+    true,
   ],
-  ['two clusters', { clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, obClusterId: 9 }] }, /Not yet/],
+  ['two clusters', { clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, obClusterId: 9 }] }, 'no', false],
   [
     'only the record of a moved-out cluster',
     { clusters: [{ ...ORDERS_CLUSTER, status: 'MOVED_OUT' }] },
-    /Yes:/,
+    'yes',
+    true,
   ],
-  ['an OBProxy', { proxies: [{ name: 'odp', serves: [] }] }, /Not yet/],
-  ["a cluster that Moveout's user cannot see", withHostService('OB_CLUSTER'), /Not yet/],
-  ["an OBProxy that Moveout's user cannot see", withHostService('OB_PROXY'), /Not yet/],
-  ['unknown arbitration services', { arbitration: undefined }, /Yes, if/],
-  ['an open request as the source', { spec: { source: 'hz' } }, /Not yet/],
-  ['an open request as the target', { spec: { source: 'sh', target: 'hz' } }, /Not yet/],
-  ['an open request between two other OCPs', { spec: { source: 'sh', target: 'bj' } }, /Yes:/],
-  ['a moved-out cluster that is unmanaged', { trackedCluster: {} }, /Not yet/],
-  ['an unmanaged cluster from another OCP', { trackedCluster: { source: 'sh' } }, /Yes:/],
+  ['an OBProxy', { proxies: [{ name: 'odp', serves: [] }] }, 'no', false],
+  ["a cluster that Moveout's user cannot see", withHostService('OB_CLUSTER'), 'no', false],
+  ["an OBProxy that Moveout's user cannot see", withHostService('OB_PROXY'), 'no', false],
+  ['unknown arbitration services', { arbitration: undefined }, 'yes', false],
+  ['an open request as the source', { spec: { source: 'hz' } }, 'no', false],
+  ['an open request as the target', { spec: { source: 'sh', target: 'hz' } }, 'no', false],
+  ['an open request between two other OCPs', { spec: { source: 'sh', target: 'bj' } }, 'yes', true],
+  ['a moved-out cluster that is unmanaged', { trackedCluster: {} }, 'no', false],
+  ['an unmanaged cluster from another OCP', { trackedCluster: { source: 'sh' } }, 'yes', true],
   [
     'a moved-out cluster that an external OCP manages',
     { trackedCluster: { externalOcp: { ocp: 'bj', by: 'U0ADA' } } },
-    /Yes:/,
+    'yes',
+    true,
   ],
-])('reports whether an OCP can be decommissioned with %s', async (_, scenario, expected) => {
-  expect((await runStatusCommand(scenario)).text).toMatch(expected);
+])('reports whether an OCP can be decommissioned with %s', async (_, scenario, verdict, isSafe) => {
+  const report = await loadReport(scenario);
+  expect(report.verdict).toBe(verdict);
+  expect(renderDecommissionReport(report).text.startsWith(PHASE_ICONS.completed)).toBe(isSafe);
 });
 
 it.each<[string, OcpScenario]>([
@@ -105,7 +112,9 @@ it.each<[string, OcpScenario]>([
   ['unmanaged', { trackedCluster: { name: 'orders', obClusterId: 1002, addresses: ['10.0.0.1'] } }],
 ])('attributes a retained host to its cluster when the cluster is %s', async (_, scenario) => {
   const hosts = [{ name: 'orders-a1', address: '10.0.0.1', services: [] }];
-  const response = await runStatusCommand({ hosts, ...scenario });
-  expect(JSON.stringify(response.blocks)).toMatch(/orders-a1 \(of orders:1002\)/);
-  expect(JSON.stringify(response.blocks)).not.toMatch(/without a cluster/);
+  const report = await loadReport({ hosts, ...scenario });
+  expect(report.remaining.idleHosts).toMatchObject([
+    { name: 'orders-a1', of: { name: 'orders', obClusterId: 1002 } },
+  ]);
+  expect(JSON.stringify(renderDecommissionReport(report).blocks)).toMatch(/orders-a1\W+orders:1002/);
 });

@@ -1,0 +1,132 @@
+/** Formats requests for lists, such as command responses and App Home. */
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { findMainProblem } from '../../domain/status/request-status.ts';
+import {
+  type ClusterStatus,
+  isManagedTwice,
+  listClustersInPhase,
+  listMigrationClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
+import { formatLink } from '../blocks/builders.ts';
+import { compact, formatCode, formatMention } from '../blocks/mrkdwn.ts';
+import { formatTime } from './dates.ts';
+import { formatDatabase, formatManagement, formatPerCluster } from './facts.ts';
+import { formatHeadline } from './headline.ts';
+import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
+import { formatClusters } from './lists.ts';
+import { formatProblem } from './problems.ts';
+import type { RequestView } from './view-context.ts';
+
+/** A request in a list. `cardLink` is the permalink of its card, if Slack has provided one. */
+export interface ListedRequest extends RequestView {
+  readonly cardLink?: string | undefined;
+}
+
+/**
+ * Formats a request on one line: its headline, its requester, and a link to its card.
+ *
+ * @param clusterKey If this cluster's migration has ended, the line is about that cluster alone.
+ */
+export function formatListLine(request: ListedRequest, clusterKey?: string): string {
+  const { status, spec, cardLink } = request;
+  const cluster = status.clusters.find(({ key }) => key === clusterKey);
+  const result = cluster && formatClusterResult(cluster, status);
+  const endedAt = (result === undefined ? undefined : cluster?.endedAt) ?? status.endedAt;
+  return compact([
+    result ?? `${getStatusIcon(status)} ${formatHeadline(request)}`,
+    endedAt !== undefined && formatTime(endedAt, request),
+    `Requested by ${formatMention(spec.requester)}`,
+    formatLink(cardLink, status.id),
+  ]).join(' · ');
+}
+
+/** Returns `undefined` if the cluster's migration has not ended. */
+function formatClusterResult(cluster: ClusterStatus, status: RequestStatus): string | undefined {
+  const outcome = describeOutcome(cluster, status);
+  if (outcome === undefined) return undefined;
+  const { management } = cluster;
+  const isWhereExpected =
+    management.kind === 'managed' && management.ocps.every((ocp) => ocp === outcome.expectedOcp);
+  const hasFollowUps = status.followUps.some((item) => getClusterKey(item.cluster) === cluster.key);
+  const icon = hasFollowUps ? SEVERITY_ICONS.warning : outcome.icon;
+  return compact([
+    `${isManagedTwice(cluster) ? SEVERITY_ICONS.critical : icon} ${outcome.text}`,
+    !isWhereExpected && `Managed by: ${formatManagement(cluster)}`,
+  ]).join(' · ');
+}
+
+function describeOutcome(
+  { key, phase }: ClusterStatus,
+  { source, target, closed }: RequestStatus,
+): { icon: string; text: string; expectedOcp?: string | undefined } | undefined {
+  const name = formatCode(key);
+  switch (phase) {
+    case 'migrated': {
+      const text = `${name} migrated from OCP ${source} to OCP ${target}`;
+      return { icon: PHASE_ICONS.completed, text, expectedOcp: target };
+    }
+    case 'moved-out':
+      return { icon: PHASE_ICONS.completed, text: `${name} moved out of OCP ${source}` };
+    case 'rolled-back': {
+      const text = `Migration of ${name} rolled back to OCP ${source}`;
+      return { icon: PHASE_ICONS['rolled-back'], text, expectedOcp: source };
+    }
+    case 'not-migrated': {
+      const icon = PHASE_ICONS[closed?.outcome ?? 'incomplete'];
+      return { icon, text: `${name} was not migrated`, expectedOcp: source };
+    }
+    case 'handed-off':
+      return { icon: PHASE_ICONS.incomplete, text: `Migration of ${name} was left to be finished manually` };
+    default:
+      return undefined;
+  }
+}
+
+/** Formats an open request's line, followed by its main problem and its progress. */
+export function formatListEntry(request: ListedRequest): string {
+  const details = [...formatMainProblem(request), ...formatProgress(request)];
+  return [formatListLine(request), ...details].join('\n');
+}
+
+function formatMainProblem(request: ListedRequest): string[] {
+  const { status, cardLink } = request;
+  const mainProblem = findMainProblem(status);
+  if (mainProblem === undefined) return [];
+  const clusters = listMigrationClusters(status, mainProblem.migrationIndex);
+  const { problem, nextStep } = formatProblem(mainProblem, request);
+  const buttonNote =
+    status.actions.length === 0 ? '' : ` The buttons are on ${formatLink(cardLink, "the request's card")}.`;
+  return [
+    `*Database:* ${formatPerCluster(clusters, (cluster) => formatDatabase(cluster, request))}`,
+    `*Managed by:* ${formatPerCluster(clusters, formatManagement)}`,
+    `*Problem:* ${problem}`,
+    `*Next step:* ${nextStep}${buttonNote}`,
+  ];
+}
+
+function formatProgress({ status }: RequestView): string[] {
+  const { phase, progress, target } = status;
+  if (phase === 'awaiting-approval' || progress.total === 1) return [];
+  const active = listClustersInPhase(status, 'moving-out', 'taking-over', 'rolling-back');
+  const blocked = listClustersInPhase(status, 'blocked');
+  const parts = compact([
+    `${progress.done} of ${progress.total} ${target === undefined ? 'moved out' : 'migrated'}`,
+    active.length > 0 && `Now: ${formatClusters(active)}`,
+    blocked.length > 0 && `Blocked: ${formatClusters(blocked)}`,
+  ]);
+  return [parts.join(' · ')];
+}
+
+const SEVERITY_ORDER = ['critical', 'error', 'warning', 'none'] as const;
+
+/** Sorts requests by severity, the most urgent first, and otherwise keeps their order. */
+export function sortByUrgency<T extends RequestView>(requests: readonly T[]): T[] {
+  const rank = ({ status }: T) => SEVERITY_ORDER.indexOf(status.severity);
+  return requests.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Whether a request has a problem, or waits for an operator who did not pause it. */
+export function needsAttention({ status }: RequestView): boolean {
+  return status.severity !== 'none' || status.attentionSince !== undefined;
+}

@@ -1,0 +1,34 @@
+/** Gathers what a list shows about requests. */
+import { getClusterKey, matchesClusterName } from '../domain/cluster/cluster.ts';
+import type { MigrationRequest } from '../domain/request/request.ts';
+import type { SlackContext } from './context.ts';
+import { formatListLine, type ListedRequest } from './messages/request-list.ts';
+import { createRequestView } from './request-view.ts';
+
+type ListSources = Pick<SlackContext, 'engine' | 'fetchCardLink'>;
+
+/** Returns a request's view together with the link to its card. */
+export async function loadListedRequest(
+  slack: ListSources,
+  request: MigrationRequest,
+): Promise<ListedRequest> {
+  return { ...createRequestView(slack.engine, request), cardLink: await slack.fetchCardLink(request.id) };
+}
+
+/** Applies {@link loadListedRequest} to each request. */
+export function loadListedRequests(
+  slack: ListSources,
+  requests: readonly MigrationRequest[],
+): Promise<ListedRequest[]> {
+  return Promise.all(requests.map((request) => loadListedRequest(slack, request)));
+}
+
+/** Formats a request on one line. With a `cluster` name or key, shows that cluster's outcome if it has one. */
+export async function formatRequestLine(
+  slack: ListSources,
+  request: MigrationRequest,
+  cluster = '',
+): Promise<string> {
+  const match = request.spec.migrations.flat().find((candidate) => matchesClusterName(cluster, candidate));
+  return formatListLine(await loadListedRequest(slack, request), match && getClusterKey(match));
+}

@@ -1,0 +1,50 @@
+/** The App Home tab. It has no Approve button, because approval happens only on the card. */
+import type { Button, HomeView } from '@slack/types';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import { buildButtonRow, buildSection } from '../blocks/builders.ts';
+import {
+  formatListEntry,
+  formatListLine,
+  type ListedRequest,
+  needsAttention,
+} from '../messages/request-list.ts';
+import type { ViewContext } from '../messages/view-context.ts';
+import { renderAttentionList, renderTitledList } from './commands.ts';
+import { renderFollowUps } from './follow-ups.ts';
+
+/** The label of the button that opens the form. */
+export const NEW_REQUEST_LABEL = 'Request a Migration';
+
+/** What one user sees in App Home. */
+export interface HomeContent extends ViewContext {
+  /** The requests that this user can approve. */
+  readonly approvable: readonly ListedRequest[];
+  /** All other open requests. */
+  readonly openRequests: readonly ListedRequest[];
+  /** The user's own finished requests, the newest first. */
+  readonly recentRequests: readonly ListedRequest[];
+  readonly trackedClusters: readonly ClusterFollowUps[];
+}
+
+/** Renders App Home, the most urgent content first. */
+export function renderHome(content: HomeContent, newRequestButton: Button): HomeView {
+  const { approvable, openRequests, recentRequests, trackedClusters } = content;
+  const others = openRequests.filter((request) => !needsAttention(request));
+  const isRunning = ({ status }: ListedRequest) => status.phase === 'running';
+  const toLine = (request: ListedRequest) => formatListLine(request);
+  const blocks = [
+    ...renderAttentionList(openRequests),
+    ...renderFollowUps(trackedClusters, content),
+    ...renderTitledList('Awaiting your approval', approvable.map(toLine)),
+    ...renderTitledList('Running', others.filter(isRunning).map(formatListEntry)),
+    ...renderTitledList('Waiting', others.filter((request) => !isRunning(request)).map(toLine)),
+    ...renderTitledList('Your recent requests', recentRequests.map(toLine)),
+  ];
+  if (blocks.length === 0) blocks.push(buildSection('No requests or follow-ups are open.'));
+  return { type: 'home', blocks: [...buildButtonRow([newRequestButton]), ...blocks] };
+}
+
+/** Renders App Home for a user who may not see requests. `denial` says why, in mrkdwn. */
+export function renderRestrictedHome(denial: string, newRequestButton: Button): HomeView {
+  return { type: 'home', blocks: [...buildButtonRow([newRequestButton]), buildSection(denial)] };
+}

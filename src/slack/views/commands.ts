@@ -1,0 +1,197 @@
+/** The responses to the subcommands of `/moveout`. */
+import type { KnownBlock } from '@slack/types';
+import {
+  type ClusterSummary,
+  getClusterKey,
+  isMovedOut,
+  type OcpListing,
+} from '../../domain/cluster/cluster.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import {
+  buildMessage,
+  buildSection,
+  buildSections,
+  formatLink,
+  type MessageContent,
+} from '../blocks/builders.ts';
+import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { formatTypoHint, SUBCOMMAND_HELP } from '../messages/commands.ts';
+import { formatFailure } from '../messages/failures.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
+import { formatCount } from '../messages/lists.ts';
+import {
+  formatListEntry,
+  formatListLine,
+  type ListedRequest,
+  needsAttention,
+  sortByUrgency,
+} from '../messages/request-list.ts';
+import type { ViewContext } from '../messages/view-context.ts';
+import { renderFollowUps } from './follow-ups.ts';
+
+/** Renders a bold title and these entries, or nothing if there are none. */
+export function renderTitledList(title: string, entries: readonly string[], maxBlocks = 5): KnownBlock[] {
+  return entries.length === 0 ? [] : buildSections([`*${title}*`, ...entries], { maxBlocks });
+}
+
+/** Renders the requests that need attention, the most urgent first. */
+export function renderAttentionList(requests: readonly ListedRequest[]): KnownBlock[] {
+  const entries = sortByUrgency(requests.filter(needsAttention)).map(formatListEntry);
+  // A blank line separates the entries, because each has several lines.
+  return renderTitledList(
+    'Needs attention',
+    entries.map((entry, index) => (index === 0 ? entry : `\n${entry}`)),
+    10,
+  );
+}
+
+/** What `/moveout status` shows. */
+export interface StatusOverview extends ViewContext {
+  readonly openRequests: readonly ListedRequest[];
+  readonly trackedClusters: readonly ClusterFollowUps[];
+  /** Shown only if nothing is open. */
+  readonly lastFinished?: ListedRequest | undefined;
+}
+
+/** Renders `/moveout status`: what needs attention, open follow-ups, then running and waiting requests. */
+export function renderStatusOverview(overview: StatusOverview): MessageContent {
+  const { openRequests, trackedClusters, lastFinished } = overview;
+  const followUpCount = trackedClusters.flatMap(({ followUps }) => followUps).length;
+  const followUpBlocks = renderFollowUps(trackedClusters, overview);
+  if (openRequests.length + followUpCount === 0) {
+    const { text, blocks } = buildMessage(
+      'No requests or follow-ups are open.',
+      compact([lastFinished && `Last finished: ${formatListLine(lastFinished)}`]),
+    );
+    return { text, blocks: [...blocks, ...followUpBlocks] };
+  }
+  const others = openRequests.filter((request) => !needsAttention(request));
+  const isRunning = ({ status }: ListedRequest) => status.phase === 'running';
+  return {
+    text: `${formatCount(openRequests.length, 'open request')} and ${formatCount(followUpCount, 'open follow-up')}`,
+    blocks: [
+      ...renderAttentionList(openRequests),
+      ...followUpBlocks,
+      ...renderTitledList('Running', others.filter(isRunning).map(formatListEntry)),
+      ...renderTitledList('Waiting', others.filter((request) => !isRunning(request)).map(formatListEntry)),
+    ],
+  };
+}
+
+/** Renders the response to a cluster name that several open requests match. */
+export function renderAmbiguousStatus(query: string, requests: readonly ListedRequest[]): MessageContent {
+  return buildMessage(
+    `${requests.length} open requests include a cluster named ${formatCode(query)}. To see one, run \`/moveout status\` with its ID.`,
+    sortByUrgency(requests).map((request) => formatListLine(request)),
+  );
+}
+
+/** Adds a link to the card in the channel to a private copy of that card. */
+export function appendCardLink(
+  { text, blocks }: MessageContent,
+  cardLink: string | undefined,
+): MessageContent {
+  if (cardLink === undefined) return { text, blocks };
+  return {
+    text,
+    blocks: [...blocks, buildSection(formatLink(cardLink, 'Open this request in the channel'))],
+  };
+}
+
+/** Renders the response to a name that matched no open request. `explanation` says why, in mrkdwn. */
+export function renderUnmatchedName(explanation: string, similar: readonly ClusterSummary[]): MessageContent {
+  return buildMessage(explanation, similar.length === 0 ? [] : [formatTypoHint(similar.map(getClusterKey))]);
+}
+
+/** Renders `/moveout history` from one line per request. */
+export function renderHistory(lines: readonly string[]): MessageContent {
+  if (lines.length === 0) return buildMessage('No requests have finished yet.');
+  return {
+    text: formatCount(lines.length, 'finished request'),
+    blocks: [
+      ...renderTitledList('Recently finished requests', lines, 20),
+      buildSection("For a request's summary, run `/moveout history` with its ID."),
+    ],
+  };
+}
+
+/** Renders each OCP's clusters that match `query`, problems first. Empty if there is nothing to show. */
+export function renderClusterListings(listings: readonly OcpListing[], query: string): KnownBlock[] {
+  const unreadableFirst = listings.toSorted((a, b) => Number('clusters' in a) - Number('clusters' in b));
+  const lines = unreadableFirst.flatMap((listing) => formatListing(listing, query.toLowerCase()));
+  return buildSections(lines, { maxBlocks: 20 });
+}
+
+function formatListing(listing: OcpListing, query: string): string[] {
+  if ('unreadable' in listing) return [`${SEVERITY_ICONS.warning} ${formatFailure(listing.unreadable)}`];
+  const matches = (cluster: ClusterSummary) =>
+    !isMovedOut(cluster) && `${cluster.ocp} ${getClusterKey(cluster)}`.toLowerCase().includes(query);
+  const rank = ({ status }: ClusterSummary) => Number(status === 'RUNNING');
+  const lines = listing.clusters
+    .filter(matches)
+    .sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .map(formatClusterLine);
+  return lines.length === 0
+    ? []
+    : [`*OCP ${listing.ocp}* · ${formatCount(lines.length, 'cluster')}`, ...lines];
+}
+
+/** Most clusters are running primaries, so only the exceptions are labeled. */
+function formatClusterLine(cluster: ClusterSummary): string {
+  const name = formatCode(getClusterKey(cluster));
+  return compact([
+    cluster.status === 'RUNNING'
+      ? name
+      : `${SEVERITY_ICONS.warning} ${name} · ${formatOcpTerm(cluster.status)}`,
+    cluster.type !== 'PRIMARY' && formatOcpTerm(cluster.type),
+  ]).join(' · ');
+}
+
+/** Turns one of OCP's constants, such as `TAKING_OVER`, into `Taking over`. */
+function formatOcpTerm(constant: string): string {
+  return escapeText(constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll('_', ' '), 40);
+}
+
+/** Renders `/moveout list` from the blocks of the open follow-ups and of {@link renderClusterListings}. */
+export function renderClusterList(
+  followUps: readonly KnownBlock[],
+  listings: readonly KnownBlock[],
+): MessageContent {
+  const clusters = listings.length > 0 ? listings : [buildSection('No OCP lists any clusters.')];
+  return { text: 'Clusters by OCP', blocks: [...followUps, ...clusters] };
+}
+
+/** The result of one diagnostic check. `message` is the fix for a failed check, or a hint for a passed one. */
+export interface CheckResult {
+  readonly name: string;
+  readonly hasPassed: boolean;
+  readonly message?: string | undefined;
+}
+
+/** Renders `/moveout doctor`: failed checks with their fixes, hints, then the names of the passed checks. */
+export function renderDoctorReport(results: readonly CheckResult[]): MessageContent {
+  const failed = results.filter(({ hasPassed }) => !hasPassed);
+  const passed = results.filter(({ hasPassed }) => hasPassed);
+  const formatResult = (icon: string, { name, message }: CheckResult) =>
+    message === undefined ? [] : `${icon} *${name}*: ${escapeText(message, 2_000)}`;
+  const headline =
+    failed.length === 0
+      ? `${PHASE_ICONS.completed} All ${results.length} checks passed.`
+      : `${SEVERITY_ICONS.error} ${failed.length} of ${results.length} checks failed.`;
+  return buildMessage(headline, [
+    ...failed.flatMap((result) => formatResult(SEVERITY_ICONS.error, result)),
+    ...passed.flatMap((result) => formatResult('💡', result)),
+    ...(passed.length === 0 ? [] : [`✓ Passed: ${passed.map(({ name }) => name).join(', ')}`]),
+  ]);
+}
+
+/** Renders `/moveout help`. */
+export function renderHelp(): MessageContent {
+  const lines = Object.entries(SUBCOMMAND_HELP).map(
+    ([name, { usage, description }]) => `\`${compact(['/moveout', name, usage]).join(' ')}\`: ${description}`,
+  );
+  return buildMessage('Moveout migrates OceanBase clusters between OCPs, with approval.', [
+    '`/moveout [cluster]`: Request a migration.',
+    ...lines,
+  ]);
+}

@@ -1,0 +1,154 @@
+/** The response to `/moveout status <ocp>`: the checklist for decommissioning an OCP. */
+import type { Button, KnownBlock } from '@slack/types';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { assessDecommission, RemainingResources } from '../../domain/follow-up/decommission.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
+import { compact, formatCode } from '../blocks/mrkdwn.ts';
+import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
+import { formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
+import { formatListEntry, type ListedRequest, sortByUrgency } from '../messages/request-list.ts';
+import type { ViewContext } from '../messages/view-context.ts';
+import { renderFollowUps } from './follow-ups.ts';
+
+/** What is left in an OCP, and whether it can be decommissioned. */
+export interface DecommissionReport extends ViewContext {
+  readonly ocp: string;
+  readonly verdict: ReturnType<typeof assessDecommission>;
+  readonly remaining: RemainingResources;
+  /** The key of the remaining cluster that is known to store the OCP's own data. */
+  readonly metadataCluster?: string | undefined;
+  readonly isArbitrationUnknown: boolean;
+  /** The open requests with this OCP as their source or target. */
+  readonly openRequests: readonly ListedRequest[];
+  /** The clusters that have left this OCP and may have to return. */
+  readonly returningClusters: readonly ClusterFollowUps[];
+  /** How many clusters a new request could include now. */
+  readonly eligibleCount: number;
+}
+
+/** Renders the verdict, the remaining steps in order, and what Moveout cannot check. */
+export function renderDecommissionReport(
+  report: DecommissionReport,
+  selectAllButton?: Button,
+): MessageContent {
+  const { icon, headline, detail } = describeVerdict(report);
+  const steps = report.verdict === 'no' ? renderSteps(report, selectAllButton) : [];
+  return {
+    text: `${icon} ${headline}`,
+    blocks: [
+      buildSection(`${icon} *${headline}*\n${detail}`),
+      ...steps,
+      ...buildSections([...formatIdleHosts(report), ...formatFinalAdvice(report)], { maxBlocks: 2 }),
+    ],
+  };
+}
+
+function describeVerdict({
+  ocp,
+  verdict,
+  remaining,
+  metadataCluster,
+  isArbitrationUnknown,
+}: DecommissionReport) {
+  const names = formatNames(remaining.clusters.map(getClusterKey));
+  if (verdict === 'no')
+    return {
+      icon: SEVERITY_ICONS.warning,
+      headline: `OCP ${ocp} cannot be decommissioned yet`,
+      detail: 'Complete these steps in order.',
+    };
+  if (verdict === 'one-cluster-left' && metadataCluster === undefined)
+    return {
+      icon: SEVERITY_ICONS.warning,
+      headline: `OCP ${ocp} still manages one cluster`,
+      detail: `If ${names} stores OCP ${ocp}'s own data, you can decommission the OCP. Otherwise, migrate ${names} first.`,
+    };
+  const detail =
+    verdict === 'yes'
+      ? 'It manages no clusters or OBProxies.'
+      : `Only ${names} is left, which stores OCP ${ocp}'s own data.`;
+  return isArbitrationUnknown
+    ? {
+        icon: SEVERITY_ICONS.warning,
+        headline: `OCP ${ocp} can be decommissioned if it has no arbitration service`,
+        detail,
+      }
+    : { icon: PHASE_ICONS.completed, headline: `OCP ${ocp} can be decommissioned`, detail };
+}
+
+function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
+  const { remaining, metadataCluster, returningClusters } = report;
+  const preparations = [...formatOpenRequestsStep(report), ...formatResourceSteps(report)];
+  const blocks: KnownBlock[] = buildSections(
+    preparations.map((text, index) => `${index + 1}. ${text}`),
+    { maxBlocks: 15 },
+  );
+  let stepNumber = preparations.length;
+  const keys = remaining.clusters.map(getClusterKey).filter((key) => key !== metadataCluster);
+  if (keys.length > 0)
+    blocks.push({
+      ...buildSection(
+        `${++stepNumber}. Migrate ${formatCount(keys.length, 'cluster')}: ${formatNames(keys)}.`,
+      ),
+      ...(selectAllButton && { accessory: selectAllButton }),
+    });
+  if (returningClusters.length > 0)
+    blocks.push(
+      buildSection(
+        `${++stepNumber}. Resolve the follow-ups below. Until then, a cluster may have to return to OCP ${report.ocp}.`,
+      ),
+      ...renderFollowUps(returningClusters, report),
+    );
+  return blocks;
+}
+
+function formatOpenRequestsStep({ openRequests }: DecommissionReport): string[] {
+  if (openRequests.length === 0) return [];
+  const entries = sortByUrgency(openRequests).map(formatListEntry);
+  return [[`Finish or cancel ${formatCount(entries.length, 'open request')}:`, ...entries].join('\n')];
+}
+
+function formatResourceSteps({ ocp, remaining }: DecommissionReport): string[] {
+  const { hidden, proxies, arbitration } = remaining;
+  return compact([
+    hidden.length > 0 &&
+      `In OCP ${ocp}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
+    ...proxies.map(({ name, serves }) =>
+      compact([
+        `Move out OBProxy ${formatCode(name)} in a quiet hour, because this interrupts connections. In OCP ${ocp}, open OBProxy, select ${formatCode(name)}, and click More > Migrate Cluster. Then open OBProxy in the new OCP and click Take Over.`,
+        serves.length > 0 && `Migrate ${formatNames(serves)} on the same night.`,
+      ]).join(' '),
+    ),
+    ...arbitration.map(
+      (address) =>
+        `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In OCP ${ocp}, open Arbitration Service.`,
+    ),
+  ]);
+}
+
+function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): string[] {
+  const unused = idleHosts.flatMap(({ name, of }) => (of === undefined ? name : []));
+  const leftBehind = idleHosts.flatMap(({ name, of }) =>
+    of === undefined ? [] : `${formatCode(name)} (${formatCode(getClusterKey(of))})`,
+  );
+  if (idleHosts.length === 0) return [];
+  return compact([
+    '*Hosts that do not prevent decommissioning*',
+    unused.length > 0 && `• Without a cluster: ${formatNames(unused)}`,
+    leftBehind.length > 0 && `• Used by clusters that have left: ${joinItems(leftBehind)}`,
+  ]);
+}
+
+function formatFinalAdvice({ ocp, verdict, isArbitrationUnknown }: DecommissionReport): string[] {
+  return compact([
+    '*Check what Moveout cannot see*',
+    isArbitrationUnknown &&
+      `• Arbitration services. OCP ${ocp} did not report them, so open Arbitration Service in its console.`,
+    verdict !== 'no' &&
+      '• OBProxies that were moved out but not taken over. In their new OCP, open OBProxy and click Take Over.',
+    `• Scripts and data pipelines that call OCP ${ocp}.`,
+    `• Encrypted tenants that reach an external key service through OCP ${ocp}.`,
+    `When everything is done, stop OCP ${ocp} for a day before you uninstall it.`,
+  ]);
+}
