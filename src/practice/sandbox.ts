@@ -88,7 +88,7 @@ async function openSandbox(
   return {
     ocp: {
       ...createOcpClient({ ...connection, name }, { monotonicClock, transport }).ocp,
-      notice: 'Practice: no real cluster is touched, and any password will do.',
+      notice: 'Practice mode: no real cluster is changed, and any password is accepted.',
       importInstructions: DECRYPTION_INSTRUCTIONS,
     },
     copy: backend,

@@ -121,7 +121,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     const card = await waitForCardAction(ada, 'approve', `${clusterCount} clusters`);
     await clickCardAction(grace, card, 'approve');
     await clickCardAction(grace, await waitForCardAction(ada, 'resume', card), 'resume');
-    await harness.runConsoleActions(/practice-hz: Break/);
+    await harness.runConsoleActions(/practice-hz: Fail a Host/);
     const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
     await harness.runConsoleActions(/^Bring /);
     await clickCardAction(grace, stalledCard, 'retry');
@@ -131,11 +131,11 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
         () => listLoggedCalls(/moveOut"/).length > moveOutCount || undefined,
         () => 'No further move-out started.',
       );
-      await harness.runConsoleActions(/practice-sh: Switch Off/);
+      await harness.runConsoleActions(/practice-sh: Stop OCP/);
       await harness.waitForStatus(card, 'needs-attention', { timeoutMs: 30_000 });
       expect((await harness.getStatus(card)).problems).toMatchObject([{ ocp: 'practice-sh' }]);
       // Moveout resumes automatically.
-      await harness.runConsoleActions(/practice-sh: Switch On/);
+      await harness.runConsoleActions(/practice-sh: Start OCP/);
     }
     await waitForCardAction(ada, 'summary', card, { timeoutMs: 300_000 });
     expect(await harness.getStatus(card)).toMatchObject({

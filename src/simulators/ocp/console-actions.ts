@@ -25,7 +25,7 @@ export function listConsoleActions(ocps: readonly OcpBackend[]): readonly Consol
   return [
     ...(offlineHostNames.length === 0
       ? []
-      : [{ label: `Bring ${summarizeNames(offlineHostNames)} back`, run: bringHostsOnline }]),
+      : [{ label: `Bring ${summarizeNames(offlineHostNames)} back online`, run: bringHostsOnline }]),
     ...ocps.flatMap((ocp) => listRepairActions(ocp, ocps)),
   ];
 }
@@ -54,7 +54,7 @@ function listRepairActions(ocp: OcpBackend, ocps: readonly OcpBackend[]): readon
       run: () => Promise.all(abortedTakeovers.map(({ id }) => ocp.deleteClusterRecord(id))),
     },
     {
-      action: 'Tasks: End the task of',
+      action: 'Task Center: Finish the running task of',
       targets: filterByStatus('OPERATING'),
       run: () => ocp.markClustersRunning('OPERATING'),
     },
@@ -85,9 +85,9 @@ function summarizeNames([first = '', second, ...rest]: readonly string[]): strin
 
 /** Each injectable fault, with the labels that turn it on and off. docs/on-call.md describes the effects. */
 const FAULT_TOGGLES: readonly (readonly [keyof SimulatorBehavior, string, string])[] = [
-  ['losesHost', 'Break the Next Host', 'Break No Host'],
+  ['losesHost', 'Fail a Host During the Next Task', 'Cancel the Host Failure'],
   ['checksClocks', 'Block ICMP', 'Set ocp.host.check.clock-diff.enable to false'],
-  ['isOff', 'Switch Off', 'Switch On'],
+  ['isOff', 'Stop OCP', 'Start OCP'],
 ];
 
 /** Lists the buttons that inject or clear a fault, to show how Moveout reacts. */

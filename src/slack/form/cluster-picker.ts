@@ -1,9 +1,10 @@
 import { type ClusterSummary, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import { buildInput, buildModal, buildOption, buildSection, buildSelectOptions } from '../blocks/builders.ts';
-import { formatOcpName } from '../messages/names.ts';
+import { compact } from '../blocks/mrkdwn.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValues, type ViewState } from '../modals/view-state.ts';
+import { formatOcpConstant } from '../views/form/intro.ts';
 import { type ClusterSelection, encodeSelection, parseSelection } from './model.ts';
 import { renderSelectAllButton } from './view.ts';
 
@@ -32,18 +33,15 @@ export function renderClusterPicker(
         formatClusterDescription(cluster),
       ),
     );
-  const hint =
-    'Several move one after another, in the order in which you choose them. Standbys move with their primary.';
-  const field = { id: PICKER_ID, label: `Clusters of one OCP, up to ${MAX_CLUSTERS_PER_REQUEST}`, hint };
+  const hint = `Select up to ${MAX_CLUSTERS_PER_REQUEST} clusters from the same OCP. They are migrated one at a time, in the order you select them. Standbys move with their primary.`;
+  const field = { id: PICKER_ID, label: 'Clusters', hint };
   const select = {
     type: 'multi_static_select' as const,
     max_selected_items: MAX_CLUSTERS_PER_REQUEST,
     ...buildSelectOptions(options),
   };
   const selectAllRows = [...eligibleCounts].flatMap(([ocp, count]) =>
-    count > 1
-      ? [{ ...buildSection(`Of ${formatOcpName(ocp)}:`), accessory: renderSelectAllButton(ocp, count) }]
-      : [],
+    count > 1 ? [{ ...buildSection(`*OCP ${ocp}*`), accessory: renderSelectAllButton(ocp, count) }] : [],
   );
   const blocks = [
     buildSection(intro),
@@ -63,10 +61,14 @@ export function parsePickedClusters(state: ViewState): ClusterSelection | { read
     .map(parseSelection)
     .filter((selection) => typeof selection !== 'string');
   const [ocp = '', ...otherOcps] = new Set(selections.map((selection) => selection.ocp));
-  if (ocp === '' || otherOcps.length > 0) return { error: 'Choose clusters of one OCP.' };
+  if (ocp === '' || otherOcps.length > 0) return { error: 'Select one or more clusters from the same OCP.' };
   return { ocp, clusters: selections.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
 }
 
 function formatClusterDescription({ ocp, status, type }: ClusterSummary): string {
-  return `OCP ${ocp}${status === 'RUNNING' ? '' : ` · ${status}`}${type === 'STANDBY' ? ' · STANDBY' : ''}`;
+  return compact([
+    `OCP ${ocp}`,
+    status !== 'RUNNING' && formatOcpConstant(status),
+    type === 'STANDBY' && 'Standby',
+  ]).join(' · ');
 }

@@ -6,10 +6,11 @@ import {
   SESSION_EXPIRED_MESSAGE,
   updateModal,
 } from '../modals/lifecycle.ts';
+import { SUBMIT_LABEL } from '../views/form/intro.ts';
 import { PICKER_ID, parsePickedClusters } from './cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
-import { openForm, populateForm, renderLoadingView } from './loader.ts';
+import { openForm, populateForm } from './loader.ts';
 import { type FormDraft, type FormModel, MANUAL_TAKEOVER, parseSelection } from './model.ts';
 import { submitForm } from './submission.ts';
 import {
@@ -17,11 +18,11 @@ import {
   FORM_CALLBACK_ID,
   OPEN_FORM_ACTION_ID,
   renderForm,
+  renderLoadingView,
   renderNoticeModal,
 } from './view.ts';
 
-const FORM_LOADING_MESSAGE =
-  'The form is being made for that choice. Look, and press Ask for Approval again.';
+const FORM_LOADING_MESSAGE = `The form is still updating for your last choice. Review it, then click ${SUBMIT_LABEL} again.`;
 
 /** Registers the request form's listeners: opening, picking clusters, changing a field, and submitting. */
 export function registerFormListeners(app: App, slack: SlackContext): void {

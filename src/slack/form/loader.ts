@@ -1,6 +1,4 @@
 /** Opens the request form and loads its clusters from OCP. */
-
-import type { ModalView } from '@slack/types';
 import PQueue from 'p-queue';
 import {
   findSimilarClusters,
@@ -24,21 +22,20 @@ import {
 } from '../../engine/observation/cluster-facts.ts';
 import { getOcpByName } from '../../engine/ocp-lookup.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
-import { buildModal, buildSection } from '../blocks/builders.ts';
 import { escapeText, formatChannel, formatCode } from '../blocks/mrkdwn.ts';
 import { loadOpenRequests, type SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
 import { formatFailure } from '../messages/failures.ts';
 import { formatFinding } from '../messages/findings.ts';
-import { formatClusterKey, formatOcpName } from '../messages/names.ts';
-import { createRenderContext } from '../messages/render-context.ts';
+import { SEVERITY_ICONS } from '../messages/icons.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { formatRequestLine } from '../request-list.ts';
+import { createRequestView, createViewContext } from '../request-view.ts';
+import { formatBlockedCluster, formatExistingRequest } from '../views/form/notices.ts';
 import { renderClusterPicker } from './cluster-picker.ts';
 import { getDefaultStart } from './fields/start-time.ts';
-import { getDefaultTargetOcp, loadTargetRequirements } from './fields/target-ocp.ts';
+import { getDefaultTargetOcp } from './fields/target-ocp.ts';
 import {
   type ClusterSelection,
   excludeMigrations,
@@ -49,7 +46,8 @@ import {
   listBlockers,
   MANUAL_TAKEOVER,
 } from './model.ts';
-import { FORM_CALLBACK_ID, renderForm, renderNoticeModal, renderStandbyButtons } from './view.ts';
+import { loadTargetRequirements } from './target-loader.ts';
+import { renderForm, renderLoadingView, renderNoticeModal, renderStandbyButtons } from './view.ts';
 
 /** Opens a loading view at once, because Slack's trigger ID expires after three seconds, and then fills it. */
 export async function openForm(slack: SlackContext, triggerId: string, draft: FormDraft): Promise<void> {
@@ -58,14 +56,6 @@ export async function openForm(slack: SlackContext, triggerId: string, draft: Fo
     view: renderLoadingView(),
   });
   if (view?.id !== undefined) await populateForm(slack, view.id, draft);
-}
-
-/** Renders the placeholder that is shown while the form loads. */
-export function renderLoadingView(): ModalView {
-  return buildModal({
-    callbackId: FORM_CALLBACK_ID,
-    blocks: [buildSection('Reading the clusters from OCP …')],
-  });
 }
 
 /**
@@ -84,7 +74,11 @@ export async function populateForm(
   slack.modalSessions.set(viewId, loading);
   const ocps = slack.engine.ocps.map((ocp) => ({ ...ocp, ...ocp.withCachedLists?.() }));
   const modal = await loadForm({ ...slack, engine: { ...slack.engine, ocps } }, draft, preloaded).catch(
-    (error: unknown) => renderNoticeModal(`⚠ ${escapeText(reportError(slack, 'form', error), 1_000)}`, []),
+    (error: unknown) =>
+      renderNoticeModal(
+        `${SEVERITY_ICONS.error} *The form could not be loaded.*\n${escapeText(reportError(slack, 'form', error), 1_000)}`,
+        [],
+      ),
   );
   // A different session means that the user has made another choice or closed the modal meanwhile.
   if (slack.modalSessions.get(viewId) === loading) await updateModal(slack, viewId, modal);
@@ -111,7 +105,9 @@ async function loadForm(
   const targetOcpNames = ocps.map(({ name }) => name).filter((name) => name !== ocp.name);
   const target = values?.target ?? getDefaultTargetOcp(targetOcpNames);
   const form: FormModel = {
-    ...createRenderContext(engine),
+    ...createViewContext(engine),
+    schedulePolicy,
+    observations: { ocpRecords: engine.ocpRecords.list(), pastMigrations: engine.durationHistory.list() },
     ...loaded,
     loadedClusters: loaded,
     selection,
@@ -144,12 +140,12 @@ async function resolveClusterName(
       partitionByEligibility(listManagedClusters([listing]), requests, trackedClusters).eligible.flat()
         .length;
     const counts = listings.map((listing) => [listing.ocp, countEligible(listing)] as const);
-    const intro = ['Which clusters?', ...formatUnreadableOcps(listings)].join('\n');
+    const intro = ['Which clusters do you want to move out?', ...formatUnreadableOcps(listings)].join('\n');
     return renderClusterPicker(matches, intro, new Map(query === '' ? counts : []));
   }
   const { text, suggestions } = await explainUnmatchedName(slack, query, listings);
   if (suggestions.length === 0) return renderNoticeModal(text, []);
-  return renderClusterPicker(suggestions, `${text}\nDid you mean one of these?`);
+  return renderClusterPicker(suggestions, `${text}\nDid you mean one of these clusters?`);
 }
 
 /**
@@ -163,21 +159,33 @@ export async function explainUnmatchedName(
 ) {
   // The cluster may be in an unreachable OCP, so "not found" is reported only if all OCPs responded.
   const notFoundText =
-    formatUnreadableOcps(listings).join('\n') || `No cluster is called ${formatCode(query)}.`;
+    formatUnreadableOcps(listings).join('\n') ||
+    (query === '' ? 'No OCP manages any clusters.' : `There is no cluster named ${formatCode(query)}.`);
   const openRequest = (await loadOpenRequests(slack)).find((request) =>
     request.spec.migrations.flat().some((clusterSpec) => matchesClusterName(query, clusterSpec)),
   );
   const request = openRequest ?? (await slack.engine.requestStore.listEnded(1, query))[0]?.request;
-  if (request !== undefined) return { text: await formatRequestLine(slack, request, query), suggestions: [] };
+  if (request !== undefined)
+    return { text: await explainExistingRequest(slack, request, query), suggestions: [] };
   const listed = listManagedClusters(listings).find((cluster) => matchesClusterName(query, cluster));
   if (listed !== undefined)
-    return { text: `No request has moved ${formatClusterKey(listed)}.`, suggestions: [] };
+    return { text: `There is no request for ${formatCode(getClusterKey(listed))}.`, suggestions: [] };
   return { text: notFoundText, suggestions: findSimilarClusters(listings, query) };
+}
+
+/** Describes a request, or what it did with the named cluster, in mrkdwn with a link to its card. */
+export async function explainExistingRequest(
+  slack: SlackContext,
+  request: MigrationRequest,
+  query?: string,
+): Promise<string> {
+  const cardLink = await slack.fetchCardLink(request.id);
+  return formatExistingRequest(createRequestView(slack.engine, request), cardLink, query);
 }
 
 function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
   return listings.flatMap((listing) =>
-    'unreadable' in listing ? [`⚠ ${formatFailure(listing.unreadable)}`] : [],
+    'unreadable' in listing ? [`${SEVERITY_ICONS.warning} ${formatFailure(listing.unreadable)}`] : [],
   );
 }
 
@@ -207,11 +215,12 @@ async function loadClusters(
   const texts = migrations.map((migration) => {
     const [primary] = migration.slice(-1).map(({ cluster }) => cluster);
     const openRequest = findConflict(migration);
-    if (openRequest) return formatRequestLine(slack, openRequest, primary && getClusterKey(primary));
-    const intro = `🚫 *${primary && formatClusterKey(primary)} cannot move out of ${formatOcpName(ocp.name)} now.*`;
-    return [intro, ...listBlockers(migration).map(formatFinding)].join('\n');
+    if (openRequest) return explainExistingRequest(slack, openRequest, primary && getClusterKey(primary));
+    const blockers = listBlockers(migration).map(formatFinding);
+    return primary === undefined ? '' : formatBlockedCluster(primary, blockers);
   });
-  const text = (await Promise.all(texts)).join('\n') || `${formatOcpName(ocp.name)} no longer lists it.`;
+  const text =
+    (await Promise.all(texts)).join('\n') || `OCP ${ocp.name} no longer lists the selected clusters.`;
   const standbys = migrations.flatMap((migration) =>
     listBlockers(migration).flatMap(({ standby }) => standby ?? []),
   );

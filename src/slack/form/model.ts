@@ -15,7 +15,8 @@ import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
 import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
-import type { SchedulePolicy } from '../../engine/context.ts';
+import type { RequestObservations, StatusContext } from '../../domain/status/observations.ts';
+import { deriveRequestStatus } from '../../domain/status/request-status.ts';
 import type { RequestSecrets } from '../../engine/secrets/request-secrets.ts';
 import {
   deriveTakeoverPrompts,
@@ -23,7 +24,7 @@ import {
   type TakeoverRequirements,
 } from '../../engine/takeover/required-inputs.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
-import type { RenderContext } from '../messages/render-context.ts';
+import type { RequestView, ViewContext } from '../messages/view-context.ts';
 import type { ViewState } from '../modals/view-state.ts';
 
 const clusterSelectionSchema = z.object({
@@ -84,13 +85,15 @@ export interface LoadedClusters {
 }
 
 /** Everything that is needed to render, validate and submit the request form. */
-export interface FormModel extends FormDraft, LoadedClusters, RenderContext {
+export interface FormModel extends FormDraft, LoadedClusters, ViewContext {
   readonly selection: ClusterSelection;
   readonly values: FormValues & { readonly start: StartPolicy };
   readonly ocp: Pick<OcpClient, 'name' | 'manualExportInstructions' | 'notice'>;
   /** The clusters as first loaded, before the target OCP excluded any. */
   readonly loadedClusters: LoadedClusters;
-  readonly schedulePolicy: SchedulePolicy;
+  readonly schedulePolicy: Omit<StatusContext, 'now'>;
+  /** What earlier requests have shown, for the estimate and for warnings. */
+  readonly observations: Pick<RequestObservations, 'ocpRecords' | 'pastMigrations'>;
   readonly requiredApprovals: number;
   readonly approverGroups: readonly string[];
   readonly targetOcpNames: readonly string[];
@@ -231,10 +234,18 @@ export function toRequestSpec(form: FormModel): RequestSpec {
 }
 
 /** Returns the request that submitting the form now would create, for estimates and warnings. */
-export function toPreviewRequest(form: FormModel): MigrationRequest {
+export function toRequestPreview(form: FormModel): RequestView {
+  const { now, timezone, observations, schedulePolicy } = form;
   const spec = toRequestSpec(form);
-  const requestedAt = form.now.toISOString();
-  return foldRequest('', [{ type: 'requested', at: requestedAt, actor: spec.requester, spec }]);
+  const request = foldRequest('', [
+    { type: 'requested', at: now.toISOString(), actor: spec.requester, spec },
+  ]);
+  return {
+    now,
+    timezone,
+    spec,
+    status: deriveRequestStatus(request, observations, { ...schedulePolicy, now }),
+  };
 }
 
 /** Finds the request that holds the lock on one of the migration's cluster keys in the given OCP. */

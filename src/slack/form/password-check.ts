@@ -157,4 +157,4 @@ export function toPasswordFieldErrors(
   return errors.every(([field]) => blockIds.includes(field)) ? Object.fromEntries(errors) : undefined;
 }
 
-const LOCKOUT_MESSAGE = `Those were ${MAX_WRONG_PASSWORDS} wrong passwords. Try again in 15 minutes, or ask a colleague.`;
+const LOCKOUT_MESSAGE = `You have entered ${MAX_WRONG_PASSWORDS} incorrect passwords. Try again in 15 minutes, or ask a colleague.`;

@@ -6,12 +6,14 @@ import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
 import { formatPlainFailure } from '../messages/failures.ts';
+import { SEVERITY_ICONS } from '../messages/icons.ts';
 import type { ModalResponse } from '../modals/modal-sessions.ts';
 import type { ViewState } from '../modals/view-state.ts';
-import { formatRequestLine } from '../request-list.ts';
-import { APPROVERS_BLOCK_ID, validateApprovers } from './fields/approvers.ts';
+import { validateApprovers } from './approver-check.ts';
+import { APPROVERS_BLOCK_ID } from './fields/approvers.ts';
 import { PHRASE_BLOCK_ID, parseFormSecrets, validateFields } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
+import { explainExistingRequest } from './loader.ts';
 import { excludeMigrations, type FormModel, getFormTakeoverPrompts, toRequestSpec } from './model.ts';
 import { type CredentialCheckResult, checkCredentials, toPasswordFieldErrors } from './password-check.ts';
 import { renderForm, renderNoticeModal } from './view.ts';
@@ -66,7 +68,7 @@ async function submitOrReportConflict(
     reason: 'cluster in open request',
   };
   slack.log.warn('denied', { request: result.busy.request.id, ...denial });
-  const text = await formatRequestLine(slack, result.busy.request);
+  const text = await explainExistingRequest(slack, result.busy.request);
   return { text, ...renderNoticeModal(text, []) };
 }
 
@@ -112,8 +114,8 @@ function rerenderForm(
 ): ModalResponse {
   const reason = errorMessage ?? formatPlainFailure(form.excluded.at(-1)?.reason);
   return {
-    ...renderForm(form, errorMessage),
-    text: `🚫 Nobody was asked. ${escapeText(reason, 1_000)}`,
+    ...renderForm(form, escapeText(errorMessage ?? '', 1_000)),
+    text: `${SEVERITY_ICONS.error} Your request was not sent. ${escapeText(reason, 1_000)}`,
     errors,
   };
 }

@@ -8,10 +8,10 @@ const schedulePolicy = {
   calendar: createTestCalendar('Mon-Sun 22:00-05:00', '2026-12-10'),
   approvalTtlMs: 0,
 };
-const form = { schedulePolicy, now: new Date('2026-12-01T12:00:00Z') } as FormModel;
+const form = { schedulePolicy, timezone: 'UTC', now: new Date('2026-12-01T12:00:00Z') } as FormModel;
 
 function canStart(startTime: string, baseForm = form): boolean {
-  const text = { type: 'plain_text', text: 'At a date and time' } as const;
+  const text = { type: 'plain_text', text: 'At a specific time' } as const;
   const state: ViewState = {
     start: { a: { type: 'static_select', selected_option: { text, value: 'at' } } },
     'start-at': { a: { type: 'datetimepicker', selected_date_time: Date.parse(startTime) / 1_000 } },
@@ -41,9 +41,9 @@ it.each([
 });
 
 it.each([
-  ['2026-12-01T12:00:00Z', 'from Tuesday 22:00 UTC'],
+  ['2026-12-01T12:00:00Z', 'from 22:00 UTC'],
   ['2026-12-01T23:00:00Z', 'from now'],
-  ['2026-12-02T04:45:00Z', 'from Wednesday 22:00 UTC'],
+  ['2026-12-02T04:45:00Z', 'from 22:00 UTC'],
 ])('at %s, labels the off-peak option "%s"', (now, expected) => {
   const values = { start: { kind: 'off-peak' } };
   const [field] = START_TIME_FIELD.render({ ...form, now: new Date(now), values } as FormModel);

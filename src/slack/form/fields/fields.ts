@@ -57,8 +57,8 @@ const FORM_FIELDS: readonly FormField[] = [
     render: ({ ocp }) => [
       buildSection(ocp.manualExportInstructions ?? ''),
       buildCheckbox(
-        { id: EXPORTED_BLOCK_ID, label: 'Credentials' },
-        'I exported the credentials and stored the file and its key',
+        { id: EXPORTED_BLOCK_ID, label: 'Credential export' },
+        'I have exported the credentials and saved the file and its encryption key',
       ),
     ],
   },
@@ -69,7 +69,7 @@ const FORM_FIELDS: readonly FormField[] = [
       buildTextInput({
         id: KEY_BLOCK_ID,
         label: 'Encryption key for the credential file',
-        hint: 'Make one up and store it: nobody can recover it. 12 to 32 characters, three of: digits, upper case, lower case, signs.',
+        hint: '12–32 characters, using at least three of: upper case, lower case, digits, symbols. Save it: it cannot be recovered.',
       }),
     ],
     validate: (state) => formatInputError(validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID))),
@@ -85,8 +85,8 @@ const FORM_FIELDS: readonly FormField[] = [
       const { key = '', passwords = {}, proxyro = {} } = parseFormSecrets(state, form);
       const secrets = [key, ...Object.values(passwords), ...Object.values(proxyro)];
       if (secrets.some((secret) => secret !== '' && reason.includes(secret)))
-        return 'The reason must not contain the key or a password.';
-      return reason.trim() === '' ? 'Say why, for those who approve.' : undefined;
+        return 'Remove the encryption key and any passwords from the reason. Everyone in the channel can read it.';
+      return reason.trim() === '' ? 'Enter a reason for the approvers.' : undefined;
     },
   },
   APPROVERS_FIELD,
@@ -95,7 +95,7 @@ const FORM_FIELDS: readonly FormField[] = [
     id: CANARY_BLOCK_ID,
     isVisible: ({ migrations }) => migrations.length > 1,
     render: (form) => {
-      const text = 'Wait after the first one until somebody has looked';
+      const text = 'Pause after the first cluster, so that someone can check it';
       return [
         buildCheckbox({ id: CANARY_BLOCK_ID, label: 'First cluster', optional: true }, text, hasCanary(form)),
       ];
@@ -104,7 +104,7 @@ const FORM_FIELDS: readonly FormField[] = [
   },
   {
     id: PHRASE_BLOCK_ID,
-    render: () => [buildTextInput({ id: PHRASE_BLOCK_ID, label: 'Type move out to confirm' })],
+    render: () => [buildTextInput({ id: PHRASE_BLOCK_ID, label: 'Type "move out" to confirm' })],
     validate: (state) => formatInputError(validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID))),
   },
 ];

@@ -2,17 +2,16 @@
 import type { KnownBlock, PlainTextOption } from '@slack/types';
 import { formatHostName, type Host, isOffline, sortHosts } from '../../../domain/cluster/cluster.ts';
 import { classifyHost, type HostDisposition } from '../../../domain/hosts/classification.ts';
-import { formatList } from '../../../lib/text.ts';
 import {
   buildCheckboxes,
   buildInput,
   buildOption,
   buildSection,
+  buildSections,
   buildSelectOptions,
-  pluralize,
 } from '../../blocks/builders.ts';
-import { escapeText, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
-import { formatOcpName } from '../../messages/names.ts';
+import { escapeText, formatCode, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
+import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../messages/lists.ts';
 import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
 import { type FormModel, isHostRetained, listFormHosts } from '../model.ts';
 
@@ -40,26 +39,31 @@ export function renderHostsField(form: FormModel): KnownBlock[] {
     retained.find((other) => other.host.address === host.address)?.host === host;
   const names = retained
     .filter(isFirst)
-    .map(({ host, reason }) => `${formatHostName(host, listFormHosts(form))} (${reason})`);
-  const retainedText = `Stay in ${formatOcpName(form.ocp.name)}: ${escapeText(formatList(names), 1_000)}`;
-  return [...renderDeletableHosts(form), ...(names.length === 0 ? [] : [buildSection(retainedText)])];
+    .map(({ host, reason }) => `${formatCode(formatHostName(host, listFormHosts(form)))} (${reason})`);
+  const retainedText = `Staying in OCP ${form.ocp.name}: ${joinItems(names)}`;
+  return [
+    ...renderDeletableHosts(form),
+    ...(names.length === 0 ? [] : buildSections([retainedText], { maxBlocks: 3 })),
+  ];
 }
 
 const SERVICE_LABELS: Readonly<Record<string, string>> = { OB_PROXY: 'OBProxy', OB_CLUSTER: 'cluster' };
 
 function formatRetention(disposition: Exclude<HostDisposition, { kind: 'delete' }>, source: string): string {
   if (disposition.kind === 'unknown')
-    return `its services in ${formatList(disposition.unreadableOcps.map(formatOcpName))} cannot be read`;
+    return `Moveout could not read its services from ${formatOcps(disposition.unreadableOcps)}`;
   if (disposition.reason === 'offline') return 'offline';
-  return formatList(
-    disposition.usedBy.map(({ type, name, ocp }) =>
-      ocp === source ? `${SERVICE_LABELS[type] ?? type} ${name}` : `${name} in ${formatOcpName(ocp)}`,
-    ),
-  );
+  const services = disposition.usedBy.map(({ type, name, ocp }) => {
+    const service = `${SERVICE_LABELS[type] ?? escapeText(type, 40)} ${formatCode(name)}`;
+    return ocp === source ? service : `${service} in OCP ${ocp}`;
+  });
+  return `also runs ${joinItems(services)}`;
 }
 
 /** Slack limits a view to 250 kB. */
 const MAX_LISTED_HOSTS = 1_000;
+/** The most hosts that are named in a sentence. The rest are counted. */
+const MAX_NAMED_HOSTS = 100;
 
 /**
  * Renders up to ten hosts as checkboxes. More are shown as a select of hosts to retain (for a manual
@@ -69,8 +73,9 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
   const hosts = listDeletableHosts(form);
   if (hosts.length === 0) return [];
   const retained = hosts.filter((host) => isHostRetained(form, host)).map(({ address }) => address);
-  const leaveText = `leave ${formatOcpName(form.ocp.name)}, too (they keep running)`;
-  const countText = `${pluralize(hosts.length - retained.length, 'host')} ${leaveText}`;
+  const source = form.ocp.name;
+  const count = hosts.length - retained.length;
+  const countText = `${formatCount(count, 'host')} will be deleted from OCP ${source}'s inventory. ${selectPlural(count, 'The server keeps running.', 'The servers keep running.')}`;
   const isManualTakeover = form.takeoverRequirements === undefined;
   if ((!isManualTakeover && form.migrations.flat().length > 1) || hosts.length > MAX_LISTED_HOSTS)
     return [buildSection(countText)];
@@ -80,16 +85,22 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
       hosts.map(toHostOption),
       (address) => !retained.includes(address),
     );
+    const hint = `This only removes them from OCP ${source}'s inventory. The servers keep running.`;
     // Slack requires at least one checked box unless the input is optional.
     const optional = isManualTakeover || hosts.every(isOffline);
-    return [buildInput({ id: HOSTS_BLOCK_ID, label: `These hosts ${leaveText}`, optional }, checkboxes)];
+    return [
+      buildInput(
+        { id: HOSTS_BLOCK_ID, label: `Delete hosts from OCP ${source}`, hint, optional },
+        checkboxes,
+      ),
+    ];
   }
   if (isManualTakeover)
     return [buildSection(countText), renderRetainedHostsSelect(form, hosts.map(toHostOption), retained)];
   const names = hosts
     .filter(({ address }) => !retained.includes(address))
     .map((host) => formatHostName(host, hosts));
-  return [buildSection(`${countText}: ${escapeText(names.join(', '), 2_000)}`)];
+  return buildSections([countText, formatNames(names, MAX_NAMED_HOSTS)], { maxBlocks: 4 });
 }
 
 /** Builds a host's option, without repeating the address if the OCP uses it as the name. */
@@ -111,7 +122,7 @@ function renderRetainedHostsSelect(
     ...initial,
   };
   return buildInput(
-    { id: HOSTS_BLOCK_ID, label: `Keep these hosts in ${formatOcpName(ocp.name)}`, optional: true },
+    { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${ocp.name}`, optional: true },
     select,
   );
 }
@@ -133,13 +144,12 @@ export function parseRetainedHosts(state: ViewState, form: FormModel): string[] 
  * OceanBase requires the hosts to be deleted before another OCP takes their cluster over.
  */
 export function validateHosts(state: ViewState, form: FormModel): string | undefined {
-  const { takeoverRequirements, ocp, migrations } = form;
+  const { takeoverRequirements, ocp } = form;
   if (takeoverRequirements === undefined || !(HOSTS_BLOCK_ID in state)) return undefined;
   const retained = parseRetainedHosts(state, form);
   const retainsOnlineHost = listDeletableHosts(form).some(
     (host) => retained.includes(host.address) && !isOffline(host),
   );
-  const [name] = migrations.flat().map(({ cluster }) => cluster.name);
-  const message = `${formatOcpName(takeoverRequirements.ocp)} takes ${name} over only after all its hosts have left ${formatOcpName(ocp.name)}.`;
+  const message = `Select every host that is online. OCP ${takeoverRequirements.ocp} can take the cluster over only after its hosts are deleted from OCP ${ocp.name}'s inventory.`;
   return retainsOnlineHost ? message : undefined;
 }

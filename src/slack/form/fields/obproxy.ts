@@ -1,6 +1,6 @@
 import { listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
-import { formatSortedList } from '../../../lib/text.ts';
 import { buildCheckbox } from '../../blocks/builders.ts';
+import { joinItems } from '../../messages/lists.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
 import type { FormField, FormModel } from '../model.ts';
 
@@ -21,20 +21,28 @@ export const OBPROXY_FIELD: FormField = {
   id: PROXIES_BLOCK_ID,
   isVisible: (form) => listFormProxies(form)?.length !== 0,
   render: (form) => {
-    const names = formatSortedList(listFormProxies(form) ?? ['OBProxies']);
-    const confirmation = 'The OBProxies were moved out first, or applications can do without';
+    const proxies = listFormProxies(form);
+    const names = proxies === undefined ? 'an OBProxy' : `OBProxy ${joinItems([...new Set(proxies)].sort())}`;
+    const confirmation = 'I have moved the OBProxies out first, or no application depends on them';
     if (!canRetainClusterInfo(form))
       return [
         buildCheckbox(
-          { id: PROXIES_BLOCK_ID, label: `Applications behind ${names} may lose the database` },
+          {
+            id: PROXIES_BLOCK_ID,
+            label: `Applications that connect through ${names} may lose their connection`,
+          },
           confirmation,
         ),
       ];
     // The box is checked by default. A reason means that the form was submitted before, so that choice is
     // kept.
     const isChecked = form.values.reason === undefined || form.values.keepClusterInfo === true;
-    const field = { id: PROXIES_BLOCK_ID, label: 'Applications', optional: true };
-    return [buildCheckbox(field, `Keep applications behind ${names} connected`, isChecked)];
+    const field = {
+      id: PROXIES_BLOCK_ID,
+      label: `Applications that connect through ${names}`,
+      optional: true,
+    };
+    return [buildCheckbox(field, 'Keep these applications connected', isChecked)];
   },
   parse: (state, form) => ({
     keepClusterInfo:

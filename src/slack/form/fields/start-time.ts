@@ -1,11 +1,12 @@
 import type { StartPolicy } from '../../../domain/request/events.ts';
 import { getStartTime, mayMissOffPeak } from '../../../domain/schedule/start-time.ts';
-import type { SchedulePolicy } from '../../../engine/context.ts';
 import { buildContextBlock, buildInput, buildOption, buildSelect } from '../../blocks/builders.ts';
-import { formatDayAndTime, OUTSIDE_OFF_PEAK_WARNING } from '../../messages/time.ts';
+import { formatTime } from '../../messages/dates.ts';
+import { OFF_PEAK_WARNING } from '../../messages/findings.ts';
+import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
 import { parseStartKind, START_WIRE_IDS } from '../../wire-ids.ts';
-import type { FormField } from '../model.ts';
+import type { FormField, FormModel } from '../model.ts';
 
 /** The block ID of the Start select. */
 export const START_BLOCK_ID = 'start';
@@ -13,31 +14,31 @@ export const START_BLOCK_ID = 'start';
 const START_AT_BLOCK_ID = 'start-at';
 
 const START_NOT_ALLOWED_MESSAGE =
-  'Nothing may start then. Choose a time within the next 30 days, on no date of MOVEOUT_FREEZE, and not in the last half hour of off-peak hours.';
+  'A migration cannot start at that time. Choose a time within the next 30 days that is not during a change freeze or in the last 30 minutes of off-peak hours.';
 
 /** Returns the default start policy: off-peak hours if they are configured, and otherwise on approval. */
-export function getDefaultStart({ calendar }: SchedulePolicy): StartPolicy {
+export function getDefaultStart({ calendar }: FormModel['schedulePolicy']): StartPolicy {
   return { kind: calendar.offPeak === undefined ? 'on-approval' : 'off-peak' };
 }
 
 /** The field that selects when a request starts: on approval, in off-peak hours, or at a given time. */
 export const START_TIME_FIELD: FormField = {
   id: START_BLOCK_ID,
-  render: ({ schedulePolicy, now, values: { start } }) => {
+  render: ({ schedulePolicy, now, timezone, values: { start } }) => {
     const { offPeak } = schedulePolicy.calendar;
     const nextOffPeak = getStartTime(
       { start: { kind: 'off-peak' }, calendar: schedulePolicy.calendar, approvedAt: now },
       now,
       now,
     );
-    const formatFrom = (time: Date) => (time > now ? formatDayAndTime(time, { schedulePolicy, now }) : 'now');
+    const formatFrom = (time: Date) => (time > now ? formatTime(time, { now, timezone }) : 'now');
     const fromText = nextOffPeak === 'never' ? '' : `, from ${formatFrom(nextOffPeak)}`;
     const options = [
-      buildOption('When approved', START_WIRE_IDS['on-approval']),
+      buildOption('As soon as approved', START_WIRE_IDS['on-approval']),
       ...(offPeak === undefined
         ? []
-        : [buildOption(`In off-peak hours${fromText}`, START_WIRE_IDS['off-peak'])]),
-      buildOption('At a date and time', START_WIRE_IDS.at),
+        : [buildOption(`During off-peak hours${fromText}`, START_WIRE_IDS['off-peak'])]),
+      buildOption('At a specific time', START_WIRE_IDS.at),
     ];
     const startAtMs = start.kind === 'at' && start.at !== '' ? Date.parse(start.at) : undefined;
     const initial = startAtMs === undefined ? {} : { initial_date_time: Math.floor(startAtMs / 1_000) };
@@ -48,7 +49,10 @@ export const START_TIME_FIELD: FormField = {
         dispatch_action: true,
       },
       ...(start.kind === 'at' ? [buildInput({ id: START_AT_BLOCK_ID, label: 'Date and time' }, picker)] : []),
-      ...(mayMissOffPeak(start, offPeak) ? [buildContextBlock(OUTSIDE_OFF_PEAK_WARNING)] : []),
+      // The intro has this warning too, but it is out of view when the user makes this choice.
+      ...(mayMissOffPeak(start, offPeak)
+        ? [buildContextBlock(`${SEVERITY_ICONS.warning} ${OFF_PEAK_WARNING}`)]
+        : []),
     ];
   },
   parse: parseStart,
@@ -56,7 +60,7 @@ export const START_TIME_FIELD: FormField = {
     if (start.kind !== 'at') return undefined;
     if (start.at === '') return 'Choose a date and time.';
     const requestedTime = new Date(start.at);
-    if (requestedTime < now) return 'That time is over.';
+    if (requestedTime < now) return 'Choose a time in the future.';
     const startTime = getStartTime(
       { start, calendar: schedulePolicy.calendar, approvedAt: now },
       requestedTime,

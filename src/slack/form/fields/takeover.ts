@@ -10,10 +10,10 @@ import {
   type PasswordPrompt,
   type TakeoverPrompts,
 } from '../../../engine/takeover/required-inputs.ts';
-import { formatSortedList } from '../../../lib/text.ts';
 import type { NamedResource } from '../../../ports/ocp-client.ts';
-import { buildInput, buildOption, buildSelect, buildTextInput, pluralize } from '../../blocks/builders.ts';
+import { buildInput, buildOption, buildSelect, buildTextInput } from '../../blocks/builders.ts';
 import { SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
+import { formatCount, joinItems, selectPlural } from '../../messages/lists.ts';
 import { getSelectedValue, getTextValue, type ViewState } from '../../modals/view-state.ts';
 
 /** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
@@ -57,29 +57,30 @@ function renderPasswordField(
 ): KnownBlock {
   const { account } = prompt;
   const clusterSuffix =
-    prompt.clusters.length === clusters.length ? '' : ` in ${formatSortedList(prompt.clusters)}`;
+    prompt.clusters.length === clusters.length ? '' : ` for ${joinItems(prompt.clusters)}`;
   const singleClusterHints = {
-    passwords: `OCP ${ocp} needs it to take the cluster over.`,
-    proxyro: 'Not known? Set one in the old OCP first: OBProxy > Change Password of proxyro User.',
+    passwords: `OCP ${ocp} needs this password to take the cluster over.`,
+    proxyro:
+      'If you do not know this password, set a new one in the source OCP first: open OBProxy, then click Change Password of proxyro User.',
   };
   const multiClusterHint =
     prompt.clusters.length > MAX_PASSWORD_INPUTS
-      ? `If up to ${MAX_PASSWORD_INPUTS} clusters have another one, it is asked for next. For more, set MOVEOUT_PASSWORD_COMMAND.`
-      : 'Those that differ are asked for next.';
+      ? `Enter the password that most clusters share. If up to ${MAX_PASSWORD_INPUTS} clusters use a different one, you will be asked for theirs next. For more, set MOVEOUT_PASSWORD_COMMAND.`
+      : 'If some clusters use a different password, you will be asked for theirs next.';
   const hint = prompt.clusters.length > 1 ? multiClusterHint : singleClusterHints[account];
   return buildTextInput({
     id: getPasswordBlockId(prompt),
-    label: `Password of ${ACCOUNT_NAMES[account]}${clusterSuffix}`,
-    hint: isComplete ? 'Empty: the one that Moveout has.' : hint,
+    label: `${ACCOUNT_NAMES[account]} password${clusterSuffix}`,
+    hint: isComplete ? 'Leave this empty to use the password that was entered before.' : hint,
     optional: isComplete,
   });
 }
 
 function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): KnownBlock {
-  const options = [buildOption('directly', 'direct'), buildOption('through an OBProxy', 'proxy')];
-  const pronoun = clusters.length === 1 ? 'it' : 'them';
-  const subject = unlinked.length === clusters.length ? pronoun : formatSortedList(unlinked);
-  const field = { id: CONNECTION_MODE_BLOCK_ID, label: `Applications reach ${subject}` };
+  const options = [buildOption('Directly', 'direct'), buildOption('Through an OBProxy', 'proxy')];
+  const allClusters = selectPlural(clusters.length, 'this cluster', 'these clusters');
+  const subject = unlinked.length === clusters.length ? allClusters : joinItems(unlinked);
+  const field = { id: CONNECTION_MODE_BLOCK_ID, label: `How do applications connect to ${subject}?` };
   return {
     ...buildInput(field, { type: 'radio_buttons', action_id: CONNECTION_MODE_BLOCK_ID, options }),
     dispatch_action: true,
@@ -96,8 +97,8 @@ function renderCredentialFields({
   chosenHostSettings,
 }: TakeoverPrompts): KnownBlock[] {
   const { credentials, types } = hostOptions;
-  const label = `SSH credential for ${pluralize(newHosts.length, 'host')} that OCP ${ocp} does not know`;
-  const hint = `Its number, from the console of OCP ${ocp}: Credential Management, tab Host.`;
+  const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
+  const hint = `Enter the credential's ID. To find it in OCP ${ocp}, open Credential Management and select the Host tab.`;
   const toOptions = (resources: readonly NamedResource[]) =>
     resources
       .slice(0, SLACK_LIMITS.selectOptions)
@@ -133,7 +134,7 @@ const parseCredentialId = (state: ViewState) =>
 /** Returns an error message if an SSH credential is required and no valid ID was entered. */
 export function validateCredential(prompts: TakeoverPrompts | undefined, state: ViewState) {
   if (prompts?.needsSshCredential !== true) return undefined;
-  return parseCredentialId(state) > 0 ? undefined : 'Type its number.';
+  return parseCredentialId(state) > 0 ? undefined : 'Enter the numeric ID of the SSH credential.';
 }
 
 /**

@@ -1,0 +1,42 @@
+/** Loads what the chosen target OCP needs for the takeover. */
+import { getOcpByName } from '../../engine/ocp-lookup.ts';
+import { findProvidedProxyroPasswords } from '../../engine/secrets/password-provider.ts';
+import { fetchTakeoverRequirements } from '../../engine/takeover/required-inputs.ts';
+import { loadOpenRequests, type SlackContext } from '../context.ts';
+import { reportError } from '../error-reporter.ts';
+import { formatPlainFailure } from '../messages/failures.ts';
+import { excludeMigrations, type FormModel, findConflictingRequest, listBlockers } from './model.ts';
+
+/**
+ * Adds the target OCP's takeover requirements to the form, and excludes the clusters that it cannot take.
+ *
+ * Sets `targetError` instead if the OCP is unreachable or can take none of them.
+ */
+export async function loadTargetRequirements(
+  slack: SlackContext,
+  form: FormModel,
+  target: string,
+): Promise<FormModel> {
+  const { engine } = slack;
+  const requests = await loadOpenRequests(slack);
+  const remaining = excludeMigrations(form, (migration) => {
+    const conflict = findConflictingRequest(requests, migration, target);
+    return conflict === undefined
+      ? listBlockers(migration, target)[0]?.failure
+      : { cause: { code: 'name-reserved', ocp: target, requestId: conflict.id } };
+  });
+  const clusters = remaining.migrations.flat().map(({ cluster }) => cluster);
+  if (clusters.length === 0)
+    return { ...form, targetError: formatPlainFailure(remaining.excluded.at(-1)?.reason) };
+  try {
+    const proxied = await findProvidedProxyroPasswords(engine, clusters);
+    const arePasswordsProvided = engine.readPassword !== undefined;
+    const takeoverRequirements = await fetchTakeoverRequirements(getOcpByName(engine, target), clusters, {
+      proxied,
+      arePasswordsProvided,
+    });
+    return { ...remaining, takeoverRequirements };
+  } catch (error) {
+    return { ...form, targetError: reportError(slack, 'form', error) };
+  }
+}

@@ -1,0 +1,113 @@
+/** The text above and below the fields of the request form. All of it is mrkdwn. */
+import type { Cluster } from '../../../domain/cluster/cluster.ts';
+import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
+import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
+import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
+import { formatSkippedClusters, formatSpecWarnings } from '../../messages/findings.ts';
+import { SEVERITY_ICONS } from '../../messages/icons.ts';
+import { formatClusters, formatCount, selectPlural } from '../../messages/lists.ts';
+import { formatClockCheckAdvice } from '../../messages/problems.ts';
+import type { RequestView } from '../../messages/view-context.ts';
+
+/** The label of the form's submit button. */
+export const SUBMIT_LABEL = 'Request Approval';
+/** The label of the button that reruns the preflight checks. */
+export const CHECK_AGAIN_LABEL = 'Check Again';
+
+const MAX_HEADLINE_NAMES = 2;
+
+/**
+ * Formats the verdict, the skipped clusters, the facts and the warnings of a form that can be submitted.
+ *
+ * @param preview The request that submitting the form now would create.
+ * @param clusters The request's clusters as the source OCP reports them.
+ */
+export function formatFormIntro(preview: RequestView, clusters: readonly Cluster[]): string[] {
+  const { spec } = preview;
+  const count = clusters.length;
+  const verdict = `✓ *${formatSubject(preview)} ${selectPlural(count, 'is', 'are')} ready to move out of OCP ${spec.source}.*`;
+  const areRunning = clusters.every(({ status }) => status === 'RUNNING');
+  return compact([
+    areRunning
+      ? `${verdict} ${selectPlural(count, 'The database keeps running.', 'The databases keep running.')}`
+      : verdict,
+    ...formatSkippedClusters(spec),
+    ...formatFacts(preview, clusters),
+    formatEstimate(preview),
+    ...formatSpecWarnings(spec),
+    formatClockCheckRisk(preview),
+  ]);
+}
+
+/** Explains why the chosen target cannot take over any of the clusters. `reason` is mrkdwn. */
+export function formatTargetError(preview: RequestView, target: string, reason: string): string[] {
+  return [
+    `${SEVERITY_ICONS.error} *${formatSubject(preview)} cannot be migrated to OCP ${target} right now.*`,
+    `*Problem:* ${reason}`,
+    `*Next step:* Resolve the problem and click *${CHECK_AGAIN_LABEL}*, or choose another option under *Target OCP*.`,
+  ];
+}
+
+/** Warns about the one-time setup that a target without clusters needs. */
+export function formatEmptyTargetWarnings(target: string, hasNewHosts: boolean): string[] {
+  return compact([
+    `OCP ${target} looks like a new installation. Set up alert channels in its Alert Center first, or no one will receive its alerts.`,
+    hasNewHosts &&
+      `OCP ${target} uses ping to check the clocks of new hosts. ${formatClockCheckAdvice(target)}`,
+  ]).map((warning) => `${SEVERITY_ICONS.warning} ${warning}`);
+}
+
+/**
+ * Explains a failed submission. It repeats the skipped clusters, because the top of the form is out of view.
+ *
+ * @param reason In mrkdwn. Empty if the skipped clusters are the only reason.
+ */
+export function formatSubmissionError(preview: RequestView, reason: string): string[] {
+  return compact([
+    `${SEVERITY_ICONS.error} *Your request has not been sent yet.*`,
+    reason,
+    ...formatSkippedClusters(preview.spec),
+    `To continue with ${formatSubject(preview)}, fill in any empty fields and click *${SUBMIT_LABEL}*.`,
+  ]);
+}
+
+function formatSubject({ status: { clusters } }: RequestView): string {
+  return clusters.length > MAX_HEADLINE_NAMES
+    ? formatCount(clusters.length, 'cluster')
+    : formatClusters(clusters);
+}
+
+/** Describes each cluster of a single migration. For several migrations, lists every cluster in order. */
+function formatFacts({ spec, status }: RequestView, clusters: readonly Cluster[]): string[] {
+  if (spec.migrations.length > 1)
+    return [`In this order: ${formatClusters(status.clusters, Number.POSITIVE_INFINITY)}`];
+  return clusters.toReversed().map((cluster) => {
+    const facts = compact([
+      formatOcpConstant(cluster.type),
+      formatOcpConstant(cluster.status),
+      cluster.obVersion && `OceanBase ${escapeText(cluster.obVersion, 40)}`,
+      formatCount(cluster.hosts.length, 'host'),
+    ]).join(' · ');
+    return clusters.length === 1 ? facts : `${formatCode(getClusterLabel(spec, cluster))}: ${facts}`;
+  });
+}
+
+/** Turns one of OCP's constants, such as `RUNNING`, into a word. */
+export function formatOcpConstant(constant: string): string {
+  return escapeText(`${constant.charAt(0)}${constant.slice(1).toLowerCase().replaceAll('_', ' ')}`, 40);
+}
+
+function formatEstimate(preview: RequestView): string | undefined {
+  const { estimate } = preview.status;
+  if (estimate === undefined || preview.spec.migrations.length === 1) return undefined;
+  const { durationMs, nights, endsAt, isLowerBound } = estimate;
+  const duration = `${formatEstimatedDuration(durationMs)}${nights.length > 1 ? ` over ${nights.length} nights` : ''}`;
+  const end = formatEstimatedTime(endsAt, preview);
+  return `Estimated duration: ${duration} · ${isLowerBound ? 'Earliest finish' : 'ETA'} if approved now: ${end}`;
+}
+
+function formatClockCheckRisk({ status: { clockCheckRisk, target } }: RequestView): string | undefined {
+  if (clockCheckRisk === undefined || target === undefined) return undefined;
+  const { failedFor, next } = clockCheckRisk;
+  return `${SEVERITY_ICONS.warning} OCP ${target}'s clock check failed for ${formatCode(failedFor)}, and will probably fail for ${formatCode(next)} too. ${formatClockCheckAdvice(target)}`;
+}

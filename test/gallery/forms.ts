@@ -1,0 +1,89 @@
+/** The request form, the cluster picker, and the notices that replace the form. */
+import type { ClusterFacts } from '../../src/domain/cluster/preflight.ts';
+import { renderClusterPicker } from '../../src/slack/form/cluster-picker.ts';
+import {
+  renderForm,
+  renderLoadingView,
+  renderNoticeModal,
+  renderStandbyButtons,
+} from '../../src/slack/form/view.ts';
+import { formatBlockedCluster, formatExistingRequest } from '../../src/slack/views/form/notices.ts';
+import { createTestCalendar } from '../fixtures/calendars.ts';
+import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../fixtures/clusters.ts';
+import { buildForm, SKIPPED_SEARCH } from '../fixtures/forms.ts';
+import { buildFixture, type FixtureName } from './requests.ts';
+import type { Sample } from './sample.ts';
+
+const buildMigrations = (names: readonly string[]): ClusterFacts[][] =>
+  names.map((name, index) => {
+    const hosts = [1, 2, 3].map((offset) => buildExampleHost(3 * index + offset));
+    return [buildClusterFacts({ name, id: index, obClusterId: 2000 + index, hosts })];
+  });
+
+const single = [[buildClusterFacts()]];
+const standby = {
+  ...ORDERS_CLUSTER,
+  id: 2,
+  obClusterId: 1003,
+  type: 'STANDBY',
+  hosts: [buildExampleHost(9)],
+};
+const batch = buildMigrations(['ledger', 'campaigns', 'payments']);
+const large = buildMigrations(Array.from({ length: 50 }, (_, index) => `${index}-`.padEnd(60, 'x')));
+const proxyHost = buildExampleHost(2, [{ type: 'OB_PROXY', name: 'odp-pay' }]);
+const sharing = [[buildClusterFacts({ hosts: [buildExampleHost(1), proxyHost] })]];
+const offPeak = { calendar: createTestCalendar('Mon-Sun 22:00-05:00'), approvalTtlMs: 86_400_000 };
+const selection = { ocp: 'hz', clusters: ['orders:1002'] };
+
+function renderExistingRequest(name: FixtureName) {
+  const { view } = buildFixture(name);
+  return renderNoticeModal(
+    formatExistingRequest(view, 'https://slack.test/card', view.status.clusters[0]?.key),
+    [],
+  );
+}
+
+const MODALS = {
+  'one cluster': renderForm(buildForm(single, 'sh')),
+  'no target, a retained host, two approvals, a start outside off-peak hours': renderForm(
+    buildForm(sharing, undefined, {
+      schedulePolicy: offPeak,
+      requiredApprovals: 2,
+      approverGroups: ['S0DBA'],
+    }),
+  ),
+  'a primary with its standby': renderForm(
+    buildForm([[buildClusterFacts(standby), buildClusterFacts()]], 'sh'),
+  ),
+  'several clusters, one of them skipped': renderForm(buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] })),
+  'a cluster was skipped on submission': renderForm(
+    buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] }),
+    '',
+  ),
+  'the target is unreachable': renderForm(
+    buildForm(single, 'sh', { takeoverRequirements: undefined, targetError: 'OCP sh is unreachable.' }),
+  ),
+  loading: { view: renderLoadingView() },
+  picker: renderClusterPicker(
+    [ORDERS_CLUSTER, standby],
+    'Which clusters do you want to move out?',
+    new Map([['hz', 2]]),
+  ),
+  'blocked by a standby': renderNoticeModal(
+    formatBlockedCluster(ORDERS_CLUSTER, ['Its standby `orders:1003` must move out first.']),
+    renderStandbyButtons(selection, [standby]),
+  ),
+  'already requested': renderExistingRequest('awaiting-approval'),
+  'already migrated': renderExistingRequest('completed'),
+  'already moved out': renderExistingRequest('follow-up-unmanaged'),
+};
+
+/** The samples of the form. */
+export const FORM_SAMPLES: readonly Sample[] = [
+  ...Object.entries(MODALS).map(([name, { view }]) => ({ name, content: view })),
+  ...['sh', undefined].map((target) => ({
+    name: `50 clusters to ${target ?? 'no target'}`,
+    content: renderForm(buildForm(large, target), '').view,
+    isLimitsOnly: true,
+  })),
+];
