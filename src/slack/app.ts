@@ -13,8 +13,7 @@ import {
   sendPrivateMessage,
 } from './client/web-client.ts';
 import type { SlackContext } from './context.ts';
-import { reportError } from './error-reporter.ts';
-import { formatActionError } from './messages/errors.ts';
+import { formatActionError, reportError } from './error-reporter.ts';
 
 /** Tracks this process's Socket Mode connections, for health and diagnostic checks. */
 export type SocketMonitor = ReturnType<typeof createSocketMonitor>;

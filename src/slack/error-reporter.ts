@@ -1,12 +1,17 @@
 /** Reports the errors of Slack listeners, and decides what users may read of them. */
 
 import { formatError } from '../lib/errors.ts';
-import { OperationalError, PreconditionError } from '../ports/errors.ts';
+import {
+  OperationalError,
+  PreconditionError,
+  StorageError,
+  WriteOutcomeUnknownError,
+} from '../ports/errors.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { LogFields } from '../ports/runtime.ts';
 import { wrapSlackError } from './client/errors.ts';
 import type { SlackContext } from './context.ts';
-import { INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
+import { formatActionFailure, INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
 import { formatPlainFailure } from './messages/failures.ts';
 
 /** Logs an error and returns a message that is safe to show. Internal error details are never included. */
@@ -21,4 +26,12 @@ export function reportError(
   if (error instanceof OcpError || error instanceof PreconditionError)
     return formatPlainFailure(error.failure);
   return error instanceof OperationalError ? formatError(error) : INTERNAL_ERROR_MESSAGE;
+}
+
+/** Returns the message for the error of a failed click or submission. */
+export function formatActionError(error: unknown): string {
+  if (error instanceof StorageError)
+    return formatActionFailure({ kind: 'not-saved', message: error.message });
+  if (error instanceof WriteOutcomeUnknownError) return formatActionFailure({ kind: 'maybe-saved' });
+  return formatActionFailure({ kind: error instanceof OperationalError ? 'operational' : 'internal' });
 }

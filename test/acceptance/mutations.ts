@@ -100,7 +100,7 @@ export const MUTATIONS: readonly Mutation[] = [
   },
   {
     title: "View Task shows OCP's task and its subtasks",
-    file: 'slack/card/task-modal.ts',
+    file: 'slack/views/task.ts',
     search: '[task, ...task.subtasks]',
     replacement: '[]',
   },

@@ -9,7 +9,7 @@ import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
-import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/modals/lifecycle.ts';
+import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
 import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import {
   fillRequestForm,

@@ -1,10 +1,12 @@
 /** The gallery: everything that users read, by area. */
 import { CARD_SAMPLES } from './cards.ts';
 import { FORM_SAMPLES } from './forms.ts';
+import { MODAL_SAMPLES } from './modals.ts';
 import type { Sample } from './sample.ts';
 
 /** The samples of each area, in the order of the snapshot. */
 export const GALLERY: Readonly<Record<string, readonly Sample[]>> = {
   Form: FORM_SAMPLES,
   Cards: CARD_SAMPLES,
+  'Modals and denials': MODAL_SAMPLES,
 };

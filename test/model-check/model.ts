@@ -505,7 +505,7 @@ function dropExpiredCall(state: ModelState, events: readonly MigrationEvent[]): 
 }
 
 /** Observes the OCPs. An unexpected observation counts only once it has been made twice. */
-function observeDebounced(state: ModelState): Observation & { readonly isUnconfirmed?: true } {
+export function observeDebounced(state: ModelState): Observation & { readonly isUnconfirmed?: true } {
   const observation = observeOnce(state);
   if (
     isObservationExpected(state.migration, observation) ||

@@ -1,8 +1,10 @@
 /** The facts that an operator needs before choosing a recovery action. */
 import { listSkippableSubtasks } from '../actions/available-actions.ts';
+import { getClusterKey } from '../cluster/cluster.ts';
 import type { FailedSubtask } from '../migration/failure.ts';
 import type { Operation } from '../request/events.ts';
 import { findActiveMigration, type MigrationRequest } from '../request/request.ts';
+import type { RequestObservations } from './observations.ts';
 
 /** What the recovery actions would act on in the active migration. */
 export interface RecoveryStatus {
@@ -13,15 +15,33 @@ export interface RecoveryStatus {
   /** Whether an operator has chosen to return the clusters to the source. */
   readonly isReturning: boolean;
   readonly skippableSubtasks: readonly FailedSubtask[];
+  /** The backup strategies that Moveout could not read before the move-out, and therefore cannot recreate. */
+  readonly unsavedBackups: readonly {
+    readonly name: string;
+    readonly obClusterId: number;
+    readonly tenant: string;
+  }[];
 }
 
 /** Derives the recovery facts of the active migration; `undefined` if there is none. */
-export function deriveRecoveryStatus(request: MigrationRequest): RecoveryStatus | undefined {
+export function deriveRecoveryStatus(
+  request: MigrationRequest,
+  { trackedClusters = [] }: RequestObservations,
+): RecoveryStatus | undefined {
   const migration = findActiveMigration(request);
   if (migration === undefined) return undefined;
   const { source, target = source } = request.spec;
   const { operation, destination } = migration;
+  const unsavedBackups = trackedClusters
+    .filter(({ cluster }) => cluster.request === request.id && cluster.isMigrating)
+    .filter(({ cluster }) => migration.clusters.includes(getClusterKey(cluster)))
+    .flatMap(({ cluster: { name, obClusterId, strategies } }) =>
+      strategies
+        .filter(({ summary }) => summary === undefined)
+        .map(({ tenant }) => ({ name, obClusterId, tenant })),
+    );
   const facts = {
+    unsavedBackups,
     isReturning: destination === 'source',
     skippableSubtasks: listSkippableSubtasks(migration),
   };

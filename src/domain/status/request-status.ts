@@ -60,7 +60,7 @@ export function deriveRequestStatus(
     requestedAt,
     approvedBy: approvals.map(({ user }) => user),
     decisions: request.decisions,
-    recovery: deriveRecoveryStatus(request),
+    recovery: deriveRecoveryStatus(request, observations),
     approval: phase === 'awaiting-approval' ? deriveApproval(request, context) : undefined,
     startsAt,
     startedAt: migrations.flatMap(({ history }) => history.startedAt ?? []).toSorted()[0],

@@ -1,3 +1,4 @@
+import type { KnownBlock } from '@slack/types';
 import { findTakeoverNeedingInput } from '../../domain/actions/available-actions.ts';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { checkPermission } from '../../domain/actions/permissions.ts';
@@ -17,6 +18,7 @@ import {
   mergeSecrets,
   type RequestSecrets,
 } from '../../engine/secrets/request-secrets.ts';
+import { getRequestStatus } from '../../engine/status-reader.ts';
 import {
   deriveTakeoverPrompts,
   fetchTakeoverRequirements,
@@ -24,7 +26,7 @@ import {
 } from '../../engine/takeover/required-inputs.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
-import { buildSection, buildSections, buildTextInput } from '../blocks/builders.ts';
+import { buildSection } from '../blocks/builders.ts';
 import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import {
@@ -35,14 +37,11 @@ import {
 } from '../form/fields/takeover.ts';
 import { checkCredentials, toPasswordFieldErrors } from '../form/password-check.ts';
 import { formatDenial } from '../messages/errors.ts';
-import { createRenderContext } from '../messages/render-context.ts';
 import { type ModalHeader, renderConfirmationModal } from '../modals/lifecycle.ts';
 import type { ModalResponse, RenderedModal } from '../modals/modal-sessions.ts';
 import { getTextValue, type ViewState } from '../modals/view-state.ts';
-import { formatSpecLines } from './card.ts';
-import { formatConfirmation } from './confirmations.ts';
-
-const REASON_BLOCK_ID = 'reason';
+import { createRequestView } from '../request-view.ts';
+import { REASON_BLOCK_ID, renderConfirmation } from '../views/confirmation.ts';
 
 /** An action that the user `userId` takes on the request `id`. */
 type CardDecision = ActionInput & Readonly<{ id: string; userId: string }>;
@@ -51,7 +50,8 @@ type CardDecision = ActionInput & Readonly<{ id: string; userId: string }>;
 interface PendingConfirmation {
   readonly header: ModalHeader;
   readonly decision: CardDecision;
-  readonly text?: string;
+  /** The blocks above the takeover inputs. */
+  readonly body?: readonly KnownBlock[];
   /** The inputs that an OCP needs to take `clusters` over. */
   readonly prompts?: TakeoverPrompts;
   readonly clusters?: readonly ClusterSpec[];
@@ -75,15 +75,18 @@ export async function prepareConfirmation(
     checkPermission(request.spec.requester, kind, await fetchActor(engine, userId)) ??
     (await checkRequester(engine, request, kind));
   if (denial !== undefined) return [reportDenial(slack, click, denial, request)];
+  // A modal for an action that is no longer available would describe something that cannot happen.
+  if (!getRequestStatus(engine, request).actions.some((action) => action.kind === kind))
+    return [reportDenial(slack, click, 'action-unavailable', request)];
   const unreachableOcps = needsOcpCheck(request, kind)
     ? await findUnreachableOcps(engine, request, kind)
     : undefined;
-  const text = formatConfirmation(kind, request, createRenderContext(engine), unreachableOcps);
+  const body = renderConfirmation(kind, createRequestView(engine, request), unreachableOcps);
   // The decision records what the user is shown. It is denied if that has changed by the time it is submitted.
   const decision = { ...click, unreachableOcps, ...(kind === 'approve' && { spec: request.spec }) };
-  const confirmation = { ...pending, decision, text };
+  const confirmation = { ...pending, decision, body };
   const takeover = findTakeoverNeedingInput(kind, request);
-  if (takeover === undefined) return renderConfirmation(slack, confirmation);
+  if (takeover === undefined) return renderPendingConfirmation(slack, confirmation);
   const { role, clusterSpecs } = takeover;
   const options = {
     proxied: request.spec.proxied ?? [],
@@ -99,23 +102,12 @@ export async function prepareConfirmation(
     await loadRequestSecrets(engine.secretStore, request.id),
     true,
   );
-  return renderConfirmation(slack, { ...confirmation, prompts, clusters: clusterSpecs });
+  return renderPendingConfirmation(slack, { ...confirmation, prompts, clusters: clusterSpecs });
 }
 
-function renderConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {
-  const { header, decision, text = '', prompts } = confirmation;
-  const reasonInput = buildTextInput({
-    id: REASON_BLOCK_ID,
-    label: 'Why?',
-    multiline: true,
-    max_length: 500,
-  });
-  const blocks = [
-    ...(text === '' ? [] : [buildSection(escapeText(text))]),
-    ...buildSections(decision.spec ? formatSpecLines(decision.spec) : [], { maxBlocks: 10 }),
-    ...(decision.kind === 'reject' ? [reasonInput] : []),
-    ...renderTakeoverFields(prompts, true),
-  ];
+function renderPendingConfirmation(slack: SlackContext, confirmation: PendingConfirmation): RenderedModal {
+  const { header, decision, body = [], prompts } = confirmation;
+  const blocks = [...body, ...renderTakeoverFields(prompts, true)];
   const onSubmit = (state: ViewState) =>
     withRequestId(decision.id, async () => {
       const enteredSecrets = mergeSecrets(
@@ -163,9 +155,9 @@ async function validateConfirmation(
   const { wrongPasswords, verifiedSecrets } = result;
   const nextPrompts = deriveTakeoverPrompts(prompts, verifiedSecrets, true);
   return {
-    ...renderConfirmation(slack, {
+    ...renderPendingConfirmation(slack, {
       ...confirmation,
-      text: firstWrong.reason,
+      body: [buildSection(escapeText(firstWrong.reason))],
       prompts: nextPrompts,
       enteredSecrets: verifiedSecrets,
     }),
@@ -192,5 +184,5 @@ function reportDenial(
   request: MigrationRequest,
 ) {
   slack.log.warn('denied', { request: id, user: userId, action: kind, reason: denial });
-  return formatDenial(denial, request, formatChannel(slack.channel));
+  return formatDenial(denial, kind, getRequestStatus(slack.engine, request), formatChannel(slack.channel));
 }

@@ -16,28 +16,38 @@ import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { registerFollowUpListeners, renderDismissalModal } from '../follow-up/listeners.ts';
-import { listOpenFollowUps } from '../follow-up/messages.ts';
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
+import { formatOutdatedCard } from '../messages/errors.ts';
 import { listUnmigratedClusters } from '../messages/outcome.ts';
-import { createRenderContext, type RenderContext } from '../messages/render-context.ts';
+import { createRenderContext } from '../messages/render-context.ts';
+import type { RequestView } from '../messages/view-context.ts';
 import { buildErrorAction, handleModalSubmission, openModal } from '../modals/lifecycle.ts';
+import { createRequestView } from '../request-view.ts';
 import { authorizeViewer } from '../users/view-access.ts';
+import { formatSubmitLabel } from '../views/confirmation.ts';
+import { formatDetails } from '../views/details.ts';
+import { formatSummary } from '../views/summary.ts';
+import { formatTask } from '../views/task.ts';
 import type { CardAction } from '../wire-ids.ts';
 import {
   CARD_ACTION_PATTERN,
   type CardButtonValue,
-  formatButtonLabel,
-  formatShortButtonLabel,
   isDecision,
   parseButtonValue,
   toCardActionId,
 } from './buttons.ts';
 import { prepareConfirmation, recordDecision } from './decisions.ts';
-import { formatDetails, formatSummary } from './details-modal.ts';
-import { fetchTaskLines } from './task-modal.ts';
+import { fetchTaskReport } from './task-loader.ts';
 
 type CardClick = BlockAction<ButtonAction | OverflowAction>;
+
+const INFO_MODAL_TITLES = {
+  task: 'OCP Task',
+  details: 'Details',
+  summary: 'Summary',
+  'mark-taken-over': 'Mark as Taken Over',
+} as const;
 
 /** Registers the listeners for card buttons, confirmation modals and follow-up buttons. */
 export function registerCardListeners(app: App, slack: SlackContext): void {
@@ -76,35 +86,32 @@ async function handleCardClick(
   const { action, id, versionToken } = value;
   const { user, trigger_id: triggerId } = click;
   const userId = user.id;
-  const context = createRenderContext(slack.engine);
+  const view = createRequestView(slack.engine, request);
   if (action === 'request-again') {
     const { spec } = request;
     const selection = {
       ocp: spec.source,
-      clusters: listUnmigratedClusters(request, context).map(getClusterKey),
+      clusters: listUnmigratedClusters(request, createRenderContext(slack.engine)).map(getClusterKey),
       withStandbys: true,
     };
     return openForm(slack, triggerId, {
       userId,
       selection,
-      values: toFormValues(spec, context.now),
+      values: toFormValues(spec, view.now),
     });
   }
-  const header = {
-    title: formatButtonLabel(action, request, context),
-    submit: formatShortButtonLabel(action, request, context),
-    callbackId: toCardActionId(action),
-  };
+  const callbackId = toCardActionId(action);
   if (!isDecision(action))
-    return openModal(slack, triggerId, header, () =>
-      loadInfoModal(slack, request, { action, userId, context }),
+    return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
+      loadInfoModal(slack, request, { action, userId, view }),
     );
+  const header = { title: formatSubmitLabel(action, view.status), callbackId };
   const decision = { userId, id, kind: action, versionToken };
   if (!needsConfirmation(request, action)) {
     const denial = await recordDecision(slack, decision);
     return denial && replyPrivately(slack, click, denial.text);
   }
-  const loadingText = needsOcpCheck(request, action) ? 'Asking the OCPs …' : undefined;
+  const loadingText = needsOcpCheck(request, action) ? 'Checking the OCPs…' : undefined;
   return openModal(slack, triggerId, { ...header, loadingText }, () =>
     prepareConfirmation(slack, request, { header, decision }),
   );
@@ -114,16 +121,14 @@ async function handleCardClick(
 async function loadInfoModal(
   slack: SlackContext,
   request: MigrationRequest,
-  { action, userId, context }: { action: CardAction; userId: string; context: RenderContext },
+  { action, userId, view }: { action: CardAction; userId: string; view: RequestView },
 ) {
   const denial = request.spec.requester === userId ? undefined : await authorizeViewer(slack, userId, action);
   if (denial !== undefined) return [denial];
-  if (action === 'task') return fetchTaskLines(slack, request, context);
-  if (action === 'summary') return formatSummary(request, context);
-  if (action === 'details') return formatDetails(request, context);
-  const unmanaged = listOpenFollowUps(request, context).filter(
-    ({ followUp }) => followUp.kind === 'unmanaged',
-  );
+  if (action === 'task') return formatTask(view, await fetchTaskReport(slack, request));
+  if (action === 'summary') return formatSummary(view);
+  if (action === 'details') return formatDetails(view);
+  const unmanaged = view.status.followUps.filter(({ followUp }) => followUp.kind === 'unmanaged');
   const ids = unmanaged.map(({ cluster }) => cluster.id);
   return renderDismissalModal(slack, userId, ids);
 }
@@ -151,7 +156,7 @@ async function redirectStaleCard(slack: SlackContext, click: CardClick, id: stri
   const ts = message?.ts;
   // An ephemeral card has no `ts`. A card newer than the cursor's was just posted and is not saved yet.
   if (ts === undefined || card === undefined || ts >= card.ts) return false;
-  const text = `This one is old. See ${formatLink(await slack.fetchCardLink(id), `the card of ${id}`)}.`;
+  const text = formatOutdatedCard(formatLink(await slack.fetchCardLink(id), id));
   await slack.clients.interactive.chat
     .update({ channel: channel?.id ?? '', ts, text, blocks: [buildSection(text)] })
     // A workspace may forbid edits.

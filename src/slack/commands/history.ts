@@ -1,16 +1,16 @@
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
-import { formatSummary } from '../card/details-modal.ts';
 import type { SlackContext } from '../context.ts';
-import { createRenderContext } from '../messages/render-context.ts';
 import { formatRequestLine } from '../request-list.ts';
+import { createRequestView } from '../request-view.ts';
 import { renderHistory } from '../views/commands.ts';
+import { formatSummary } from '../views/summary.ts';
 import { handleStatusCommand, loadRequestById } from './status.ts';
 
 /** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
 export async function handleHistoryCommand(slack: SlackContext, query: string): Promise<MessageContent> {
   const request = await loadRequestById(slack, query);
   if (request !== undefined)
-    return buildMessage('Summary', formatSummary(request, createRenderContext(slack.engine)));
+    return buildMessage('Summary', formatSummary(createRequestView(slack.engine, request)));
   const ended = await slack.engine.requestStore.listEnded(20, query === '' ? undefined : query);
   if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
   const lines = await Promise.all(ended.map(({ request }) => formatRequestLine(slack, request, query)));

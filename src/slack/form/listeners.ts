@@ -1,11 +1,7 @@
 import type { App, BlockAction, ButtonAction, ViewClosedAction, ViewSubmitAction } from '@slack/bolt';
 import type { SlackContext } from '../context.ts';
-import {
-  buildErrorAction,
-  handleModalSubmission,
-  SESSION_EXPIRED_MESSAGE,
-  updateModal,
-} from '../modals/lifecycle.ts';
+import { SESSION_EXPIRED_MESSAGE } from '../messages/errors.ts';
+import { buildErrorAction, handleModalSubmission, updateModal } from '../modals/lifecycle.ts';
 import { SUBMIT_LABEL } from '../views/form/intro.ts';
 import { PICKER_ID, parsePickedClusters } from './cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';

@@ -10,7 +10,8 @@ const toDateTime = (date: Date | string, zone: string) =>
   DateTime.fromJSDate(new Date(date), { zone }).setLocale('en-US');
 
 /** Formats a time: `21:14 UTC` today, `Thursday 01:20 UTC+8` within six days, and otherwise with its date. */
-export function formatTime(date: Date | string, { now, timezone }: ViewContext): string {
+export function formatTime(date: Date | string, { now, timezone, hasFullDates }: ViewContext): string {
+  if (hasFullDates) return formatFullTime(date, { timezone });
   const time = toDateTime(date, timezone);
   const daysAway = Math.abs(time.startOf('day').diff(toDateTime(now, timezone).startOf('day'), 'days').days);
   if (daysAway === 0) return formatInZone(time, 'HH:mm');

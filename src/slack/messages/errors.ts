@@ -1,56 +1,98 @@
 /** The messages for denied and failed actions. */
+
+import type { ActionKind } from '../../domain/actions/available-actions.ts';
 import type { Denial } from '../../domain/actions/decision.ts';
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
-import type { MigrationRequest } from '../../domain/request/request.ts';
-import { OperationalError, StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
 import { formatMention } from '../blocks/mrkdwn.ts';
-
-const getAccessDeniedTexts = (channel: string): Readonly<Record<RoleDenial, string>> => ({
-  'not-full-member': 'Only full members of this workspace can do that.',
-  'not-in-channel': `Only members of ${channel} can do that.`,
-  'not-on-allowlist': 'You are not on the list of those who may do that. Ask who runs Moveout.',
-  unknown: 'Slack does not say who you are right now. Try again in a minute.',
-});
+import { joinItems } from './lists.ts';
 
 /** Formats why a user lacks a role. `channel` is the text that refers to Moveout's channel. */
 export function formatAccessDenied(denial: RoleDenial, channel: string): string {
-  return getAccessDeniedTexts(channel)[denial];
+  switch (denial) {
+    case 'not-full-member':
+      return 'Only full members of this workspace can do that.';
+    case 'not-in-channel':
+      return `Only members of ${channel} can do that.`;
+    case 'not-on-allowlist':
+      return "You do not have permission to do that. Ask Moveout's administrator for access.";
+    case 'unknown':
+      return 'Moveout could not check your permissions with Slack. Try again in a minute.';
+  }
 }
 
-/** Formats why an action on a request was denied. */
-export function formatDenial(denial: Denial, request: MigrationRequest, channel: string): string {
-  const texts: Readonly<Record<Denial, string>> = {
-    ...getAccessDeniedTexts(channel),
-    'own-request': 'This is your own request. Somebody else must approve it.',
-    'observation-unconfirmed':
-      'An OCP has just changed what it says of it. Moveout looks once more: try again in a minute.',
-    'requester-deactivated':
-      'The requester has left Slack, and only they hold the credentials. Reject this request and submit a new one.',
-    'requester-unknown': 'Slack did not confirm that the requester is still active. Try again in a minute.',
-    'stale-card': `Something else has happened since. Look at the card again, or type \`/moveout status ${request.id}\`.`,
-    'reason-missing': 'Say why, so that the requester knows what to change.',
-    'action-unavailable': formatActionUnavailable(request),
-  };
-  return texts[denial];
+/** Formats why the action `kind` was denied. `status` is the request's status after the denial. */
+export function formatDenial(
+  denial: Denial,
+  kind: ActionKind,
+  status: RequestStatus,
+  channel: string,
+): string {
+  switch (denial) {
+    case 'own-request':
+      return 'You cannot approve or reject your own request. Someone else must review it.';
+    case 'observation-unconfirmed':
+      return 'An OCP has just reported an unexpected change, which Moveout is confirming. Try again in a minute.';
+    case 'requester-deactivated':
+      return 'The requester has left Slack, and only they hold the credentials. Reject this request and submit a new one.';
+    case 'requester-unknown':
+      return 'Slack did not confirm that the requester is still active. Try again in a minute.';
+    case 'reason-missing':
+      return 'Enter a reason, so that the requester knows what to change.';
+    case 'stale-card':
+    case 'action-unavailable':
+      return formatLateClick(kind, status);
+    default:
+      return formatAccessDenied(denial, channel);
+  }
 }
 
-function formatActionUnavailable({ approvals, isApproved, migrations }: MigrationRequest): string {
-  const lastApprover = approvals.at(-1)?.user;
-  return isApproved &&
-    lastApprover !== undefined &&
-    migrations.every(({ history }) => history.startedAt === undefined)
-    ? `${formatMention(lastApprover)} approved it a moment ago.`
-    : 'That is not possible any more. The card shows where it stands.';
+function formatLateClick(
+  kind: ActionKind,
+  { id, closed, endedAt, approvedBy, phase }: RequestStatus,
+): string {
+  if (endedAt !== undefined && closed !== undefined)
+    return closed.outcome === 'expired'
+      ? 'This request has expired, so your click had no effect.'
+      : `${formatMention(closed.by)} has already ${closed.outcome} this request, so your click had no effect.`;
+  if (endedAt !== undefined) return 'This request has already ended, so your click had no effect.';
+  if ((kind === 'approve' || kind === 'reject') && phase !== 'awaiting-approval')
+    return `This request was already approved by ${joinItems(approvedBy.map(formatMention))}, so your click had no effect.`;
+  return `The request has changed, so your click had no effect. Check the card again, or run \`/moveout status ${id}\`.`;
 }
 
 /** Shown instead of the message of an unexpected error. */
 export const INTERNAL_ERROR_MESSAGE =
   'Moveout hit an internal error. Ask its administrator to check the log.';
 
-/** Formats the error of a failed click or submission, without claiming that an uncertain write failed. */
-export function formatActionError(error: unknown): string {
-  if (error instanceof StorageError) return `Nothing was saved: ${error.message} Try again.`;
-  const generalText = error instanceof OperationalError ? 'That did not work.' : INTERNAL_ERROR_MESSAGE;
-  const summary = error instanceof WriteOutcomeUnknownError ? error.message : generalText;
-  return `${summary} \`/moveout status\` shows what was saved.`;
+/** Why a click or submission failed. `message` is a sentence from the storage layer. */
+export type ActionFailure =
+  | { readonly kind: 'not-saved'; readonly message: string }
+  | { readonly kind: 'maybe-saved' | 'operational' | 'internal' };
+
+/** Formats a failed click or submission, without claiming that an uncertain write failed. */
+export function formatActionFailure(failure: ActionFailure): string {
+  const advice = 'Run `/moveout status` to see what was saved.';
+  switch (failure.kind) {
+    case 'not-saved':
+      return `Nothing was saved. ${failure.message} Try again.`;
+    case 'maybe-saved':
+      return `Moveout lost the connection to its storage, so it is unclear whether your action was saved. ${advice}`;
+    case 'operational':
+      return `Moveout could not complete your action. ${advice}`;
+    case 'internal':
+      return `${INTERNAL_ERROR_MESSAGE} ${advice}`;
+  }
+}
+
+/** Shown when a user interacts with a modal whose session no longer exists. */
+export const SESSION_EXPIRED_MESSAGE =
+  'This dialog has expired, because it was open for an hour or Moveout restarted. Close it and open it again.';
+
+/** Shown when someone submits a modal that was opened for another user. */
+export const WRONG_USER_MESSAGE = 'This dialog was opened by someone else, so you cannot submit it.';
+
+/** Formats the text that replaces a duplicate card. `link` is the mrkdwn that refers to the current one. */
+export function formatOutdatedCard(link: string): string {
+  return `This card is no longer updated. Use the current card for ${link}.`;
 }

@@ -6,6 +6,8 @@ export interface ViewContext {
   readonly now: Date;
   /** An IANA name, such as `Asia/Shanghai`. */
   readonly timezone: string;
+  /** Gives every time its full date, for text that is read much later. */
+  readonly hasFullDates?: boolean;
 }
 
 /** Everything that a view of one request renders from. */

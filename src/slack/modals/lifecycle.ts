@@ -7,15 +7,10 @@ import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
 import { wrapSlackError } from '../client/errors.ts';
 import { ACK_DEADLINE_MS, sendPrivateMessage, updateView } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
-import { reportError } from '../error-reporter.ts';
-import { formatActionError } from '../messages/errors.ts';
+import { formatActionError, reportError } from '../error-reporter.ts';
+import { SESSION_EXPIRED_MESSAGE, WRONG_USER_MESSAGE } from '../messages/errors.ts';
+import { CONFIRMATION_CLOSE_LABEL } from '../views/confirmation.ts';
 import type { ConfirmationSession, ModalResponse, RenderedModal } from './modal-sessions.ts';
-
-/** Shown when a user interacts with a modal whose session no longer exists. */
-export const SESSION_EXPIRED_MESSAGE =
-  'Moveout was restarted, or this has been open for an hour. Close it, and open it again.';
-
-const WRONG_USER_MESSAGE = 'Moveout has asked another person here.';
 
 /** The fixed parts of a modal, which are known before its content has loaded. */
 export interface ModalHeader {
@@ -45,7 +40,7 @@ export async function openModal(
 ): Promise<void> {
   const openArgs = {
     trigger_id: triggerId,
-    view: renderTextModal(header, header.loadingText ?? 'One moment …'),
+    view: renderTextModal(header, header.loadingText ?? 'Loading…'),
   };
   const { view } = await slack.clients.interactive.views.open(openArgs);
   if (view?.id === undefined) return;
@@ -83,7 +78,14 @@ export function renderConfirmationModal(
 ): RenderedModal {
   const { title, submit = title, callbackId } = header;
   return {
-    view: buildModal({ title, submit, callbackId, close: 'Not Now', notifyOnClose: true, blocks }),
+    view: buildModal({
+      title,
+      submit,
+      callbackId,
+      close: CONFIRMATION_CLOSE_LABEL,
+      notifyOnClose: true,
+      blocks,
+    }),
     session,
   };
 }
@@ -139,14 +141,14 @@ export async function handleModalSubmission(
     }
   };
   const submission = submit();
-  const pendingResponse: ModalResponse = { text: 'One moment …' };
+  const pendingResponse: ModalResponse = { text: 'Working on it…' };
   const ackResponse = await pTimeout(submission, {
     milliseconds: ACK_DEADLINE_MS,
     fallback: () => pendingResponse,
   });
   await (ackResponse === undefined ? ack() : ack(toResponseAction(view, ackResponse)));
   const response = await submission;
-  const savedResponse = { text: `✓ Saved: see ${formatChannel(slack.channel)}.` };
+  const savedResponse = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };
   const wasAckedInTime = ackResponse !== pendingResponse;
   const isOpen =
     wasAckedInTime ||

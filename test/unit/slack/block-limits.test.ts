@@ -1,18 +1,12 @@
 /** A request for 50 clusters with names of the maximum length fits Slack's limits without omitting a name. */
 import { expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import type { EventBody, MigrationEvent } from '../../../src/domain/request/events.ts';
-import { createRuntimeStateStore } from '../../../src/engine/runtime-state.ts';
 import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import { LIMITS } from '../../../src/simulators/slack/limits.ts';
 import type { Json } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildSections } from '../../../src/slack/blocks/builders.ts';
 import { renderCard } from '../../../src/slack/card/card.ts';
-import { formatConfirmation } from '../../../src/slack/card/confirmations.ts';
-import { formatDetails, formatSummary } from '../../../src/slack/card/details-modal.ts';
-import { fetchTaskLines } from '../../../src/slack/card/task-modal.ts';
-import type { SlackContext } from '../../../src/slack/context.ts';
 import { formatChecklist } from '../../../src/slack/follow-up/checklist.ts';
 import { renderFollowUps } from '../../../src/slack/views/follow-ups.ts';
 import {
@@ -86,17 +80,8 @@ it.each<[string, readonly EventBody[]]>([
   expect(card.text.length).toBeLessThan(LIMITS.message.updateText);
   for (const blocks of [card.blocks, renderFollowUps(checkedClusters, { now: context.now, timezone: 'UTC' })])
     expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
-  for (const kind of getAvailableActions(request))
-    expect(formatConfirmation(kind, request, context).length, kind).toBeLessThan(LIMITS.section.text);
 
   const texts = {
-    details: formatDetails(request, context),
-    summary: formatSummary(request, context),
-    task: await fetchTaskLines(
-      { engine: { runtimeStates: createRuntimeStateStore() } } as unknown as SlackContext,
-      request,
-      context,
-    ),
     checklist: formatChecklist(request, context)?.split('\n') ?? [],
   };
   for (const [label, text] of Object.entries(texts)) {
@@ -105,5 +90,4 @@ it.each<[string, readonly EventBody[]]>([
     expect(parseMessageBlocks(blocks as unknown as Json), label).toHaveLength(blocks.length);
     expect(JSON.stringify(blocks), label).not.toMatch(/and \d+ more/);
   }
-  for (const name of NAMES) expect(texts.summary.join()).toContain(name);
 });

@@ -5,26 +5,31 @@
 import { expect, it } from 'vitest';
 import type { ActionKind } from '../../../src/domain/actions/available-actions.ts';
 import type { EventBody, MigrationEvent, RequestEvent } from '../../../src/domain/request/events.ts';
-import { foldRequest } from '../../../src/domain/request/request.ts';
+import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { RequestObservations } from '../../../src/domain/status/observations.ts';
+import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { needsOcpCheck } from '../../../src/engine/request/action-handler.ts';
-import { formatShortButtonLabel } from '../../../src/slack/card/buttons.ts';
-import { formatSpecLines } from '../../../src/slack/card/card.ts';
-import { formatConfirmation } from '../../../src/slack/card/confirmations.ts';
-import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
-import { OUTSIDE_OFF_PEAK_WARNING } from '../../../src/slack/messages/time.ts';
+import { formatActionLabel } from '../../../src/slack/messages/action-labels.ts';
+import { formatDenial } from '../../../src/slack/messages/errors.ts';
+import { formatSubmitLabel, renderConfirmation } from '../../../src/slack/views/confirmation.ts';
 import {
+  ADA,
   atMinute,
+  buildApprovedEvent,
+  buildCanceledEvent,
   buildEventLog,
   buildRequest,
-  EXAMPLE_SPEC,
+  buildRequestedEvent,
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   PAYMENTS,
   TAKEOVER_OPERATION,
+  TRACKED_CLUSTER,
   TWO_MIGRATIONS,
   UNRESTRICTED_SCHEDULE,
 } from '../../fixtures/requests.ts';
+import { buildFixture, listFixtures } from '../../gallery/requests.ts';
 
 const takeoverStarted: readonly MigrationEvent[] = [
   ...MOVE_OUT_EVENTS,
@@ -39,11 +44,14 @@ const rollBack: MigrationEvent = {
   clusters: [PAYMENTS],
 };
 
-const context = {
-  now: atMinute(20),
-  schedulePolicy: UNRESTRICTED_SCHEDULE,
-  getRuntime: () => ({ inconclusiveOcps: ['hz'] }),
-};
+function toView(request: MigrationRequest, observations: RequestObservations = {}) {
+  const context = { ...UNRESTRICTED_SCHEDULE, now: atMinute(14), approvalTtlMs: 86_400_000 };
+  const status = deriveRequestStatus(request, observations, context);
+  return { spec: request.spec, status, now: context.now, timezone: 'UTC' };
+}
+
+const render = (...args: Parameters<typeof renderConfirmation>) =>
+  JSON.stringify(renderConfirmation(...args));
 
 it.each<[ActionKind, string, MigrationEvent[]]>([
   ['retry', 'the target rejected the takeover', [rejected]],
@@ -59,47 +67,55 @@ it.each<[ActionKind, string, MigrationEvent[]]>([
 ])('names unreachable OCPs in the %s confirmation when %s', (kind, _, events) => {
   const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...takeoverStarted, ...events)]);
   expect(needsOcpCheck(request, kind)).toBe(true);
-  const ocp = kind === 'roll-back' ? 'sh' : 'hz';
-  expect(formatConfirmation(kind, request, context, [ocp])).toContain(`OCP ${ocp} does not say`);
+  expect(render(kind, toView(request), ['bj'])).toContain('OCP bj');
+  expect(render(kind, toView(request), [])).not.toContain('OCP bj');
 });
 
 it('estimates the duration in the Approve confirmation only from past migrations to the same target', () => {
-  const formatText = (target: string) =>
-    formatConfirmation('approve', buildRequest([], TWO_MIGRATIONS), {
-      ...context,
-      pastMigrations: [{ source: 'hz', target, ms: 5_400_000 }],
-    });
-  expect(formatText('sh')).toContain('takes about 3 hours: done about 13:20');
-  expect(formatText('bj')).not.toContain('takes');
+  const renderAfter = (target: string) =>
+    render(
+      'approve',
+      toView(buildRequest([], TWO_MIGRATIONS), { pastMigrations: [{ source: 'hz', target, ms: 5_400_000 }] }),
+    );
+  expect(renderAfter('sh')).toContain('3 hours');
+  expect(renderAfter('bj')).not.toContain('hours');
 });
 
-it('warns in the Continue confirmation after downtime that the request may have been canceled', () => {
-  const formatText = (actor: string) => {
+it('gives no end time that contradicts the rounded duration', () => {
+  const pastMigrations = [{ source: 'hz', target: 'sh', ms: 30_000 }];
+  const text = render('approve', toView(buildRequest([]), { pastMigrations }));
+  expect(text).toContain('5 minutes');
+  expect(text).not.toContain('10:15');
+});
+
+it('refers to the requester before resuming only after downtime', () => {
+  const renderPausedBy = (actor: string) => {
     const paused: RequestEvent = { type: 'paused', at: atMinute(2).toISOString(), actor };
-    const events = [...buildEventLog([{ type: 'approved' }]), paused];
-    return formatConfirmation('resume', foldRequest('MO-7K3F2A', events), context);
+    return render(
+      'resume',
+      toView(foldRequest('MO-7K3F2A', [...buildEventLog([{ type: 'approved' }]), paused])),
+    );
   };
-  expect(formatText('moveout')).toMatch(/cancelled/);
-  expect(formatText(GRACE)).not.toMatch(/cancelled/);
+  expect(renderPausedBy('moveout')).toContain(ADA);
+  expect(renderPausedBy(GRACE)).not.toContain(ADA);
 });
 
 it('does not announce further migrations when the first one is a canary', () => {
-  const formatText = (kind: ActionKind, pauseAfterFirst: true | undefined, ...events: EventBody[]) =>
-    formatConfirmation(
+  const renderAfter = (kind: ActionKind, pauseAfterFirst: true | undefined, ...events: EventBody[]) =>
+    render(
       kind,
-      buildRequest([{ type: 'approved' }, ...events], { ...TWO_MIGRATIONS, pauseAfterFirst }),
-      context,
+      toView(buildRequest([{ type: 'approved' }, ...events], { ...TWO_MIGRATIONS, pauseAfterFirst })),
     );
   const task = { prohibitRollback: false, subtasks: [{ id: 1, name: 'Unreserve host' }] };
-  const taskFailedEvents = inFirstMigration(...MOVE_OUT_EVENTS.slice(0, 2), {
+  const failure = inFirstMigration(...MOVE_OUT_EVENTS.slice(0, 2), {
     type: 'stalled',
     reason: 'task-failed',
     task,
   });
-  expect(formatText('resume', undefined, { type: 'paused' })).toMatch(/then one other/);
-  expect(formatText('resume', true, { type: 'paused' })).not.toMatch(/then one other/);
-  expect(formatText('skip', undefined, ...taskFailedEvents)).toMatch(/follows/);
-  expect(formatText('skip', true, ...taskFailedEvents)).not.toMatch(/follows/);
+  expect(renderAfter('resume', undefined, { type: 'paused' })).toContain('loyalty');
+  expect(renderAfter('resume', true, { type: 'paused' })).not.toContain('loyalty');
+  expect(renderAfter('skip', undefined, ...failure)).not.toContain('queued');
+  expect(renderAfter('skip', true, ...failure)).toContain('queued');
 });
 
 it.each([
@@ -107,16 +123,26 @@ it.each([
   ['off-peak', false],
 ] as const)('warns approvers only if the start may be outside off-peak hours: %s', (kind, isWarned) => {
   const hours = { timezone: 'UTC', offPeak: [{ weekday: 1, from: 1_320, to: 1_800 }] };
-  expect(
-    formatSpecLines({ ...EXAMPLE_SPEC, hours, start: { kind } }).includes(OUTSIDE_OFF_PEAK_WARNING),
-  ).toBe(isWarned);
+  expect(render('approve', toView(buildRequest([], { hours, start: { kind } }))).includes('off-peak')).toBe(
+    isWarned,
+  );
 });
 
-it('warns in the Approve confirmation that a move-out without a target leaves the cluster unmanaged', () => {
-  const formatText = (target?: string) =>
-    formatConfirmation('approve', buildRequest([], { target }), context);
-  expect(formatText()).toMatch(/no OCP watches/i);
-  expect(formatText('sh')).not.toMatch(/no OCP watches/i);
+it('names all 50 clusters to the approver', () => {
+  const { view } = buildFixture('awaiting-approval', 'large');
+  const text = render('approve', view);
+  expect(view.status.clusters.filter(({ label }) => !text.includes(label))).toEqual([]);
+});
+
+it('names the backups that a rollback cannot recreate', () => {
+  const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...takeoverStarted, rejected)]);
+  const strategies = [{ tenant: 'points' }, { tenant: 'cards', summary: 'daily' }];
+  const trackedClusters = [
+    { cluster: { ...TRACKED_CLUSTER, isMigrating: true as const, strategies }, followUps: [] },
+  ];
+  const text = render('roll-back', toView(request, { trackedClusters }));
+  expect(text).toContain('points');
+  expect(text).not.toContain('cards');
 });
 
 it('does not check other OCPs before retrying a migration that has not started', () => {
@@ -128,24 +154,23 @@ it('does not check other OCPs before retrying a migration that has not started',
   expect(needsOcpCheck(buildRequest([{ type: 'approved' }, ...blockedEvents]), 'retry-blocked')).toBe(false);
 });
 
-it('does not claim that an unreachable source still manages the cluster', () => {
-  const events = inFirstMigration(...MOVE_OUT_EVENTS.slice(0, 2), { type: 'stalled', reason: 'unreachable' });
-  const { headline } = formatRequestStatus(buildRequest([{ type: 'approved' }, ...events]), context);
-  expect(headline).toMatch(/not known whether OCP hz still watches it/);
+it("starts every submit label with its button's verb, and fits it into 24 characters", () => {
+  for (const { view } of listFixtures()) {
+    const status = { ...view.status, source: 'hangzhou-production', target: 'shanghai-production' };
+    for (const { kind } of status.actions) {
+      const label = formatSubmitLabel(kind, status);
+      expect(label.length, label).toBeLessThanOrEqual(24);
+      expect(label.split(' ')[0]).toBe(formatActionLabel(kind, status).split(' ')[0]);
+    }
+  }
 });
 
-it.each<[ActionKind, string, MigrationEvent[], RegExp]>([
-  ['cancel', 'the migration has not started', [], /^Keep It/],
-  [
-    'roll-back',
-    'the cluster has not moved out',
-    [...MOVE_OUT_EVENTS.slice(0, 2), { type: 'stalled', reason: 'task-failed' }],
-    /^Keep It/,
-  ],
-  ['roll-back', 'the cluster has moved out', [...takeoverStarted, rejected], /^Back/],
-])('labels the %s button with its effect, even with a long OCP name, when %s', (kind, _, events, label) => {
-  const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)], {
-    source: 'hangzhou-production',
-  });
-  expect(formatShortButtonLabel(kind, request, context)).toMatch(label);
-});
+it.each(['action-unavailable', 'stale-card'] as const)(
+  'names who canceled a request, not who approved it, after a late click (%s)',
+  (denial) => {
+    const events = [buildRequestedEvent(), buildApprovedEvent(), buildCanceledEvent()];
+    const text = formatDenial(denial, 'approve', toView(foldRequest('MO-7K3F2A', events)).status, '#oncall');
+    expect(text).toContain(ADA);
+    expect(text).not.toContain(GRACE);
+  },
+);

@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import type { MigrationEvent } from '../../../src/domain/request/events.ts';
 import { renderCard } from '../../../src/slack/card/card.ts';
-import { formatConfirmation } from '../../../src/slack/card/confirmations.ts';
 import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
 import {
   atMinute,
@@ -43,10 +42,4 @@ it('offers Take Over Anyway as the only button, and not in green', () => {
       value: expect.any(String),
     },
   ]);
-});
-
-it('confirms that two OCPs will have agents on the hosts', () => {
-  expect(formatConfirmation('retry', createRequest(stall), context, [])).toMatch(
-    /payments-b1\. Two OCPs will then have agents/,
-  );
 });

@@ -1,0 +1,335 @@
+/** The confirmation modals behind a card's buttons. Each says what happens to this cluster and to the queued ones. */
+import type { KnownBlock } from '@slack/types';
+import type { ActionKind } from '../../domain/actions/available-actions.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
+import {
+  type ClusterStatus,
+  isManagedTwice,
+  isUnmanaged,
+  listClustersInPhase,
+  listMigrationClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
+import { buildSections, buildTextInput } from '../blocks/builders.ts';
+import {
+  compact,
+  escapeText,
+  formatCode,
+  formatMention,
+  getTextLength,
+  SLACK_LIMITS,
+} from '../blocks/mrkdwn.ts';
+import { formatActionLabel } from '../messages/action-labels.ts';
+import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
+import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
+import { formatBackupScope } from '../messages/follow-ups.ts';
+import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
+import { formatClockCheckAdvice, formatSubtaskName } from '../messages/problems.ts';
+import type { RequestView } from '../messages/view-context.ts';
+
+/** The block ID of the input in which an approver explains a rejection. */
+export const REASON_BLOCK_ID = 'reason';
+
+/** The label of every confirmation's close button. */
+export const CONFIRMATION_CLOSE_LABEL = 'Go Back';
+
+/** Formats a confirmation's title and submit label: the button's label, without names if those do not fit. */
+export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): string {
+  const label = formatActionLabel(kind, status);
+  if (getTextLength(label) <= SLACK_LIMITS.viewButton) return label;
+  const shortLabels: Partial<Record<ActionKind, string>> = {
+    'roll-back': listActive(status).some(isUnmanaged) ? 'Return to Source OCP' : 'Keep in Source OCP',
+    'roll-forward': 'Continue to Target OCP',
+    'retry-blocked': 'Retry',
+    pause: 'Pause After This Cluster',
+  };
+  return shortLabels[kind] ?? label;
+}
+
+/**
+ * Renders the body of an action's confirmation, apart from any takeover inputs.
+ *
+ * @param unreachableOcps The OCPs that may manage the clusters by now, but did not respond.
+ */
+export function renderConfirmation(
+  kind: ActionKind,
+  view: RequestView,
+  unreachableOcps: readonly string[] = [],
+): KnownBlock[] {
+  const paragraphs = compact([
+    ...unreachableOcps.map((ocp) => formatUnreachableWarning(ocp, view)),
+    ...DESCRIPTIONS[kind](view),
+  ]);
+  const blocks = buildSections(
+    paragraphs.map((text, index) => (index === 0 ? text : `\n${text}`)),
+    { maxBlocks: 20 },
+  );
+  if (kind !== 'reject') return blocks;
+  return [
+    ...blocks,
+    buildTextInput({ id: REASON_BLOCK_ID, label: 'Reason', multiline: true, max_length: 500 }),
+  ];
+}
+
+type Paragraphs = readonly (string | false | undefined)[];
+
+const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => Paragraphs>> = {
+  approve: describeApproval,
+  reject: ({ status, spec }) => [
+    `${formatStaying(status.clusters, status.source)} ${formatMention(spec.requester)} will see your reason and can submit a new request.`,
+  ],
+  retry: describeRetry,
+  'retry-blocked': ({ status }) => [
+    `Moveout repeats the preflight checks for ${formatClusters(listClustersInPhase(status, 'blocked'))}, and starts the migration if they pass. Other clusters are not affected.`,
+  ],
+  skip: describeSkip,
+  'roll-back': describeRollBack,
+  'roll-forward': describeRollForward,
+  pause: ({ status }) => [
+    `The migration of ${formatClusters(listActive(status))} continues to its end.`,
+    formatQueuePause(status),
+  ],
+  resume: describeResume,
+  cancel: describeCancellation,
+  'hand-off': describeHandOff,
+};
+
+const listActive = (status: RequestStatus) => listMigrationClusters(status, status.activeMigrationIndex);
+const listWaiting = (status: RequestStatus) => listClustersInPhase(status, 'queued', 'blocked');
+
+function formatUnreachableWarning(ocp: string, { status }: RequestView): string {
+  const names = formatClusters(listActive(status));
+  return `⚠️ *OCP ${ocp} is unreachable*, so Moveout cannot check whether it manages ${names}. If it does, or takes over later, two OCPs will manage the same cluster. If you can, first abort any task for ${names} in OCP ${ocp}'s Task Center. Do not shut down OCP ${ocp}: it may manage other clusters.`;
+}
+
+function formatStaying(clusters: readonly ClusterStatus[], source: string): string {
+  const names = formatClusters(clusters);
+  return selectPlural(clusters.length, `${names} stays in OCP ${source}.`, `${names} stay in OCP ${source}.`);
+}
+
+function formatQueuePause(status: RequestStatus): string | undefined {
+  const waiting = listWaiting(status);
+  if (waiting.length === 0) return undefined;
+  return `${formatClusters(waiting)} will stay queued in OCP ${status.source} until someone resumes the request.`;
+}
+
+/** Says what happens to the queued clusters once the active migration has succeeded. */
+function formatQueueOutlook(status: RequestStatus): string | undefined {
+  if (status.pause !== undefined || status.isCanaryPending || status.recovery?.isReturning)
+    return formatQueuePause(status);
+  const queued = listClustersInPhase(status, 'queued');
+  return queued.length === 0 ? undefined : `The request then continues with ${formatClusters(queued)}.`;
+}
+
+function describeApproval(view: RequestView): Paragraphs {
+  const { spec, status } = view;
+  const { source, target, clusters } = status;
+  // An approver must be able to read every name.
+  const names = formatClusters(clusters, clusters.length);
+  const missingAfterThis = (status.approval?.missing ?? 1) - 1;
+  const immediateStart =
+    missingAfterThis > 0
+      ? `After ${formatCount(missingAfterThis, 'more approval')}`
+      : 'As soon as you approve';
+  const hostCount = spec.migrations.flat().flatMap(({ hostsToDelete }) => hostsToDelete).length;
+  const facts = compact([
+    `*Starts:* ${status.startsAt === undefined ? immediateStart : formatTime(status.startsAt, view)}`,
+    formatDuration(view),
+    `*Impact:* ${formatImpact(spec)}`,
+    hostCount > 0 &&
+      `*Hosts:* Moveout deletes ${formatCount(hostCount, 'host')} from OCP ${source}'s inventory. The servers keep running.`,
+    spec.exportedInConsole
+      ? `*Passwords:* ${formatMention(spec.requester)} exported them in OCP's console, so Moveout sends no file.`
+      : `*Passwords:* ${formatMention(spec.requester)} receives them in an encrypted file.`,
+  ]);
+  return [
+    target === undefined
+      ? `Move ${names} out of OCP ${source}.\n> ${escapeText(spec.reason, 600)}`
+      : `Migrate ${names} from OCP ${source} to OCP ${target}.\n> ${escapeText(spec.reason, 600)}`,
+    facts.join('\n'),
+    formatSequence(status, clusters),
+    ...formatSpecWarnings(spec),
+    formatClockCheckRisk(status),
+    ...formatSkippedClusters(spec),
+  ];
+}
+
+function formatImpact({ migrations, target }: RequestSpec): string {
+  const clusterSpecs = migrations.flat();
+  const database = clusterSpecs.every(({ status }) => status === 'RUNNING')
+    ? selectPlural(clusterSpecs.length, 'The database keeps running.', 'The databases keep running.')
+    : 'Moveout does not start or stop any database.';
+  return target === undefined
+    ? `${database} There is no monitoring and there are no backups until someone performs the takeover in another OCP.`
+    : `${database} Monitoring and backups pause until the takeover.`;
+}
+
+/** The end is given only if breaks postpone it. Otherwise, the two rounded values could contradict each other. */
+function formatDuration(view: RequestView): string | undefined {
+  const { estimate } = view.status;
+  if (estimate === undefined) return undefined;
+  const duration = formatEstimatedDuration(estimate.durationMs);
+  return estimate.nights.length > 1
+    ? `*Duration:* About ${duration} over ${estimate.nights.length} nights, ending ${formatEstimatedTime(estimate.endsAt, view)} at the earliest`
+    : `*Duration:* About ${duration}`;
+}
+
+function formatSequence(status: RequestStatus, clusters: readonly ClusterStatus[]): string | undefined {
+  if (new Set(clusters.map(({ migrationIndex }) => migrationIndex)).size < 2) return undefined;
+  return status.isCanaryPending
+    ? 'The request pauses after the first cluster, so that you can check the result.'
+    : 'The clusters are migrated one after another.';
+}
+
+function formatClockCheckRisk({
+  clockCheckRisk,
+  source,
+  target = source,
+}: RequestStatus): string | undefined {
+  if (clockCheckRisk === undefined) return undefined;
+  const { failedFor, next } = clockCheckRisk;
+  return `⚠️ OCP ${target}'s clock check failed for ${formatCode(failedFor)}, and will probably fail for ${formatCode(next)} too. ${formatClockCheckAdvice(target)}`;
+}
+
+function describeResume(view: RequestView): Paragraphs {
+  const { status, spec } = view;
+  const queued = listClustersInPhase(status, 'queued');
+  const next = formatClusters(listMigrationClusters(status, queued[0]?.migrationIndex));
+  const later = queued.filter(({ migrationIndex }) => migrationIndex !== queued[0]?.migrationIndex);
+  const blocked = listClustersInPhase(status, 'blocked');
+  return [
+    status.pause?.reason === 'downtime' &&
+      `⚠️ Moveout may have missed a cancellation. Read the thread or ask ${formatMention(spec.requester)} before you resume.`,
+    queued.length > 0 &&
+      (status.startsAt === undefined
+        ? `The migration of ${next} starts now.`
+        : `The migration of ${next} is scheduled for ${formatTime(status.startsAt, view)}.`),
+    later.length > 0 &&
+      (status.isCanaryPending
+        ? 'The request then pauses again, so that you can check the result.'
+        : `The request then continues with ${formatClusters(later)}.`),
+    blocked.length > 0 && `${formatClusters(blocked)} will start once the preflight checks pass.`,
+    formatDuration(view),
+    formatClockCheckRisk(status),
+  ];
+}
+
+function describeCancellation({ status }: RequestView): Paragraphs {
+  const active = listActive(status);
+  return [
+    `${formatStaying(listWaiting(status), status.source)} Migrating later requires a new request and a new approval.`,
+    active.length > 0 &&
+      `This does not stop the migration of ${formatClusters(active)}, which has already started.`,
+    status.clusters.some(({ endedAt }) => endedAt !== undefined) && 'Finished migrations are not affected.',
+  ];
+}
+
+function describeRetry({ status }: RequestView): Paragraphs {
+  return [formatRetryEffect(status), formatQueueOutlook(status)];
+}
+
+function formatRetryEffect(status: RequestStatus): string {
+  const { source, target = source, recovery, problems } = status;
+  const active = listActive(status);
+  const names = formatClusters(active);
+  const stall = problems.find(({ state }) => state === 'stalled');
+  if (stall?.code === 'outcome-unknown')
+    return `*Resend only if OCP ${stall.ocp}'s Task Center has no ${stall.operation} task for ${names}.* Moveout then sends the ${stall.operation} request again.`;
+  if (stall?.code === 'hosts-not-deleted' || stall?.code === 'hosts-unreadable')
+    return `OCP ${target} will take over ${names} although OCP ${source}'s inventory may still list ${formatNames(stall.hosts)}. *Two OCPs will then have agents on ${selectPlural(stall.hosts.length, 'this host', 'these hosts')}.*`;
+  const operation = recovery?.operation;
+  if (operation?.taskId !== undefined)
+    return `OCP ${operation.ocp} retries its ${operation.kind} task for ${names}.`;
+  return active.some(isUnmanaged)
+    ? `OCP ${recovery?.isReturning ? source : target} tries again to take over ${names}.`
+    : `Moveout retries the migration of ${names}.`;
+}
+
+function describeSkip({ status }: RequestView): Paragraphs {
+  const { skippableSubtasks: subtasks = [], operation } = status.recovery ?? {};
+  const hosts = [...new Set(subtasks.flatMap(({ host }) => host ?? []))];
+  const condition =
+    hosts.length === 0
+      ? '*Skip this step only if its host is permanently lost.*'
+      : `*Skip this step only if ${formatNames(hosts)} ${selectPlural(hosts.length, 'is', 'are')} permanently lost.*`;
+  return [
+    `${condition} Otherwise, fix the cause and click *Retry*.`,
+    `OCP ${operation?.ocp ?? status.source} skips ${joinItems(subtasks.map(formatSubtaskName))}, and the migration of ${formatClusters(listActive(status))} continues.`,
+    formatQueueOutlook(status),
+  ];
+}
+
+function describeRollBack({ status, spec }: RequestView): Paragraphs {
+  const unsavedBackups = (status.recovery?.unsavedBackups ?? []).map(({ tenant, ...cluster }) =>
+    formatBackupScope(cluster, tenant, { spec }),
+  );
+  const { source, clusters } = status;
+  const active = listActive(status);
+  const names = formatClusters(active);
+  return [
+    active.some(isUnmanaged)
+      ? `OCP ${source} takes over ${names} again, and monitoring resumes. Moveout recreates the backup strategies there, and lists any that you must set up manually.`
+      : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
+    active.some(isUnmanaged) &&
+      unsavedBackups.length > 0 &&
+      `You must check the backups of ${joinItems(unsavedBackups)} manually, because Moveout could not read their settings.`,
+    clusters.length > active.length && 'No other cluster is rolled back.',
+    formatQueuePause(status),
+  ];
+}
+
+function describeRollForward({ status }: RequestView): Paragraphs {
+  const { source, target, recovery } = status;
+  const names = formatClusters(listActive(status));
+  const queueOutlook = formatQueueOutlook({ ...status, recovery: undefined });
+  if (target === undefined)
+    return [`Moveout moves ${names} out of OCP ${source}, as approved.`, queueOutlook];
+  return [
+    `Moveout continues migrating ${names} to OCP ${target}, as approved.`,
+    recovery?.operation?.ocp === source &&
+      `If OCP ${source} is unreachable, Moveout does not wait for it to delete the hosts from its inventory. Two OCPs may then have agents on these hosts.`,
+    queueOutlook,
+  ];
+}
+
+function listHandOffSteps(status: RequestStatus, awaitingTakeover: readonly ClusterStatus[]): string[] {
+  const { source, target, recovery } = status;
+  const active = listActive(status);
+  const backupStep = `Check the backup strategies in the OCP that manages ${formatClusters(active)}.`;
+  const managedTwice = active.filter(isManagedTwice);
+  const inSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
+  // A primary and its standbys must end up in the same OCP.
+  const elsewhere = active.filter(({ management }) => management.kind === 'elsewhere');
+  const approvedTarget = target === undefined ? 'the new OCP' : `OCP ${target}`;
+  const destination =
+    elsewhere.length > 0 ? `the OCP that manages ${formatClusters(elsewhere)}` : approvedTarget;
+  const operation = recovery?.operation;
+  return compact([
+    managedTwice.length > 0 &&
+      `Choose the OCP that keeps ${formatClusters(managedTwice)}. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.`,
+    managedTwice.length === 0 &&
+      operation?.taskId !== undefined &&
+      `In OCP ${operation.ocp}'s Task Center, make sure that task ${operation.taskId} finishes.`,
+    inSource.length > 0 &&
+      `If OCP ${source} still lists ${formatClusters(inSource)}, use Migrate Cluster there. Never use Delete, which destroys the data.`,
+    awaitingTakeover.length > 0 &&
+      `If no OCP lists ${formatClusters(awaitingTakeover)}, open Clusters in ${destination} and click Take Over.`,
+    backupStep,
+  ]);
+}
+
+function describeHandOff({ status }: RequestView): Paragraphs {
+  const active = listActive(status);
+  const names = formatClusters(active);
+  const isTakenOver = ({ management }: ClusterStatus) =>
+    management.kind === 'elsewhere' ||
+    (management.kind === 'managed' && management.ocps.some((ocp) => ocp !== status.source));
+  const awaitingTakeover = active.filter((cluster) => !isTakenOver(cluster));
+  const steps = listHandOffSteps(status, awaitingTakeover);
+  return [
+    `Moveout stops migrating ${names}, and you finish in the OCP consoles:\n${steps.map((step, index) => `${index + 1}. ${step}`).join('\n')}`,
+    awaitingTakeover.length > 0 &&
+      `*Between the move-out and the takeover, there is no monitoring and there are no backups for ${formatClusters(awaitingTakeover)}.*`,
+    formatQueuePause(status),
+  ];
+}

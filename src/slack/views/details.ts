@@ -1,0 +1,79 @@
+/** The Details modal: everything that was requested, cluster by cluster. */
+import { formatHostName, getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { ClusterSpec, HostRef } from '../../domain/request/events.ts';
+import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
+import { formatFullTime } from '../messages/dates.ts';
+import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
+import { formatNames } from '../messages/lists.ts';
+import type { RequestView } from '../messages/view-context.ts';
+
+/** Formats the Details modal as lines of mrkdwn. No list is shortened. */
+export function formatDetails(view: RequestView): string[] {
+  const { spec } = view;
+  return compact([
+    ...formatRequestRecord(view),
+    spec.pauseAfterFirst && 'The request pauses after the first cluster.',
+    spec.exportedInConsole && "The requester exported the credentials in OCP's console.",
+    spec.keepClusterInfo &&
+      `OCP ${spec.source} keeps the address of each cluster, so that OBProxies can still find it.`,
+    ...formatSpecWarnings(spec),
+    ...formatSkippedClusters(spec),
+    `Deleting a host only removes it from OCP ${spec.source}'s inventory. The server keeps running.`,
+    ...spec.migrations.flat().flatMap((clusterSpec) => formatCluster(clusterSpec, spec.source)),
+  ]);
+}
+
+/** Formats what a request is for, and who requested and approved it, with full dates. */
+export function formatRequestRecord(view: RequestView): string[] {
+  const { spec, status } = view;
+  const { id, source, target, requestedAt, decisions } = status;
+  return [
+    target === undefined
+      ? `*${id}: move-out from OCP ${source}*`
+      : `*${id}: migration from OCP ${source} to OCP ${target}*`,
+    `Reason: ${escapeText(spec.reason, 1_500)}`,
+    `Requested by ${formatMention(spec.requester)} on ${formatFullTime(requestedAt, view)}`,
+    ...decisions
+      .filter(({ action }) => action === 'approve')
+      .map(({ by, at }) => `Approved by ${formatMention(by)} on ${formatFullTime(at, view)}`),
+  ];
+}
+
+const OCP_TERMS: Readonly<Record<string, string>> = {
+  PRIMARY: 'Primary',
+  STANDBY: 'Standby',
+  RUNNING: 'Running',
+  STOPPED: 'Stopped',
+  UNAVAILABLE: 'Unavailable',
+};
+
+function formatCluster(clusterSpec: ClusterSpec, source: string): string[] {
+  const { type, status, obVersion, hostsToDelete, retainedHosts } = clusterSpec;
+  const allHosts = [...hostsToDelete, ...retainedHosts];
+  const formatHosts = (label: string, hosts: readonly HostRef[]) => {
+    const names = hosts.map((host) => formatHostName(host, allHosts));
+    return names.length > 0 && `${label}: ${formatNames(names, names.length)}`;
+  };
+  const facts = compact([
+    formatCode(getClusterKey(clusterSpec)),
+    OCP_TERMS[type] ?? escapeText(type, 40),
+    `${OCP_TERMS[status] ?? escapeText(status, 40)} when requested`,
+    obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
+  ]);
+  return compact([
+    `\n${facts.join(' · ')}`,
+    formatHosts(`Hosts to delete from OCP ${source}'s inventory`, hostsToDelete),
+    formatHosts(
+      `Staying in OCP ${source}`,
+      retainedHosts.filter(({ deleteIfOnline }) => !deleteIfOnline),
+    ),
+    formatHosts(
+      `Staying in OCP ${source} unless back online before the takeover`,
+      retainedHosts.filter(({ deleteIfOnline }) => deleteIfOnline),
+    ),
+    formatHosts(
+      'Offline when requested',
+      allHosts.filter(({ isOffline }) => isOffline),
+    ),
+  ]);
+}

@@ -1,0 +1,92 @@
+/** The summary for a change ticket. It is read much later, so it has full dates and names every cluster. */
+import type { ClusterStatus, ExternalChange, RequestStatus } from '../../domain/status/status.ts';
+import { compact, formatCode } from '../blocks/mrkdwn.ts';
+import { formatElapsed, formatFullTime } from '../messages/dates.ts';
+import { formatDecision } from '../messages/decisions.ts';
+import { formatManagement } from '../messages/facts.ts';
+import { formatFailure } from '../messages/failures.ts';
+import { formatSkippedClusters } from '../messages/findings.ts';
+import { formatChecklistLines } from '../messages/follow-ups.ts';
+import type { RequestView } from '../messages/view-context.ts';
+import { formatRequestRecord } from './details.ts';
+
+/** Formats a request's summary as lines of mrkdwn: approvals, clusters, decisions and open follow-ups. */
+export function formatSummary(view: RequestView): string[] {
+  const { spec, status } = view;
+  const { startedAt, endedAt, closed, clusters, phase } = status;
+  const decisions = status.decisions
+    .filter(({ action }) => action !== 'approve')
+    .map((decision) => `${formatFullTime(decision.at, view)}: ${formatDecision(decision, status)}`);
+  const followUps = formatChecklistLines({ ...view, hasFullDates: true });
+  return compact([
+    ...formatRequestRecord(view),
+    startedAt && `Started on ${formatFullTime(startedAt, view)}`,
+    endedAt && `${closed?.outcome === 'expired' ? 'Expired' : 'Ended'} on ${formatFullTime(endedAt, view)}`,
+    ...formatSection('Clusters', [
+      ...clusters.map((cluster) => formatCluster(cluster, view)),
+      ...formatSkippedClusters(spec),
+    ]),
+    ...formatSection('Decisions', decisions),
+    ...formatSection('Open follow-ups', followUps),
+    phase === 'completed' && followUps.length === 0 && '\nNo follow-ups are open.',
+  ]);
+}
+
+function formatSection(title: string, items: readonly string[]): string[] {
+  return items.length === 0 ? [] : [`\n*${title}*`, ...items.map((item) => `• ${item}`)];
+}
+
+function formatCluster(cluster: ClusterStatus, view: RequestView): string {
+  const { key, phase, endedAt, reason, externalChange } = cluster;
+  const isLocationImplied = ['migrated', 'rolled-back', 'not-migrated', 'queued', 'blocked'].includes(phase);
+  const result = `${formatCode(key)}: ${formatPhase(cluster, view.status)}`;
+  return compact([
+    endedAt === undefined || phase === 'not-migrated'
+      ? result
+      : `${result} on ${formatFullTime(endedAt, view)}`,
+    formatUnmanagedTime(cluster, view),
+    (!isLocationImplied || externalChange) && `Now managed by: ${formatManagement(cluster)}`,
+    externalChange && formatExternalChange(externalChange),
+    formatFailure(reason),
+  ]).join(' · ');
+}
+
+function formatPhase({ phase }: ClusterStatus, { source, target }: RequestStatus): string {
+  const texts: Readonly<Record<ClusterStatus['phase'], string>> = {
+    queued: 'queued',
+    blocked: 'blocked',
+    'moving-out': `moving out of OCP ${source}`,
+    'taking-over': `being taken over by OCP ${target}`,
+    'rolling-back': `returning to OCP ${source}`,
+    stalled: 'needs attention',
+    migrated: `migrated to OCP ${target}`,
+    'moved-out': `moved out of OCP ${source}`,
+    'rolled-back': `rolled back to OCP ${source}`,
+    'not-migrated': 'not migrated',
+    'handed-off': 'handed off to be finished manually',
+  };
+  return texts[phase];
+}
+
+function formatUnmanagedTime(cluster: ClusterStatus, view: RequestView): string | undefined {
+  const { phase, movedOutAt, endedAt, management } = cluster;
+  if (phase === 'migrated' || phase === 'rolled-back')
+    return movedOutAt && endedAt && `Unmanaged for ${formatElapsed(movedOutAt, endedAt)}`;
+  if (management.kind === 'unmanaged')
+    return management.since && `Unmanaged since ${formatFullTime(management.since, view)}`;
+  // Moveout does not know when someone took the cluster over in a console.
+  return movedOutAt && phase === 'handed-off'
+    ? `Moved out on ${formatFullTime(movedOutAt, view)}`
+    : undefined;
+}
+
+function formatExternalChange(change: ExternalChange): string {
+  switch (change.kind) {
+    case 'later-request':
+      return `Moved later by request ${change.requestId}`;
+    case 'moved-in-console':
+      return 'Moved in an OCP console, outside this request';
+    case 'unconfirmed':
+      return 'Moveout is confirming its location';
+  }
+}

@@ -1,0 +1,48 @@
+/** The View Task modal: the current or latest OCP task, with its subtasks. */
+import type { Subtask, Task } from '../../domain/cluster/task.ts';
+import { listClustersInPhase, listMigrationClusters } from '../../domain/status/status.ts';
+import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { formatElapsed } from '../messages/dates.ts';
+import { formatClusters } from '../messages/lists.ts';
+import type { RequestView } from '../messages/view-context.ts';
+
+/** The task of one migration. If `error` is set, OCP could not be read, and `task` is its last observed state. */
+export interface TaskReport {
+  readonly migrationIndex: number;
+  readonly task?: Task | undefined;
+  /** The name of the OCP that runs the task. */
+  readonly ocp?: string | undefined;
+  /** Plain text. */
+  readonly error?: string | undefined;
+}
+
+/** Formats the View Task modal as lines of mrkdwn. */
+export function formatTask(
+  { status, now }: RequestView,
+  { migrationIndex, task, ocp = status.source, error }: TaskReport,
+): string[] {
+  const clusters = listMigrationClusters(status, migrationIndex);
+  const names = formatClusters(clusters);
+  const migrated = listClustersInPhase(status, 'migrated');
+  return compact([
+    task ? `*Task ${task.id} in OCP ${ocp} for ${names}*` : `*Task for ${names}*`,
+    error !== undefined && `⚠️ Moveout cannot read the task right now. ${escapeText(error, 1_000)}`,
+    error !== undefined && task && 'This is its last known state:',
+    ...(task ? [task, ...task.subtasks] : []).map((step) => formatStep(step, now)),
+    !task && error === undefined && 'No OCP task has started yet.',
+    // With several migrations, the card only counts the migrated clusters, so they are named here.
+    status.clusters.length > clusters.length &&
+      migrated.length > 0 &&
+      `\nMigrated to OCP ${status.target}: ${formatClusters(migrated, migrated.length)}`,
+  ]);
+}
+
+const STATUS_ICONS: Readonly<Record<string, string>> = { SUCCESSFUL: '✓', FAILED: '❌', RUNNING: '▶️' };
+
+/** The status is quoted as OCP reports it, so that it matches the Task Center. */
+function formatStep(step: Omit<Task, 'subtasks'> | Subtask, now: Date): string {
+  const { name, status, startTime, finishTime } = step;
+  const host = 'host' in step && step.host !== undefined ? ` on ${formatCode(step.host, 60)}` : '';
+  const duration = startTime === undefined ? '' : ` · ${formatElapsed(startTime, finishTime ?? now)}`;
+  return `${STATUS_ICONS[status] ?? '·'} ${escapeText(name, 120)}${host} · ${escapeText(status, 40)}${duration}`;
+}
