@@ -4,8 +4,8 @@
  * Cards that were posted before an upgrade still carry these IDs, so they must never change.
  */
 
-import type { ActionKind } from '../domain/actions/available-actions.ts';
-import type { StartPolicy } from '../domain/request/events.ts';
+import { ACTION_KINDS, type ActionKind } from '../domain/actions/available-actions.ts';
+import { REQUEST_ID_PATTERN, type StartPolicy } from '../domain/request/events.ts';
 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
 export type CardAction = ActionKind | 'task' | 'details' | 'summary' | 'request-again' | 'mark-taken-over';
@@ -44,6 +44,40 @@ export function encodeCardAction(action: CardAction): string {
 /** Reverses {@link encodeCardAction}. Returns `undefined` for a name that no card carries. */
 export function parseCardAction(wireId: string): CardAction | undefined {
   return findCode(CARD_ACTION_WIRE_IDS, wireId);
+}
+
+/** Matches the action IDs of a card's buttons and menu, and the callback IDs of the modals that they open. */
+export const CARD_ACTION_PATTERN = /^card\./;
+
+/** Returns the action ID of a card button, which is also the callback ID of its modal. */
+export function toCardActionId(action: CardAction): string {
+  return `card.${encodeCardAction(action).replaceAll(' ', '-')}`;
+}
+
+/** Whether an action changes the request, as opposed to only opening a modal. */
+export function isDecision(action: CardAction): action is ActionKind {
+  return ACTION_KINDS.some((kind) => kind === action);
+}
+
+/** The decoded value of a card button or menu item. */
+export interface CardButtonValue {
+  readonly action: CardAction;
+  /** The request's ID. */
+  readonly id: string;
+  /** Detects a click on an outdated card. Empty for an action that only opens a modal. */
+  readonly versionToken: string;
+}
+
+/** Encodes a button value as `action|requestId|versionToken`. */
+export function encodeButtonValue({ action, id, versionToken }: CardButtonValue): string {
+  return `${encodeCardAction(action)}|${id}|${versionToken}`;
+}
+
+/** Reverses {@link encodeButtonValue}. Returns `undefined` for a value that no card carries. */
+export function parseButtonValue(value = ''): CardButtonValue | undefined {
+  const [wireId = '', id = '', versionToken = ''] = value.split('|');
+  const action = parseCardAction(wireId);
+  return action !== undefined && REQUEST_ID_PATTERN.test(id) ? { action, id, versionToken } : undefined;
 }
 
 /** Parses the selected option of the Start select. Returns `undefined` if it is missing or unknown. */

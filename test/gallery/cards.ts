@@ -1,10 +1,43 @@
-import { formatHeadline } from '../../src/slack/messages/headline.ts';
-import { listFixtures } from './requests.ts';
+/** The card of a request in every state and size. */
+import { renderCard } from '../../src/slack/views/card.ts';
+import { buildFixture, type FixtureName, listFixtures, type Size } from './requests.ts';
 import type { Sample } from './sample.ts';
 
-/** The card of a request in every state and size. */
-export const CARD_SAMPLES: readonly Sample[] = listFixtures().map(({ title, size, view }) => ({
-  name: title,
-  content: formatHeadline(view),
-  isLimitsOnly: size !== 'single',
-}));
+/** The snapshot shows every state with one cluster, and these states in the other sizes. */
+const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly FixtureName[]>> = {
+  pair: [
+    'awaiting-approval',
+    'running',
+    'problem-task-failed',
+    'problem-managed-by-other-ocp',
+    'problem-managed-twice',
+    'follow-up-unmanaged',
+    'completed',
+  ],
+  batch: [
+    'awaiting-second-approval',
+    'scheduled',
+    'running',
+    'running-with-blocked',
+    'problem-host-offline',
+    'pause-canary',
+    'pause-after-failure',
+    'handed-off',
+    'incomplete',
+    'completed-with-follow-ups',
+  ],
+  large: ['awaiting-approval', 'running', 'problem-ocp-unreachable', 'completed-with-follow-ups'],
+};
+
+/** The samples of this area. */
+export const CARD_SAMPLES: readonly Sample[] = [
+  ...listFixtures().map(({ name, size, title, view }) => ({
+    name: title,
+    content: renderCard(view),
+    isLimitsOnly: size !== 'single' && !SHOWN[size].includes(name),
+  })),
+  {
+    name: 'awaiting-approval (private)',
+    content: renderCard(buildFixture('awaiting-approval').view, { isPrivate: true }),
+  },
+];

@@ -25,7 +25,15 @@ function buildCluster(name: string, id: number, type = 'PRIMARY'): ClusterSpec {
     sqlPort: 2881,
     sshPort: 22,
   }));
-  return buildClusterSpec({ id, name, obClusterId: 1000 + id, type, obVersion: '4.2.5.3', hostsToDelete });
+  return buildClusterSpec({
+    id,
+    name,
+    obClusterId: 1000 + id,
+    type,
+    obVersion: '4.2.5.3',
+    proxyClusters: [],
+    hostsToDelete,
+  });
 }
 
 const toMigrations = (names: readonly string[]) =>

@@ -1,7 +1,7 @@
 /** Derives the status of each cluster: its phase, the state of its database, and who manages it. */
 import { getClusterKey } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
-import { hasLeftDuring } from '../follow-up/cluster-record.ts';
+import { hasLeftDuring, isMetadataCluster } from '../follow-up/cluster-record.ts';
 import type { Migration } from '../migration/history.ts';
 import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
 import type { ClusterLocation, ClusterSpec, RequestSpec } from '../request/events.ts';
@@ -66,6 +66,25 @@ export function getClusterLabel(
   const clusters = [...spec.migrations.flat(), ...spec.excluded];
   const isUnique = clusters.length > 1 && clusters.filter(({ name }) => name === cluster.name).length === 1;
   return isUnique ? cluster.name : getClusterKey(cluster);
+}
+
+/** Lists the clusters that a new request could migrate. One that stores its OCP's own data can never move out. */
+export function listRequestableClusters(
+  spec: RequestSpec,
+  clusters: readonly ClusterStatus[],
+  { trackedClusters = [] }: RequestObservations,
+): Pick<ClusterStatus, 'key' | 'label'>[] {
+  const remainingKeys = clusters
+    .filter(({ phase }) => phase === 'not-migrated' || phase === 'rolled-back')
+    .filter(({ externalChange }) => externalChange === undefined || externalChange.kind === 'unconfirmed')
+    .map(({ key }) => key);
+  const remaining = spec.migrations
+    .flat()
+    .filter((cluster) => remainingKeys.includes(getClusterKey(cluster)));
+  const records = trackedClusters.map(({ cluster }) => cluster);
+  return [...remaining, ...spec.excluded]
+    .filter((cluster) => !isMetadataCluster(records, { ...cluster, ocp: spec.source }))
+    .map((cluster) => ({ key: getClusterKey(cluster), label: getClusterLabel(spec, cluster) }));
 }
 
 function findTracked(

@@ -13,7 +13,7 @@ import {
 import { selectNextMigration } from '../request/sequencing.ts';
 import { estimateSchedule, getMedianDurationMs, listPastMigrations } from '../schedule/estimate.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
-import { listClusterStatuses } from './cluster-status.ts';
+import { listClusterStatuses, listRequestableClusters } from './cluster-status.ts';
 import { listFollowUpsByUrgency } from './follow-up-status.ts';
 import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
@@ -77,6 +77,7 @@ export function deriveRequestStatus(
     activeMigrationIndex,
     hasTask: migrations.some(({ history }) => history.task !== undefined),
     clusters,
+    requestableClusters: listRequestableClusters(spec, clusters, observations),
     problems,
     clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
     followUps,

@@ -161,6 +161,8 @@ export interface RequestStatus {
   readonly hasTask: boolean;
   /** In the order of their migrations. Within a migration, the primary comes first. */
   readonly clusters: readonly ClusterStatus[];
+  /** The clusters that are still in the source and can be requested again, including excluded ones. */
+  readonly requestableClusters: readonly Pick<ClusterStatus, 'key' | 'label'>[];
   /** The most urgent first. */
   readonly problems: readonly Problem[];
   /** The target's clock check failed for `failedFor`, and will probably fail for the cluster `next` too. */

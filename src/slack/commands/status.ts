@@ -6,14 +6,13 @@ import { checkOpenFollowUps, listClusterFollowUps } from '../../engine/follow-up
 import { COMMAND_TIMEOUT_MS, fetchListings } from '../../engine/observation/cluster-facts.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
-import { renderCard } from '../card/card.ts';
 import { loadOpenRequests, type SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
-import { createRenderContext } from '../messages/render-context.ts';
 import { loadListedRequests } from '../request-list.ts';
-import { createViewContext } from '../request-view.ts';
+import { createRequestView, createViewContext } from '../request-view.ts';
+import { renderCard } from '../views/card.ts';
 import {
   appendCardLink,
   renderAmbiguousStatus,
@@ -50,7 +49,7 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
   if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
   const [request] = matches;
   if (request === undefined) return loadClusterStatus(slack, query);
-  const card = renderCard(request, { ...createRenderContext(slack.engine), isPrivate: true });
+  const card = renderCard(createRequestView(slack.engine, request), { isPrivate: true });
   return appendCardLink(card, await slack.fetchCardLink(request.id));
 }
 

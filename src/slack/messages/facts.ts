@@ -1,8 +1,9 @@
 /** The two facts that every problem comes with: whether the database is running, and who manages it. */
+import type { RequestSpec } from '../../domain/request/events.ts';
 import type { ClusterStatus } from '../../domain/status/status.ts';
-import { escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
+import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
-import { formatOcps } from './lists.ts';
+import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
 import type { ViewContext } from './view-context.ts';
 
 const DATABASE_STATES: Readonly<Record<string, string>> = {
@@ -36,12 +37,47 @@ export function formatManagement({ management }: Pick<ClusterStatus, 'management
   }
 }
 
-/** Formats one value for all clusters if they agree, and otherwise one line per cluster. */
+/** Formats the Database field for several clusters. Those in the same state share the oldest report's time. */
+export function formatDatabases(clusters: readonly ClusterStatus[], context: ViewContext): string {
+  return formatPerCluster(clusters, (cluster) => {
+    const { state, asOf } = cluster.database;
+    const [oldest] = clusters
+      .flatMap(({ database }) => (database.state === state && database.asOf) || [])
+      .toSorted();
+    return formatDatabase({ ...cluster, database: { state, asOf: asOf && oldest } }, context);
+  });
+}
+
+/** These keep a field within Slack's 2,000 characters. */
+const MAX_FIELD_LINES = 4;
+const MAX_NAMES_PER_LINE = 3;
+
+/** Formats one value for all clusters if they agree, and otherwise one line per value with its clusters. */
 export function formatPerCluster(
   clusters: readonly ClusterStatus[],
   format: (cluster: ClusterStatus) => string,
 ): string {
   const values = clusters.map(format);
-  if (new Set(values).size === 1) return values[0] ?? '';
-  return clusters.map(({ label }, index) => `${formatCode(label)}: ${values[index]}`).join('\n');
+  const distinct = [...new Set(values)];
+  if (distinct.length === 1) return values[0] ?? '';
+  const shown = distinct.slice(0, MAX_FIELD_LINES);
+  const hiddenCount = values.filter((value) => !shown.includes(value)).length;
+  return compact([
+    ...shown.map((value) => {
+      const matching = clusters.filter((_, index) => values[index] === value);
+      return `${formatClusters(matching, MAX_NAMES_PER_LINE)}: ${value}`;
+    }),
+    hiddenCount > 0 && `and ${formatCount(hiddenCount, 'more cluster')}`,
+  ]).join('\n');
+}
+
+/** Formats what a migration means for the databases and their monitoring, for someone who decides on it. */
+export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migrations' | 'target'>): string {
+  const clusterSpecs = migrations.flat();
+  const database = clusterSpecs.every(({ status }) => status === 'RUNNING')
+    ? selectPlural(clusterSpecs.length, 'The database keeps running.', 'The databases keep running.')
+    : 'Moveout does not start or stop any database.';
+  return target === undefined
+    ? `${database} Monitoring and backups stop until someone performs the takeover in another OCP.`
+    : `${database} Monitoring and backups pause until the takeover.`;
 }

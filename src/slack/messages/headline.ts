@@ -8,7 +8,7 @@ import {
   listClustersInPhase,
   listMigrationClusters,
 } from '../../domain/status/status.ts';
-import { formatCode, formatMention, formatPlainName } from '../blocks/mrkdwn.ts';
+import { formatCode, formatPlainName } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
 import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
 import type { RequestView } from './view-context.ts';
@@ -30,10 +30,13 @@ export function formatHeadline(view: RequestView, style: 'mrkdwn' | 'plain' = 'm
       ? formatCount(clusters.length, 'cluster')
       : joinItems(clusters.map(({ label }) => formatName(label)));
   const { status } = view;
-  const managedTwice = status.clusters.filter(isManagedTwice);
+  const problem = findMainProblem(status);
+  // The facts below a headline concern the main problem, so the headline must not be about another cluster.
+  const subjects =
+    problem === undefined ? status.clusters : listMigrationClusters(status, problem.migrationIndex);
+  const managedTwice = subjects.filter(isManagedTwice);
   if (managedTwice.length > 0 && status.severity === 'critical')
     return formatManagedTwice(managedTwice, name);
-  const problem = findMainProblem(status);
   if (problem !== undefined) return formatProblemHeadline(problem, view, name);
   return status.endedAt === undefined ? formatOpenHeadline(view, name) : formatFinalHeadline(view, name);
 }
@@ -51,14 +54,16 @@ function formatProblemHeadline(problem: Problem, view: RequestView, name: Cluste
   if (problem.code === 'slow-subtask') return `Migration of ${name(clusters)} is taking longer than expected`;
   const unmanaged = clusters.filter(isUnmanaged);
   const management = unmanaged[0]?.management;
+  // Someone may have deleted it, or taken it over in an OCP that is not configured.
+  if (problem.code === 'moved-externally' && unmanaged.length > 0)
+    return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'is', 'are')} no longer in any OCP that Moveout knows`;
   if (management?.kind === 'unmanaged') {
     const since = management.since === undefined ? '' : ` since ${formatTime(management.since, view)}`;
     return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
   }
   if (problem.code === 'outcome-unknown')
     return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
-  if (problem.state === 'blocked')
-    return `Migration of ${name(listClustersInPhase(status, 'blocked'))} cannot start`;
+  if (problem.state === 'blocked') return `Migration of ${name(clusters)} cannot start`;
   return `Migration of ${name(clusters)} ${problem.state === 'delayed' ? 'is delayed' : 'needs attention'}`;
 }
 
@@ -84,12 +89,11 @@ function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): strin
   const queued = name(listClustersInPhase(status, 'queued', 'blocked'));
   if (pause?.reason === 'canary') return 'Paused after the first cluster';
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
-  if (pause?.reason === 'operator')
-    return `Paused by ${formatMention(pause.by)}, with ${queued} still queued`;
+  if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
   const clusters = listMigrationClusters(status, pause?.migrationIndex);
   return clusters[0]?.phase === 'handed-off'
-    ? `Paused: the migration of ${name(clusters)} is being finished manually`
-    : `Paused: the migration of ${name(clusters)} was rolled back`;
+    ? `Paused after the migration of ${name(clusters)} was handed off`
+    : `Paused after the migration of ${name(clusters)} was rolled back`;
 }
 
 function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
@@ -122,8 +126,11 @@ function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
     return `Expired: ${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
   if (phase === 'rolled-back')
     return `Migration of ${name(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
+  const awaitingTakeover = unmanaged.filter((cluster) => cluster.phase === 'handed-off');
+  if (awaitingTakeover.length > 0)
+    return `${name(awaitingTakeover)} ${selectPlural(awaitingTakeover.length, 'is', 'are')} waiting for a manual takeover`;
   if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;
   const handedOff = listClustersInPhase(status, 'handed-off');
-  if (handedOff.length > 0) return `Migration of ${name(handedOff)} is being finished manually`;
+  if (handedOff.length > 0) return `Moveout stopped migrating ${name(handedOff)}`;
   return `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
 }

@@ -2,11 +2,17 @@
 import type { ActionKind } from '../../domain/actions/available-actions.ts';
 import type { FailedSubtask } from '../../domain/migration/failure.ts';
 import type { Problem } from '../../domain/status/problem.ts';
-import { isUnmanaged, listClustersInPhase, listMigrationClusters } from '../../domain/status/status.ts';
+import {
+  isUnmanaged,
+  listClustersInPhase,
+  listMigrationClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from './action-labels.ts';
 import { formatTime } from './dates.ts';
 import { formatFailure } from './failures.ts';
+import { SEVERITY_ICONS } from './icons.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from './lists.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -26,6 +32,10 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
   };
 }
 
+/** What to do about a cluster that two OCPs manage. */
+export const MANAGED_TWICE_ADVICE =
+  "Choose the OCP that keeps the cluster. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.";
+
 type Sentences = readonly (string | false | undefined)[];
 
 /** Formats a subtask's name and its host, if any. */
@@ -36,6 +46,17 @@ export function formatSubtaskName({ name, host }: Pick<FailedSubtask, 'name' | '
 /** Formats the instruction for an OCP whose clock check fails although the clocks agree. */
 export function formatClockCheckAdvice(ocp: string): string {
   return `If the clocks are correct and your network blocks ping, set OCP ${ocp}'s system parameter \`ocp.host.check.clock-diff.enable\` to false.`;
+}
+
+/** Warns that the target's clock check will probably fail again; `undefined` if there is no such risk. */
+export function formatClockCheckRisk({
+  clockCheckRisk,
+  source,
+  target = source,
+}: RequestStatus): string | undefined {
+  if (clockCheckRisk === undefined) return undefined;
+  const { failedFor, next } = clockCheckRisk;
+  return `${SEVERITY_ICONS.warning} OCP ${target}'s clock check failed for ${formatCode(failedFor)}, and will probably fail for ${formatCode(next)} too. ${formatClockCheckAdvice(target)}`;
 }
 
 function describeProblem(problem: Problem, view: RequestView): [description: Sentences, nextStep: Sentences] {
@@ -50,7 +71,7 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
   const retryButton = button(problem.state === 'blocked' ? 'retry-blocked' : 'retry');
   const retry = retryButton && `Then click ${retryButton}.`;
   const rollBackButton = problem.state === 'stalled' && button('roll-back');
-  const giveUp = rollBackButton && `To give up on this migration instead, click ${rollBackButton}.`;
+  const giveUp = rollBackButton && `To roll back instead, click ${rollBackButton}.`;
   const autoRetry =
     problem.retryUntil && `Moveout retries automatically until ${formatTime(problem.retryUntil, view)}.`;
 
@@ -104,7 +125,7 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
       return [
         [`OCP ${problem.ocp} could not add the hosts of ${names}.`, detail],
         [
-          `Read the task's log in OCP ${problem.ocp}, and fix the cause. If the log names none, the network may be blocking OCP's clock check.`,
+          `Read the task's log in OCP ${problem.ocp}. If it names no cause, the network may be blocking OCP's clock check. Fix the cause.`,
           retry,
         ],
       ];
@@ -146,7 +167,10 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
       const canReturn = problem.ocp !== source && clusters.some(isUnmanaged) && rollBackButton;
       return [
         [
-          `Moveout cannot get the responses it needs from OCP ${problem.ocp}.`,
+          // A classified failure, such as a rejected login, means that OCP did respond.
+          problem.failure?.kind === undefined
+            ? `OCP ${problem.ocp} is unreachable, so the migration of ${names} is waiting.`
+            : `Moveout cannot read OCP ${problem.ocp}, so the migration of ${names} is waiting.`,
           detail,
           dependentCount > 0 &&
             `The ${formatCount(dependentCount, 'cluster')} already migrated ${selectPlural(dependentCount, 'depends', 'depend')} on OCP ${problem.ocp} too.`,
@@ -189,21 +213,24 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
         [
           'Two OCPs can run conflicting tasks on the cluster. Moveout is sending nothing until one has released it.',
         ],
-        [
-          "Choose the OCP that keeps the cluster. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.",
-        ],
+        [MANAGED_TWICE_ADVICE],
       ];
     case 'managed-by-other-ocp': {
       const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
       const unmanaged = clusters.filter(isUnmanaged);
       const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
       const handOff = button('hand-off');
+      const management = elsewhere[0]?.management;
+      const ocp =
+        management?.kind === 'elsewhere' && management.ocp ? `OCP ${management.ocp}` : 'another OCP';
       return [
-        [`Someone took ${taken} over in an OCP that is not part of this request.`],
+        [`Someone took ${taken} over in ${ocp}, which is not part of this request.`],
         [
-          unmanaged.length > 0 && `Take ${formatClusters(unmanaged)} over in that OCP's console too.`,
-          handOff && `If ${taken} should stay there, click ${handOff}.`,
-          `Otherwise, use Migrate Cluster in that OCP's console to move ${taken} out again.`,
+          unmanaged.length > 0
+            ? `If ${taken} should stay there, open Clusters in that OCP's console and take over ${formatClusters(unmanaged)} too.`
+            : `Find out whether ${taken} should stay there.`,
+          handOff && (unmanaged.length > 0 ? `Then click ${handOff}.` : `If so, click ${handOff}.`),
+          `Otherwise, use Migrate Cluster in that OCP's console to move ${taken} out, and this card will offer to continue.`,
         ],
       ];
     }

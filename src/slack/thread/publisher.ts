@@ -14,7 +14,6 @@ import { OperationalError } from '../../ports/errors.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import { buildSections, type MessageContent } from '../blocks/builders.ts';
 import { truncate } from '../blocks/mrkdwn.ts';
-import { renderCard } from '../card/card.ts';
 import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
 import type { MessageQueue } from '../client/rate-limiter.ts';
 import type { SlackContext } from '../context.ts';
@@ -24,6 +23,8 @@ import { getDailyReminder } from '../follow-up/daily-reminder.ts';
 import { formatMigrationName, formatRoute } from '../messages/names.ts';
 import { getRequestStartTime } from '../messages/outcome.ts';
 import { createRenderContext } from '../messages/render-context.ts';
+import { createRequestView } from '../request-view.ts';
+import { renderCard } from '../views/card.ts';
 import { getStallTime, listDueAlerts } from './alerts.ts';
 import { createCursorStore } from './cursor-store.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
@@ -213,7 +214,7 @@ export function createPublisher(
   async function syncCard(stored: StoredRequest, cursor: Cursor): Promise<Cursor> {
     const { request } = stored;
     const notice = engine.ocps.find((ocp) => ocp.notice)?.notice;
-    const render = () => renderCard(request, { ...createRenderContext(engine), notice });
+    const render = () => renderCard(createRequestView(engine, request), { notice });
     const { channel } = slack;
     // MOVEOUT_CHANNEL may have changed since the card was posted.
     const isInChannel = cursor.card?.channel === channel;

@@ -1,7 +1,15 @@
 /** Pins the IDs and values that cards and forms posted by 1.0.0 send back. */
 import { expect, it } from 'vitest';
-import { encodeButtonValue, parseButtonValue, toCardActionId } from '../../../src/slack/card/buttons.ts';
-import { type CardAction, parseStartKind, START_WIRE_IDS } from '../../../src/slack/wire-ids.ts';
+import { createVersionToken } from '../../../src/domain/actions/decision.ts';
+import {
+  type CardAction,
+  encodeButtonValue,
+  isDecision,
+  parseButtonValue,
+  parseStartKind,
+  START_WIRE_IDS,
+  toCardActionId,
+} from '../../../src/slack/wire-ids.ts';
 import { buildRequest } from '../../fixtures/requests.ts';
 
 const request = buildRequest([{ type: 'approved' }]);
@@ -27,7 +35,8 @@ it.each<[CardAction, string, string, string]>([
   const value = `${wireName}|${request.id}|${versionToken}`;
 
   expect(toCardActionId(action)).toBe(wireActionId);
-  expect(encodeButtonValue(request, action)).toBe(value);
+  expect(isDecision(action) ? createVersionToken(request, action) : '').toBe(versionToken);
+  expect(encodeButtonValue({ action, id: request.id, versionToken })).toBe(value);
   expect(parseButtonValue(value)).toEqual({ action, id: request.id, versionToken });
 });
 

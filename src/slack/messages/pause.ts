@@ -1,0 +1,68 @@
+/** Why a request is paused or will pause, and what to do about it. */
+import { listClustersInPhase, listMigrationClusters, type Pause } from '../../domain/status/status.ts';
+import { compact, formatMention } from '../blocks/mrkdwn.ts';
+import { formatButtonReference } from './action-labels.ts';
+import { formatTime } from './dates.ts';
+import { formatClusters, selectPlural } from './lists.ts';
+import { formatProblem } from './problems.ts';
+import type { RequestView } from './view-context.ts';
+
+/** Formats the lines of mrkdwn that follow the headline of a paused request. Empty if it is not paused. */
+export function formatPauseText(view: RequestView): string {
+  const { pause } = view.status;
+  if (pause === undefined) return '';
+  const { cause, nextStep } = describePause(pause, view);
+  return compact([cause, `*Next step:* ${nextStep}`]).join('\n');
+}
+
+function describePause(pause: Pause, view: RequestView): { cause?: string | undefined; nextStep: string } {
+  const { status, spec } = view;
+  const resume = formatButtonReference('resume', status);
+  const cancel = formatButtonReference('cancel', status);
+  if (pause.reason === 'operator')
+    return {
+      cause: `${formatMention(pause.by)} paused the request at ${formatTime(pause.since, view)}.`,
+      nextStep: `When the migration should continue, click ${resume}.`,
+    };
+  if (pause.reason === 'downtime') {
+    const downtime =
+      pause.downSince === undefined
+        ? 'for a long time'
+        : `from ${formatTime(pause.downSince, view)} to ${formatTime(pause.since, view)}`;
+    return {
+      cause: `*Problem:* Moveout was down ${downtime}, or its own data was restored from a backup. It may have missed a cancellation.`,
+      nextStep: `Read the thread or ask ${formatMention(spec.requester)}. Then click ${resume} or ${cancel}.`,
+    };
+  }
+  const clusters = listMigrationClusters(status, pause.migrationIndex);
+  const names = formatClusters(clusters);
+  if (pause.reason === 'canary') {
+    const check = `${names} ${selectPlural(clusters.length, 'has', 'have')} metrics, alerts and a backup strategy, and that applications can connect`;
+    return {
+      nextStep:
+        status.target === undefined
+          ? `Take ${names} over in the new OCP. Check that ${check}. Then click ${resume}.`
+          : `In OCP ${status.target}, check that ${check}. Then click ${resume}.`,
+    };
+  }
+  const lastProblem = clusters[0]?.lastProblem;
+  return {
+    cause: lastProblem && `*Last problem:* ${formatProblem(lastProblem, view).problem}`,
+    nextStep: `Make sure that the queued clusters will not have the same problem as ${names}. Then click ${resume}, or choose ${cancel} from the menu.`,
+  };
+}
+
+/** Announces that a request with queued clusters will pause after a migration; `undefined` if it will not. */
+export function formatUpcomingPause({ status }: RequestView): string | undefined {
+  const { phase, pause, isCanaryPending, activeMigrationIndex } = status;
+  if (phase === 'paused' || listClustersInPhase(status, 'queued').length === 0) return undefined;
+  if (pause === undefined)
+    return isCanaryPending
+      ? 'The request pauses after the first cluster, so that you can check the result.'
+      : undefined;
+  const names = formatClusters(listMigrationClusters(status, activeMigrationIndex));
+  if (names === '') return undefined;
+  return pause.reason === 'operator'
+    ? `The request pauses after ${names}, as ${formatMention(pause.by)} asked.`
+    : `The request pauses after ${names}.`;
+}

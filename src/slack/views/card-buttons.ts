@@ -1,0 +1,111 @@
+/** A card's buttons: which ones appear, where, and under which labels. */
+import type { ActionsBlock } from '@slack/types';
+import type { ProblemCode } from '../../domain/status/problem.ts';
+import type { RequestStatus } from '../../domain/status/status.ts';
+import { buildButton, buildOption } from '../blocks/builders.ts';
+import { compact } from '../blocks/mrkdwn.ts';
+import { formatCardActionLabel } from '../messages/action-labels.ts';
+import { type CardAction, encodeButtonValue, toCardActionId } from '../wire-ids.ts';
+
+/** The order of the buttons after the green one, and of the menu. */
+const ACTION_ORDER: readonly CardAction[] = [
+  'task',
+  'approve',
+  'reject',
+  'retry',
+  'retry-blocked',
+  'skip',
+  'roll-back',
+  'roll-forward',
+  'pause',
+  'resume',
+  'cancel',
+  'hand-off',
+  'request-again',
+  'mark-taken-over',
+  'summary',
+  'details',
+];
+
+/** Slack's limit for an overflow menu. */
+const MAX_MENU_ITEMS = 5;
+/** The actions that are dropped, in this order, if the menu is too long. */
+const DROPPABLE_ACTIONS: readonly CardAction[] = ['details', 'pause', 'retry-blocked', 'task', 'skip'];
+
+const STALL_BUTTONS: readonly CardAction[] = ['retry', 'roll-back', 'roll-forward'];
+/** Moveout resumes by itself after these stalls, so Retry goes into the menu. */
+const WAITING_BUTTONS: readonly CardAction[] = ['roll-back', 'roll-forward'];
+const BUTTONS_BY_STALL: Partial<Record<ProblemCode, readonly CardAction[]>> = {
+  'outcome-unknown': WAITING_BUTTONS,
+  'ocp-unreachable': WAITING_BUTTONS,
+  'non-ocp-failure': WAITING_BUTTONS,
+  'listing-mismatch': WAITING_BUTTONS,
+  'hosts-not-deleted': ['retry'],
+  'hosts-unreadable': ['retry'],
+  'managed-by-other-ocp': ['hand-off'],
+};
+
+/**
+ * Renders a card's actions: the recommended one in green, the other likely ones, and a menu with the rest.
+ *
+ * @param isPrivate Leaves out Approve and Reject, because a vote must happen next to the thread.
+ */
+export function renderCardButtons(status: RequestStatus, isPrivate = false): ActionsBlock {
+  const actions = listCardActions(status).filter(
+    (action) => !isPrivate || (action !== 'approve' && action !== 'reject'),
+  );
+  const primary = actions.find((action) => action === status.recommendedAction);
+  const others = actions.filter((action) => action !== primary);
+  const likely = listLikelyActions(status);
+  const toValue = (action: CardAction) =>
+    encodeButtonValue({
+      action,
+      id: status.id,
+      versionToken: status.actions.find(({ kind }) => kind === action)?.versionToken ?? '',
+    });
+  const renderButton = (action: CardAction, appearance = {}) =>
+    buildButton(formatCardActionLabel(action, status), toCardActionId(action), toValue(action), appearance);
+  const options = fitToMenu(others.filter((action) => !likely.includes(action))).map((action) =>
+    buildOption(formatCardActionLabel(action, status), toValue(action)),
+  );
+  const elements = compact([
+    primary && renderButton(primary, { style: 'primary' }),
+    ...others.filter((action) => likely.includes(action)).map((action) => renderButton(action)),
+    { type: 'overflow' as const, action_id: 'card.menu', options },
+  ]);
+  // A fixed block ID keeps an open menu open when the card is edited.
+  return { type: 'actions', block_id: 'card.row', elements };
+}
+
+function listCardActions(status: RequestStatus): CardAction[] {
+  const hasEnded = status.endedAt !== undefined;
+  const available = compact<CardAction>([
+    ...status.actions.map(({ kind }) => kind),
+    status.hasTask && 'task',
+    hasEnded && status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged') && 'mark-taken-over',
+    hasEnded && status.requestableClusters.length > 0 && 'request-again',
+    hasEnded && status.startedAt !== undefined && 'summary',
+    'details',
+  ]);
+  return ACTION_ORDER.filter((action) => available.includes(action));
+}
+
+/** Lists the actions that get a button of their own, if the request offers them. */
+function listLikelyActions(status: RequestStatus): readonly CardAction[] {
+  const { phase, problems, pause, endedAt, hasTask, activeMigrationIndex } = status;
+  if (endedAt !== undefined) return ['request-again', 'mark-taken-over', 'summary'];
+  const stall = problems.find(({ state }) => state === 'stalled');
+  if (stall !== undefined) return BUTTONS_BY_STALL[stall.code] ?? STALL_BUTTONS;
+  if (phase === 'awaiting-approval') return ['approve', 'reject'];
+  if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];
+  if (phase === 'needs-attention') return ['retry-blocked'];
+  return activeMigrationIndex === undefined && !hasTask
+    ? ['retry-blocked', 'cancel']
+    : ['retry-blocked', 'task'];
+}
+
+function fitToMenu(actions: readonly CardAction[]): CardAction[] {
+  const excess = Math.max(0, actions.length - MAX_MENU_ITEMS);
+  const dropped = DROPPABLE_ACTIONS.filter((action) => actions.includes(action)).slice(0, excess);
+  return actions.filter((action) => !dropped.includes(action));
+}

@@ -1,0 +1,297 @@
+/** A request's card: the headline, labeled facts, one next step, the buttons, and then everything else. */
+import type { KnownBlock, SectionBlock } from '@slack/types';
+import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
+import type { Problem } from '../../domain/status/problem.ts';
+import { findMainProblem } from '../../domain/status/request-status.ts';
+import {
+  type ClusterStatus,
+  isManagedTwice,
+  isUnmanaged,
+  listClustersInPhase,
+  listMigrationClusters,
+  type RequestStatus,
+} from '../../domain/status/status.ts';
+import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
+import { buildMrkdwn, compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { formatCardActionLabel } from '../messages/action-labels.ts';
+import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
+import { formatTime } from '../messages/dates.ts';
+import { formatDatabases, formatImpact, formatManagement, formatPerCluster } from '../messages/facts.ts';
+import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
+import {
+  type FollowUpGroup,
+  formatCredentialImport,
+  formatFollowUpGroup,
+  getFollowUpIcon,
+  groupFollowUps,
+} from '../messages/follow-ups.ts';
+import { formatHeadline } from '../messages/headline.ts';
+import { getStatusIcon, SEVERITY_ICONS } from '../messages/icons.ts';
+import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
+import { formatPauseText, formatUpcomingPause } from '../messages/pause.ts';
+import { formatClockCheckRisk, formatProblem, MANAGED_TWICE_ADVICE } from '../messages/problems.ts';
+import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../messages/progress-line.ts';
+import type { RequestView } from '../messages/view-context.ts';
+import { renderCardButtons } from './card-buttons.ts';
+
+/** What a card depends on besides its request. */
+export interface CardOptions {
+  /** A notice that no real cluster is affected, as in practice mode. */
+  readonly notice?: string | undefined;
+  /** Set if the card is shown to only one user, possibly outside the channel. */
+  readonly isPrivate?: boolean;
+}
+
+type Field = readonly [label: string, value: string];
+type Lines = readonly (string | false | undefined)[];
+
+/** The parts of a card, from top to bottom. The buttons come between `lines` and `notes`. */
+interface CardBody {
+  readonly quote?: string;
+  readonly fields?: readonly Field[];
+  readonly lines?: Lines;
+  readonly notes?: Lines;
+}
+
+const MAX_FOLLOW_UPS = 3;
+/** Limits the lines above the buttons, and also those below them. */
+const TEXT_LIMIT = { maxBlocks: 10 };
+
+/** Renders a request's card. */
+export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
+  const { quote, fields = [], lines = [], notes = [] } = describeRequest(view);
+  const icon = getStatusIcon(view.status);
+  const blocks: KnownBlock[] = [
+    buildSection(compact([`${icon} *${formatHeadline(view)}*`, quote && `> ${quote}`]).join('\n')),
+    ...renderFields(fields),
+    ...buildSections(compact(lines), TEXT_LIMIT),
+    renderCardButtons(view.status, options.isPrivate),
+    ...buildSections(compact(notes), TEXT_LIMIT),
+    buildContextBlock(formatFooter(view, options)),
+  ];
+  return { text: `${icon} ${formatHeadline(view, 'plain')}`, blocks };
+}
+
+function renderFields(fields: readonly Field[]): SectionBlock[] {
+  if (fields.length === 0) return [];
+  return [{ type: 'section', fields: fields.map(([label, value]) => buildMrkdwn(`*${label}*\n${value}`)) }];
+}
+
+function describeRequest(view: RequestView): CardBody {
+  const { status } = view;
+  const problem = findMainProblem(status);
+  if (problem !== undefined) return describeProblem(problem, view);
+  if (status.endedAt !== undefined) return describeEnded(view);
+  if (status.phase === 'awaiting-approval') return describeApproval(view);
+  if (status.clusters.some(isManagedTwice) && status.severity === 'critical')
+    return { ...describeOpenWork(view), notes: [formatProgressLine(view), ...formatClusterNotes(view)] };
+  return status.phase === 'paused' ? describePause(view) : describeProgress(view);
+}
+
+function describeProblem(problem: Problem, view: RequestView): CardBody {
+  const { status } = view;
+  const text = formatProblem(problem, view);
+  return {
+    fields: listFacts(listMigrationClusters(status, problem.migrationIndex), view),
+    lines: [`*Problem:* ${text.problem}`, `*Next step:* ${text.nextStep}`],
+    notes: [hasSeveralMigrations(status) && formatProgressLine(view), ...formatOpenNotes(view)],
+  };
+}
+
+/** Lists the Database and Managed by fields. `unmanagedText` replaces the plain `No OCP`. */
+function listFacts(clusters: readonly ClusterStatus[], view: RequestView, unmanagedText?: string): Field[] {
+  if (clusters.length === 0) return [];
+  const formatManager = (cluster: ClusterStatus) =>
+    (isUnmanaged(cluster) && unmanagedText) || formatManagement(cluster);
+  return [
+    ['Database', formatDatabases(clusters, view)],
+    ['Managed by', formatPerCluster(clusters, formatManager)],
+  ];
+}
+
+const NO_MONITORING = 'No OCP: no monitoring or backups';
+
+function describeApproval(view: RequestView): CardBody {
+  const { spec, status } = view;
+  const deleted = listHostNames(spec, 'hostsToDelete');
+  const retained = listHostNames(spec, 'retainedHosts');
+  return {
+    quote: escapeText(spec.reason, 600),
+    fields: [
+      ['Requested by', formatMention(spec.requester)],
+      ['Starts', status.startsAt === undefined ? 'As soon as approved' : formatTime(status.startsAt, view)],
+      [
+        `Hosts to delete from OCP ${status.source}'s inventory`,
+        deleted.length === 0
+          ? 'None'
+          : `${formatNames(deleted)}. The ${selectPlural(deleted.length, 'server keeps', 'servers keep')} running.`,
+      ],
+      ['Impact', formatImpact(spec)],
+    ],
+    lines: [
+      status.clusters.length > 1 && formatMigrationOrder(view),
+      retained.length > 0 &&
+        `${selectPlural(retained.length, 'Host', 'Hosts')} staying in OCP ${status.source}: ${formatNames(retained)}`,
+      formatUpcomingPause(view),
+      ...formatSkippedClusters(spec),
+      ...formatSpecWarnings(spec),
+      formatClockCheckRisk(status),
+    ],
+  };
+}
+
+function listHostNames({ migrations }: RequestSpec, list: 'hostsToDelete' | 'retainedHosts'): string[] {
+  const clusterSpecs = migrations.flat();
+  const hosts = new Map(clusterSpecs.flatMap((cluster) => cluster[list]).map((host) => [host.id, host]));
+  return [...hosts.values()].map((host) => getUniqueHostName({ clusterSpecs }, host));
+}
+
+function formatMigrationOrder({ spec, status }: RequestView): string {
+  const migrations = spec.migrations.map((_, index) => {
+    const clusters = listMigrationClusters(status, index);
+    const [primary, standbys] = [formatClusters(clusters.slice(0, 1)), clusters.slice(1)];
+    if (standbys.length === 0) return primary;
+    return `${primary} (with its ${selectPlural(standbys.length, 'standby', 'standbys')} ${formatClusters(standbys, 2)})`;
+  });
+  return `*${migrations.length > 1 ? 'Clusters, one after another' : 'Clusters'}:* ${joinItems(migrations)}`;
+}
+
+function describeProgress(view: RequestView): CardBody {
+  const { status } = view;
+  if (hasSeveralMigrations(status))
+    return {
+      lines: [`${formatProgressBar(status.progress)} ${formatProgressLine(view)}`],
+      notes: formatOpenNotes(view),
+    };
+  return {
+    fields: listFacts(
+      status.clusters,
+      view,
+      status.target === undefined ? NO_MONITORING : 'No OCP until the takeover finishes',
+    ),
+    notes: formatOpenNotes(view),
+  };
+}
+
+function describePause(view: RequestView): CardBody {
+  const { status } = view;
+  const { pause, source, target } = status;
+  const queued = listClustersInPhase(status, 'queued');
+  const lines = [formatPauseText(view)];
+  if (pause?.reason === 'after-failure')
+    return {
+      fields: listFacts(listMigrationClusters(status, pause.migrationIndex), view, NO_MONITORING),
+      lines,
+      notes: [formatProgressLine(view), ...formatOpenNotes(view)],
+    };
+  const done = listClustersInPhase(status, 'migrated', 'moved-out');
+  return {
+    fields: compact<Field>([
+      done.length > 0 && [
+        target === undefined ? `Moved out of OCP ${source}` : `Migrated to OCP ${target}`,
+        formatClusters(done),
+      ],
+      queued.length > 0 && [`Queued, still in OCP ${source}`, formatClusters(queued)],
+    ]),
+    lines,
+    notes: formatOpenNotes(view),
+  };
+}
+
+/** Formats what an open request has to say about anything other than its headline. */
+function formatOpenNotes(view: RequestView): Lines {
+  const { status } = view;
+  const mainProblem = findMainProblem(status);
+  const delays = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
+  const [group] = groupFollowUps(status.followUps);
+  return [
+    ...delays.map((problem) => `${SEVERITY_ICONS.warning} ${formatProblem(problem, view).problem}`),
+    formatUpcomingPause(view),
+    ...formatClusterNotes(view),
+    formatClosure(view),
+    formatClockCheckRisk(status),
+    group && `${getFollowUpIcon(group[0])} ${formatFollowUpGroup(group, view)}`,
+    formatHiddenFollowUps(status.followUps.length - (group?.length ?? 0)),
+  ];
+}
+
+function formatHiddenFollowUps(count: number): string | false {
+  return (
+    count > 0 && `${formatCount(count, 'more follow-up')} ${selectPlural(count, 'is', 'are')} in the thread.`
+  );
+}
+
+function describeEnded(view: RequestView): CardBody {
+  const { fields = [], lines = [] } = describeOpenWork(view);
+  const credentialImport = formatCredentialImport(view);
+  return {
+    fields,
+    lines: [
+      ...lines,
+      // It is not counted among the follow-ups, so it has no checkbox.
+      credentialImport &&
+        (view.status.followUps.length === 0 ? `*Next step:* ${credentialImport}` : credentialImport),
+      ...formatClusterNotes(view),
+      formatClosure(view),
+      ...formatSkippedClusters(view.spec),
+    ],
+  };
+}
+
+/** Describes the follow-ups, with the facts about the clusters that are not safely in their new OCP. */
+function describeOpenWork(view: RequestView): CardBody {
+  const { status } = view;
+  const groups = groupFollowUps(status.followUps);
+  const fields = listFacts(listClustersOfConcern(status), view, NO_MONITORING);
+  const [only] = groups;
+  if (only !== undefined && groups.length === 1 && fields.length > 0)
+    return { fields, lines: [formatOnlyFollowUp(only, view)] };
+  return {
+    fields,
+    lines: [
+      ...groups.slice(0, MAX_FOLLOW_UPS).map((group) => `☐ ${formatFollowUpGroup(group, view)}`),
+      formatHiddenFollowUps(groups.slice(MAX_FOLLOW_UPS).flat().length),
+    ],
+  };
+}
+
+function listClustersOfConcern({ clusters, progress }: RequestStatus): readonly ClusterStatus[] {
+  const atRisk = clusters.filter(
+    (cluster) => isUnmanaged(cluster) || isManagedTwice(cluster) || cluster.management.kind === 'unknown',
+  );
+  if (atRisk.length > 0 || progress.done > 0) return atRisk;
+  return clusters.filter(({ phase }) => phase === 'rolled-back' || phase === 'handed-off');
+}
+
+/** Leaves out the impact where the headline and the fields already state it. */
+function formatOnlyFollowUp(group: FollowUpGroup, view: RequestView): string {
+  const { status } = view;
+  const { kind } = group[0].followUp;
+  if (kind === 'managed-twice')
+    return `*Problem:* Two OCPs can run conflicting tasks on the same cluster.\n*Next step:* ${MANAGED_TWICE_ADVICE}`;
+  if (kind !== 'unmanaged') return `☐ ${formatFollowUpGroup(group, view)}`;
+  const ocp = status.target === undefined ? 'the new OCP' : `OCP ${status.target}`;
+  return `*Next step:* In ${ocp}'s console, open Clusters and click Take Over, using the \`root@sys\` password from the credential file. If you use an OCP that Moveout cannot see, click *${formatCardActionLabel('mark-taken-over', status)}* afterward.`;
+}
+
+function formatFooter(view: RequestView, { notice }: CardOptions): string {
+  const { spec, status } = view;
+  const { approval, approvedBy, id } = status;
+  const approvers = approvedBy.length > 0 && `Approved by ${joinItems(approvedBy.map(formatMention))}`;
+  if (approval === undefined)
+    return compact([
+      escapeText(spec.reason, 100),
+      `Requested by ${formatMention(spec.requester)}`,
+      approvers,
+      id,
+    ]).join(' · ');
+  return compact([
+    approvers,
+    spec.requiredApprovals > 1 &&
+      `Needs ${formatCount(approval.missing, approvers ? 'more approval' : 'approval')}`,
+    `Expires ${formatTime(approval.expiresAt, view)}`,
+    notice && escapeText(notice, 300),
+    id,
+  ]).join(' · ');
+}
