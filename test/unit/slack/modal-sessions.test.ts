@@ -72,7 +72,7 @@ it('shows a progress message and then "Saved" for a slow submission', async () =
   vi.useRealTimers();
   await handled;
   expect(responses.map((response) => JSON.stringify(response))).toEqual([
-    expect.stringContaining('One moment'),
+    expect.stringContaining('Working'),
     expect.stringContaining('✓ Saved'),
   ]);
 });
