@@ -2,7 +2,6 @@
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
 import type { ActionKind } from '../../domain/actions/available-actions.ts';
 import { findTakeoverNeedingInput } from '../../domain/actions/available-actions.ts';
-import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { isReadyToStart } from '../../domain/migration/migration.ts';
 import {
   findActiveMigration,
@@ -19,8 +18,6 @@ import { registerFollowUpListeners, renderDismissalModal } from '../follow-up/li
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
 import { formatOutdatedCard } from '../messages/errors.ts';
-import { listUnmigratedClusters } from '../messages/outcome.ts';
-import { createRenderContext } from '../messages/render-context.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { buildErrorAction, handleModalSubmission, openModal } from '../modals/lifecycle.ts';
 import { createRequestView } from '../request-view.ts';
@@ -91,7 +88,7 @@ async function handleCardClick(
     const { spec } = request;
     const selection = {
       ocp: spec.source,
-      clusters: listUnmigratedClusters(request, createRenderContext(slack.engine)).map(getClusterKey),
+      clusters: view.status.requestableClusters.map(({ key }) => key),
       withStandbys: true,
     };
     return openForm(slack, triggerId, {
