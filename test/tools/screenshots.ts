@@ -1,7 +1,11 @@
 /**
  * `npm run pictures`: takes the README's screenshots of the form, a pending card and a multi-cluster thread.
+ * `npm run pictures -- --gallery <directory> [--only <pattern>]` draws the gallery's samples instead.
  */
 
+import { parseArgs } from 'node:util';
+import type { Browser } from 'playwright-core';
+import { drawGallery } from './gallery-pictures.ts';
 import { selectClusters, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
 import { launchBrowser } from '../support/browser.ts';
@@ -10,9 +14,17 @@ import { UserDriver } from '../support/slack/user-driver.ts';
 
 const REASON = 'Change 4812: moves to the new OCP';
 
+const { values } = parseArgs({ options: { gallery: { type: 'string' }, only: { type: 'string' } } });
 const launched = await launchBrowser();
 if ('skipReason' in launched) throw new Error(launched.skipReason);
-const { browser } = launched;
+try {
+  if (values.gallery === undefined) await drawReadmePictures(launched.browser);
+  else await drawGallery(launched.browser, values.gallery, new RegExp(values.only ?? ''));
+} finally {
+  await launched.browser.close();
+}
+
+async function drawReadmePictures(browser: Browser): Promise<void> {
 const bot = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
 try {
   const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
@@ -54,6 +66,6 @@ try {
   await page.waitForTimeout(5_000);
   await thread.screenshot({ path: 'docs/migration.png' });
 } finally {
-  await browser.close();
   bot.kill('SIGTERM');
+}
 }
