@@ -44,7 +44,11 @@ export async function drawGallery(browser: Browser, directory: string, filter = 
   }
 }
 
-async function showSample(harness: SlackSimulatorHarness, page: Page, payload: JsonObject): Promise<ShownSample> {
+async function showSample(
+  harness: SlackSimulatorHarness,
+  page: Page,
+  payload: JsonObject,
+): Promise<ShownSample> {
   const { url, channel } = harness.slack;
   if (payload.type === 'home') {
     expectOk(await harness.call('views.publish', { user_id: USER, view: payload }));

@@ -5,12 +5,12 @@
 
 import { parseArgs } from 'node:util';
 import type { Browser } from 'playwright-core';
-import { drawGallery } from './gallery-pictures.ts';
 import { selectClusters, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
 import { launchBrowser } from '../support/browser.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
+import { drawGallery } from './gallery-pictures.ts';
 
 const REASON = 'Change 4812: moves to the new OCP';
 
@@ -25,47 +25,47 @@ try {
 }
 
 async function drawReadmePictures(browser: Browser): Promise<void> {
-const bot = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
-try {
-  const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
-  const ada = new UserDriver(url, 'U0ADA');
-  const page = await browser.newPage({ viewport: { width: 1_000, height: 1_200 }, deviceScaleFactor: 2 });
+  const bot = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
+  try {
+    const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
+    const ada = new UserDriver(url, 'U0ADA');
+    const page = await browser.newPage({ viewport: { width: 1_000, height: 1_200 }, deviceScaleFactor: 2 });
 
-  await page.goto(`${url}?as=U0ADA`);
-  await ada.runCommand('/moveout payments');
-  const form = page.getByRole('dialog');
-  await form.getByLabel('Reason').fill(REASON);
-  await form.screenshot({ path: 'docs/form.png' });
-  await page.keyboard.press('Escape');
-  await form.waitFor({ state: 'hidden' });
+    await page.goto(`${url}?as=U0ADA`);
+    await ada.runCommand('/moveout payments');
+    const form = page.getByRole('dialog');
+    await form.getByLabel('Reason').fill(REASON);
+    await form.screenshot({ path: 'docs/form.png' });
+    await page.keyboard.press('Escape');
+    await form.waitFor({ state: 'hidden' });
 
-  await ada.runCommand('/moveout payments');
-  await submitMigrationForm(ada, { reason: REASON });
-  const { ts } = await waitForCardAction(ada, 'approve', 'payments');
-  await page.goto(`${url}?as=U0GRACE`);
-  const card = page.locator(`[data-ts="${ts}"]`);
-  await card.getByText('1 reply').waitFor();
-  await card.screenshot({ path: 'docs/card.png' });
+    await ada.runCommand('/moveout payments');
+    await submitMigrationForm(ada, { reason: REASON });
+    const { ts } = await waitForCardAction(ada, 'approve', 'payments');
+    await page.goto(`${url}?as=U0GRACE`);
+    const card = page.locator(`[data-ts="${ts}"]`);
+    await card.getByText('1 reply').waitFor();
+    await card.screenshot({ path: 'docs/card.png' });
 
-  await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
-  await (await submitMigrationForm(ada)).close();
-  const pendingCard = await waitForCardAction(ada, 'approve', 'clusters');
-  const grace = new UserDriver(url, 'U0GRACE');
-  await clickCardAction(grace, pendingCard, 'approve');
-  const stalledCard = await waitForCardAction(ada, 'retry', pendingCard, { timeoutMs: 120_000 });
-  await page.getByRole('button', { name: /^Bring / }).click();
-  await clickCardAction(grace, stalledCard, 'retry');
-  await waitForCardAction(ada, 'summary', pendingCard, { timeoutMs: 120_000 });
-  await page
-    .locator(`[data-ts="${pendingCard.ts}"]`)
-    .getByRole('link', { name: /replies/ })
-    .click();
-  await page.setViewportSize({ width: 1_000, height: 1_350 });
-  const thread = page.locator('aside');
-  // The thread's last messages follow the card's final update.
-  await page.waitForTimeout(5_000);
-  await thread.screenshot({ path: 'docs/migration.png' });
-} finally {
-  bot.kill('SIGTERM');
-}
+    await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
+    await (await submitMigrationForm(ada)).close();
+    const pendingCard = await waitForCardAction(ada, 'approve', 'clusters');
+    const grace = new UserDriver(url, 'U0GRACE');
+    await clickCardAction(grace, pendingCard, 'approve');
+    const stalledCard = await waitForCardAction(ada, 'retry', pendingCard, { timeoutMs: 120_000 });
+    await page.getByRole('button', { name: /^Bring / }).click();
+    await clickCardAction(grace, stalledCard, 'retry');
+    await waitForCardAction(ada, 'summary', pendingCard, { timeoutMs: 120_000 });
+    await page
+      .locator(`[data-ts="${pendingCard.ts}"]`)
+      .getByRole('link', { name: /replies/ })
+      .click();
+    await page.setViewportSize({ width: 1_000, height: 1_350 });
+    const thread = page.locator('aside');
+    // The thread's last messages follow the card's final update.
+    await page.waitForTimeout(5_000);
+    await thread.screenshot({ path: 'docs/migration.png' });
+  } finally {
+    bot.kill('SIGTERM');
+  }
 }

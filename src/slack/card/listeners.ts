@@ -26,14 +26,14 @@ import { formatSubmitLabel } from '../views/confirmation.ts';
 import { formatDetails } from '../views/details.ts';
 import { formatSummary } from '../views/summary.ts';
 import { formatTask } from '../views/task.ts';
-import type { CardAction } from '../wire-ids.ts';
 import {
   CARD_ACTION_PATTERN,
+  type CardAction,
   type CardButtonValue,
   isDecision,
   parseButtonValue,
   toCardActionId,
-} from './buttons.ts';
+} from '../wire-ids.ts';
 import { prepareConfirmation, recordDecision } from './decisions.ts';
 import { fetchTaskReport } from './task-loader.ts';
 

@@ -6,7 +6,6 @@ import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { dismissBackupStrategy, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import { fetchActor } from '../../engine/request/action-handler.ts';
 import { formatChannel } from '../blocks/mrkdwn.ts';
-import { toCardActionId } from '../card/buttons.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
@@ -25,6 +24,7 @@ import {
   TAKEN_OVER_LABELS,
   UNDO_ACTION_ID,
 } from '../views/follow-ups.ts';
+import { toCardActionId } from '../wire-ids.ts';
 
 /** Registers the listener for the buttons in the follow-up list. */
 export function registerFollowUpListeners(app: App, slack: SlackContext): void {

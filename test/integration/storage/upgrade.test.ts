@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { handleAction } from '../../../src/engine/request/action-handler.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
-import { parseButtonValue } from '../../../src/slack/card/buttons.ts';
+import { parseButtonValue } from '../../../src/slack/wire-ids.ts';
 import { signAllRecords, withSignatures } from '../../../src/storage/backends/signing.ts';
 import { createHeartbeatStore } from '../../../src/storage/heartbeat-store.ts';
 import { openRecordStores } from '../../../src/storage/record-store.ts';

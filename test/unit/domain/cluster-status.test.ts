@@ -2,15 +2,27 @@
 import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import { listClusterStatuses } from '../../../src/domain/status/cluster-status.ts';
-import { buildRequest, inFirstMigration, MOVE_OUT_EVENTS, PAYMENTS, TAKEOVER_EVENTS, TRACKED_CLUSTER } from '../../fixtures/requests.ts';
+import {
+  buildRequest,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  PAYMENTS,
+  TAKEOVER_EVENTS,
+  TRACKED_CLUSTER,
+} from '../../fixtures/requests.ts';
 
 it.each([
   ['unmanaged', 'the takeover has not finished', 2, {}],
   ['unknown', 'the takeover succeeded but the target is unreachable', 3, {}],
   ['elsewhere', 'a third OCP manages it', 2, { [PAYMENTS]: 'other' }],
 ] as const)('calls a stalled cluster %s if %s', (kind, _, eventCount, locations) => {
-  const events = inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, eventCount), { type: 'stalled', reason: 'unreachable' });
-  const [cluster] = listClusterStatuses(buildRequest([{ type: 'approved' }, ...events]), { migrations: [{ locations, inconclusiveOcps: ['sh'] }] });
+  const events = inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, eventCount), {
+    type: 'stalled',
+    reason: 'unreachable',
+  });
+  const [cluster] = listClusterStatuses(buildRequest([{ type: 'approved' }, ...events]), {
+    migrations: [{ locations, inconclusiveOcps: ['sh'] }],
+  });
   expect(cluster?.management.kind).toBe(kind);
 });
 
@@ -21,7 +33,10 @@ it.each<[string, Partial<TrackedCluster>, string | undefined]>([
   ['a later request was canceled', { request: 'MO-B', source: 'sh', locations: { sh: true } }, undefined],
   ['someone has moved it in a console', { locations: { sh: false, bj: true } }, 'moved-in-console'],
 ])('keeps the result of a migrated cluster if %s', (_, overrides, change) => {
-  const request = buildRequest([{ type: 'approved' }, ...inFirstMigration({ type: 'ended', outcome: 'migrated' })]);
+  const request = buildRequest([
+    { type: 'approved' },
+    ...inFirstMigration({ type: 'ended', outcome: 'migrated' }),
+  ]);
   const tracked = { ...TRACKED_CLUSTER, locations: { hz: false, sh: true }, ...overrides };
   const [cluster] = listClusterStatuses(request, { trackedClusters: [{ cluster: tracked, followUps: [] }] });
   expect([cluster?.phase, cluster?.externalChange?.kind]).toEqual(['migrated', change]);

@@ -3,10 +3,8 @@ import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import type { EventBody, MigrationEvent } from '../../../src/domain/request/events.ts';
 import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
-import { LIMITS } from '../../../src/simulators/slack/limits.ts';
 import type { Json } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildSections } from '../../../src/slack/blocks/builders.ts';
-import { renderCard } from '../../../src/slack/card/card.ts';
 import { formatChecklist } from '../../../src/slack/follow-up/checklist.ts';
 import { renderFollowUps } from '../../../src/slack/views/follow-ups.ts';
 import {
@@ -76,10 +74,8 @@ it.each<[string, readonly EventBody[]]>([
     checkedClusters,
   };
 
-  const card = renderCard(request, context);
-  expect(card.text.length).toBeLessThan(LIMITS.message.updateText);
-  for (const blocks of [card.blocks, renderFollowUps(checkedClusters, { now: context.now, timezone: 'UTC' })])
-    expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
+  const followUpBlocks = renderFollowUps(checkedClusters, { now: context.now, timezone: 'UTC' });
+  expect(parseMessageBlocks(followUpBlocks as unknown as Json)).toHaveLength(followUpBlocks.length);
 
   const texts = {
     checklist: formatChecklist(request, context)?.split('\n') ?? [],

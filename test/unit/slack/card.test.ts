@@ -20,7 +20,9 @@ function listActions({ status }: RequestView, isPrivate = false) {
 }
 
 const listFields = (view: RequestView) =>
-  renderCard(view).blocks.flatMap((block) => (block.type === 'section' && block.fields?.map(({ text }) => text)) || []);
+  renderCard(view).blocks.flatMap(
+    (block) => (block.type === 'section' && block.fields?.map(({ text }) => text)) || [],
+  );
 const toJson = (view: RequestView) => JSON.stringify(renderCard(view).blocks);
 
 it('offers every available action except Pause, and only the recommended one in green', () => {
@@ -28,7 +30,8 @@ it('offers every available action except Pause, and only the recommended one in 
     const { actions, recommendedAction } = view.status;
     const { green, buttons, menu } = listActions(view);
     expect(green, title).toEqual(recommendedAction === undefined ? [] : [recommendedAction]);
-    for (const { kind } of actions) if (kind !== 'pause') expect([...buttons, ...menu], title).toContain(kind);
+    for (const { kind } of actions)
+      if (kind !== 'pause') expect([...buttons, ...menu], title).toContain(kind);
   }
 });
 
@@ -37,7 +40,9 @@ it('has a notification text without markup', () => {
 });
 
 it('puts the buttons directly after the facts, the problem and the next step of a stall', () => {
-  for (const { title, view } of listFixtures().filter((fixture) => fixture.view.status.phase === 'needs-attention')) {
+  for (const { title, view } of listFixtures().filter(
+    (fixture) => fixture.view.status.phase === 'needs-attention',
+  )) {
     expect(listFields(view), title).toHaveLength(2);
     expect(renderCard(view).blocks[3]?.type, title).toBe('actions');
   }
@@ -58,7 +63,11 @@ it('drops Details first when the menu is full', () => {
 });
 
 it('offers no vote on a private card', () => {
-  expect(listActions(buildFixture('awaiting-approval').view, true)).toEqual({ green: [], buttons: [], menu: ['cancel', 'details'] });
+  expect(listActions(buildFixture('awaiting-approval').view, true)).toEqual({
+    green: [],
+    buttons: [],
+    menu: ['cancel', 'details'],
+  });
 });
 
 it('gives the facts per cluster if one of a pair is in a third OCP and the other is unmanaged', () => {
@@ -93,7 +102,11 @@ it('does not change every minute while the estimate drifts', () => {
   const { view, request, observations } = buildFixture('running', 'batch');
   const cards = [0, 1, 2, 3, 4].map((minutes) => {
     const now = new Date(view.now.getTime() + minutes * 60_000);
-    const status = deriveRequestStatus(request, observations, { ...UNRESTRICTED_SCHEDULE, now, approvalTtlMs: 0 });
+    const status = deriveRequestStatus(request, observations, {
+      ...UNRESTRICTED_SCHEDULE,
+      now,
+      approvalTtlMs: 0,
+    });
     return toJson({ ...view, now, status });
   });
   expect(new Set(cards).size).toBeLessThanOrEqual(2);
