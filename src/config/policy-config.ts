@@ -1,7 +1,7 @@
 /** The settings that control who may request and approve migrations, and when they may run. */
 import { z } from 'zod';
 import type { Allowlist } from '../domain/actions/permissions.ts';
-import { type Calendar, parseFreeze, parseOffPeak, validateTimezone } from '../domain/schedule/calendar.ts';
+import { type Calendar, isValidTimezone, parseFreeze, parseOffPeak } from '../domain/schedule/calendar.ts';
 import { createIntegerSchema, createPatternSchema } from './env.ts';
 
 const INVALID_CHANNEL = 'must be the id of a channel such as C0123456789, not its name';
@@ -32,8 +32,22 @@ function createValidatedSchema(findProblem: (text: string) => string | undefined
   return z.string().refine((text) => findProblem(text) === undefined, { error });
 }
 
-function getParseError(result: object): string | undefined {
-  return 'error' in result ? String(result.error) : undefined;
+function validateTimezone(zone: string): string | undefined {
+  return isValidTimezone(zone)
+    ? undefined
+    : `"${zone}" is not an unambiguous time zone. Use UTC, or an area and city such as Asia/Shanghai.`;
+}
+
+function validateOffPeak(text: string): string | undefined {
+  const result = parseOffPeak(text);
+  if (!('invalidEntry' in result)) return undefined;
+  return `"${result.invalidEntry}" is not a list of days and one time window, such as Mon-Fri 22:00-06:00.`;
+}
+
+function validateFreeze(text: string): string | undefined {
+  const result = parseFreeze(text, 'UTC');
+  if (!('invalidEntry' in result)) return undefined;
+  return `"${result.invalidEntry}" is not a date or a date range, such as 2026-12-24..2027-01-02.`;
 }
 
 /** Validates the settings for the channel, permissions, approvals and calendar. */
@@ -45,8 +59,8 @@ export const policyEnvSchema = z.object({
   MOVEOUT_APPROVALS: createIntegerSchema(1, 20).default(1),
   MOVEOUT_APPROVAL_TTL: durationSchema.default(86_400_000),
   MOVEOUT_TIMEZONE: createValidatedSchema(validateTimezone).default('UTC'),
-  MOVEOUT_OFF_PEAK: createValidatedSchema((text) => getParseError(parseOffPeak(text))).optional(),
-  MOVEOUT_FREEZE: createValidatedSchema((text) => getParseError(parseFreeze(text, 'UTC'))).optional(),
+  MOVEOUT_OFF_PEAK: createValidatedSchema(validateOffPeak).optional(),
+  MOVEOUT_FREEZE: createValidatedSchema(validateFreeze).optional(),
 });
 
 /** Builds the calendar of off-peak hours and change freezes from validated settings. */
@@ -56,7 +70,7 @@ export function toCalendar(settings: z.infer<typeof policyEnvSchema>): Calendar 
   // The schema has already rejected invalid values, so a parse failure here means that the setting is unset.
   return {
     timezone,
-    offPeak: 'error' in offPeak ? undefined : offPeak,
-    freeze: 'error' in freeze ? [] : freeze,
+    offPeak: 'invalidEntry' in offPeak ? undefined : offPeak,
+    freeze: 'invalidEntry' in freeze ? [] : freeze,
   };
 }

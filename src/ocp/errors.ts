@@ -31,7 +31,7 @@ export function describeRejection(
   const usesPassword = login.kind === 'user';
   const userSettings = `${getOcpSettingName(name, 'USERNAME')} and ${getOcpSettingName(name, 'PASSWORD')}`;
   const keySettings = `${getOcpSettingName(name, 'ACCESS_KEY_ID')} and ${getOcpSettingName(name, 'ACCESS_KEY_SECRET')}`;
-  const detail = joinReasons(reasons) || `HTTP ${status}.`;
+  const detail = joinReasons(reasons) || undefined;
   if (kind === 'login-rejected') {
     const advice = usesPassword
       ? `Check ${userSettings}, and that the account is not locked. Moveout waits 5 minutes before it logs in again.`
@@ -43,7 +43,10 @@ export function describeRejection(
       detail,
       message: `OCP ${name} cannot decrypt passwords that are sent with an access key. Set ${userSettings} instead of ${keySettings}.`,
     };
-  if (kind !== 'permission-denied') return { detail };
+  if (kind !== 'permission-denied')
+    return detail === undefined
+      ? { message: `OCP ${name} gave no reason for the failure (HTTP ${status}).` }
+      : { detail };
   return {
     detail,
     message: `Moveout's OCP user may lack permission for ${method} ${path}. See docs/ocp.md for the required permissions.`,

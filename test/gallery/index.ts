@@ -1,5 +1,7 @@
 /** The gallery: everything that users read, by area. */
+
 import { CARD_SAMPLES } from './cards.ts';
+import { FAILURE_SAMPLES } from './failures.ts';
 import { FORM_SAMPLES } from './forms.ts';
 import { MODAL_SAMPLES } from './modals.ts';
 import type { Sample } from './sample.ts';
@@ -9,4 +11,5 @@ export const GALLERY: Readonly<Record<string, readonly Sample[]>> = {
   Form: FORM_SAMPLES,
   Cards: CARD_SAMPLES,
   'Modals and denials': MODAL_SAMPLES,
+  Failures: FAILURE_SAMPLES,
 };

@@ -77,27 +77,19 @@ const WINDOW_PATTERN = /^([a-z,-]+) (\d\d?):([0-5]\d)-(\d\d?):([0-5]\d)$/i;
 /** Only area/city names are unambiguous: CST may mean Chicago or Beijing, and Etc/GMT+8 is west of UTC. */
 const UNAMBIGUOUS_TIMEZONE_PATTERN = /^(UTC|[A-Z]+\/[A-Z_/-]+)$/i;
 
-/** Returns a user-facing error unless the time zone is UTC or a valid area/city name. */
-export function validateTimezone(timezone: string): string | undefined {
-  if (UNAMBIGUOUS_TIMEZONE_PATTERN.test(timezone) && IANAZone.isValidZone(timezone)) return undefined;
-  return `"${timezone}" is no clear time zone; write UTC or an area and city such as Asia/Shanghai.`;
+/** Whether the time zone is UTC or a valid area/city name. */
+export function isValidTimezone(timezone: string): boolean {
+  return UNAMBIGUOUS_TIMEZONE_PATTERN.test(timezone) && IANAZone.isValidZone(timezone);
 }
 
-/** Parses off-peak hours such as `Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00`, or returns an error message. */
+/** Parses off-peak hours such as `Mon-Fri 22:00-06:00; Sat,Sun 00:00-24:00`, or returns the invalid entry. */
 export function parseOffPeak(text: string) {
-  return parseList(
-    text,
-    parseWindows,
-    'is not days and one time window; write for example Mon-Fri 22:00-06:00.',
-  );
+  return parseList(text, parseWindows);
 }
 
-/**
- * Parses freeze dates such as `2026-11-11; 2026-12-24..2027-01-02` (inclusive), or returns an error message.
- */
+/** Parses freeze dates such as `2026-11-11; 2026-12-24..2027-01-02` (inclusive), or returns the invalid entry. */
 export function parseFreeze(text: string, timezone: string) {
-  const hint = 'is no date, and no range of dates such as 2026-12-24..2027-01-02.';
-  return parseList(text, (entry) => parseDateRange(entry, timezone), hint);
+  return parseList(text, (entry) => parseDateRange(entry, timezone));
 }
 
 /**
@@ -107,14 +99,13 @@ export function parseFreeze(text: string, timezone: string) {
 function parseList<T extends { readonly from: Date | number }>(
   text: string,
   parseEntry: (entry: string) => readonly T[],
-  hint: string,
-): readonly T[] | { readonly error: string } {
+): readonly T[] | { readonly invalidEntry: string } {
   const entries = text
     .replace(/;$/, '')
     .split(';')
     .map((entry) => entry.trim());
   const invalid = entries.find((entry) => parseEntry(entry).length === 0);
-  if (invalid !== undefined) return { error: `"${invalid}" ${hint}` };
+  if (invalid !== undefined) return { invalidEntry: invalid };
   return entries.flatMap(parseEntry).sort((a, b) => Number(a.from) - Number(b.from));
 }
 

@@ -51,6 +51,7 @@ it('stalls when no valid password is left, and continues after an operator enter
   const request = await harness.run(id);
   expect(summarizeState(request)).toBe('rejected');
   expect(request.migrations[0]?.history.stall?.failure).toEqual({
+    cause: expect.objectContaining({ code: 'password-missing', account: 'root@sys' }),
     message: 'The vault is sealed.',
     kind: 'wrong-password',
   });

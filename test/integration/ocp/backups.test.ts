@@ -170,7 +170,7 @@ describe('createBackupStrategy', () => {
   ])('reports %s as rejected without revealing keys', async (_name, handler) => {
     const ocp = await createStubClient({ [`POST ${CLUSTER_STRATEGY}`]: handler });
     const outcome = await ocp.createBackupStrategy(5, clusterStrategy);
-    expect(outcome).toEqual({ rejected: expect.stringMatching(/^OCP hz .*\.$/) });
+    expect(outcome).toEqual({ rejected: expect.stringMatching(/^OCP hz .*\."?$/) });
     expect(JSON.stringify(outcome)).not.toMatch(SECRETS);
     expect(server.requests.filter((call) => call.startsWith('POST'))).toHaveLength(1);
   });

@@ -69,7 +69,7 @@ it('migrates a cluster from one OCP to the other', async () => {
   const moveOutTask = await waitForTask(hz, task.id);
   expect(moveOutTask).toMatchObject({ status: 'SUCCESSFUL', isRollback: false });
   expect(moveOutTask.subtasks[0]?.name).toBe('Prepare move out cluster');
-  expect((await hz.fetchSubtaskFailure(task.id, moveOutTask.subtasks[0]?.id ?? 0))?.message).toMatch(
+  expect((await hz.fetchSubtaskFailure(task.id, moveOutTask.subtasks[0]?.id ?? 0))?.detail).toMatch(
     /MOVINGOUT/,
   );
   expect(await hz.fetchCluster(id)).toBeUndefined();
@@ -132,7 +132,7 @@ it('retries a failed move-out, which succeeds only once the host is back online'
   const subtaskId = subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0;
   await hz.retryTask(id);
   expect((await waitForTask(hz, id)).state).toBe('failed');
-  expect((await hz.fetchSubtaskFailure(id, subtaskId))?.message).toMatch(/logistics-c1 does not answer/);
+  expect((await hz.fetchSubtaskFailure(id, subtaskId))?.detail).toMatch(/logistics-c1 does not answer/);
   expect((await hz.fetchCluster(clusterId))?.status).toBe('MOVINGOUT');
   await simulators.hz.bringHostsOnline();
   await hz.retryTask(id);
@@ -208,7 +208,7 @@ it('retries a takeover that failed the clock check, which succeeds once the chec
   const { task } = await runFailingTakeover();
   const [check] = task.subtasks;
   expect(check).toMatchObject({ name: 'Pre check for create host', status: 'FAILED' });
-  expect((await sh.fetchSubtaskFailure(task.id, check?.id ?? 0))?.message).toMatch(
+  expect((await sh.fetchSubtaskFailure(task.id, check?.id ?? 0))?.detail).toMatch(
     /Execute clock diff failed$/,
   );
   expect((await captureRejection(sh.rollBackTask(task.id))).failure.code).toBe('TSK10009');
@@ -257,6 +257,6 @@ async function captureRejection(call: Promise<unknown>): Promise<OcpError> {
   const error = await call.catch((error: unknown) => error);
   if (!(error instanceof OcpError)) throw new Error('The call was not rejected.', { cause: error });
   expect(error.outcome).toBe('rejected');
-  expect(error.message).toMatch(/^[A-Z].*\.$/s);
+  expect(error.message).toMatch(/^[A-Z].*\."?$/s);
   return error;
 }

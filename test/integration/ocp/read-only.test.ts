@@ -32,7 +32,7 @@ it.each(WRITES)('blocks %s in a read-only client, but sends it otherwise', async
   const error = await captureOcpError(
     call(server.createClient({ credentialExport: exportEndpoint, isReadOnly: true }).ocp),
   );
-  expect([error.outcome, error.message]).toEqual(['rejected', expect.stringMatching(/only read/)]);
+  expect([error.outcome, error.message]).toEqual(['rejected', expect.stringMatching(/read-only/)]);
   expect(listWrites()).toEqual([]);
   await call(server.createClient({ credentialExport: exportEndpoint }).ocp).catch(() => undefined);
   expect(listWrites()).toHaveLength(1);

@@ -47,7 +47,7 @@ describe('a rejection', () => {
     const ocp = await createStubClient(replyWithJson(400, { successful: false, error }));
     const { failure } = await captureOcpError(ocp.retryTask(7));
     expect(failure).toEqual({
-      message: 'OCP hz refused: Host h3 is offline. No.',
+      detail: 'Host h3 is offline. No.',
       ocp: 'hz',
       code: 'COM10001',
     });
@@ -61,7 +61,8 @@ describe('a rejection', () => {
   ])("gives OCP's reason before the settings to check: %s", async (reason, status, code, login) => {
     const ocp = await createStubClient(replyWithError(status, code, reason), { login });
     const { failure } = await captureOcpError(ocp.listClusters());
-    expect(failure.message).toMatch(new RegExp(`${reason}.*OCP_HZ_`));
+    expect(failure.detail).toContain(reason);
+    expect(failure.message).toContain('OCP_HZ_');
   });
 
   it('is truncated when it is long', async () => {

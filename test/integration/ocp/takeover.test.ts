@@ -47,8 +47,8 @@ it("parses the precheck's objections and unknown hosts, and redacts passwords", 
   expect(await precheckTakeover(PARAMS)).toEqual({
     valid: false,
     objections: [
-      { message: 'wrong: ***' },
-      { message: 'idc does not match', kind: 'idc-mismatch', certainty: 'probable' },
+      { detail: 'wrong: ***' },
+      { detail: 'idc does not match', kind: 'idc-mismatch', certainty: 'probable' },
     ],
     unknownHosts: ['10.0.0.2'],
     conflicts: ['pay-service'],

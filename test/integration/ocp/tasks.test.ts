@@ -151,7 +151,7 @@ describe('a task', () => {
     ['an empty log', null, undefined],
   ])("extracts a subtask's failure reason from its log: %s", async (_name, data, expected) => {
     const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData(data) });
-    expect((await ocp.fetchSubtaskFailure(1, 2))?.message).toBe(expected);
+    expect((await ocp.fetchSubtaskFailure(1, 2))?.detail).toBe(expected);
   });
 
   it("skips OCP's trailing log lines, and never takes the reason from the context, which may contain passwords", async () => {
@@ -173,7 +173,7 @@ describe('a task', () => {
     ].join('\n');
     const fetchReason = async (text = '') => {
       const ocp = await createStubClient({ [`${TASKS}/1/subtasks/2/log`]: replyWithData({ log: text }) });
-      return (await ocp.fetchSubtaskFailure(1, 2))?.message;
+      return (await ocp.fetchSubtaskFailure(1, 2))?.detail;
     };
     expect(await fetchReason(log)).toBe('Caused by: java.net.ConnectException: 10.0.0.1 refused');
     expect(await fetchReason(log.split('java')[0])).toBe('Task failed');

@@ -52,7 +52,7 @@ it('reports what the real OCP refuses to return, and copies the rest', async () 
   const { ocps, stop, warnings } = await openSandbox(DEFAULT_HANDLERS);
   const [sandbox] = ocps;
   if (sandbox === undefined) throw new Error('No sandbox was opened.');
-  expect(warnings.join()).toMatch(/OCP hz refused.*obproxy/);
+  expect(warnings.join()).toMatch(/OCP hz reported.*obproxy/);
   expect((await sandbox.listClusters()).map(({ status }) => status)).toEqual(['RUNNING', 'MOVED_OUT']);
   expect(await sandbox.fetchCluster(6)).toMatchObject({
     ocp: 'practice-hz',

@@ -104,7 +104,7 @@ describe('the format of a record', () => {
       format: 2,
       id: 'OCP-sh',
       clockCheckFailedFor: 'loans:1003',
-      rejectedCredentials: { 17: 'OCP sh refused it.' },
+      rejectedCredentials: { 17: { cause: { code: 'legacy', detail: 'OCP sh refused it.' } } },
     });
     expect(await readJson(backend, 'alive.json')).toEqual({ id: 'alive', at });
   });

@@ -108,7 +108,7 @@ it.each([
   [
     'it names no cluster',
     { requestUrl: 'http://10.0.0.1:8080/api/v2/credentials/export', eventInfo: '{"param":{"ids":[3]}}' },
-    'by /api/v2/credentials/export.',
+    'through /api/v2/credentials/export.',
   ],
 ])('reports the export endpoint without its secrets when %s', async (_, event, expectedHint) => {
   const server = await startStubOcpServer({

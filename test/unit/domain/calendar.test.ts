@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
+  isValidTimezone,
   listOffPeakRanges,
   parseFreeze,
   parseOffPeak,
-  validateTimezone,
 } from '../../../src/domain/schedule/calendar.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
 
@@ -83,7 +83,7 @@ describe('off-peak hours', () => {
     ...['Mo 01:00-02:00', 'Mon,,Tue 01:00-02:00', 'Mon-Wed-Fri 01:00-02:00'].map((text) => [text, text]),
     ...['Mon 22-06', 'Mon 24:00-06:00', 'Mon 22:00-24:01', 'Mon 22:00-22:00'].map((text) => [text, text]),
   ])('rejects %j and names the invalid entry', (text, entry) => {
-    expect(parseOffPeak(text)).toEqual({ error: expect.stringContaining(`"${entry}" is not`) });
+    expect(parseOffPeak(text)).toEqual({ invalidEntry: entry });
   });
 });
 
@@ -102,7 +102,7 @@ describe('freeze dates', () => {
     ['2026-10-25', 'Europe/Berlin', ['2026-10-24T22:00 2026-10-25T23:00']],
   ])('parses %s in the time zone %s', (text, timezone, expected) => {
     const parsed = parseFreeze(text, timezone);
-    const dates = 'error' in parsed ? [] : parsed;
+    const dates = 'invalidEntry' in parsed ? [] : parsed;
     expect(dates.map(({ from, to }) => [from, to].map(formatMinute).join(' '))).toEqual(expected);
   });
 
@@ -110,14 +110,14 @@ describe('freeze dates', () => {
     ...['24.12.2026', '2026-02-30', '2026-12-24..Christmas', '2026-12-24..2026-12-20'],
     '2026-12-24..2026-12-25..2026-12-26',
   ])('rejects %j', (text) => {
-    expect(parseFreeze(text, 'UTC')).toEqual({ error: expect.stringContaining(`"${text}" is no date`) });
+    expect(parseFreeze(text, 'UTC')).toEqual({ invalidEntry: text });
   });
 });
 
 it.each(['Asia/Shanghai', 'Europe/Berlin', 'America/Argentina/Buenos_Aires', 'UTC', 'Etc/UTC'])(
   'accepts the time zone %s',
   (zone) => {
-    expect(validateTimezone(zone)).toBeUndefined();
+    expect(isValidTimezone(zone)).toBe(true);
   },
 );
 
@@ -126,5 +126,5 @@ it.each([
   ...['Mars/Olympus', 'Shanghai', '+08:00', 'UTC+8', 'local', '', 'Europe'],
   ...['CST', 'IST', 'EST', 'BST', 'CST6CDT', 'Etc/GMT+8'],
 ])('rejects the invalid or ambiguous time zone %j', (zone) => {
-  expect(validateTimezone(zone)).toContain(`"${zone}" is no clear time zone`);
+  expect(isValidTimezone(zone)).toBe(false);
 });

@@ -1,0 +1,102 @@
+/** One sample per failure cause and per warning. The types require a sample for every code. */
+import type { ClusterWarning } from '../../src/domain/cluster/warning.ts';
+import type { FailureCause } from '../../src/domain/migration/failure-cause.ts';
+import { formatFailure } from '../../src/slack/messages/failures.ts';
+import { formatClusterWarning, formatSkippedClusters } from '../../src/slack/messages/findings.ts';
+import type { Sample } from './sample.ts';
+
+type ParametersByCode<Union extends { readonly code: string }> = {
+  readonly [Member in Union as Member['code']]: Omit<Member, 'code'>;
+};
+
+const ocp = 'hz';
+const cluster = 'payments:1001';
+const hosts = ['payments-a1', 'payments-b1'];
+const inSource = { ocp, cluster };
+const inTarget = { ocp: 'sh', cluster };
+const legacy = { detail: 'A sentence that version 1.0.0 stored.' };
+
+const CAUSES: ParametersByCode<FailureCause> = {
+  legacy,
+  'metadata-cluster': inSource,
+  'move-out-aborted': inSource,
+  'other-task-failed': { ...inSource, taskId: 4711 },
+  'other-task-running': inSource,
+  'unsupported-status': { ...inSource, status: 'UPGRADING' },
+  'standby-first': { ...inSource, standby: 'payments:1002' },
+  'standbys-unknown': { ocp: 'bj', standbys: ['payments:1002'] },
+  'proxy-on-hosts': { ...inSource, proxy: 'odp-pay' },
+  'name-conflict': inTarget,
+  'services-unreported': inSource,
+  'host-use-unknown': { ocp: 'bj', cluster },
+  'all-hosts-offline': inSource,
+  'hosts-added': { cluster, hosts },
+  'proxies-unreported': inSource,
+  'proxy-linked': { cluster },
+  'encryption-key-lost': {},
+  'start-missed': {},
+  'already-requested': { requestId: 'MO-3QF0T1' },
+  'name-reserved': { ocp: 'sh', requestId: 'MO-3QF0T1' },
+  'different-password': {},
+  'precheck-failed': { ocp: 'sh', isStopped: true, hasIdcMismatch: true },
+  'stale-record': { ...inSource, status: 'moved-out', proxies: ['odp-pay'] },
+  'ssh-credential-missing': { ocp: 'sh', hosts },
+  'host-type-missing': { ocp: 'sh', hosts },
+  'ssh-ports-differ': { ocp: 'sh', hosts },
+  'identity-unconfirmed': { ...inTarget, found: 'orders:1002' },
+  'password-missing': { cluster, account: 'root@sys' },
+  'not-listed': inSource,
+  'hosts-unreported': inSource,
+  'empty-host-list': { ocp },
+  'empty-cluster-list': { ocp },
+  'empty-lists': { ocp },
+  'hidden-cluster': inSource,
+  'hosts-unreachable': inTarget,
+  'task-missing': { ...inSource, status: 'MOVINGOUT' },
+  'claim-unconfirmed': { ocp: 'bj', cluster },
+  'taken-over-elsewhere': { ocp: 'bj', cluster },
+  'unexpected-location': {},
+};
+
+const WARNINGS: ParametersByCode<ClusterWarning> = {
+  legacy,
+  'shared-host': { neighbor: 'coupons:1008' },
+  'unknown-hosts-retained': { ocp, hosts, unreadableOcps: ['bj'] },
+  'hosts-offline': { ocp, hosts, canSkip: false },
+  'deleted-if-online': { ocp, hosts },
+  'arbitration-service': {},
+  'standby-tenant': { tenant: 'crm' },
+  'backups-unread': { ocp, scopes: ['the cluster', 'points'] },
+  'service-name-conflict': { ocp: 'sh', serviceNames: ['pay'] },
+  'ssh-credential-failed': { ocp: 'sh', failure: { detail: 'SSH login failed.' } },
+};
+
+function toSamples<Union extends { readonly code: string }>(
+  prefix: string,
+  parametersByCode: ParametersByCode<Union>,
+  format: (value: Union) => string,
+): Sample[] {
+  return Object.entries<object>(parametersByCode).map(([code, parameters]) => ({
+    name: `${prefix} ${code}`,
+    content: format({ code, ...parameters } as Union),
+  }));
+}
+
+const skip = (name: string, cause: FailureCause) => ({ id: 1, name, obClusterId: 1, reason: { cause } });
+
+/** The samples of failures, warnings and skipped clusters. */
+export const FAILURE_SAMPLES: readonly Sample[] = [
+  ...toSamples<FailureCause>('cause', CAUSES, (cause) => formatFailure({ cause })),
+  { name: "OCP's own words", content: formatFailure({ ocp, detail: 'Ask <!channel> about the cluster.' }) },
+  ...toSamples<ClusterWarning>('warning', WARNINGS, formatClusterWarning),
+  {
+    name: 'skipped clusters',
+    content: formatSkippedClusters({
+      excluded: [
+        skip('search', { code: 'other-task-running', ocp, cluster: 'search:1' }),
+        skip('ads', { code: 'other-task-running', ocp, cluster: 'ads:1' }),
+        skip('orders', { code: 'name-conflict', ocp: 'sh', cluster: 'orders:1' }),
+      ],
+    }).join('\n'),
+  },
+];
