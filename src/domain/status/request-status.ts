@@ -18,6 +18,7 @@ import { listFollowUpsByUrgency } from './follow-up-status.ts';
 import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
 import { listMigrationProblems, type Problem, type ProblemCode } from './problem.ts';
+import { listProgressSteps } from './progress-steps.ts';
 import { deriveRecoveryStatus } from './recovery-status.ts';
 import {
   type ClusterStatus,
@@ -78,6 +79,9 @@ export function deriveRequestStatus(
     hasTask: migrations.some(({ history }) => history.task !== undefined),
     clusters,
     requestableClusters: listRequestableClusters(spec, clusters, observations),
+    steps: migrations.map((migration, index) =>
+      listProgressSteps(spec, migration, observations.migrations?.[index] ?? {}),
+    ),
     problems,
     clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
     followUps,

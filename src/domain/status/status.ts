@@ -5,6 +5,7 @@ import type { Decision } from '../request/decision-log.ts';
 import type { OpenFollowUp } from './follow-up-status.ts';
 import type { ManualStep } from './manual-steps.ts';
 import type { Problem } from './problem.ts';
+import type { ProgressStep } from './progress-steps.ts';
 import type { RecoveryStatus } from './recovery-status.ts';
 
 /** The phases of a request that has not ended. */
@@ -163,6 +164,8 @@ export interface RequestStatus {
   readonly clusters: readonly ClusterStatus[];
   /** The clusters that are still in the source and can be requested again, including excluded ones. */
   readonly requestableClusters: readonly Pick<ClusterStatus, 'key' | 'label'>[];
+  /** The steps of each migration, by migration index. */
+  readonly steps: readonly (readonly ProgressStep[])[];
   /** The most urgent first. */
   readonly problems: readonly Problem[];
   /** The target's clock check failed for `failedFor`, and will probably fail for the cluster `next` too. */

@@ -1,0 +1,114 @@
+/** The steps of a migration. A step counts as done only once its result was observed. */
+import { getUniqueHostName } from '../cluster/cluster-plan.ts';
+import type { Task } from '../cluster/task.ts';
+import { listApprovedHosts } from '../hosts/approved-hosts.ts';
+import type { Migration } from '../migration/history.ts';
+import { hasSucceeded, isStalledOnHosts, mayHaveLeftSource } from '../migration/migration.ts';
+import type { RequestSpec } from '../request/events.ts';
+import { getClusterSpec } from '../request/request.ts';
+import type { MigrationObservation } from './observations.ts';
+
+/** The steps that a migration can have, in order. A rollback replaces the three before it. */
+export const STEP_KINDS = [
+  'preflight',
+  'credentials',
+  'move-out',
+  'host-deletion',
+  'takeover',
+  'rollback',
+] as const;
+
+/** One step of a migration. */
+export interface ProgressStep {
+  readonly kind: (typeof STEP_KINDS)[number];
+  readonly state: 'done' | 'running' | 'stalled' | 'pending';
+  /** The names of the deleted hosts, once the host deletion is done. */
+  readonly hosts?: readonly string[] | undefined;
+  /** The running or failed subtask of the current step. `position` counts from 1. */
+  readonly subtask?:
+    | {
+        readonly position: number;
+        readonly total: number;
+        readonly name: string;
+        readonly host?: string | undefined;
+      }
+    | undefined;
+}
+
+type StepResult = Pick<ProgressStep, 'kind' | 'hosts'> & { readonly isDone: boolean };
+
+/** Lists the steps of a migration. Empty if it has not started, or is blocked. */
+export function listProgressSteps(
+  spec: RequestSpec,
+  migration: Migration,
+  { task }: MigrationObservation,
+): ProgressStep[] {
+  const { history, outcome, operation, stallReason } = migration;
+  const isWaiting = history.startedAt === undefined || stallReason !== undefined;
+  if (outcome === 'not-migrated' || (outcome === undefined && isWaiting && !mayHaveLeftSource(migration)))
+    return [];
+  const results = listStepResults(spec, migration);
+  const open = outcome === undefined ? results.filter(({ isDone }) => !isDone) : [];
+  // A standby's hosts are deleted before its primary has moved out.
+  const current = open.find(({ kind }) => kind === 'host-deletion' && isStalledOnHosts(migration)) ?? open[0];
+  const subtask = operation.kind === 'task' && task?.id === operation.id ? findSubtask(task) : undefined;
+  return results.map(({ isDone, ...step }) =>
+    step.kind === current?.kind
+      ? { ...step, state: stallReason === undefined ? 'running' : 'stalled', subtask }
+      : { ...step, state: isDone ? 'done' : 'pending' },
+  );
+}
+
+function listStepResults(spec: RequestSpec, migration: Migration): StepResult[] {
+  const { clusters, destination, knownLocations, outcome, history } = migration;
+  const results: StepResult[] = [{ kind: 'preflight', isDone: true }];
+  if (!spec.exportedInConsole) {
+    const isDone = mayHaveLeftSource(migration) || history.delivered.length >= clusters.length;
+    results.push({ kind: 'credentials', isDone });
+  }
+  if (destination === 'source' || outcome === 'rolled-back')
+    return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
+  if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));
+  if (destination === 'none') return results;
+  const hasArrived =
+    outcome === 'migrated' || Object.values(knownLocations).every((location) => location === 'target');
+  return [...results, { kind: 'takeover', isDone: hasArrived }];
+}
+
+/** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
+function listSourceResults(migration: Migration): StepResult[] {
+  const { clusters, knownLocations, operation, clusterSpecs, hostDeletion } = migration;
+  const hasMovedOut = hasSucceeded(migration) || clusters.every((key) => knownLocations[key] !== 'source');
+  const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
+  const isTakingOver = operation.kind !== 'none' && operation.intent.kind === 'takeover';
+  const isDone =
+    hasMovedOut &&
+    !isStalledOnHosts(migration) &&
+    (hasSucceeded(migration) || isTakingOver || clusters.every(isCleared));
+  const hosts = isDone ? listDeletedHostNames(migration) : undefined;
+  const hasHosts = (hosts ?? clusterSpecs.flatMap(listApprovedHosts)).length > 0;
+  const moveOut: StepResult = { kind: 'move-out', isDone: hasMovedOut };
+  return hasHosts ? [moveOut, { kind: 'host-deletion', isDone, hosts }] : [moveOut];
+}
+
+function listDeletedHostNames(migration: Migration): string[] {
+  const { clustersWithDeletedHosts, remainingHosts } = migration.history;
+  const approvedHosts = clustersWithDeletedHosts.flatMap((key) =>
+    listApprovedHosts(getClusterSpec(migration, key)),
+  );
+  const names = new Set(approvedHosts.map((host) => getUniqueHostName(migration, host)));
+  return [...names].filter((name) => !remainingHosts.includes(name)).sort();
+}
+
+function findSubtask({ subtasks }: Task): ProgressStep['subtask'] {
+  const subtask =
+    subtasks.find(({ status }) => status === 'FAILED') ?? subtasks.find(({ status }) => status === 'RUNNING');
+  if (subtask === undefined) return undefined;
+  const { name, host } = subtask;
+  return { position: subtasks.indexOf(subtask) + 1, total: subtasks.length, name, host };
+}
+
+/** Returns the step that is running or has stalled, if any. */
+export function findCurrentStep(steps: readonly ProgressStep[] = []): ProgressStep | undefined {
+  return steps.find(({ state }) => state === 'running' || state === 'stalled');
+}
