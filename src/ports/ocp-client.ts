@@ -190,8 +190,8 @@ export interface OcpClient {
   readonly manualExportInstructions?: string | undefined;
   /** Exports a cluster's credentials, encrypted with `key`. */
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
-  /** How to open or import the exported file, in Slack mrkdwn. `FILE` is a placeholder for its name. */
-  readonly importInstructions: string;
+  /** Explains how to open or import an exported file, in Slack mrkdwn. */
+  formatImportInstructions(fileName: string): string;
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
   hasMoveOutOptions(): Promise<boolean>;
   /** Starts a move-out. Not idempotent. */

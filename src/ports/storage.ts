@@ -12,12 +12,48 @@ export interface StoredRequest {
   readonly events: readonly RequestEvent[];
 }
 
+const alertEpisodeSchema = z.object({
+  migrationIndex: z.number(),
+  /** The code, state and OCP of the problem that was last alerted. */
+  code: z.string(),
+  state: z.enum(['blocked', 'stalled', 'delayed']),
+  ocp: z.string().optional(),
+  isCritical: z.boolean(),
+  /** What the thread got: an alert with mentions, one without, or none because it shares another's alert. */
+  notice: z.enum(['mention', 'line', 'none']),
+  since: z.string(),
+  alertedAt: z.string(),
+  /** Since when the problem has been gone, while its all-clear is not due yet. */
+  goneAt: z.string().optional(),
+  /** The step that a slow subtask belongs to, and its position in OCP's task. */
+  slowStep: z.object({ kind: z.string(), position: z.number().optional() }).optional(),
+});
+
+/** A problem that the thread has alerted, and that awaits an all-clear or a decision. Times are ISO 8601. */
+export type AlertEpisode = Readonly<z.infer<typeof alertEpisodeSchema>>;
+
 /** The schema of a stored {@link Cursor}. */
 export const cursorSchema = z.object({
   /** The sequence number of the last event that was posted to the thread; initially 0. */
   postedSeq: z.number().int().min(0),
   card: z.object({ channel: z.string(), ts: z.string() }).optional(),
+  /** The timestamp of the newest progress message. */
   progressTs: z.string().optional(),
+  /** What the progress messages show, by migration index. */
+  progress: z
+    .object({
+      earlierResults: z.array(z.number()).readonly(),
+      results: z.array(z.number()).readonly(),
+      active: z.number().optional(),
+      /** Another reply was posted after the newest progress message. */
+      isBuried: z.boolean(),
+    })
+    .optional(),
+  episodes: z.array(alertEpisodeSchema).readonly().optional(),
+  /** When the operators were last reminded (`at`) that the request has been waiting for them `since`. */
+  lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
+  /** When the thread last said that the request cannot be rendered. Cleared by the all-clear. */
+  publishAlertedAt: z.string().optional(),
   /** The timestamp of the message that lists the manual steps. */
   checklistTs: z.string().optional(),
   /** When Moveout last checked whether the daily follow-up reminder was due. */

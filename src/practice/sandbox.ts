@@ -13,7 +13,10 @@ import { describeError, OperationalError } from '../ports/errors.ts';
 import type { Clock, Logger } from '../ports/runtime.ts';
 import { type OcpBackend, openOcpBackend } from '../simulators/ocp/backend.ts';
 import { listConsoleActions, listFaultToggles } from '../simulators/ocp/console-actions.ts';
-import { CREDENTIAL_EXPORT_PATH, DECRYPTION_INSTRUCTIONS } from '../simulators/ocp/operations/credentials.ts';
+import {
+  CREDENTIAL_EXPORT_PATH,
+  formatDecryptionInstructions,
+} from '../simulators/ocp/operations/credentials.ts';
 import { routeOcpRequest } from '../simulators/ocp/server/routes.ts';
 import { createInProcessTransport } from '../simulators/ocp/simulator.ts';
 import type { Inventory } from '../simulators/ocp/state/inventory.ts';
@@ -89,7 +92,7 @@ async function openSandbox(
     ocp: {
       ...createOcpClient({ ...connection, name }, { monotonicClock, transport }).ocp,
       notice: 'Practice mode: no real cluster is changed, and any password is accepted.',
-      importInstructions: DECRYPTION_INSTRUCTIONS,
+      formatImportInstructions: formatDecryptionInstructions,
     },
     copy: backend,
     real: realOcp,

@@ -5,6 +5,7 @@ import { FAILURE_SAMPLES } from './failures.ts';
 import { FORM_SAMPLES } from './forms.ts';
 import { MODAL_SAMPLES } from './modals.ts';
 import type { Sample } from './sample.ts';
+import { THREAD_SAMPLES } from './thread.ts';
 
 /** The samples of each area, in the order of the snapshot. */
 export const GALLERY: Readonly<Record<string, readonly Sample[]>> = {
@@ -12,4 +13,5 @@ export const GALLERY: Readonly<Record<string, readonly Sample[]>> = {
   Cards: CARD_SAMPLES,
   'Modals and denials': MODAL_SAMPLES,
   Failures: FAILURE_SAMPLES,
+  Thread: THREAD_SAMPLES,
 };

@@ -1,22 +1,33 @@
 /** What the thread would say about a request, for tests that run the engine without Slack. */
-import { applyEvent, foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
-import { createRenderContext } from '../../src/slack/messages/render-context.ts';
-import { listDueAlerts } from '../../src/slack/thread/alerts.ts';
-import { formatEventMessage } from '../../src/slack/thread/event-messages.ts';
+import { foldRequest, type MigrationRequest } from '../../src/domain/request/request.ts';
+import type { AlertEpisode } from '../../src/ports/storage.ts';
+import { createRequestView } from '../../src/slack/request-view.ts';
+import { planDelayAlerts, planReminder } from '../../src/slack/thread/alerts.ts';
+import { planTimeline } from '../../src/slack/thread/timeline.ts';
 import type { EngineHarness } from './engine-harness.ts';
 
-/** Lists each event after the first, with the request's state after it and its thread message, if any. */
+/** Lists each event after the first, with the request's state after it and its thread messages, if any. */
 export async function replayThread(harness: EngineHarness, id: string) {
-  const events = (await harness.engine().requestStore.read(id))?.events ?? [];
-  let request = foldRequest(id, events.slice(0, 1));
-  return events.slice(1).map((event) => {
-    request = applyEvent(request, event);
-    const context = { now: new Date(event.at), schedulePolicy: harness.engine().schedulePolicy };
-    return { event, request, text: formatEventMessage(event, request, context) ?? '' };
+  const engine = harness.engine();
+  const events = (await engine.requestStore.read(id))?.events ?? [];
+  let episodes: readonly AlertEpisode[] | undefined;
+  return events.slice(1).map((event, index) => {
+    const seq = index + 2;
+    const request = foldRequest(id, events.slice(0, seq));
+    const clock = { ...engine.clock, now: () => new Date(event.at) };
+    const entry = planTimeline(
+      { request, events: events.slice(0, seq) },
+      { postedSeq: seq - 1, episodes },
+      { createView: (state) => createRequestView({ ...engine, clock }, state), admins: [] },
+    ).find(({ cursor }) => cursor.postedSeq === seq);
+    episodes = entry?.cursor.episodes;
+    return { event, request, text: entry?.replies.map(({ text }) => text).join('\n') ?? '' };
   });
 }
 
 /** Lists the texts of the alerts that are due now, assuming that none has been posted yet. */
 export function listDueAlertTexts(harness: EngineHarness, request: MigrationRequest): string[] {
-  return listDueAlerts(request, createRenderContext(harness.engine()), new Map(), []).map(({ text }) => text);
+  const view = createRequestView(harness.engine(), request);
+  const plans = [planDelayAlerts(view, [], []), planReminder(view, {}, [])];
+  return plans.flatMap((plan) => plan?.replies.map(({ text }) => text) ?? []);
 }

@@ -17,8 +17,8 @@ const formatConsoleExportInstructions = (ocp: string) =>
 export function createCredentialApi(api: OcpHttpClient) {
   const { credentialExport, name: ocp } = api.connection;
   return {
-    importInstructions:
-      'Import `FILE` in the new OCP, with your key: *System Management* > *Credential Management* > *Import Credential*.',
+    formatImportInstructions: () =>
+      "After the takeover, open Credential Management in the new OCP's console, click Import Credential, and enter your encryption key.",
     manualExportInstructions:
       credentialExport === 'console' ? formatConsoleExportInstructions(ocp) : undefined,
     async exportCredentials(cluster: ClusterIdentity, key: string) {

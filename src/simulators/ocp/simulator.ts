@@ -6,7 +6,7 @@ import type { OcpConnection, OcpHttpRequest } from '../../ocp/http/connection.ts
 import type { Transport } from '../../ocp/http/transport.ts';
 import { type OcpClient, OcpError } from '../../ports/ocp-client.ts';
 import { type OcpBackend, type OcpBackendOptions, openOcpBackend } from './backend.ts';
-import { CREDENTIAL_EXPORT_PATH, DECRYPTION_INSTRUCTIONS } from './operations/credentials.ts';
+import { CREDENTIAL_EXPORT_PATH, formatDecryptionInstructions } from './operations/credentials.ts';
 import type { SerializedResponse } from './server/reply.ts';
 import { routeOcpRequest } from './server/routes.ts';
 
@@ -35,7 +35,10 @@ export async function openOcpSimulator(options: OcpSimulatorOptions): Promise<Oc
   });
   // In-process requests are fast enough that the cached view is not needed.
   const { recent: _recent, ...uncachedClient } = ocp;
-  return { ...backend, ocp: { ...uncachedClient, notice, importInstructions: DECRYPTION_INSTRUCTIONS } };
+  return {
+    ...backend,
+    ocp: { ...uncachedClient, notice, formatImportInstructions: formatDecryptionInstructions },
+  };
 }
 
 /**

@@ -1,52 +1,230 @@
-/** Decides which alerts to post in a request's thread. */
+/**
+ * Decides which alerts and all-clears a thread gets.
+ *
+ * An alert opens an episode. The episode ends with an operator's decision, with the migration's result, or
+ * with an all-clear once the problem has been gone for a minute. A problem that recurs sooner mentions nobody.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { HOUR_MS } from '../../domain/schedule/calendar.ts';
+import { isBriefOutage, type Problem } from '../../domain/status/problem.ts';
+import { findCurrentStep } from '../../domain/status/progress-steps.ts';
+import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
+import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
+import type { AlertEpisode, Cursor } from '../../ports/storage.ts';
+import { formatAlert, formatAllClear } from '../messages/alerts.ts';
+import { formatOperatorMentions, formatPauseNotice, type Reply } from '../messages/timeline.ts';
+import type { RequestView } from '../messages/view-context.ts';
 
-import { findActiveMigration, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
-import { selectNextMigration } from '../../domain/request/sequencing.ts';
-import type { RenderContext } from '../messages/render-context.ts';
-import { formatWarning, listPersistentWarnings } from '../messages/status.ts';
-import { formatOperatorMentions, formatStallAlert } from './event-messages.ts';
+/** How long a problem must be gone before the thread says so. */
+export const ALL_CLEAR_DELAY_MS = 60_000;
+const FIRST_REMINDER_DELAY_MS = 15 * 60_000;
+/** Migrations that are blocked in the same way within this time share one mention. */
+const SHARED_ALERT_MS = 5 * 60_000;
 
-const STALL_ALERT_DELAY_MS = 15 * 60_000;
-const ALERT_INTERVAL_MS = 60 * 60_000;
+/** Replies to post, and the open episodes after them. */
+export interface AlertPlan {
+  readonly replies: readonly Reply[];
+  readonly episodes: readonly AlertEpisode[];
+}
 
-/** Returns since when a request has needed an operator's decision (ISO 8601), or `undefined` if it does not. */
-export function getStallTime(request: MigrationRequest): string | undefined {
-  const { migrations, paused } = request;
-  if (hasEnded(request)) return undefined;
-  const next = selectNextMigration(request);
-  // A pause that a user requested is intentional, so it raises no alert.
-  if (next === 'resume') return paused?.by === 'moveout' ? paused.at : undefined;
-  const migration =
-    findActiveMigration(request) ?? migrations.findLast(({ stallReason }) => stallReason !== undefined);
-  return next === 'operator' ? migration?.history.stall?.at : undefined;
+/** If the clock was set back, `time` is in the future. That counts as elapsed, because early is better than never. */
+function hasElapsed(time: string, durationMs: number, now: Date): boolean {
+  const elapsedMs = now.getTime() - Date.parse(time);
+  return elapsedMs < 0 || elapsedMs >= durationMs;
+}
+
+/** A migration has one episode for its stalls, whatever their codes, and one for each kind of delay. */
+function isEpisodeOf(episode: AlertEpisode, { migrationIndex, state, code }: Problem): boolean {
+  if (code === 'internal-error') return episode.code === code;
+  if (episode.migrationIndex !== migrationIndex) return false;
+  return state === 'delayed' ? episode.state === state && episode.code === code : episode.state !== 'delayed';
+}
+
+function recordAlert(
+  episodes: readonly AlertEpisode[],
+  problem: Problem,
+  { status, now }: RequestView,
+  notice: AlertEpisode['notice'] = 'mention',
+): AlertEpisode[] {
+  const { migrationIndex, code, state } = problem;
+  const previous = episodes.find((episode) => isEpisodeOf(episode, problem));
+  const step = code === 'slow-subtask' ? findCurrentStep(status.steps[migrationIndex]) : undefined;
+  const episode: AlertEpisode = {
+    migrationIndex,
+    code,
+    state,
+    ocp: 'ocp' in problem ? problem.ocp : undefined,
+    isCritical: getProblemSeverity(problem, status) === 'critical',
+    notice,
+    since: previous?.since ?? problem.since ?? now.toISOString(),
+    alertedAt: now.toISOString(),
+    slowStep: step && { kind: step.kind, position: step.subtask?.position },
+  };
+  return [...episodes.filter((other) => other !== previous), episode];
 }
 
 /**
- * Lists the alerts to post now. A warning is due at once and a stall after 15 minutes; both repeat hourly.
+ * Plans the alert for a migration that has just stalled or was just blocked.
  *
- * @param postedAt When each alert was last posted, by key.
+ * @param isRepeat Whether an automatic retry of a blocked migration has failed too.
  */
-export function listDueAlerts(
-  request: MigrationRequest,
-  context: RenderContext,
-  postedAt: ReadonlyMap<string, Date>,
+export function planStallAlert(
+  view: RequestView,
+  episodes: readonly AlertEpisode[],
+  problem: Problem,
+  isRepeat: boolean,
+): AlertPlan {
+  const episode = episodes.find((candidate) => isEpisodeOf(candidate, problem));
+  if (episode !== undefined && (isRepeat || isSameStall(episode, problem, view.status)))
+    return { replies: [], episodes };
+  const notice = chooseNotice(view.status, episodes, problem);
+  const mentions = notice === 'mention' ? formatOperatorMentions(view) : '';
+  return {
+    replies: notice === 'none' ? [] : [formatAlert(view, problem, mentions)],
+    episodes: recordAlert(episodes, problem, view, notice),
+  };
+}
+
+function isSameStall(episode: AlertEpisode, problem: Problem, status: RequestStatus): boolean {
+  const hasEscalated = !episode.isCritical && getProblemSeverity(problem, status) === 'critical';
+  const ocp = 'ocp' in problem ? problem.ocp : undefined;
+  return episode.code === problem.code && episode.ocp === ocp && !hasEscalated;
+}
+
+/** After users were mentioned for one blocked migration, similar ones get a line, and identical ones nothing. */
+function chooseNotice(
+  { problems }: RequestStatus,
+  episodes: readonly AlertEpisode[],
+  problem: Problem,
+): AlertEpisode['notice'] {
+  if (problem.state !== 'blocked') return 'mention';
+  const similar = problems.filter(
+    (other) =>
+      other !== problem &&
+      other.state === 'blocked' &&
+      other.code === problem.code &&
+      other.failure?.kind === problem.failure?.kind &&
+      Date.parse(problem.since ?? '') - Date.parse(other.since ?? '') <= SHARED_ALERT_MS &&
+      episodes.some((episode) => isEpisodeOf(episode, other)),
+  );
+  if (similar.length === 0) return 'mention';
+  return similar.some(({ failure }) => isDeepStrictEqual(failure, problem.failure)) ? 'none' : 'line';
+}
+
+/** Plans the alerts for delays, such as a slow subtask. Each is due at once, and then hourly. */
+export function planDelayAlerts(
+  view: RequestView,
+  openEpisodes: readonly AlertEpisode[],
   admins: readonly string[],
-): readonly { readonly key: string; readonly text: string }[] {
-  // If the clock was set back, `time` is in the future. The alert is then due, because early is better than
-  // never.
-  const hasElapsed = (time: Date, durationMs: number) =>
-    time > context.now || context.now.getTime() - time.getTime() >= durationMs;
-  const stalledAt = getStallTime(request);
-  const isStallOverdue = stalledAt !== undefined && hasElapsed(new Date(stalledAt), STALL_ALERT_DELAY_MS);
-  const alerts = [
-    ...(isStallOverdue
-      ? [{ key: `${request.id} ${stalledAt}`, text: formatStallAlert(request, context, admins) }]
-      : []),
-    ...listPersistentWarnings(request, context).map((warning) => {
-      const key = `${request.id} ${warning.migrationIndex} ${warning.kind}`;
-      const mentions = formatOperatorMentions(request, postedAt.has(key) ? admins : []);
-      return { key, text: `⚠ ${mentions} ${formatWarning(request, warning, context)}` };
-    }),
-  ];
-  return alerts.filter(({ key }) => hasElapsed(postedAt.get(key) ?? new Date(0), ALERT_INTERVAL_MS));
+): AlertPlan {
+  const replies: Reply[] = [];
+  let episodes = openEpisodes;
+  for (const problem of view.status.problems) {
+    if (problem.state !== 'delayed' || isBriefOutage(problem)) continue;
+    const episode = episodes.find((candidate) => isEpisodeOf(candidate, problem));
+    if (episode !== undefined && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)) continue;
+    replies.push(formatAlert(view, problem, formatOperatorMentions(view, episode ? admins : [])));
+    episodes = recordAlert(episodes, problem, view);
+  }
+  return { replies, episodes };
+}
+
+/** Plans the reminder for a request that waits for an operator: after 15 minutes, and then hourly. */
+export function planReminder(
+  view: RequestView,
+  { episodes = [], lastReminder }: Pick<Cursor, 'episodes' | 'lastReminder'>,
+  admins: readonly string[],
+): (AlertPlan & Pick<Cursor, 'lastReminder'>) | undefined {
+  const { status, now } = view;
+  if (status.attentionSince === undefined) return undefined;
+  const problem =
+    status.phase === 'paused'
+      ? undefined
+      : findMainProblem({ ...status, problems: status.problems.filter(({ state }) => state !== 'delayed') });
+  // A stall that keeps clearing and recurring counts from its first time.
+  const episode = episodes.find(
+    (candidate) => problem?.state === 'stalled' && isEpisodeOf(candidate, problem),
+  );
+  const since = episode?.since ?? status.attentionSince;
+  const isDue =
+    lastReminder?.since === since
+      ? hasElapsed(lastReminder.at, HOUR_MS, now)
+      : hasElapsed(since, FIRST_REMINDER_DELAY_MS, now);
+  if (!isDue) return undefined;
+  const reminder = { lastReminder: { since, at: now.toISOString() } };
+  if (problem === undefined) return { ...reminder, episodes, replies: [formatPauseNotice(view, admins)] };
+  return {
+    ...reminder,
+    episodes: recordAlert(episodes, problem, view),
+    replies: [formatAlert(view, problem, formatOperatorMentions(view, admins))],
+  };
+}
+
+/** Ends the episode that an operator's decision about a stalled or blocked migration answers. */
+export function closeDecidedEpisode(
+  episodes: readonly AlertEpisode[],
+  migrationIndex: number,
+): AlertEpisode[] {
+  return episodes.filter(
+    (episode) =>
+      episode.migrationIndex !== migrationIndex ||
+      (episode.state === 'delayed' && episode.code !== 'slow-subtask'),
+  );
+}
+
+/**
+ * Notes which problems are gone, and plans the all-clears that are due.
+ *
+ * @param time When the status applied. For an event that is posted late, this is earlier than `view.now`.
+ */
+export function planAllClears(
+  view: RequestView,
+  openEpisodes: readonly AlertEpisode[],
+  time: Date,
+): AlertPlan {
+  const { status } = view;
+  const recoveries: (AlertEpisode & { readonly goneAt: string })[] = [];
+  const episodes = openEpisodes.flatMap((episode): AlertEpisode[] => {
+    const [cluster] = listMigrationClusters(status, episode.migrationIndex);
+    const isMoveoutFault = episode.code === 'internal-error' || episode.code === 'storage-failed';
+    // These migrations have not recovered. The message or the result line for their end answers the alert.
+    if (!isMoveoutFault && ['not-migrated', 'handed-off'].includes(cluster?.phase ?? '')) return [];
+    if (isPresent(episode, status)) return [{ ...episode, goneAt: undefined }];
+    const { goneAt = time.toISOString() } = episode;
+    // The problem cannot recur after the end, and the all-clear belongs before the result.
+    const hasEnded = (isMoveoutFault ? status.endedAt : cluster?.endedAt) !== undefined;
+    const isSettled = Math.abs(time.getTime() - Date.parse(goneAt)) >= ALL_CLEAR_DELAY_MS;
+    if (!hasEnded && !isSettled) return [{ ...episode, goneAt }];
+    if (episode.notice !== 'none') recoveries.push({ ...episode, goneAt });
+    return [];
+  });
+  const mentioned = recoveries.find(({ notice }) => notice === 'mention');
+  const lines = recoveries.map(
+    (recovery) =>
+      formatAllClear(
+        view,
+        { ...recovery, isBlocked: recovery.state === 'blocked' },
+        recovery === mentioned ? formatOperatorMentions(view) : '',
+      ).text,
+  );
+  return { replies: lines.length === 0 ? [] : [{ text: lines.join('\n') }], episodes };
+}
+
+/** Whether an episode's problem still exists, or it is too early to tell. */
+function isPresent(episode: AlertEpisode, status: RequestStatus): boolean {
+  const { migrationIndex, code, state, slowStep } = episode;
+  if (status.problems.some((problem) => isEpisodeOf(episode, problem))) return true;
+  if (code === 'internal-error') return false;
+  // A migration that has run into another problem has not recovered.
+  if (
+    status.problems.some((other) => other.migrationIndex === migrationIndex && other.code !== 'slow-subtask')
+  )
+    return true;
+  // Only OCP's acceptance shows that a rejection is over, and the migration may have to wait for its turn.
+  if (state === 'blocked' && code !== 'preflight-failed' && code !== 'ocp-unreachable')
+    return listMigrationClusters(status, migrationIndex).some(({ phase }) => phase === 'queued');
+  // A restart resets the subtask's timer, so only progress shows that the subtask has ended.
+  const step = findCurrentStep(status.steps[migrationIndex]);
+  if (slowStep === undefined || step?.kind !== slowStep.kind) return false;
+  return step.subtask === undefined || step.subtask.position === slowStep.position;
 }

@@ -1,9 +1,10 @@
 /** Direct messages: credential files, and request updates while Slack rejects posts to the channel. */
 import type { WebClient } from '@slack/web-api';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
+import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import { PreconditionError, SlackError } from '../../ports/errors.ts';
 import type { CredentialDelivery } from '../../ports/slack.ts';
-import { formatChannel } from '../blocks/mrkdwn.ts';
 import {
   getPlatformErrorCode,
   getRetryAfterSeconds,
@@ -13,7 +14,11 @@ import {
 import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
-import { formatClusterKey, formatClusterNames, formatOcpName } from '../messages/names.ts';
+import {
+  formatChannelFallback,
+  formatCredentialComment,
+  formatCredentialThreadIntro,
+} from '../messages/direct-messages.ts';
 
 /**
  * Sends updates that the channel rejected to the requester, the administrators and the approvers.
@@ -26,11 +31,13 @@ export async function notifyByDirectMessage(
   texts: readonly string[],
   channelError: unknown,
 ): Promise<void> {
-  const text = [
-    `${formatClusterNames(spec, spec.migrations.flat())}: Slack takes no messages of Moveout in ${formatChannel(slack.channel)} (${getPlatformErrorCode(channelError)}), so you get them here.`,
-    ...texts,
-    `\`/moveout status ${id}\` shows the card, and \`/moveout doctor\` says what to do.`,
-  ].join('\n');
+  const text = formatChannelFallback({
+    requestId: id,
+    clusterLabels: spec.migrations.flat().map((cluster) => getClusterLabel(spec, cluster)),
+    channel: slack.channel,
+    errorCode: getPlatformErrorCode(channelError),
+    texts,
+  });
   const ids = [
     spec.requester,
     ...slack.engine.admins,
@@ -54,40 +61,40 @@ export function createCredentialDelivery(client: WebClient): CredentialDelivery 
   /** The `ts` of each request's parent message. After a restart, the next file starts a new thread. */
   const threadsByRequest = new Map<string, string>();
   return {
-    async deliver({ id, spec }, clusterSpec, file, howToOpen) {
+    async deliver({ id, spec }, clusterSpec, file, importInstructions) {
       const clusterCount = spec.migrations.flat().length;
-      const formatIntro = (subject: string) =>
-        `🔑 Passwords of ${subject}. ${formatOcpName(spec.source)} forgets them with the move.`;
       try {
         const { channel: { id: channel } = {} } = await client.conversations.open({ users: spec.requester });
-        if (channel === undefined) throw new SlackError('Slack opened no direct message with the requester.');
+        if (channel === undefined)
+          throw new SlackError('Slack did not open a direct message with the requester.');
         if (clusterCount > 1 && !threadsByRequest.has(id)) {
           const { ts = '' } = await client.chat.postMessage({
             channel,
-            text: formatIntro(`${clusterCount} clusters`),
+            text: formatCredentialThreadIntro(spec.source, clusterCount),
           });
           threadsByRequest.set(id, ts);
         }
         const threadTs = threadsByRequest.get(id);
-        const clusterKey = formatClusterKey(clusterSpec);
-        const intro = clusterCount > 1 ? `${clusterKey}:` : formatIntro(clusterKey);
         await client.filesUploadV2({
           ...(threadTs ? { channel_id: channel, thread_ts: threadTs } : { channel_id: channel }),
           filename: file.name,
           title: file.name,
           file: Buffer.from(file.bytes),
-          initial_comment: `${intro} ${howToOpen.replace('FILE', () => file.name)}`,
+          initial_comment: formatCredentialComment(spec, getClusterKey(clusterSpec), importInstructions),
         });
       } catch (error) {
         const seconds = getRetryAfterSeconds(error);
-        if (seconds !== undefined) throw new SlackError(`Slack takes the credential file in ${seconds} s.`);
+        if (seconds !== undefined)
+          throw new SlackError(
+            `Slack is limiting uploads, and will accept the credential file in ${seconds} seconds.`,
+          );
         if (!isPermanentSlackError(error)) throw wrapSlackError(error);
         if (getPlatformErrorCode(error) === 'user_disabled')
           throw new PreconditionError(
             'The requester has left Slack and cannot receive the credential file. Cancel this request and submit a new one.',
           );
         throw new PreconditionError(
-          `Slack does not take the credential file (${getPlatformErrorCode(error)}). Allow file uploads and messages from this app.`,
+          `Slack rejected the credential file (${getPlatformErrorCode(error)}). Allow file uploads and messages from this app.`,
         );
       }
     },

@@ -1,115 +1,100 @@
-/** The thread's progress message, which is edited as a migration advances. */
-
-import { getUniqueHostName } from '../../domain/cluster/cluster-plan.ts';
-import type { Task } from '../../domain/cluster/task.ts';
-import { listApprovedHosts } from '../../domain/hosts/approved-hosts.ts';
-import type { Migration } from '../../domain/migration/history.ts';
-import { hasSucceeded, isStalledOnHosts, mayHaveLeftSource } from '../../domain/migration/migration.ts';
+/** Keeps the thread's progress messages up to date, so that each result is listed once and the newest is last. */
+import { findCurrentStep } from '../../domain/status/progress-steps.ts';
+import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
+import type { Cursor } from '../../ports/storage.ts';
 import {
-  findActiveMigrationIndex,
-  getClusterSpec,
-  type MigrationRequest,
-} from '../../domain/request/request.ts';
-import type { RuntimeState } from '../../engine/runtime-state.ts';
-import { formatSortedList } from '../../lib/text.ts';
-import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
-import { formatOcpName } from '../messages/names.ts';
+  formatProgressMessage,
+  formatReplacedProgress,
+  type ProgressContent,
+} from '../messages/progress-message.ts';
+import type { RequestView } from '../messages/view-context.ts';
+import type { Thread } from './thread.ts';
 
-/** Returns the index of the active migration, or else of the last one that started, or else 0. */
-export function getDisplayedMigrationIndex(request: MigrationRequest): number {
-  const lastStarted = request.migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
-  return findActiveMigrationIndex(request) ?? Math.max(0, lastStarted);
+/** A progress message takes no further migration once it lists this many clusters. */
+const MAX_CLUSTERS_PER_MESSAGE = 20;
+
+type ProgressRecord = NonNullable<Cursor['progress']>;
+
+const EMPTY_RECORD: ProgressRecord = { earlierResults: [], results: [], isBuried: false };
+
+/**
+ * Edits the current progress message, or starts a new one if it is full, cannot be edited, or is no longer
+ * the last reply. Each night gets a new one too, because the announcement of its start comes in between.
+ */
+export async function syncProgress(thread: Thread, view: RequestView): Promise<void> {
+  const { status } = view;
+  const { progressTs, progress: record = EMPTY_RECORD } = thread.getCursor();
+  const news = findNews(status, record);
+  if (news.results.length === 0 && news.active === undefined) return retireMessage(thread, view);
+
+  // A new message must not push an alert out of sight, so it waits for the all-clear or the decision.
+  const isAlerted =
+    news.results.length === 0 &&
+    news.active === record.active &&
+    hasOpenAlert(thread.getCursor(), news.active);
+  const isEditable = (!record.isBuried || isAlerted) && !isFull(status, record.results);
+  if (progressTs === undefined || !isEditable) {
+    await retireMessage(thread, view);
+    await startMessage(thread, view, { isLost: progressTs === undefined });
+  } else {
+    const content = fillMessage(status, record.results, news);
+    const result = await thread.edit(progressTs, formatProgressMessage(view, content));
+    if (result === 'updated') await thread.save({ progress: { ...record, ...content } });
+    else if (!isAlerted) await startMessage(thread, view, { isLost: result === 'deleted' });
+  }
+
+  // After a Slack outage, there may be more news than one message can take.
+  const { progress = record } = thread.getCursor();
+  const remaining = findNews(status, progress);
+  if (remaining.results.length > 0 || remaining.active !== progress.active) await syncProgress(thread, view);
 }
 
-/** Formats one line per step of a migration, such as `✓ Rules checked` or `· In OCP sh`. */
-export function formatProgress(
-  { spec, migrations }: MigrationRequest,
-  index: number,
-  runtime: RuntimeState,
-): string[] {
-  const migration = migrations[index];
-  if (migration === undefined) return [];
-  const { clusters, destination, knownLocations, outcome, operation, stallReason, history } = migration;
-  const [requester, sourceName, targetName] = [
-    formatMention(spec.requester),
-    formatOcpName(spec.source),
-    formatOcpName(spec.target),
-  ];
-  const isSent = mayHaveLeftSource(migration) || history.delivered.length === clusters.length;
-  const hasArrived =
-    outcome === 'migrated' || Object.values(knownLocations).every((location) => location === 'target');
-  const steps = compact([
-    createProgressStep(history.startedAt !== undefined, 'Rules checked'),
-    !spec.exportedInConsole &&
-      createProgressStep(isSent, `Passwords sent to ${requester}`, `Sending passwords to ${requester}`),
-    ...(destination === 'source'
-      ? [createProgressStep(outcome === 'rolled-back', `Back in ${sourceName}`, `Back to ${sourceName}`)]
-      : listMoveOutSteps(migration, sourceName)),
-    destination === 'target' && createProgressStep(hasArrived, `In ${targetName}`, `Into ${targetName}`),
-  ]);
-  const pendingSteps = outcome === undefined ? steps.filter(({ isDone }) => !isDone) : [];
-  const currentStep =
-    pendingSteps.find(({ isHosts }) => isHosts && stallReason === 'hosts-not-deleted') ?? pendingSteps[0];
-  const icon = stallReason === undefined || history.startedAt === undefined ? '▶' : '❌';
-  const progress =
-    operation.kind === 'task' && runtime.task?.id === operation.id
-      ? formatTaskProgress(runtime.task)
-      : undefined;
-  return steps.map((step) =>
-    step === currentStep ? `${icon} ${progress ?? step.doing}` : `${step.isDone ? '✓' : '·'} ${step.done}`,
-  );
+/** Removes the steps from the current message, because they will not be updated there anymore. */
+async function retireMessage(thread: Thread, view: RequestView): Promise<void> {
+  const { progressTs, progress } = thread.getCursor();
+  if (progressTs === undefined || progress?.active === undefined) return;
+  await thread.edit(progressTs, formatReplacedProgress(view, progress));
+  await thread.save({ progress: { ...progress, active: undefined, isBuried: true } });
 }
 
-function createProgressStep(isDone: boolean, done: string, doing = done) {
-  return { isDone, done, doing, isHosts: false };
+/** Posts a new progress message. If the previous one `isLost`, its results are listed again. */
+async function startMessage(
+  thread: Thread,
+  view: RequestView,
+  { isLost }: { isLost: boolean },
+): Promise<void> {
+  const { progress: record = EMPTY_RECORD } = thread.getCursor();
+  const content = fillMessage(view.status, isLost ? record.results : [], findNews(view.status, record));
+  const earlierResults = isLost ? record.earlierResults : [...record.earlierResults, ...record.results];
+  const progressTs = await thread.post(formatProgressMessage(view, content));
+  await thread.save({ progressTs, progress: { ...content, earlierResults, isBuried: false } });
 }
 
-/** Lists the steps in the source OCP: the move-out, and then the deletion of hosts. */
-function listMoveOutSteps(migration: Migration, sourceName: string) {
-  const { clusters, knownLocations, operation, clusterSpecs, history, hostDeletion } = migration;
-  if (history.isMoveOutUnconfirmed) return [];
-  const hasLeft = (key: string) => hasSucceeded(migration) || knownLocations[key] !== 'source';
-  const hasMovedOut = clusters.every(hasLeft);
-  const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
-  const isTakingOver = operation.kind !== 'none' && operation.intent.kind === 'takeover';
-  const areHostsDone =
-    hasMovedOut &&
-    !isStalledOnHosts(migration) &&
-    (hasSucceeded(migration) || isTakingOver || clusters.every(isCleared));
-  const deleted = areHostsDone ? listDeletedHostNames(migration) : [];
-  const hasHosts = areHostsDone ? deleted.length > 0 : clusterSpecs.flatMap(listApprovedHosts).length > 0;
-  const names = areHostsDone ? `: ${escapeText(formatSortedList(deleted), 400)}` : '';
-  return [
-    createProgressStep(
-      hasMovedOut,
-      `Gone from the cluster list of ${sourceName}`,
-      `Moving out of ${sourceName}`,
-    ),
-    hasHosts && {
-      ...createProgressStep(
-        areHostsDone,
-        `Hosts deleted in ${sourceName}${names}`,
-        `Deleting hosts in ${sourceName}`,
-      ),
-      isHosts: true,
-    },
-  ];
+/** Returns the results that no message lists yet, in the order of their ends, and the migration in progress. */
+function findNews({ clusters, steps }: RequestStatus, record: ProgressRecord): ProgressContent {
+  const ended = clusters
+    .filter(({ endedAt }) => endedAt !== undefined)
+    .toSorted((a, b) => Date.parse(a.endedAt ?? '') - Date.parse(b.endedAt ?? ''))
+    .map(({ migrationIndex }) => migrationIndex);
+  const listed = [...record.earlierResults, ...record.results];
+  const active = steps.findIndex((migrationSteps) => findCurrentStep(migrationSteps) !== undefined);
+  return {
+    results: [...new Set(ended)].filter((index) => !listed.includes(index)),
+    active: active < 0 ? undefined : active,
+  };
 }
 
-function listDeletedHostNames(migration: Migration): string[] {
-  const { clustersWithDeletedHosts, remainingHosts } = migration.history;
-  const approvedHosts = clustersWithDeletedHosts.flatMap((key) =>
-    listApprovedHosts(getClusterSpec(migration, key)),
-  );
-  const names = new Set(approvedHosts.map((host) => getUniqueHostName(migration, host)));
-  return [...names].filter((name) => !remainingHosts.includes(name));
+/** Adds as much of the news to a message's results as fits. */
+function fillMessage(status: RequestStatus, listed: readonly number[], news: ProgressContent) {
+  const results = [...listed];
+  for (const index of news.results) if (!isFull(status, results)) results.push(index);
+  return { results, active: isFull(status, results) ? undefined : news.active };
 }
 
-function formatTaskProgress({ subtasks }: Task): string | undefined {
-  const find = (wantedStatus: string) => subtasks.find(({ status }) => status === wantedStatus);
-  const current = find('FAILED') ?? find('RUNNING');
-  if (current === undefined) return undefined;
-  const host = current.host === undefined ? '' : ` on ${escapeText(current.host, 60)}`;
-  const position = subtasks.indexOf(current) + 1;
-  return `${position} of ${subtasks.length}: ${escapeText(current.name, 100)}${host}`;
+function isFull(status: RequestStatus, results: readonly number[]): boolean {
+  return results.flatMap((index) => listMigrationClusters(status, index)).length >= MAX_CLUSTERS_PER_MESSAGE;
+}
+
+function hasOpenAlert({ episodes = [] }: Cursor, active: number | undefined): boolean {
+  return episodes.some(({ migrationIndex, state }) => migrationIndex === active && state !== 'blocked');
 }

@@ -1,35 +1,39 @@
 /** Keeps a request's card and thread in sync with its events. */
 
-import {
-  findActiveMigrationIndex,
-  foldRequest,
-  hasEnded,
-  type MigrationRequest,
-} from '../../domain/request/request.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { findActiveMigrationIndex, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
-import { canHaveFollowUps, checkLocations } from '../../engine/follow-up/follow-up-checker.ts';
-import { deriveWarnings } from '../../engine/migration/warnings.ts';
+import {
+  canHaveFollowUps,
+  checkLocations,
+  listClusterFollowUps,
+} from '../../engine/follow-up/follow-up-checker.ts';
+import { getRequestStatus } from '../../engine/status-reader.ts';
 import { getTimeAfter } from '../../engine/time.ts';
 import { OperationalError } from '../../ports/errors.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
-import { buildSections, type MessageContent } from '../blocks/builders.ts';
-import { truncate } from '../blocks/mrkdwn.ts';
+import type { MessageContent } from '../blocks/builders.ts';
 import { getPlatformErrorCode, isPermanentSlackError, wrapSlackError } from '../client/errors.ts';
 import type { MessageQueue } from '../client/rate-limiter.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
-import { formatChecklist } from '../follow-up/checklist.ts';
-import { getDailyReminder } from '../follow-up/daily-reminder.ts';
-import { formatMigrationName, formatRoute } from '../messages/names.ts';
-import { getRequestStartTime } from '../messages/outcome.ts';
-import { createRenderContext } from '../messages/render-context.ts';
+import { formatChecklistLines } from '../messages/follow-ups.ts';
+import {
+  formatChecklist,
+  formatMentions,
+  formatPublishFailure,
+  formatPublishRecovery,
+} from '../messages/timeline.ts';
 import { createRequestView } from '../request-view.ts';
 import { renderCard } from '../views/card.ts';
-import { getStallTime, listDueAlerts } from './alerts.ts';
+import { renderReply } from '../views/reply.ts';
+import { ALL_CLEAR_DELAY_MS } from './alerts.ts';
 import { createCursorStore } from './cursor-store.ts';
+import { planDailyReminder } from './daily-reminder.ts';
 import { notifyByDirectMessage } from './direct-messages.ts';
-import { formatEventMessage, formatOperatorMentions } from './event-messages.ts';
-import { formatProgress, getDisplayedMigrationIndex } from './progress.ts';
+import { postBelowProgress, syncReplies } from './replies.ts';
+import type { EditResult, Thread } from './thread.ts';
+import { planTimeline } from './timeline.ts';
 
 /** Slack allows about 50 edits per minute per workspace, which all cards and requests share. */
 const PROGRESS_INTERVAL_MS = 3_000;
@@ -39,7 +43,9 @@ const MAX_CONFIRMATION_MS = 10 * 60_000;
 
 type MessageRef = NonNullable<Cursor['card']>;
 
-const getChannelAlertKey = ({ id }: MigrationRequest) => `${id} no channel`;
+/** Compares cursors as they are stored, which drops undefined fields. */
+const isSameCursor = (a: Cursor, b: Cursor) =>
+  isDeepStrictEqual(JSON.parse(JSON.stringify(a)), JSON.parse(JSON.stringify(b)));
 
 /**
  * Creates the function that updates Slack for one request. It resolves to the time of the next update, or to
@@ -58,18 +64,27 @@ export function createPublisher(
    */
   const lastEdits = new Map<string, { readonly text: string; readonly until: number }>();
   const { loadCursor, saveCursor } = createCursorStore(engine.requestStore);
-  const alertTimes = new Map<string, Date>();
+  /** The requests whose users were told that the channel rejects posts. */
+  const redirectedIds = new Set<string>();
+  /** When publishing a request last ended with an internal error, by request ID. */
+  const failureTimes = new Map<string, Date>();
 
   /** The check also reads runtime state, because a migration may have stalled since the request was loaded. */
-  const createUrgencyCheck = (request: MigrationRequest) => () =>
-    getStallTime(request) !== undefined ||
-    deriveWarnings(engine, request).length > 0 ||
-    request.migrations.some(
-      ({ outcome }, index) =>
-        outcome === undefined && engine.runtimeStates.get(request.id, index).stallReason !== undefined,
-    );
-  const listAlerts = (request: MigrationRequest) =>
-    listDueAlerts(request, createRenderContext(engine), alertTimes, engine.admins);
+  const createUrgencyCheck = (request: MigrationRequest) => {
+    const { attentionSince, problems } = getRequestStatus(engine, request);
+    const isUrgent = attentionSince !== undefined || problems.some(({ state }) => state === 'delayed');
+    return () =>
+      isUrgent ||
+      request.migrations.some(
+        ({ outcome }, index) =>
+          outcome === undefined && engine.runtimeStates.get(request.id, index).stallReason !== undefined,
+      );
+  };
+  const createView = (request: MigrationRequest) => createRequestView(engine, request);
+  const planReplies = (stored: StoredRequest, cursor: Cursor) =>
+    planTimeline(stored, cursor, { createView, admins: engine.admins });
+  const mentionEveryone = ({ spec, approvals }: MigrationRequest) =>
+    formatMentions([spec.requester, ...approvals.map(({ user }) => user), ...engine.admins]);
 
   return (id) =>
     publish(id).catch((error: unknown) => {
@@ -83,40 +98,54 @@ export function createPublisher(
     try {
       if (await isLocationUnconfirmed(stored)) return getTimeAfter(engine, engine.timeouts.debounceMs);
       await syncThread(stored);
-      alertTimes.delete(getChannelAlertKey(request));
+      redirectedIds.delete(id);
     } catch (error) {
       if (isPermanentSlackError(error)) await fallBackToDirectMessages(stored, error);
       if (!(wrapSlackError(error) instanceof OperationalError)) await alertInternalError(request);
       throw error;
     }
-    if (hasEnded(request)) return undefined;
-    const isMigrating = findActiveMigrationIndex(request) !== undefined;
-    return getTimeAfter(
-      engine,
-      isMigrating
-        ? PROGRESS_INTERVAL_MS * Math.max(1, engine.runtimeStates.countRequests())
-        : engine.timeouts.cardRefreshMs,
-    );
+    const { episodes = [], publishAlertedAt } = await loadCursor(id);
+    if (findActiveMigrationIndex(request) !== undefined)
+      return getTimeAfter(engine, PROGRESS_INTERVAL_MS * Math.max(1, engine.runtimeStates.countRequests()));
+    const { cardRefreshMs } = engine.timeouts;
+    if (episodes.length > 0 || publishAlertedAt !== undefined)
+      return getTimeAfter(engine, Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS));
+    return hasEnded(request) ? undefined : getTimeAfter(engine, cardRefreshMs);
+  }
+
+  function getAgeMs(time: Date | string): number {
+    return Math.abs(engine.clock.now().getTime() - new Date(time).getTime());
   }
 
   /** Posts a fixed text once an hour, because a card that cannot be rendered would hide an unmanaged cluster. */
   async function alertInternalError(request: MigrationRequest): Promise<void> {
-    const key = `${request.id} publisher error`;
     const now = engine.clock.now();
-    if (Math.abs(now.getTime() - (alertTimes.get(key)?.getTime() ?? 0)) < HOUR_MS) return;
-    const text = `⚠ ${formatOperatorMentions(request, engine.admins)} Moveout cannot update ${request.id} because of an internal error, so its card may be out of date. Check its clusters in OCP, and ask Moveout's administrator to check the log.`;
+    failureTimes.set(request.id, now);
     try {
-      const { card } = await loadCursor(request.id);
+      const cursor = await loadCursor(request.id);
+      const { card, publishAlertedAt } = cursor;
+      if (publishAlertedAt !== undefined && getAgeMs(publishAlertedAt) < HOUR_MS) return;
+      const message = renderReply(formatPublishFailure(request.id, mentionEveryone(request)));
       await queue.post(
         card?.channel ?? slack.channel,
-        () => renderReply(text),
+        () => message,
         card?.ts,
         () => true,
       );
-      alertTimes.set(key, now);
+      await saveCursor(request.id, { ...cursor, publishAlertedAt: now.toISOString() });
     } catch (error) {
       reportError(slack, 'alert', error, { request: request.id });
     }
+  }
+
+  /** Posts the all-clear for {@link alertInternalError}. */
+  async function clearInternalError(request: MigrationRequest, thread: Thread): Promise<void> {
+    const { publishAlertedAt } = thread.getCursor();
+    if (publishAlertedAt === undefined) return;
+    if (getAgeMs(failureTimes.get(request.id) ?? publishAlertedAt) < ALL_CLEAR_DELAY_MS) return;
+    await postBelowProgress(thread, formatPublishRecovery(request.id, mentionEveryone(request)));
+    await thread.save({ publishAlertedAt: undefined });
+    failureTimes.delete(request.id);
   }
 
   /** The closing message of a canceled or expired request names locations, so it waits until they are confirmed. */
@@ -133,60 +162,56 @@ export function createPublisher(
     return true;
   }
 
-  /** Updates the card, and then posts new events, due alerts, live replies and the daily reminder. */
+  /** Updates the card, and then the replies. */
   async function syncThread(stored: StoredRequest): Promise<void> {
     const { request } = stored;
-    let cursor = await syncCard(stored, await loadCursor(request.id));
+    const cursor = await syncCard(stored, await loadCursor(request.id));
     const { card } = cursor;
     if (card === undefined) return;
-    for (const { seq, text } of listEventMessages(stored, cursor.postedSeq)) {
-      if (text !== undefined) await postReply(request, text, card);
-      cursor = await saveCursor(request.id, { ...cursor, postedSeq: seq });
-    }
-    for (const { key, text } of listAlerts(request)) {
-      await postReply(request, text, card);
-      alertTimes.set(key, engine.clock.now());
-    }
-    for (const { key, isDue, text } of listLiveReplies(request)) {
-      const ts = cursor[key];
-      if (ts !== undefined) await editMessage(request, { ...card, ts }, () => renderReply(text()));
-      else if (isDue)
-        cursor = await saveCursor(request.id, { ...cursor, [key]: await postReply(request, text(), card) });
-    }
+    const thread = openThread(request, card, cursor);
+    await syncReplies(thread, planReplies(stored, cursor), () => createView(request));
+    await clearInternalError(request, thread);
     if (!hasEnded(request)) return;
-    await postDailyReminder(request, cursor, card);
-    for (const ts of [card.ts, cursor.progressTs ?? '', cursor.checklistTs ?? '']) lastEdits.delete(ts);
+    await postDailyReminder(request, thread);
+    const { progressTs = '', checklistTs = '' } = thread.getCursor();
+    for (const ts of [card.ts, progressTs, checklistTs]) lastEdits.delete(ts);
   }
 
-  async function postDailyReminder(
-    request: MigrationRequest,
-    cursor: Cursor,
-    card: MessageRef,
-  ): Promise<void> {
-    const { reminderCheckedAt = request.endedAt, areRemindersDone } = cursor;
-    if (areRemindersDone || reminderCheckedAt === undefined || !canHaveFollowUps(engine, request)) return;
-    const context = createRenderContext(engine);
-    const reminder = getDailyReminder(request, reminderCheckedAt, context, engine.admins);
-    if (reminder === undefined) return;
-    if (reminder.text !== undefined) await postReply(request, reminder.text, card);
-    await saveCursor(request.id, {
-      ...cursor,
-      reminderCheckedAt: context.now.toISOString(),
-      areRemindersDone: reminder.isLast,
+  function openThread(request: MigrationRequest, card: MessageRef, initialCursor: Cursor): Thread {
+    let cursor = initialCursor;
+    return {
+      getCursor: () => cursor,
+      async save(changes) {
+        const next = { ...cursor, ...changes };
+        if (isSameCursor(cursor, next)) return;
+        if (next.progressTs !== cursor.progressTs) lastEdits.delete(cursor.progressTs ?? '');
+        cursor = await saveCursor(request.id, next);
+      },
+      post: (reply) =>
+        queue.post(card.channel, () => renderReply(reply), card.ts, createUrgencyCheck(request)),
+      edit: (ts, reply) => editMessage(request, { ...card, ts }, () => renderReply(reply)),
+    };
+  }
+
+  async function postDailyReminder(request: MigrationRequest, thread: Thread): Promise<void> {
+    const { reminderCheckedAt: lastCheckedAt = request.endedAt, areRemindersDone } = thread.getCursor();
+    if (areRemindersDone || lastCheckedAt === undefined || !canHaveFollowUps(engine, request)) return;
+    const view = createView(request);
+    const reminder = planDailyReminder(view, listClusterFollowUps(engine), {
+      lastCheckedAt,
+      admins: engine.admins,
     });
+    if (reminder === undefined) return;
+    if (reminder.text !== undefined) await thread.post({ text: reminder.text });
+    await thread.save({ reminderCheckedAt: view.now.toISOString(), areRemindersDone: reminder.isLast });
   }
 
-  /**
-   * Edits a message unless it is up to date.
-   *
-   * Resolves to `deleted` if the message is gone, and to `locked` if the workspace no longer allows editing
-   * it.
-   */
+  /** Edits a message unless it is up to date. */
   async function editMessage(
     request: MigrationRequest,
     { channel, ts }: MessageRef,
     render: () => MessageContent,
-  ): Promise<'updated' | 'deleted' | 'locked'> {
+  ): Promise<EditResult> {
     const { monotonicClock, timeouts } = engine;
     const lastEdit = lastEdits.get(ts);
     if (lastEdit?.text === JSON.stringify(render()) && monotonicClock.now().getTime() < lastEdit.until)
@@ -222,7 +247,9 @@ export function createPublisher(
       cursor.card !== undefined && isInChannel ? await editMessage(request, cursor.card, render) : 'deleted';
     // A locked card is replaced only when there is something new to say.
     const hasNewMessages = () =>
-      listEventMessages(stored, cursor.postedSeq).some(({ text }) => text !== undefined);
+      planReplies(stored, cursor).some(
+        (entry) => entry.cursor.postedSeq !== undefined && entry.replies.length > 0,
+      );
     if (editResult === 'updated' || (editResult === 'locked' && !hasNewMessages())) return cursor;
     // If Slack rejects the new card, the next run must not mistake the old one for up to date.
     lastEdits.delete(cursor.card?.ts ?? '');
@@ -238,62 +265,27 @@ export function createPublisher(
     });
   }
 
-  /** Lists the replies that are posted once and then edited: the progress message and the checklist. */
-  function listLiveReplies(request: MigrationRequest) {
-    const { spec, migrations } = request;
-    const index = getDisplayedMigrationIndex(request);
-    const title = `${formatMigrationName(spec, migrations[index]?.clusterSpecs ?? [])} moves ${formatRoute(spec)}`;
-    const getChecklist = () => formatChecklist(request, createRenderContext(engine));
-    return [
-      {
-        key: 'progressTs',
-        isDue: !hasEnded(request) && getRequestStartTime(request) !== undefined,
-        text: () =>
-          [title, ...formatProgress(request, index, engine.runtimeStates.get(request.id, index))].join('\n'),
-      },
-      {
-        key: 'checklistTs',
-        isDue: getChecklist() !== undefined,
-        text: () => getChecklist() ?? '✅ Nothing is left to press in the OCPs.',
-      },
-    ] as const;
-  }
-
-  function renderReply(text: string): MessageContent {
-    return { text: truncate(text, 3_000), blocks: buildSections(text.split('\n'), { maxBlocks: 40 }) };
-  }
-
-  function postReply(request: MigrationRequest, text: string, { channel, ts }: MessageRef): Promise<string> {
-    return queue.post(channel, () => renderReply(text), ts, createUrgencyCheck(request));
-  }
-
-  function listEventMessages({ request: { id }, events }: StoredRequest, postedSeq: number) {
-    return events.slice(postedSeq).map((event, index) => {
-      const seq = postedSeq + index + 1;
-      return {
-        seq,
-        text: formatEventMessage(event, foldRequest(id, events.slice(0, seq)), createRenderContext(engine)),
-      };
-    });
-  }
-
   /** Sends pending messages and alerts by direct message, because Slack rejects posts to the channel. */
   async function fallBackToDirectMessages(stored: StoredRequest, channelError: unknown): Promise<void> {
     const { request } = stored;
     const cursor = await loadCursor(request.id);
-    const messages = listEventMessages(stored, cursor.postedSeq).flatMap(({ text }) => text ?? []);
-    const alerts = listAlerts(request);
+    const entries = planReplies(stored, cursor);
+    const texts = entries.flatMap(({ replies }) => replies.map(({ text }) => text));
     // Users are notified once even if nothing is pending, because they cannot use the card in the channel.
-    const isFirstNotice = !alertTimes.has(getChannelAlertKey(request)) && !hasEnded(request);
-    if (messages.length + alerts.length === 0 && !isFirstNotice) return;
-    await notifyByDirectMessage(
-      slack,
-      request,
-      [...messages, ...alerts.map(({ text }) => text)],
-      channelError,
-    );
-    for (const key of [getChannelAlertKey(request), ...alerts.map((alert) => alert.key)])
-      alertTimes.set(key, engine.clock.now());
-    await saveCursor(request.id, { ...cursor, postedSeq: request.seq });
+    const isFirstNotice = !redirectedIds.has(request.id) && !hasEnded(request);
+    if (texts.length > 0 || isFirstNotice) {
+      const view = createView(request);
+      // The final message relies on the checklist, which cannot be posted either.
+      const hasChecklist = hasEnded(request) && formatChecklistLines(view).length > 0;
+      await notifyByDirectMessage(
+        slack,
+        request,
+        hasChecklist ? [...texts, formatChecklist(view).text] : texts,
+        channelError,
+      );
+      redirectedIds.add(request.id);
+    }
+    const next: Cursor = Object.assign({}, cursor, ...entries.map((entry) => entry.cursor));
+    if (!isSameCursor(cursor, next)) await saveCursor(request.id, next);
   }
 }

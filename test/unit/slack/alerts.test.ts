@@ -1,55 +1,124 @@
+/** Alerts, reminders and all-clears. Only the stored cursor survives between two syncs, as in a restart. */
 import { expect, it } from 'vitest';
-import { listDueAlerts } from '../../../src/slack/thread/alerts.ts';
-import {
-  ADA,
-  atMinute,
-  buildRequest,
-  GRACE,
-  inFirstMigration,
-  MOVE_OUT_OPERATION,
-  UNRESTRICTED_SCHEDULE,
-} from '../../fixtures/requests.ts';
+import type { Task } from '../../../src/domain/cluster/task.ts';
+import { ADA, GRACE } from '../../fixtures/requests.ts';
+import { buildFixture, type Size } from '../../gallery/requests.ts';
+import { Story } from '../../gallery/story.ts';
+import { ADMIN, MemoryThread } from '../../support/memory-thread.ts';
 
-const request = buildRequest([
-  { type: 'approved' },
-  ...inFirstMigration(
-    { type: 'operation-intended', intent: MOVE_OUT_OPERATION, lastTaskId: 7 },
-    { type: 'stalled', reason: 'outcome-unknown' },
-  ),
-]);
-const ADMIN = 'U0ADMIN';
-const alertKey = `${request.id} ${atMinute(3).toISOString()}`;
+const MENTIONS = `<@${ADA}> <@${GRACE}>`;
+const OUTAGE = { reason: 'unreachable', failure: { message: 'Timed out.', ocp: 'sh' } } as const;
+const BLOCKER = { reason: 'blocked', failure: { message: 'Another task is running.' } } as const;
 
-it.each([
-  ['is not due before 15 minutes', undefined, 17, 0],
-  ['is due after 15 minutes', undefined, 18, 1],
-  ['is not repeated within an hour', 18, 77, 0],
-  ['is repeated after an hour', 18, 78, 1],
-  ['is due after the clock was set back', undefined, -480, 1],
-  ['is repeated after the clock was set back', 18, -480, 1],
-  ['is repeated after the clock was set back 50 minutes', 78, 28, 1],
-])('an alert for a stalled migration %s', (_, lastAlertMinute, nowMinute, expectedCount) => {
-  const lastAlertTimes = new Map(
-    lastAlertMinute === undefined ? [] : [[alertKey, atMinute(lastAlertMinute)]],
-  );
-  expect(
-    listDueAlerts(
-      request,
-      { now: atMinute(nowMinute), schedulePolicy: UNRESTRICTED_SCHEDULE },
-      lastAlertTimes,
-      [],
-    ),
-  ).toHaveLength(expectedCount);
+/** Starts a thread, and returns a function that syncs it and lists the icons of the new mentions. */
+async function startThread(tell: (story: Story) => Story, size: Size = 'single') {
+  const story = tell(new Story(buildFixture('running', size).request.spec, 0).approve());
+  const thread = new MemoryThread();
+  await thread.sync(story);
+  const syncMentions = async () =>
+    (await thread.sync(story)).filter((text) => text.includes(MENTIONS)).map((text) => text.split(' ')[0]);
+  return { story, thread, syncMentions };
+}
+
+it('marks a stall as critical only if a cluster is unmanaged', async () => {
+  const harmless = await startThread((story) => story.start().send('move-out'));
+  harmless.story.stall({ reason: 'task-failed' });
+  expect(await harmless.syncMentions()).toEqual(['❌']);
+  const unmanaged = await startThread((story) => story.moveOut());
+  unmanaged.story.stall(OUTAGE);
+  expect(await unmanaged.syncMentions()).toEqual(['🚨']);
 });
 
-it('alerts about a warning immediately, and mentions administrators from the second alert on', () => {
-  const warnings = () => [
-    { kind: 'storage-failed' as const, migrationIndex: 0, detail: 'The disk is full.' },
-  ];
-  const context = { now: atMinute(64), schedulePolicy: UNRESTRICTED_SCHEDULE, warnings };
-  const lastAlertTimes = new Map([[alertKey, context.now]]);
-  const [alert] = listDueAlerts(request, context, lastAlertTimes, [ADMIN]);
-  expect(alert?.text).toContain(`<@${ADA}> <@${GRACE}> The disk is full.`);
-  lastAlertTimes.set(alert?.key ?? '', atMinute(4));
-  expect(listDueAlerts(request, context, lastAlertTimes, [ADMIN])[0]?.text).toContain(ADMIN);
+it('reminds the operators and administrators after 15 minutes, and then hourly', async () => {
+  const { story, thread } = await startThread((story) => story.moveOut().stall(OUTAGE));
+  expect(await thread.sync(story.wait(14))).toEqual([]);
+  expect(await thread.sync(story.wait(1))).toEqual([expect.stringContaining(`${MENTIONS} <@${ADMIN}>`)]);
+  expect(await thread.sync(story.wait(59))).toEqual([]);
+  expect(await thread.sync(story.wait(1))).toHaveLength(1);
+});
+
+it('reminds the operators when the clock was set back', async () => {
+  const { story, thread } = await startThread((story) => story.moveOut().stall(OUTAGE));
+  expect(await thread.sync(story.wait(-480))).toHaveLength(1);
+  expect(await thread.sync(story.wait(-50))).toHaveLength(1);
+});
+
+it('posts the all-clear once a stall has been gone for a minute, followed by the progress', async () => {
+  const { story, thread } = await startThread((story) => story.moveOut().stall(OUTAGE));
+  expect(await thread.sync(story.record({ type: 'stall-cleared' }))).toEqual([]);
+  expect(await thread.sync(story.wait(1))).toEqual([
+    expect.stringMatching(`^✅ ${MENTIONS}.*OCP sh`),
+    expect.stringMatching('^▶️ `payments'),
+  ]);
+  expect(await thread.sync(story.wait(5))).toEqual([]);
+});
+
+it('treats a stall that keeps recurring as one episode, and still reminds the operators', async () => {
+  const { story, thread, syncMentions } = await startThread((story) => story.moveOut().stall(OUTAGE));
+  for (let attempt = 0; attempt < 3; attempt += 1) {
+    expect(await thread.sync(story.record({ type: 'stall-cleared' }))).toEqual([]);
+    expect(await thread.sync(story.stall(OUTAGE).wait(3))).toEqual([]);
+  }
+  story.record({ type: 'stall-cleared' }).stall(OUTAGE).wait(1);
+  expect(await syncMentions()).toEqual(['🚨']);
+});
+
+it('keeps alerts and all-clears in order when they are posted late', async () => {
+  const { story, syncMentions } = await startThread((story) => story.moveOut());
+  story.stall(OUTAGE).record({ type: 'stall-cleared' }).wait(2).stall(OUTAGE);
+  story.record({ type: 'stall-cleared' }).takeOver().record({ type: 'ended', outcome: 'migrated' });
+  expect(await syncMentions()).toEqual(['🚨', '✅', '🚨', '✅', '✅']);
+});
+
+it('answers an alert with the decision instead of an all-clear', async () => {
+  const { story, thread, syncMentions } = await startThread((story) =>
+    story.moveOut().run('takeover').stall({ reason: 'task-failed' }),
+  );
+  expect((await thread.sync(story.choose('retry')))[0]).toMatch(new RegExp(`^<@${GRACE}>.*payments`));
+  story.wait(5);
+  expect(await syncMentions()).toEqual([]);
+});
+
+it('shares one mention between blocked migrations, and clears it', async () => {
+  const { story, syncMentions } = await startThread((story) => story, 'batch');
+  story.stall(BLOCKER).next().stall(BLOCKER);
+  expect(await syncMentions()).toEqual(['❌']);
+  for (const migration of [0, 1])
+    story.events.push({ type: 'stall-cleared', migration, actor: 'moveout', at: story.now });
+  story.wait(1);
+  expect(await syncMentions()).toEqual(['✅']);
+});
+
+it.each<[string, (story: Story) => Story]>([
+  ['an internal error', (story) => story.observeRequest({ hasInternalError: true })],
+  [
+    'a storage failure',
+    (story) => story.observe({ error: { failure: { message: 'Full.' }, since: story.now, isStorage: true } }),
+  ],
+])('alerts %s at once, adds the administrators after an hour, and clears it', async (_, fail) => {
+  const { story, thread, syncMentions } = await startThread((story) => story.start().run('move-out'));
+  expect(await thread.sync(fail(story))).toEqual([expect.not.stringContaining(ADMIN)]);
+  expect(await thread.sync(story.wait(60))).toEqual([expect.stringContaining(ADMIN)]);
+  story.observations = {};
+  expect(await syncMentions()).toEqual([]);
+  story.wait(1);
+  expect(await syncMentions()).toEqual(['✅']);
+});
+
+it('clears a slow subtask only when the task has moved on, although a restart resets its timer', async () => {
+  const { story, syncMentions } = await startThread((story) => story.start().run('move-out'));
+  const buildTask = (...statuses: string[]) =>
+    ({
+      id: story.request.migrations[0]?.history.task?.id,
+      subtasks: statuses.map((status, id) => ({ id, name: `Subtask ${id}`, status })),
+    }) as unknown as Task;
+  const task = buildTask('RUNNING', 'PENDING');
+  story.observe({ task, slowSubtask: task.subtasks[0] && { subtask: task.subtasks[0], since: story.now } });
+  expect(await syncMentions()).toEqual(['⚠️']);
+  for (const observation of [{}, { task }, { task }, { task: buildTask('SUCCESSFUL', 'RUNNING') }]) {
+    story.observe(observation).wait(2);
+    expect(await syncMentions()).toEqual([]);
+  }
+  story.wait(1);
+  expect(await syncMentions()).toEqual(['✅']);
 });

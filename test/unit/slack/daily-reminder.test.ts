@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import { deriveFollowUps, type FollowUp } from '../../../src/domain/follow-up/follow-up.ts';
 import type { ClusterFollowUps } from '../../../src/domain/status/follow-up-status.ts';
-import { getDailyReminder } from '../../../src/slack/follow-up/daily-reminder.ts';
+import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
+import { planDailyReminder } from '../../../src/slack/thread/daily-reminder.ts';
 import {
   ADA,
   buildRequest,
@@ -40,12 +41,12 @@ function getReminder(
     overrides === undefined
       ? []
       : [{ cluster: { ...MOVED_OUT_CLUSTER, ...overrides }, followUps, observedAt: now, isUnconfirmed }];
-  return getDailyReminder(
-    REQUEST,
-    REQUEST.endedAt ?? '',
-    { now, schedulePolicy: UNRESTRICTED_SCHEDULE, checkedClusters },
-    ['U0ADMIN'],
-  );
+  const context = { now, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 0 };
+  const status = deriveRequestStatus(REQUEST, { trackedClusters: checkedClusters }, context);
+  return planDailyReminder({ now, timezone: 'UTC', spec: REQUEST.spec, status }, checkedClusters, {
+    lastCheckedAt: REQUEST.endedAt ?? '',
+    admins: ['U0ADMIN'],
+  });
 }
 
 it.each<[string, ReturnType<typeof getReminder>, unknown]>([
@@ -53,7 +54,7 @@ it.each<[string, ReturnType<typeof getReminder>, unknown]>([
   [
     'lists the open follow-ups',
     getReminder(1, {}, [UNMANAGED]),
-    { isLast: false, text: expect.stringMatching(`^<@${ADA}> <@${GRACE}> <@U0ADMIN>\n⚠`) },
+    { isLast: false, text: expect.stringMatching(`^⚠️ <@${ADA}> <@${GRACE}> <@U0ADMIN>`) },
   ],
   ['continues for a week', getReminder(7, {}, [UNMANAGED]), { isLast: false, text: expect.any(String) }],
   ['posts nothing after a week', getReminder(9, {}, [UNMANAGED]), { isLast: false, text: undefined }],

@@ -1,8 +1,6 @@
 /** Thread messages for events from the real engine: whom they mention, and what they must not reveal. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { foldRequest, hasEnded, type MigrationRequest } from '../../../src/domain/request/request.ts';
-import { formatRequestStatus } from '../../../src/slack/messages/status.ts';
-import { formatEventMessage } from '../../../src/slack/thread/event-messages.ts';
+import { hasEnded, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
 import {
   ADA,
@@ -14,6 +12,7 @@ import {
   summarizeState,
 } from '../../support/engine-harness.ts';
 import { alterResponse, rejectWith } from '../../support/fault-injector.ts';
+import { replayThread } from '../../support/thread-messages.ts';
 
 let harness: EngineHarness;
 beforeEach(async () => {
@@ -26,11 +25,7 @@ async function runAndFormatLastEvent(
   until: (request: MigrationRequest) => boolean,
 ): Promise<string> {
   await harness.run(id, until);
-  const { requestStore, schedulePolicy } = harness.engine();
-  const stored = await requestStore.read(id);
-  const lastEvent = stored?.events.at(-1);
-  if (stored === undefined || lastEvent === undefined) throw new Error(`${id} has no events.`);
-  return formatEventMessage(lastEvent, stored.request, { schedulePolicy, now: harness.now() }) ?? '';
+  return (await replayThread(harness, id)).at(-1)?.text ?? '';
 }
 
 it('does not remind an approver who has already approved', async () => {
@@ -48,8 +43,7 @@ it('asks the requester and the approver to check the canary after it has migrate
     { pauseAfterFirst: true },
   );
   const line = await runAndFormatLastEvent(id, ({ isPaused }) => isPaused);
-  for (const expected of [ADA, GRACE, 'payments', 'Continue: loyalty waits'])
-    expect(line).toContain(expected);
+  for (const expected of [ADA, GRACE, 'payments', 'Resume']) expect(line).toContain(expected);
 });
 
 it('mentions the approvers in the closing message, in case the requester is away', async () => {
@@ -81,34 +75,23 @@ it("announces each migration's start time once, including one deferred to the ne
   );
   harness.beforeNextCall('ocp.fetchTask', () => harness.advanceClock(2 * 3_600_000));
   await harness.run(id);
-  const { requestStore, schedulePolicy } = harness.engine();
-  const stored = await requestStore.read(id);
-  const lines = (stored?.events ?? []).flatMap((event, index, events) => {
-    const requestAtEvent = foldRequest(id, events.slice(0, index + 1));
-    return event.type === 'scheduled'
-      ? [formatEventMessage(event, requestAtEvent, { now: new Date(event.at), schedulePolicy })]
-      : [];
-  });
+  const lines = (await replayThread(harness, id)).flatMap(({ event, text }) =>
+    event.type === 'scheduled' ? text : [],
+  );
   expect(lines).toEqual([
-    expect.stringMatching(/payments.*Monday 22:00/),
+    expect.stringMatching(/payments.*22:00 UTC/),
     // The first window has ended, so the message mentions the approver and names the next one.
-    expect.stringMatching(new RegExp(`<@${GRACE}>.*Tuesday 22:00.*loyalty`, 's')),
+    expect.stringMatching(new RegExp(`<@${GRACE}>.*loyalty.*22:00 UTC`, 's')),
   ]);
 });
 
-it('reports a reason that blocks several migrations in one message and one card line', async () => {
+it('reports a reason that blocks several migrations in one message', async () => {
   harness.faults.inject('sh.precheckTakeover', rejectWith('It is full.'), 99);
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007'], ['analytics:1009']]);
   const request = await harness.run(id);
   expect(request.migrations.map(({ stallReason }) => stallReason)).toEqual(['blocked', 'blocked', 'blocked']);
-  const context = { now: harness.now(), schedulePolicy: harness.engine().schedulePolicy };
-  const { events = [] } = (await harness.engine().requestStore.read(id)) ?? {};
-  const lines = events.flatMap((event, index) =>
-    event.type === 'stalled'
-      ? (formatEventMessage(event, foldRequest(id, events.slice(0, index + 1)), context) ?? [])
-      : [],
+  const alerts = (await replayThread(harness, id)).filter(
+    ({ event, text }) => event.type === 'stalled' && text !== '',
   );
-  expect(lines).toHaveLength(1);
-  const { headline, lines: otherLines } = formatRequestStatus(request, context);
-  expect([headline, ...otherLines]).toEqual([expect.stringMatching(/payments, loyalty, analytics.*full/)]);
+  expect(alerts).toHaveLength(1);
 });

@@ -1,77 +1,70 @@
-/** The progress message marks a step as done only once it was observed, and marks a stall at its step. */
+/** The thread's progress messages and its checklist. */
 import { expect, it } from 'vitest';
-import type { Task } from '../../../src/domain/cluster/task.ts';
-import type { MigrationEvent } from '../../../src/domain/request/events.ts';
-import { formatProgress } from '../../../src/slack/thread/progress.ts';
-import {
-  buildClusterSpec,
-  buildRequest,
-  inFirstMigration,
-  MOVE_OUT_EVENTS,
-  PAYMENTS,
-  TAKEOVER_EVENTS,
-} from '../../fixtures/requests.ts';
+import { buildFixture, type Size } from '../../gallery/requests.ts';
+import { Story } from '../../gallery/story.ts';
+import { MemoryThread } from '../../support/memory-thread.ts';
 
-const started: MigrationEvent = { type: 'started', clusters: [PAYMENTS], remainingHosts: [] };
-const acceptedEvents = MOVE_OUT_EVENTS.slice(0, 2);
-const succeededEvents = MOVE_OUT_EVENTS.slice(0, 3);
-const hostStall: MigrationEvent = { type: 'stalled', reason: 'hosts-not-deleted', hosts: ['payments-a1'] };
-const abandonSource: MigrationEvent = {
-  type: 'recovery-chosen',
-  action: 'roll-forward',
-  locations: {},
-  clusters: [PAYMENTS],
-  isOcpAbandoned: true,
-};
-
-/**
- * Returns the icons of the two steps in the source: the cluster disappears from the list, and its hosts are
- * deleted.
- */
-function getSourceStepIcons(events: readonly MigrationEvent[], migrations = [[buildClusterSpec()]]): string {
-  const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...events)], { migrations });
-  const sourceLines = formatProgress(request, 0, {}).filter((line) => line.includes('OCP hz'));
-  return sourceLines.map((line) => line.split(' ')[0]).join(' ');
+function startThread(size: Size) {
+  const story = new Story(buildFixture('running', size).request.spec, 0).approve();
+  return { story, thread: new MemoryThread() };
 }
 
-it.each<[string, readonly MigrationEvent[], string]>([
-  ['the task has succeeded, and the list was not read', succeededEvents, '▶ ·'],
-  ['a host was not deleted', [...MOVE_OUT_EVENTS, hostStall], '✓ ❌'],
-  ['the hosts are being deleted', MOVE_OUT_EVENTS, '✓ ▶'],
-  [
-    'the hosts were deleted',
-    [...MOVE_OUT_EVENTS, { type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: [] }],
-    '✓ ✓',
-  ],
-  [
-    'version 1.0.0 recorded that the hosts were deleted',
-    [...succeededEvents, { type: 'hosts-deleted', remainingHosts: [] }, { type: 'operation-confirmed' }],
-    '✓ ✓',
-  ],
-  [
-    'an operator has abandoned the unreachable source',
-    [...acceptedEvents, { type: 'stalled', reason: 'unreachable' }, abandonSource],
-    '',
-  ],
-])('marks the steps in the source when %s', (_, events, expected) => {
-  expect(getSourceStepIcons([started, ...events])).toBe(expected);
+const countResults = (text: string) => text.match(/^✓ /gm)?.length ?? 0;
+const listResultCounts = ({ texts }: MemoryThread) => texts.map(countResults).filter((count) => count > 0);
+
+it('posts four replies for a trouble-free migration, and keeps its steps', async () => {
+  const { story, thread } = startThread('single');
+  await thread.sync(story.moveOut());
+  await thread.sync(story.takeOver().record({ type: 'ended', outcome: 'migrated' }));
+  await thread.sync(story);
+  expect(thread.texts).toHaveLength(4);
+  expect(thread.texts[2]).toContain('payments-a1');
 });
 
-it("marks only the host step as failed when a standby's host remains and the primary has not moved out", () => {
-  const events = [{ ...started, clusters: [PAYMENTS, 'primary:1001'] }, ...MOVE_OUT_EVENTS, hostStall];
-  expect(getSourceStepIcons(events, [[buildClusterSpec(), buildClusterSpec({ name: 'primary' })]])).toBe(
-    '· ❌',
+it('lists each cluster once, and starts a new message every 20 clusters', async () => {
+  const { story, thread } = startThread('large');
+  for (let index = 0; index < 21; index += 1) await thread.sync(story.migrate().next());
+  // The remaining clusters are migrated during a Slack outage.
+  await thread.sync(story.migrateRest());
+  expect(listResultCounts(thread)).toEqual([20, 20, 10]);
+}, 30_000);
+
+it('starts a new message each night', async () => {
+  const { story, thread } = startThread('batch');
+  await thread.sync(story.migrate().next().record({ type: 'scheduled', until: '2026-11-03T21:00:00.000Z' }));
+  await thread.sync(
+    story
+      .wait(24 * 60)
+      .migrate()
+      .next()
+      .start(),
   );
+  expect(thread.texts.slice(2).map(countResults)).toEqual([1, 0, 1]);
+  expect(thread.texts.at(-1)).toContain('logistics');
 });
 
 it.each([
-  ['the takeover task', 9, true],
-  ['the move-out task', 8, false],
-])("shows only the takeover's subtasks during a takeover, given %s", (_, id, isShown) => {
-  const request = buildRequest([
-    { type: 'approved' },
-    ...inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS.slice(0, 2)),
-  ]);
-  const task = { id, subtasks: [{ name: 'Check hosts', status: 'RUNNING' }] } as unknown as Task;
-  expect(formatProgress(request, 0, { task }).join().includes('Check hosts')).toBe(isShown);
+  ['locked', [1, 1]],
+  ['deleted', [1, 2]],
+] as const)('starts a new message when the current one is %s', async (editResult, expected) => {
+  const { story, thread } = startThread('batch');
+  await thread.sync(story.migrate().next());
+  thread.editResult = editResult;
+  await thread.sync(story.migrate());
+  expect(listResultCounts(thread)).toEqual(expected);
+});
+
+it('leaves no running step in a message that a newer one replaces', async () => {
+  const { story, thread } = startThread('single');
+  await thread.sync(story.moveOut().run('takeover'));
+  await thread.sync(story.stall({ reason: 'task-failed' }).choose('retry'));
+  expect(thread.texts.filter((text) => text.includes('▶️'))).toEqual([thread.texts.at(-1)]);
+});
+
+it('lists follow-ups in one message that shrinks, and not in the final message', async () => {
+  const { story, thread } = startThread('single');
+  await thread.sync(story.migrate().track(() => [{ kind: 'backups-off', strategy: { tenant: 'points' } }]));
+  expect(thread.texts.filter((text) => text.includes('points'))).toEqual([thread.texts.at(-1)]);
+  expect(await thread.sync(story.track(() => []))).toEqual([]);
+  expect(thread.texts.join()).not.toContain('points');
 });

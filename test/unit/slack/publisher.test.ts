@@ -71,11 +71,13 @@ it('stops posting as urgent once the stalled migration is handed off', async () 
   expect(urgent).toEqual([]);
 });
 
-it('alerts the operators once when the card cannot be rendered', async () => {
+it('alerts the operators once when the card cannot be rendered, and clears the alert', async () => {
   harness = await createEngineHarness();
   const id = await harness.submitApprovedMigration(['payments']);
+  let isBroken = true;
   const throwBug = () => {
-    throw new TypeError('injected bug');
+    if (isBroken) throw new TypeError('injected bug');
+    return [];
   };
   const { publish, posted } = createTestPublisher({
     ocpRecords: { ...harness.engine().ocpRecords, list: throwBug },
@@ -83,6 +85,11 @@ it('alerts the operators once when the card cannot be rendered', async () => {
   await expect(publish(id)).rejects.toThrow(TypeError);
   await expect(publish(id)).rejects.toThrow(TypeError);
   expect(posted).toEqual([expect.stringMatching(new RegExp(`<@${GRACE}>.*internal error`))]);
+  isBroken = false;
+  await publish(id);
+  harness.advanceClock(60_000);
+  await publish(id);
+  expect(posted.filter((text) => text.startsWith('✅'))).toEqual([expect.stringContaining(GRACE)]);
 });
 
 it('confirms where a canceled cluster is before it posts the closing message', async () => {
@@ -102,6 +109,6 @@ it('confirms where a canceled cluster is before it posts the closing message', a
   expect(posted).toEqual([]);
   harness.advanceClock(60_000);
   await publish(id);
-  expect(posted).toEqual([expect.stringContaining('No OCP watches payments')]);
-  expect(posted.join()).not.toMatch(/stays in|Backups are on/);
+  // An unmanaged cluster turns the final message into a warning, and gets a checklist.
+  expect(posted).toEqual([expect.stringMatching(/^⚠️.*payments/), expect.stringContaining(id)]);
 });

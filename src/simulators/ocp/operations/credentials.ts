@@ -7,8 +7,9 @@ import { listClusterCredentials, requireSimulatedCluster } from './clusters.ts';
 export const CREDENTIAL_EXPORT_PATH = '/api/v2/profiles/me/credentials/export';
 
 /** Tells users how to decrypt the file, in Slack mrkdwn. */
-export const DECRYPTION_INSTRUCTIONS =
-  'Open the file with your key: `age -d -o credentials.json FILE` (see age-encryption.org).';
+export function formatDecryptionInstructions(fileName: string): string {
+  return `To open it, run \`age -d -o credentials.json ${fileName}\` (see age-encryption.org) and enter your encryption key.`;
+}
 
 /**
  * The base-2 logarithm of the scrypt cost. It is low because scrypt blocks the process and the data is not

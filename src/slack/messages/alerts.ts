@@ -1,0 +1,78 @@
+/** The wording of the thread's alerts and all-clears. */
+import type { Problem, ProblemCode } from '../../domain/status/problem.ts';
+import { getProblemSeverity } from '../../domain/status/request-status.ts';
+import { listMigrationClusters } from '../../domain/status/status.ts';
+import { compact } from '../blocks/mrkdwn.ts';
+import { formatElapsed } from './dates.ts';
+import { PHASE_ICONS } from './icons.ts';
+import { formatClusters } from './lists.ts';
+import { formatProblem } from './problems.ts';
+import { formatFactLines, formatHeadlineReply, type Reply } from './timeline.ts';
+import type { RequestView } from './view-context.ts';
+
+/** Formats an alert: the severity icon, `mentions`, a headline, the facts, the problem and the next step. */
+export function formatAlert(view: RequestView, problem: Problem, mentions: string): Reply {
+  const { status } = view;
+  const clusters = listMigrationClusters(status, problem.migrationIndex);
+  const text = formatProblem(problem, view);
+  // The request's own headline may be about another migration.
+  const severity = getProblemSeverity(problem, status);
+  const ownStatus = { ...status, phase: 'needs-attention', severity, clusters, problems: [problem] } as const;
+  const otherBlocked = status.clusters.filter(
+    ({ phase, migrationIndex }) => phase === 'blocked' && migrationIndex !== problem.migrationIndex,
+  );
+  return formatHeadlineReply({ ...view, status: ownStatus }, mentions, [
+    ...formatFactLines(clusters, view),
+    `*Problem:* ${text.problem}`,
+    text.nextStep && `*Next step:* ${text.nextStep}`,
+    problem.state === 'blocked' &&
+      otherBlocked.length > 0 &&
+      `*Also blocked:* ${formatClusters(otherBlocked)}`,
+  ]);
+}
+
+/** A problem that was alerted and is over. Times are ISO 8601. */
+export interface Recovery {
+  readonly migrationIndex: number;
+  readonly code: string;
+  readonly ocp?: string | undefined;
+  readonly isBlocked: boolean;
+  readonly since: string;
+  readonly goneAt: string;
+}
+
+/** Formats the all-clear for a problem: how long it lasted, what has changed, and whether the migration goes on. */
+export function formatAllClear({ status }: RequestView, recovery: Recovery, mentions: string): Reply {
+  const clusters = listMigrationClusters(status, recovery.migrationIndex);
+  const names = formatClusters(clusters);
+  const isRunning = clusters.some(({ phase }) =>
+    ['moving-out', 'taking-over', 'rolling-back'].includes(phase),
+  );
+  const change = recovery.isBlocked
+    ? `The migration of ${names} is no longer blocked.`
+    : describeRecovery(recovery, names);
+  return {
+    text: compact([
+      PHASE_ICONS.completed,
+      mentions,
+      `Recovered after ${formatElapsed(recovery.since, recovery.goneAt)}.`,
+      change,
+      isRunning && !recovery.isBlocked && `The migration of ${names} continues.`,
+    ]).join(' '),
+  };
+}
+
+function describeRecovery({ code, ocp }: Recovery, names: string): string {
+  const sentences: Partial<Record<string, string>> = {
+    'ocp-unreachable': `OCP ${ocp} is responding again.`,
+    'outcome-unknown': `Moveout has found out what happened to its request in OCP ${ocp}.`,
+    'listing-mismatch': `OCP ${ocp}'s cluster list is up to date.`,
+    'hosts-not-deleted': 'The hosts no longer hold up the takeover.',
+    'hosts-unreadable': 'Moveout can read the host list again.',
+    'managed-twice': `Two OCPs no longer manage ${names} at the same time.`,
+    'slow-subtask': `The slow step in OCP ${ocp} has ended.`,
+    'storage-failed': 'Moveout can save its data again.',
+    'internal-error': 'The internal error has stopped.',
+  } satisfies Partial<Record<ProblemCode, string>>;
+  return sentences[code] ?? `The problem with ${names} is resolved.`;
+}

@@ -1,0 +1,41 @@
+import { DAY_MS, getLastMorning } from '../../domain/schedule/calendar.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import { formatDailyReminder, formatFollowUpsResolved } from '../messages/follow-ups.ts';
+import { formatOperatorMentions } from '../messages/timeline.ts';
+import type { RequestView } from '../messages/view-context.ts';
+
+const REMINDER_PERIOD_MS = 7 * DAY_MS;
+
+/**
+ * Decides what an ended request's thread says at 09:00 about its open follow-ups. They are repeated for a week.
+ *
+ * @param trackedClusters All tracked clusters, not only those of this request.
+ * @returns `undefined` if no reminder is due or the observations are not reliable yet. Otherwise `text` is the
+ * message to post, if any, and `isLast` ends the reminders.
+ */
+export function planDailyReminder(
+  view: RequestView,
+  trackedClusters: readonly ClusterFollowUps[],
+  { lastCheckedAt, admins }: { readonly lastCheckedAt: string; readonly admins: readonly string[] },
+): { readonly isLast: boolean; readonly text?: string | undefined } | undefined {
+  const { id, followUps, endedAt = '' } = view.status;
+  const morning = getLastMorning(view.now, view.timezone);
+  if (morning <= new Date(lastCheckedAt)) return undefined;
+  // A cluster that a later request has migrated is reported in that request's thread.
+  const clusters = trackedClusters.filter(({ cluster }) => cluster.request === id);
+  // An OCP's list has just changed and may be stale, so the reminder waits for a confirming observation.
+  if (clusters.some(({ isUnconfirmed }) => isUnconfirmed)) return undefined;
+  if (followUps.length > 0) {
+    if (morning.getTime() - Date.parse(endedAt) > REMINDER_PERIOD_MS) return { isLast: false };
+    return { isLast: false, text: formatDailyReminder(view, formatOperatorMentions(view, admins)) };
+  }
+  // The OCPs have not been observed since startup.
+  if (clusters.some(({ observedAt }) => observedAt === undefined)) return undefined;
+  // The migration was handed off, and the source OCP still manages the cluster.
+  if (clusters.some(({ cluster }) => cluster.handoff !== undefined && cluster.locations[cluster.source]))
+    return { isLast: false };
+  const managed = clusters
+    .map(({ cluster }) => cluster)
+    .filter(({ externalOcp }) => externalOcp === undefined);
+  return { isLast: true, text: managed.length === 0 ? undefined : formatFollowUpsResolved(managed, view) };
+}

@@ -1,0 +1,53 @@
+/** Brings a thread's replies up to date: the timeline, the checklist and the progress message. */
+import type { Cursor } from '../../ports/storage.ts';
+import { formatChecklist, type Reply } from '../messages/timeline.ts';
+import type { RequestView } from '../messages/view-context.ts';
+import { syncProgress } from './progress.ts';
+import type { Thread } from './thread.ts';
+import type { TimelineEntry } from './timeline.ts';
+
+/** Posts the planned entries, and then updates the checklist and the progress to the current view. */
+export async function syncReplies(
+  thread: Thread,
+  entries: readonly TimelineEntry[],
+  getView: () => RequestView,
+): Promise<void> {
+  // Entries without replies are stored together with the next one, which saves a write for each event.
+  let unsaved: Partial<Cursor> = {};
+  for (const { progress, replies, cursor } of entries) {
+    if (progress !== undefined) {
+      await thread.save(unsaved);
+      await syncProgress(thread, progress);
+    }
+    for (const reply of replies) await postBelowProgress(thread, reply);
+    unsaved = { ...unsaved, ...cursor };
+    if (replies.length > 0) await thread.save(unsaved);
+  }
+  await thread.save(unsaved);
+  const view = getView();
+  await syncChecklist(thread, view);
+  // The progress of an ended request was completed before its final message.
+  if (view.status.endedAt === undefined) await syncProgress(thread, view);
+}
+
+/** Posts a reply, and notes that the progress message is no longer the last one. Resolves to its `ts`. */
+export async function postBelowProgress(thread: Thread, reply: Reply): Promise<string> {
+  const ts = await thread.post(reply);
+  const { progress } = thread.getCursor();
+  if (progress !== undefined) await thread.save({ progress: { ...progress, isBuried: true } });
+  return ts;
+}
+
+async function syncChecklist(thread: Thread, view: RequestView): Promise<void> {
+  const { checklistTs } = thread.getCursor();
+  if (checklistTs !== undefined) await thread.edit(checklistTs, formatChecklist(view));
+  else if (needsChecklist(view))
+    await thread.save({ checklistTs: await postBelowProgress(thread, formatChecklist(view)) });
+}
+
+/** The credential import alone needs no checklist, because the card and the direct message explain it. */
+function needsChecklist({ status }: RequestView): boolean {
+  const { followUps, manualSteps, endedAt, steps } = status;
+  if (endedAt === undefined) return steps.length > 1 && followUps.length > 0;
+  return followUps.length > 0 || manualSteps.some(({ kind }) => kind !== 'import-credentials');
+}

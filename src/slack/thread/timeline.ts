@@ -1,0 +1,145 @@
+/** Plans the replies that a request's thread is still missing, in order. It does no I/O. */
+import type { RequestEvent } from '../../domain/request/events.ts';
+import { applyEvent, foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
+import type { AlertEpisode, Cursor, StoredRequest } from '../../ports/storage.ts';
+import {
+  formatFinalMessage,
+  formatLatestDecision,
+  formatPauseNotice,
+  formatRetainedHosts,
+  formatReviewRequest,
+  formatScheduledStart,
+  type Reply,
+} from '../messages/timeline.ts';
+import type { RequestView } from '../messages/view-context.ts';
+import {
+  type AlertPlan,
+  closeDecidedEpisode,
+  planAllClears,
+  planDelayAlerts,
+  planReminder,
+  planStallAlert,
+} from './alerts.ts';
+
+/** One step of a thread: replies to post, and what to record in the cursor afterward. */
+export interface TimelineEntry {
+  /** If set, the progress message must show this state before the replies are posted. */
+  readonly progress?: RequestView | undefined;
+  readonly replies: readonly Reply[];
+  readonly cursor: Partial<Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder'>>;
+}
+
+/** What planning needs besides the request. */
+export interface TimelineContext {
+  /** Returns the view of a request, which may be in an earlier state. */
+  readonly createView: (request: MigrationRequest) => RequestView;
+  readonly admins: readonly string[];
+}
+
+/** Plans the replies for all events after the cursor, and then the alerts and all-clears that are due. */
+export function planTimeline(
+  { request, events }: StoredRequest,
+  cursor: Cursor,
+  { createView, admins }: TimelineContext,
+): TimelineEntry[] {
+  const entries: TimelineEntry[] = [];
+  let { episodes = [] } = cursor;
+  const add = (plan: AlertPlan, changes: TimelineEntry['cursor'] = {}, progress?: RequestView) => {
+    episodes = plan.episodes;
+    entries.push({
+      progress,
+      replies: plan.replies,
+      cursor: { ...changes, episodes: episodes.length > 0 ? episodes : undefined },
+    });
+  };
+  let before: MigrationRequest | undefined;
+  for (const [index, event] of events.entries()) {
+    if (index < cursor.postedSeq) continue;
+    const time = new Date(event.at);
+    // A problem may have been gone for a minute before this event, which matters if it is posted late.
+    if (index > 0 && episodes.some(({ state, goneAt }) => goneAt !== undefined && state !== 'delayed'))
+      add(
+        planAllClears(createView(before ?? foldRequest(request.id, events.slice(0, index))), episodes, time),
+      );
+    const after: MigrationRequest = before
+      ? applyEvent(before, event)
+      : foldRequest(request.id, events.slice(0, index + 1));
+    before = after;
+    const view = createView(after);
+    if (event.type === 'recovery-chosen') episodes = closeDecidedEpisode(episodes, event.migration);
+    add(planAllClears(view, episodes, time));
+    const plan = planEvent(event, after, view, episodes);
+    const followsProgress =
+      isStall(event) || ['ended', 'scheduled'].includes(event.type) || view.status.endedAt === event.at;
+    add(plan, { postedSeq: index + 1 }, followsProgress && plan.replies.length > 0 ? view : undefined);
+  }
+  const view = createView(request);
+  add(planAllClears(view, episodes, view.now));
+  add(planDelayAlerts(view, episodes, admins));
+  const reminder = planReminder(view, { ...cursor, episodes }, admins);
+  if (reminder !== undefined) add(reminder, { lastReminder: reminder.lastReminder });
+  return entries;
+}
+
+function isStall(event: RequestEvent): boolean {
+  return ['operation-rejected', 'stalled', 'operation-rolled-back'].includes(event.type);
+}
+
+function planEvent(
+  event: RequestEvent,
+  { migrations }: MigrationRequest,
+  view: RequestView,
+  episodes: readonly AlertEpisode[],
+): AlertPlan {
+  if (view.status.endedAt === event.at) return { replies: [formatFinalMessage(view)], episodes };
+  const replies = listEventReplies(event, view).filter((reply) => reply !== undefined);
+  if (!('migration' in event && isStall(event))) return { replies, episodes };
+  const problem = view.status.problems.find(
+    ({ migrationIndex, state }) => migrationIndex === event.migration && state !== 'delayed',
+  );
+  // The migration of a metadata cluster ends right after this event.
+  if (problem === undefined || problem.failure?.kind === 'metadata-cluster') return { replies, episodes };
+  return planStallAlert(
+    view,
+    episodes,
+    problem,
+    migrations[event.migration]?.history.stall?.isRepeat === true,
+  );
+}
+
+/** Lists the replies for an event that is neither a stall nor the end. The progress message shows all other events. */
+function listEventReplies(event: RequestEvent, view: RequestView): (Reply | undefined)[] {
+  switch (event.type) {
+    case 'requested':
+    case 'reminded':
+      return [formatReviewRequest(view, event.type === 'reminded')];
+    case 'approved':
+    case 'resumed':
+    case 'recovery-chosen':
+      return [formatLatestDecision(view)];
+    case 'closed':
+      return event.actor === 'moveout' ? [] : [formatLatestDecision(view)];
+    case 'paused':
+      return [event.actor === 'moveout' ? formatPauseNotice(view) : formatLatestDecision(view)];
+    case 'scheduled':
+      return [formatScheduledStart(view, event.migration, event.until)];
+    case 'started':
+      return event.remainingHosts?.length ? [formatRetainedHosts(view, event.remainingHosts)] : [];
+    case 'hosts-retained': {
+      const { hosts, reason } = event;
+      return [formatRetainedHosts(view, hosts, reason.code === 'in-use' ? [] : reason.unreadableOcps)];
+    }
+    case 'ended': {
+      const { pause } = view.status;
+      const isSetback = event.outcome === 'rolled-back' || event.outcome === 'handed-off';
+      const causesPause =
+        pause !== undefined && 'migrationIndex' in pause && pause.migrationIndex === event.migration;
+      return [
+        event.outcome === 'handed-off' ? formatLatestDecision(view) : undefined,
+        isSetback || causesPause ? formatPauseNotice(view) : undefined,
+      ];
+    }
+    default:
+      return [];
+  }
+}
