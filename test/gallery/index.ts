@@ -1,6 +1,7 @@
 /** The gallery: everything that users read, by area. */
 
 import { CARD_SAMPLES } from './cards.ts';
+import { COMMAND_SAMPLES } from './commands.ts';
 import { FAILURE_SAMPLES } from './failures.ts';
 import { FORM_SAMPLES } from './forms.ts';
 import { MODAL_SAMPLES } from './modals.ts';
@@ -14,4 +15,5 @@ export const GALLERY: Readonly<Record<string, readonly Sample[]>> = {
   'Modals and denials': MODAL_SAMPLES,
   Failures: FAILURE_SAMPLES,
   Thread: THREAD_SAMPLES,
+  Commands: COMMAND_SAMPLES,
 };

@@ -128,10 +128,13 @@ export function findSimilarClusters(listings: readonly OcpListing[], input: stri
   const query = input.toLowerCase();
   return listManagedClusters(listings).filter(({ name }) => {
     const candidate = name.toLowerCase();
-    return (
-      candidate.includes(query) || query.includes(candidate) || leven(candidate, query) <= MAX_EDIT_DISTANCE
-    );
+    return candidate.includes(query) || query.includes(candidate) || isLikelyTypo(query, candidate);
   });
 }
 
 const MAX_EDIT_DISTANCE = 2;
+
+/** Whether `input` differs from `name` by no more than a typo. */
+export function isLikelyTypo(input: string, name: string): boolean {
+  return leven(input, name) <= MAX_EDIT_DISTANCE;
+}

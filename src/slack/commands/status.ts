@@ -17,7 +17,7 @@ import {
   appendCardLink,
   renderAmbiguousStatus,
   renderStatusOverview,
-  renderUnmatchedName,
+  renderUnknownName,
 } from '../views/commands.ts';
 import { renderFollowUps } from '../views/follow-ups.ts';
 import { handleOcpStatusCommand } from './ocp-status.ts';
@@ -95,6 +95,6 @@ export async function explainNoMatch(
   query: string,
   listings: readonly OcpListing[],
 ): Promise<MessageContent> {
-  const { text, suggestions } = await explainUnmatchedName(slack, query, listings);
-  return renderUnmatchedName(text, suggestions);
+  const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
+  return isUnknown ? renderUnknownName(text, suggestions) : buildMessage(text);
 }

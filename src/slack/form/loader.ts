@@ -25,6 +25,7 @@ import type { OcpClient } from '../../ports/ocp-client.ts';
 import { escapeText, formatChannel, formatCode } from '../blocks/mrkdwn.ts';
 import { loadOpenRequests, type SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
+import { formatTypoHint, listSimilarCommands } from '../messages/commands.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
 import { formatFailure } from '../messages/failures.ts';
 import { formatFinding } from '../messages/findings.ts';
@@ -143,8 +144,10 @@ async function resolveClusterName(
     const intro = ['Which clusters do you want to move out?', ...formatUnreadableOcps(listings)].join('\n');
     return renderClusterPicker(matches, intro, new Map(query === '' ? counts : []));
   }
-  const { text, suggestions } = await explainUnmatchedName(slack, query, listings);
-  if (suggestions.length === 0) return renderNoticeModal(text, []);
+  const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
+  if (!isUnknown) return renderNoticeModal(text, []);
+  if (suggestions.length === 0)
+    return renderNoticeModal(`${text}\n${formatTypoHint(listSimilarCommands(query))}`, []);
   return renderClusterPicker(suggestions, `${text}\nDid you mean one of these clusters?`);
 }
 
@@ -170,7 +173,7 @@ export async function explainUnmatchedName(
   const listed = listManagedClusters(listings).find((cluster) => matchesClusterName(query, cluster));
   if (listed !== undefined)
     return { text: `There is no request for ${formatCode(getClusterKey(listed))}.`, suggestions: [] };
-  return { text: notFoundText, suggestions: findSimilarClusters(listings, query) };
+  return { text: notFoundText, suggestions: findSimilarClusters(listings, query), isUnknown: true };
 }
 
 /** Describes a request, or what it did with the named cluster, in mrkdwn with a link to its card. */

@@ -1,4 +1,5 @@
 /** Describes the subcommands of `/moveout`, and suggests what a mistyped word may have meant. */
+import { isLikelyTypo } from '../../domain/cluster/cluster.ts';
 import { formatCode } from '../blocks/mrkdwn.ts';
 
 /** The subcommands, in the order in which `help` lists them. */
@@ -19,6 +20,14 @@ export const SUBCOMMAND_HELP = {
 
 /** The name of a subcommand of `/moveout`. */
 export type SubcommandName = keyof typeof SUBCOMMAND_HELP;
+
+/** Lists the commands that the first word of `input` may be a typo of. */
+export function listSimilarCommands(input: string): string[] {
+  const [word = ''] = input.toLowerCase().split(' ');
+  return Object.keys(SUBCOMMAND_HELP)
+    .filter((name) => isLikelyTypo(word, name))
+    .map((name) => `/moveout ${name}`);
+}
 
 const MAX_SUGGESTIONS = 3;
 const disjunction = new Intl.ListFormat('en-US', { type: 'disjunction' });

@@ -98,9 +98,9 @@ export function appendCardLink(
   };
 }
 
-/** Renders the response to a name that matched no open request. `explanation` says why, in mrkdwn. */
-export function renderUnmatchedName(explanation: string, similar: readonly ClusterSummary[]): MessageContent {
-  return buildMessage(explanation, similar.length === 0 ? [] : [formatTypoHint(similar.map(getClusterKey))]);
+/** Renders the response to a name that no OCP and no request knows. `explanation` says why, in mrkdwn. */
+export function renderUnknownName(explanation: string, similar: readonly ClusterSummary[]): MessageContent {
+  return buildMessage(explanation, [formatTypoHint(similar.map(getClusterKey))]);
 }
 
 /** Renders `/moveout history` from one line per request. */

@@ -29,7 +29,7 @@ it.each([
 ])('warns about an unencrypted remote connection for %s=%s: %s', async (setting, url, expectsWarning) => {
   const hz = { OCP_HZ_URL: 'https://hz', OCP_HZ_USERNAME: 'mover', OCP_HZ_PASSWORD: 'hidden' };
   const config = loadConfig({ ...TOKENS, OCP_NAMES: 'hz', ...hz, [setting]: url });
-  const warnings = createChecks({ config }).filter(({ name }) => name.startsWith('Address'));
+  const warnings = createChecks({ config }).filter(({ name }) => name.startsWith('Connection'));
   expect(await Promise.all(warnings.map(({ run }) => run()))).toHaveLength(Number(expectsWarning));
 });
 

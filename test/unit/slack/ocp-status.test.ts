@@ -47,7 +47,7 @@ async function loadReport({
     runtimeStates: createRuntimeStateStore(),
     internalErrors: { isBlocking: () => false },
     durationHistory: createDurationHistory(),
-    schedulePolicy: UNRESTRICTED_SCHEDULE,
+    schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 86_400_000 },
     trackedClusters: {
       list: () => (trackedCluster === undefined ? [] : [{ ...movedOutCluster, ...trackedCluster }]),
     },

@@ -1,0 +1,278 @@
+/** Samples of follow-ups, command responses and App Home. */
+import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
+import { buildButton, buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
+import { formatTypoHint, listSimilarCommands } from '../../src/slack/messages/commands.ts';
+import { formatChecklistLines } from '../../src/slack/messages/follow-ups.ts';
+import {
+  formatListEntry,
+  formatListLine,
+  type ListedRequest,
+} from '../../src/slack/messages/request-list.ts';
+import { NEW_REQUEST_LABEL, renderHome } from '../../src/slack/views/app-home.ts';
+import {
+  renderAmbiguousStatus,
+  renderClusterList,
+  renderClusterListings,
+  renderDoctorReport,
+  renderHelp,
+  renderHistory,
+  renderStatusOverview,
+} from '../../src/slack/views/commands.ts';
+import { type DecommissionReport, renderDecommissionReport } from '../../src/slack/views/decommission.ts';
+import {
+  DISMISS_LABELS,
+  formatDismissed,
+  formatTakenOverUndone,
+  renderDismissPrompt,
+  renderFollowUps,
+  renderTakenOverPrompt,
+  TAKEN_OVER_LABELS,
+} from '../../src/slack/views/follow-ups.ts';
+import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
+import { ADA, TRACKED_CLUSTER } from '../fixtures/requests.ts';
+import {
+  buildFixture,
+  type FixtureName,
+  FOLLOW_UP_SCENARIOS,
+  listFixtures,
+  type RequestFixture,
+  type Size,
+} from './requests.ts';
+import type { Sample } from './sample.ts';
+
+const toListed = ({ view }: RequestFixture): ListedRequest => ({
+  ...view,
+  cardLink: 'https://slack.test/card',
+});
+const listed = (name: FixtureName, size?: Size) => toListed(buildFixture(name, size));
+const tracked = (name: FixtureName, size?: Size) =>
+  buildFixture(name, size).observations.trackedClusters ?? [];
+
+const { now, timezone } = buildFixture('completed').view;
+const CONTEXT = { now, timezone };
+const BUTTON = buildButton(NEW_REQUEST_LABEL, 'open', 'selection');
+const OPEN_REQUESTS = [
+  listed('scheduled'),
+  listed('running', 'batch'),
+  listed('problem-host-offline', 'batch'),
+  listed('problem-ocp-unreachable'),
+];
+const LARGE_REQUESTS = listFixtures(['large']).map(toListed);
+const LARGE_TRACKED = [
+  ...tracked('follow-up-backups-off', 'large'),
+  ...tracked('follow-up-first-backup', 'large'),
+];
+const STRATEGY = { tenant: 'points', summary: 'daily at 04:00 to /backup/points' };
+
+const FOLLOW_UP_SAMPLES: readonly Sample[] = [
+  ...(Object.keys(FOLLOW_UP_SCENARIOS) as FixtureName[]).flatMap((name) => [
+    { name, content: { blocks: renderFollowUps(tracked(name), CONTEXT) } },
+    {
+      name: `checklist: ${name} (batch)`,
+      content: { blocks: buildSections(formatChecklistLines(listed(name, 'batch')), { maxBlocks: 20 }) },
+    },
+    {
+      name: `${name} (large)`,
+      content: { blocks: renderFollowUps(tracked(name, 'large'), CONTEXT) },
+      isLimitsOnly: true,
+    },
+  ]),
+  { name: 'checklist: manual steps', content: formatManualSteps() },
+  {
+    name: 'marked as taken over',
+    content: {
+      blocks: renderFollowUps(
+        [{ cluster: { ...TRACKED_CLUSTER, externalOcp: { ocp: 'OCP bj', by: ADA } }, followUps: [] }],
+        CONTEXT,
+      ),
+    },
+  },
+  {
+    name: 'Mark as Taken Over',
+    content: buildModal({
+      ...TAKEN_OVER_LABELS,
+      callbackId: 'sample',
+      close: 'Go Back',
+      blocks: renderTakenOverPrompt([TRACKED_CLUSTER]),
+    }),
+  },
+  {
+    name: 'Dismiss',
+    content: buildModal({
+      ...DISMISS_LABELS,
+      callbackId: 'sample',
+      close: 'Go Back',
+      blocks: renderDismissPrompt({ ...TRACKED_CLUSTER, strategies: [STRATEGY] }, STRATEGY.tenant),
+    }),
+  },
+  { name: 'reply to Dismiss', content: formatDismissed(TRACKED_CLUSTER, STRATEGY.tenant) },
+  { name: 'reply to Undo', content: formatTakenOverUndone(TRACKED_CLUSTER) },
+];
+
+function formatManualSteps(): string {
+  const view = listed('completed');
+  const manualSteps = [
+    { kind: 'verify-backup-storage', strategies: [{ cluster: TRACKED_CLUSTER, strategy: STRATEGY }] },
+    { kind: 'move-obproxies', proxies: ['odp-pay'] },
+    { kind: 'import-credentials', clusters: ['payments:1001'], files: ['payments.zip'] },
+    { kind: 'delete-hosts', hosts: ['payments-a1', 'payments-b1'] },
+    { kind: 'retain-hosts', hosts: ['payments-c1'], isUncertain: false },
+  ] as const;
+  return formatChecklistLines({ ...view, status: { ...view.status, manualSteps } }).join('\n');
+}
+
+const EMPTY_OCP: DecommissionReport = {
+  ...CONTEXT,
+  ocp: 'hz',
+  verdict: 'yes',
+  remaining: listRemainingResources([], { proxies: [], arbitration: [], hosts: [] }),
+  isArbitrationUnknown: false,
+  openRequests: [],
+  returningClusters: [],
+  eligibleCount: 0,
+};
+const ONE_CLUSTER_LEFT: DecommissionReport = {
+  ...EMPTY_OCP,
+  verdict: 'one-cluster-left',
+  remaining: { ...EMPTY_OCP.remaining, clusters: [ORDERS_CLUSTER] },
+};
+const BUSY_OCP: DecommissionReport = {
+  ...EMPTY_OCP,
+  verdict: 'no',
+  remaining: {
+    clusters: [ORDERS_CLUSTER],
+    proxies: [{ name: 'odp-orders', serves: ['orders:1002'] }],
+    arbitration: ['10.0.9.1'],
+    hidden: ['audit:7'],
+    idleHosts: [
+      { name: 'spare-1', of: undefined },
+      { name: 'payments-c1', of: TRACKED_CLUSTER },
+    ],
+  },
+  openRequests: [listed('running', 'batch')],
+  returningClusters: tracked('follow-up-unmanaged'),
+};
+
+const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
+  empty: EMPTY_OCP,
+  'arbitration unknown': { ...EMPTY_OCP, isArbitrationUnknown: true },
+  'one cluster left': ONE_CLUSTER_LEFT,
+  'metadata cluster left': { ...ONE_CLUSTER_LEFT, metadataCluster: 'orders:1002' },
+  'steps left': BUSY_OCP,
+  large: {
+    ...BUSY_OCP,
+    openRequests: LARGE_REQUESTS,
+    returningClusters: tracked('follow-up-unmanaged', 'large'),
+  },
+}).map(([name, report]) => ({
+  name: `status hz: ${name}`,
+  content: renderDecommissionReport(report),
+  isLimitsOnly: name === 'large',
+}));
+
+const FINISHED = (
+  [
+    'completed',
+    'follow-up-unmanaged',
+    'rolled-back',
+    'canceled',
+    'handed-off',
+    'migrated-again-later',
+  ] as const
+).map((name) => listed(name));
+const LISTINGS = [
+  {
+    ocp: 'hz',
+    clusters: [
+      ORDERS_CLUSTER,
+      { ...ORDERS_CLUSTER, obClusterId: 1003, type: 'STANDBY' },
+      { ...ORDERS_CLUSTER, name: 'search', obClusterId: 1004, status: 'UNAVAILABLE' },
+    ],
+  },
+];
+
+/** The samples of this area. */
+export const COMMAND_SAMPLES: readonly Sample[] = [
+  ...FOLLOW_UP_SAMPLES,
+  {
+    name: 'status',
+    content: renderStatusOverview({
+      ...CONTEXT,
+      openRequests: OPEN_REQUESTS,
+      trackedClusters: tracked('follow-up-backups-off'),
+    }),
+  },
+  {
+    name: 'status: nothing open',
+    content: renderStatusOverview({
+      ...CONTEXT,
+      openRequests: [],
+      trackedClusters: [],
+      lastFinished: listed('completed'),
+    }),
+  },
+  {
+    name: 'status (large)',
+    content: renderStatusOverview({
+      ...CONTEXT,
+      openRequests: LARGE_REQUESTS,
+      trackedClusters: LARGE_TRACKED,
+    }),
+    isLimitsOnly: true,
+  },
+  ...listFixtures().map((fixture) => ({
+    name: `list entry: ${fixture.title}`,
+    content: { blocks: buildSections([formatListEntry(toListed(fixture))], { maxBlocks: 5 }) },
+    isLimitsOnly: true,
+  })),
+  {
+    name: 'status payments: ambiguous',
+    content: renderAmbiguousStatus('payments', OPEN_REQUESTS.slice(0, 2)),
+  },
+  ...DECOMMISSION_SAMPLES,
+  { name: 'history', content: renderHistory(FINISHED.map((request) => formatListLine(request))) },
+  {
+    name: 'history payments',
+    content: renderHistory(
+      FINISHED.map((request) => formatListLine(request, request.status.clusters[0]?.key)),
+    ),
+  },
+  { name: 'list', content: renderClusterList([], renderClusterListings(LISTINGS, '')) },
+  {
+    name: 'doctor',
+    content: renderDoctorReport([
+      { name: 'Slack permissions', hasPassed: true },
+      { name: 'OCP sh', hasPassed: true, message: 'This OCP lists no clusters.' },
+      { name: 'Slack channel', hasPassed: false, message: 'Run /invite @Moveout in that channel.' },
+    ]),
+  },
+  { name: 'help', content: renderHelp() },
+  { name: 'mistyped command', content: formatTypoHint(listSimilarCommands('stauts')) },
+  {
+    name: 'App Home',
+    content: renderHome(
+      {
+        ...CONTEXT,
+        approvable: [listed('awaiting-approval')],
+        openRequests: [listed('running', 'batch')],
+        recentRequests: [listed('completed')],
+        trackedClusters: [],
+      },
+      BUTTON,
+    ),
+  },
+  {
+    name: 'App Home (large)',
+    content: renderHome(
+      {
+        ...CONTEXT,
+        approvable: LARGE_REQUESTS.slice(0, 30),
+        openRequests: LARGE_REQUESTS.slice(0, 30),
+        recentRequests: LARGE_REQUESTS.slice(0, 5),
+        trackedClusters: LARGE_TRACKED,
+      },
+      BUTTON,
+    ),
+    isLimitsOnly: true,
+  },
+];

@@ -1,0 +1,38 @@
+/** The order and grouping of command responses. Their wording is in the gallery. */
+import { expect, it } from 'vitest';
+import { listSimilarCommands } from '../../../src/slack/messages/commands.ts';
+import { formatChecklistLines, formatFollowUpLines } from '../../../src/slack/messages/follow-ups.ts';
+import { SEVERITY_ICONS } from '../../../src/slack/messages/icons.ts';
+import { renderStatusOverview } from '../../../src/slack/views/commands.ts';
+import { buildFixture } from '../../gallery/requests.ts';
+
+it('lists an unmanaged cluster before a harmless stall, and both before a running request', () => {
+  const running = buildFixture('running').view;
+  const openRequests = [
+    running,
+    buildFixture('problem-host-offline').view,
+    buildFixture('problem-ocp-unreachable').view,
+  ];
+  const { blocks } = renderStatusOverview({ ...running, openRequests, trackedClusters: [] });
+  expect(JSON.stringify(blocks).match(/🚨|❌|▶️/gu)).toEqual([
+    SEVERITY_ICONS.critical,
+    SEVERITY_ICONS.error,
+    '▶️',
+  ]);
+});
+
+it('shows a follow-up that many tenants share as one line, and names them all in the checklist', () => {
+  const { view } = buildFixture('follow-up-first-backup', 'large');
+  const { followUps } = view.status;
+  expect(formatFollowUpLines(followUps, view)).toEqual([expect.stringContaining(String(followUps.length))]);
+  const checklist = formatChecklistLines(view).join('\n');
+  for (const { cluster } of followUps) expect(checklist).toContain(cluster.name);
+});
+
+it.each([
+  ['stauts', ['/moveout status']],
+  ['Histroy payments', ['/moveout history']],
+  ['payments', []],
+])('suggests commands for "%s"', (input, expected) => {
+  expect(listSimilarCommands(input)).toEqual(expected);
+});
