@@ -7,7 +7,7 @@ import { deriveRequestStatus } from '../domain/status/request-status.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
 import type { EngineContext } from './context.ts';
 import { listClusterFollowUps } from './follow-up/follow-up-checker.ts';
-import { findCurrentSubtask } from './migration/warnings.ts';
+import { findCurrentSubtask } from '../domain/cluster/task.ts';
 import type { RuntimeState } from './runtime-state.ts';
 import { type Clocks, hasElapsed } from './time.ts';
 

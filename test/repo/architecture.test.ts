@@ -13,6 +13,9 @@ interface Layer {
   readonly packages?: readonly string[];
 }
 
+/** Views are pure functions of the status, so they cannot reach the engine or a port. */
+const VIEW_FOLDERS = ['slack/views', 'slack/messages', 'slack/blocks'];
+
 const ADAPTER = ['domain', 'ports'];
 
 const LAYERS: readonly Layer[] = [
@@ -29,6 +32,7 @@ const LAYERS: readonly Layer[] = [
   { name: 'secrets', imports: ADAPTER },
   { name: 'observability', imports: ADAPTER },
   { name: 'slack', imports: ['domain', 'ports', 'engine'] },
+  ...VIEW_FOLDERS.map((name) => ({ name, imports: ['domain', 'slack/wire-ids.ts', ...VIEW_FOLDERS] })),
   { name: 'practice', imports: [...ADAPTER, 'ocp', 'simulators/ocp'] },
   { name: 'simulators/slack', imports: [] },
   { name: 'simulators/ocp', imports: [...ADAPTER, 'ocp', 'observability', 'config'] },

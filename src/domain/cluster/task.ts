@@ -39,3 +39,8 @@ export interface Task {
 export function mayBelongToCluster({ clusterId }: Pick<Task, 'clusterId'>, id: number): boolean {
   return clusterId === undefined || clusterId === id;
 }
+
+/** Returns the first subtask that has not succeeded, if any. */
+export function findCurrentSubtask(task: Task | undefined): Subtask | undefined {
+  return task?.subtasks.find(({ status }) => status !== 'SUCCESSFUL');
+}

@@ -55,7 +55,7 @@ import { startMoveOut } from './steps/move-out.ts';
 import { prepareMigration } from './steps/preflight.ts';
 import { startTakeover } from './steps/takeover.ts';
 import { fetchTaskFailure, recoverTask } from './steps/task-recovery.ts';
-import { findCurrentSubtask } from './warnings.ts';
+import { findCurrentSubtask } from '../../domain/cluster/task.ts';
 
 /**
  * Reconciles a request's active migration, or the next one to start.

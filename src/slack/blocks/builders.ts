@@ -188,11 +188,6 @@ export function buildMessage(text: string, lines: readonly string[] = []): Messa
   return { text, blocks: [buildSection(text), ...buildSections(lines, { maxBlocks: 20 })] };
 }
 
-/** Formats a count with a regular noun, such as `1 host` or `1,200 hosts`. */
-export function pluralize(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** Builds a single-select input, preselecting the option whose value is `selectedValue`. */
 export function buildSelect(
   field: InputOptions,

@@ -5,7 +5,8 @@ import type { EventBody, MigrationEvent } from '../../../src/domain/request/even
 import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import type { Json } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildSections } from '../../../src/slack/blocks/builders.ts';
-import { formatChecklist } from '../../../src/slack/follow-up/checklist.ts';
+import { formatChecklistLines } from '../../../src/slack/messages/follow-ups.ts';
+import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { renderFollowUps } from '../../../src/slack/views/follow-ups.ts';
 import {
   atMinute,
@@ -60,6 +61,7 @@ it.each<[string, readonly EventBody[]]>([
           ...TRACKED_CLUSTER,
           id: `CL-${name}`,
           name,
+          request: request.id,
           locations: { sh: true },
         })),
   );
@@ -70,20 +72,17 @@ it.each<[string, readonly EventBody[]]>([
   }));
   const context = {
     now: atMinute(1_000),
-    schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 1 },
-    checkedClusters,
+    ...UNRESTRICTED_SCHEDULE,
+    approvalTtlMs: 1,
   };
 
   const followUpBlocks = renderFollowUps(checkedClusters, { now: context.now, timezone: 'UTC' });
   expect(parseMessageBlocks(followUpBlocks as unknown as Json)).toHaveLength(followUpBlocks.length);
 
-  const texts = {
-    checklist: formatChecklist(request, context)?.split('\n') ?? [],
-  };
-  for (const [label, text] of Object.entries(texts)) {
-    // This is the block limit that `/moveout history` uses.
-    const blocks = buildSections(text, { maxBlocks: 20 });
-    expect(parseMessageBlocks(blocks as unknown as Json), label).toHaveLength(blocks.length);
-    expect(JSON.stringify(blocks), label).not.toMatch(/and \d+ more/);
-  }
+  const status = deriveRequestStatus(request, { trackedClusters: checkedClusters }, context);
+  const checklist = formatChecklistLines({ status, spec: request.spec, now: context.now, timezone: 'UTC' });
+  // This is the block limit that `/moveout history` uses.
+  const blocks = buildSections(checklist, { maxBlocks: 20 });
+  expect(parseMessageBlocks(blocks as unknown as Json)).toHaveLength(blocks.length);
+  expect(trackedClusters.filter(({ name }) => !JSON.stringify(blocks).includes(name))).toEqual([]);
 });

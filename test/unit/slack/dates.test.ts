@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { formatDayAndTime, formatElapsed } from '../../../src/slack/messages/time.ts';
+import { formatElapsed, formatTime } from '../../../src/slack/messages/dates.ts';
 
 it.each([
-  ['today', '2026-12-22T22:00Z', 'UTC', '2026-12-22T10:00Z', 'Tuesday 22:00 UTC'],
+  ['today', '2026-12-22T22:00Z', 'UTC', '2026-12-22T10:00Z', '22:00 UTC'],
   ['six days ahead', '2026-12-28T10:00Z', 'UTC', '2026-12-22T10:00Z', 'Monday 10:00 UTC'],
   [
     'more than six days ahead',
-    '2026-12-28T10:01Z',
+    '2026-12-29T00:01Z',
     'UTC',
     '2026-12-22T10:00Z',
-    'Monday 28 December 10:01 UTC',
+    'Tuesday, December 29, 00:01 UTC',
   ],
   ['yesterday', '2026-12-21T09:05Z', 'Etc/UTC', '2026-12-22T10:00Z', 'Monday 09:05 UTC'],
-  ['two weeks ago', '2026-12-08T22:00Z', 'UTC', '2026-12-22T10:00Z', 'Tuesday 8 December 22:00 UTC'],
+  ['two weeks ago', '2026-12-08T22:00Z', 'UTC', '2026-12-22T10:00Z', 'Tuesday, December 8, 22:00 UTC'],
   [
     'in the configured time zone',
     '2026-12-22T22:00Z',
@@ -25,7 +25,7 @@ it.each([
     '2027-01-05T14:00Z',
     'Asia/Shanghai',
     '2026-12-22T10:00Z',
-    'Tuesday 5 January 22:00 UTC+8',
+    'Tuesday, January 5, 22:00 UTC+8',
   ],
   // Sunday has only 23 hours, so six times 24 hours after Tuesday 23:30 is already the next Tuesday.
   [
@@ -33,19 +33,19 @@ it.each([
     '2026-03-30T22:30Z',
     'Europe/Berlin',
     '2026-03-24T22:30Z',
-    'Tuesday 31 March 00:30 UTC+2',
+    'Tuesday, March 31, 00:30 UTC+2',
   ],
-  ['in winter', '2026-12-22T22:00Z', 'Europe/London', '2026-12-22T10:00Z', 'Tuesday 22:00 UTC'],
+  ['in winter', '2026-12-22T22:00Z', 'Europe/London', '2026-12-22T10:00Z', '22:00 UTC'],
   [
     'with a half-hour UTC offset',
     '2026-12-22T10:00Z',
     'Asia/Kolkata',
     '2026-12-22T10:00Z',
-    'Tuesday 15:30 UTC+5:30',
+    '15:30 UTC+5:30',
   ],
 ])('formats a day and time %s', (_, time, timezone, now, expected) => {
   expect(
-    formatDayAndTime(time, { now: new Date(now), schedulePolicy: { calendar: { timezone, freeze: [] } } }),
+    formatTime(time, { now: new Date(now), timezone }),
   ).toBe(expected);
 });
 
