@@ -18,7 +18,7 @@ import type { Clocks } from './time.ts';
 import type { Timeouts } from './timeouts.ts';
 
 /** When migrations may start, and how long a request waits for approval. */
-export interface SchedulePolicy {
+interface SchedulePolicy {
   readonly calendar: Calendar;
   readonly approvalTtlMs: number;
 }
@@ -35,7 +35,7 @@ export interface EngineStorage {
 }
 
 /** The engine's in-memory state, which is rebuilt after a restart. */
-export interface EngineCaches {
+interface EngineCaches {
   readonly runtimeStates: RuntimeStateStore;
   readonly followUpCache: FollowUpCache;
   readonly durationHistory: DurationHistory;

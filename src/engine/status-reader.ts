@@ -1,4 +1,6 @@
 /** Collects the engine's cached observations and derives a request's status from them. It calls no OCP. */
+
+import { findCurrentSubtask } from '../domain/cluster/task.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { listFollowUpsByUrgency } from '../domain/status/follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from '../domain/status/observations.ts';
@@ -7,7 +9,6 @@ import { deriveRequestStatus } from '../domain/status/request-status.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
 import type { EngineContext } from './context.ts';
 import { listClusterFollowUps } from './follow-up/follow-up-checker.ts';
-import { findCurrentSubtask } from '../domain/cluster/task.ts';
 import type { RuntimeState } from './runtime-state.ts';
 import { type Clocks, hasElapsed } from './time.ts';
 
@@ -44,7 +45,7 @@ export async function loadStatusReport(
 }
 
 /** Returns what was last observed about a request. */
-export function collectObservations(
+function collectObservations(
   engine: StatusSources,
   { id }: Pick<MigrationRequest, 'id'>,
 ): RequestObservations {

@@ -7,7 +7,7 @@ import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './ht
 const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
 
 /** Describes a timeout, certificate error or connection failure, and names the settings to check. */
-export function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
+function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
   if (cause instanceof Error && cause.name === 'TimeoutError') return `OCP ${name} did not respond in time.`;
   const urlSetting = getOcpSettingName(name, 'URL');
   const rootCause = cause instanceof Error ? findRootCause(cause) : {};

@@ -8,10 +8,7 @@ import { createRequestView } from './request-view.ts';
 type ListSources = Pick<SlackContext, 'engine' | 'fetchCardLink'>;
 
 /** Returns a request's view together with the link to its card. */
-export async function loadListedRequest(
-  slack: ListSources,
-  request: MigrationRequest,
-): Promise<ListedRequest> {
+async function loadListedRequest(slack: ListSources, request: MigrationRequest): Promise<ListedRequest> {
   return { ...createRequestView(slack.engine, request), cardLink: await slack.fetchCardLink(request.id) };
 }
 

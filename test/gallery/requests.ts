@@ -12,7 +12,7 @@ import { ADA, buildClusterSpec, EXAMPLE_SPEC, GRACE, UNRESTRICTED_SCHEDULE } fro
 import { Story } from './story.ts';
 
 /** One cluster, a primary with its standby, five clusters, and 50 clusters with 60-character names. */
-export const SIZES = ['single', 'pair', 'batch', 'large'] as const;
+const SIZES = ['single', 'pair', 'batch', 'large'] as const;
 /** One of {@link SIZES}. */
 export type Size = (typeof SIZES)[number];
 

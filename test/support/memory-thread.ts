@@ -21,7 +21,7 @@ export interface RequestSnapshot {
 }
 
 /** Returns a request's view at the time of a snapshot. */
-export function createSnapshotView(request: MigrationRequest, snapshot: RequestSnapshot) {
+function createSnapshotView(request: MigrationRequest, snapshot: RequestSnapshot) {
   const now = new Date(snapshot.now);
   const context = { now, calendar: UNRESTRICTED_SCHEDULE.calendar, approvalTtlMs: 24 * 3_600_000 };
   const status = deriveRequestStatus(request, snapshot.observations, context);

@@ -53,7 +53,8 @@ export function listClusterStatuses(
   );
 }
 
-type NamedCluster = Pick<ClusterSpec, 'name' | 'obClusterId'>;
+/** The fields that identify a cluster to users. */
+export type NamedCluster = Pick<ClusterSpec, 'name' | 'obClusterId'>;
 
 /** Returns a cluster's bare name if it is unique among several clusters of a request, and otherwise its key. */
 export function getClusterLabel(

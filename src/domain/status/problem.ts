@@ -13,7 +13,7 @@ interface OperationProblem {
 }
 
 /** What is wrong. `ocp` is the name of the OCP where it went wrong. */
-export type ProblemCause =
+type ProblemCause =
   /** A preflight check fails, or an input is missing. */
   | { readonly code: 'preflight-failed' }
   /** OCP rejected a request, or its precheck failed. */

@@ -9,14 +9,7 @@ import { getClusterSpec } from '../request/request.ts';
 import type { MigrationObservation } from './observations.ts';
 
 /** The steps that a migration can have, in order. A rollback replaces the three before it. */
-export const STEP_KINDS = [
-  'preflight',
-  'credentials',
-  'move-out',
-  'host-deletion',
-  'takeover',
-  'rollback',
-] as const;
+const STEP_KINDS = ['preflight', 'credentials', 'move-out', 'host-deletion', 'takeover', 'rollback'] as const;
 
 /** One step of a migration. */
 export interface ProgressStep {
@@ -35,7 +28,7 @@ export interface ProgressStep {
     | undefined;
 }
 
-type StepResult = Pick<ProgressStep, 'kind' | 'hosts'> & { readonly isDone: boolean };
+type ProgressStepState = Pick<ProgressStep, 'kind' | 'hosts'> & { readonly isDone: boolean };
 
 /** Lists the steps of a migration. Empty if it has not started, or is blocked. */
 export function listProgressSteps(
@@ -59,9 +52,9 @@ export function listProgressSteps(
   );
 }
 
-function listStepResults(spec: RequestSpec, migration: Migration): StepResult[] {
+function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepState[] {
   const { clusters, destination, knownLocations, outcome, history } = migration;
-  const results: StepResult[] = [{ kind: 'preflight', isDone: true }];
+  const results: ProgressStepState[] = [{ kind: 'preflight', isDone: true }];
   if (!spec.exportedInConsole) {
     const isDone = mayHaveLeftSource(migration) || history.delivered.length >= clusters.length;
     results.push({ kind: 'credentials', isDone });
@@ -76,7 +69,7 @@ function listStepResults(spec: RequestSpec, migration: Migration): StepResult[] 
 }
 
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
-function listSourceResults(migration: Migration): StepResult[] {
+function listSourceResults(migration: Migration): ProgressStepState[] {
   const { clusters, knownLocations, operation, clusterSpecs, hostDeletion } = migration;
   const hasMovedOut = hasSucceeded(migration) || clusters.every((key) => knownLocations[key] !== 'source');
   const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
@@ -87,7 +80,7 @@ function listSourceResults(migration: Migration): StepResult[] {
     (hasSucceeded(migration) || isTakingOver || clusters.every(isCleared));
   const hosts = isDone ? listDeletedHostNames(migration) : undefined;
   const hasHosts = (hosts ?? clusterSpecs.flatMap(listApprovedHosts)).length > 0;
-  const moveOut: StepResult = { kind: 'move-out', isDone: hasMovedOut };
+  const moveOut: ProgressStepState = { kind: 'move-out', isDone: hasMovedOut };
   return hasHosts ? [moveOut, { kind: 'host-deletion', isDone, hosts }] : [moveOut];
 }
 

@@ -32,7 +32,7 @@ interface ProblemReport extends Pick<Problem, 'state' | 'since'> {
 }
 
 /** The part of a request's status that monitoring may see. */
-export interface RequestReport
+interface RequestReport
   extends Pick<
     RequestStatus,
     'id' | 'phase' | 'severity' | 'requestedAt' | 'startsAt' | 'attentionSince' | 'progress'

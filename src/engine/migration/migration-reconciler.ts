@@ -7,6 +7,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { listBlockedIndexes } from '../../domain/actions/available-actions.ts';
 import { hasStableStatus } from '../../domain/cluster/cluster.ts';
+import { findCurrentSubtask } from '../../domain/cluster/task.ts';
 import {
   applyHostAdditionResult,
   toHostAdditionResult,
@@ -55,7 +56,6 @@ import { startMoveOut } from './steps/move-out.ts';
 import { prepareMigration } from './steps/preflight.ts';
 import { startTakeover } from './steps/takeover.ts';
 import { fetchTaskFailure, recoverTask } from './steps/task-recovery.ts';
-import { findCurrentSubtask } from '../../domain/cluster/task.ts';
 
 /**
  * Reconciles a request's active migration, or the next one to start.

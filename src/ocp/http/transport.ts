@@ -129,7 +129,7 @@ function withRequestStartHook(dispatcher: Dispatcher, onStart: () => void): Disp
  *
  * @throws {@link OcpError} if the connection is read-only and the method is not GET.
  */
-export function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
+function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
   if (isReadOnly && method !== 'GET')
     throw new OcpError(
       { message: `OCP ${name} is read-only, so the request was not sent.` },

@@ -83,7 +83,7 @@ function formatMigrationLabel(clusters: readonly ClusterStatus[], format: (name:
 }
 
 /** Formats a label that names one cluster or counts several. If it is too long, only the name is truncated. */
-export function formatScopedLabel(
+function formatScopedLabel(
   clusters: readonly Pick<ClusterStatus, 'label'>[],
   format: (name: string) => string,
 ): string {

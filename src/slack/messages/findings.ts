@@ -7,12 +7,11 @@ import type { ClusterWarning } from '../../domain/cluster/warning.ts';
 import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
+import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
-
-type NamedCluster = Pick<ClusterSpec, 'name' | 'obClusterId'>;
 
 /** The warning for a start time that may be outside the configured off-peak hours. */
 export const OFF_PEAK_WARNING = 'This migration may run outside off-peak hours.';

@@ -1,9 +1,11 @@
 /** The wording of follow-ups, of the checklist after a migration, and of the daily reminder. */
+
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import type { TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
+import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import type { OpenFollowUp } from '../../domain/status/follow-up-status.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
@@ -19,7 +21,6 @@ export type FollowUpContext = ViewContext & { readonly spec?: RequestSpec };
 /** Follow-ups of one kind that share their next step, and therefore their line. */
 export type FollowUpGroup = readonly [OpenFollowUp, ...OpenFollowUp[]];
 
-type NamedCluster = Pick<TrackedCluster, 'name' | 'obClusterId'>;
 type Kind = FollowUp['kind'];
 
 /** What the catalog needs to know about a group. */

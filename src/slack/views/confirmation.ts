@@ -1,7 +1,6 @@
 /** The confirmation modals behind a card's buttons. Each says what happens to this cluster and to the queued ones. */
 import type { KnownBlock } from '@slack/types';
 import type { ActionKind } from '../../domain/actions/available-actions.ts';
-import type { RequestSpec } from '../../domain/request/events.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
@@ -11,20 +10,14 @@ import {
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { buildSections, buildTextInput } from '../blocks/builders.ts';
-import {
-  compact,
-  escapeText,
-  formatCode,
-  formatMention,
-  getTextLength,
-  SLACK_LIMITS,
-} from '../blocks/mrkdwn.ts';
+import { compact, escapeText, formatMention, getTextLength, SLACK_LIMITS } from '../blocks/mrkdwn.ts';
 import { formatActionLabel } from '../messages/action-labels.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
+import { formatImpact } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
 import { formatBackupScope } from '../messages/follow-ups.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
-import { formatClockCheckAdvice, formatSubtaskName } from '../messages/problems.ts';
+import { formatClockCheckRisk, formatSubtaskName } from '../messages/problems.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /** The block ID of the input in which an approver explains a rejection. */
@@ -41,6 +34,7 @@ export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): stri
     'roll-back': listActive(status).some(isUnmanaged) ? 'Return to Source OCP' : 'Keep in Source OCP',
     'roll-forward': 'Continue to Target OCP',
     'retry-blocked': 'Retry',
+    cancel: 'Cancel Migration',
     pause: 'Pause After This Cluster',
   };
   return shortLabels[kind] ?? label;
@@ -154,16 +148,6 @@ function describeApproval(view: RequestView): Paragraphs {
   ];
 }
 
-function formatImpact({ migrations, target }: RequestSpec): string {
-  const clusterSpecs = migrations.flat();
-  const database = clusterSpecs.every(({ status }) => status === 'RUNNING')
-    ? selectPlural(clusterSpecs.length, 'The database keeps running.', 'The databases keep running.')
-    : 'Moveout does not start or stop any database.';
-  return target === undefined
-    ? `${database} There is no monitoring and there are no backups until someone performs the takeover in another OCP.`
-    : `${database} Monitoring and backups pause until the takeover.`;
-}
-
 /** The end is given only if breaks postpone it. Otherwise, the two rounded values could contradict each other. */
 function formatDuration(view: RequestView): string | undefined {
   const { estimate } = view.status;
@@ -179,16 +163,6 @@ function formatSequence(status: RequestStatus, clusters: readonly ClusterStatus[
   return status.isCanaryPending
     ? 'The request pauses after the first cluster, so that you can check the result.'
     : 'The clusters are migrated one after another.';
-}
-
-function formatClockCheckRisk({
-  clockCheckRisk,
-  source,
-  target = source,
-}: RequestStatus): string | undefined {
-  if (clockCheckRisk === undefined) return undefined;
-  const { failedFor, next } = clockCheckRisk;
-  return `⚠️ OCP ${target}'s clock check failed for ${formatCode(failedFor)}, and will probably fail for ${formatCode(next)} too. ${formatClockCheckAdvice(target)}`;
 }
 
 function describeResume(view: RequestView): Paragraphs {

@@ -24,7 +24,7 @@ import { formatCount, formatNames, selectPlural } from '../messages/lists.ts';
 import type { ViewContext } from '../messages/view-context.ts';
 
 /** The action ID of Mark as Taken Over and Dismiss. The value is a cluster's ID, or `<ID>|<backup scope>`. */
-export const DISMISS_ACTION_ID = 'need.ask';
+const DISMISS_ACTION_ID = 'need.ask';
 /** The action ID of Undo. The value is a tracked cluster's ID. */
 export const UNDO_ACTION_ID = 'need.here';
 /** The block ID of the input that asks which OCP has taken a cluster over. */

@@ -109,7 +109,7 @@ export async function clickCardAction(
 }
 
 /** Returns the action ID of a card button, which is also the callback ID of its modal. */
-export function getCardCallbackId(action: CardAction): string {
+function getCardCallbackId(action: CardAction): string {
   return `card.${encodeCardAction(action).replaceAll(' ', '-')}`;
 }
 

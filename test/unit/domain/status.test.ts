@@ -65,7 +65,7 @@ const walks = fc.record({
 });
 type Walk = typeof walks extends fc.Arbitrary<infer Value> ? Value : never;
 
-interface Snapshot {
+interface StatusSample {
   readonly request: MigrationRequest;
   readonly observation: MigrationObservation;
   readonly status: RequestStatus;
@@ -82,7 +82,7 @@ function step(state: ModelState, choice: number): ModelState {
 }
 
 /** Yields the status after each step, as long as the first migration is open and therefore observed. */
-function* takeWalk({ clusterSpecs, target, faults, choices, interruption }: Walk): Generator<Snapshot> {
+function* takeWalk({ clusterSpecs, target, faults, choices, interruption }: Walk): Generator<StatusSample> {
   const spec = { target, migrations: [[...clusterSpecs], [QUEUED]] };
   let state = createInitialState(clusterSpecs.map(getClusterKey), target ? 'target' : 'none', faults);
   for (const choice of choices) {
@@ -103,7 +103,7 @@ function* takeWalk({ clusterSpecs, target, faults, choices, interruption }: Walk
 }
 
 /** Checks every snapshot of many walks. `check` returns how many cases it covered, so that the test cannot pass vacuously. */
-function assertAlways(check: (snapshot: Snapshot) => number): void {
+function assertAlways(check: (snapshot: StatusSample) => number): void {
   let caseCount = 0;
   const property = fc.property(walks, (walk) => {
     for (const snapshot of takeWalk(walk)) caseCount += check(snapshot);

@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import type { EventBody, MigrationEvent } from '../../../src/domain/request/events.ts';
+import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { parseMessageBlocks } from '../../../src/simulators/slack/block-kit/block-parser.ts';
 import type { Json } from '../../../src/simulators/slack/shared/protocol.ts';
 import { buildSections } from '../../../src/slack/blocks/builders.ts';
 import { formatChecklistLines } from '../../../src/slack/messages/follow-ups.ts';
-import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { renderFollowUps } from '../../../src/slack/views/follow-ups.ts';
 import {
   atMinute,

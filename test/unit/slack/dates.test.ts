@@ -36,17 +36,9 @@ it.each([
     'Tuesday, March 31, 00:30 UTC+2',
   ],
   ['in winter', '2026-12-22T22:00Z', 'Europe/London', '2026-12-22T10:00Z', '22:00 UTC'],
-  [
-    'with a half-hour UTC offset',
-    '2026-12-22T10:00Z',
-    'Asia/Kolkata',
-    '2026-12-22T10:00Z',
-    '15:30 UTC+5:30',
-  ],
+  ['with a half-hour UTC offset', '2026-12-22T10:00Z', 'Asia/Kolkata', '2026-12-22T10:00Z', '15:30 UTC+5:30'],
 ])('formats a day and time %s', (_, time, timezone, now, expected) => {
-  expect(
-    formatTime(time, { now: new Date(now), timezone }),
-  ).toBe(expected);
+  expect(formatTime(time, { now: new Date(now), timezone })).toBe(expected);
 });
 
 it.each([

@@ -6,7 +6,7 @@ import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dat
 import { formatSkippedClusters, formatSpecWarnings } from '../../messages/findings.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { formatClusters, formatCount, selectPlural } from '../../messages/lists.ts';
-import { formatClockCheckAdvice } from '../../messages/problems.ts';
+import { formatClockCheckAdvice, formatClockCheckRisk } from '../../messages/problems.ts';
 import type { RequestView } from '../../messages/view-context.ts';
 
 /** The label of the form's submit button. */
@@ -35,7 +35,7 @@ export function formatFormIntro(preview: RequestView, clusters: readonly Cluster
     ...formatFacts(preview, clusters),
     formatEstimate(preview),
     ...formatSpecWarnings(spec),
-    formatClockCheckRisk(preview),
+    formatClockCheckRisk(preview.status),
   ]);
 }
 
@@ -104,10 +104,4 @@ function formatEstimate(preview: RequestView): string | undefined {
   const duration = `${formatEstimatedDuration(durationMs)}${nights.length > 1 ? ` over ${nights.length} nights` : ''}`;
   const end = formatEstimatedTime(endsAt, preview);
   return `Estimated duration: ${duration} · ${isLowerBound ? 'Earliest finish' : 'ETA'} if approved now: ${end}`;
-}
-
-function formatClockCheckRisk({ status: { clockCheckRisk, target } }: RequestView): string | undefined {
-  if (clockCheckRisk === undefined || target === undefined) return undefined;
-  const { failedFor, next } = clockCheckRisk;
-  return `${SEVERITY_ICONS.warning} OCP ${target}'s clock check failed for ${formatCode(failedFor)}, and will probably fail for ${formatCode(next)} too. ${formatClockCheckAdvice(target)}`;
 }
