@@ -51,7 +51,11 @@ it('reports the real location and the missing backups of a canceled cluster', as
   expect((await loadStatus(id)).clusters[0]?.externalChange).toBeDefined();
   await observeTwice(id);
   expect(listFollowUps()).toContain('backups-off');
-  expect(await loadStatus(id)).toMatchObject({ severity: 'warning', clusters: [MOVED_TO_TARGET] });
+  expect(await loadStatus(id)).toMatchObject({
+    severity: 'warning',
+    clusters: [MOVED_TO_TARGET],
+    requestableClusters: [],
+  });
 
   // The request stays active for its morning reminders.
   const { requestStore } = harness.engine();

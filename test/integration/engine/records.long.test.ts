@@ -23,12 +23,8 @@ afterEach(() => harness.close());
 
 const PAIR = ['orders:1003', 'orders:1002'];
 
-const listMetadataClusters = () =>
-  harness
-    .engine()
-    .trackedClusters.list()
-    .filter(({ isMetadataCluster }) => isMetadataCluster)
-    .map(getClusterKey);
+const listRequestableKeys = async (id: string) =>
+  getRequestStatus(harness.engine(), await harness.loadRequest(id)).requestableClusters.map(({ key }) => key);
 const loadClockCheckRisk = async (id: string) =>
   getRequestStatus(harness.engine(), await harness.loadRequest(id)).clockCheckRisk;
 
@@ -38,7 +34,7 @@ it('blocks a metadata cluster once OCP has rejected its move-out, also after a r
   const request = await harness.run(requestId);
   expect(summarizeState(request)).toBe('not-migrated');
   await harness.restart();
-  expect(listMetadataClusters()).toEqual(['ocp_meta:1']);
+  expect(await listRequestableKeys(requestId)).toEqual([]);
   const [hz] = harness.engine().ocps;
   const clusters = await hz?.listClusters();
   const id = clusters?.find(({ name }) => name === 'ocp_meta')?.id ?? 0;
@@ -54,7 +50,7 @@ it('records a metadata cluster even if its standby was moved out before the reje
   await harness.click(id, GRACE, 'roll-back');
   const request = await harness.run(id);
   expect(summarizeState(request)).toBe('rolled-back');
-  expect(listMetadataClusters()).toEqual(['orders:1002']);
+  expect(await listRequestableKeys(id)).toEqual(['orders:1003']);
 });
 
 /** Removes hosts from the target, so that a takeover must add them and check their clocks. */
