@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
+import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
   CHANNEL,
@@ -136,7 +137,7 @@ it('excludes the clusters that reject the shared password when there are more th
   expect(emptyForm.text()).toContain('MOVEOUT_PASSWORD_COMMAND');
   const form = await submitMigrationForm(ada, { password: 'own-1' });
   // The form now says which clusters it skips, and a second submission accepts that.
-  await form.waitForText(/01-x+:1/);
+  await form.waitForText(new RegExp(`^${SEVERITY_ICONS.error} .*02-x`, 'ms'));
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', '01-');
   expect((await app.getStatus(card)).clusters).toHaveLength(1);

@@ -14,6 +14,7 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
+import type { Button } from '../support/slack/button-finder.ts';
 import { clickCardAction, waitForCardAction, waitForCardIcon } from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
@@ -39,7 +40,7 @@ async function fetchStatusMessage(): Promise<MessageSnapshot> {
 }
 
 it('reports a disabled backup after a migration and its reversal, until the backup is enabled', async () => {
-  const backupOffPattern = /loyalty.*points.*Backup & Recovery/s;
+  const backupOffPattern = /^(?=.*loyalty).*points.*Backup & Recovery/m;
   await ada.waitForReply(await migrateCluster('loyalty'), backupOffPattern);
   const card = await migrateCluster('loyalty');
   await ada.waitForReply(card, backupOffPattern);
@@ -93,7 +94,9 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
 
   const billingCard = await migrateCluster('billing');
   // Guests can see follow-ups but cannot dismiss them.
-  await (await guest.openHome()).click(BUTTONS.dismissFollowUp);
+  const dismissLedger = ({ actionId, value }: Button) =>
+    actionId === BUTTONS.dismissFollowUp && value.endsWith('|ledger');
+  await (await guest.openHome()).click(dismissLedger);
   const guestConfirmation = await guest.waitForView(/billing/);
   await captureEphemeralReply(guest, () => guestConfirmation.submit());
   expect((await app.getStatus(billingCard)).followUps.map(({ followUp }) => followUp.kind)).toContain(
@@ -101,7 +104,7 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
   );
   const backupOffStatus = await fetchStatusMessage();
   expect(getMessageText(backupOffStatus)).toContain('ledger');
-  await ada.clickButton(backupOffStatus, BUTTONS.dismissFollowUp);
+  await ada.clickButton(backupOffStatus, dismissLedger);
   const dismissConfirmation = await ada.waitForView(/billing/);
   await captureEphemeralReply(ada, () => dismissConfirmation.submit());
   expect(getMessageText(await fetchStatusMessage())).not.toContain('ledger');

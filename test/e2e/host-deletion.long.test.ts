@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
+import { formatDecision } from '../../src/slack/messages/decisions.ts';
 import {
   fillRequestForm,
   openMoveOutForm,
@@ -12,7 +13,7 @@ import {
   submitMigrationForm,
 } from '../support/app-harness.ts';
 import { NO_RESPONSE } from '../support/fault-injector.ts';
-import { getMessageText } from '../support/slack/block-text.ts';
+import { getMessageText, stripMrkdwn } from '../support/slack/block-text.ts';
 import {
   clickCardAction,
   clickCardButton,
@@ -21,7 +22,7 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
-import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 const ALWAYS = 100_000;
 
@@ -45,7 +46,7 @@ it('blocks the form while a third OCP is unreachable and a target is chosen', as
   faults.inject('bj.listClusters', NO_RESPONSE, ALWAYS);
   const form = await openMoveOutForm(ada, 'payments');
   await form.select(FIELDS.target, 'sh');
-  await form.waitFor(() => form.hasButton(BUTTONS.checkAgain));
+  await form.waitFor(() => !form.hasField(FIELDS.phrase));
   await form.submit();
   expect(form.errors).toEqual({ [FIELDS.target]: expect.stringMatching(/OCP bj.*OCP_NAMES/) });
 });
@@ -72,7 +73,8 @@ it('tells approvers why unknown hosts stay without a target, and lists them at t
   const card = await waitForCardAction(grace, 'approve', 'payments');
   expect.soft(getMessageText(card)).toMatch(/payments-a1.*OCP bj/);
   await clickCardAction(grace, card, 'approve');
-  expect(getMessageText(await waitForClosingMessage(ada, card))).toMatch(/^(?=.*OCP hz).*payments-a1/m);
+  await waitForClosingMessage(ada, card);
+  await ada.waitForReply(card, /^☐ (?=.*OCP hz).*payments-a1/m);
 });
 
 it('records Take Over Anyway as an override in the thread, the summary and the audit log', async () => {
@@ -91,14 +93,17 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   await clickCardButton(grace, await waitForCardAction(grace, 'retry', card), 'retry');
   await (await waitForConfirmation(grace, 'retry')).submit();
 
+  await waitForClosingMessage(ada, card);
   // Moveout has not read the inventory since the override.
-  expect
-    .soft(getMessageText(await waitForClosingMessage(ada, card)))
-    .toMatch(/\bmay\b.*payments-a1|payments-a1.*\bmay\b/);
-  const decisionPattern = /U0GRACE.*anyway/i;
+  await ada.waitForReply(card, /^☐ .*\bmay\b.*payments-a1/m);
+  const status = await app.getStatus(card);
+  const override = status.decisions.find(({ action }) => action === 'take-over-anyway');
+  if (override === undefined) throw new Error('The override was not recorded.');
+  const decision = stripMrkdwn(formatDecision(override, status));
+  expect.soft(decision).toContain('@U0GRACE');
   const thread = (await ada.fetchReplies(card.channel, card.ts)).map(getMessageText);
-  expect.soft(thread).toContainEqual(expect.stringMatching(decisionPattern));
+  expect.soft(thread).toContainEqual(expect.stringContaining(decision));
   expect.soft(app.log()).toContain('"user":"U0GRACE","action":"take-over-anyway"');
   const summary = await openCardModal(ada, await waitForCardAction(ada, 'summary', card), 'summary');
-  expect(summary.text()).toMatch(decisionPattern);
+  expect(summary.text()).toContain(decision);
 });

@@ -37,7 +37,7 @@ it('migrates five clusters in sequence', async () => {
   for (const action of ['roll-back', 'skip', 'pause', 'cancel', 'hand-off'])
     expect(listCardActions(stalledCard)).toContain(action);
   // A follow-up is posted as soon as it is known, with its location in the OCP console.
-  const checklist = await ada.waitForReply(card, /^☐ .*loyalty.*points.*OCP sh.*Backup & Recovery/m);
+  await ada.waitForReply(card, /^☐ (?=.*loyalty).*points.*OCP sh.*Backup & Recovery/m);
   await clickCardAction(grace, stalledCard, 'pause');
   await app.setHostStatus(4402, 'ONLINE');
   await clickCardAction(grace, await waitForCardAction(ada, 'retry', card), 'retry');
@@ -47,14 +47,14 @@ it('migrates five clusters in sequence', async () => {
 
   const finishedCard = await waitForCardAction(ada, 'summary', card, { timeoutMs: 60_000 });
   const closingMessage = getMessageText(await waitForClosingMessage(ada, card));
-  for (const expected of ['@U0GRACE', '5 clusters', 'obproxy_orders'])
-    expect(closingMessage).toContain(expected);
+  for (const expected of ['@U0GRACE', '5 clusters']) expect(closingMessage).toContain(expected);
   // One backup strategy was rejected and one needs a first backup. The status command refreshes the list.
-  const updatedChecklist = await ada.waitForUpdate(checklist, /unmounted.points.*Back Up Now/s);
+  await ada.waitForReply(card, /unmounted.points.*Back Up Now.*obproxy_orders/s);
   await app.runConsoleActions(/Back/);
   await ada.runCommand('/moveout status');
   // Only coupons is left, which shares a host with loyalty.
-  await ada.waitForUpdate(updatedChecklist, /^[^☐]*☐ [^☐]*coupons[^☐]*$/);
+  await ada.waitForReply(card, (_, text) => /^☐ .*coupons/m.test(text) && !/points|Back Up Now/.test(text));
+  expect((await app.getStatus(card)).followUps).toMatchObject([{ followUp: { kind: 'shared-host' } }]);
   const [parentMessage, ...fileMessages] = await ada.fetchDirectMessages();
   expect(fileMessages.map(({ thread_ts }) => thread_ts)).toEqual(Array(5).fill(parentMessage?.ts));
 

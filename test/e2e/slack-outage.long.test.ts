@@ -25,7 +25,7 @@ it('notifies the requester when the card cannot be posted, and posts it later', 
   const form = await openMoveOutForm(ada, 'payments', 'C0GENERAL');
   await fillRequestForm(form);
   await form.submit();
-  await ada.waitForDirectMessage(/payments:1001.*is_archived/);
+  await ada.waitForDirectMessage(/^(?=.*payments:1001).*is_archived/s);
   expect(await ada.fetchDirectMessages()).toHaveLength(1);
   await controls.setArchived(CHANNEL, false);
   await waitForCardAction(ada, 'approve', 'payments');

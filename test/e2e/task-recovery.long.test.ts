@@ -42,11 +42,11 @@ it('completes a move-out after one subtask is skipped and the next is retried', 
   expect((await app.getStatus(card)).phase).toBe('completed');
 });
 
-it('names a host that remains in the source after Skip in the closing message', async () => {
+it('names a host that remains in the source after Skip in the checklist', async () => {
   const card = await startStalledMigration('logistics', 4402);
   await clickCardAction(linus, await skipSubtask(card), 'skip');
-  const closingMessage = getMessageText(await waitForClosingMessage(ada, card));
-  expect(closingMessage).toMatch(/^(?=.*OCP hz).*logistics-c1/m);
+  await waitForClosingMessage(ada, card);
+  await ada.waitForReply(card, /^☐ (?=.*OCP hz).*logistics-c1/m);
 });
 
 it('lets an administrator outside the channel hand off a migration', async () => {
