@@ -68,7 +68,7 @@ it('migrates five clusters in sequence', async () => {
 it('rejects the form when another user has requested one of its clusters, and Check Again excludes that cluster', async () => {
   await selectClusters(ada, 'coupons', 'archive_2024', 'billing');
   // The estimate is based on the five migrations of the previous test.
-  const form = await selectNoTarget(await ada.waitForView(/about \d+ minutes/));
+  const form = await selectNoTarget(await ada.waitForView(/\b\d+ minutes\b.*\d\d:\d\d UTC/));
   await submitMoveOutForm(linus, 'coupons');
   await fillRequestForm(form);
   await form.submit();
