@@ -2,22 +2,12 @@
 
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished } from 'vitest';
-import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
-import {
-  CHANNEL,
-  fillRequestForm,
-  openMoveOutForm,
-  startAppHarness,
-  submitMoveOutForm,
-} from '../support/app-harness.ts';
-import { getMessageText } from '../support/slack/block-text.ts';
-import {
-  clickAndReadDenial,
-  clickCardAction,
-  openCardModal,
-  waitForCardAction,
-} from '../support/slack/card-driver.ts';
+import { OFF_PEAK_WARNING } from '../../src/slack/messages/findings.ts';
+import { CHANNEL, fillRequestForm, openMoveOutForm, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
+import { clickAndReadDenial, clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS } from '../support/slack/ids.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
+import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 
 async function startApp(env: Readonly<Record<string, string>>) {
   const app = await startAppHarness({ env });
@@ -30,25 +20,22 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
   const day = DateTime.utc().plus({ days: 2 }).toFormat('ccc', { locale: 'en' });
   const { ada } = await startApp({ MOVEOUT_OFF_PEAK: `${day} 01:00-05:00` });
   const form = await openMoveOutForm(ada, 'payments');
-  const countWarnings = (text = form.text()) => text.match(/⚠/g)?.length ?? 0;
+  const countWarnings = (text = form.text()) => text.split(OFF_PEAK_WARNING).length - 1;
   expect(form.getSelected(FIELDS.start)).toBe(START_WIRE_IDS['off-peak']);
-  const initialWarnings = countWarnings();
+  expect(countWarnings()).toBe(0);
   await form.select(FIELDS.start, START_WIRE_IDS['on-approval']);
   await expect
     .poll(() => form.refresh().then(() => countWarnings()), { timeout: 10_000 })
-    .toBe(initialWarnings + 1);
+    .toBe(1);
   await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForField(FIELDS.startAt);
-  expect(countWarnings()).toBe(initialWarnings + 1);
+  expect(countWarnings()).toBe(1);
   // Approvers see the warning on the card, too.
   await form.selectTime(FIELDS.startAt, DateTime.utc().plus({ hours: 3 }).toJSDate());
   await fillRequestForm(form);
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'payments');
-  await clickCardAction(ada, card, 'cancel');
-  await waitForCardAction(ada, 'request-again', card);
-  const offPeakCard = await submitMoveOutForm(ada, 'payments');
-  expect(countWarnings(getMessageText(card))).toBe(countWarnings(getMessageText(offPeakCard)) + 1);
+  expect(countWarnings(getMessageText(card))).toBe(1);
 });
 
 it('Only channel members approve, never their own request, and never twice', async () => {

@@ -38,7 +38,8 @@ it('keeps the form, the card and the thread short', async () => {
   expect(countLines(getMessageText(pendingCard))).toBeLessThanOrEqual(7);
   // The source drops the backup strategies, and there is no target to restore them in.
   await ada.waitForReply(finishedCard, /points/);
-  expect((await ada.fetchReplies(finishedCard.channel, finishedCard.ts)).length).toBeLessThanOrEqual(5);
+  const replies = (await ada.fetchReplies(finishedCard.channel, finishedCard.ts)).map(getMessageText);
+  expect(replies.length, replies.join('\n---\n')).toBeLessThanOrEqual(5);
 });
 
 it.each([

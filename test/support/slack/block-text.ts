@@ -27,7 +27,7 @@ export function getVisibleText(text: Json | undefined): string {
 function flattenBlock(block: JsonObject): string {
   switch (String(block.type)) {
     case 'section':
-      return joinLines(getVisibleText(block.text), flattenElement(block.accessory));
+      return joinLines(getVisibleText(block.text), ...filterObjects(block.fields).map(flattenField), flattenElement(block.accessory));
     case 'context':
       return filterObjects(block.elements).map(getVisibleText).join(' ');
     case 'actions':
@@ -41,6 +41,11 @@ function flattenBlock(block: JsonObject): string {
     default:
       return getVisibleText(block.text);
   }
+}
+
+/** Puts a section field's label and value on one line. */
+function flattenField(field: JsonObject): string {
+  return getVisibleText(field).replace('\n', ': ');
 }
 
 function flattenElement(element: Json | undefined): string {
