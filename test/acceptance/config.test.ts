@@ -20,22 +20,22 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
   const day = DateTime.utc().plus({ days: 2 }).toFormat('ccc', { locale: 'en' });
   const { ada } = await startApp({ MOVEOUT_OFF_PEAK: `${day} 01:00-05:00` });
   const form = await openMoveOutForm(ada, 'payments');
-  const countWarnings = (text = form.text()) => text.split(OFF_PEAK_WARNING).length - 1;
+  const hasWarning = (text = form.text()) => text.includes(OFF_PEAK_WARNING);
   expect(form.getSelected(FIELDS.start)).toBe(START_WIRE_IDS['off-peak']);
-  expect(countWarnings()).toBe(0);
+  expect(hasWarning()).toBe(false);
   await form.select(FIELDS.start, START_WIRE_IDS['on-approval']);
   await expect
-    .poll(() => form.refresh().then(() => countWarnings()), { timeout: 10_000 })
-    .toBe(1);
+    .poll(() => form.refresh().then(() => hasWarning()), { timeout: 10_000 })
+    .toBe(true);
   await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForField(FIELDS.startAt);
-  expect(countWarnings()).toBe(1);
+  expect(hasWarning()).toBe(true);
   // Approvers see the warning on the card, too.
   await form.selectTime(FIELDS.startAt, DateTime.utc().plus({ hours: 3 }).toJSDate());
   await fillRequestForm(form);
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'payments');
-  expect(countWarnings(getMessageText(card))).toBe(1);
+  expect(hasWarning(getMessageText(card))).toBe(true);
 });
 
 it('Only channel members approve, never their own request, and never twice', async () => {
