@@ -191,7 +191,7 @@ export interface OcpClient {
   /** Exports a cluster's credentials, encrypted with `key`. */
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
   /** Explains how to open or import an exported file, in Slack mrkdwn. */
-  formatImportInstructions(fileName: string): string;
+  formatImportInstructions(fileName: string): Promise<string>;
   /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
   hasMoveOutOptions(): Promise<boolean>;
   /** Starts a move-out. Not idempotent. */

@@ -92,7 +92,7 @@ async function openSandbox(
     ocp: {
       ...createOcpClient({ ...connection, name }, { monotonicClock, transport }).ocp,
       notice: 'Practice mode: no real cluster is changed, and any password is accepted.',
-      formatImportInstructions: formatDecryptionInstructions,
+      formatImportInstructions: async (fileName: string) => formatDecryptionInstructions(fileName),
     },
     copy: backend,
     real: realOcp,

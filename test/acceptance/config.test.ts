@@ -3,11 +3,22 @@
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished } from 'vitest';
 import { OFF_PEAK_WARNING } from '../../src/slack/messages/findings.ts';
-import { CHANNEL, fillRequestForm, openMoveOutForm, startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
-import { clickAndReadDenial, clickCardAction, openCardModal, waitForCardAction } from '../support/slack/card-driver.ts';
-import { FIELDS } from '../support/slack/ids.ts';
-import { getMessageText } from '../support/slack/block-text.ts';
 import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
+import {
+  CHANNEL,
+  fillRequestForm,
+  openMoveOutForm,
+  startAppHarness,
+  submitMoveOutForm,
+} from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
+import {
+  clickAndReadDenial,
+  clickCardAction,
+  openCardModal,
+  waitForCardAction,
+} from '../support/slack/card-driver.ts';
+import { FIELDS } from '../support/slack/ids.ts';
 
 async function startApp(env: Readonly<Record<string, string>>) {
   const app = await startAppHarness({ env });
@@ -24,9 +35,7 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
   expect(form.getSelected(FIELDS.start)).toBe(START_WIRE_IDS['off-peak']);
   expect(hasWarning()).toBe(false);
   await form.select(FIELDS.start, START_WIRE_IDS['on-approval']);
-  await expect
-    .poll(() => form.refresh().then(() => hasWarning()), { timeout: 10_000 })
-    .toBe(true);
+  await expect.poll(() => form.refresh().then(() => hasWarning()), { timeout: 10_000 }).toBe(true);
   await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForField(FIELDS.startAt);
   expect(hasWarning()).toBe(true);

@@ -5,20 +5,25 @@ import { join } from 'node:path';
 import { Memory } from 'lowdb';
 import { afterAll, expect, it } from 'vitest';
 import type { Cluster } from '../../src/domain/cluster/cluster.ts';
-import { OcpError } from '../../src/ports/errors.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
+import { OcpError } from '../../src/ports/ocp-client.ts';
 import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
+import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
+import {
+  fillRequestForm,
+  openForm,
+  openMoveOutForm,
+  startAppHarness,
+  submitMigrationForm,
+} from '../support/app-harness.ts';
 import { alterResponse } from '../support/fault-injector.ts';
-import type { ModalDriver } from '../support/slack/modal-driver.ts';
-import { fillRequestForm, openForm, openMoveOutForm, startAppHarness, submitMigrationForm } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, getRequestId, waitForCardAction } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS, NO_TARGET } from '../support/slack/ids.ts';
-import { getMessageText } from '../support/slack/block-text.ts';
-import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
-import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/modals/lifecycle.ts';
+import type { ModalDriver } from '../support/slack/modal-driver.ts';
 
 /** Replaces the clusters with `loyalty` and `huge:2000`, which has 300 hosts in 12 zones. */
 function addHugeCluster({ clusters, hosts, ...rest }: Inventory): Inventory {

@@ -17,7 +17,7 @@ const formatConsoleExportInstructions = (ocp: string) =>
 export function createCredentialApi(api: OcpHttpClient) {
   const { credentialExport, name: ocp } = api.connection;
   return {
-    formatImportInstructions: () =>
+    formatImportInstructions: async () =>
       "After the takeover, open Credential Management in the new OCP's console, click Import Credential, and enter your encryption key.",
     manualExportInstructions:
       credentialExport === 'console' ? formatConsoleExportInstructions(ocp) : undefined,

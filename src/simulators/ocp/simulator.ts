@@ -37,7 +37,11 @@ export async function openOcpSimulator(options: OcpSimulatorOptions): Promise<Oc
   const { recent: _recent, ...uncachedClient } = ocp;
   return {
     ...backend,
-    ocp: { ...uncachedClient, notice, formatImportInstructions: formatDecryptionInstructions },
+    ocp: {
+      ...uncachedClient,
+      notice,
+      formatImportInstructions: async (fileName) => formatDecryptionInstructions(fileName),
+    },
   };
 }
 

@@ -27,7 +27,11 @@ export function getVisibleText(text: Json | undefined): string {
 function flattenBlock(block: JsonObject): string {
   switch (String(block.type)) {
     case 'section':
-      return joinLines(getVisibleText(block.text), ...filterObjects(block.fields).map(flattenField), flattenElement(block.accessory));
+      return joinLines(
+        getVisibleText(block.text),
+        ...filterObjects(block.fields).map(flattenField),
+        flattenElement(block.accessory),
+      );
     case 'context':
       return filterObjects(block.elements).map(getVisibleText).join(' ');
     case 'actions':

@@ -38,7 +38,7 @@ async function sendCredentials({ engine, request }: StepContext, clusterSpec: Cl
   const ocp = getOcpByRole(engine, request, 'source');
   try {
     const file = await ocp.exportCredentials(await requireListedCluster(ocp, clusterSpec), key);
-    await engine.delivery.deliver(request, clusterSpec, file, ocp.formatImportInstructions(file.name));
+    await engine.delivery.deliver(request, clusterSpec, file, await ocp.formatImportInstructions(file.name));
     return file.name;
   } catch (error) {
     throw isRejection(error) ? new PreconditionError(getFailureDescription(error.failure)) : error;
