@@ -22,6 +22,8 @@ type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & 
   /** The migration had already failed to start since the last operator decision. */
   readonly isRepeat?: true;
   readonly ocp?: OcpRole | undefined;
+  /** The key of the cluster whose operation was open. */
+  readonly cluster?: string | undefined;
 };
 
 /** Details that are folded from events but that the state machine does not use. Times are ISO 8601. */
@@ -157,6 +159,7 @@ function foldEventDetails(
   const { history, operation } = before;
   const { at, actor: by } = event;
   const ocp = operation.kind === 'none' ? undefined : operation.intent.ocp;
+  const cluster = operation.kind === 'none' ? undefined : operation.intent.cluster;
   switch (event.type) {
     case 'scheduled':
       // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.
@@ -188,14 +191,21 @@ function foldEventDetails(
         task: { intent: operation.intent, id: event.taskId },
       };
     case 'operation-rejected':
-      return foldFailure(history, after, { seq, at, ocp, reason: 'rejected', failure: event.failure });
+      return foldFailure(history, after, {
+        seq,
+        at,
+        ocp,
+        cluster,
+        reason: 'rejected',
+        failure: event.failure,
+      });
     case 'stalled':
-      return foldFailure(history, after, { ...event, seq, at, ocp });
+      return foldFailure(history, after, { ...event, seq, at, ocp, cluster });
     case 'operation-rolled-back':
       // Keep the earlier reason: it is more specific.
       return after.stallReason === undefined && history.stall
         ? {}
-        : { stall: { seq, at, ocp, reason: 'task-rolled-back' } };
+        : { stall: { seq, at, ocp, cluster, reason: 'task-rolled-back' } };
     case 'operation-confirmed':
       return { movedOutAt: history.movedOutAt ?? at };
     case 'hosts-deleted':

@@ -10,6 +10,8 @@ import type { MigrationObservation } from './observations.ts';
 interface OperationProblem {
   readonly ocp: string;
   readonly operation: Operation['kind'];
+  /** The key of the operation's cluster. The other clusters of its migration may be ahead or behind. */
+  readonly cluster?: string | undefined;
 }
 
 /** What is wrong. `ocp` is the name of the OCP where it went wrong. */
@@ -91,7 +93,7 @@ function classifyStall(
 ): ProblemCause {
   const { reason, failure, task, hosts = [] } = stall;
   const { kind, ocp: role } = getAttemptedOperation(migration, stall.ocp);
-  const attempt = { ocp: failure?.ocp ?? getOcpName(route, role), operation: kind };
+  const attempt = { ocp: failure?.ocp ?? getOcpName(route, role), operation: kind, cluster: stall.cluster };
   switch (reason) {
     case 'managed-twice':
       return { code: reason };

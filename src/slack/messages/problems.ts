@@ -63,7 +63,8 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
   const { status } = view;
   const { source } = status;
   const clusters = listMigrationClusters(status, problem.migrationIndex);
-  const names = formatClusters(clusters);
+  const subject = clusters.find(({ key }) => 'cluster' in problem && key === problem.cluster);
+  const names = formatClusters(subject === undefined ? clusters : [subject]);
   const detail = formatFailure(problem.failure);
   const failedAt = problem.since === undefined ? '' : ` at ${formatTime(problem.since, view)}`;
   const button = (kind: ActionKind) =>
@@ -107,12 +108,12 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
     }
     case 'host-offline': {
       const { hosts } = problem;
-      const [subject, object] =
+      const [hostsAre, object] =
         hosts.length === 1
           ? [`Host ${formatNames(hosts)} is`, 'host']
           : [`Hosts ${formatNames(hosts)} are`, 'hosts'];
       return [
-        [`${subject} offline, so the ${problem.operation} failed${failedAt}.`],
+        [`${hostsAre} offline, so the ${problem.operation} failed${failedAt}.`],
         [`Start the ${object}.`, retry],
       ];
     }

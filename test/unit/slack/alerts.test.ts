@@ -1,6 +1,7 @@
 /** Alerts, reminders and all-clears. Only the stored cursor survives between two syncs, as in a restart. */
 import { expect, it } from 'vitest';
 import type { Task } from '../../../src/domain/cluster/task.ts';
+import { getClusterLabel } from '../../../src/domain/status/cluster-status.ts';
 import { ADA, GRACE } from '../../fixtures/requests.ts';
 import { buildFixture, type Size } from '../../gallery/requests.ts';
 import { Story } from '../../gallery/story.ts';
@@ -121,4 +122,16 @@ it('clears a slow subtask only when the task has moved on, although a restart re
   }
   story.wait(1);
   expect(await syncMentions()).toEqual(['✅']);
+});
+
+it.each([
+  { type: 'operation-rejected', failure: { message: 'No.' } },
+  { type: 'stalled', reason: 'outcome-unknown' },
+] as const)('names only the cluster of a pair whose move-out went wrong ($type)', async (event) => {
+  const { story, thread } = await startThread((story) => story.start().run('move-out').confirm(), 'pair');
+  const [standby, primary] = story.clusters.map((cluster) => getClusterLabel(story.spec, cluster));
+  const texts = await thread.sync(story.send('move-out', { cluster: story.keys[1] ?? '' }).record(event));
+  const problem = texts.join('\n').split('*Problem:*')[1]?.split('*Return')[0];
+  expect(problem).toContain(`\`${primary}\``);
+  expect(problem).not.toContain(`\`${standby}\``);
 });
