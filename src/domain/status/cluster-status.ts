@@ -31,7 +31,13 @@ export function listClusterStatuses(
       const { outcome, history } = migration;
       const key = getClusterKey(clusterSpec);
       const tracked = outcome === undefined ? undefined : findTracked(trackedClusters, clusterSpec);
-      const evidence = { request, migration, key, observation: observations[migrationIndex] ?? {}, tracked };
+      const observation = addStalledOcp(
+        request.spec,
+        migration,
+        migrationIndex,
+        observations[migrationIndex],
+      );
+      const evidence = { request, migration, key, observation, tracked };
       const management = deriveManagement(evidence);
       const hasFailed = history.endedAt !== undefined && !hasSucceeded(migration);
       return {
@@ -86,6 +92,19 @@ export function listRequestableClusters(
   return [...remaining, ...spec.excluded]
     .filter((cluster) => !isMetadataCluster(records, { ...cluster, ocp: spec.source }))
     .map((cluster) => ({ key: getClusterKey(cluster), label: getClusterLabel(spec, cluster) }));
+}
+
+/** After a restart, the OCP that a migration is stalled on counts as unreachable until it is observed again. */
+function addStalledOcp(
+  spec: RequestSpec,
+  migration: Migration,
+  migrationIndex: number,
+  observation: MigrationObservation = {},
+): MigrationObservation {
+  if (observation.locations !== undefined || migration.stallReason === undefined) return observation;
+  const stall = describeLastStall(spec, migration, migrationIndex);
+  if (stall?.code !== 'ocp-unreachable' || stall.state !== 'stalled') return observation;
+  return { ...observation, inconclusiveOcps: observation.inconclusiveOcps ?? [stall.ocp] };
 }
 
 function findTracked(

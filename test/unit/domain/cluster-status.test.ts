@@ -41,3 +41,11 @@ it.each<[string, Partial<TrackedCluster>, string | undefined]>([
   const [cluster] = listClusterStatuses(request, { trackedClusters: [{ cluster: tracked, followUps: [] }] });
   expect([cluster?.phase, cluster?.externalChange?.kind]).toEqual(['migrated', change]);
 });
+
+it('does not call a cluster managed after a restart while its move-out is stalled on the source', () => {
+  const events = inFirstMigration(...MOVE_OUT_EVENTS.slice(0, 2), { type: 'stalled', reason: 'unreachable' });
+  const request = buildRequest([{ type: 'approved' }, ...events]);
+  const [cluster] = listClusterStatuses(request, {});
+  expect(cluster?.management.kind).toBe('unknown');
+  expect(cluster?.database.asOf).toBeDefined();
+});
