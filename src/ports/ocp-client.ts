@@ -7,6 +7,7 @@ import type { Task } from '../domain/cluster/task.ts';
 import type { OcpResources } from '../domain/follow-up/decommission.ts';
 import type { ObservedBackup } from '../domain/follow-up/follow-up.ts';
 import type { Failure } from '../domain/migration/failure.ts';
+import type { HostOptions } from '../domain/request/takeover-prompts.ts';
 import { OperationalError, toErrorMessage } from './errors.ts';
 
 /** What became of a failed call to an OCP. */
@@ -103,20 +104,6 @@ export interface TakeoverParams {
   readonly proxyroPassword?: string | undefined;
   /** The settings with which OCP adds unknown hosts. One set applies to all of them. */
   readonly newHosts?: Readonly<{ credentialId: number; typeId: number; sshPort: number }> | undefined;
-}
-
-/** An OCP resource that users select by name, such as an SSH credential or a host type. */
-export interface NamedResource {
-  readonly id: number;
-  readonly name: string;
-}
-
-interface HostOptions {
-  /** The addresses of the hosts that the OCP already has. */
-  readonly known: readonly string[];
-  /** The SSH credentials; `undefined` if the OCP does not list them. */
-  readonly credentials?: readonly NamedResource[] | undefined;
-  readonly types: readonly NamedResource[];
 }
 
 /** The result of a takeover precheck. `valid` is OCP's verdict. */

@@ -16,6 +16,18 @@ interface Layer {
 /** Views are pure functions of the status, so they cannot reach the engine or a port. */
 const VIEW_FOLDERS = ['slack/views', 'slack/messages', 'slack/blocks'];
 
+/** The form's views live next to its listeners, and share its model with them. */
+const FORM_VIEWS = ['slack/form/view.ts', 'slack/form/cluster-picker.ts', 'slack/form/fields'];
+const FORM_VIEW_IMPORTS = [
+  'domain',
+  'slack/wire-ids.ts',
+  'slack/form/model.ts',
+  'slack/modals/modal-sessions.ts',
+  'slack/modals/view-state.ts',
+  ...VIEW_FOLDERS,
+  ...FORM_VIEWS,
+];
+
 const ADAPTER = ['domain', 'ports'];
 
 const LAYERS: readonly Layer[] = [
@@ -33,6 +45,8 @@ const LAYERS: readonly Layer[] = [
   { name: 'observability', imports: ADAPTER },
   { name: 'slack', imports: ['domain', 'ports', 'engine'] },
   ...VIEW_FOLDERS.map((name) => ({ name, imports: ['domain', 'slack/wire-ids.ts', ...VIEW_FOLDERS] })),
+  ...FORM_VIEWS.map((name) => ({ name, imports: FORM_VIEW_IMPORTS })),
+  { name: 'slack/form/model.ts', imports: [...FORM_VIEW_IMPORTS, 'ports/ocp-client.ts'] },
   { name: 'practice', imports: [...ADAPTER, 'ocp', 'simulators/ocp'] },
   { name: 'simulators/slack', imports: [] },
   { name: 'simulators/ocp', imports: [...ADAPTER, 'ocp', 'observability', 'config'] },
@@ -67,7 +81,8 @@ function listViolations(file: string, { name, imports, packages }: Layer): strin
 
 describe('layers', () => {
   it.each(LAYERS)('$name imports only what it may', (layer) => {
-    const files = listSourceFiles(join(SRC, layer.name));
+    const path = join(SRC, layer.name);
+    const files = path.endsWith('.ts') ? [path] : listSourceFiles(path);
     expect(files.length).toBeGreaterThan(0);
     expect(files.flatMap((file) => listViolations(file, layer))).toEqual([]);
   });

@@ -12,6 +12,7 @@ import { findCompetingOcp, isInProgress } from '../../domain/migration/migration
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
 import type { RecoveryAction, RequestEvent } from '../../domain/request/events.ts';
 import { findActiveMigrationIndex, type MigrationRequest } from '../../domain/request/request.ts';
+import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { StorageError } from '../../ports/errors.ts';
 import type { StoredRequest } from '../../ports/storage.ts';
 import { createObservationContext, type EngineContext } from '../context.ts';
@@ -19,7 +20,7 @@ import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
 import { waiveClaims } from '../observation/claims.ts';
 import { observeForAction } from '../observation/observer.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
-import { addSecrets, type RequestSecrets } from '../secrets/request-secrets.ts';
+import { addSecrets } from '../secrets/request-secrets.ts';
 
 /** The request after an action, or the reason why the action was denied. */
 export type ActionResult =

@@ -1,8 +1,9 @@
 /** Creates a request from a submitted form. */
 import { createHash } from 'node:crypto';
 import type { RequestEvent, RequestSpec } from '../../domain/request/events.ts';
+import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import type { EngineContext } from '../context.ts';
-import { addSecrets, type RequestSecrets } from '../secrets/request-secrets.ts';
+import { addSecrets } from '../secrets/request-secrets.ts';
 
 /** The contents of a submitted form. */
 export interface RequestSubmission {

@@ -2,10 +2,10 @@
 import { type ClusterSummary, getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { FailedCheck } from '../../domain/migration/failure.ts';
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
+import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts';
 import type { PasswordProvider } from '../../ports/runtime.ts';
 import type { EngineContext } from '../context.ts';
-import type { RequestSecrets } from './request-secrets.ts';
 
 /**
  * Fetches the root@sys password of each cluster, and the proxyro@sys password of each proxied one.

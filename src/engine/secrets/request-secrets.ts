@@ -2,32 +2,14 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
-import { z } from 'zod';
 import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
 import { needsPasswords } from '../../domain/migration/migration.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
+import { mergeSecrets, type RequestSecrets, secretsSchema } from '../../domain/request/secrets.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
-
-const newHostSettingsSchema = z.object({
-  credentialId: z.number().optional(),
-  hostTypeId: z.number().optional(),
-});
-
-const secretsSchema = z.object({
-  /** The key with which exported credentials are encrypted. */
-  key: z.string().optional(),
-  /** The root@sys passwords, by cluster key (`name:obClusterId`). */
-  passwords: z.record(z.string(), z.string()).optional(),
-  /** The proxyro@sys passwords, by cluster key. */
-  proxyro: z.record(z.string(), z.string()).optional(),
-  /** The settings for hosts that an OCP must add during a takeover, by OCP name. */
-  hosts: z.record(z.string(), newHostSettingsSchema).optional(),
-});
-/** The secrets that a request needs for its move-outs and takeovers. */
-export type RequestSecrets = Readonly<z.infer<typeof secretsSchema>>;
 
 /** Loads a request's secrets. They are empty if none are stored, or if they were encrypted with another bot token. */
 export async function loadRequestSecrets(
@@ -69,17 +51,6 @@ export async function addSecrets(
   secrets: RequestSecrets,
 ): Promise<void> {
   await updateSecrets(secretStore, requestId, (stored) => mergeSecrets(stored, secrets));
-}
-
-/** Merges two sets of secrets. For each cluster and OCP, the value in `newer` wins. */
-export function mergeSecrets(stored: RequestSecrets, newer: RequestSecrets): RequestSecrets {
-  return {
-    ...stored,
-    ...newer,
-    passwords: { ...stored.passwords, ...newer.passwords },
-    proxyro: { ...stored.proxyro, ...newer.proxyro },
-    hosts: { ...stored.hosts, ...newer.hosts },
-  };
 }
 
 /** Deletes the secrets that a request no longer needs. Idempotent. */

@@ -4,6 +4,7 @@ import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-p
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
 import type { ClusterSpec, HostRef } from '../../domain/request/events.ts';
+import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
 import {
   type OcpClient,
   OcpError,
@@ -12,13 +13,7 @@ import {
 } from '../../ports/ocp-client.ts';
 import type { StepContext } from '../context.ts';
 import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
-import {
-  addSecrets,
-  deleteRejectedSecret,
-  loadRequestSecrets,
-  mergeSecrets,
-  type RequestSecrets,
-} from '../secrets/request-secrets.ts';
+import { addSecrets, deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
 
 /** A working cluster has a majority of its zones, so one of three hosts in different zones must respond. */
 const MAX_PRECHECK_HOSTS = 3;

@@ -5,6 +5,8 @@ import { checkPermission } from '../../domain/actions/permissions.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
+import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
+import { deriveTakeoverPrompts, type TakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import { getOcpByRole } from '../../engine/ocp-lookup.ts';
 import {
   checkRequester,
@@ -13,17 +15,9 @@ import {
   handleAction,
   needsOcpCheck,
 } from '../../engine/request/action-handler.ts';
-import {
-  loadRequestSecrets,
-  mergeSecrets,
-  type RequestSecrets,
-} from '../../engine/secrets/request-secrets.ts';
+import { loadRequestSecrets } from '../../engine/secrets/request-secrets.ts';
 import { getRequestStatus } from '../../engine/status-reader.ts';
-import {
-  deriveTakeoverPrompts,
-  fetchTakeoverRequirements,
-  type TakeoverPrompts,
-} from '../../engine/takeover/required-inputs.ts';
+import { fetchTakeoverRequirements } from '../../engine/takeover/required-inputs.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
 import { buildSection } from '../blocks/builders.ts';

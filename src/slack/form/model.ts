@@ -15,14 +15,14 @@ import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
 import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
-import type { RequestObservations, StatusContext } from '../../domain/status/observations.ts';
-import { deriveRequestStatus } from '../../domain/status/request-status.ts';
-import type { RequestSecrets } from '../../engine/secrets/request-secrets.ts';
+import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import {
   deriveTakeoverPrompts,
   type TakeoverPrompts,
   type TakeoverRequirements,
-} from '../../engine/takeover/required-inputs.ts';
+} from '../../domain/request/takeover-prompts.ts';
+import type { RequestObservations, StatusContext } from '../../domain/status/observations.ts';
+import { deriveRequestStatus } from '../../domain/status/request-status.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { RequestView, ViewContext } from '../messages/view-context.ts';
 import type { ViewState } from '../modals/view-state.ts';

@@ -1,10 +1,8 @@
 /** How an OCP's rejection, starting from its HTTP response, affects a migration's secrets and operations. */
 import { afterEach, describe, expect, it } from 'vitest';
+import { deriveTakeoverPrompts } from '../../../src/domain/request/takeover-prompts.ts';
 import { addSecrets, loadRequestSecrets } from '../../../src/engine/secrets/request-secrets.ts';
-import {
-  deriveTakeoverPrompts,
-  fetchTakeoverRequirements,
-} from '../../../src/engine/takeover/required-inputs.ts';
+import { fetchTakeoverRequirements } from '../../../src/engine/takeover/required-inputs.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import {
   createEngineHarness,

@@ -1,7 +1,7 @@
 /** The fields of the request form, in display order, and the functions that operate on all of them. */
 
+import { mergeSecrets, type RequestSecrets } from '../../../domain/request/secrets.ts';
 import { validateConfirmationPhrase, validateEncryptionKey } from '../../../domain/request/validation.ts';
-import { mergeSecrets, type RequestSecrets } from '../../../engine/secrets/request-secrets.ts';
 import { buildCheckbox, buildSection, buildTextInput } from '../../blocks/builders.ts';
 import { formatInputError } from '../../messages/input-errors.ts';
 import {

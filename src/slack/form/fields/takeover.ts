@@ -3,14 +3,14 @@
  * They appear in the request form and in the confirmation modals of recovery actions.
  */
 import type { KnownBlock } from '@slack/types';
-import { mergeSecrets, type RequestSecrets } from '../../../engine/secrets/request-secrets.ts';
+import { mergeSecrets, type RequestSecrets } from '../../../domain/request/secrets.ts';
+import type { NamedResource } from '../../../domain/request/takeover-prompts.ts';
 import {
   MAX_PASSWORD_INPUTS,
   type PasswordField,
   type PasswordPrompt,
   type TakeoverPrompts,
-} from '../../../engine/takeover/required-inputs.ts';
-import type { NamedResource } from '../../../ports/ocp-client.ts';
+} from '../../../domain/request/takeover-prompts.ts';
 import { buildInput, buildOption, buildSelect, buildTextInput } from '../../blocks/builders.ts';
 import { SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
 import { formatCount, joinItems, selectPlural } from '../../messages/lists.ts';
