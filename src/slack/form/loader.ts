@@ -1,6 +1,7 @@
 /** Opens the request form and loads its clusters from OCP. */
 import PQueue from 'p-queue';
 import {
+  type ClusterSummary,
   findSimilarClusters,
   getClusterKey,
   isMovedOut,
@@ -11,6 +12,7 @@ import {
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import {
   groupWithStandbys,
+  MAX_CLUSTERS_PER_REQUEST,
   partitionByEligibility,
   selectFirstBatch,
 } from '../../domain/cluster/selection.ts';
@@ -49,6 +51,8 @@ import {
 } from './model.ts';
 import { loadTargetRequirements } from './target-loader.ts';
 import { renderForm, renderLoadingView, renderNoticeModal, renderStandbyButtons } from './view.ts';
+
+const PICKER_QUESTION = 'Which clusters do you want to move out?';
 
 /** Opens a loading view at once, because Slack's trigger ID expires after three seconds, and then fills it. */
 export async function openForm(slack: SlackContext, triggerId: string, draft: FormDraft): Promise<void> {
@@ -123,15 +127,14 @@ async function loadForm(
   return renderForm(await loadTargetRequirements(slack, form, target));
 }
 
-/** Resolves a name to a single cluster. If it matches several or none, returns a picker or a notice instead. */
+/** Resolves one or more names to clusters. If a name matches several or none, returns a picker or a notice instead. */
 async function resolveClusterName(
   slack: SlackContext,
   query: string,
 ): Promise<ClusterSelection | RenderedModal> {
   const listings = await fetchListings(slack.engine, COMMAND_TIMEOUT_MS);
-  const matches = listManagedClusters(listings).filter(
-    (cluster) => query === '' || matchesClusterName(query, cluster),
-  );
+  const managed = listManagedClusters(listings);
+  const matches = managed.filter((cluster) => query === '' || matchesClusterName(query, cluster));
   const [match, ...others] = matches;
   if (match !== undefined && others.length === 0) return { ocp: match.ocp, clusters: [getClusterKey(match)] };
   if (match !== undefined) {
@@ -141,14 +144,53 @@ async function resolveClusterName(
       partitionByEligibility(listManagedClusters([listing]), requests, trackedClusters).eligible.flat()
         .length;
     const counts = listings.map((listing) => [listing.ocp, countEligible(listing)] as const);
-    const intro = ['Which clusters do you want to move out?', ...formatUnreadableOcps(listings)].join('\n');
+    const intro = [PICKER_QUESTION, ...formatUnreadableOcps(listings)].join('\n');
     return renderClusterPicker(matches, intro, new Map(query === '' ? counts : []));
   }
+  const names = query.split(/[\s,]+/).filter((name) => name !== '');
+  const named = names.map((name) => managed.filter((cluster) => matchesClusterName(name, cluster)));
+  // A mistyped command, such as `stauts payments`, must not be taken for a list of clusters.
+  const isList =
+    named.some((found) => found.length > 0) &&
+    (named[0]?.length !== 0 || listSimilarCommands(query).length === 0);
+  if (!isList) return renderUnmatchedName(slack, query, listings);
+  const unmatched = names.find((_, index) => named[index]?.length === 0);
+  return unmatched === undefined
+    ? selectNamedClusters(named)
+    : renderUnmatchedName(slack, unmatched, listings, named.flat());
+}
+
+/** Selects the clusters in the given order, or returns a picker if a name is ambiguous or their OCPs differ. */
+function selectNamedClusters(
+  matchesByName: readonly (readonly ClusterSummary[])[],
+): ClusterSelection | RenderedModal {
+  const clusters = [...new Set(matchesByName.flat())];
+  const [ocp, ...otherOcps] = new Set(clusters.map((cluster) => cluster.ocp));
+  const isAmbiguous = matchesByName.some((matches) => matches.length > 1);
+  if (ocp === undefined || otherOcps.length > 0 || isAmbiguous || clusters.length > MAX_CLUSTERS_PER_REQUEST)
+    return renderClusterPicker(clusters, PICKER_QUESTION);
+  return { ocp, clusters: clusters.map(getClusterKey), withStandbys: true };
+}
+
+/** Explains a name that matches no cluster. Similar clusters are offered together with those already `found`. */
+async function renderUnmatchedName(
+  slack: SlackContext,
+  query: string,
+  listings: readonly OcpListing[],
+  found: readonly ClusterSummary[] = [],
+): Promise<RenderedModal> {
   const { text, suggestions, isUnknown } = await explainUnmatchedName(slack, query, listings);
   if (!isUnknown) return renderNoticeModal(text, []);
   if (suggestions.length === 0)
     return renderNoticeModal(`${text}\n${formatTypoHint(listSimilarCommands(query))}`, []);
-  return renderClusterPicker(suggestions, `${text}\nDid you mean one of these clusters?`);
+  return renderClusterPicker(
+    [
+      ...new Map(
+        [...found, ...suggestions].map((cluster) => [`${cluster.ocp} ${cluster.id}`, cluster]),
+      ).values(),
+    ],
+    `${text}\nDid you mean one of these clusters? ${formatTypoHint([])}`,
+  );
 }
 
 /**
