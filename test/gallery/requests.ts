@@ -58,8 +58,8 @@ interface Scenario {
 }
 
 const NO_TARGET = { target: undefined };
-const OTHER_TASK: Failure = { cause: { code: 'other-task-running', ocp: 'hz', cluster: 'search:1090' } };
-const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: OTHER_TASK };
+const otherTask = (cluster = ''): Failure => ({ cause: { code: 'other-task-running', ocp: 'hz', cluster } });
+const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: otherTask('search:1090') };
 const STRATEGY = { tenant: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
 const TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
 const SUBTASK = { id: 7, name: 'Install agent' };
@@ -120,7 +120,7 @@ export const PHASE_SCENARIOS = {
     tell: (story) =>
       blocked(story)
         .wait(120)
-        .record({ type: 'ended', outcome: 'not-migrated', reason: OTHER_TASK })
+        .record({ type: 'ended', outcome: 'not-migrated', reason: otherTask(story.keys[0]) })
         .next()
         .migrateRest(),
   },

@@ -12,6 +12,7 @@ import {
   InvalidHistoryError,
   type MigrationRequest,
 } from '../../src/domain/request/request.ts';
+import type { RequestSecrets } from '../../src/domain/request/secrets.ts';
 import { selectNextMigration } from '../../src/domain/request/sequencing.ts';
 import type { EngineContext } from '../../src/engine/context.ts';
 import { createDurationHistory } from '../../src/engine/duration-history.ts';
@@ -31,7 +32,7 @@ import {
 import { reconcileRequest } from '../../src/engine/request/request-reconciler.ts';
 import { submitRequest } from '../../src/engine/request/submission.ts';
 import { createRuntimeStateStore } from '../../src/engine/runtime-state.ts';
-import { addSecrets, type RequestSecrets } from '../../src/engine/secrets/request-secrets.ts';
+import { addSecrets } from '../../src/engine/secrets/request-secrets.ts';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/engine/timeouts.ts';
 import { createLogger } from '../../src/observability/logger.ts';
 import { StorageError } from '../../src/ports/errors.ts';

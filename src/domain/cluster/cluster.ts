@@ -31,7 +31,7 @@ export interface Service {
 }
 
 /** Stands for the services of a host for which OCP reports none, although it is not idle. */
-export const UNREPORTED_SERVICES: Service = { type: 'UNKNOWN', name: 'services not given by OCP' };
+export const UNREPORTED_SERVICES: Service = { type: 'UNKNOWN', name: '' };
 
 /** A host as an OCP's inventory lists it. */
 export interface InventoryHost extends Pick<HostRef, 'id' | 'name' | 'address'> {

@@ -59,7 +59,7 @@ export function createInProcessTransport(
       const { method, path, query = {}, body = {} } = request;
       if (backend.state().habits.isOff)
         throw new OcpError(
-          { message: `OCP ${backend.name} does not answer.`, ocp: backend.name },
+          { message: `OCP ${backend.name} is not responding.`, ocp: backend.name },
           { outcome: 'unknown' },
         );
       const context = {

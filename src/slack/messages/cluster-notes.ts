@@ -13,9 +13,25 @@ import type { RequestView } from './view-context.ts';
 
 /** Clusters with an equal note share a line. */
 interface Note {
-  readonly label: string;
+  readonly kind: keyof typeof NOTE_OPENINGS;
+  /** The OCP, user or request that the opening names, formatted. */
+  readonly party?: string;
   readonly detail?: string | undefined;
 }
+
+/** The start of each note, given the formatted names of its clusters and its party. */
+const NOTE_OPENINGS = {
+  blocked: (names) => `Blocked: ${names}.`,
+  'not-migrated': (names) => `Not migrated: ${names}.`,
+  'rolled-back': (names, ocp) => `Rolled back to ${ocp}: ${names}.`,
+  'last-problem': () => '*Last problem:*',
+  'finishing-manually': (names, user) => `${user} is finishing the migration of ${names} manually.`,
+  'finished-manually': (names, user) => `${user} finished the migration of ${names} manually.`,
+  'later-request': (names, requestId) => `Request ${requestId} later moved ${names} again.`,
+  'possibly-moved': (names) => `Someone may have moved ${names} in an OCP console. Moveout is checking.`,
+  'moved-in-console': (names) => `Someone later moved ${names} in an OCP console.`,
+  'taken-over': (names, manager) => `Another OCP took over ${names}. Managed by: ${manager}.`,
+} satisfies Record<string, (names: string, party: string) => string>;
 
 const MAX_NOTES = 5;
 
@@ -33,7 +49,9 @@ export function formatClusterNotes(view: RequestView): string[] {
     ...all
       .slice(0, MAX_NOTES)
       .map(({ note, clusters }) =>
-        compact([`${note.label}: ${formatClusters(clusters)}`, note.detail]).join('. '),
+        compact([NOTE_OPENINGS[note.kind](formatClusters(clusters), note.party ?? ''), note.detail]).join(
+          ' ',
+        ),
       ),
     hidden.size > 0 && `See the thread for ${formatCount(hidden.size, 'more cluster')}.`,
   ]);
@@ -55,11 +73,13 @@ function describePhase(cluster: ClusterStatus, view: RequestView): Note | undefi
     status.pause.migrationIndex === migrationIndex
   )
     return undefined;
-  if (phase === 'rolled-back')
-    return {
-      label: status.phase === 'rolled-back' ? 'Last problem' : `Rolled back to OCP ${status.source}`,
-      detail: lastProblem && formatProblem(lastProblem, view).problem,
-    };
+  if (phase === 'rolled-back') {
+    const detail = lastProblem && formatProblem(lastProblem, view).problem;
+    // Then the headline already names the clusters.
+    if (status.phase === 'rolled-back')
+      return detail === undefined ? undefined : { kind: 'last-problem', detail };
+    return { kind: 'rolled-back', party: `OCP ${status.source}`, detail };
+  }
   return phase === 'handed-off' ? describeHandOff(cluster, status) : undefined;
 }
 
@@ -70,14 +90,14 @@ function describeBlocked(problem: Problem, view: RequestView): Note {
     problem.code === 'credentials-rejected' || problem.retryUntil === undefined
       ? text.nextStep
       : `Moveout retries until ${formatTime(problem.retryUntil, view)}.`;
-  return { label: 'Blocked', detail: `${text.problem} ${outlook}` };
+  return { kind: 'blocked', detail: `${text.problem} ${outlook}` };
 }
 
 function describeNotMigrated({ reason }: ClusterStatus, status: RequestStatus): Note | undefined {
-  if (reason !== undefined) return { label: 'Not migrated', detail: formatFailure(reason) };
+  if (reason !== undefined) return { kind: 'not-migrated', detail: formatFailure(reason) };
   return status.clusters.every(({ phase }) => phase === 'not-migrated')
     ? undefined
-    : { label: 'Not migrated' };
+    : { kind: 'not-migrated' };
 }
 
 function describeHandOff(cluster: ClusterStatus, status: RequestStatus): Note | undefined {
@@ -87,24 +107,21 @@ function describeHandOff(cluster: ClusterStatus, status: RequestStatus): Note | 
       followUp.kind === 'handoff-task-failed' && getClusterKey({ name, obClusterId }) === cluster.key,
   );
   if (hasFollowUp) return undefined;
-  const user = formatMention(cluster.handedOffBy ?? '');
   return {
-    label: isAtDestination(cluster, status)
-      ? `Finished manually by ${user}`
-      : `${user} is finishing manually`,
+    kind: isAtDestination(cluster, status) ? 'finished-manually' : 'finishing-manually',
+    party: formatMention(cluster.handedOffBy ?? ''),
   };
 }
 
 function describeExternalChange(cluster: ClusterStatus): Note | undefined {
   const { externalChange, management } = cluster;
   if (externalChange?.kind === 'later-request')
-    return { label: `Migrated again later, in request ${externalChange.requestId}` };
-  if (externalChange?.kind === 'unconfirmed')
-    return { label: 'Possibly moved in an OCP console', detail: 'Moveout is checking.' };
+    return { kind: 'later-request', party: externalChange.requestId };
+  if (externalChange?.kind === 'unconfirmed') return { kind: 'possibly-moved' };
   if (externalChange?.kind === 'moved-in-console')
-    return { label: 'Moved in an OCP console since', detail: `Managed by: ${formatManagement(cluster)}.` };
+    return { kind: 'moved-in-console', detail: `Managed by: ${formatManagement(cluster)}.` };
   return management.kind === 'elsewhere' && management.reportedBy !== undefined
-    ? { label: `Taken over by ${formatManagement(cluster)}` }
+    ? { kind: 'taken-over', party: formatManagement(cluster) }
     : undefined;
 }
 

@@ -161,7 +161,7 @@ export function formatPreviousStrategy(
     summary === undefined
       ? `Moveout could not read the previous backup strategy for ${scope}.`
       : `Previous backup strategy for ${scope}: ${escapeText(summary, 400)}.`,
-    rejection !== undefined && escapeText(rejection, 300),
+    rejection !== undefined && `Moveout could not recreate this strategy: "${escapeText(rejection, 300)}"`,
   ]).join(' ');
 }
 
@@ -238,8 +238,8 @@ const MAX_REMINDER_LINES = 3;
 export function formatDailyReminder(view: RequestView, mentions: string): string {
   const { followUps, severity } = view.status;
   const icon = SEVERITY_ICONS[severity === 'critical' ? 'critical' : 'warning'];
-  const count = followUps.length;
   const lines = formatFollowUpLines(followUps, view);
+  const count = lines.length;
   return compact([
     `${icon} ${mentions} Reminder: ${formatCount(count, 'follow-up')} ${selectPlural(count, 'is', 'are')} still open.`,
     ...lines.slice(0, MAX_REMINDER_LINES).map((line) => `☐ ${line}`),

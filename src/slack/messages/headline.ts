@@ -10,6 +10,7 @@ import {
 } from '../../domain/status/status.ts';
 import { formatCode, formatPlainName } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
+import { groupFollowUps } from './follow-ups.ts';
 import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -81,7 +82,11 @@ function formatOpenHeadline(view: RequestView, name: ClusterNamer): string {
   }
   const returning = listClustersInPhase(status, 'rolling-back');
   if (returning.length > 0) return `Returning ${name(returning)} to OCP ${source}`;
-  return `${target === undefined ? 'Moving' : 'Migrating'} ${all} ${route}`;
+  // A count matches the progress bar, but a name must not suggest that a canceled migration is running.
+  const remaining = status.clusters.filter((cluster) => cluster.phase !== 'not-migrated');
+  const subject =
+    status.clusters.length > MAX_HEADLINE_NAMES || remaining.length === 0 ? all : name(remaining);
+  return `${target === undefined ? 'Moving' : 'Migrating'} ${subject} ${route}`;
 }
 
 function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): string {
@@ -102,8 +107,11 @@ function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
   // Then the outcome already says that the takeover is open.
   const isAwaitingTakeover =
     clusters.some(isUnmanaged) && followUps.every(({ followUp }) => followUp.kind === 'unmanaged');
-  if (followUps.length === 0 || (isAwaitingTakeover && view.status.target === undefined)) return outcome;
-  return `${outcome} · ${formatCount(followUps.length, 'follow-up')} open`;
+  const isTakeoverManual =
+    view.status.target === undefined ||
+    clusters.some((cluster) => cluster.phase === 'handed-off' && isUnmanaged(cluster));
+  if (followUps.length === 0 || (isAwaitingTakeover && isTakeoverManual)) return outcome;
+  return `${outcome} · ${formatCount(groupFollowUps(followUps).length, 'follow-up')} open`;
 }
 
 function formatOutcome({ status }: RequestView, name: ClusterNamer): string {

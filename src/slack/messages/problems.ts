@@ -231,7 +231,7 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
             ? `If ${taken} should stay there, open Clusters in that OCP's console and take over ${formatClusters(unmanaged)} too.`
             : `Find out whether ${taken} should stay there.`,
           handOff && (unmanaged.length > 0 ? `Then click ${handOff}.` : `If so, click ${handOff}.`),
-          `Otherwise, use Migrate Cluster in that OCP's console to move ${taken} out, and this card will offer to continue.`,
+          `Otherwise, use Migrate Cluster in that OCP's console to move ${taken} out, and the request's card will then offer to continue.`,
         ],
       ];
     }

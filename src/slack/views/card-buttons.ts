@@ -33,7 +33,7 @@ const MAX_MENU_ITEMS = 5;
 const DROPPABLE_ACTIONS: readonly CardAction[] = ['details', 'pause', 'retry-blocked', 'task', 'skip'];
 
 const STALL_BUTTONS: readonly CardAction[] = ['retry', 'roll-back', 'roll-forward'];
-/** Moveout resumes by itself after these stalls, so Retry goes into the menu. */
+/** Moveout resumes automatically after these stalls, so Retry goes into the menu. */
 const WAITING_BUTTONS: readonly CardAction[] = ['roll-back', 'roll-forward'];
 const BUTTONS_BY_STALL: Partial<Record<ProblemCode, readonly CardAction[]>> = {
   'outcome-unknown': WAITING_BUTTONS,

@@ -204,7 +204,7 @@ function formatOpenNotes(view: RequestView): Lines {
   const { status } = view;
   const mainProblem = findMainProblem(status);
   const delays = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
-  const [group] = groupFollowUps(status.followUps);
+  const [group, ...hiddenGroups] = groupFollowUps(status.followUps);
   return [
     ...delays.map((problem) => `${SEVERITY_ICONS.warning} ${formatProblem(problem, view).problem}`),
     formatUpcomingPause(view),
@@ -212,7 +212,7 @@ function formatOpenNotes(view: RequestView): Lines {
     formatClosure(view),
     formatClockCheckRisk(status),
     group && `${getFollowUpIcon(group[0])} ${formatFollowUpGroup(group, view)}`,
-    formatHiddenFollowUps(status.followUps.length - (group?.length ?? 0)),
+    formatHiddenFollowUps(hiddenGroups.length),
   ];
 }
 
@@ -251,7 +251,7 @@ function describeOpenWork(view: RequestView): CardBody {
     fields,
     lines: [
       ...groups.slice(0, MAX_FOLLOW_UPS).map((group) => `☐ ${formatFollowUpGroup(group, view)}`),
-      formatHiddenFollowUps(groups.slice(MAX_FOLLOW_UPS).flat().length),
+      formatHiddenFollowUps(groups.length - MAX_FOLLOW_UPS),
     ],
   };
 }

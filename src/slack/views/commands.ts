@@ -27,7 +27,7 @@ import {
   sortByUrgency,
 } from '../messages/request-list.ts';
 import type { ViewContext } from '../messages/view-context.ts';
-import { renderFollowUps } from './follow-ups.ts';
+import { arrangeFollowUps, renderFollowUps } from './follow-ups.ts';
 
 /** Renders a bold title and these entries, or nothing if there are none. */
 export function renderTitledList(title: string, entries: readonly string[], maxBlocks = 5): KnownBlock[] {
@@ -56,7 +56,7 @@ export interface StatusOverview extends ViewContext {
 /** Renders `/moveout status`: what needs attention, open follow-ups, then running and waiting requests. */
 export function renderStatusOverview(overview: StatusOverview): MessageContent {
   const { openRequests, trackedClusters, lastFinished } = overview;
-  const followUpCount = trackedClusters.flatMap(({ followUps }) => followUps).length;
+  const followUpCount = arrangeFollowUps(trackedClusters).count;
   const followUpBlocks = renderFollowUps(trackedClusters, overview);
   if (openRequests.length + followUpCount === 0) {
     const { text, blocks } = buildMessage(

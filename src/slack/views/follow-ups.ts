@@ -39,16 +39,22 @@ export const DISMISS_LABELS = { title: 'Dismiss Follow-Up', submit: 'Dismiss' } 
 const MAX_ROWS = 15;
 const MAX_UNDO_ROWS = 5;
 
-/** Renders the open follow-ups of these clusters, and the clusters that were marked as taken over. */
-export function renderFollowUps(clusters: readonly ClusterFollowUps[], context: ViewContext): KnownBlock[] {
+/** Splits open follow-ups into rows with a button and groups without one. `count` is the number of lines. */
+export function arrangeFollowUps(clusters: readonly ClusterFollowUps[]) {
   const followUps = listFollowUpsByUrgency(clusters);
   const rows = followUps.filter(({ followUp }) => followUp.kind !== 'first-backup').slice(0, MAX_ROWS);
   const groups = groupFollowUps(followUps.filter((item) => !rows.includes(item)));
+  return { rows, groups, count: rows.length + groups.length };
+}
+
+/** Renders the open follow-ups of these clusters, and the clusters that were marked as taken over. */
+export function renderFollowUps(clusters: readonly ClusterFollowUps[], context: ViewContext): KnownBlock[] {
+  const { rows, groups, count } = arrangeFollowUps(clusters);
   const takenOver = clusters.filter(
     ({ cluster, followUps: open, ocp }) => cluster.externalOcp && open.length === 0 && !ocp,
   );
   return [
-    ...(followUps.length === 0 ? [] : [buildSection(formatHeading(clusters, followUps.length, context))]),
+    ...(count === 0 ? [] : [buildSection(formatHeading(clusters, count, context))]),
     ...rows.map((item) => renderRow(item, context)),
     ...buildSections(
       groups.map((group) => formatGroup(group, context)),

@@ -132,7 +132,7 @@ it('retries a failed move-out, which succeeds only once the host is back online'
   const subtaskId = subtasks.find(({ status }) => status === 'FAILED')?.id ?? 0;
   await hz.retryTask(id);
   expect((await waitForTask(hz, id)).state).toBe('failed');
-  expect((await hz.fetchSubtaskFailure(id, subtaskId))?.detail).toMatch(/logistics-c1 does not answer/);
+  expect((await hz.fetchSubtaskFailure(id, subtaskId))?.detail).toMatch(/logistics-c1 is not responding/);
   expect((await hz.fetchCluster(clusterId))?.status).toBe('MOVINGOUT');
   await simulators.hz.bringHostsOnline();
   await hz.retryTask(id);

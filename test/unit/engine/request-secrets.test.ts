@@ -1,11 +1,11 @@
 /** Each secret is deleted after its last use and no earlier: until a migration has ended, it may be rolled back. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EventBody, MigrationEvent, RequestSpec } from '../../../src/domain/request/events.ts';
+import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import {
   addSecrets,
   deleteUnneededSecrets,
   loadRequestSecrets,
-  type RequestSecrets,
 } from '../../../src/engine/secrets/request-secrets.ts';
 import type { SecretStore } from '../../../src/ports/storage.ts';
 import { createSecretStore } from '../../../src/secrets/secret-store.ts';

@@ -124,7 +124,7 @@ function connectToCluster(context: SimulatedTakeoverContext, params: TakeoverPar
   const { address, port, rootSysPassword, proxyroPassword = rootSysPassword } = params;
   const runningCluster = findRunningCluster(context, params);
   if (runningCluster === undefined)
-    throw createOcpRejection('preCheckFailed', `No OceanBase cluster answers at ${address}:${port}.`);
+    throw createOcpRejection('preCheckFailed', `No OceanBase cluster responds at ${address}:${port}.`);
   const key = getClusterKey(runningCluster.cluster);
   const isWrong = (password: string) =>
     !state.habits.takesAnyLogin && password !== runningCluster.rootSysPassword;

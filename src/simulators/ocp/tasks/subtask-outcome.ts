@@ -34,7 +34,10 @@ export function failSubtask(state: OcpSimulatorState, message: string): SubtaskR
 export function contactHost(state: OcpSimulatorState, host: SimulatedHost): SubtaskResult {
   const { habits: behavior } = state;
   const isReachable = !isOffline(host) && host.goesDown !== true && !behavior.losesHost;
-  if (isReachable) return succeedSubtask(state, 'the host answers');
+  if (isReachable) return succeedSubtask(state, 'the host is reachable');
   const next = withHost(state, host.id, { status: 'OFFLINE', goesDown: undefined });
-  return failSubtask({ ...next, habits: { ...behavior, losesHost: false } }, `${host.name} does not answer`);
+  return failSubtask(
+    { ...next, habits: { ...behavior, losesHost: false } },
+    `${host.name} is not responding`,
+  );
 }

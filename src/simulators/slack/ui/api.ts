@@ -1,9 +1,9 @@
 import type { UserActionResult } from '../shared/protocol.ts';
 
-const UNREACHABLE_MESSAGE = 'The local Slack does not answer. Is it still running?';
+const UNREACHABLE_MESSAGE = 'The Slack simulator is not responding. Is it still running?';
 
 const ERROR_MESSAGES: Readonly<Record<string, string>> = {
-  operation_timeout: 'The bot did not answer in time.',
+  operation_timeout: 'The bot did not respond in time.',
   dispatch_failed: 'The bot is not connected.',
   invalid_command: 'No app here knows this command.',
   not_in_channel: 'You are not a member of this channel.',

@@ -13,7 +13,7 @@ export function createChannelPane(main: HTMLElement): (state: PageState) => void
     { class: 'empty' },
     'Nothing has happened here yet. Type ',
     createElement('code', {}, '/moveout'),
-    ' to move a cluster out. To approve it, become somebody else in the menu.',
+    ' to move a cluster out. To approve it, switch to another user in the menu.',
   );
   const composer = createComposer();
   // The scroller uses `column-reverse`, so the browser keeps the newest message in view.
