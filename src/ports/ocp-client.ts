@@ -1,5 +1,6 @@
 /** The port through which Moveout calls an OCP, with its parameters, results and errors. */
 
+import type { BackupObstacle } from '../domain/follow-up/cluster-record.ts';
 import pTimeout from 'p-timeout';
 import { z } from 'zod';
 import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
@@ -152,8 +153,8 @@ export type BackupOutcome =
   /** The strategy exists. `taskId` is the task that sets it up, if OCP needs one. */
   | { readonly set: { readonly taskId?: number | undefined } }
   | { readonly rejected: string }
-  /** OCP does not list the tenant yet, or is still operating on it. */
-  | { readonly notReady: string };
+  /** Nothing was sent. `not-ready`: OCP does not list the tenant yet, or is still operating on it. */
+  | { readonly obstacle: BackupObstacle };
 
 /**
  * The client of one OCP.

@@ -8,13 +8,18 @@ import type { Migration } from '../migration/history.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';
 import { encodeBackupScope } from './backup-scope.ts';
 
+const backupObstacleSchema = z.enum(['storage-key-missing', 'ocp-too-old', 'not-ready']);
+/** What kept Moveout from recreating a backup strategy. Only `not-ready` is worth retrying. */
+export type BackupObstacle = z.infer<typeof backupObstacleSchema>;
+
 const trackedStrategySchema = z.object({
   /** The key of its scope; see `backup-scope.ts`. */
   tenant: z.string(),
   /** A user-facing description of the strategy as it last ran; absent if no OCP has reported it. */
   summary: z.string().optional(),
-  /** Why the cluster's current OCP rejected the strategy, as a user-facing sentence. */
+  /** What the cluster's current OCP reported when it rejected the strategy. */
   rejection: z.string().optional(),
+  obstacle: backupObstacleSchema.optional(),
   /** Set if the last source did not report the strategy, so it dates from an earlier migration. */
   isFromEarlierMigration: z.literal(true).optional(),
 });

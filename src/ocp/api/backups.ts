@@ -68,15 +68,11 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
 
   async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
     const { tenant, isKeyMissing } = strategy;
-    if (isKeyMissing) return { rejected: 'The storage key must be entered in the OCP console.' };
+    if (isKeyMissing) return { obstacle: 'storage-key-missing' };
     if (isClusterScope(tenant)) return postStrategy(api, getBackupPath(clusterId), strategy);
-    if ((await fetchVersion()) < MIN_TENANT_STRATEGY_VERSION)
-      return {
-        rejected: `OCP ${ocp} is older than V4.3.2, so tenant strategies can only be created in its console.`,
-      };
+    if ((await fetchVersion()) < MIN_TENANT_STRATEGY_VERSION) return { obstacle: 'ocp-too-old' };
     const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === tenant);
-    if (targetTenant?.status !== 'NORMAL')
-      return { notReady: `Tenant ${tenant} is ${targetTenant?.status ?? 'not listed'} in OCP ${ocp}.` };
+    if (targetTenant?.status !== 'NORMAL') return { obstacle: 'not-ready' };
     return postStrategy(api, getBackupPath(clusterId, targetTenant.id), strategy);
   }
 

@@ -2,7 +2,7 @@
 
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
-import type { TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
+import type { BackupObstacle, TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
@@ -150,10 +150,16 @@ export function formatBackupScope(
   return format(parseBackupScope(scopeKey));
 }
 
+const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
+  'storage-key-missing': "Its storage key must be entered in OCP's console.",
+  'ocp-too-old': 'Before OCP V4.3.2, tenant strategies can only be created in the console.',
+  'not-ready': 'OCP was not ready when Moveout tried to recreate this strategy.',
+};
+
 /** Describes the backup strategy that a cluster or tenant had, and why the new OCP rejected it if it did. */
 export function formatPreviousStrategy(
   cluster: NamedCluster,
-  { tenant, summary, rejection }: TrackedStrategy,
+  { tenant, summary, rejection, obstacle }: TrackedStrategy,
   context: Pick<FollowUpContext, 'spec'> = {},
 ): string {
   const scope = formatBackupScope(cluster, tenant, context);
@@ -161,7 +167,8 @@ export function formatPreviousStrategy(
     summary === undefined
       ? `Moveout could not read the previous backup strategy for ${scope}.`
       : `Previous backup strategy for ${scope}: ${escapeText(summary, 400)}.`,
-    rejection !== undefined && `Moveout could not recreate this strategy: "${escapeText(rejection, 300)}"`,
+    rejection !== undefined && escapeText(rejection, 300),
+    obstacle !== undefined && BACKUP_OBSTACLES[obstacle],
   ]).join(' ');
 }
 

@@ -191,7 +191,7 @@ export function renderHelp(): MessageContent {
     ([name, { usage, description }]) => `\`${compact(['/moveout', name, usage]).join(' ')}\`: ${description}`,
   );
   return buildMessage('Moveout migrates OceanBase clusters between OCPs, with approval.', [
-    '`/moveout [cluster]`: Request a migration.',
+    '`/moveout [cluster]`: Request a migration. Separate several clusters with spaces.',
     ...lines,
   ]);
 }

@@ -156,14 +156,14 @@ it('tracks a handed-off cluster from its failed task until it reaches the target
   expect(await loadProgress()).toEqual({ done: 1, total: 1 });
 });
 
-const NOT_READY: BackupOutcome = { notReady: 'It is RESTORING.' };
+const NOT_READY: BackupOutcome = { obstacle: 'not-ready' };
 it.each<[string, number, BackupOutcome, string | undefined]>([
   ['is briefly not ready', 3, NOT_READY, undefined],
-  ['is never ready', 999, NOT_READY, 'It is RESTORING.'],
+  ['is never ready', 999, NOT_READY, 'not-ready'],
   ['has a backup task that never ends', 999, { set: { taskId: 41 } }, undefined],
 ])(
   'finishes the migration and recreates the other strategies when a tenant %s',
-  async (_, times, outcome, rejection) => {
+  async (_, times, outcome, obstacle) => {
     await harness.close();
     let attempts = 0;
     harness = await createEngineHarness({
@@ -177,7 +177,7 @@ it.each<[string, number, BackupOutcome, string | undefined]>([
     });
     await migrate('billing:1010');
     const [trackedCluster] = harness.engine().trackedClusters.list();
-    expect(trackedCluster?.strategies.find(({ tenant }) => tenant === 'invoices')?.rejection).toBe(rejection);
+    expect(trackedCluster?.strategies.find(({ tenant }) => tenant === 'invoices')?.obstacle).toBe(obstacle);
     expect(await fetchStrategyOwners(harness.sh, 'billing:1010')).toContain('the cluster');
     // A strategy that OCP has accepted is not sent again.
     expect(attempts === 1).toBe('set' in outcome);

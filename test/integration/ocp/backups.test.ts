@@ -219,12 +219,12 @@ describe('createBackupStrategy', () => {
     [
       'a tenant that is still being created',
       { [`${CLUSTER}/tenants`]: replyWithPage([{ id: 9, name: 'pay', status: 'CREATING' }]) },
-      { notReady: 'Tenant pay is CREATING in OCP hz.' },
+      { obstacle: 'not-ready' },
     ],
     [
       'an old OCP',
       { '/api/v2/info': replyWithVersion('4.3.1') },
-      { rejected: expect.stringMatching(/V4\.3\.2/) },
+      { obstacle: 'ocp-too-old' },
     ],
   ])('sends nothing to %s', async (_name, handlers, outcome) => {
     const ocp = await createStubClient(handlers);

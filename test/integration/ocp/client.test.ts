@@ -176,10 +176,10 @@ it('copies backup strategies to the target by tenant name', async () => {
   for (const strategy of [clusterStrategy, invoices, invoices])
     expect(await sh.createBackupStrategy(clusterId, strategy)).toEqual({ set: {} });
   expect(await sh.createBackupStrategy(clusterId, ledger)).toEqual({
-    rejected: expect.stringMatching(/key/),
+    obstacle: 'storage-key-missing',
   });
   const unknownTenantStrategy = { ...invoices, tenant: 'nobody' };
-  expect(await sh.createBackupStrategy(clusterId, unknownTenantStrategy)).toHaveProperty('notReady');
+  expect(await sh.createBackupStrategy(clusterId, unknownTenantStrategy)).toEqual({ obstacle: 'not-ready' });
   const waiting = [{ tenant: 'invoices', newest: { newest: undefined } }];
   expect(await sh.fetchBackups(clusterId, true)).toMatchObject({
     strategies: [clusterStrategy, invoices],

@@ -1,12 +1,11 @@
 /** Recreates a cluster's backup strategies in the OCP that has taken it over, which makes no backups without them. */
 
 import { isClusterScope } from '../../../domain/follow-up/backup-scope.ts';
-import type { TrackedCluster, TrackedStrategy } from '../../../domain/follow-up/cluster-record.ts';
+import type { BackupObstacle, TrackedCluster, TrackedStrategy } from '../../../domain/follow-up/cluster-record.ts';
 import type { OcpRole } from '../../../domain/request/events.ts';
-import { ignoreOperationalError, toErrorMessage } from '../../../ports/errors.ts';
+import { ignoreOperationalError } from '../../../ports/errors.ts';
 import type { BackupOutcome, BackupStrategy, OcpClient } from '../../../ports/ocp-client.ts';
 import type { EngineContext, StepContext, StepResult } from '../../context.ts';
-import { toFailure } from '../../failure-mapping.ts';
 import { findTrackedCluster, loadBackupStrategies } from '../../follow-up/cluster-recorder.ts';
 import { requireListedCluster } from '../../observation/cluster-lookup.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
@@ -55,7 +54,7 @@ async function restoreClusterStrategies(
     tracked.strategies.some((strategy) => strategy.tenant === tenant && strategy.summary === summary) &&
     !existing.some((strategy) => strategy.tenant === tenant);
   const missing = (await loadBackupStrategies(engine.secretStore, tracked.id)).filter(isWanted);
-  const rejections = new Map<string, string | undefined>();
+  const reasons = new Map<string, Pick<TrackedStrategy, 'rejection' | 'obstacle'>>();
   let isWaiting = false;
   // Tenant strategies come first, because the tenants would otherwise inherit the cluster's.
   for (const strategy of missing.toSorted(
@@ -64,25 +63,26 @@ async function restoreClusterStrategies(
     if (isClusterScope(strategy.tenant) && isWaiting && !isOverdue) continue;
     const key = `${tracked.id} ${strategy.tenant}`;
     const previous = outcomes.get(key);
-    const isFinal = previous !== undefined && !('notReady' in previous);
+    const isFinal = previous !== undefined && !('obstacle' in previous && previous.obstacle === 'not-ready');
     const outcome = isFinal ? previous : await ocp.createBackupStrategy(id, strategy).catch(toNotReady);
     outcomes.set(key, outcome);
-    const { set, rejected, notReady }: FlatBackupOutcome = outcome;
-    rejections.set(strategy.tenant, rejected ?? notReady);
+    const { set, rejected, obstacle }: FlatBackupOutcome = outcome;
+    reasons.set(strategy.tenant, { rejection: rejected, obstacle });
     // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
-    isWaiting ||= notReady !== undefined || (set?.taskId !== undefined && unreadable.length === 0);
+    isWaiting ||= obstacle === 'not-ready' || (set?.taskId !== undefined && unreadable.length === 0);
   }
-  const withRejection = (strategy: TrackedStrategy) => ({
+  const withReason = (strategy: TrackedStrategy) => ({
     ...strategy,
-    rejection: rejections.get(strategy.tenant),
+    rejection: reasons.get(strategy.tenant)?.rejection,
+    obstacle: reasons.get(strategy.tenant)?.obstacle,
   });
   await engine.trackedClusters.update(
     tracked.id,
-    (record) => record && { ...record, strategies: record.strategies.map(withRejection) },
+    (record) => record && { ...record, strategies: record.strategies.map(withReason) },
   );
   return !isWaiting;
 }
 
-type FlatBackupOutcome = { set?: { taskId?: number | undefined }; rejected?: string; notReady?: string };
+type FlatBackupOutcome = { set?: { taskId?: number | undefined }; rejected?: string; obstacle?: BackupObstacle };
 
-const toNotReady = (error: unknown) => ({ notReady: toErrorMessage(toFailure(error)) });
+const toNotReady = (error: unknown): BackupOutcome => ignoreOperationalError(error) ?? { obstacle: 'not-ready' };
