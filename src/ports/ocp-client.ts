@@ -1,10 +1,10 @@
 /** The port through which Moveout calls an OCP, with its parameters, results and errors. */
 
-import type { BackupObstacle } from '../domain/follow-up/cluster-record.ts';
 import pTimeout from 'p-timeout';
 import { z } from 'zod';
 import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
 import type { Task } from '../domain/cluster/task.ts';
+import type { BackupObstacle } from '../domain/follow-up/cluster-record.ts';
 import type { OcpResources } from '../domain/follow-up/decommission.ts';
 import type { ObservedBackup } from '../domain/follow-up/follow-up.ts';
 import type { Failure } from '../domain/migration/failure.ts';

@@ -88,6 +88,17 @@ it('offers the standby of a blocked primary, and Check Again reruns the prefligh
   await blockedForm.close();
 });
 
+it('selects several clusters by name, and offers the picker if one name is mistyped', async () => {
+  const form = await openForm(ada, 'payments, billing');
+  await form.waitForField(FIELDS.phrase);
+  expect(form.text()).toMatch(/payments.*billing/);
+  await form.close();
+  const picker = await openForm(ada, 'payments biling');
+  expect(picker.listOptionValues(FIELDS.picker)).toHaveLength(2);
+  expect(picker.text()).toContain('/moveout help');
+  await picker.close();
+});
+
 it('asks which cluster is meant when two OCPs have the same name', async () => {
   const picker = await openForm(ada, 'loyalty');
   expect(picker.listOptionValues(FIELDS.picker)).toHaveLength(2);

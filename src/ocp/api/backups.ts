@@ -37,8 +37,6 @@ const READ_CONCURRENCY = 5;
  * @param fetchVersion Returns OCP's version as a number, such as 4003005 for V4.3.5.
  */
 export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<number>) {
-  const { name: ocp } = api.connection;
-
   async function fetchTenantBackups(clusterId: number, includeLatestBackup: boolean): Promise<BackupReport> {
     const allTenants = await fetchTenants(api, clusterId);
     const tenants = allTenants.filter(canHaveOwnStrategy);

@@ -2,7 +2,11 @@
 
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
-import type { BackupObstacle, TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
+import type {
+  BackupObstacle,
+  TrackedCluster,
+  TrackedStrategy,
+} from '../../domain/follow-up/cluster-record.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';

@@ -221,11 +221,7 @@ describe('createBackupStrategy', () => {
       { [`${CLUSTER}/tenants`]: replyWithPage([{ id: 9, name: 'pay', status: 'CREATING' }]) },
       { obstacle: 'not-ready' },
     ],
-    [
-      'an old OCP',
-      { '/api/v2/info': replyWithVersion('4.3.1') },
-      { obstacle: 'ocp-too-old' },
-    ],
+    ['an old OCP', { '/api/v2/info': replyWithVersion('4.3.1') }, { obstacle: 'ocp-too-old' }],
   ])('sends nothing to %s', async (_name, handlers, outcome) => {
     const ocp = await createStubClient(handlers);
     expect(await ocp.createBackupStrategy(5, tenantStrategy)).toEqual(outcome);

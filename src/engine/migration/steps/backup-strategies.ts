@@ -1,7 +1,11 @@
 /** Recreates a cluster's backup strategies in the OCP that has taken it over, which makes no backups without them. */
 
 import { isClusterScope } from '../../../domain/follow-up/backup-scope.ts';
-import type { BackupObstacle, TrackedCluster, TrackedStrategy } from '../../../domain/follow-up/cluster-record.ts';
+import type {
+  BackupObstacle,
+  TrackedCluster,
+  TrackedStrategy,
+} from '../../../domain/follow-up/cluster-record.ts';
 import type { OcpRole } from '../../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../../ports/errors.ts';
 import type { BackupOutcome, BackupStrategy, OcpClient } from '../../../ports/ocp-client.ts';
@@ -83,6 +87,11 @@ async function restoreClusterStrategies(
   return !isWaiting;
 }
 
-type FlatBackupOutcome = { set?: { taskId?: number | undefined }; rejected?: string; obstacle?: BackupObstacle };
+type FlatBackupOutcome = {
+  set?: { taskId?: number | undefined };
+  rejected?: string;
+  obstacle?: BackupObstacle;
+};
 
-const toNotReady = (error: unknown): BackupOutcome => ignoreOperationalError(error) ?? { obstacle: 'not-ready' };
+const toNotReady = (error: unknown): BackupOutcome =>
+  ignoreOperationalError(error) ?? { obstacle: 'not-ready' };
