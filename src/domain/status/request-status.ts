@@ -271,7 +271,7 @@ function findClockCheckRisk(
 const REMEDIES: Partial<Record<ProblemCode, readonly ActionKind[]>> = {
   rejected: ['retry'],
   'credentials-rejected': ['retry'],
-  'record-exists': ['roll-forward', 'retry'],
+  'record-exists': ['roll-forward', 'roll-back'],
   'task-failed': ['retry'],
   'clock-skew': ['retry'],
   'host-check-failed': ['retry'],

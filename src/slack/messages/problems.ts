@@ -34,7 +34,7 @@ export function formatProblem(problem: Problem, view: RequestView): ProblemText 
 
 /** What to do about a cluster that two OCPs manage. */
 export const MANAGED_TWICE_ADVICE =
-  "Choose the OCP that keeps the cluster. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.";
+  "*Never use Delete, which destroys the data.* Choose the OCP that keeps the cluster. In the other OCP's console, use Migrate Cluster, which only releases the cluster from that OCP.";
 
 type Sentences = readonly (string | false | undefined)[];
 
@@ -73,6 +73,8 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
   const retry = retryButton && `Then click ${retryButton}.`;
   const rollBackButton = problem.state === 'stalled' && button('roll-back');
   const giveUp = rollBackButton && `To roll back instead, click ${rollBackButton}.`;
+  const override =
+    retryButton && `${retryButton} skips this wait, but two OCPs could then manage the same hosts.`;
   const autoRetry =
     problem.retryUntil && `Moveout retries automatically until ${formatTime(problem.retryUntil, view)}.`;
 
@@ -80,12 +82,16 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
     case 'preflight-failed':
       return [
         [detail || `A preflight check of ${names} failed.`],
-        ['Resolve this problem.', retry, autoRetry],
+        [autoRetry, retryButton && `If the cause is gone before then, click ${retryButton}.`],
       ];
     case 'rejected':
       return [
         [`OCP ${problem.ocp} did not accept the ${problem.operation} of ${names}.`, detail],
-        [`Resolve the cause in OCP ${problem.ocp}.`, retry, autoRetry, giveUp],
+        [
+          retryButton && `If the cause can be fixed now, fix it and click ${retryButton}.`,
+          autoRetry,
+          rollBackButton && `Otherwise, click ${rollBackButton}.`,
+        ],
       ];
     case 'credentials-rejected':
       return [
@@ -93,17 +99,18 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
         [retryButton && `Click ${retryButton} and enter the credentials again.`, giveUp],
       ];
     case 'record-exists': {
-      const rollForward = button('roll-forward');
+      const alternative = button('roll-forward') || rollBackButton;
       return [
         [
           `OCP ${problem.ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
           detail,
         ],
-        rollForward
-          ? [
-              `Click ${rollForward}, or ask OceanBase support to remove the old record from OCP ${problem.ocp}.`,
-            ]
-          : [`Have the old record removed from OCP ${problem.ocp}.`, retry, giveUp],
+        [
+          `*Do not use Delete in OCP ${problem.ocp}: it can destroy the cluster's data.*`,
+          alternative && `Click ${alternative}.`,
+          `Ask OceanBase support how to clear the old record${alternative ? ' later' : ''}.`,
+          !alternative && retry,
+        ],
       ];
     }
     case 'host-offline': {
@@ -156,10 +163,10 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
     case 'listing-mismatch':
       return [
         [
-          `The ${problem.operation} task in OCP ${problem.ocp} has finished, but OCP's cluster list does not show the result.`,
+          `The ${problem.operation} task in OCP ${problem.ocp} has finished, but OCP's cluster list ${problem.operation === 'takeover' ? 'does not show the cluster as managed' : 'still shows the cluster'}.`,
         ],
         [
-          `Check the state of ${names} in OCP ${problem.ocp}. Moveout resumes as soon as the list is up to date.`,
+          `Check the state of ${names} in OCP ${problem.ocp}. Moveout resumes as soon as the list is up to date. If that does not happen, ask OCP ${problem.ocp}'s administrator.`,
         ],
       ];
     case 'ocp-unreachable': {
@@ -197,7 +204,8 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
           detail,
         ],
         [
-          `In OCP ${source}, open Hosts and delete ${selectPlural(count, 'this host', `these ${count} hosts`)} from the inventory. The servers keep running, and Moveout then resumes. Do not delete the cluster.`,
+          `*Do not delete the cluster.* In OCP ${source}, open Hosts and delete ${selectPlural(count, 'this host', `these ${count} hosts`)} from the inventory. The servers keep running, and Moveout then resumes.`,
+          override,
         ],
       ];
     }
@@ -207,12 +215,12 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
           `Moveout cannot check whether OCP ${source}'s inventory still lists ${formatNames(problem.hosts)}, so the takeover has not started.`,
           detail,
         ],
-        [`Check OCP ${source}. Moveout resumes as soon as it can read the host list.`],
+        [`Check OCP ${source}. Moveout resumes as soon as it can read the host list.`, override],
       ];
     case 'managed-twice':
       return [
         [
-          'Two OCPs can run conflicting tasks on the cluster. Moveout is sending nothing until one has released it.',
+          'Two OCPs can run conflicting tasks on the cluster. Moveout waits until one of them has released it.',
         ],
         [MANAGED_TWICE_ADVICE],
       ];
@@ -231,18 +239,26 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
             ? `If ${taken} should stay there, open Clusters in that OCP's console and take over ${formatClusters(unmanaged)} too.`
             : `Find out whether ${taken} should stay there.`,
           handOff && (unmanaged.length > 0 ? `Then click ${handOff}.` : `If so, click ${handOff}.`),
-          `Otherwise, use Migrate Cluster in that OCP's console to move ${taken} out, and the request's card will then offer to continue.`,
+          `Otherwise, move ${taken} out of that OCP with Migrate Cluster (*never Delete*), and the request's card will then offer to continue.`,
         ],
       ];
     }
     case 'moved-externally':
       return [
         [`Someone moved, renamed or deleted ${names} in an OCP console.`],
-        ['Find out who did that, and whether the migration is still wanted.', retry],
+        [
+          '*Check now that the database accepts connections.* Find out who made the change.',
+          retryButton &&
+            `Click ${retryButton} only if the migration is still wanted and no other OCP manages the cluster.`,
+        ],
       ];
     case 'slow-subtask':
       return [
-        [`Step ${formatSubtaskName(problem.subtask)} has exceeded its time limit in OCP ${problem.ocp}.`],
+        [
+          `Step ${formatSubtaskName(problem.subtask)} has exceeded its time limit in OCP ${problem.ocp}.`,
+          clusters.some(isUnmanaged) &&
+            'There is no monitoring and there are no backups until the takeover finishes.',
+        ],
         [
           `Check the task's log in OCP ${problem.ocp}'s Task Center. The migration continues when the step finishes.`,
         ],

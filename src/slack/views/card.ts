@@ -188,6 +188,7 @@ function describePause(view: RequestView): CardBody {
   const done = listClustersInPhase(status, 'migrated', 'moved-out');
   return {
     fields: compact<Field>([
+      ['Database', formatDatabases([...done, ...queued], view)],
       done.length > 0 && [
         target === undefined ? `Moved out of OCP ${source}` : `Migrated to OCP ${target}`,
         formatClusters(done),
@@ -256,11 +257,14 @@ function describeOpenWork(view: RequestView): CardBody {
   };
 }
 
-function listClustersOfConcern({ clusters, progress }: RequestStatus): readonly ClusterStatus[] {
+function listClustersOfConcern({ clusters, progress, followUps }: RequestStatus): readonly ClusterStatus[] {
   const atRisk = clusters.filter(
     (cluster) => isUnmanaged(cluster) || isManagedTwice(cluster) || cluster.management.kind === 'unknown',
   );
-  if (atRisk.length > 0 || progress.done > 0) return atRisk;
+  if (atRisk.length > 0) return atRisk;
+  // With open follow-ups, readers also want to know that the clusters themselves are fine.
+  if (progress.done > 0)
+    return followUps.length > 0 ? clusters.filter(({ phase }) => phase === 'migrated') : [];
   return clusters.filter(({ phase }) => phase === 'rolled-back' || phase === 'handed-off');
 }
 
