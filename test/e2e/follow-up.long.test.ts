@@ -50,6 +50,8 @@ it('reports a disabled backup after a migration and its reversal, until the back
 
   await waitForClosingMessage(ada, card);
   const initialReplyCount = (await ada.fetchReplies(CHANNEL, card.ts)).length;
+  // The review request, the approval, a single progress message, the final message and the checklist.
+  expect(initialReplyCount).toBe(5);
   await app.advanceToNextMorning();
   const reminder = await ada.waitForReply(
     card,

@@ -1,5 +1,4 @@
 /** Keeps the thread's progress messages up to date, so that each result is listed once and the newest is last. */
-import { findCurrentStep } from '../../domain/status/progress-steps.ts';
 import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import {
@@ -77,7 +76,10 @@ function findNews({ clusters, steps }: RequestStatus, record: ProgressRecord): P
     .toSorted((a, b) => Date.parse(a.endedAt ?? '') - Date.parse(b.endedAt ?? ''))
     .map(({ migrationIndex }) => migrationIndex);
   const listed = [...record.earlierResults, ...record.results];
-  const active = steps.findIndex((migrationSteps) => findCurrentStep(migrationSteps) !== undefined);
+  // A migration is still in progress after its last step, while its backup strategies are recreated.
+  const active = steps.findIndex(
+    (migrationSteps, index) => migrationSteps.length > 0 && !ended.includes(index),
+  );
   return {
     results: [...new Set(ended)].filter((index) => !listed.includes(index)),
     active: active < 0 ? undefined : active,

@@ -94,7 +94,7 @@ it('remembers a rejected SSH credential until hosts are added with it', () => {
   });
   const afterSuccessWith = (credentialId: number) =>
     applyHostAdditionResult(record, 'OCP-sh', { cluster: 'fx:1', credentialId }).rejectedCredentials;
-  expect(afterSuccessWith(7)).toEqual({ 17: 'No.' });
+  expect(afterSuccessWith(7)).toEqual({ 17: failure });
   expect(afterSuccessWith(17)).toEqual({});
 });
 
