@@ -76,7 +76,7 @@ it('rejects the form when another user has requested one of its clusters, and Ch
   await form.waitForField(FIELDS.phrase);
   await fillRequestForm(form);
   await form.submit();
-  const card = await waitForCardAction(ada, 'approve', '2 clusters');
+  const card = await waitForCardAction(ada, 'approve', 'billing');
   expect(getMessageText(card)).toContain('coupons');
-  expect(await listRequestedKeys(card)).not.toContain('coupons:1008');
+  expect(await listRequestedKeys(card)).toEqual(['archive_2024:1004', 'billing:1010']);
 });
