@@ -9,7 +9,7 @@ import { waitUntil } from '../support/wait-until.ts';
 const app = await startAppHarness({ env: { MOVEOUT_METRICS_PORT: '0' } });
 afterAll(() => app.stop());
 
-const DUPLICATE_WARNING = /Another Moveout is connected to this Slack app.+ Stop the one that is a try-out/;
+const DUPLICATE_WARNING = /Another Moveout process/;
 
 it('doctor detects a second instance', async () => {
   const { grace, slack } = app;

@@ -78,7 +78,7 @@ async function openPersistentSimulator(
     },
     // This survives a killed process but not a power failure. Simulated data is not worth a slow fsync.
     adapter: folder === undefined ? new Memory() : new JSONFile<unknown>(file),
-    notice: 'Local OCP, no real cluster is touched.',
+    notice: 'These OCPs are simulated. No real cluster is affected.',
     // One OCP exports through the API and the other manually, so that the demo covers both.
     isExportedInConsole: name === 'sh',
     onWriteError: (error) => log.warn('the OCP simulator could not save its state', { error: String(error) }),

@@ -2,7 +2,7 @@ import type { SocketModeReceiver } from '@slack/bolt';
 import { CheckFailedError } from '../../ports/errors.ts';
 
 const DUPLICATE_INSTANCE_MESSAGE =
-  'Another Moveout is connected to this Slack app, and takes half of the clicks and commands. Stop the one that is a try-out, or give it an app of its own.';
+  'Another Moveout process is connected to this Slack app, and receives half of the clicks and commands. Stop the test installation, or give it its own Slack app.';
 
 /**
  * Tracks this process's Socket Mode connections, and detects other processes that use the same Slack app.
@@ -22,7 +22,7 @@ export function createSocketMonitor(client: SocketModeReceiver['client']) {
   return {
     /** @throws {CheckFailedError} If no socket is open. */
     async assertConnected(): Promise<void> {
-      if (ownSockets.size === 0) throw new CheckFailedError('No connection to Slack stands.');
+      if (ownSockets.size === 0) throw new CheckFailedError('Moveout is not connected to Slack.');
     },
     /**
      * Reconnects to get a current count, because Slack reports it only to a new connection.
