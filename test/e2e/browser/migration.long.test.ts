@@ -63,7 +63,7 @@ it.skipIf('skipReason' in launched)('migrates a cluster between two OCPs in the 
   const finishedCard = await waitForCardAction(app.ada, 'summary', card);
   expect((await app.getStatus(card)).phase).toBe('completed');
   await page
-    .getByText(getMessageText(finishedCard).split('\n')[0] ?? '')
+    .getByText(getMessageText(finishedCard).replaceAll('*', '').split('\n')[0] ?? '')
     .first()
     .waitFor();
 });
