@@ -42,7 +42,7 @@ const joinLines = (lines: readonly string[]) => lines.filter((line) => line !== 
 const getText = (text: Json | undefined) => (isObject(text) ? String(text.text) : '');
 
 function formatBlock(block: JsonObject): string {
-  switch (block.type) {
+  switch (String(block.type)) {
     case 'section':
       return joinLines([
         getText(block.text),

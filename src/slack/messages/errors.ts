@@ -42,7 +42,10 @@ export function formatDenial(
     case 'stale-card':
     case 'action-unavailable':
       return formatLateClick(kind, status);
-    default:
+    case 'not-full-member':
+    case 'not-in-channel':
+    case 'not-on-allowlist':
+    case 'unknown':
       return formatAccessDenied(denial, channel);
   }
 }

@@ -31,7 +31,7 @@ function describePause(pause: Pause, view: RequestView): { cause?: string | unde
         : `from ${formatTime(pause.downSince, view)} to ${formatTime(pause.since, view)}`;
     return {
       cause: `*Problem:* Moveout was down ${downtime}, or its own data was restored from a backup. It may have missed a cancellation.`,
-      nextStep: `Read the thread or ask ${formatMention(spec.requester)}. Then click ${resume} or ${cancel}.`,
+      nextStep: `Check the recent replies to this request, or ask ${formatMention(spec.requester)}. Then click ${resume} or ${cancel}.`,
     };
   }
   const clusters = listMigrationClusters(status, pause.migrationIndex);

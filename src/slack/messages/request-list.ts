@@ -78,7 +78,12 @@ function describeOutcome(
     }
     case 'handed-off':
       return { icon: PHASE_ICONS.incomplete, text: `Migration of ${name} was left to be finished manually` };
-    default:
+    case 'queued':
+    case 'blocked':
+    case 'moving-out':
+    case 'taking-over':
+    case 'rolling-back':
+    case 'stalled':
       return undefined;
   }
 }

@@ -139,7 +139,22 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
         isSetback || causesPause ? formatPauseNotice(view) : undefined,
       ];
     }
-    default:
+    // The progress message and the alerts cover these.
+    case 'credentials-delivered':
+    case 'operation-intended':
+    case 'operation-accepted':
+    case 'operation-deferred':
+    case 'operation-rejected':
+    case 'operation-succeeded':
+    case 'operation-confirmed':
+    case 'operation-rolled-back':
+    case 'host-deletion-requested':
+    case 'hosts-deleted':
+    case 'hosts-reappeared':
+    case 'backups-recreated':
+    case 'task-recovery-sent':
+    case 'stalled':
+    case 'stall-cleared':
       return [];
   }
 }

@@ -34,7 +34,8 @@ export function formatFormIntro(preview: RequestView, clusters: readonly Cluster
     ...formatSkippedClusters(spec),
     ...formatFacts(preview, clusters),
     formatEstimate(preview),
-    ...formatSpecWarnings(spec),
+    // The form shows the off-peak warning at its Start field.
+    ...formatSpecWarnings({ ...spec, hours: undefined }),
     formatClockCheckRisk(preview.status),
   ]);
 }
