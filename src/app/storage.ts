@@ -51,7 +51,7 @@ export async function createStorage(
 ): Promise<LoadedStorage> {
   await lease.acquire({
     onWaiting: (reason) => log.info(`waiting: ${reason}`, { data: backend.location }),
-    onLost: () => onLeaseLost(new SetupError('Another one works on its data now.')),
+    onLost: () => onLeaseLost(new SetupError('Another process has taken over the leader lease.')),
   });
   const damagedFiles = new Set<string>();
   const reportDamaged = ({ message }: Error) => {

@@ -237,7 +237,7 @@ it("The thread shows each step until the cluster has disappeared from OCP's list
   await expect
     .poll(() => fetchNewestProgress().then(countDoneSteps), { timeout: 10_000 })
     .toBeGreaterThan(doneBefore);
-  await expect.poll(fetchNewestProgress, { timeout: 10_000 }).not.toMatch(/^\s*[▶○❌]/m);
+  await expect.poll(fetchNewestProgress, { timeout: 10_000 }).not.toMatch(/^\s*[▶◦❌]/m);
 });
 
 it('`/moveout status` shows where a request stands', async () => {

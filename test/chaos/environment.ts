@@ -91,7 +91,7 @@ export async function startChaosHarness(clusterCount: number, database?: Databas
       leader = await replaceLeader(suspended);
       await suspension;
       suspended.kill('SIGCONT');
-      await suspended.waitForOutput(/Another one works on its data now/);
+      await suspended.waitForOutput(/has taken over the leader lease/);
       await suspended.exited;
     },
     async close() {

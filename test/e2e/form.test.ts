@@ -159,7 +159,8 @@ it('asks which hosts to retain when a cluster has 300', async () => {
   for (const host of [/^huge-7 /, /^huge-299 /]) await form.check(FIELDS.hosts, host);
   await form.submit();
   const card = await waitForCardAction(ada, 'approve', 'huge');
-  expect(getMessageText(card)).toMatch(/\b298\b/);
+  // The card names eight of the 298 hosts to delete, and both retained hosts.
+  expect(getMessageText(card)).toMatch(/\b290\b[\s\S]*huge-7\b.*huge-299/);
 });
 
 it('preserves the input when the start option changes and in a new request from the card, even if the cluster is busy', async () => {

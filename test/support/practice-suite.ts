@@ -145,7 +145,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     });
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
-    await expect.poll(fetchStatus, { timeout: 10_000, interval: 500 }).toMatch(/Yes: /);
+    await expect.poll(fetchStatus, { timeout: 10_000, interval: 500 }).toMatch(/^✅/);
 
     expect(new Set(methods)).toEqual(new Set(['GET']));
     expect(realOcps.map(({ local }) => local.state())).toEqual(initialStates);

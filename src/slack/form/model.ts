@@ -236,7 +236,10 @@ export function toRequestSpec(form: FormModel): RequestSpec {
 /** Returns the request that submitting the form now would create, for estimates and warnings. */
 export function toRequestPreview(form: FormModel): RequestView {
   const { now, timezone, observations, schedulePolicy } = form;
-  const spec = toRequestSpec(form);
+  const draft = toRequestSpec(form);
+  // Until the user has picked the time, the preview assumes an immediate start.
+  const isTimeMissing = draft.start.kind === 'at' && draft.start.at === '';
+  const spec = isTimeMissing ? { ...draft, start: { kind: 'on-approval' } as const } : draft;
   const request = foldRequest('', [
     { type: 'requested', at: now.toISOString(), actor: spec.requester, spec },
   ]);

@@ -78,7 +78,7 @@ function formatResult(cluster: ClusterStatus, { status }: RequestView): string {
 function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): string {
   const { done, doing, pending } = describeStep(step, view);
   if (step.state === 'done') return `✓ ${done}`;
-  if (step.state === 'pending') return `○ ${pending}`;
+  if (step.state === 'pending') return `◦ ${pending}`;
   if (step.subtask === undefined) return `${activeIcon} ${doing}`;
   const { position, total, name, host } = step.subtask;
   const location = host === undefined ? '' : ` on ${formatCode(host)}`;

@@ -221,10 +221,12 @@ function isPresent(episode: AlertEpisode, status: RequestStatus): boolean {
   )
     return true;
   // Only OCP's acceptance shows that a rejection is over, and the migration may have to wait for its turn.
-  if (state === 'blocked' && code !== 'preflight-failed' && code !== 'ocp-unreachable')
+  // Any other blocker is over too, unless the migration is already trying to move out without success.
+  const step = findCurrentStep(status.steps[migrationIndex]);
+  const isRejection = code !== 'preflight-failed' && code !== 'ocp-unreachable';
+  if (state === 'blocked' && (isRejection || step !== undefined))
     return listMigrationClusters(status, migrationIndex).some(({ phase }) => phase === 'queued');
   // A restart resets the subtask's timer, so only progress shows that the subtask has ended.
-  const step = findCurrentStep(status.steps[migrationIndex]);
   if (slowStep === undefined || step?.kind !== slowStep.kind) return false;
   return step.subtask === undefined || step.subtask.position === slowStep.position;
 }

@@ -80,7 +80,7 @@ it('rejects writes and reports the loss when the lease file is deleted', async (
   });
   await lease.acquire({ ...callbacks, onLost: resolveLost });
   await rm(join(directory, 'lease-1'));
-  await expect(backend.write('a', 'late')).rejects.toThrow('another one works on them');
+  await expect(backend.write('a', 'late')).rejects.toThrow('another instance has taken over');
   const next = await openStorage(directory);
   await next.lease.acquire(callbacks);
   await lost;

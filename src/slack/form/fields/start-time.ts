@@ -49,7 +49,6 @@ export const START_TIME_FIELD: FormField = {
         dispatch_action: true,
       },
       ...(start.kind === 'at' ? [buildInput({ id: START_AT_BLOCK_ID, label: 'Date and time' }, picker)] : []),
-      // The intro has this warning too, but it is out of view when the user makes this choice.
       ...(mayMissOffPeak(start, offPeak)
         ? [buildContextBlock(`${SEVERITY_ICONS.warning} ${OFF_PEAK_WARNING}`)]
         : []),
