@@ -76,6 +76,7 @@ export function deriveRequestStatus(
     },
     estimate: deriveEstimate(request, observations, context, problems),
     activeMigrationIndex,
+    isAwaitingAcceptance: migrations[activeMigrationIndex ?? -1]?.operation.kind === 'sent',
     hasTask: migrations.some(({ history }) => history.task !== undefined),
     clusters,
     requestableClusters: listRequestableClusters(spec, clusters, observations),

@@ -158,6 +158,8 @@ export interface RequestStatus {
   readonly estimate?: Estimate | undefined;
   /** The migration that has left the source and has not ended. */
   readonly activeMigrationIndex?: number | undefined;
+  /** Whether the active migration is sending a move-out or takeover that OCP has not yet accepted. */
+  readonly isAwaitingAcceptance: boolean;
   /** Whether an OCP has started a task for this request. */
   readonly hasTask: boolean;
   /** In the order of their migrations. Within a migration, the primary comes first. */

@@ -220,6 +220,8 @@ function isPresent(episode: AlertEpisode, status: RequestStatus): boolean {
     status.problems.some((other) => other.migrationIndex === migrationIndex && other.code !== 'slow-subtask')
   )
     return true;
+  // The attempt that is under way may still fail in the same way.
+  if (status.isAwaitingAcceptance && migrationIndex === status.activeMigrationIndex) return true;
   // Only OCP's acceptance shows that a rejection is over, and the migration may have to wait for its turn.
   // Any other blocker is over too, unless the migration is already trying to move out without success.
   const step = findCurrentStep(status.steps[migrationIndex]);
