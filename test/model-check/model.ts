@@ -106,6 +106,8 @@ export interface ModelState extends Required<Omit<ModelFaults, keyof HostFaults>
   readonly isListStale?: true | undefined;
   /** The key of an observation that has been stable for a minute. */
   readonly confirmedObservation?: string | undefined;
+  /** The events so far. Only random walks record them, because they would make every explored state unique. */
+  readonly events?: readonly MigrationEvent[];
   readonly isBusy?: true | undefined;
   /** Whether someone has moved a cluster in a console. */
   readonly wasMovedManually?: boolean;
@@ -137,6 +139,7 @@ function observeListing(state: ModelState, operation: Operation): boolean | unde
 const applyEvents = (state: ModelState, ...events: readonly MigrationEvent[]): ModelState => ({
   ...state,
   migration: events.reduce(foldMigration, state.migration),
+  ...(state.events && { events: [...state.events, ...events] }),
 });
 
 function observeLocations(state: ModelState): ClusterLocations {

@@ -1,10 +1,9 @@
 /** Properties of the status, over random walks through the model checker's environment. */
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { decideAction } from '../../../src/domain/actions/decision.ts';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
-import type { MigrationState } from '../../../src/domain/migration/migration.ts';
-import type { EventBody, MigrationEvent } from '../../../src/domain/request/events.ts';
+import type { EventBody } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { MigrationObservation } from '../../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
@@ -22,21 +21,9 @@ import {
   generateOperatorActions,
   generateReconcilerTransitions,
   type ModelState,
+  normalizeState,
   observeDebounced,
 } from '../../model-check/model.ts';
-
-const histories = vi.hoisted(() => new WeakMap<MigrationState, readonly MigrationEvent[]>());
-
-// The model keeps only the folded state, so the fold is wrapped to record the events that led to it.
-vi.mock('../../../src/domain/migration/migration-fold.ts', async (importOriginal) => {
-  const original = await importOriginal<typeof import('../../../src/domain/migration/migration-fold.ts')>();
-  const foldMigration = (before: MigrationState, event: MigrationEvent) => {
-    const after = original.foldMigration(before, event);
-    histories.set(after, [...(histories.get(before) ?? []), event]);
-    return after;
-  };
-  return { ...original, foldMigration };
-});
 
 const PRIMARY = buildClusterSpec();
 const STANDBY = buildClusterSpec({ id: 2, obClusterId: 1002, type: 'STANDBY' });
@@ -78,18 +65,21 @@ function step(state: ModelState, choice: number): ModelState {
     own.length > 0 && choice % 3 !== 0
       ? own
       : [...generateEnvironmentTransitions(state), ...generateOperatorActions(state)];
-  return candidates[Math.floor(choice / 3) % candidates.length]?.[1] ?? state;
+  const next = candidates[Math.floor(choice / 3) % candidates.length]?.[1];
+  // As in the engine, a confirmed observation is forgotten once the OCPs report something else.
+  return next ? { ...next, confirmedObservation: normalizeState(next).confirmedObservation } : state;
 }
 
 /** Yields the status after each step, as long as the first migration is open and therefore observed. */
 function* takeWalk({ clusterSpecs, target, faults, choices, interruption }: Walk): Generator<StatusSample> {
   const spec = { target, migrations: [[...clusterSpecs], [QUEUED]] };
-  let state = createInitialState(clusterSpecs.map(getClusterKey), target ? 'target' : 'none', faults);
+  const initial = createInitialState(clusterSpecs.map(getClusterKey), target ? 'target' : 'none', faults);
+  let state: ModelState = { ...initial, events: [] };
   for (const choice of choices) {
     const previous = state;
     state = step(state, choice);
     if (state === previous) continue;
-    const events = inFirstMigration(...(histories.get(state.migration) ?? []));
+    const events = inFirstMigration(...(state.events ?? []));
     const request = buildRequest([{ type: 'approved' }, ...events, ...interruption], spec);
     const { locations, isUnconfirmed } = observeDebounced(state);
     const observation = state.migration.outcome === undefined ? { locations, isUnconfirmed } : {};
