@@ -17,6 +17,7 @@ import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn
 import { formatTime } from './dates.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatCount, formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
+import { MANAGED_TWICE_ADVICE } from './problems.ts';
 import type { RequestView, ViewContext } from './view-context.ts';
 
 /** With a `spec`, clusters are named as on that request's card. Without one, they are named by their keys. */
@@ -44,7 +45,7 @@ interface GroupFacts<K extends Kind> {
 
 const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
   'managed-twice': ({ followUp, names, count }) =>
-    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}. Choose one OCP to keep. In the other OCP's console, use Migrate Cluster. Never use Delete, which destroys the data.`,
+    `${names} ${selectPlural(count, 'is', 'are')} managed by both ${formatOcps(followUp.ocps)}. ${MANAGED_TWICE_ADVICE}`,
   unmanaged: ({ cluster: { leftAt }, names, count, context }) =>
     count === 1 && leftAt !== undefined
       ? `${names} has had no monitoring or backups since ${formatTime(leftAt, context)}. In the new OCP's console, open Clusters and click Take Over.`
