@@ -276,7 +276,10 @@ function formatOnlyFollowUp(group: FollowUpGroup, view: RequestView): string {
     return `*Problem:* Two OCPs can run conflicting tasks on the same cluster.\n*Next step:* ${MANAGED_TWICE_ADVICE}`;
   if (kind !== 'unmanaged') return `☐ ${formatFollowUpGroup(group, view)}`;
   const ocp = status.target === undefined ? 'the new OCP' : `OCP ${status.target}`;
-  return `*Next step:* In ${ocp}'s console, open Clusters and click Take Over, using the \`root@sys\` password from the credential file. If you use an OCP that Moveout cannot see, click *${formatCardActionLabel('mark-taken-over', status)}* afterward.`;
+  const requester = formatMention(view.spec.requester);
+  const whichOcp =
+    status.target === undefined ? ` Ask ${requester} if you do not know which OCP that is.` : '';
+  return `*Next step:* In ${ocp}'s console, open Clusters and click Take Over, using the \`root@sys\` password from ${requester}'s credential file.${whichOcp} If you use an OCP that Moveout cannot see, click *${formatCardActionLabel('mark-taken-over', status)}* afterward.`;
 }
 
 function formatFooter(view: RequestView, { notice }: CardOptions): string {
