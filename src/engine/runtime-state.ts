@@ -39,7 +39,7 @@ export interface RuntimeState {
   claims?: Set<string> | undefined;
   /** The OCPs without which an operator has decided to continue. */
   waivedOcps?: readonly string[] | undefined;
-  /** The error that is being retried. `value` is its message, and `key` identifies its cause. */
+  /** The error that is being retried. `key` identifies its cause, and `failure` describes it. */
   transientError?:
     | (TimedCondition & {
         readonly key: string;

@@ -222,8 +222,8 @@ function isPresent(episode: AlertEpisode, status: RequestStatus): boolean {
     return true;
   // The attempt that is under way may still fail in the same way.
   if (status.isAwaitingAcceptance && migrationIndex === status.activeMigrationIndex) return true;
-  // Only OCP's acceptance shows that a rejection is over, and the migration may have to wait for its turn.
-  // Any other blocker is over too, unless the migration is already trying to move out without success.
+  // After a rejection, or once the migration has started, only OCP's acceptance of the move-out counts as
+  // a recovery. Until then, its clusters are still queued.
   const step = findCurrentStep(status.steps[migrationIndex]);
   const isRejection = code !== 'preflight-failed' && code !== 'ocp-unreachable';
   if (state === 'blocked' && (isRejection || step !== undefined))
