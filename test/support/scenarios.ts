@@ -1,6 +1,7 @@
 /** Scenarios that leave a cluster unmanaged, or that change its location outside Moveout. */
 import { expect } from 'vitest';
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
+import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { type EngineHarness, summarizeState } from './engine-harness.ts';
 import { type InjectedFault, NO_RESPONSE, rejectWith } from './fault-injector.ts';
@@ -50,3 +51,10 @@ export async function moveOutManually({ ocp }: OcpSimulator, key: string): Promi
 export function makeUnreachable({ faults, hz }: EngineHarness, ocp: 'ocp' | 'sh' | 'bj'): void {
   for (const call of Object.keys(hz.ocp)) faults.inject(`${ocp}.${call}`, NO_RESPONSE, 9999);
 }
+
+/** Before V4.3.5, a move-out deletes no hosts, so Moveout deletes them with a separate call. */
+export const asLegacyOcp = (ocp: OcpClient): OcpClient => ({
+  ...ocp,
+  hasMoveOutOptions: async () => false,
+  moveOut: (id, order) => ocp.moveOut(id, { ...order, deleteHostIds: [] }),
+});

@@ -224,7 +224,7 @@ async function runStep(context: StepContext): Promise<StepResult> {
     case 'recover-task':
       return waitToResend(context) ?? recoverTask(context);
     case 'delete-hosts':
-      return requestHostDeletion(context, decision.hosts);
+      return waitToResend(context) ?? requestHostDeletion(context, decision.hosts);
     case 'recreate-backups':
       return restoreBackupStrategies(
         context,

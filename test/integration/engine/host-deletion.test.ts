@@ -22,7 +22,12 @@ import {
   RESPONSE_LOST,
   rejectWith,
 } from '../../support/fault-injector.ts';
-import { makeUnreachable, moveOutManually, stallOnRejectedTakeover } from '../../support/scenarios.ts';
+import {
+  asLegacyOcp,
+  makeUnreachable,
+  moveOutManually,
+  stallOnRejectedTakeover,
+} from '../../support/scenarios.ts';
 
 const HOSTS = ['payments-a1', 'payments-b1', 'payments-c1'];
 const MINUTE_MS = 60_000;
@@ -31,12 +36,6 @@ const STALLED = 'hosts-not-deleted';
 let harness: EngineHarness;
 afterEach(() => harness.close());
 
-/** Before V4.3.5, a move-out deletes no hosts, so Moveout deletes them with a separate call. */
-const asLegacyOcp = (ocp: OcpClient): OcpClient => ({
-  ...ocp,
-  hasMoveOutOptions: async () => false,
-  moveOut: (id, order) => ocp.moveOut(id, { ...order, deleteHostIds: [] }),
-});
 /** Accepts the separate deletion, but never performs it. */
 const asStuckOcp = (ocp: OcpClient): OcpClient => ({
   ...asLegacyOcp(ocp),

@@ -1,5 +1,5 @@
 /** An OCP that responds to reads, while writes to it are never sent (for example because of its rate limit). */
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import {
   createEngineHarness,
@@ -8,14 +8,10 @@ import {
   summarizeState,
 } from '../../support/engine-harness.ts';
 import { THROTTLED } from '../../support/fault-injector.ts';
+import { asLegacyOcp } from '../../support/scenarios.ts';
 
 let harness: EngineHarness;
 let id: string;
-beforeEach(async () => {
-  harness = await createEngineHarness();
-  id = await harness.submitApprovedMigration(['payments']);
-  harness.faults.inject('sh.takeOver', THROTTLED, 999);
-});
 afterEach(() => harness.close());
 
 /** Returns the request's state after each minute. */
@@ -29,12 +25,15 @@ async function reconcileFor(minutes: number): Promise<string[]> {
   return states;
 }
 
-async function runUntilStalled(): Promise<void> {
+async function stallOnThrottledCall(call: 'sh.takeOver' | 'ocp.deleteHosts'): Promise<void> {
+  harness = await createEngineHarness(call === 'ocp.deleteHosts' ? { wrapOcp: asLegacyOcp } : {});
+  id = await harness.submitApprovedMigration(['payments']);
+  harness.faults.inject(call, THROTTLED, 999);
   await harness.run(id, ({ migrations }) => migrations[0]?.history.stall !== undefined);
 }
 
 it('stays stalled between attempts, names the target, and resumes once a takeover is sent', async () => {
-  await runUntilStalled();
+  await stallOnThrottledCall('sh.takeOver');
   expect(new Set(await reconcileFor(12))).toEqual(new Set(['unreachable']));
   const request = await harness.loadRequest(id);
   expect(request.migrations[0]?.history.stall?.failure?.ocp).toBe('sh');
@@ -45,9 +44,18 @@ it('stays stalled between attempts, names the target, and resumes once a takeove
 });
 
 it('does not apply the backoff for the target to a rollback', async () => {
-  await runUntilStalled();
+  await stallOnThrottledCall('sh.takeOver');
   await reconcileFor(3);
   await harness.provideSecrets(id);
   await harness.click(id, GRACE, 'roll-back');
   expect(summarizeState(await harness.run(id))).toBe('rolled-back');
+});
+
+it('stays stalled between attempts to delete hosts, and resumes once the deletion is sent', async () => {
+  await stallOnThrottledCall('ocp.deleteHosts');
+  expect(new Set(await reconcileFor(12))).toEqual(new Set(['unreachable']));
+  expect((await harness.loadRequest(id)).migrations[0]?.history.stall?.failure?.ocp).toBe('hz');
+
+  harness.faults.clear();
+  expect((await reconcileFor(10)).at(-1)).toBe('migrated');
 });

@@ -25,6 +25,7 @@ import type { DetailedObservation } from '../../observation/observer.ts';
 import { getProbeTimeoutMs } from '../../observation/ocp-probe.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { hasElapsed, trackCondition } from '../../time.ts';
+import { deferUnsentWrite } from '../retry-policy.ts';
 
 /** The hosts that may still delay a migration. `failure` is set if the source's inventory could not be read. */
 export type ObservedHosts = HostObservation & { readonly failure?: Failure | undefined };
@@ -125,19 +126,21 @@ async function fetchOtherListings(context: StepContext): Promise<OcpListing[]> {
  * Unlike a move-out, the request is recorded after the call. Repeating it after a crash is harmless,
  * because it follows a fresh read. A request that was recorded but never sent would instead stall
  * the migration while the cluster is unmanaged.
- *
- * @throws {OcpError} If the request was not sent.
  */
 export async function requestHostDeletion(
   context: StepContext,
   hosts: readonly RemainingHost[],
 ): Promise<StepResult> {
   const requested = { type: 'host-deletion-requested', hosts: toDeletionRequests(hosts) } as const;
+  const source = getOcpByRole(context.engine, context.request, 'source');
   try {
-    await getOcpByRole(context.engine, context.request, 'source').deleteHosts(hosts.map(({ id }) => id));
+    await source.deleteHosts(hosts.map(({ id }) => id));
+    context.runtime.unsentWrite = undefined;
     return { events: [requested] };
   } catch (error) {
-    if (!(error instanceof OcpError) || error.outcome === 'not-sent') throw error;
+    if (!(error instanceof OcpError)) throw error;
+    if (error.outcome === 'not-sent') return deferUnsentWrite(context, source.name, error);
+    context.runtime.unsentWrite = undefined;
     // If the response was lost, the next read of the inventory shows the outcome.
     return { events: [error.outcome === 'unknown' ? requested : { ...requested, rejection: error.failure }] };
   }
