@@ -62,6 +62,10 @@ export const apiClusterSchema = z.object({
   /** The OBProxy clusters that link to it; absent before V4.3. */
   obproxyClusters: createOptionalListSchema(z.object({ name: nonEmptyStringSchema })),
   standbyClusters: z.array(apiStandbySchema).optional(),
+  tenants: z
+    .array(z.object({ name: nonEmptyStringSchema }))
+    .nullish()
+    .catch(undefined),
 });
 /** A cluster as OCP reports it. */
 export type ApiCluster = z.infer<typeof apiClusterSchema>;

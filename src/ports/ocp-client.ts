@@ -144,6 +144,8 @@ export interface BackupReport {
   readonly coversAllTenants?: boolean | undefined;
   /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */
   readonly waiting?: readonly { readonly tenant: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
+  /** The names of all of the cluster's tenants. Absent if they could not be read. */
+  readonly tenantNames?: readonly string[];
   /** The names of the cluster's standby tenants. */
   readonly standbyTenants?: readonly string[];
 }
@@ -191,6 +193,7 @@ export interface OcpClient {
   takeOver(params: TakeoverParams): Promise<Task>;
   fetchHostOptions(): Promise<HostOptions>;
   fetchResources(): Promise<OcpResources>;
+  listTenantNames(clusterId: number): Promise<readonly string[]>;
   /** Throws only if OCP does not respond. `includeLatestBackups` also fills `waiting`, at one call per tenant. */
   fetchBackups(clusterId: number, includeLatestBackups?: boolean): Promise<BackupReport>;
   /** Idempotent: an existing strategy counts as set. Throws only if OCP does not respond. */

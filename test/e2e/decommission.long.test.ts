@@ -5,11 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import {
-  CHANNEL,
   openForm,
   selectClusters,
   selectNoTarget,
@@ -19,7 +17,6 @@ import {
   waitForForm,
 } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
-import { listButtons } from '../support/slack/button-finder.ts';
 import {
   clickCardAction,
   clickCardButton,
@@ -27,6 +24,7 @@ import {
   waitForConfirmation,
 } from '../support/slack/card-driver.ts';
 import { BUTTONS, FIELDS } from '../support/slack/ids.ts';
+import { openFilledPicker, submitFilledPicker } from '../support/slack/picker-driver.ts';
 
 const names = Array.from({ length: 53 }, (_, index) => `${`${index}`.padStart(2, '0')}-${'x'.repeat(57)}`);
 // Slack would interpret the trailing underscore as formatting.
@@ -69,19 +67,22 @@ const { ada, grace } = app;
 it('puts 50 of 52 clusters into one request and offers the rest for the next', async () => {
   const picker = await openForm(ada);
   await picker.click(BUTTONS.selectAll);
+  await picker.waitForField(FIELDS.selection);
+  expect(picker.listChecked(FIELDS.selection)).toHaveLength(50);
+  expect(picker.text()).toContain('00-x');
+  await submitFilledPicker(picker);
   const form = await waitForForm(ada);
   const listClusterFetches = () =>
     app.faults.calls.flatMap(({ name, args }) => (name.endsWith('fetchCluster') ? `${name} ${args}` : []));
-  // Each cluster is fetched once, including the blocked one.
-  expect(listClusterFetches()).toHaveLength(51);
-  expect(new Set(listClusterFetches()).size).toBe(51);
-  expect(form.text()).toContain('00-x');
+  // Each cluster is fetched once.
+  expect(listClusterFetches()).toHaveLength(50);
+  expect(new Set(listClusterFetches()).size).toBe(50);
   expect(form.text()).toMatch(/ 07_\W+08-x/);
   // Changing the target does not fetch the clusters again.
   await selectNoTarget(form);
   await selectTarget(form, 'sh');
   await form.waitForField(FIELDS.rootPassword);
-  expect(listClusterFetches()).toHaveLength(51);
+  expect(listClusterFetches()).toHaveLength(50);
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', '50 clusters');
   const { clusters: requested, isCanaryPending } = await app.getStatus(card);
@@ -96,11 +97,9 @@ it('puts 50 of 52 clusters into one request and offers the rest for the next', a
   expect(confirmation.text()).toMatch(/50-x+/);
   await confirmation.close();
 
-  await ada.runCommand('/moveout status hz');
-  const findSelectAll = ({ blocks }: MessageSnapshot) =>
-    listButtons(blocks).find(({ actionId }) => actionId === BUTTONS.selectAll);
-  const checklist = await ada.waitForMessage(CHANNEL, (message) => findSelectAll(message) !== undefined);
-  expect(findSelectAll(checklist)?.label).toMatch(/\b2\b/);
+  const nextPicker = await openFilledPicker(ada);
+  expect(nextPicker.listChecked(FIELDS.selection)).toEqual(names.slice(51).map((name) => `${name}:1`));
+  await nextPicker.close();
   await clickCardAction(ada, card, 'cancel');
 });
 

@@ -65,6 +65,8 @@ const WARNINGS: ParametersByCode<ClusterWarning> = {
   'hosts-offline': { ocp, hosts, canSkip: false },
   'deleted-if-online': { ocp, hosts },
   'arbitration-service': {},
+  'suspected-metadata': { ocp: 'hz' },
+  'tenants-unread': { ocp: 'hz' },
   'standby-tenant': { tenant: 'crm' },
   'backups-unread': { ocp, scopes: ['the cluster', 'points'] },
   'service-name-conflict': { ocp: 'sh', serviceNames: ['pay'] },

@@ -1,6 +1,6 @@
 /** The request form, the cluster picker, and the notices that replace the form. */
 import type { ClusterFacts } from '../../src/domain/cluster/preflight.ts';
-import { renderClusterPicker } from '../../src/slack/form/cluster-picker.ts';
+import { renderClusterPicker, renderFilledPicker } from '../../src/slack/form/cluster-picker.ts';
 import {
   renderForm,
   renderLoadingView,
@@ -28,6 +28,9 @@ const standby = {
   type: 'STANDBY',
   hosts: [buildExampleHost(9)],
 };
+const metadata = { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 };
+const resources = { hosts: [], proxies: [], arbitration: [] };
+const buildNamedMigration = (name: string) => [{ ...ORDERS_CLUSTER, name, obClusterId: 1 }];
 const batch = buildMigrations(['ledger', 'campaigns', 'payments']);
 const large = buildMigrations(Array.from({ length: 50 }, (_, index) => `${index}-`.padEnd(60, 'x')));
 const proxyHost = buildExampleHost(2, [{ type: 'OB_PROXY', name: 'odp-pay' }]);
@@ -65,9 +68,24 @@ const MODALS = {
   ),
   loading: { view: renderLoadingView() },
   picker: renderClusterPicker(
-    [ORDERS_CLUSTER, standby],
+    [ORDERS_CLUSTER, standby, metadata],
     'Which clusters do you want to move out?',
     new Map([['hz', 2]]),
+  ),
+  'picker after Select All': renderFilledPicker({
+    ocp: 'hz',
+    batch: [buildNamedMigration('payments'), [standby, ORDERS_CLUSTER]],
+    omitted: [
+      { migration: [metadata], reason: 'suspected-metadata' },
+      { migration: buildNamedMigration('obmeta'), reason: 'metadata' },
+      { migration: buildNamedMigration('crm'), reason: 'tenants-unread' },
+      { migration: [{ ...ORDERS_CLUSTER, name: 'search', status: 'OPERATING' }], reason: 'status' },
+      { migration: buildNamedMigration('returns'), reason: 'over-limit' },
+    ],
+    resources,
+  }),
+  'a suspected metadata cluster': renderForm(
+    buildForm([[buildClusterFacts({}, { tenantNames: ['ocp_monitor'] })]], 'sh'),
   ),
   'blocked by a standby': renderNoticeModal(
     formatBlockedCluster(ORDERS_CLUSTER, ['Its standby `orders:1003` must move out first.']),
@@ -81,6 +99,19 @@ const MODALS = {
 /** The samples of the form. */
 export const FORM_SAMPLES: readonly Sample[] = [
   ...Object.entries(MODALS).map(([name, { view }]) => ({ name, content: view })),
+  {
+    name: 'picker after Select All, for 1,000 clusters',
+    content: renderFilledPicker({
+      ocp: 'hz',
+      batch: large.map((migration) => migration.map(({ cluster }) => cluster)),
+      omitted: Array.from({ length: 950 }, (_, index) => ({
+        migration: buildNamedMigration(`${index}-`.padEnd(60, 'y')),
+        reason: 'tenants-unread',
+      })),
+      resources,
+    }).view,
+    isLimitsOnly: true,
+  },
   ...['sh', undefined].map((target) => ({
     name: `50 clusters to ${target ?? 'no target'}`,
     content: renderForm(buildForm(large, target), '').view,

@@ -9,18 +9,11 @@ import { type OcpSimulator, openOcpSimulator } from '../../src/simulators/ocp/si
 import { EXAMPLE_BACKUPS } from '../../src/simulators/ocp/state/example-backups.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
-import {
-  type AppHarness,
-  CHANNEL,
-  captureEphemeralReply,
-  fillRequestForm,
-  startAppHarness,
-  waitForForm,
-} from './app-harness.ts';
+import { type AppHarness, captureEphemeralReply, fillRequestForm, startAppHarness } from './app-harness.ts';
 import { serveOcp } from './ocp-harness.ts';
-import { listActionIds } from './slack/button-finder.ts';
 import { clickCardAction, waitForCardAction } from './slack/card-driver.ts';
-import { BUTTONS, FIELDS } from './slack/ids.ts';
+import { FIELDS } from './slack/ids.ts';
+import { selectAllClusters } from './slack/picker-driver.ts';
 import { waitUntil } from './wait-until.ts';
 
 const CLUSTER_NAMES =
@@ -103,12 +96,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     const initialStates = realOcps.map(({ local }) => local.state());
     const { ada, grace } = harness;
     // The README's command must work, although the copy is named practice-hz.
-    await ada.runCommand('/moveout status hz');
-    const status = await ada.waitForMessage(CHANNEL, ({ blocks }) =>
-      listActionIds(blocks).includes(BUTTONS.selectAll),
-    );
-    await ada.clickButton(status, BUTTONS.selectAll);
-    const form = await waitForForm(ada);
+    const form = await selectAllClusters(ada);
     await form.type(FIELDS.rootPassword, TYPED_PASSWORD);
     await form.select(FIELDS.connectionMode, 'direct');
     await form.select(FIELDS.credential, /old-ssh/);

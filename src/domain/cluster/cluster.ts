@@ -22,6 +22,8 @@ export interface ClusterSummary {
   readonly standbys: readonly { readonly name: string; readonly obClusterId: number }[];
   /** The addresses of its servers; empty if OCP's list does not include them. */
   readonly addresses: readonly string[];
+  /** The names of the tenants that OCP's list includes. There may be others. */
+  readonly listedTenants?: readonly string[] | undefined;
 }
 
 /** Something that runs on a host, such as an `OB_CLUSTER`, an `OB_PROXY` or the `OCP_AGENT`. */

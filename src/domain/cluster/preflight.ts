@@ -15,6 +15,7 @@ import {
   listOtherServices,
   type OcpListing,
 } from './cluster.ts';
+import { assessMetadataSuspicion } from './metadata.ts';
 import type { Task } from './task.ts';
 import type { ClusterWarning } from './warning.ts';
 
@@ -29,6 +30,8 @@ export interface ClusterFacts {
   readonly hasMoveOutOptions: boolean;
   /** Whether the cluster is known to store its OCP's own data. */
   readonly isMetadataCluster?: boolean;
+  /** The names of all of the cluster's tenants, or `undefined` if they could not be read. */
+  readonly tenantNames: readonly string[] | undefined;
   /** The scope keys of the backup strategies that OCP did not report; see `backup-scope.ts`. */
   readonly unreadBackups: readonly string[];
   /** The cluster's tenants that are standbys of a tenant in another cluster. */
@@ -62,6 +65,7 @@ export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[
   if (facts.isMetadataCluster)
     return [createBlocker({ code: 'metadata-cluster', ...identify(facts.cluster) })];
   return [
+    ...checkMetadataNames(facts),
     ...checkClusterStatus(facts),
     ...checkStandbys(facts, plan),
     ...(plan.target === undefined
@@ -80,6 +84,19 @@ const sortNames = (names: readonly string[]) => names.toSorted(naturalCollator.c
 const createBlocker = (cause: FailureCause): Blocker => ({ level: 'blocker', failure: { cause } });
 const createUnreadBlocker = (failure: Failure): Blocker => ({ level: 'blocker', failure, isUnread: true });
 const createWarning = (warning: ClusterWarning): Finding => ({ level: 'warning', warning });
+
+function checkMetadataNames({ cluster, tenantNames }: ClusterFacts): Finding[] {
+  const { ocp } = cluster;
+  const suspicion = assessMetadataSuspicion(cluster, tenantNames);
+  switch (suspicion.kind) {
+    case 'suspected':
+      return [createWarning({ code: 'suspected-metadata', ocp, tenant: suspicion.tenant })];
+    case 'unknown':
+      return [createWarning({ code: 'tenants-unread', ocp })];
+    case 'none':
+      return [];
+  }
+}
 
 function checkClusterStatus({ cluster, task }: ClusterFacts): Finding[] {
   const { status } = cluster;

@@ -6,11 +6,25 @@ import type { OcpResources } from '../follow-up/decommission.ts';
 import { listLockKeys, toLockKey } from '../request/cluster-locks.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { type ClusterSummary, getClusterKey, hasStableStatus, isMovedOut } from './cluster.ts';
+import { looksLikeMetadataCluster } from './metadata.ts';
 
 /** The most clusters that one request may contain, including standbys. */
 export const MAX_CLUSTERS_PER_REQUEST = 50;
 
 type ClusterGroups = ReturnType<typeof groupWithStandbys>;
+
+/** Why "Select all" leaves a migration out. */
+export type OmissionReason = 'metadata' | 'suspected-metadata' | 'tenants-unread' | 'status' | 'over-limit';
+
+/** What "Select all" proposes for an OCP. Clusters in open requests do not appear in it. */
+export interface Preselection {
+  readonly ocp: string;
+  /** The preselected migrations, in order. */
+  readonly batch: ClusterGroups;
+  readonly omitted: readonly { readonly migration: ClusterGroups[number]; readonly reason: OmissionReason }[];
+  /** Determines the order of an edited selection. */
+  readonly resources: OcpResources;
+}
 
 /** Groups the chosen clusters into migrations: each cluster is preceded by its standbys from `listed`. */
 export function groupWithStandbys(chosen: readonly ClusterSummary[], listed: readonly ClusterSummary[]) {
@@ -25,13 +39,18 @@ export function groupWithStandbys(chosen: readonly ClusterSummary[], listed: rea
     .map((cluster) => [...listStandbys(cluster), cluster]);
 }
 
-/** Whether a cluster can move out, judging only by the cluster list and the tracked clusters. */
-function canMigrate(cluster: ClusterSummary, records: readonly TrackedCluster[]): boolean {
-  return hasStableStatus(cluster) && !isMetadataCluster(records, cluster);
+/** Finds out why a migration is not selected automatically, judging only by the cluster list and the records. */
+function findOmissionReason(
+  migration: readonly ClusterSummary[],
+  records: readonly TrackedCluster[],
+): OmissionReason | undefined {
+  if (migration.some((cluster) => isMetadataCluster(records, cluster))) return 'metadata';
+  if (migration.some(looksLikeMetadataCluster)) return 'suspected-metadata';
+  return migration.every(hasStableStatus) ? undefined : 'status';
 }
 
 /**
- * Groups an OCP's clusters into migrations, and separates those that can start from those that cannot.
+ * Groups an OCP's clusters into migrations, and separates those that may be selected automatically from the rest.
  * Clusters that an open request has locked are omitted.
  */
 export function partitionByEligibility(
@@ -44,38 +63,50 @@ export function partitionByEligibility(
     (cluster) => !isMovedOut(cluster) && !lockKeys.includes(toLockKey(cluster, cluster.ocp)),
   );
   const migrations = groupWithStandbys(candidates, candidates);
-  const isEligible = (migration: ClusterGroups[number]) =>
-    migration.every((cluster) => canMigrate(cluster, records));
   return {
-    eligible: migrations.filter(isEligible),
-    ineligible: migrations.filter((migration) => !isEligible(migration)),
+    eligible: migrations.filter((migration) => findOmissionReason(migration, records) === undefined),
+    ineligible: migrations.flatMap((migration) => {
+      const reason = findOmissionReason(migration, records);
+      return reason === undefined ? [] : [{ migration, reason }];
+    }),
   };
 }
 
+/** Selects as many of the leading migrations as fit into one request. */
+export function selectFirstBatch(ordered: ClusterGroups): ClusterGroups {
+  return ordered.filter((_, index) => ordered.slice(0, index + 1).flat().length <= MAX_CLUSTERS_PER_REQUEST);
+}
+
 /**
- * Selects as many migrations as fit into one request. Those with the fewest hosts come first, and those that
- * share a host or an OBProxy are adjacent.
+ * Orders migrations: those with the fewest hosts come first, and those that share a host or an OBProxy are
+ * adjacent.
+ *
+ * @param firstKey The key of a cluster whose migration precedes all others.
  */
-export function selectFirstBatch(eligible: ClusterGroups, { hosts, proxies }: OcpResources): ClusterGroups {
+export function orderMigrations(
+  migrations: ClusterGroups,
+  { hosts, proxies }: OcpResources,
+  firstKey?: string,
+): ClusterGroups {
   const clusterKeysByHost = hosts.map(({ services }) =>
     services.flatMap(({ type, name }) => (type === 'OB_CLUSTER' ? [name] : [])),
   );
   const countHosts = (migration: ClusterGroups[number]) =>
     clusterKeysByHost.filter((keys) => containsAnyCluster(migration, keys)).length;
-  const sorted = eligible
+  const sorted = migrations
     .map((migration) => ({
       part: migration,
+      rank: migration.some((cluster) => getClusterKey(cluster) === firstKey) ? 0 : 1,
       count: countHosts(migration),
       name: migration.map(getClusterKey).at(-1) ?? '',
     }))
-    .sort((a, b) => a.count - b.count || naturalCollator.compare(a.name, b.name))
+    .sort((a, b) => a.rank - b.rank || a.count - b.count || naturalCollator.compare(a.name, b.name))
     .map(({ part: migration }) => [migration]);
   // Hosts are merged first, so that clusters on one host stay adjacent within the group of an OBProxy.
   const shared = [...clusterKeysByHost, ...proxies.map(({ serves }) => serves)].filter(
     (keys) => keys.length > 1,
   );
-  const ordered = shared.reduce(mergeNeighborGroups, sorted).flat();
-  return ordered.filter((_, index) => ordered.slice(0, index + 1).flat().length <= MAX_CLUSTERS_PER_REQUEST);
+  return shared.reduce(mergeNeighborGroups, sorted).flat();
 }
 
 const containsAnyCluster = (migration: ClusterGroups[number], keys: readonly string[]) =>

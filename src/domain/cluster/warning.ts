@@ -8,6 +8,10 @@ const ocp = z.string();
 /** Validates a stored {@link ClusterWarning}. */
 export const clusterWarningSchema = z.discriminatedUnion('code', [
   legacyCodeSchema,
+  /** Without `tenant`, the cluster's own name suggests that it is the metadata cluster. */
+  defineCode('suspected-metadata', { ocp, tenant: z.string().optional() }),
+  /** Without the tenants, a metadata cluster cannot be ruled out. */
+  defineCode('tenants-unread', { ocp }),
   /** `neighbor` is the key of a cluster outside the request. */
   defineCode('shared-host', { neighbor: z.string() }),
   defineCode('unknown-hosts-retained', { ocp, hosts: namesSchema, unreadableOcps: namesSchema }),

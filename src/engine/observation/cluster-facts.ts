@@ -22,7 +22,7 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     Promise.all(engine.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
   if (cluster === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp: ocp.name } });
-  const { unreadable: unreadBackups, standbyTenants = [] } = await ocp.fetchBackups(clusterId);
+  const { unreadable: unreadBackups, standbyTenants = [], tenantNames } = await ocp.fetchBackups(clusterId);
   const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
   return {
     cluster,
@@ -32,6 +32,7 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     listings,
     unreadBackups,
     standbyTenants,
+    tenantNames,
   };
 }
 

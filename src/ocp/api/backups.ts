@@ -32,7 +32,7 @@ const MANUAL_FIRST_BACKUP_VERSION = 4_003_005;
 const READ_CONCURRENCY = 5;
 
 /**
- * Creates the `OcpClient` methods that read and create backup strategies.
+ * Creates the `OcpClient` methods that list tenants, and that read and create backup strategies.
  *
  * @param fetchVersion Returns OCP's version as a number, such as 4003005 for V4.3.5.
  */
@@ -56,6 +56,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
       includeLatestBackup && version === MANUAL_FIRST_BACKUP_VERSION ? tenantsWithStrategy : [];
     return {
       ...report,
+      tenantNames: allTenants.map(({ name }) => name),
       standbyTenants: allTenants.filter(({ role }) => role === 'STANDBY').map(({ name }) => name),
       coversAllTenants: tenants.length > 0 && tenantsWithStrategy.length === tenants.length,
       waiting: await queue.addAll(
@@ -75,6 +76,8 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
   }
 
   return {
+    listTenantNames: async (clusterId: number) =>
+      (await fetchTenants(api, clusterId)).map(({ name }) => name),
     async fetchBackups(clusterId: number, includeLatestBackup = false) {
       const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
         createUnreadableBackups(

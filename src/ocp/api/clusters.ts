@@ -114,6 +114,7 @@ function toClusterSummary(ocp: string, record: ApiCluster, allClusters: readonly
     obVersion,
     standbys: listStandbys(record, allClusters),
     addresses: listServerAddresses(record),
+    listedTenants: record.tenants?.map((tenant) => tenant.name),
   };
 }
 

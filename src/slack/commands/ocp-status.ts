@@ -19,8 +19,7 @@ import { type DecommissionReport, renderDecommissionReport } from '../views/deco
 /** Handles `/moveout status <ocp>`: says whether the OCP can be decommissioned, and what must move first. */
 export async function handleOcpStatusCommand(slack: SlackContext, ocp: OcpClient): Promise<MessageContent> {
   const report = await loadDecommissionReport(slack, ocp);
-  const button =
-    report.eligibleCount === 0 ? undefined : renderSelectAllButton(ocp.name, report.eligibleCount);
+  const button = report.eligibleCount === 0 ? undefined : renderSelectAllButton(ocp.name);
   return renderDecommissionReport(report, button);
 }
 

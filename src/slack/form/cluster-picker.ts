@@ -1,10 +1,26 @@
 import { type ClusterSummary, getClusterKey } from '../../domain/cluster/cluster.ts';
-import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
-import { buildInput, buildModal, buildOption, buildSection, buildSelectOptions } from '../blocks/builders.ts';
+import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
+import {
+  groupWithStandbys,
+  MAX_CLUSTERS_PER_REQUEST,
+  type OmissionReason,
+  orderMigrations,
+  type Preselection,
+} from '../../domain/cluster/selection.ts';
+import {
+  buildInput,
+  buildModal,
+  buildOption,
+  buildSection,
+  buildSections,
+  buildSelectOptions,
+} from '../blocks/builders.ts';
 import { compact } from '../blocks/mrkdwn.ts';
+import { selectPlural } from '../messages/lists.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
-import { getSelectedValues, type ViewState } from '../modals/view-state.ts';
+import { getSelectedValue, getSelectedValues, type ViewState } from '../modals/view-state.ts';
 import { formatOcpConstant } from '../views/form/intro.ts';
+import { formatOmissionLabel, formatPreselection, formatSelectionLimit } from '../views/form/preselection.ts';
 import { type ClusterSelection, encodeSelection, parseSelection } from './model.ts';
 import { renderSelectAllButton } from './view.ts';
 
@@ -12,6 +28,14 @@ import { renderSelectAllButton } from './view.ts';
 export const PICKER_ID = 'form.pick';
 /** Slack limits a view to 250 kB. Clusters beyond this limit can be requested by name. */
 const MAX_PICKER_OPTIONS = 1_000;
+/** The filled picker lists each cluster twice, so fewer fit. */
+const MAX_FILLED_PICKER_OPTIONS = 300;
+/** It differs from {@link PICKER_ID}, because Slack would keep the empty value of a select with the same ID. */
+const SELECTION_BLOCK_ID = 'form.selection';
+const FIRST_BLOCK_ID = 'form.first';
+
+/** The clusters that a submitted picker selects, or error messages by block ID. */
+type PickerResult = ClusterSelection | { readonly errors: Record<string, string> };
 
 /**
  * Renders the modal in which a user selects clusters.
@@ -23,8 +47,7 @@ export function renderClusterPicker(
   intro: string,
   eligibleCounts: ReadonlyMap<string, number> = new Map(),
 ): RenderedModal {
-  const options = clusters
-    .toSorted((a, b) => getClusterKey(a).localeCompare(getClusterKey(b), 'en', { numeric: true }))
+  const options = sortByKey(clusters)
     .slice(0, MAX_PICKER_OPTIONS)
     .map((cluster) =>
       buildOption(
@@ -41,7 +64,7 @@ export function renderClusterPicker(
     ...buildSelectOptions(options),
   };
   const selectAllRows = [...eligibleCounts].flatMap(([ocp, count]) =>
-    count > 1 ? [{ ...buildSection(`*OCP ${ocp}*`), accessory: renderSelectAllButton(ocp, count) }] : [],
+    count > 1 ? [{ ...buildSection(`*OCP ${ocp}*`), accessory: renderSelectAllButton(ocp) }] : [],
   );
   const blocks = [
     buildSection(intro),
@@ -56,18 +79,106 @@ export function renderClusterPicker(
  *
  * This relies on Slack returning options in the order of selection, which is not documented.
  */
-export function parsePickedClusters(state: ViewState): ClusterSelection | { readonly error: string } {
+export function parsePickedClusters(state: ViewState): PickerResult {
   const selections = getSelectedValues(state, PICKER_ID)
     .map(parseSelection)
     .filter((selection) => typeof selection !== 'string');
   const [ocp = '', ...otherOcps] = new Set(selections.map((selection) => selection.ocp));
-  if (ocp === '' || otherOcps.length > 0) return { error: 'Select one or more clusters from the same OCP.' };
+  if (ocp === '' || otherOcps.length > 0)
+    return { errors: { [PICKER_ID]: 'Select one or more clusters from the same OCP.' } };
   return { ocp, clusters: selections.flatMap(({ clusters = [] }) => clusters), withStandbys: true };
 }
 
-function formatClusterDescription({ ocp, status, type }: ClusterSummary): string {
+/** Renders the picker as "Select all" fills it: the user can edit the list and choose the first cluster. */
+export function renderFilledPicker(preselection: Preselection): RenderedModal {
+  const { batch, omitted } = preselection;
+  const clusters = sortByKey(listClusters(preselection).slice(0, MAX_FILLED_PICKER_OPTIONS));
+  const options = clusters.map((cluster) => {
+    const { reason } = omitted.find(({ migration }) => migration.includes(cluster)) ?? {};
+    const key = getClusterKey(cluster);
+    return buildOption(key, key, formatClusterDescription(cluster, reason));
+  });
+  const batchKeys = batch.flat().map(getClusterKey);
+  const selected = options.filter(({ value = '' }) => batchKeys.includes(value));
+  const selectionField = {
+    id: SELECTION_BLOCK_ID,
+    label: 'Clusters',
+    hint: `Remove any clusters that should not move yet. A request holds up to ${MAX_CLUSTERS_PER_REQUEST}, including standbys.`,
+  };
+  const firstField = {
+    id: FIRST_BLOCK_ID,
+    label: 'Migrate first',
+    hint: 'Choose the cluster that matters least. Otherwise, the smallest goes first. The others follow one at a time, smaller ones earlier.',
+    optional: true,
+  };
+  const blocks = [
+    ...buildSections(formatPreselection(preselection), { maxBlocks: 5 }),
+    buildInput(selectionField, {
+      type: 'multi_static_select',
+      action_id: SELECTION_BLOCK_ID,
+      max_selected_items: MAX_CLUSTERS_PER_REQUEST,
+      ...buildSelectOptions(options),
+      ...(selected.length > 0 && { initial_options: selected }),
+    }),
+    buildInput(firstField, {
+      type: 'static_select',
+      action_id: FIRST_BLOCK_ID,
+      ...buildSelectOptions(options),
+    }),
+  ];
+  return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
+}
+
+/** Parses the edited list of a filled picker, and puts its clusters in migration order. */
+export function parseFilledPicker(state: ViewState, preselection: Preselection): PickerResult {
+  const { ocp, resources } = preselection;
+  const listed = listClusters(preselection);
+  const keys = getSelectedValues(state, SELECTION_BLOCK_ID);
+  const firstKey = getSelectedValue(state, FIRST_BLOCK_ID);
+  const isSelected = (cluster: ClusterSummary) => keys.includes(getClusterKey(cluster));
+  const migrations = groupWithStandbys(listed.filter(isSelected), listed);
+  const error = validateSelection(migrations, isSelected);
+  if (error !== undefined) return { errors: { [SELECTION_BLOCK_ID]: error } };
+  if (firstKey !== undefined && !keys.includes(firstKey))
+    return {
+      errors: {
+        [FIRST_BLOCK_ID]: `${firstKey} is not in the list above. Add it, or choose another cluster.`,
+      },
+    };
+  const clusters = orderMigrations(migrations, resources, firstKey).flat().map(getClusterKey);
+  return { ocp, clusters, withStandbys: true };
+}
+
+function validateSelection(
+  migrations: readonly (readonly ClusterSummary[])[],
+  isSelected: (cluster: ClusterSummary) => boolean,
+): string | undefined {
+  const incomplete = migrations.find((migration) => !migration.every(isSelected)) ?? [];
+  const [primary] = incomplete.slice(-1).map(getClusterKey);
+  const missing = incomplete.filter((cluster) => !isSelected(cluster)).map(getClusterKey);
+  if (primary !== undefined)
+    return `${primary} cannot move without its ${selectPlural(missing.length, 'standby', 'standbys')} ${missing.join(', ')}. Add ${selectPlural(missing.length, 'the standby', 'the standbys')}, or remove ${primary} too.`;
+  const count = migrations.flat().length;
+  if (count === 0) return 'Select one or more clusters.';
+  return count > MAX_CLUSTERS_PER_REQUEST ? formatSelectionLimit(count) : undefined;
+}
+
+function listClusters({ batch, omitted }: Preselection): ClusterSummary[] {
+  return [...new Set([...batch, ...omitted.map(({ migration }) => migration)].flat())];
+}
+
+function sortByKey(clusters: readonly ClusterSummary[]): ClusterSummary[] {
+  return clusters.toSorted((a, b) =>
+    getClusterKey(a).localeCompare(getClusterKey(b), 'en', { numeric: true }),
+  );
+}
+
+function formatClusterDescription(cluster: ClusterSummary, reason?: OmissionReason): string {
+  const { ocp, status, type } = cluster;
+  const flag = reason ?? (looksLikeMetadataCluster(cluster) ? 'suspected-metadata' : undefined);
   return compact([
     `OCP ${ocp}`,
+    flag && formatOmissionLabel(flag),
     status !== 'RUNNING' && formatOcpConstant(status),
     type === 'STANDBY' && 'Standby',
   ]).join(' · ');

@@ -3,7 +3,7 @@ import type { SlackContext } from '../context.ts';
 import { SESSION_EXPIRED_MESSAGE } from '../messages/errors.ts';
 import { buildErrorAction, handleModalSubmission, updateModal } from '../modals/lifecycle.ts';
 import { SUBMIT_LABEL } from '../views/form/intro.ts';
-import { PICKER_ID, parsePickedClusters } from './cluster-picker.ts';
+import { PICKER_ID, parseFilledPicker, parsePickedClusters } from './cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
 import { openForm, populateForm } from './loader.ts';
@@ -54,9 +54,12 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
   app.view<ViewSubmitAction>(PICKER_ID, async ({ ack, view }) => {
     const session = getFormSession(view.id);
     if (session === undefined) return ack(buildErrorAction(view));
-    const selection = parsePickedClusters(view.state.values);
-    if ('error' in selection)
-      return ack({ response_action: 'errors', errors: { [PICKER_ID]: selection.error } });
+    const { preselection } = session;
+    const selection =
+      preselection === undefined
+        ? parsePickedClusters(view.state.values)
+        : parseFilledPicker(view.state.values, preselection);
+    if ('errors' in selection) return ack({ response_action: 'errors', errors: selection.errors });
     await ack({ response_action: 'update', view: renderLoadingView() });
     await populateForm(slack, view.id, { ...session, selection });
   });

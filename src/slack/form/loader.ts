@@ -14,7 +14,6 @@ import {
   groupWithStandbys,
   MAX_CLUSTERS_PER_REQUEST,
   partitionByEligibility,
-  selectFirstBatch,
 } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import {
@@ -23,6 +22,7 @@ import {
   fetchListings,
 } from '../../engine/observation/cluster-facts.ts';
 import { getOcpByName } from '../../engine/ocp-lookup.ts';
+import { fetchPreselection } from '../../engine/request/preselection.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import { escapeText, formatChannel, formatCode } from '../blocks/mrkdwn.ts';
 import { loadOpenRequests, type SlackContext } from '../context.ts';
@@ -36,7 +36,8 @@ import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
 import { createRequestView, createViewContext } from '../request-view.ts';
 import { formatBlockedCluster, formatExistingRequest } from '../views/form/notices.ts';
-import { renderClusterPicker } from './cluster-picker.ts';
+import { formatSelectionLimit } from '../views/form/preselection.ts';
+import { renderClusterPicker, renderFilledPicker } from './cluster-picker.ts';
 import { getDefaultStart } from './fields/start-time.ts';
 import { getDefaultTargetOcp } from './fields/target-ocp.ts';
 import {
@@ -105,6 +106,7 @@ async function loadForm(
     typeof draft.selection === 'string' ? await resolveClusterName(slack, draft.selection) : draft.selection;
   if ('view' in selection) return selection;
   const ocp = getOcpByName(engine, selection.ocp);
+  if (selection.clusters === undefined) return loadFilledPicker(slack, ocp, { userId, selection, values });
   const loaded = preloaded ?? (await loadClusters(slack, ocp, selection));
   if ('view' in loaded) return loaded;
   const targetOcpNames = ocps.map(({ name }) => name).filter((name) => name !== ocp.name);
@@ -125,6 +127,18 @@ async function loadForm(
   };
   if (target === undefined || target === MANUAL_TAKEOVER) return renderForm(form);
   return renderForm(await loadTargetRequirements(slack, form, target));
+}
+
+/** Answers "Select all" with a picker that holds the OCP's eligible clusters. */
+async function loadFilledPicker(
+  slack: SlackContext,
+  ocp: OcpClient,
+  draft: FormDraft,
+): Promise<RenderedModal> {
+  const preselection = await fetchPreselection(slack.engine, ocp, await loadOpenRequests(slack));
+  if (preselection.batch.length + preselection.omitted.length === 0)
+    return renderNoticeModal(`OCP ${ocp.name} has no clusters left, other than any in open requests.`, []);
+  return { ...renderFilledPicker(preselection), session: { ...draft, preselection } };
 }
 
 /** Resolves one or more names to clusters. If a name matches several or none, returns a picker or a notice instead. */
@@ -234,14 +248,17 @@ function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
   );
 }
 
-/** Loads the selected clusters and excludes the blocked ones. Returns a notice if none can move. */
+/** Loads the selected clusters and excludes the blocked ones. Returns a notice if none can move, and the picker if there are too many. */
 async function loadClusters(
   slack: SlackContext,
   ocp: OcpClient,
   selection: ClusterSelection,
 ): Promise<LoadedClusters | RenderedModal> {
   const requests = await loadOpenRequests(slack);
-  const selected = await fetchSelectedMigrations(slack, ocp, selection, requests);
+  const selected = await fetchSelectedMigrations(ocp, selection);
+  const count = selected.flat().length;
+  if (count > MAX_CLUSTERS_PER_REQUEST)
+    return renderClusterPicker([...new Set(selected.flat())], formatSelectionLimit(count));
   const queue = new PQueue({ concurrency: 4 });
   const migrations = await queue.addAll(
     selected.map(
@@ -272,21 +289,9 @@ async function loadClusters(
   return renderNoticeModal(text, renderStandbyButtons(selection, standbys));
 }
 
-/**
- * Fetches the selected clusters, grouped into migrations. "Select all" includes clusters that are in another
- * request, so that the form can explain why they are excluded.
- */
-async function fetchSelectedMigrations(
-  { engine }: Pick<SlackContext, 'engine'>,
-  ocp: OcpClient,
-  { clusters, withStandbys }: ClusterSelection,
-  requests: readonly MigrationRequest[],
-) {
+/** Fetches the selected clusters, grouped into migrations. */
+async function fetchSelectedMigrations(ocp: OcpClient, { clusters = [], withStandbys }: ClusterSelection) {
   const listed = (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
-  if (clusters === undefined) {
-    const { eligible, ineligible } = partitionByEligibility(listed, requests, engine.trackedClusters.list());
-    return [...selectFirstBatch(eligible, await ocp.fetchResources()), ...ineligible];
-  }
   const selected = clusters.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
   return groupWithStandbys(selected, withStandbys ? listed : []);
 }

@@ -10,6 +10,7 @@ import {
   type MigrationPlan,
   runPreflight,
 } from '../../domain/cluster/preflight.ts';
+import type { Preselection } from '../../domain/cluster/selection.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
 import { MAX_CLUSTERS_WITHOUT_CANARY } from '../../domain/request/canary.ts';
 import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
@@ -30,7 +31,7 @@ import type { ViewState } from '../modals/view-state.ts';
 const clusterSelectionSchema = z.object({
   ocp: z.string(),
   /**
-   * Cluster keys (`name:obClusterId`) in migration order, or absent for all eligible clusters.
+   * Cluster keys (`name:obClusterId`) in migration order, or absent to open the picker with all eligible clusters.
    * Keys are used because OCP's own IDs change with every takeover.
    */
   clusters: z.array(z.string()).optional(),
@@ -71,6 +72,8 @@ export interface FormDraft {
   readonly userId: string;
   readonly selection: FormSelection;
   readonly values?: FormValues | undefined;
+  /** Set while the modal shows the picker that "Select all" has filled. */
+  readonly preselection?: Preselection;
 }
 
 /** The target option which means that the requester performs the takeover manually. */

@@ -1,7 +1,6 @@
 /** Renders the request form, and the notices and buttons that lead to it. */
 import type { Button, KnownBlock, ModalView } from '@slack/types';
 import { type ClusterIdentity, getClusterKey } from '../../domain/cluster/cluster.ts';
-import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import {
   buildButton,
   buildButtonRow,
@@ -112,12 +111,11 @@ export function renderNoticeModal(text: string, extraButtons?: readonly Button[]
   };
 }
 
-/** Renders a button that opens the form for an OCP's eligible clusters, which are determined on click. */
-export function renderSelectAllButton(ocp: string, count: number): Button {
-  const allLabel = count === 1 ? 'Select the Eligible Cluster' : `Select All ${count} Eligible Clusters`;
-  const label =
-    count > MAX_CLUSTERS_PER_REQUEST
-      ? `Select the Next ${MAX_CLUSTERS_PER_REQUEST} of ${count} Clusters`
-      : allLabel;
-  return buildButton(label, `${OPEN_FORM_ACTION_ID}.all`, encodeSelection({ ocp, withStandbys: true }));
+/**
+ * Renders a button that opens the picker with an OCP's eligible clusters. Its label has no count, because they
+ * are determined on click.
+ */
+export function renderSelectAllButton(ocp: string): Button {
+  const value = encodeSelection({ ocp, withStandbys: true });
+  return buildButton('Select All Eligible Clusters', `${OPEN_FORM_ACTION_ID}.all`, value);
 }

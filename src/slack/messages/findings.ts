@@ -56,6 +56,10 @@ export function formatClusterWarning(warning: ClusterWarning): string {
   switch (warning.code) {
     case 'legacy':
       return escapeText(warning.detail, 1_000);
+    case 'suspected-metadata':
+      return `This may be OCP ${warning.ocp}'s metadata cluster, judging by ${warning.tenant === undefined ? 'its name' : `its tenant ${formatCode(warning.tenant)}`}. If it stores OCP ${warning.ocp}'s own data, leave it out: it must stay until that OCP is shut down.`;
+    case 'tenants-unread':
+      return `OCP ${warning.ocp} did not report the tenants. Make sure that this is not its metadata cluster, which stores OCP ${warning.ocp}'s own data.`;
     case 'shared-host':
       return `A host is shared with ${formatCode(warning.neighbor)}. Migrate that cluster right afterward, so that the host is not managed by two OCPs for long.`;
     case 'unknown-hosts-retained':

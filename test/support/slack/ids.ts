@@ -7,6 +7,8 @@
 /** The block IDs of input fields. A password field's ID ends with its cluster's key, or a count of clusters. */
 export const FIELDS = {
   picker: 'form.pick',
+  selection: 'form.selection',
+  migrateFirst: 'form.first',
   target: 'to',
   rootPassword: /^passwords /,
   proxyroPassword: /^proxyro /,

@@ -132,3 +132,14 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object 
   const expected = warning === undefined ? [] : [{ warning }];
   expect(listFindings('warning', change, facts, plan)).toMatchObject(expected);
 });
+
+it.each<[string, Partial<Cluster>, ClusterFacts['tenantNames'], object[]]>([
+  ['its name', { name: 'ocp_meta' }, undefined, [{ code: 'suspected-metadata' }]],
+  ['a tenant', {}, ['sys', 'OCP_MONITOR'], [{ code: 'suspected-metadata', tenant: 'OCP_MONITOR' }]],
+  ['unread tenants', { listedTenants: ['sys'] }, undefined, [{ code: 'tenants-unread' }]],
+  ['similar names', { name: 'ocp_metadata' }, ['ocp'], []],
+])('judges whether a cluster is the metadata cluster by %s', (_, change, tenantNames, warnings) => {
+  expect(runPreflight(buildClusterFacts(change, { tenantNames }), ALONE)).toMatchObject(
+    warnings.map((warning) => ({ level: 'warning', warning })),
+  );
+});

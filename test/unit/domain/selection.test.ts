@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import {
   groupWithStandbys,
+  orderMigrations,
   partitionByEligibility,
   selectFirstBatch,
 } from '../../../src/domain/cluster/selection.ts';
@@ -40,7 +41,14 @@ it.each([
   ['places a cluster between its two neighbors', [...unsharedHosts, 'a c'], ['c d'], 'a c d b'],
 ])('%s', (_, hosts, proxies, order) => {
   const eligible = ['d', 'c', 'b', 'a'].map((name) => [buildCluster(name)]);
-  expect(formatNames(selectFirstBatch(eligible, buildResources(hosts, proxies)))).toBe(order);
+  expect(formatNames(orderMigrations(eligible, buildResources(hosts, proxies)))).toBe(order);
+});
+
+it('puts the chosen cluster first, followed by its neighbors and then by the smallest', () => {
+  const migrations = ['a', 'b', 'c', 'd'].map((name) => [buildCluster(name)]);
+  expect(formatNames(orderMigrations(migrations, buildResources([...unsharedHosts, 'c d']), 'd:1'))).toBe(
+    'd c a b',
+  );
 });
 
 it('selects at most 50 clusters and keeps each standby with its primary', () => {
@@ -49,8 +57,10 @@ it('selects at most 50 clusters and keeps each standby with its primary', () => 
     return [buildCluster(`p${index}`, { standbys: [standby] }), standby];
   });
   const migrations = selectFirstBatch(
-    partitionByEligibility([...pairs.flat(), buildCluster('a')], [], []).eligible,
-    buildResources([]),
+    orderMigrations(
+      partitionByEligibility([...pairs.flat(), buildCluster('a')], [], []).eligible,
+      buildResources([]),
+    ),
   );
   expect(migrations.flat()).toHaveLength(49);
   expect(formatNames(migrations.slice(0, 2))).toBe('a s0+p0');
@@ -74,10 +84,19 @@ it('reports ineligible clusters and omits those in open requests', () => {
     buildCluster('d'),
     buildCluster('e', { status: 'STOPPED' }),
     buildCluster('own'),
+    buildCluster('ocp_meta'),
+    buildCluster('h', { listedTenants: ['sys', 'ocp_monitor'] }),
     buildCluster('g', { status: 'OPERATING', standbys: [standby] }),
   ];
   const request = buildRequest([], { migrations: [[buildClusterSpec({ name: 'd', obClusterId: 1 })]] });
   const record: TrackedCluster = { ...TRACKED_CLUSTER, name: 'own', obClusterId: 1, isMetadataCluster: true };
   const { eligible, ineligible } = partitionByEligibility(listed, [request], [record]);
-  expect([formatNames(eligible), formatNames(ineligible)]).toEqual(['a e', 'b own f+g']);
+  expect(formatNames(eligible)).toBe('a e');
+  expect(ineligible.map(({ migration, reason }) => `${formatNames([migration])} ${reason}`)).toEqual([
+    'b status',
+    'own metadata',
+    'ocp_meta suspected-metadata',
+    'h suspected-metadata',
+    'f+g status',
+  ]);
 });
