@@ -64,9 +64,6 @@ export function createDiagnosticChecks(options: {
     ...listEndpoints(config)
       .filter(({ url }) => isUnencrypted(url))
       .map(({ label }) => createMembersOnlyCheck(`Connection to ${label}`, async () => NO_TLS_HINT)),
-    ...(ocpConnections.exportHints ?? []).map(({ ocp, run }) =>
-      createMembersOnlyCheck(`Credential export from OCP ${ocp}`, run),
-    ),
     ...ocpConnections.ocps.map((ocp) =>
       createMembersOnlyCheck(`OCP ${ocp.name}`, async () => {
         const problems = [...(await probeOcpReads(ocp))];

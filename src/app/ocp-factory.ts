@@ -17,8 +17,6 @@ export const systemMonotonicClock: Clock = {
 export interface OcpClientPool {
   readonly ocps: readonly OcpClient[];
   stop(): Promise<void>;
-  /** Per OCP, a doctor check that suggests a setting for exporting credentials automatically. */
-  readonly exportHints?: readonly { readonly ocp: string; run(): Promise<string | undefined> }[];
   /** Lists the manual actions on simulated OCPs and their hosts, which the Slack simulator shows as buttons. */
   listConsoleActions?(): readonly ConsoleAction[];
   /** Provides the passwords of simulated clusters, so they need no MOVEOUT_PASSWORD_COMMAND. */
@@ -56,7 +54,6 @@ export async function openOcps(
   const clients = config.ocps.map((connection) => createOcpClient(connection, options));
   return {
     ocps: clients.map(({ ocp }) => ocp),
-    exportHints: clients.map(({ ocp, fetchExportHint }) => ({ ocp: ocp.name, run: fetchExportHint })),
     stop: async () => void (await Promise.all(clients.map(({ close }) => close()))),
   };
 }

@@ -8,7 +8,6 @@ import type { OcpClient } from '../ports/ocp-client.ts';
 import { createBackupApi } from './api/backups.ts';
 import { createClusterApi, createListFetchers } from './api/clusters.ts';
 import { createCredentialApi } from './api/credentials.ts';
-import { fetchExportHint } from './api/export-discovery.ts';
 import { createHostApi } from './api/hosts.ts';
 import { createTakeoverApi } from './api/takeover.ts';
 import { createTaskApi } from './api/tasks.ts';
@@ -24,7 +23,7 @@ const VERSION_CACHE_MS = 5 * 60_000;
 /** V4.3.5, the first version whose move-out accepts per-host options (OCP docs, "Move out a cluster"). */
 const MIN_MOVE_OUT_OPTIONS_VERSION = 4_003_005;
 
-/** An `OcpClient` together with its diagnostic helper and a function that closes its connections. */
+/** An `OcpClient` together with a function that closes its connections. */
 export type OcpClientHandle = ReturnType<typeof createOcpClient>;
 
 /** Creates the client for one OCP. It connects lazily, so that Moveout can start while an OCP is down. */
@@ -56,7 +55,7 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
     ...createTakeoverApi(api, lists),
     ...createBackupApi(api, fetchCachedVersion),
   };
-  return { ocp, fetchExportHint: () => fetchExportHint(api), close: api.close };
+  return { ocp, close: api.close };
 }
 
 const apiInfoSchema = z.object({ buildVersion: z.string().regex(/^v?\d+\.\d+/i) });

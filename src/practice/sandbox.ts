@@ -3,7 +3,6 @@ import { inspect, isDeepStrictEqual } from 'node:util';
 import { Memory } from 'lowdb';
 import { formatError } from '../lib/errors.ts';
 import { resolveExportEndpoint } from '../ocp/api/credentials.ts';
-import { fetchExportHint } from '../ocp/api/export-discovery.ts';
 import { createOcpClient } from '../ocp/client.ts';
 import type { OcpConnection, OcpHttpRequest } from '../ocp/http/connection.ts';
 import { createOcpHttpClient, type OcpCallLogEntry, type OcpHttpClient } from '../ocp/http/http-client.ts';
@@ -54,10 +53,6 @@ export async function openSandboxes(connections: readonly OcpConnection[], optio
   backends.push(...sandboxes.map(({ copy: backend }) => backend));
   return {
     ocps: sandboxes.map(({ ocp }) => ocp),
-    exportHints: sandboxes.map(({ real: realOcp }) => ({
-      ocp: realOcp.connection.name,
-      run: () => fetchExportHint(realOcp),
-    })),
     stop: async () => void (await Promise.all(sandboxes.map(({ stop }) => stop()))),
     listConsoleActions: () => [...listConsoleActions(backends), ...listFaultToggles(backends)],
   };
@@ -95,7 +90,6 @@ async function openSandbox(
       formatImportInstructions: async (fileName: string) => formatDecryptionInstructions(fileName),
     },
     copy: backend,
-    real: realOcp,
     async stop() {
       await backend.stop();
       await realOcp.close();

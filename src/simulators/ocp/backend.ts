@@ -1,7 +1,7 @@
 /** The state and behavior of a simulated OCP, independent of its HTTP API. It touches no real cluster. */
 import type { Clock } from '../../ports/runtime.ts';
 import { formatOcpTime } from './errors.ts';
-import { createCredentialFile, withExportAuditEvent } from './operations/credentials.ts';
+import { createCredentialFile } from './operations/credentials.ts';
 import type { SimulatedTakeoverContext } from './operations/takeover.ts';
 import { createOperatorActions } from './operator-actions.ts';
 import type { SimulatedTask } from './state/schemas.ts';
@@ -48,14 +48,8 @@ export async function openOcpBackend(options: OcpBackendOptions) {
       taskRunner.enqueue(task.id);
       return task;
     },
-    async exportCredentials(clusterId: number, key: string): Promise<Uint8Array> {
-      const file = await createCredentialFile(store.state(), clusterId, key);
-      await store.update((state) => [
-        withExportAuditEvent(state, clusterId, formatOcpTime(clock.now())),
-        undefined,
-      ]);
-      return file;
-    },
+    exportCredentials: (clusterId: number, key: string) =>
+      createCredentialFile(store.state(), clusterId, key),
     /** Resumes the tasks that were running when the process last stopped. */
     start: taskRunner.resume,
     stop: taskRunner.stop,

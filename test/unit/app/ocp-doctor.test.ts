@@ -1,15 +1,7 @@
-/** What `/moveout doctor` reports about an OCP's responses and its credential export. */
+/** What `/moveout doctor` reports about an OCP's responses. */
 import { expect, it } from 'vitest';
 import { probeOcpReads } from '../../../src/app/doctor.ts';
-import { loadConfig } from '../../../src/config/config.ts';
-import { createOcpClient } from '../../../src/ocp/client.ts';
-import {
-  CHANNEL,
-  captureEphemeralReply,
-  ENCRYPTION_KEY,
-  startAppHarness,
-} from '../../support/app-harness.ts';
-import { openInProcessOcps, openOcpsOverHttp, serveOcp } from '../../support/ocp-harness.ts';
+import { openOcpsOverHttp } from '../../support/ocp-harness.ts';
 import {
   replyWithData,
   replyWithError,
@@ -66,61 +58,4 @@ it('finds no problems in the OCP simulator', async () => {
   const { hz, sh, stop } = await openOcpsOverHttp();
   expect([await probeOcpReads(hz), await probeOcpReads(sh)]).toEqual([[], []]);
   await stop();
-});
-
-it('suggests a working export setting after one manual export', async () => {
-  const ocps = await openInProcessOcps();
-  const server = await serveOcp(ocps.simulators.hz, { username: 'admin', password: 'pass-of-the-admin' });
-  const slack = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
-  const createEnv = (OCP_HZ_CREDENTIAL_EXPORT: string) => {
-    return { OCP_NAMES: 'hz', ...slack, ...server.settings, OCP_HZ_CREDENTIAL_EXPORT };
-  };
-  const createClient = (exportPath: string) => {
-    const [connection] = loadConfig(createEnv(exportPath)).ocps;
-    if (connection === undefined) throw new Error('No OCP is configured.');
-    return createOcpClient(connection, { monotonicClock: { now: () => new Date() } });
-  };
-  const harness = await startAppHarness({ env: createEnv('console') });
-  const runDoctor = () => captureEphemeralReply(harness.ada, () => harness.ada.runCommand('/moveout doctor'));
-  expect(await runDoctor()).not.toContain('CREDENTIAL_EXPORT');
-
-  const initialClient = createClient(server.settings.OCP_HZ_CREDENTIAL_EXPORT ?? '');
-  const [cluster] = await initialClient.ocp.listClusters();
-  if (cluster === undefined) throw new Error('There is no cluster.');
-  await initialClient.ocp.exportCredentials(cluster, ENCRYPTION_KEY);
-  const [, exportPath = ''] = /OCP_HZ_CREDENTIAL_EXPORT="([^"]+)"/.exec(await runDoctor()) ?? [];
-  const suggestedClient = createClient(exportPath);
-  expect((await suggestedClient.ocp.exportCredentials(cluster, ENCRYPTION_KEY)).bytes.length).toBeGreaterThan(
-    0,
-  );
-  for (const stop of [initialClient.close, suggestedClient.close, harness.stop, server.stop, ocps.stop])
-    await stop();
-});
-
-const EVENT = { id: 8_000_318, operationEvent: 'EXPORT_CREDENTIAL', status: 'SUCCESS' };
-
-it.each([
-  [
-    'its path names the cluster',
-    { requestUrl: `http://10.0.0.1:8080${CLUSTERS}/6/credentials?secret=${SECRET}`, eventInfo: '{"id":6}' },
-    `="${CLUSTERS}/{clusterId}/credentials"`,
-  ],
-  [
-    'it names no cluster',
-    { requestUrl: 'http://10.0.0.1:8080/api/v2/credentials/export', eventInfo: '{"param":{"ids":[3]}}' },
-    'through /api/v2/credentials/export.',
-  ],
-])('reports the export endpoint without its secrets when %s', async (_, event, expectedHint) => {
-  const server = await startStubOcpServer({
-    '/api/v2/audit/events': replyWithPage([{ ...EVENT, ...event }]),
-  });
-  const hint = await server.createClient().fetchExportHint();
-  expect(hint).toContain(expectedHint);
-  expect(hint).not.toContain(SECRET);
-});
-
-it('gives no hint and no error if the audit log may not be read', async () => {
-  const server = await startStubOcpServer({ '/api/v2/audit/events': replyWithError(403, 'IAM11000', 'No.') });
-  expect(await server.createClient().fetchExportHint()).toBeUndefined();
-  expect(server.requests).toHaveLength(1);
 });

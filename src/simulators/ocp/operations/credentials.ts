@@ -29,22 +29,3 @@ export async function createCredentialFile(
   encrypter.setPassphrase(key);
   return encrypter.encrypt(`${JSON.stringify(listClusterCredentials(state, cluster), undefined, 2)}\n`);
 }
-
-/** Records an export in the audit log, with the key masked as OCP does. */
-export function withExportAuditEvent(
-  state: OcpSimulatorState,
-  clusterId: number,
-  time: string,
-): OcpSimulatorState {
-  const event = {
-    id: state.audit.length + 1,
-    eventType: 'CREDENTIAL_MANAGEMENT',
-    operationEvent: 'EXPORT_CREDENTIAL',
-    requestUrl: `http://127.0.0.1:8080${CREDENTIAL_EXPORT_PATH}`,
-    eventInfo: JSON.stringify({ param: { secret: '******' }, clusterId }),
-    status: 'SUCCESS',
-    startTime: time,
-    endTime: time,
-  };
-  return { ...state, audit: [...state.audit, event] };
-}

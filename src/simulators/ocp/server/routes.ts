@@ -80,12 +80,6 @@ const ROUTES: Readonly<Record<string, OcpRouteHandler>> = {
   }),
   'GET /api/v2/arbitration/services': () => ({ list: [] }),
   'GET /api/v2/obproxy/clusters': ({ backend }) => ({ list: backend.state().proxyClusters }),
-  'GET /api/v2/audit/events': ({ backend, query }) => ({
-    list: backend
-      .state()
-      .audit.filter(({ operationEvent }) => query.get('operationEvent') === operationEvent)
-      .toReversed(),
-  }),
   [`GET ${TASKS_PATH}`]: ({ backend, query }) => ({
     list: backend
       .state()

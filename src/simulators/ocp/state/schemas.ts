@@ -43,14 +43,6 @@ export const simulatedCredentialSchema = z.looseObject({
 });
 export type SimulatedCredential = z.infer<typeof simulatedCredentialSchema>;
 
-/** An entry of OCP's audit log. */
-export const simulatedAuditEventSchema = z.looseObject({
-  id,
-  operationEvent: nonEmptyString,
-  requestUrl: nonEmptyString,
-  eventInfo: z.string(),
-});
-
 export const simulatedProxyClusterSchema = z.looseObject({ ...api.apiProxyClusterSchema.shape, id });
 
 const simulatedSubtaskSchema = z.looseObject({

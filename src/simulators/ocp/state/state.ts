@@ -4,7 +4,6 @@ import {
   type SimulatedCluster,
   type SimulatedHost,
   type SimulatedTask,
-  simulatedAuditEventSchema,
   simulatedClusterSchema,
   simulatedCredentialSchema,
   simulatedHostSchema,
@@ -75,8 +74,6 @@ export const ocpSimulatorStateSchema = z.object({
   credentials: z.array(simulatedCredentialSchema),
   proxyClusters: z.array(simulatedProxyClusterSchema).default([]),
   backups: z.array(storedBackupSchema).default([]),
-  /** Audit events for credential exports, oldest first. */
-  audit: z.array(simulatedAuditEventSchema).default([]),
   habits: behaviorSchema.prefault({}),
   /** Clusters that were moved out of this OCP, or that the inventory lists as available for takeover. */
   unmanaged: z.array(runningClusterSchema).default([]),
