@@ -11,7 +11,7 @@ import type { OcpHttpClient } from '../http/http-client.ts';
 import { isHtml, isOcpResponse, tryParseJson } from '../http/response.ts';
 
 const formatConsoleExportInstructions = (ocp: string) =>
-  `Export the credentials before you continue. In OCP ${ocp}, open *Credential Management* and select the *OceanBase* tab. Select every row for the clusters in this request, on all pages, then click *Batch Export*.`;
+  `Export the credentials before you continue. In OCP ${ocp}, open *Credential Management* (*Password Box* before V4.2.2) and select the *OceanBase* tab. Select every row for the clusters in this request, on all pages, then click *Batch Export*.`;
 
 /** Creates the `OcpClient` members that export credentials and explain how to import them. */
 export function createCredentialApi(api: OcpHttpClient) {
