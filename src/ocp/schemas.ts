@@ -59,6 +59,8 @@ export const apiClusterSchema = z.object({
   rootServers: createOptionalListSchema(z.object({ address: nonEmptyStringSchema })),
   obVersion: z.string().optional(),
   arbitrationServiceInfo: z.unknown().optional(),
+  /** Its shape is not documented; see `api/assumed-fields.ts`. */
+  startupParameters: z.unknown().optional(),
   /** The OBProxy clusters that link to it; absent before V4.3. */
   obproxyClusters: createOptionalListSchema(z.object({ name: nonEmptyStringSchema })),
   standbyClusters: z.array(apiStandbySchema).optional(),

@@ -127,6 +127,8 @@ export const backupStrategySchema = z.object({
   settings: z.record(z.string(), z.unknown()),
   /** OCP masked or omitted the storage keys, so an operator must recreate this strategy manually. */
   isKeyMissing: z.boolean(),
+  /** Its archived logs have their own storage, which `settings` lacks, so an operator must recreate it manually. */
+  hasSeparateLogStorage: z.literal(true).optional(),
   /** A description without secrets, such as `full on Tuesday, 02:15 +08:00, logs, NFS /obbackup/pay`. */
   summary: z.string(),
 });
@@ -196,6 +198,8 @@ export interface OcpClient {
   listTenantNames(clusterId: number): Promise<readonly string[]>;
   /** Throws only if OCP does not respond. `includeLatestBackups` also fills `waiting`, at one call per tenant. */
   fetchBackups(clusterId: number, includeLatestBackups?: boolean): Promise<BackupReport>;
+  /** Whether the API can read and create the backup strategies of tenants: from V4.3.2 on. */
+  hasTenantStrategyApi(): Promise<boolean>;
   /** Idempotent: an existing strategy counts as set. Throws only if OCP does not respond. */
   createBackupStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome>;
   /** Lists the tasks that OCP still has for a cluster, newest first. */

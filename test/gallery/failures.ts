@@ -69,6 +69,8 @@ const WARNINGS: ParametersByCode<ClusterWarning> = {
   'tenants-unread': { ocp: 'hz' },
   'standby-tenant': { tenant: 'crm' },
   'backups-unread': { ocp, scopes: ['the cluster', 'points'] },
+  'backups-not-reproducible': { ocp, obstacle: 'separate-log-storage', scopes: ['points'] },
+  'shared-storage': { ocp },
   'service-name-conflict': { ocp: 'sh', serviceNames: ['pay'] },
   'ssh-credential-failed': { ocp: 'sh', failure: { detail: 'SSH login failed.' } },
 };
@@ -91,6 +93,15 @@ export const FAILURE_SAMPLES: readonly Sample[] = [
   ...toSamples<FailureCause>('cause', CAUSES, (cause) => formatFailure({ cause })),
   { name: "OCP's own words", content: formatFailure({ ocp, detail: 'Ask <!channel> about the cluster.' }) },
   ...toSamples<ClusterWarning>('warning', WARNINGS, formatClusterWarning),
+  ...(['storage-key-missing', 'ocp-too-old'] as const).map((obstacle) => ({
+    name: `warning backups-not-reproducible, ${obstacle}`,
+    content: formatClusterWarning({
+      code: 'backups-not-reproducible',
+      ocp,
+      obstacle,
+      scopes: ['ledger', 'points'],
+    }),
+  })),
   {
     name: 'skipped clusters',
     content: formatSkippedClusters({

@@ -20,7 +20,7 @@ it('names console pages without their parent menus, which OCP V4.5 rearranged', 
 });
 
 it('says that Credential Management was called Password Box before V4.2.2', () => {
-  const passages = findPassages(/.{0,40}Password Box.{0,40}/g);
+  const passages = findPassages(/Password Box.{0,40}/g);
   expect(passages).not.toEqual([]);
   expect(passages.filter((passage) => !/before (?:OCP )?V4\.2\.2/i.test(passage))).toEqual([]);
 });

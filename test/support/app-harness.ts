@@ -168,6 +168,11 @@ export async function startAppHarness({
     dataDir,
     /** Returns the status of a request, given its card or ID. The card in Slack may lag behind it. */
     getStatus,
+    /** Lists the warnings that are stored with a request's clusters, given its card. */
+    async listWarnings(card: MessageSnapshot) {
+      const stored = await engine?.requestStore.read(getRequestId(card));
+      return stored?.request.spec.migrations.flat().flatMap(({ warnings }) => warnings);
+    },
     /** Waits until a request is in a phase, or its status satisfies a predicate. */
     waitForStatus(
       request: MessageSnapshot | string,

@@ -17,12 +17,12 @@ const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'pass:word of the test server' };
 const accessKey = { id: 'AKTEST', secret: 'SK-of-the-test-server' };
 
-/** Opens the OCP simulators in this process, with their data in a temporary directory. */
-export async function openInProcessOcps() {
+/** Opens the OCP simulators in this process, with their data in a temporary directory. `inventory` names a JSON file. */
+export async function openInProcessOcps(inventory?: string) {
   const directory = await mkdtemp(join(tmpdir(), 'moveout-ocps-'));
   const simulators = await openOcpSimulators({
     folder: directory,
-    inventory: undefined,
+    inventory,
     subtaskDurationMs: 0,
     clock,
     log,

@@ -51,6 +51,8 @@ export interface Cluster extends ClusterSummary {
   /** The OBProxy clusters linked to the cluster; `undefined` if OCP did not report them. */
   readonly proxyClusters?: readonly string[] | undefined;
   readonly hasArbitration?: boolean | undefined;
+  /** Set if OCP reveals that the cluster uses shared storage. */
+  readonly usesSharedStorage?: true | undefined;
 }
 
 /** The statuses in which OCP allows a cluster to move out. */

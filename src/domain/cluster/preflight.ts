@@ -1,6 +1,11 @@
 /** Moveout's checks before a move-out. They follow "Migrate a cluster" in the OCP documentation. */
 
 import { naturalCollator } from '../../lib/text.ts';
+import {
+  findPermanentObstacle,
+  permanentObstacleSchema,
+  type StrategyTraits,
+} from '../follow-up/backup-obstacle.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import { type Failure, getFailureDescription } from '../migration/failure.ts';
 import type { FailureCause } from '../migration/failure-cause.ts';
@@ -34,6 +39,8 @@ export interface ClusterFacts {
   readonly tenantNames: readonly string[] | undefined;
   /** The scope keys of the backup strategies that OCP did not report; see `backup-scope.ts`. */
   readonly unreadBackups: readonly string[];
+  /** The backup strategies that OCP did report. */
+  readonly backupStrategies?: readonly StrategyTraits[];
   /** The cluster's tenants that are standbys of a tenant in another cluster. */
   readonly standbyTenants?: readonly string[] | undefined;
 }
@@ -58,6 +65,8 @@ export interface MigrationPlan {
   /** The keys of the other clusters in the request. */
   readonly others?: readonly string[];
   readonly target?: string | undefined;
+  /** Whether the target's API can create the backup strategies of tenants; `undefined` if that was not read. */
+  readonly hasTenantStrategyApi?: boolean | undefined;
 }
 
 /** Runs all preflight checks for a cluster and returns their blockers and warnings. */
@@ -68,6 +77,7 @@ export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[
     ...checkMetadataNames(facts),
     ...checkClusterStatus(facts),
     ...checkStandbys(facts, plan),
+    ...checkSharedStorage(facts.cluster),
     ...(plan.target === undefined
       ? []
       : [...checkColocatedProxies(facts.cluster), ...checkNameConflict(facts, plan.target)]),
@@ -75,6 +85,7 @@ export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[
     ...checkHostsAreKnown(facts, plan),
     ...checkOfflineHosts(facts, plan),
     ...checkUnmigratedSettings(facts),
+    ...checkBackupStrategies(facts, plan),
   ];
 }
 
@@ -136,6 +147,11 @@ function checkStandbys({ cluster, listings }: ClusterFacts, { together }: Migrat
       }),
     ),
   ];
+}
+
+/** OCP V4.5 cannot take over a shared-storage cluster, but may let it move out. */
+function checkSharedStorage({ ocp, usesSharedStorage }: Cluster): Finding[] {
+  return usesSharedStorage ? [createWarning({ code: 'shared-storage', ocp })] : [];
 }
 
 function listColocatedServices(cluster: Cluster, type: 'OB_PROXY' | 'OB_CLUSTER'): readonly string[] {
@@ -223,6 +239,25 @@ function checkOfflineHosts(facts: ClusterFacts, { target }: MigrationPlan): Find
       ? [createWarning({ code: 'deleted-if-online', ocp, hosts: sortNames(deletable) })]
       : []),
   ];
+}
+
+/**
+ * Names the strategies that Moveout will not recreate. Without a target it only lists all strategies at the
+ * end, so it warns just about log storage, which that list may not describe fully.
+ */
+function checkBackupStrategies(
+  { cluster, backupStrategies = [] }: ClusterFacts,
+  { target, hasTenantStrategyApi = true }: MigrationPlan,
+): Finding[] {
+  return permanentObstacleSchema.options
+    .filter((obstacle) => target !== undefined || obstacle === 'separate-log-storage')
+    .flatMap((obstacle) => {
+      const scopes = backupStrategies
+        .filter((strategy) => findPermanentObstacle(strategy, hasTenantStrategyApi) === obstacle)
+        .map(({ tenant }) => tenant);
+      if (scopes.length === 0) return [];
+      return createWarning({ code: 'backups-not-reproducible', ocp: cluster.ocp, obstacle, scopes });
+    });
 }
 
 function checkUnmigratedSettings({ cluster, unreadBackups, standbyTenants = [] }: ClusterFacts): Finding[] {

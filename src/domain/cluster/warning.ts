@@ -1,5 +1,6 @@
 /** The warnings about a cluster, as codes. `slack/messages/findings.ts` words them. */
 import { z } from 'zod';
+import { permanentObstacleSchema } from '../follow-up/backup-obstacle.ts';
 import { failureSchema } from '../migration/failure.ts';
 import { defineCode, legacyCodeSchema, namesSchema } from '../migration/failure-cause.ts';
 
@@ -21,6 +22,9 @@ export const clusterWarningSchema = z.discriminatedUnion('code', [
   defineCode('standby-tenant', { tenant: z.string() }),
   /** `scopes` are keys from `backup-scope.ts`. */
   defineCode('backups-unread', { ocp, scopes: namesSchema }),
+  /** `ocp` is the source, and `scopes` are keys from `backup-scope.ts`. */
+  defineCode('backups-not-reproducible', { ocp, obstacle: permanentObstacleSchema, scopes: namesSchema }),
+  defineCode('shared-storage', { ocp }),
   defineCode('service-name-conflict', { ocp, serviceNames: namesSchema }),
   /** An earlier takeover failed with the chosen SSH credential. */
   defineCode('ssh-credential-failed', { ocp, failure: failureSchema }),

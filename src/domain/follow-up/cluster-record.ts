@@ -6,9 +6,10 @@ import { z } from 'zod';
 import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/history.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';
+import { permanentObstacleSchema } from './backup-obstacle.ts';
 import { encodeBackupScope } from './backup-scope.ts';
 
-const backupObstacleSchema = z.enum(['storage-key-missing', 'ocp-too-old', 'not-ready']);
+const backupObstacleSchema = z.enum([...permanentObstacleSchema.options, 'not-ready']);
 /** What kept Moveout from recreating a backup strategy. Only `not-ready` is worth retrying. */
 export type BackupObstacle = z.infer<typeof backupObstacleSchema>;
 

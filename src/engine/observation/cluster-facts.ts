@@ -22,7 +22,12 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     Promise.all(engine.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
   ]);
   if (cluster === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp: ocp.name } });
-  const { unreadable: unreadBackups, standbyTenants = [], tenantNames } = await ocp.fetchBackups(clusterId);
+  const {
+    strategies,
+    unreadable: unreadBackups,
+    standbyTenants = [],
+    tenantNames,
+  } = await ocp.fetchBackups(clusterId);
   const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
   return {
     cluster,
@@ -31,6 +36,12 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     isMetadataCluster: isMetadataCluster(engine.trackedClusters.list(), cluster),
     listings,
     unreadBackups,
+    // The settings are left out, because they may contain storage keys.
+    backupStrategies: strategies.map(({ tenant, isKeyMissing, hasSeparateLogStorage }) => ({
+      tenant,
+      isKeyMissing,
+      hasSeparateLogStorage,
+    })),
     standbyTenants,
     tenantNames,
   };

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { encodeUnreadScope, isClusterScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../ports/ocp-client.ts';
+import { findSeparateLogStorage, type LogStorage } from './assumed-fields.ts';
 
 const backupScheduleSchema = z.looseObject({
   backupScheduleMode: z.string(),
@@ -61,14 +62,19 @@ export function parseBackupStrategy(data: unknown, tenant = ''): BackupReport {
   const { backupDimension, secondaryBackupEnabled, ...settings } = parsed.data;
   // A tenant that only inherits the cluster's strategy has none of its own.
   if (!isClusterScope(tenant) && backupDimension === 'CLUSTER') return mergeBackups([]);
-  const isKeyMissing = !hasStorageKey(settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo);
+  const storage = settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
+  const isKeyMissing = !hasStorageKey(storage);
+  const logStorage = findSeparateLogStorage(data, storage.storageUrl);
+  const summary = formatStrategySummary(settings, logStorage);
   // OCP does not expose the settings of a secondary backup.
   const unreadable =
     secondaryBackupEnabled === true
       ? [encodeUnreadScope({ kind: 'second-copy', of: parseBackupScope(tenant) })]
       : [];
   return {
-    strategies: [{ tenant, settings, isKeyMissing, summary: formatStrategySummary(settings) }],
+    strategies: [
+      { tenant, settings, isKeyMissing, summary, ...(logStorage && { hasSeparateLogStorage: true }) },
+    ],
     unreadable,
   };
 }
@@ -149,7 +155,10 @@ const LIST_FORMAT = new Intl.ListFormat('en-GB');
  * Summarizes a strategy in one line, for example: `full on Tuesday and Thursday, incremental on Saturday,
  * 02:15 +08:00, logs, kept 7 days, NFS /obbackup/pay`.
  */
-function formatStrategySummary(settings: z.infer<typeof backupSettingsSchema>): string {
+function formatStrategySummary(
+  settings: z.infer<typeof backupSettingsSchema>,
+  logStorage: LogStorage | undefined,
+): string {
   const { obBackupScheduleConfig: schedule, obBackupServiceStorageConfig } = settings;
   const { backupStorageType, storageUrl } = obBackupServiceStorageConfig.obBackupStorageBaseInfo;
   const dayNames = schedule.backupScheduleMode === 'WEEK' ? WEEKDAY_NAMES : [];
@@ -167,8 +176,19 @@ function formatStrategySummary(settings: z.infer<typeof backupSettingsSchema>): 
       schedule.backupDataRetentionDays &&
       `kept ${schedule.backupDataRetentionDays} days`,
     `${formatStorageType(backupStorageType)} ${stripStorageKeys(storageUrl)}`,
+    logStorage && formatLogStorage(logStorage),
     schedule.backupScheduleEnabled === false && 'paused',
   ]
     .filter(Boolean)
     .join(', ');
+}
+
+function formatLogStorage({ backupStorageType, storageUrl }: LogStorage): string {
+  return [
+    'separate log storage',
+    backupStorageType && formatStorageType(backupStorageType),
+    storageUrl && stripStorageKeys(storageUrl),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

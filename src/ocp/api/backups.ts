@@ -2,6 +2,7 @@
 
 import PQueue from 'p-queue';
 import { z } from 'zod';
+import { findPermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import { encodeBackupScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { toErrorMessage } from '../../ports/errors.ts';
@@ -37,6 +38,8 @@ const READ_CONCURRENCY = 5;
  * @param fetchVersion Returns OCP's version as a number, such as 4003005 for V4.3.5.
  */
 export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<number>) {
+  const hasTenantStrategyApi = async () => (await fetchVersion()) >= MIN_TENANT_STRATEGY_VERSION;
+
   async function fetchTenantBackups(clusterId: number, includeLatestBackup: boolean): Promise<BackupReport> {
     const allTenants = await fetchTenants(api, clusterId);
     const tenants = allTenants.filter(canHaveOwnStrategy);
@@ -66,10 +69,10 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
   }
 
   async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
-    const { tenant, isKeyMissing } = strategy;
-    if (isKeyMissing) return { obstacle: 'storage-key-missing' };
+    const { tenant } = strategy;
+    const obstacle = findPermanentObstacle(strategy, await hasTenantStrategyApi());
+    if (obstacle !== undefined) return { obstacle };
     if (isClusterScope(tenant)) return postStrategy(api, getBackupPath(clusterId), strategy);
-    if ((await fetchVersion()) < MIN_TENANT_STRATEGY_VERSION) return { obstacle: 'ocp-too-old' };
     const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === tenant);
     if (targetTenant?.status !== 'NORMAL') return { obstacle: 'not-ready' };
     return postStrategy(api, getBackupPath(clusterId, targetTenant.id), strategy);
@@ -78,6 +81,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
   return {
     listTenantNames: async (clusterId: number) =>
       (await fetchTenants(api, clusterId)).map(({ name }) => name),
+    hasTenantStrategyApi,
     async fetchBackups(clusterId: number, includeLatestBackup = false) {
       const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
         createUnreadableBackups(

@@ -12,6 +12,7 @@ import {
   normalizedClusterSchema,
   normalizedHostSchema,
 } from '../schemas.ts';
+import { usesSharedStorage } from './assumed-fields.ts';
 
 const CLUSTERS_PATH = '/api/v2/ob/clusters';
 /** The endpoint that lists all hosts of an OCP. */
@@ -163,5 +164,6 @@ export function toCluster(
     zones: zones.map(({ name }) => name),
     hosts,
     hasArbitration: arbitrationServiceInfo !== undefined,
+    ...(usesSharedStorage(record.startupParameters) && { usesSharedStorage: true }),
   };
 }

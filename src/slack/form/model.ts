@@ -102,6 +102,8 @@ export interface FormModel extends FormDraft, LoadedClusters, ViewContext {
   readonly targetOcpNames: readonly string[];
   /** What the target OCP needs for the takeover. Absent without a target, or if `targetError` is set. */
   readonly takeoverRequirements?: TakeoverRequirements | undefined;
+  /** Whether the target OCP's API can create the backup strategies of tenants. Set with `takeoverRequirements`. */
+  readonly hasTenantStrategyApi?: boolean;
   /** Secrets from an earlier submission that proved correct. They never include the encryption key. */
   readonly enteredSecrets?: RequestSecrets | undefined;
   /** Why the target OCP cannot take the clusters over, as a message for the user. */
@@ -223,11 +225,10 @@ export function toRequestSpec(form: FormModel): RequestSpec {
     hours: { timezone, offPeak },
     migrations: migrations.map((migration) =>
       migration.map((facts) => {
-        const clusterSpec = createClusterSpec(
-          facts,
-          hostIds,
-          toPreflightPlan(migration, prompts?.ocp, migrations),
-        );
+        const clusterSpec = createClusterSpec(facts, hostIds, {
+          ...toPreflightPlan(migration, prompts?.ocp, migrations),
+          hasTenantStrategyApi: form.hasTenantStrategyApi,
+        });
         const isNewHost = ({ address }: Host) => prompts?.newHosts.includes(address);
         return facts.cluster.hosts.some(isNewHost) ? { ...clusterSpec, addsHosts: true } : clusterSpec;
       }),

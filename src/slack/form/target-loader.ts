@@ -31,11 +31,12 @@ export async function loadTargetRequirements(
   try {
     const proxied = await findProvidedProxyroPasswords(engine, clusters);
     const arePasswordsProvided = engine.readPassword !== undefined;
-    const takeoverRequirements = await fetchTakeoverRequirements(getOcpByName(engine, target), clusters, {
+    const ocp = getOcpByName(engine, target);
+    const takeoverRequirements = await fetchTakeoverRequirements(ocp, clusters, {
       proxied,
       arePasswordsProvided,
     });
-    return { ...remaining, takeoverRequirements };
+    return { ...remaining, takeoverRequirements, hasTenantStrategyApi: await ocp.hasTenantStrategyApi() };
   } catch (error) {
     return { ...form, targetError: reportError(slack, 'form', error) };
   }

@@ -4,6 +4,7 @@ import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
 import type { Finding } from '../../domain/cluster/preflight.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
+import type { PermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
@@ -81,7 +82,11 @@ export function formatClusterWarning(warning: ClusterWarning): string {
     case 'standby-tenant':
       return `Tenant ${formatCode(warning.tenant)} is the standby of a tenant in another cluster. OCP's record of that relationship is not migrated, so set it up again in the new OCP.`;
     case 'backups-unread':
-      return `OCP ${warning.ocp} did not report the backup strategy for ${joinItems(warning.scopes.map((key) => formatScope(parseBackupScope(key))))}. Write the settings down now, because the move-out deletes them.`;
+      return `OCP ${warning.ocp} did not report the backup strategy for ${formatScopes(warning.scopes)}. Write the settings down now, because the move-out deletes them.`;
+    case 'backups-not-reproducible':
+      return `Moveout cannot recreate the backup strategy for ${formatScopes(warning.scopes)}, because ${explainObstacle(warning.obstacle, warning.ocp)} After the move-out, these backups are off until you set them up in the new OCP.`;
+    case 'shared-storage':
+      return `The cluster uses shared storage, and no OCP up to V4.5.1 can take over such a cluster. If it moves out, it may stay unmanaged, without monitoring or backups. Leave it in OCP ${warning.ocp} unless you know that the new OCP supports it.`;
     case 'service-name-conflict':
       return `OCP ${warning.ocp} already uses the ${selectPlural(warning.serviceNames.length, 'service name', 'service names')} ${formatNames(warning.serviceNames)}. Applications that connect by service name will lose their connection.`;
     case 'ssh-credential-failed':
@@ -93,6 +98,22 @@ export function formatClusterWarning(warning: ClusterWarning): string {
   }
 }
 
+/** Completes "because ..." with the reason, and with what to prepare before the move-out. */
+function explainObstacle(obstacle: PermanentObstacle, source: string): string {
+  switch (obstacle) {
+    case 'separate-log-storage':
+      return `it archives logs in separate storage. Write the settings in OCP ${source} down now, before the move-out deletes them.`;
+    case 'storage-key-missing':
+      return `OCP ${source} does not reveal the storage key. Have that key ready.`;
+    case 'ocp-too-old':
+      return 'the new OCP is older than V4.3.2.';
+  }
+}
+
+function formatScopes(keys: readonly string[]): string {
+  return joinItems(keys.map((key) => formatScope(parseBackupScope(key))));
+}
+
 function formatScope(scope: BackupScope): string {
   switch (scope.kind) {
     case 'cluster':
@@ -102,7 +123,7 @@ function formatScope(scope: BackupScope): string {
     case 'all-tenants':
       return "the cluster's tenants";
     case 'second-copy':
-      return `the second backup copy of ${formatScope(scope.of)}`;
+      return `the secondary backup of ${formatScope(scope.of)}`;
   }
 }
 

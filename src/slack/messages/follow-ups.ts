@@ -156,6 +156,7 @@ export function formatBackupScope(
 }
 
 const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
+  'separate-log-storage': 'Moveout cannot recreate a strategy with separate log storage.',
   'storage-key-missing': "Its storage key must be entered in OCP's console.",
   'ocp-too-old': 'Before OCP V4.3.2, tenant strategies can only be created in the console.',
   'not-ready': 'OCP was not ready when Moveout tried to recreate this strategy.',

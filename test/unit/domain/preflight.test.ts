@@ -99,6 +99,10 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[
   expect(listFindings('blocker', change, facts, plan)).toMatchObject(expected);
 });
 
+const withStrategy = (traits: object) => ({
+  backupStrategies: [{ tenant: 'pay', isKeyMissing: false, ...traits }],
+});
+const oldTarget = { ...WITH_TARGET, hasTenantStrategyApi: false };
 const noSkip = { hasMoveOutOptions: false };
 it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object | undefined]>([
   ['a healthy cluster', {}, {}, ALONE, undefined],
@@ -119,6 +123,31 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object 
   ],
   ['an offline host that OCP skips', offline, {}, ALONE, { hosts: ['orders-2'], canSkip: true }],
   ['an arbitration service', { hasArbitration: true }, {}, ALONE, { code: 'arbitration-service' }],
+  ['shared storage, without a target', { usesSharedStorage: true }, {}, ALONE, { code: 'shared-storage' }],
+  [
+    'a masked storage key',
+    {},
+    withStrategy({ isKeyMissing: true }),
+    WITH_TARGET,
+    { obstacle: 'storage-key-missing' },
+  ],
+  ['a masked storage key, without a target', {}, withStrategy({ isKeyMissing: true }), ALONE, undefined],
+  [
+    'separate log storage, without a target',
+    {},
+    withStrategy({ hasSeparateLogStorage: true }),
+    ALONE,
+    { obstacle: 'separate-log-storage' },
+  ],
+  ["a tenant's strategy and a current target", {}, withStrategy({}), WITH_TARGET, undefined],
+  [
+    "a tenant's strategy and an old target",
+    {},
+    withStrategy({}),
+    oldTarget,
+    { obstacle: 'ocp-too-old', scopes: ['pay'] },
+  ],
+  ["the cluster's strategy and an old target", {}, withStrategy({ tenant: '' }), oldTarget, undefined],
   ['a standby tenant', {}, { standbyTenants: ['crm'] }, ALONE, { tenant: 'crm' }],
   ['the tenants of a standby cluster', { type: 'STANDBY' }, { standbyTenants: ['crm'] }, ALONE, undefined],
   [

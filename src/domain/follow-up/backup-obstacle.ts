@@ -1,0 +1,30 @@
+/** Decides whether Moveout can reproduce a backup strategy exactly. The warning and the takeover share this rule. */
+import { z } from 'zod';
+import { isClusterScope } from './backup-scope.ts';
+
+/** Validates a stored {@link PermanentObstacle}. */
+export const permanentObstacleSchema = z.enum(['separate-log-storage', 'storage-key-missing', 'ocp-too-old']);
+/** Why a backup strategy must be recreated manually. It is known before the approval. */
+export type PermanentObstacle = z.infer<typeof permanentObstacleSchema>;
+
+/** The facts that decide whether a backup strategy can be recreated. They contain no secrets. */
+export interface StrategyTraits {
+  /** The key of its scope; see `backup-scope.ts`. */
+  readonly tenant: string;
+  readonly isKeyMissing: boolean;
+  readonly hasSeparateLogStorage?: boolean | undefined;
+}
+
+/**
+ * Returns why Moveout cannot recreate a strategy, or `undefined` if it can.
+ *
+ * @param hasTenantStrategyApi Whether the receiving OCP's API can create the strategies of tenants.
+ */
+export function findPermanentObstacle(
+  { tenant, isKeyMissing, hasSeparateLogStorage }: StrategyTraits,
+  hasTenantStrategyApi: boolean,
+): PermanentObstacle | undefined {
+  if (hasSeparateLogStorage) return 'separate-log-storage';
+  if (isKeyMissing) return 'storage-key-missing';
+  return isClusterScope(tenant) || hasTenantStrategyApi ? undefined : 'ocp-too-old';
+}
