@@ -15,12 +15,16 @@ export async function validateApprovers(slack: SlackContext, form: FormModel): P
   const { engine, clients } = slack;
   const { userId, values, requiredApprovals } = form;
   const { approvers = [] } = values;
+  const filterEligible = async (ids: readonly string[]) => {
+    const actors = await Promise.all(ids.map((id) => fetchActor(engine, id)));
+    return actors
+      .filter((actor) => checkPermission(userId, 'approve', actor) === undefined)
+      .map(({ id }) => id);
+  };
   const candidates = await engine.users.expandGroups(approvers);
-  const denials = await Promise.all(
-    candidates.map(async (id) => checkPermission(userId, 'approve', await fetchActor(engine, id))),
-  );
-  const eligible = candidates.filter((_, index) => denials[index] === undefined);
-  const ineligibleId = approvers.find((id) => candidates.includes(id) && !eligible.includes(id));
+  const selectedUsers = approvers.filter((id) => candidates.includes(id));
+  const eligible = await filterEligible(selectedUsers);
+  const ineligibleId = selectedUsers.find((id) => !eligible.includes(id));
   if (ineligibleId !== undefined) {
     const name = await fetchUserName(clients.interactive, ineligibleId).catch((error: unknown) => {
       reportError(slack, 'user lookup', error);
@@ -30,6 +34,10 @@ export async function validateApprovers(slack: SlackContext, form: FormModel): P
       ? 'You cannot approve your own request. Select someone else.'
       : `${name} cannot approve this request. Select another member of the channel.`;
   }
+  // Each lookup counts toward Slack's rate limit, so a group is searched only until enough members qualify.
+  const groupMembers = candidates.filter((id) => !selectedUsers.includes(id));
+  while (eligible.length < requiredApprovals && groupMembers.length > 0)
+    eligible.push(...(await filterEligible(groupMembers.splice(0, requiredApprovals - eligible.length))));
   return eligible.length < requiredApprovals
     ? `This request needs ${formatCount(requiredApprovals, 'approval')}, but ${eligible.length === 0 ? 'none' : `only ${eligible.length}`} of its approvers can approve it. Select more approvers.`
     : undefined;
