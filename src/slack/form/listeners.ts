@@ -1,7 +1,12 @@
 import type { App, BlockAction, ButtonAction, ViewClosedAction, ViewSubmitAction } from '@slack/bolt';
 import type { SlackContext } from '../context.ts';
 import { SESSION_EXPIRED_MESSAGE } from '../messages/errors.ts';
-import { buildErrorAction, handleModalSubmission, updateModal } from '../modals/lifecycle.ts';
+import {
+  ackWithPlaceholder,
+  buildErrorAction,
+  handleModalSubmission,
+  updateModal,
+} from '../modals/lifecycle.ts';
 import { SUBMIT_LABEL } from '../views/form/intro.ts';
 import { PICKER_ID, parseFilledPicker, parsePickedClusters } from './cluster-picker.ts';
 import { applyViewState, DYNAMIC_FIELD_IDS } from './fields/fields.ts';
@@ -60,7 +65,7 @@ export function registerFormListeners(app: App, slack: SlackContext): void {
         ? parsePickedClusters(view.state.values)
         : parseFilledPicker(view.state.values, preselection);
     if ('errors' in selection) return ack({ response_action: 'errors', errors: selection.errors });
-    await ack({ response_action: 'update', view: renderLoadingView() });
+    await ackWithPlaceholder(slack, { ack, view }, renderLoadingView());
     await populateForm(slack, view.id, { ...session, selection });
   });
 

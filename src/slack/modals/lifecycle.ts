@@ -4,7 +4,7 @@ import type { KnownBlock, ModalView } from '@slack/types';
 import pTimeout from 'p-timeout';
 import { buildModal, buildSections } from '../blocks/builders.ts';
 import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
-import { wrapSlackError } from '../client/errors.ts';
+import { getPlatformErrorCode, wrapSlackError } from '../client/errors.ts';
 import { ACK_DEADLINE_MS, sendPrivateMessage, updateView } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { formatActionError, reportError } from '../error-reporter.ts';
@@ -115,6 +115,40 @@ export function buildErrorAction(view: ViewOutput, text = SESSION_EXPIRED_MESSAG
 
 type ViewSubmissionArgs = Pick<SlackViewMiddlewareArgs<ViewSubmitAction>, 'ack' | 'body' | 'view'>;
 
+/** The pauses between checks for a placeholder. They add up to more than Slack waits for an ack. */
+const PLACEHOLDER_POLL_MS = [100, 200, 400, 800, 1_600];
+
+/**
+ * Acknowledges a submission with a placeholder, and resolves once a later update cannot be overwritten by it.
+ *
+ * Slack does not confirm an ack, and may apply it after a `views.update` that was sent later. So this sends
+ * the same placeholder with the view's last known hash until Slack reports a conflict. That an ack changes the
+ * hash is an unconfirmed assumption. If it is wrong, the result appears three seconds later.
+ */
+export async function ackWithPlaceholder(
+  slack: SlackContext,
+  { ack, view }: Pick<ViewSubmissionArgs, 'ack' | 'view'>,
+  placeholder: ModalView,
+): Promise<void> {
+  await ack({ response_action: 'update', view: placeholder });
+  let { hash } = view;
+  for (const pauseMs of PLACEHOLDER_POLL_MS) {
+    try {
+      const response = await slack.clients.interactive.views.update({
+        view_id: view.id,
+        hash,
+        view: placeholder,
+      });
+      hash = response.view?.hash ?? hash;
+    } catch (error) {
+      const code = getPlatformErrorCode(error);
+      if (code === 'hash_conflict' || code === 'not_found') return;
+      reportError(slack, 'modal', error);
+    }
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  }
+}
+
 /**
  * Runs `onSubmit` for the modal's owner, and acknowledges the submission within Slack's deadline.
  *
@@ -146,10 +180,11 @@ export async function handleModalSubmission(
     milliseconds: ACK_DEADLINE_MS,
     fallback: () => pendingResponse,
   });
-  await (ackResponse === undefined ? ack() : ack(toResponseAction(view, ackResponse)));
+  const wasAckedInTime = ackResponse !== pendingResponse;
+  if (wasAckedInTime) await (ackResponse === undefined ? ack() : ack(toResponseAction(view, ackResponse)));
+  else await ackWithPlaceholder(slack, { ack, view }, renderResponseView(view, pendingResponse));
   const response = await submission;
   const savedResponse = { text: `✓ Saved. You can follow the request in ${formatChannel(slack.channel)}.` };
-  const wasAckedInTime = ackResponse !== pendingResponse;
   const isOpen =
     wasAckedInTime ||
     (await updateView(slack.clients, view.id, renderResponseView(view, response ?? savedResponse)));

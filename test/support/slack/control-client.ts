@@ -25,9 +25,12 @@ export class SlackSimulatorControls {
     return (await this.#http.get<{ acks: readonly JsonObject[] }>('log')).acks;
   }
 
-  /** Lists the rejected calls, each as `method: error messages`. */
+  /**
+   * Lists the rejected calls, each as `method: error messages`. A hash conflict is left out, because it is how
+   * the bot learns that Slack has applied an ack.
+   */
   async listRejectedCalls(): Promise<string[]> {
-    const rejected = (await this.listCalls()).filter(({ ok }) => !ok);
+    const rejected = (await this.listCalls()).filter(({ ok, error }) => !ok && error !== 'hash_conflict');
     return rejected.map(({ method, error, messages = [] }) => [`${method}: ${error}`, ...messages].join(' '));
   }
 

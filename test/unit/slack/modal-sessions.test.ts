@@ -2,6 +2,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { App } from '@slack/bolt';
+import { WebAPIPlatformError } from '@slack/web-api';
 import { expect, it, vi } from 'vitest';
 import type { SlackContext } from '../../../src/slack/context.ts';
 import { registerFormListeners } from '../../../src/slack/form/listeners.ts';
@@ -48,11 +49,18 @@ it('keeps no reference to the passwords of a closed form', async () => {
 it('shows a progress message and then "Saved" for a slow submission', async () => {
   vi.useFakeTimers();
   const responses: unknown[] = [];
-  const views = { update: async ({ view }: { view: unknown }) => responses.push(view) };
+  const views = {
+    async update({ view, hash }: { view: unknown; hash?: string }) {
+      // The ack has already replaced the submitted view.
+      if (hash !== undefined) throw new WebAPIPlatformError({ ok: false, error: 'hash_conflict' });
+      return responses.push(view);
+    },
+  };
   const modalSessions = createStoreWithForm('U1');
   const slack = { channel: 'C0ONCALL', modalSessions, clients: { interactive: { views } } };
   const view = {
     id: 'V1',
+    hash: 'submitted',
     title: { text: 'Back to OCP hz' },
     callback_id: 'card.back',
     state: { values: {} },
