@@ -19,7 +19,10 @@ function isOffPeak(calendar: Calendar, time: Date): boolean {
 /**
  * Whether off-peak hours are configured but another start policy was chosen. The form and card warn of that.
  */
-export function mayMissOffPeak({ kind }: StartPolicy, offPeak: Calendar['offPeak'] = []): boolean {
+export function mayMissOffPeak(
+  { kind }: Pick<StartPolicy, 'kind'>,
+  offPeak: Calendar['offPeak'] = [],
+): boolean {
   return offPeak.length > 0 && kind !== 'off-peak';
 }
 

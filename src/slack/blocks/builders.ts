@@ -78,6 +78,8 @@ export function buildCheckboxes(
 export interface InputOptions {
   /** The block ID, which field errors refer to. It is usually the element's action ID, too. */
   readonly id: string;
+  /** The action ID of a text input or select, if it differs from the block ID. */
+  readonly actionId?: string;
   readonly label: string;
   readonly hint?: string | undefined;
   readonly optional?: boolean;
@@ -105,7 +107,7 @@ export function buildTextInput({
   Pick<slack.PlainTextInput, 'multiline' | 'max_length'> & { readonly initialValue?: string | undefined }) {
   return buildInput(field, {
     type: 'plain_text_input',
-    action_id: field.id,
+    action_id: field.actionId ?? field.id,
     ...(multiline && { multiline }),
     ...(max_length && { max_length }),
     ...(initialValue && { initial_value: initialValue }),
@@ -197,7 +199,7 @@ export function buildSelect(
   const initial = options.find(({ value }) => value === String(selectedValue));
   return buildInput(field, {
     type: 'static_select',
-    action_id: field.id,
+    action_id: field.actionId ?? field.id,
     options,
     ...(initial && { initial_option: initial }),
   });

@@ -25,9 +25,11 @@ import { escapeText, formatChannel } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import {
   CREDENTIAL_BLOCK_ID,
+  HOST_TYPE_BLOCK_ID,
   parseTakeoverSecrets,
   renderTakeoverFields,
   validateCredential,
+  validateHostType,
 } from '../form/fields/takeover.ts';
 import { checkCredentials, toPasswordFieldErrors } from '../form/password-check.ts';
 import { formatDenial } from '../messages/errors.ts';
@@ -132,6 +134,9 @@ async function validateConfirmation(
   const credentialError = validateCredential(prompts, state);
   if (credentialError !== undefined)
     return { text: credentialError, errors: { [CREDENTIAL_BLOCK_ID]: credentialError } };
+  const hostTypeError = validateHostType(prompts, state);
+  if (hostTypeError !== undefined)
+    return { text: hostTypeError, errors: { [HOST_TYPE_BLOCK_ID]: hostTypeError } };
   const hasEnteredPassword = (key: string) =>
     enteredSecrets.passwords?.[key] !== undefined || enteredSecrets.proxyro?.[key] !== undefined;
   const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
@@ -148,15 +153,17 @@ async function validateConfirmation(
   if (result === undefined || firstWrong === undefined) return undefined;
   const { wrongPasswords, verifiedSecrets } = result;
   const nextPrompts = deriveTakeoverPrompts(prompts, verifiedSecrets, true);
+  const errors = toPasswordFieldErrors(prompts, nextPrompts, wrongPasswords);
   return {
     ...renderPendingConfirmation(slack, {
       ...confirmation,
       body: [buildSection(escapeText(firstWrong.reason))],
-      prompts: nextPrompts,
+      // Field errors leave the current inputs on screen, so the next submission must read those.
+      prompts: errors === undefined ? nextPrompts : prompts,
       enteredSecrets: verifiedSecrets,
     }),
     text: escapeText(firstWrong.reason),
-    errors: toPasswordFieldErrors(prompts, nextPrompts, wrongPasswords),
+    errors,
   };
 }
 

@@ -110,7 +110,7 @@ async function loadForm(
   const loaded = preloaded ?? (await loadClusters(slack, ocp, selection));
   if ('view' in loaded) return loaded;
   const targetOcpNames = ocps.map(({ name }) => name).filter((name) => name !== ocp.name);
-  const target = values?.target ?? getDefaultTargetOcp(targetOcpNames);
+  const target = getDefaultTargetOcp(targetOcpNames, values?.target);
   const form: FormModel = {
     ...createViewContext(engine),
     schedulePolicy,

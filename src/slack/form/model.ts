@@ -17,16 +17,13 @@ import { holdsAnyLock, toLockKey } from '../../domain/request/cluster-locks.ts';
 import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
-import {
-  deriveTakeoverPrompts,
-  type TakeoverPrompts,
-  type TakeoverRequirements,
-} from '../../domain/request/takeover-prompts.ts';
+import { deriveTakeoverPrompts, type TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
 import type { RequestObservations, StatusContext } from '../../domain/status/observations.ts';
 import { deriveRequestStatus } from '../../domain/status/request-status.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { RequestView, ViewContext } from '../messages/view-context.ts';
 import type { ViewState } from '../modals/view-state.ts';
+import type { TakeoverInputs } from './fields/takeover.ts';
 
 const clusterSelectionSchema = z.object({
   ocp: z.string(),
@@ -56,12 +53,22 @@ export function parseSelection(value = '""'): FormSelection {
   return z.union([clusterSelectionSchema, z.string()]).parse(JSON.parse(value));
 }
 
+/** A start policy, or "At a specific time" before the user has picked the time. */
+export type StartChoice = StartPolicy | { readonly kind: 'at'; readonly at?: undefined };
+
+/** Whether the choice is a complete start policy. */
+export function isStartComplete(start: StartChoice): start is StartPolicy {
+  return start.kind !== 'at' || start.at !== undefined;
+}
+
 /** The values of the form's fields, except for the encryption key and passwords. */
-export interface FormValues
-  extends Partial<Pick<RequestSpec, 'reason' | 'approvers' | 'start' | 'keepClusterInfo'>> {
+export interface FormValues extends Partial<Pick<RequestSpec, 'reason' | 'approvers' | 'keepClusterInfo'>> {
+  readonly start?: StartChoice;
   readonly pauseAfterFirst?: boolean;
   /** The OCP that takes the clusters over, or {@link MANUAL_TAKEOVER}. */
   readonly target?: string | undefined;
+  /** The first target that the modal showed. Absent until the user has changed or submitted it. */
+  readonly firstTarget?: string | undefined;
   /** How applications connect to clusters without a linked OBProxy: `direct` or `proxy`. */
   readonly connectionMode?: string | undefined;
   readonly retainedHosts?: readonly string[];
@@ -90,7 +97,7 @@ export interface LoadedClusters {
 /** Everything that is needed to render, validate and submit the request form. */
 export interface FormModel extends FormDraft, LoadedClusters, ViewContext {
   readonly selection: ClusterSelection;
-  readonly values: FormValues & { readonly start: StartPolicy };
+  readonly values: FormValues & { readonly start: StartChoice };
   readonly ocp: Pick<OcpClient, 'name' | 'manualExportInstructions' | 'notice'>;
   /** The clusters as first loaded, before the target OCP excluded any. */
   readonly loadedClusters: LoadedClusters;
@@ -116,13 +123,16 @@ export function getFormTakeoverPrompts({
   migrations,
   values,
   enteredSecrets = {},
-}: FormModel): TakeoverPrompts | undefined {
+}: FormModel): TakeoverInputs | undefined {
   if (takeoverRequirements === undefined) return undefined;
   const clusters = migrations.flat().map(({ cluster }) => getClusterKey(cluster));
   const unlinked = takeoverRequirements.unlinked.filter((key) => clusters.includes(key));
   const linked = takeoverRequirements.proxied.filter((key) => clusters.includes(key));
   const proxied = values.connectionMode === 'proxy' ? [...linked, ...unlinked] : linked;
-  return deriveTakeoverPrompts({ ...takeoverRequirements, clusters, proxied, unlinked }, enteredSecrets);
+  return {
+    ...deriveTakeoverPrompts({ ...takeoverRequirements, clusters, proxied, unlinked }, enteredSecrets),
+    isTargetChanged: values.firstTarget !== undefined && values.firstTarget !== takeoverRequirements.ocp,
+  };
 }
 
 /** One field of the request form: how it is rendered, parsed and validated. */
@@ -203,10 +213,15 @@ export function hasCanary({ migrations, values }: FormModel): boolean {
   );
 }
 
-/** Converts the form to the spec that is submitted for approval. */
+/**
+ * Converts the form to the spec that is submitted for approval.
+ *
+ * @throws If the start time is missing, which validation rules out.
+ */
 export function toRequestSpec(form: FormModel): RequestSpec {
   const { userId, values, requiredApprovals, migrations, excluded, ocp } = form;
   const { reason = '', approvers = [], start, keepClusterInfo } = values;
+  if (!isStartComplete(start)) throw new Error('The form has no start time.');
   const { timezone, offPeak = [] } = form.schedulePolicy.calendar;
   const prompts = getFormTakeoverPrompts(form);
   const hostsToDelete = listFormHosts(form).filter((host) => !isHostRetained(form, host));
@@ -239,11 +254,10 @@ export function toRequestSpec(form: FormModel): RequestSpec {
 
 /** Returns the request that submitting the form now would create, for estimates and warnings. */
 export function toRequestPreview(form: FormModel): RequestView {
-  const { now, timezone, observations, schedulePolicy } = form;
-  const draft = toRequestSpec(form);
+  const { now, timezone, observations, schedulePolicy, values } = form;
   // Until the user has picked the time, the preview assumes an immediate start.
-  const isTimeMissing = draft.start.kind === 'at' && draft.start.at === '';
-  const spec = isTimeMissing ? { ...draft, start: { kind: 'on-approval' } as const } : draft;
+  const start: StartPolicy = isStartComplete(values.start) ? values.start : { kind: 'on-approval' };
+  const spec = toRequestSpec({ ...form, values: { ...values, start } });
   const request = foldRequest('', [
     { type: 'requested', at: now.toISOString(), actor: spec.requester, spec },
   ]);

@@ -98,7 +98,9 @@ function renderRemainingForm(
     ? toPasswordFieldErrors(getFormTakeoverPrompts(form), getFormTakeoverPrompts(remaining), wrongPasswords)
     : undefined;
   const wrongPassword = wrongPasswords.find(({ cluster }) => !overLimitKeys.includes(getClusterKey(cluster)));
-  return rerenderForm(remaining, wrongPassword?.reason, errors);
+  // Field errors leave the SSH credential and host type on screen, so the next submission must read them again.
+  const enteredSecrets = errors === undefined ? verifiedSecrets : { ...verifiedSecrets, hosts: {} };
+  return rerenderForm({ ...remaining, enteredSecrets }, wrongPassword?.reason, errors);
 }
 
 /**

@@ -18,9 +18,11 @@ import { START_BLOCK_ID, START_TIME_FIELD } from './start-time.ts';
 import {
   CONNECTION_MODE_BLOCK_ID,
   CREDENTIAL_BLOCK_ID,
+  HOST_TYPE_BLOCK_ID,
   parseTakeoverSecrets,
   renderTakeoverFields,
   validateCredential,
+  validateHostType,
 } from './takeover.ts';
 import { TARGET_OCP_BLOCK_ID, TARGET_OCP_FIELD } from './target-ocp.ts';
 
@@ -43,6 +45,12 @@ const FORM_FIELDS: readonly FormField[] = [
     id: CREDENTIAL_BLOCK_ID,
     render: (form) => renderTakeoverFields(getFormTakeoverPrompts(form)),
     validate: (state, form) => validateCredential(getFormTakeoverPrompts(form), state),
+  },
+  // `renderTakeoverFields` renders this field, too.
+  {
+    id: HOST_TYPE_BLOCK_ID,
+    render: () => [],
+    validate: (state, form) => validateHostType(getFormTakeoverPrompts(form), state),
   },
   {
     id: HOSTS_BLOCK_ID,

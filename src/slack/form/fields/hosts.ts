@@ -134,7 +134,7 @@ export function parseRetainedHosts(state: ViewState, form: FormModel): string[] 
   const addresses = listDeletableHosts(form).map(({ address }) => address);
   const selected = getSelectedValues(state, HOSTS_BLOCK_ID);
   return addresses.length > SLACK_LIMITS.checkboxOptions
-    ? selected
+    ? addresses.filter((address) => selected.includes(address))
     : addresses.filter((address) => !selected.includes(address));
 }
 

@@ -6,7 +6,7 @@ import { OFF_PEAK_WARNING } from '../../messages/findings.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
 import { parseStartKind, START_WIRE_IDS } from '../../wire-ids.ts';
-import type { FormField, FormModel } from '../model.ts';
+import { type FormField, type FormModel, isStartComplete, type StartChoice } from '../model.ts';
 
 /** The block ID of the Start select. */
 export const START_BLOCK_ID = 'start';
@@ -40,7 +40,7 @@ export const START_TIME_FIELD: FormField = {
         : [buildOption(`During off-peak hours${fromText}`, START_WIRE_IDS['off-peak'])]),
       buildOption('At a specific time', START_WIRE_IDS.at),
     ];
-    const startAtMs = start.kind === 'at' && start.at !== '' ? Date.parse(start.at) : undefined;
+    const startAtMs = start.kind === 'at' && start.at !== undefined ? Date.parse(start.at) : undefined;
     const initial = startAtMs === undefined ? {} : { initial_date_time: Math.floor(startAtMs / 1_000) };
     const picker = { type: 'datetimepicker' as const, action_id: START_AT_BLOCK_ID, ...initial };
     return [
@@ -57,7 +57,7 @@ export const START_TIME_FIELD: FormField = {
   parse: parseStart,
   validate: (_, { schedulePolicy, now, values: { start } }) => {
     if (start.kind !== 'at') return undefined;
-    if (start.at === '') return 'Choose a date and time.';
+    if (!isStartComplete(start)) return 'Choose a date and time.';
     const requestedTime = new Date(start.at);
     if (requestedTime < now) return 'Choose a time in the future.';
     const startTime = getStartTime(
@@ -69,10 +69,10 @@ export const START_TIME_FIELD: FormField = {
   },
 };
 
-function parseStart(state: ViewState): { readonly start?: StartPolicy } {
+function parseStart(state: ViewState): { readonly start?: StartChoice } {
   const kind = parseStartKind(getSelectedValue(state, START_BLOCK_ID));
   if (kind === 'on-approval' || kind === 'off-peak') return { start: { kind } };
   if (kind !== 'at') return {};
   const seconds = getElementState(state, START_AT_BLOCK_ID)?.selected_date_time;
-  return { start: { kind, at: seconds ? new Date(seconds * 1_000).toISOString() : '' } };
+  return { start: seconds ? { kind, at: new Date(seconds * 1_000).toISOString() } : { kind } };
 }

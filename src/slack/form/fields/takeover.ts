@@ -14,13 +14,17 @@ import {
 import { buildInput, buildOption, buildSelect, buildTextInput } from '../../blocks/builders.ts';
 import { SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
 import { formatCount, joinItems, selectPlural } from '../../messages/lists.ts';
-import { getSelectedValue, getTextValue, type ViewState } from '../../modals/view-state.ts';
+import { getTextValue, type ViewState } from '../../modals/view-state.ts';
 
 /** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
 export const CONNECTION_MODE_BLOCK_ID = 'reached';
 /** The block ID of the SSH credential field. */
 export const CREDENTIAL_BLOCK_ID = 'credential';
-const HOST_TYPE_BLOCK_ID = 'host-type';
+/** The block ID of the host type field. */
+export const HOST_TYPE_BLOCK_ID = 'host-type';
+
+/** The prompts of a modal, and whether it showed those of another OCP first. */
+export type TakeoverInputs = TakeoverPrompts & { readonly isTargetChanged?: boolean };
 
 const ACCOUNT_NAMES: Readonly<Record<PasswordField, string>> = {
   passwords: 'root@sys',
@@ -36,7 +40,7 @@ export function getPasswordBlockId({ account, clusters }: PasswordPrompt): strin
 }
 
 /** Renders the takeover inputs. A recovery action omits the connection mode, which is part of the spec. */
-export function renderTakeoverFields(prompts: TakeoverPrompts | undefined, isRecovery = false): KnownBlock[] {
+export function renderTakeoverFields(prompts: TakeoverInputs | undefined, isRecovery = false): KnownBlock[] {
   if (prompts === undefined) return [];
   const { passwords, unlinked, needsSshCredential } = prompts;
   const renderPasswords = (account: PasswordField) =>
@@ -88,14 +92,18 @@ function renderConnectionModeField({ clusters, unlinked }: TakeoverPrompts): Kno
 }
 
 /**
+ * Returns the action ID of an input whose value belongs to one OCP. Slack keeps a value as long as its IDs stay
+ * the same, so each further target gets inputs of its own.
+ */
+function getHostActionId(blockId: string, { ocp, isTargetChanged }: TakeoverInputs): string {
+  return isTargetChanged ? `${blockId} ${ocp}` : blockId;
+}
+
+/**
  * Renders the SSH credential as a select, or as an ID input if the OCP lists none, plus any host type choice.
  */
-function renderCredentialFields({
-  ocp,
-  newHosts,
-  hostOptions,
-  chosenHostSettings,
-}: TakeoverPrompts): KnownBlock[] {
+function renderCredentialFields(prompts: TakeoverInputs): KnownBlock[] {
+  const { ocp, newHosts, hostOptions, chosenHostSettings } = prompts;
   const { credentials, types } = hostOptions;
   const label = `SSH credential for adding ${formatCount(newHosts.length, 'host')} to OCP ${ocp}`;
   const hint = `Enter the credential's ID. To find it in OCP ${ocp}, open Credential Management and select the Host tab.`;
@@ -103,15 +111,16 @@ function renderCredentialFields({
     resources
       .slice(0, SLACK_LIMITS.selectOptions)
       .map((resource) => buildOption(resource.name, String(resource.id)));
+  const toField = (id: string) => ({ id, actionId: getHostActionId(id, prompts) });
   return [
     credentials?.length
       ? buildSelect(
-          { id: CREDENTIAL_BLOCK_ID, label },
+          { ...toField(CREDENTIAL_BLOCK_ID), label },
           toOptions(credentials),
           chosenHostSettings?.credentialId,
         )
       : buildTextInput({
-          id: CREDENTIAL_BLOCK_ID,
+          ...toField(CREDENTIAL_BLOCK_ID),
           label,
           hint,
           initialValue: chosenHostSettings?.credentialId?.toString(),
@@ -119,7 +128,7 @@ function renderCredentialFields({
     ...(types.length > 1
       ? [
           buildSelect(
-            { id: HOST_TYPE_BLOCK_ID, label: 'Host type' },
+            { ...toField(HOST_TYPE_BLOCK_ID), label: 'Host type' },
             toOptions(types),
             chosenHostSettings?.hostTypeId,
           ),
@@ -128,29 +137,50 @@ function renderCredentialFields({
   ];
 }
 
-const parseCredentialId = (state: ViewState) =>
-  Number(getSelectedValue(state, CREDENTIAL_BLOCK_ID) ?? getTextValue(state, CREDENTIAL_BLOCK_ID).trim());
+/** Parses the SSH credential and host type. Each is `undefined` unless it is valid for this OCP. */
+function parseHostSettings(prompts: TakeoverInputs, state: ViewState) {
+  const { credentials, types } = prompts.hostOptions;
+  const getInput = (blockId: string) => state[blockId]?.[getHostActionId(blockId, prompts)];
+  const findSelectedId = (blockId: string, offered: readonly NamedResource[]) =>
+    offered.find(({ id }) => String(id) === getInput(blockId)?.selected_option?.value)?.id;
+  const typedId = Number(getInput(CREDENTIAL_BLOCK_ID)?.value);
+  const validTypedId = Number.isSafeInteger(typedId) && typedId > 0 ? typedId : undefined;
+  return {
+    credentialId: credentials?.length ? findSelectedId(CREDENTIAL_BLOCK_ID, credentials) : validTypedId,
+    hostTypeId: types.length > 1 ? findSelectedId(HOST_TYPE_BLOCK_ID, types) : types[0]?.id,
+  };
+}
 
-/** Returns an error message if an SSH credential is required and no valid ID was entered. */
-export function validateCredential(prompts: TakeoverPrompts | undefined, state: ViewState) {
-  if (prompts?.needsSshCredential !== true) return undefined;
-  return parseCredentialId(state) > 0 ? undefined : 'Enter the numeric ID of the SSH credential.';
+/** Returns an error message if an SSH credential is required and none of this OCP was chosen. */
+export function validateCredential(prompts: TakeoverInputs | undefined, state: ViewState) {
+  if (!prompts?.needsSshCredential || parseHostSettings(prompts, state).credentialId !== undefined)
+    return undefined;
+  return prompts.hostOptions.credentials?.length
+    ? `Select an SSH credential of OCP ${prompts.ocp}.`
+    : 'Enter the numeric ID of the SSH credential.';
+}
+
+/** Returns an error message if the OCP offers several host types and none of them was chosen. */
+export function validateHostType(prompts: TakeoverInputs | undefined, state: ViewState) {
+  if (!prompts?.needsSshCredential || prompts.hostOptions.types.length <= 1) return undefined;
+  return parseHostSettings(prompts, state).hostTypeId === undefined
+    ? `Select a host type of OCP ${prompts.ocp}.`
+    : undefined;
 }
 
 /**
  * Parses the takeover inputs. Empty password fields are omitted, so that they overwrite nothing when merged.
  */
-export function parseTakeoverSecrets(prompts: TakeoverPrompts | undefined, state: ViewState): RequestSecrets {
+export function parseTakeoverSecrets(prompts: TakeoverInputs | undefined, state: ViewState): RequestSecrets {
   if (prompts === undefined) return {};
-  const { ocp, passwords, needsSshCredential, hostOptions } = prompts;
+  const { ocp, passwords, needsSshCredential } = prompts;
   const enteredPasswords = passwords.map((prompt): RequestSecrets => {
     const password = getTextValue(state, getPasswordBlockId(prompt));
     if (password === '') return {};
     return { [prompt.account]: Object.fromEntries(prompt.clusters.map((key) => [key, password])) };
   });
-  const [firstType, ...otherTypes] = hostOptions.types;
-  const hostTypeId =
-    otherTypes.length === 0 ? firstType?.id : Number(getSelectedValue(state, HOST_TYPE_BLOCK_ID));
-  const hosts = needsSshCredential ? { [ocp]: { credentialId: parseCredentialId(state), hostTypeId } } : {};
+  const { credentialId, hostTypeId } = parseHostSettings(prompts, state);
+  const hosts =
+    needsSshCredential && credentialId !== undefined ? { [ocp]: { credentialId, hostTypeId } } : {};
   return [...enteredPasswords, { hosts }].reduce(mergeSecrets, {});
 }

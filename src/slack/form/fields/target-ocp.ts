@@ -5,11 +5,15 @@ import { type FormField, MANUAL_TAKEOVER } from '../model.ts';
 /** The block ID of the target OCP select. */
 export const TARGET_OCP_BLOCK_ID = 'to';
 
+const isOffered = (targetOcpNames: readonly string[], target: string | undefined) =>
+  [...targetOcpNames, MANUAL_TAKEOVER].some((offered) => offered === target);
+
 /**
- * Returns the only possible target, or `undefined` if there are none or several. Manual takeover is never the
- * default.
+ * Returns the target to preselect: the earlier choice if there is one, and otherwise the only possible target.
+ * Returns `undefined` if the user must choose, as when the earlier choice is no longer offered.
  */
-export function getDefaultTargetOcp(targetOcpNames: readonly string[]): string | undefined {
+export function getDefaultTargetOcp(targetOcpNames: readonly string[], chosen?: string): string | undefined {
+  if (chosen !== undefined) return isOffered(targetOcpNames, chosen) ? chosen : undefined;
   return targetOcpNames.length === 1 ? targetOcpNames[0] : undefined;
 }
 
@@ -30,5 +34,10 @@ export const TARGET_OCP_FIELD: FormField = {
       },
     ];
   },
-  parse: (state) => ({ target: getSelectedValue(state, TARGET_OCP_BLOCK_ID) }),
+  parse: (state, { values }) => ({
+    target: getSelectedValue(state, TARGET_OCP_BLOCK_ID),
+    firstTarget: values.firstTarget ?? values.target,
+  }),
+  validate: (_, { targetOcpNames, values }) =>
+    isOffered(targetOcpNames, values.target) ? undefined : 'Select a target OCP.',
 };
