@@ -15,6 +15,9 @@ export interface PastMigration extends Pick<RequestSpec, 'source' | 'target'> {
 /** Only recent migrations count, because an OCP's clusters are migrated in order of size. */
 const ESTIMATE_SAMPLE_SIZE = 20;
 
+/** The time to allow for one cluster until a migration has been timed. It is a guess, not a measurement. */
+export const ROUGH_CLUSTER_DURATION_MS = 15 * 60_000;
+
 /** Lists the durations of a request's successful migrations. */
 export function listPastMigrations({
   spec,

@@ -11,7 +11,12 @@ import {
   type MigrationRequest,
 } from '../request/request.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
-import { estimateSchedule, getMedianDurationMs, listPastMigrations } from '../schedule/estimate.ts';
+import {
+  estimateSchedule,
+  getMedianDurationMs,
+  listPastMigrations,
+  ROUGH_CLUSTER_DURATION_MS,
+} from '../schedule/estimate.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
 import { listClusterStatuses, listRequestableClusters } from './cluster-status.ts';
 import { listFollowUpsByUrgency } from './follow-up-status.ts';
@@ -52,6 +57,10 @@ export function deriveRequestStatus(
     observations.migrations?.[activeMigrationIndex ?? -1]?.locations,
   );
   const isUnconfirmed = observations.migrations?.some((observation) => observation.isUnconfirmed) === true;
+  const medianMs = getMedianDurationMs(spec, [
+    ...(observations.pastMigrations ?? []),
+    ...listPastMigrations(request),
+  ]);
   return {
     id,
     phase,
@@ -74,7 +83,8 @@ export function deriveRequestStatus(
       done: clusters.filter((cluster) => isAtDestination(cluster, spec)).length,
       total: clusters.length,
     },
-    estimate: deriveEstimate(request, observations, context, problems),
+    estimate: medianMs === undefined ? undefined : deriveEstimate(request, medianMs, context, problems),
+    roughDurationMs: medianMs === undefined ? clusters.length * ROUGH_CLUSTER_DURATION_MS : undefined,
     activeMigrationIndex,
     isAwaitingAcceptance: migrations[activeMigrationIndex ?? -1]?.operation.kind === 'sent',
     hasTask: migrations.some(({ history }) => history.task !== undefined),
@@ -233,13 +243,11 @@ function findAttentionStart(
 
 function deriveEstimate(
   request: MigrationRequest,
-  { pastMigrations = [] }: RequestObservations,
+  medianMs: number,
   context: StatusContext,
   problems: readonly Problem[],
 ): Estimate | undefined {
-  const medianMs = getMedianDurationMs(request.spec, [...pastMigrations, ...listPastMigrations(request)]);
-  const schedule =
-    medianMs === undefined ? undefined : estimateSchedule(request, medianMs, context.now, context);
+  const schedule = estimateSchedule(request, medianMs, context.now, context);
   if (schedule === undefined) return undefined;
   const isRollingBack = request.migrations.some(
     ({ outcome, destination }) => !outcome && destination === 'source',

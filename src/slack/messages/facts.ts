@@ -1,8 +1,9 @@
 /** The two facts that every problem comes with: whether the database is running, and who manages it. */
 import type { RequestSpec } from '../../domain/request/events.ts';
-import type { ClusterStatus } from '../../domain/status/status.ts';
+import { ROUGH_CLUSTER_DURATION_MS } from '../../domain/schedule/estimate.ts';
+import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
-import { formatTime } from './dates.ts';
+import { formatEstimatedDuration, formatTime } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
 import type { ViewContext } from './view-context.ts';
 
@@ -80,4 +81,12 @@ export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migratio
   return target === undefined
     ? `${database} Monitoring and backups stop until someone performs the takeover in another OCP.`
     : `${database} Monitoring and backups pause until the takeover.`;
+}
+
+/** Advises how much time to allow if no migration has been timed, and returns `undefined` otherwise. */
+export function formatRoughDuration({ roughDurationMs, clusters }: RequestStatus): string | undefined {
+  if (roughDurationMs === undefined) return undefined;
+  const total =
+    clusters.length > 1 ? ` per cluster, or ${formatEstimatedDuration(roughDurationMs)} in total` : '';
+  return `Allow about ${formatEstimatedDuration(ROUGH_CLUSTER_DURATION_MS)}${total}. No migration like this one has been timed yet.`;
 }

@@ -13,7 +13,7 @@ import { buildSections, buildTextInput } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention, getTextLength, SLACK_LIMITS } from '../blocks/mrkdwn.ts';
 import { formatActionLabel } from '../messages/action-labels.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
-import { formatImpact } from '../messages/facts.ts';
+import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
 import { formatBackupScope } from '../messages/follow-ups.ts';
 import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
@@ -151,7 +151,8 @@ function describeApproval(view: RequestView): Paragraphs {
 /** The end is given only if breaks postpone it. Otherwise, the two rounded values could contradict each other. */
 function formatDuration(view: RequestView): string | undefined {
   const { estimate } = view.status;
-  if (estimate === undefined) return undefined;
+  const advice = formatRoughDuration(view.status);
+  if (estimate === undefined) return advice && `*Duration:* ${advice}`;
   const duration = formatEstimatedDuration(estimate.durationMs);
   return estimate.nights.length > 1
     ? `*Duration:* About ${duration} over ${estimate.nights.length} nights, ending ${formatEstimatedTime(estimate.endsAt, view)} at the earliest`

@@ -3,6 +3,7 @@ import type { Cluster } from '../../../domain/cluster/cluster.ts';
 import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
 import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
+import { formatRoughDuration } from '../../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../../messages/findings.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { formatClusters, formatCount, selectPlural } from '../../messages/lists.ts';
@@ -100,7 +101,8 @@ export function formatOcpConstant(constant: string): string {
 
 function formatEstimate(preview: RequestView): string | undefined {
   const { estimate } = preview.status;
-  if (estimate === undefined || preview.spec.migrations.length === 1) return undefined;
+  if (preview.spec.migrations.length === 1) return undefined;
+  if (estimate === undefined) return formatRoughDuration(preview.status);
   const { durationMs, nights, endsAt, isLowerBound } = estimate;
   const duration = `${formatEstimatedDuration(durationMs)}${nights.length > 1 ? ` over ${nights.length} nights` : ''}`;
   const end = formatEstimatedTime(endsAt, preview);
