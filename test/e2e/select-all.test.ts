@@ -71,6 +71,12 @@ it('preselects the eligible clusters, and requests the edited list with the chos
   ]);
 });
 
+it('names both clusters of a shared host if both are selected', async () => {
+  const form = await openForm(ada, 'loyalty coupons');
+  expect(form.text()).toMatch(/loyalty-a1[^\n]*loyalty:1007[^\n]*coupons:1008/);
+  await form.close();
+});
+
 it('warns on the form and the card if the requester adds a suspected metadata cluster', async () => {
   const remove = ['analytics', 'archive_2024', 'orders:1002', 'orders:1003', 'loyalty', 'coupons'];
   const form = await selectAllClusters(ada, { add: ['ocp_meta'], remove });

@@ -14,9 +14,14 @@ import { buildForm, SKIPPED_SEARCH } from '../fixtures/forms.ts';
 import { buildFixture, type FixtureName } from './requests.ts';
 import type { Sample } from './sample.ts';
 
+const buildHost = (id: number, ...clusterKeys: string[]) => ({
+  ...buildExampleHost(id),
+  services: clusterKeys.map((name) => ({ type: 'OB_CLUSTER', name })),
+});
+
 const buildMigrations = (names: readonly string[]): ClusterFacts[][] =>
   names.map((name, index) => {
-    const hosts = [1, 2, 3].map((offset) => buildExampleHost(3 * index + offset));
+    const hosts = [1, 2, 3].map((offset) => buildHost(3 * index + offset, `${name}:${2000 + index}`));
     return [buildClusterFacts({ name, id: index, obClusterId: 2000 + index, hosts })];
   });
 
@@ -26,7 +31,7 @@ const standby = {
   id: 2,
   obClusterId: 1003,
   type: 'STANDBY',
-  hosts: [buildExampleHost(9)],
+  hosts: [buildHost(9, 'orders:1003')],
 };
 const metadata = { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 };
 const resources = { hosts: [], proxies: [], arbitration: [] };
@@ -35,6 +40,14 @@ const batch = buildMigrations(['ledger', 'campaigns', 'payments']);
 const large = buildMigrations(Array.from({ length: 50 }, (_, index) => `${index}-`.padEnd(60, 'x')));
 const proxyHost = buildExampleHost(2, [{ type: 'OB_PROXY', name: 'odp-pay' }]);
 const sharing = [[buildClusterFacts({ hosts: [buildExampleHost(1), proxyHost] })]];
+const neighbors = ['loyalty', 'coupons'].map((name, id) => [
+  buildClusterFacts({
+    name,
+    id,
+    obClusterId: 1,
+    hosts: [buildHost(1, 'loyalty:1', 'coupons:1'), buildHost(2 + id, `${name}:1`)],
+  }),
+]);
 const offPeak = { calendar: createTestCalendar('Mon-Sun 22:00-05:00'), approvalTtlMs: 86_400_000 };
 const selection = { ocp: 'hz', clusters: ['orders:1002'] };
 
@@ -59,6 +72,7 @@ const MODALS = {
     buildForm([[buildClusterFacts(standby), buildClusterFacts()]], 'sh'),
   ),
   'several clusters, one of them skipped': renderForm(buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] })),
+  'two clusters that share a host': renderForm(buildForm(neighbors, 'sh')),
   'a cluster was skipped on submission': renderForm(
     buildForm(batch, 'sh', { excluded: [SKIPPED_SEARCH] }),
     '',

@@ -1,6 +1,12 @@
 /** The form field for the hosts that are deleted from the source OCP together with their clusters. */
 import type { KnownBlock, PlainTextOption } from '@slack/types';
-import { formatHostName, type Host, isOffline, sortHosts } from '../../../domain/cluster/cluster.ts';
+import {
+  formatHostName,
+  getClusterKey,
+  type Host,
+  isOffline,
+  sortHosts,
+} from '../../../domain/cluster/cluster.ts';
 import { classifyHost, type HostDisposition } from '../../../domain/hosts/classification.ts';
 import {
   buildCheckboxes,
@@ -32,7 +38,7 @@ const listDeletableHosts = (form: FormModel) =>
 /** Renders the hosts that will be deleted, followed by those that must be retained and why. */
 export function renderHostsField(form: FormModel): KnownBlock[] {
   const retained = classifyHosts(form).flatMap(({ host, disposition }) =>
-    disposition.kind === 'delete' ? [] : [{ host, reason: formatRetention(disposition, form.ocp.name) }],
+    disposition.kind === 'delete' ? [] : [{ host, reason: formatRetention(host, disposition, form) }],
   );
   // A host that two clusters share is listed once.
   const isFirst = ({ host }: (typeof retained)[number]) =>
@@ -49,11 +55,24 @@ export function renderHostsField(form: FormModel): KnownBlock[] {
 
 const SERVICE_LABELS: Readonly<Record<string, string>> = { OB_PROXY: 'OBProxy', OB_CLUSTER: 'cluster' };
 
-function formatRetention(disposition: Exclude<HostDisposition, { kind: 'delete' }>, source: string): string {
+function formatRetention(
+  host: Host,
+  disposition: Exclude<HostDisposition, { kind: 'delete' }>,
+  { ocp: { name: source }, migrations }: FormModel,
+): string {
   if (disposition.kind === 'unknown')
     return `Moveout could not read its services from ${formatOcps(disposition.unreadableOcps)}`;
   if (disposition.reason === 'offline') return 'offline';
-  const services = disposition.usedBy.map(({ type, name, ocp }) => {
+  const sharers = migrations
+    .flat()
+    .flatMap(({ cluster }) => (cluster.hosts.some(({ id }) => id === host.id) ? getClusterKey(cluster) : []));
+  // A cluster that moves in this request is not what keeps the host in the source.
+  const staying = disposition.usedBy.filter(
+    ({ type, name }) => type !== 'OB_CLUSTER' || !sharers.includes(name),
+  );
+  if (staying.length === 0)
+    return `shared by ${formatNames(sharers)}; Moveout does not delete a shared host, even if all of its clusters move`;
+  const services = staying.map(({ type, name, ocp }) => {
     const service = `${SERVICE_LABELS[type] ?? escapeText(type, 40)} ${formatCode(name)}`;
     return ocp === source ? service : `${service} in OCP ${ocp}`;
   });
