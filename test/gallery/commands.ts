@@ -140,7 +140,7 @@ const BUSY_OCP: DecommissionReport = {
   ...EMPTY_OCP,
   verdict: 'no',
   remaining: {
-    clusters: [ORDERS_CLUSTER],
+    clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 }],
     proxies: [{ name: 'odp-orders', serves: ['orders:1002'] }],
     arbitration: ['10.0.9.1'],
     hidden: ['audit:7'],

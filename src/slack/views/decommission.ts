@@ -1,6 +1,7 @@
 /** The response to `/moveout status <ocp>`: the checklist for decommissioning an OCP. */
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
 import type { assessDecommission, RemainingResources } from '../../domain/follow-up/decommission.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
@@ -85,7 +86,9 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
     { maxBlocks: 15 },
   );
   let stepNumber = preparations.length;
-  const keys = remaining.clusters.map(getClusterKey).filter((key) => key !== metadataCluster);
+  const clusters = remaining.clusters.filter((cluster) => getClusterKey(cluster) !== metadataCluster);
+  const suspected = clusters.filter(looksLikeMetadataCluster).map(getClusterKey);
+  const keys = clusters.map(getClusterKey).filter((key) => !suspected.includes(key));
   if (keys.length > 0)
     blocks.push({
       ...buildSection(
@@ -93,6 +96,12 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
       ),
       ...(selectAllButton && { accessory: selectAllButton }),
     });
+  if (suspected.length > 0)
+    blocks.push(
+      buildSection(
+        `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. The metadata cluster stays; migrate any other cluster.`,
+      ),
+    );
   if (returningClusters.length > 0)
     blocks.push(
       buildSection(

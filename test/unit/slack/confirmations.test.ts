@@ -78,7 +78,9 @@ it('estimates the duration in the Approve confirmation only from past migrations
       toView(buildRequest([], TWO_MIGRATIONS), { pastMigrations: [{ source: 'hz', target, ms: 5_400_000 }] }),
     );
   expect(renderAfter('sh')).toContain('3 hours');
+  expect(renderAfter('sh')).not.toContain('15 minutes');
   expect(renderAfter('bj')).not.toContain('hours');
+  expect(renderAfter('bj')).toMatch(/15 minutes.*30 minutes/);
 });
 
 it('gives no end time that contradicts the rounded duration', () => {
