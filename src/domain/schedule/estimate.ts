@@ -18,6 +18,12 @@ const ESTIMATE_SAMPLE_SIZE = 20;
 /** The time to allow for one cluster until a migration has been timed. It is a guess, not a measurement. */
 export const ROUGH_CLUSTER_DURATION_MS = 15 * 60_000;
 
+/** Returns the time to allow for a request's remaining clusters if there is no history. */
+export function getRoughDurationMs({ migrations }: Pick<MigrationRequest, 'migrations'>): number {
+  const remaining = migrations.filter(({ outcome }) => outcome === undefined);
+  return remaining.flatMap(({ clusterSpecs }) => clusterSpecs).length * ROUGH_CLUSTER_DURATION_MS;
+}
+
 /** Lists the durations of a request's successful migrations. */
 export function listPastMigrations({
   spec,

@@ -14,8 +14,8 @@ import { selectNextMigration } from '../request/sequencing.ts';
 import {
   estimateSchedule,
   getMedianDurationMs,
+  getRoughDurationMs,
   listPastMigrations,
-  ROUGH_CLUSTER_DURATION_MS,
 } from '../schedule/estimate.ts';
 import { getNextStartTime } from '../schedule/start-time.ts';
 import { listClusterStatuses, listRequestableClusters } from './cluster-status.ts';
@@ -84,7 +84,7 @@ export function deriveRequestStatus(
       total: clusters.length,
     },
     estimate: medianMs === undefined ? undefined : deriveEstimate(request, medianMs, context, problems),
-    roughDurationMs: medianMs === undefined ? clusters.length * ROUGH_CLUSTER_DURATION_MS : undefined,
+    roughDurationMs: medianMs === undefined ? getRoughDurationMs(request) : undefined,
     activeMigrationIndex,
     isAwaitingAcceptance: migrations[activeMigrationIndex ?? -1]?.operation.kind === 'sent',
     hasTask: migrations.some(({ history }) => history.task !== undefined),

@@ -156,7 +156,7 @@ export interface RequestStatus {
   /** In clusters. `done` counts those that reached their approved destination. */
   readonly progress: { readonly done: number; readonly total: number };
   readonly estimate?: Estimate | undefined;
-  /** The time to allow for all clusters. Set only until a migration between these OCPs has been timed. */
+  /** The time to allow for the remaining clusters. Set only until a migration between these OCPs has been timed. */
   readonly roughDurationMs?: number | undefined;
   /** The migration that has left the source and has not ended. */
   readonly activeMigrationIndex?: number | undefined;

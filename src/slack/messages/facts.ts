@@ -84,9 +84,11 @@ export function formatImpact({ migrations, target }: Pick<RequestSpec, 'migratio
 }
 
 /** Advises how much time to allow if no migration has been timed, and returns `undefined` otherwise. */
-export function formatRoughDuration({ roughDurationMs, clusters }: RequestStatus): string | undefined {
+export function formatRoughDuration({ roughDurationMs }: RequestStatus): string | undefined {
   if (roughDurationMs === undefined) return undefined;
   const total =
-    clusters.length > 1 ? ` per cluster, or ${formatEstimatedDuration(roughDurationMs)} in total` : '';
+    roughDurationMs > ROUGH_CLUSTER_DURATION_MS
+      ? ` per cluster, or ${formatEstimatedDuration(roughDurationMs)} in total`
+      : '';
   return `Allow about ${formatEstimatedDuration(ROUGH_CLUSTER_DURATION_MS)}${total}. No migration like this one has been timed yet.`;
 }
