@@ -41,7 +41,12 @@ export async function loadStatusReport(
   const statuses = (await engine.requestStore.listActive()).map(({ request }) =>
     getRequestStatus(engine, request),
   );
-  return createStatusReport(statuses, listFollowUpsByUrgency(listClusterFollowUps(engine)));
+  const credentialImports = await engine.requestStore.listOpenImports();
+  return createStatusReport(
+    statuses,
+    listFollowUpsByUrgency(listClusterFollowUps(engine)),
+    credentialImports,
+  );
 }
 
 /** Returns what was last observed about a request. */

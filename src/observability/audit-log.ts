@@ -12,13 +12,16 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
     if (event.actor === 'moveout' && event.type !== 'paused') continue;
     const affected =
       'migration' in event ? migrations.filter((_, index) => index === event.migration) : migrations;
-    const clusters = affected.flatMap((migration) => migration.clusters).join(', ');
+    const keys =
+      event.type === 'credential-import-resolved'
+        ? event.clusters
+        : affected.flatMap((migration) => migration.clusters);
     const route = event.type === 'requested' ? { source: spec.source, target: spec.target } : {};
     log.info('decision', {
       request: id,
       user: event.actor,
       action: getAuditAction(event, request),
-      clusters,
+      clusters: keys.join(', '),
       ...route,
     });
   }
@@ -26,6 +29,7 @@ export function writeAuditLog(log: Logger, request: MigrationRequest, events: re
 
 function getAuditAction(event: RequestEvent, { migrations }: MigrationRequest): string {
   if (event.type === 'closed' || event.type === 'ended') return event.outcome;
+  if (event.type === 'credential-import-resolved') return `credential-import-${event.resolution}`;
   if (event.type === 'recovery-chosen')
     return migrations[event.migration]?.history.decisions.at(-1)?.action ?? event.action;
   return event.type;

@@ -1,6 +1,7 @@
 /** The ports through which the engine persists requests, records, heartbeats and secrets. */
 
 import { z } from 'zod';
+import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
 import type { RequestEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { StorageError } from './errors.ts';
@@ -69,7 +70,10 @@ export type Cursor = Readonly<z.infer<typeof cursorSchema>>;
 export interface RequestStore {
   /** Atomically creates a request. If an open request includes one of its clusters, returns that one as `busy`. */
   open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
-  /** Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`. */
+  /**
+   * Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`.
+   * An archived request accepts only the resolution of a credential import, which makes it active again.
+   */
   append(
     expected: MigrationRequest,
     events: readonly RequestEvent[],
@@ -80,10 +84,12 @@ export interface RequestStore {
   listActive(): Promise<readonly StoredRequest[]>;
   /** Lists ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
   listEnded(limit: number, cluster?: string): Promise<readonly StoredRequest[]>;
+  /** Lists the open credential imports of all requests, including archived ones, oldest request first. */
+  listOpenImports(): Promise<readonly CredentialImport[]>;
   loadCursor(id: string): Promise<Cursor>;
   saveCursor(id: string, cursor: Cursor): Promise<void>;
-  /** Moves an ended request to the archive. Idempotent. */
-  archive(id: string): Promise<void>;
+  /** Moves an ended request to the archive, unless it has events after `lastSeq`. Idempotent. */
+  archive(id: string, lastSeq?: number): Promise<void>;
 }
 
 /** Stores records about clusters or OCPs. They are also held in memory, so that cards can read them synchronously. */

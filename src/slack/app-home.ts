@@ -42,8 +42,16 @@ async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> 
     loadListedRequests(slack, ended.filter(isRequester).slice(0, MAX_RECENT_REQUESTS)),
   ]);
   const trackedClusters = listClusterFollowUps(engine);
+  const credentialImports = await engine.requestStore.listOpenImports();
   return renderHome(
-    { ...createViewContext(engine), approvable, openRequests, recentRequests, trackedClusters },
+    {
+      ...createViewContext(engine),
+      approvable,
+      openRequests,
+      recentRequests,
+      trackedClusters,
+      credentialImports,
+    },
     button,
   );
 }

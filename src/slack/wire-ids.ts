@@ -5,7 +5,8 @@
  */
 
 import { ACTION_KINDS, type ActionKind } from '../domain/actions/available-actions.ts';
-import { REQUEST_ID_PATTERN, type StartPolicy } from '../domain/request/events.ts';
+import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
+import { type ImportResolution, REQUEST_ID_PATTERN, type StartPolicy } from '../domain/request/events.ts';
 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
 export type CardAction = ActionKind | 'task' | 'details' | 'summary' | 'request-again' | 'mark-taken-over';
@@ -78,6 +79,28 @@ export function parseButtonValue(value = ''): CardButtonValue | undefined {
   const [wireId = '', id = '', versionToken = ''] = value.split('|');
   const action = parseCardAction(wireId);
   return action !== undefined && REQUEST_ID_PATTERN.test(id) ? { action, id, versionToken } : undefined;
+}
+
+/** The action IDs of a credential import's buttons. */
+export const IMPORT_ACTION_IDS: Readonly<Record<ImportResolution, string>> = {
+  done: 'import.done',
+  dismissed: 'import.dismiss',
+};
+
+/** The callback ID of the modal that dismisses a credential import. It matches {@link CARD_ACTION_PATTERN}. */
+export const IMPORT_DISMISSAL_CALLBACK_ID = 'card.dismiss-import';
+
+type ImportButtonValue = Pick<CredentialImport, 'requestId' | 'ocp' | 'versionToken'>;
+
+/** Encodes the value of a credential import's buttons as `requestId|ocp|versionToken`. */
+export function encodeImportValue({ requestId, ocp, versionToken }: ImportButtonValue): string {
+  return `${requestId}|${ocp}|${versionToken}`;
+}
+
+/** Reverses {@link encodeImportValue}. Returns `undefined` for a value that no button carries. */
+export function parseImportValue(value = ''): ImportButtonValue | undefined {
+  const [requestId = '', ocp = '', versionToken = ''] = value.split('|');
+  return REQUEST_ID_PATTERN.test(requestId) ? { requestId, ocp, versionToken } : undefined;
 }
 
 /** Parses the selected option of the Start select. Returns `undefined` if it is missing or unknown. */

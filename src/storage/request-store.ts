@@ -1,13 +1,14 @@
-/** Stores each request and its events in one file. Nothing is cached, so reads always reflect the storage. */
+/** Stores each request and its events in one file. No request is cached, so reads always reflect the storage. */
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { z } from 'zod';
 import { matchesClusterName } from '../domain/cluster/cluster.ts';
+import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
 import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/request/events.ts';
 import { foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
-import { ignoreOperationalError, StorageError } from '../ports/errors.ts';
+import { DamagedRecordError, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
 import { hasData, upgradeDataVersion, withUpcast } from './format-version.ts';
@@ -48,7 +49,8 @@ export async function openRequestStore(
 
   async function read(id: string): Promise<RequestFile | undefined> {
     if (!REQUEST_ID_PATTERN.test(id)) return undefined;
-    return (await readActive(id)) ?? readArchived(backend, id);
+    // The request may become active again between the first two reads.
+    return (await readActive(id)) ?? (await readArchived(backend, id)) ?? readActive(id);
   }
   async function readOrThrow(id: string): Promise<RequestFile> {
     const file = await read(id);
@@ -71,8 +73,32 @@ export async function openRequestStore(
     return written;
   }
 
+  /** The archived requests that may have an open credential import. The archive is searched only once. */
+  const archivedImportIds = new Set<string>();
+  let isArchiveSearched = false;
+  function noteOpenImports({ request }: StoredRequest): void {
+    if (listCredentialImports(request).length > 0) archivedImportIds.add(request.id);
+  }
+  async function listOpenImports() {
+    if (!isArchiveSearched)
+      for await (const file of readRecords(backend, 'archive', storedRequestSchema, skipIfDamaged))
+        noteOpenImports(file);
+    isArchiveSearched = true;
+    const requests = new Map((await listActive()).map(({ request }) => [request.id, request]));
+    for (const id of archivedImportIds) {
+      const request = requests.get(id) ?? (await read(id).catch(skipIfDamaged))?.request;
+      if (request === undefined) continue;
+      requests.set(id, request);
+      if (listCredentialImports(request).length === 0) archivedImportIds.delete(id);
+    }
+    return [...requests.values()]
+      .sort((a, b) => a.requestedAt.localeCompare(b.requestedAt))
+      .flatMap(listCredentialImports);
+  }
+
   return {
     read,
+    listOpenImports,
     listActive: () => listActive(),
     open: (id, event) =>
       writeQueue.add(async () => {
@@ -86,11 +112,16 @@ export async function openRequestStore(
       }),
     append: (expected, newEvents) =>
       writeQueue.add(async () => {
-        const current = await readActive(expected.id);
-        if (current === undefined || !isDeepStrictEqual(current.request, expected))
-          return { conflict: current ?? (await readOrThrow(expected.id)) };
+        const active = await readActive(expected.id);
+        const current = active ?? (await readOrThrow(expected.id));
+        const isResolvingImport = newEvents.some(({ type }) => type === 'credential-import-resolved');
+        if ((active === undefined && !isResolvingImport) || !isDeepStrictEqual(current.request, expected))
+          return { conflict: current };
         const events = [...current.events, ...newEvents];
-        return { appended: await write(getActivePath(expected.id), { ...current, events }, newEvents) };
+        const appended = await write(getActivePath(expected.id), { ...current, events }, newEvents);
+        // The request stays active until Slack has the new event. At startup, an archived file would replace it.
+        if (isResolvingImport && hasEnded(current.request)) await backend.remove(getArchivePath(current));
+        return { appended };
       }),
     async listEnded(limit, cluster) {
       const isWanted = ({ request }: StoredRequest) =>
@@ -110,17 +141,26 @@ export async function openRequestStore(
         const file = await readActive(id);
         if (file !== undefined) await write(getActivePath(id), { ...file, cursor });
       }),
-    archive: (id) =>
+    archive: (id, lastSeq) =>
       writeQueue.add(async () => {
         const file = await readActive(id);
-        if (file === undefined) return;
+        if (file === undefined || (lastSeq !== undefined && file.request.seq > lastSeq)) return;
         if (!hasEnded(file.request)) throw new Error(`The request ${id} has not ended.`);
-        // The name starts with the end time, so the archive sorts chronologically.
-        const name = `${getEndTime(file).replaceAll(/[:.]/g, '-')}-${id}.json`;
-        await write(`archive/${name}`, file);
+        await write(getArchivePath(file), file);
+        noteOpenImports(file);
         await backend.remove(getActivePath(id));
       }),
   };
+}
+
+/** The name starts with the end time, so the archive sorts chronologically. */
+function getArchivePath(file: StoredRequest): string {
+  return `archive/${getEndTime(file).replaceAll(/[:.]/g, '-')}-${file.request.id}.json`;
+}
+
+/** Rethrows a failed read, because the file may be readable the next time. */
+function skipIfDamaged(error: unknown): undefined {
+  if (!(error instanceof DamagedRecordError)) throw error;
 }
 
 function throwUnreadableRequest(): never {
@@ -152,9 +192,9 @@ async function readArchived(backend: StorageBackend, id: string): Promise<Reques
   return name === undefined ? undefined : readRecord(backend, `archive/${name}`, storedRequestSchema);
 }
 
-/** Returns when an ended request ended, which is the time of its last event. */
-function getEndTime({ events }: StoredRequest): string {
-  return events.at(-1)?.at ?? '';
+/** Returns when an ended request ended. */
+function getEndTime({ request }: StoredRequest): string {
+  return request.endedAt ?? '';
 }
 
 const requestSchema = z
@@ -165,6 +205,14 @@ const requestSchema = z
   })
   // Folding throws if the sequence of events is invalid.
   .transform((content) => ({ ...content, request: foldRequest(content.id, content.events) }));
-const storedRequestSchema = withUpcast(requestSchema, upcastRequestRecord);
+const storedRequestSchema = withUpcast(requestSchema, (record) => markIfEnded(upcastRequestRecord(record)));
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;
 type RequestFileContent = Omit<RequestFile, 'request'>;
+
+/** Marks a converted record if version 1.0.0 had ended its request, which only folding its events reveals. */
+function markIfEnded(record: unknown): unknown {
+  const { data } = requestSchema.safeParse(record);
+  if (data === undefined || !hasEnded(data.request)) return record;
+  const [requested, ...rest] = data.events;
+  return { ...data, events: [{ ...requested, hasEndedInVersion1: true }, ...rest] };
+}

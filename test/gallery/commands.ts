@@ -1,8 +1,15 @@
 /** Samples of follow-ups, command responses and App Home. */
+
+import type { CredentialImport } from '../../src/domain/follow-up/credential-import.ts';
 import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
 import { buildButton, buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
 import { formatTypoHint, listSimilarCommands } from '../../src/slack/messages/commands.ts';
-import { formatChecklistLines } from '../../src/slack/messages/follow-ups.ts';
+import {
+  formatImportDenial,
+  formatImportDismissalPrompt,
+  formatImportResolution,
+} from '../../src/slack/messages/credential-import.ts';
+import { formatChecklistLines, formatImportReminder } from '../../src/slack/messages/follow-ups.ts';
 import {
   formatListEntry,
   formatListLine,
@@ -62,6 +69,17 @@ const LARGE_TRACKED = [
   ...tracked('follow-up-backups-off', 'large'),
   ...tracked('follow-up-first-backup', 'large'),
 ];
+const IMPORT: CredentialImport = {
+  requestId: 'MO-3QF0T1',
+  requester: ADA,
+  source: 'hz',
+  ocp: 'sh',
+  clusters: [TRACKED_CLUSTER],
+  files: ['payments-1001.zip'],
+  isExportedInConsole: false,
+  versionToken: '1',
+};
+const LARGE_IMPORTS = LARGE_REQUESTS.flatMap(({ status }) => status.credentialImports);
 const STRATEGY = { tenant: 'points', summary: 'daily at 04:00 to /backup/points' };
 
 const FOLLOW_UP_SAMPLES: readonly Sample[] = [
@@ -106,6 +124,25 @@ const FOLLOW_UP_SAMPLES: readonly Sample[] = [
     }),
   },
   { name: 'reply to Dismiss', content: formatDismissed(TRACKED_CLUSTER, STRATEGY.tenant) },
+  {
+    name: 'credential imports, exported by Moveout and in the console',
+    content: {
+      blocks: renderFollowUps([], CONTEXT, [
+        IMPORT,
+        { ...IMPORT, requestId: 'MO-7K3F2A', files: [], isExportedInConsole: true },
+      ]),
+    },
+  },
+  { name: 'credential import: reminder', content: formatImportReminder(listed('completed')) },
+  { name: 'credential import: Dismiss', content: formatImportDismissalPrompt(IMPORT) },
+  ...(['done', 'dismissed'] as const).map((resolution) => ({
+    name: `credential import: ${resolution}`,
+    content: formatImportResolution('You', resolution, 'sh', ['payments:1001']),
+  })),
+  ...(['already-resolved', 'more-clusters-arrived'] as const).map((denial) => ({
+    name: `credential import: ${denial}`,
+    content: formatImportDenial(denial, '#oncall'),
+  })),
   { name: 'reply to Undo', content: formatTakenOverUndone(TRACKED_CLUSTER) },
 ];
 
@@ -114,7 +151,6 @@ function formatManualSteps(): string {
   const manualSteps = [
     { kind: 'verify-backup-storage', strategies: [{ cluster: TRACKED_CLUSTER, strategy: STRATEGY }] },
     { kind: 'move-obproxies', proxies: ['odp-pay'] },
-    { kind: 'import-credentials', clusters: ['payments:1001'], files: ['payments.zip'] },
     { kind: 'delete-hosts', hosts: ['payments-a1', 'payments-b1'] },
     { kind: 'retain-hosts', hosts: ['payments-c1'], isUncertain: false },
   ] as const;
@@ -129,6 +165,7 @@ const EMPTY_OCP: DecommissionReport = {
   isArbitrationUnknown: false,
   openRequests: [],
   returningClusters: [],
+  credentialImports: [],
   eligibleCount: 0,
 };
 const ONE_CLUSTER_LEFT: DecommissionReport = {
@@ -159,10 +196,12 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
   'one cluster left': ONE_CLUSTER_LEFT,
   'metadata cluster left': { ...ONE_CLUSTER_LEFT, metadataCluster: 'orders:1002' },
   'steps left': BUSY_OCP,
+  'credential import left': { ...EMPTY_OCP, verdict: 'no' as const, credentialImports: [IMPORT] },
   large: {
     ...BUSY_OCP,
     openRequests: LARGE_REQUESTS,
     returningClusters: tracked('follow-up-unmanaged', 'large'),
+    credentialImports: LARGE_IMPORTS,
   },
 }).map(([name, report]) => ({
   name: `status hz: ${name}`,
@@ -200,6 +239,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       ...CONTEXT,
       openRequests: OPEN_REQUESTS,
       trackedClusters: tracked('follow-up-backups-off'),
+      credentialImports: [IMPORT],
     }),
   },
   {
@@ -208,6 +248,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       ...CONTEXT,
       openRequests: [],
       trackedClusters: [],
+      credentialImports: [],
       lastFinished: listed('completed'),
     }),
   },
@@ -217,6 +258,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
       ...CONTEXT,
       openRequests: LARGE_REQUESTS,
       trackedClusters: LARGE_TRACKED,
+      credentialImports: LARGE_IMPORTS,
     }),
     isLimitsOnly: true,
   },
@@ -257,6 +299,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
         openRequests: [listed('running', 'batch')],
         recentRequests: [listed('completed')],
         trackedClusters: [],
+        credentialImports: [IMPORT],
       },
       BUTTON,
     ),
@@ -270,6 +313,7 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
         openRequests: LARGE_REQUESTS.slice(0, 30),
         recentRequests: LARGE_REQUESTS.slice(0, 5),
         trackedClusters: LARGE_TRACKED,
+        credentialImports: LARGE_IMPORTS,
       },
       BUTTON,
     ),

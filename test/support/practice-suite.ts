@@ -12,7 +12,7 @@ import { buildInventory } from '../fixtures/large-inventory.ts';
 import { type AppHarness, captureEphemeralReply, fillRequestForm, startAppHarness } from './app-harness.ts';
 import { serveOcp } from './ocp-harness.ts';
 import { clickCardAction, waitForCardAction } from './slack/card-driver.ts';
-import { FIELDS } from './slack/ids.ts';
+import { BUTTONS, FIELDS } from './slack/ids.ts';
 import { selectAllClusters } from './slack/picker-driver.ts';
 import { waitUntil } from './wait-until.ts';
 
@@ -131,6 +131,8 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
       target: 'practice-sh',
       progress: { done: clusterCount },
     });
+    const finishedCard = await ada.refetchMessage(card);
+    await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
     await expect.poll(fetchStatus, { timeout: 10_000, interval: 500 }).toMatch(/^✅/);

@@ -58,9 +58,16 @@ export async function checkRoleMembership(
 
 /** Returns why a user may not perform an action on a request, or `undefined` if they may. */
 export function checkPermission(requester: string, kind: ActionKind, actor: Actor) {
-  const { id, isAdmin, notApprover, notRequester } = actor;
+  const { id, notApprover } = actor;
   const isOwn = id === requester;
   if (kind === 'approve' || kind === 'reject') return isOwn ? 'own-request' : notApprover;
+  return checkOperatorPermission(requester, actor);
+}
+
+/** Returns why a user is not an operator of a request, or `undefined` if they are one. */
+export function checkOperatorPermission(requester: string, actor: Actor): RoleDenial | undefined {
+  const { id, isAdmin, notApprover, notRequester } = actor;
+  const isOwn = id === requester;
   // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
   return isOwn || isAdmin ? undefined : notApprover && notRequester;
 }

@@ -74,16 +74,20 @@ export function mayReturnToOcp(
 /**
  * Decides whether an OCP can be decommissioned.
  *
- * `openRequests` counts the requests with this OCP as source or target. The other count is of the clusters
- * for which {@link mayReturnToOcp} holds.
+ * `openRequests` counts the requests with this OCP as source or target. `returningClusters` counts those
+ * for which {@link mayReturnToOcp} holds, and `openImports` the credential imports of clusters that left it.
  *
  * @returns `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster.
  */
 export function assessDecommission(
   { proxies, arbitration, clusters, hidden }: RemainingResources,
-  { openRequests, returningClusters }: Readonly<Record<'openRequests' | 'returningClusters', number>>,
+  {
+    openRequests,
+    returningClusters,
+    openImports,
+  }: Readonly<Record<'openRequests' | 'returningClusters' | 'openImports', number>>,
 ): 'yes' | 'one-cluster-left' | 'no' {
-  if (openRequests + returningClusters > 0) return 'no';
+  if (openRequests + returningClusters + openImports > 0) return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }

@@ -49,7 +49,7 @@ interface MigrationHistory {
   }[];
   /** The clusters whose credential files were delivered to the requester. */
   readonly delivered: readonly string[];
-  /** The names of those credential files. */
+  /** The names of those credential files, in the same order. */
   readonly files: readonly string[];
   /** The names of hosts that were approved for deletion but remain in the source. */
   readonly remainingHosts: readonly string[];
@@ -63,6 +63,8 @@ interface MigrationHistory {
   readonly lastTaskId: number;
   /** Each cluster's ID in the source and in the target, by cluster key. */
   readonly ids: Readonly<Record<string, Partial<Record<OcpRole, number>>>>;
+  /** The clusters that have left the source, even if they have returned since. */
+  readonly departed: readonly string[];
   /** When the first move-out was confirmed. */
   readonly movedOutAt?: string;
   /** Each cluster's OCP status before its last operation, by cluster key. */
@@ -82,6 +84,7 @@ export const EMPTY_HISTORY: MigrationHistory = {
   decisions: [],
   delivered: [],
   files: [],
+  departed: [],
   remainingHosts: [],
   clustersWithDeletedHosts: [],
   ids: {},
@@ -111,7 +114,12 @@ export function foldHistory(
   event: StoredMigrationEvent,
   seq: number,
 ): Partial<MigrationHistory> {
-  return { ...foldStallTime(before, after, event), ...foldEventDetails(before, after, event, seq) };
+  const departed = after.clusters.filter(
+    (key) =>
+      before.history.departed.includes(key) ||
+      ['none', 'target', 'other'].some((location) => location === after.knownLocations[key]),
+  );
+  return { departed, ...foldStallTime(before, after, event), ...foldEventDetails(before, after, event, seq) };
 }
 
 function foldStallTime(

@@ -2,7 +2,7 @@
 import type { FailedSubtask } from '../migration/failure.ts';
 import type { Migration } from '../migration/history.ts';
 import { isStalledOnHosts } from '../migration/migration.ts';
-import type { RecoveryAction, RequestEvent } from './events.ts';
+import type { ImportResolution, RecoveryAction, RequestEvent } from './events.ts';
 
 /** What a user decided. */
 type Choice =
@@ -11,6 +11,12 @@ type Choice =
   | {
       readonly action: RecoveryAction | 'resend' | 'take-over-anyway' | 'hand-off';
       readonly migrationIndex: number;
+    }
+  | {
+      readonly action: 'resolve-import';
+      readonly resolution: ImportResolution;
+      readonly ocp: string;
+      readonly clusters: readonly string[];
     }
   | {
       readonly action: 'skip';
@@ -35,6 +41,13 @@ function toChoice(event: RequestEvent, migrations: readonly Migration[]): Choice
   if (event.type === 'approved') return { action: 'approve' };
   if (event.type === 'paused') return { action: 'pause' };
   if (event.type === 'resumed') return { action: 'resume' };
+  if (event.type === 'credential-import-resolved')
+    return {
+      action: 'resolve-import',
+      resolution: event.resolution,
+      ocp: event.ocp,
+      clusters: event.clusters,
+    };
   if (event.type === 'closed')
     return event.outcome === 'rejected' ? { action: 'reject', reason: event.reason } : { action: 'cancel' };
   if (event.type === 'ended' && event.outcome === 'handed-off')

@@ -148,6 +148,10 @@ const outcomeSchema = z.enum(['migrated', 'moved-out', 'rolled-back', 'not-migra
 /** How a migration ended. `handed-off` means that an operator finishes it manually in the OCP consoles. */
 export type MigrationOutcome = z.infer<typeof outcomeSchema>;
 
+const importResolutionSchema = z.enum(['done', 'dismissed']);
+/** How an operator resolved a credential import. */
+export type ImportResolution = z.infer<typeof importResolutionSchema>;
+
 const defineEvent = <Type extends string, Shape extends z.ZodRawShape>(type: Type, shape: Shape) =>
   z.object({ type: z.literal(type), ...shape });
 
@@ -258,7 +262,8 @@ const migrationEventSchemas = [
 export type MigrationEvent = Readonly<z.infer<(typeof migrationEventSchemas)[number]>>;
 
 const lifecycleEventSchemas = [
-  defineEvent('requested', { spec: requestSpecSchema }),
+  /** `hasEndedInVersion1` is added on reading a request that ended before credential imports were tracked. */
+  defineEvent('requested', { spec: requestSpecSchema, hasEndedInVersion1: z.literal(true).optional() }),
   defineEvent('approved', {}),
   defineEvent('reminded', {}),
   /** No further migration starts. One that is in progress continues. */
@@ -271,6 +276,12 @@ const lifecycleEventSchemas = [
    */
   defineEvent('paused', { downSince: timestampSchema.optional() }),
   defineEvent('resumed', {}),
+  /** An operator resolved the import of these clusters' credentials into `ocp`. It may follow the request's end. */
+  defineEvent('credential-import-resolved', {
+    ocp: z.string(),
+    clusters: z.array(clusterKeySchema),
+    resolution: importResolutionSchema,
+  }),
 ] as const;
 /** An event that concerns the request as a whole. */
 export type LifecycleEvent = Readonly<z.infer<(typeof lifecycleEventSchemas)[number]>>;

@@ -48,6 +48,10 @@ export interface MigrationRequest extends MigrationSequence {
   readonly since: string;
   readonly migrations: readonly Migration[];
   readonly endedAt?: string;
+  /** The keys of the clusters whose credential import into `ocp` was marked as done or dismissed. */
+  readonly resolvedImports: readonly Readonly<{ ocp: string; clusters: readonly string[] }>[];
+  /** Such a request has no credential import. */
+  readonly hasEndedInVersion1?: true;
 }
 
 /** Thrown for a sequence of events that Moveout never writes. The data is corrupt or from another version. */
@@ -63,7 +67,7 @@ export class InvalidHistoryError extends Error {
 export function foldRequest(id: string, events: readonly RequestEvent[]): MigrationRequest {
   const [first, ...rest] = events;
   if (first?.type !== 'requested') throw new InvalidHistoryError(`${id}: the first event is not "requested"`);
-  const { at, spec } = first;
+  const { at, spec, hasEndedInVersion1 } = first;
   const destination = spec.target === undefined ? 'none' : 'target';
   const migrations = spec.migrations.map((clusterSpecs) => ({
     ...createMigrationState(clusterSpecs.map(getClusterKey), destination),
@@ -77,6 +81,8 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     isReminded: false,
     approvals: [],
     decisions: [],
+    resolvedImports: [],
+    ...(hasEndedInVersion1 && { hasEndedInVersion1 }),
   };
   return rest.reduce(applyEvent, {
     id,
@@ -137,6 +143,10 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       return { ...request, isClosed: true, closed: { ...event, by: actor } };
     case 'paused':
       return { ...request, isPaused: true, paused: { by: actor, at, downSince: event.downSince } };
+    case 'credential-import-resolved': {
+      const { ocp, clusters } = event;
+      return { ...request, resolvedImports: [...request.resolvedImports, { ocp, clusters }] };
+    }
     case 'resumed':
       return {
         ...request,

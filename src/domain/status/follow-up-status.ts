@@ -30,7 +30,7 @@ const URGENCY_RANK: Readonly<Record<FollowUp['kind'], number>> = {
 };
 
 /** All kinds of follow-up. */
-export const FOLLOW_UP_KINDS: readonly string[] = Object.keys(URGENCY_RANK);
+export const FOLLOW_UP_KINDS: readonly string[] = [...Object.keys(URGENCY_RANK), 'credential-import'];
 
 /** Lists each follow-up of these clusters, the most urgent first. */
 export function listFollowUpsByUrgency(clusters: readonly ClusterFollowUps[]): OpenFollowUp[] {

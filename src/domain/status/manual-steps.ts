@@ -1,4 +1,4 @@
-/** Manual steps: work that remains after a migration. Unlike a follow-up, Moveout cannot tell when it is done. */
+/** Manual steps: work that remains after a migration. Unlike a follow-up, a step is never resolved. */
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listLinkedProxies } from '../cluster/cluster-plan.ts';
 import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
@@ -18,12 +18,6 @@ export type ManualStep =
       }[];
     }
   | { readonly kind: 'move-obproxies'; readonly proxies: readonly string[] }
-  /** `clusters` are the keys of the clusters whose credentials are in `files`. */
-  | {
-      readonly kind: 'import-credentials';
-      readonly clusters: readonly string[];
-      readonly files: readonly string[];
-    }
   /** The source still lists these hosts, and no OCP has taken their cluster over yet. */
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly string[] }
   /** Both OCPs list these hosts. After Take Over Anyway, the source's inventory is no longer read. */
@@ -41,14 +35,9 @@ export function listManualSteps(
   const succeeded = migrations.filter(hasSucceeded);
   const strategies = listRememberedStrategies(clusters);
   const proxies = toSortedSet(listLinkedProxies(succeeded.flatMap(({ clusterSpecs }) => clusterSpecs)) ?? []);
-  const files = toSortedSet(succeeded.flatMap(({ history }) => history.files));
   const steps: ManualStep[] = [];
   if (strategies.length > 0) steps.push({ kind: 'verify-backup-storage', strategies });
   if (proxies.length > 0) steps.push({ kind: 'move-obproxies', proxies });
-  if (spec.target !== undefined && files.length > 0) {
-    const delivered = toSortedSet(succeeded.flatMap(({ history }) => history.delivered));
-    steps.push({ kind: 'import-credentials', clusters: delivered, files });
-  }
   return [...steps, ...listHostSteps(succeeded, spec.target !== undefined)];
 }
 

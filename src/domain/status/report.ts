@@ -3,6 +3,7 @@
  * cluster names and times. Each field is copied explicitly, so that a new field of the status cannot leak.
  */
 import { getClusterKey } from '../cluster/cluster.ts';
+import type { CredentialImport } from '../follow-up/credential-import.ts';
 import type { FollowUp } from '../follow-up/follow-up.ts';
 import type { ClusterLocation } from '../request/events.ts';
 import type { OpenFollowUp } from './follow-up-status.ts';
@@ -48,9 +49,9 @@ interface RequestReport
 export interface StatusReport {
   /** The open requests. */
   readonly requests: readonly RequestReport[];
-  /** The open follow-ups of all requests, including ended ones. */
+  /** The open follow-ups of all requests, including ended ones. A credential import has an entry per cluster. */
   readonly followUps: readonly {
-    readonly kind: FollowUp['kind'];
+    readonly kind: FollowUp['kind'] | 'credential-import';
     readonly cluster: string;
     readonly request: string;
   }[];
@@ -60,16 +61,26 @@ export interface StatusReport {
 export function createStatusReport(
   statuses: readonly RequestStatus[],
   followUps: readonly OpenFollowUp[],
+  credentialImports: readonly CredentialImport[],
 ): StatusReport {
   return {
     requests: statuses
       .filter(({ endedAt, problems }) => endedAt === undefined || problems.length > 0)
       .map(toRequestReport),
-    followUps: followUps.map(({ followUp, cluster }) => ({
-      kind: followUp.kind,
-      cluster: getClusterKey(cluster),
-      request: cluster.request,
-    })),
+    followUps: [
+      ...followUps.map(({ followUp, cluster }) => ({
+        kind: followUp.kind,
+        cluster: getClusterKey(cluster),
+        request: cluster.request,
+      })),
+      ...credentialImports.flatMap(({ requestId, clusters }) =>
+        clusters.map((cluster) => ({
+          kind: 'credential-import' as const,
+          cluster: getClusterKey(cluster),
+          request: requestId,
+        })),
+      ),
+    ],
   };
 }
 

@@ -1,5 +1,6 @@
 import { type ActionKind, getAvailableActions } from '../actions/available-actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
+import { listCredentialImports } from '../follow-up/credential-import.ts';
 import { findOcpRecord } from '../follow-up/ocp-record.ts';
 import { hasSucceeded, isPending } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
@@ -96,6 +97,7 @@ export function deriveRequestStatus(
     problems,
     clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
     followUps,
+    credentialImports: listCredentialImports(request),
     manualSteps: listManualSteps(request, ownClusters),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
     recommendedAction: isUnconfirmed ? undefined : recommendAction(actions, problems, pause),

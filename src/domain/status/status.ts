@@ -1,5 +1,6 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
 import type { ActionKind } from '../actions/available-actions.ts';
+import type { CredentialImport } from '../follow-up/credential-import.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { OpenFollowUp } from './follow-up-status.ts';
@@ -176,6 +177,8 @@ export interface RequestStatus {
   readonly clockCheckRisk?: { readonly failedFor: string; readonly next: string } | undefined;
   /** The most urgent first. */
   readonly followUps: readonly OpenFollowUp[];
+  /** These follow-ups are routine, so they do not affect the severity. */
+  readonly credentialImports: readonly CredentialImport[];
   readonly manualSteps: readonly ManualStep[];
   /** The decisions that the request accepts now, each with the version token that its button carries. */
   readonly actions: readonly { readonly kind: ActionKind; readonly versionToken: string }[];

@@ -44,6 +44,6 @@ async function archiveWhenDone(engine: EngineContext, request: MigrationRequest)
   const { postedSeq, areRemindersDone } = await engine.requestStore.loadCursor(id);
   if (postedSeq < seq) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
   if (canHaveFollowUps(engine, request) && !areRemindersDone) return getTimeAfter(engine, HOUR_MS);
-  await engine.requestStore.archive(id);
+  await engine.requestStore.archive(id, seq);
   return undefined;
 }

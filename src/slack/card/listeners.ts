@@ -14,6 +14,7 @@ import { buildSection, formatLink } from '../blocks/builders.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
+import { registerImportListeners } from '../follow-up/import-listeners.ts';
 import { registerFollowUpListeners, renderDismissalModal } from '../follow-up/listeners.ts';
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
@@ -72,6 +73,7 @@ export function registerCardListeners(app: App, slack: SlackContext): void {
   });
 
   registerFollowUpListeners(app, slack);
+  registerImportListeners(app, slack);
 }
 
 async function handleCardClick(

@@ -14,5 +14,9 @@ export async function handleListCommand(slack: SlackContext, query: string): Pro
   const clusterBlocks = renderClusterListings(listings, query);
   if (query !== '' && clusterBlocks.length === 0) return explainNoMatch(slack, query, listings);
   const trackedClusters = query === '' ? listClusterFollowUps(engine) : [];
-  return renderClusterList(renderFollowUps(trackedClusters, createViewContext(engine)), clusterBlocks);
+  const imports = query === '' ? await engine.requestStore.listOpenImports() : [];
+  return renderClusterList(
+    renderFollowUps(trackedClusters, createViewContext(engine), imports),
+    clusterBlocks,
+  );
 }

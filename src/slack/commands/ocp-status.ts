@@ -43,6 +43,10 @@ export async function loadDecommissionReport(
   const openRequests = (await loadOpenRequests(slack)).filter(({ spec }) =>
     [spec.source, spec.target].includes(ocp.name),
   );
+  // They are read after the open requests, so that a request that ends in between is not missed by both.
+  const credentialImports = (await engine.requestStore.listOpenImports()).filter(
+    ({ source }) => source === ocp.name,
+  );
   const metadataCluster = remaining.clusters.find((cluster) => isMetadataCluster(trackedClusters, cluster));
   const { eligible } = partitionByEligibility(remaining.clusters, openRequests, trackedClusters);
   return {
@@ -51,12 +55,14 @@ export async function loadDecommissionReport(
     verdict: assessDecommission(remaining, {
       openRequests: openRequests.length,
       returningClusters: returningClusters.length,
+      openImports: credentialImports.length,
     }),
     remaining,
     metadataCluster: metadataCluster && getClusterKey(metadataCluster),
     isArbitrationUnknown: resources.arbitration === undefined,
     openRequests: await loadListedRequests(slack, openRequests),
     returningClusters,
+    credentialImports,
     eligibleCount: eligible.flat().length,
   };
 }

@@ -64,6 +64,7 @@ async function loadOverview(slack: SlackContext, open: readonly MigrationRequest
     ...createViewContext(engine),
     openRequests: await loadListedRequests(slack, open),
     trackedClusters: listClusterFollowUps(engine),
+    credentialImports: await engine.requestStore.listOpenImports(),
     lastFinished,
   });
 }
@@ -77,7 +78,10 @@ async function loadClusterStatus(slack: SlackContext, query: string): Promise<Me
     await fetchListings(engine, COMMAND_TIMEOUT_MS),
   );
   const matches = listClusterFollowUps(engine).filter(({ cluster }) => matchesClusterName(query, cluster));
-  return { text, blocks: [...blocks, ...renderFollowUps(matches, createViewContext(engine))] };
+  const imports = (await engine.requestStore.listOpenImports()).filter(({ clusters }) =>
+    clusters.some((cluster) => matchesClusterName(query, cluster)),
+  );
+  return { text, blocks: [...blocks, ...renderFollowUps(matches, createViewContext(engine), imports)] };
 }
 
 /** Loads the request whose ID is `query`, ignoring case. Resolves to `undefined` if there is none. */

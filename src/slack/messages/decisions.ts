@@ -2,6 +2,7 @@
 import type { Decision } from '../../domain/request/decision-log.ts';
 import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
 import { escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { formatImportResolution } from './credential-import.ts';
 import { formatClusters, joinItems } from './lists.ts';
 import { formatSubtaskName } from './problems.ts';
 
@@ -47,6 +48,10 @@ export function formatDecision(
       return target === undefined
         ? `${user} chose to move ${names} out of OCP ${source} anyway.`
         : `${user} chose to continue migrating ${names} to OCP ${target}.`;
+    case 'resolve-import': {
+      const labels = clusters.flatMap(({ key, label }) => (decision.clusters.includes(key) ? label : []));
+      return formatImportResolution(user, decision.resolution, decision.ocp, labels);
+    }
     case 'hand-off':
       return `${user} chose to finish the migration of ${names} manually.`;
   }

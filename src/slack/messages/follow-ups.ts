@@ -7,6 +7,7 @@ import type {
   TrackedCluster,
   TrackedStrategy,
 } from '../../domain/follow-up/cluster-record.ts';
+import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { FollowUp } from '../../domain/follow-up/follow-up.ts';
 import type { RequestSpec } from '../../domain/request/events.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
@@ -14,6 +15,7 @@ import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import type { OpenFollowUp } from '../../domain/status/follow-up-status.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
+import { formatImportInstruction, formatImportItem, IMPORT_LABELS } from './credential-import.ts';
 import { formatTime } from './dates.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatCount, formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
@@ -183,9 +185,10 @@ export function formatPreviousStrategy(
  * Items have no bullet. An item's details, such as previous backup strategies, follow it on further lines.
  */
 export function formatChecklistLines(view: RequestView): string[] {
-  const { followUps, manualSteps } = view.status;
+  const { followUps, credentialImports, manualSteps } = view.status;
   return [
     ...groupFollowUps(followUps).map((group) => formatChecklistItem(group, view)),
+    ...credentialImports.map((item) => formatImportItem(item, view.spec)),
     ...manualSteps.map((step) => formatManualStep(step, view)),
   ];
 }
@@ -221,8 +224,6 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
       );
     case 'move-obproxies':
       return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections.`;
-    case 'import-credentials':
-      return `${formatCredentialImport(view)} ${formatMention(view.spec.requester)} received ${formatNames(step.files)} by direct message, and has the encryption key.`;
     case 'delete-hosts':
       return `Before the takeover, open Hosts in ${source} and delete ${formatHosts(step.hosts)} from the inventory. The servers keep running.`;
     case 'retain-hosts': {
@@ -235,23 +236,21 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
 const formatHosts = (hosts: readonly string[]) =>
   `${selectPlural(hosts.length, 'host', 'hosts')} ${formatNames(hosts, hosts.length)}`;
 
-/** Formats the instruction to import the credential files into the target; `undefined` if there are none. */
-export function formatCredentialImport({ status }: RequestView): string | undefined {
-  const step = status.manualSteps.find((candidate) => candidate.kind === 'import-credentials');
-  if (step === undefined) return undefined;
-  const only = status.clusters.find(({ key }) => step.clusters.length === 1 && step.clusters.includes(key));
-  const subject = only === undefined ? formatCount(step.clusters.length, 'cluster') : formatCode(only.label);
-  return `Import the credentials of ${subject} into OCP ${status.target} under Credential Management.`;
-}
-
 /** The most lines that a reminder repeats. The checklist in the same thread has all of them. */
 const MAX_REMINDER_LINES = 3;
 
-/** Formats the daily reminder about a request's open follow-ups, addressed to the formatted `mentions`. */
-export function formatDailyReminder(view: RequestView, mentions: string): string {
+/** Formats the daily reminder about a request's open follow-ups and `imports`, addressed to the formatted `mentions`. */
+export function formatDailyReminder(
+  view: RequestView,
+  mentions: string,
+  imports: readonly CredentialImport[] = [],
+): string {
   const { followUps, severity } = view.status;
   const icon = SEVERITY_ICONS[severity === 'critical' ? 'critical' : 'warning'];
-  const lines = formatFollowUpLines(followUps, view);
+  const lines = [
+    ...formatFollowUpLines(followUps, view),
+    ...imports.map((item) => formatImportInstruction(item, view.spec)),
+  ];
   const count = lines.length;
   return compact([
     `${icon} ${mentions} Reminder: ${formatCount(count, 'follow-up')} ${selectPlural(count, 'is', 'are')} still open.`,
@@ -260,10 +259,19 @@ export function formatDailyReminder(view: RequestView, mentions: string): string
   ]).join('\n');
 }
 
-/** Formats the all-clear that ends the daily reminders. */
-export function formatFollowUpsResolved(clusters: readonly NamedCluster[], context: FollowUpContext): string {
-  const names = formatNames(clusters.map((cluster) => getLabel(cluster, context)));
-  return `${PHASE_ICONS.completed} No follow-ups are open. ${names} ${selectPlural(clusters.length, 'is', 'are')} monitored and backed up as before.`;
+/** Formats the only reminder about a request's credential imports, for when nothing else is open. */
+export function formatImportReminder({ spec, status }: RequestView): string {
+  return [
+    `${formatMention(spec.requester)} Only the credential import is left. When you have finished it, click *${IMPORT_LABELS.done}* on the card. This is the only reminder.`,
+    ...status.credentialImports.map((item) => `☐ ${formatImportInstruction(item, spec)}`),
+  ].join('\n');
+}
+
+/** Formats the all-clear that ends the daily reminders. A credential import may still be open. */
+export function formatFollowUpsResolved(clusters: readonly NamedCluster[], view: RequestView): string {
+  const allClear = view.status.credentialImports.length === 0 ? 'No follow-ups are open. ' : '';
+  const names = formatNames(clusters.map((cluster) => getLabel(cluster, view)));
+  return `${PHASE_ICONS.completed} ${allClear}${names} ${selectPlural(clusters.length, 'is', 'are')} monitored and backed up as before.`;
 }
 
 /** Says which OCP has taken a cluster over according to a user, and who said so. */

@@ -103,7 +103,7 @@ function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): strin
 
 function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
   const outcome = formatOutcome(view, name);
-  const { followUps, clusters } = view.status;
+  const { followUps, credentialImports, clusters } = view.status;
   // Then the outcome already says that the takeover is open.
   const isAwaitingTakeover =
     clusters.some(isUnmanaged) && followUps.every(({ followUp }) => followUp.kind === 'unmanaged');
@@ -111,7 +111,7 @@ function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {
     view.status.target === undefined ||
     clusters.some((cluster) => cluster.phase === 'handed-off' && isUnmanaged(cluster));
   if (followUps.length === 0 || (isAwaitingTakeover && isTakeoverManual)) return outcome;
-  return `${outcome} · ${formatCount(groupFollowUps(followUps).length, 'follow-up')} open`;
+  return `${outcome} · ${formatCount(groupFollowUps(followUps).length + credentialImports.length, 'follow-up')} open`;
 }
 
 function formatOutcome({ status }: RequestView, name: ClusterNamer): string {

@@ -1,13 +1,18 @@
 import { DAY_MS, getLastMorning } from '../../domain/schedule/calendar.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
-import { formatDailyReminder, formatFollowUpsResolved } from '../messages/follow-ups.ts';
+import {
+  formatDailyReminder,
+  formatFollowUpsResolved,
+  formatImportReminder,
+} from '../messages/follow-ups.ts';
 import { formatOperatorMentions } from '../messages/timeline.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 const REMINDER_PERIOD_MS = 7 * DAY_MS;
 
 /**
- * Decides what an ended request's thread says at 09:00 about its open follow-ups. They are repeated for a week.
+ * Decides what an ended request's thread says at 09:00 about its open follow-ups. They are repeated for a week,
+ * except for a credential import, which is mentioned on the first morning only.
  *
  * @param trackedClusters All tracked clusters, not only those of this request.
  * @returns `undefined` if no reminder is due or the observations are not reliable yet. Otherwise `text` is the
@@ -18,22 +23,26 @@ export function planDailyReminder(
   trackedClusters: readonly ClusterFollowUps[],
   { lastCheckedAt, admins }: { readonly lastCheckedAt: string; readonly admins: readonly string[] },
 ): { readonly isLast: boolean; readonly text?: string | undefined } | undefined {
-  const { id, followUps, endedAt = '' } = view.status;
+  const { id, followUps, credentialImports, endedAt = '' } = view.status;
   const morning = getLastMorning(view.now, view.timezone);
   if (morning <= new Date(lastCheckedAt)) return undefined;
   // A cluster that a later request has migrated is reported in that request's thread.
   const clusters = trackedClusters.filter(({ cluster }) => cluster.request === id);
   // An OCP's list has just changed and may be stale, so the reminder waits for a confirming observation.
   if (clusters.some(({ isUnconfirmed }) => isUnconfirmed)) return undefined;
+  const isFirstMorning = new Date(lastCheckedAt) <= new Date(endedAt);
+  const imports = isFirstMorning ? credentialImports : [];
   if (followUps.length > 0) {
     if (morning.getTime() - Date.parse(endedAt) > REMINDER_PERIOD_MS) return { isLast: false };
-    return { isLast: false, text: formatDailyReminder(view, formatOperatorMentions(view, admins)) };
+    return { isLast: false, text: formatDailyReminder(view, formatOperatorMentions(view, admins), imports) };
   }
   // The OCPs have not been observed since startup.
   if (clusters.some(({ observedAt }) => observedAt === undefined)) return undefined;
+  const importReminder = imports.length > 0 ? { text: formatImportReminder(view) } : undefined;
   // The migration was handed off, and the source OCP still manages the cluster.
   if (clusters.some(({ cluster }) => cluster.handoff !== undefined && cluster.locations[cluster.source]))
-    return { isLast: false };
+    return { isLast: false, ...importReminder };
+  if (importReminder !== undefined) return { isLast: true, ...importReminder };
   const managed = clusters
     .map(({ cluster }) => cluster)
     .filter(({ externalOcp }) => externalOcp === undefined);

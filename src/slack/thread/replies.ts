@@ -45,9 +45,9 @@ async function syncChecklist(thread: Thread, view: RequestView): Promise<void> {
     await thread.save({ checklistTs: await postBelowProgress(thread, formatChecklist(view)) });
 }
 
-/** The credential import alone needs no checklist, because the card and the direct message explain it. */
+/** The credential import alone needs no checklist, because the card shows it with its button. */
 function needsChecklist({ status }: RequestView): boolean {
   const { followUps, manualSteps, endedAt, steps } = status;
   if (endedAt === undefined) return steps.length > 1 && followUps.length > 0;
-  return followUps.length > 0 || manualSteps.some(({ kind }) => kind !== 'import-credentials');
+  return followUps.length > 0 || manualSteps.length > 0;
 }

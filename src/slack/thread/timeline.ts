@@ -70,7 +70,7 @@ export function planTimeline(
     add(planAllClears(view, episodes, time));
     const plan = planEvent(event, after, view, episodes);
     const followsProgress =
-      isStall(event) || ['ended', 'scheduled'].includes(event.type) || view.status.endedAt === event.at;
+      isStall(event) || ['ended', 'scheduled'].includes(event.type) || endsRequest(event, view);
     add(plan, { postedSeq: index + 1 }, followsProgress && plan.replies.length > 0 ? view : undefined);
   }
   const view = createView(request);
@@ -79,6 +79,10 @@ export function planTimeline(
   const reminder = planReminder(view, { ...cursor, episodes }, admins);
   if (reminder !== undefined) add(reminder, { lastReminder: reminder.lastReminder });
   return entries;
+}
+
+function endsRequest({ type, at }: RequestEvent, { status }: RequestView): boolean {
+  return status.endedAt === at && type !== 'credential-import-resolved';
 }
 
 function isStall(event: RequestEvent): boolean {
@@ -91,7 +95,7 @@ function planEvent(
   view: RequestView,
   episodes: readonly AlertEpisode[],
 ): AlertPlan {
-  if (view.status.endedAt === event.at) return { replies: [formatFinalMessage(view)], episodes };
+  if (endsRequest(event, view)) return { replies: [formatFinalMessage(view)], episodes };
   const replies = listEventReplies(event, view).filter((reply) => reply !== undefined);
   if (!('migration' in event && isStall(event))) return { replies, episodes };
   const problem = view.status.problems.find(
@@ -115,6 +119,7 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
       return [formatReviewRequest(view, event.type === 'reminded')];
     case 'approved':
     case 'resumed':
+    case 'credential-import-resolved':
     case 'recovery-chosen':
       return [formatLatestDecision(view)];
     case 'closed':

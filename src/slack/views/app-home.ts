@@ -1,5 +1,6 @@
 /** The App Home tab. It has no Approve button, because approval happens only on the card. */
 import type { Button, HomeView } from '@slack/types';
+import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { buildButtonRow, buildSection } from '../blocks/builders.ts';
 import {
@@ -24,6 +25,7 @@ export interface HomeContent extends ViewContext {
   /** The user's own finished requests, the newest first. */
   readonly recentRequests: readonly ListedRequest[];
   readonly trackedClusters: readonly ClusterFollowUps[];
+  readonly credentialImports: readonly CredentialImport[];
 }
 
 /** Renders App Home, the most urgent content first. */
@@ -34,7 +36,7 @@ export function renderHome(content: HomeContent, newRequestButton: Button): Home
   const toLine = (request: ListedRequest) => formatListLine(request);
   const blocks = [
     ...renderAttentionList(openRequests),
-    ...renderFollowUps(trackedClusters, content),
+    ...renderFollowUps(trackedClusters, content, content.credentialImports),
     ...renderTitledList('Awaiting your approval', approvable.map(toLine)),
     ...renderTitledList('Running', others.filter(isRunning).map(formatListEntry)),
     ...renderTitledList('Waiting', others.filter((request) => !isRunning(request)).map(toLine)),

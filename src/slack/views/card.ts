@@ -21,7 +21,6 @@ import { formatDatabases, formatImpact, formatManagement, formatPerCluster } fro
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
 import {
   type FollowUpGroup,
-  formatCredentialImport,
   formatFollowUpGroup,
   getFollowUpIcon,
   groupFollowUps,
@@ -34,6 +33,7 @@ import { formatClockCheckRisk, formatProblem, MANAGED_TWICE_ADVICE } from '../me
 import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../messages/progress-line.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { renderCardButtons } from './card-buttons.ts';
+import { renderCardImports } from './credential-import.ts';
 
 /** What a card depends on besides its request. */
 export interface CardOptions {
@@ -46,11 +46,13 @@ export interface CardOptions {
 type Field = readonly [label: string, value: string];
 type Lines = readonly (string | false | undefined)[];
 
-/** The parts of a card, from top to bottom. The buttons come between `lines` and `notes`. */
+/** The parts of a card, from top to bottom. The buttons come between `remarks` and `notes`. */
 interface CardBody {
   readonly quote?: string;
   readonly fields?: readonly Field[];
   readonly lines?: Lines;
+  readonly imports?: readonly KnownBlock[];
+  readonly remarks?: Lines;
   readonly notes?: Lines;
 }
 
@@ -60,17 +62,25 @@ const TEXT_LIMIT = { maxBlocks: 10 };
 
 /** Renders a request's card. */
 export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
-  const { quote, fields = [], lines = [], notes = [] } = describeRequest(view);
+  const { quote, fields = [], lines = [], imports = [], remarks = [], notes = [] } = describeRequest(view);
   const icon = getStatusIcon(view.status);
   const blocks: KnownBlock[] = [
     buildSection(compact([`${icon} *${formatHeadline(view)}*`, quote && `> ${quote}`]).join('\n')),
     ...renderFields(fields),
     ...buildSections(compact(lines), TEXT_LIMIT),
+    ...imports,
+    ...buildSections(compact(remarks), TEXT_LIMIT),
     renderCardButtons(view.status, options.isPrivate),
     ...buildSections(compact(notes), TEXT_LIMIT),
+    ...(showsImportsLast(view.status) ? renderCardImports(view) : []),
     buildContextBlock(formatFooter(view, options)),
   ];
   return { text: `${icon} ${formatHeadline(view, 'plain')}`, blocks };
+}
+
+/** An open request shows its credential imports last, and not while a problem needs the reader's attention. */
+function showsImportsLast({ endedAt, severity }: RequestStatus): boolean {
+  return endedAt === undefined && (severity === 'none' || severity === 'warning');
 }
 
 function renderFields(fields: readonly Field[]): SectionBlock[] {
@@ -224,19 +234,10 @@ function formatHiddenFollowUps(count: number): string | false {
 }
 
 function describeEnded(view: RequestView): CardBody {
-  const { fields = [], lines = [] } = describeOpenWork(view);
-  const credentialImport = formatCredentialImport(view);
   return {
-    fields,
-    lines: [
-      ...lines,
-      // It is not counted among the follow-ups, so it has no checkbox.
-      credentialImport &&
-        (view.status.followUps.length === 0 ? `*Next step:* ${credentialImport}` : credentialImport),
-      ...formatClusterNotes(view),
-      formatClosure(view),
-      ...formatSkippedClusters(view.spec),
-    ],
+    ...describeOpenWork(view),
+    imports: renderCardImports(view),
+    remarks: [...formatClusterNotes(view), formatClosure(view), ...formatSkippedClusters(view.spec)],
   };
 }
 

@@ -6,6 +6,7 @@ import {
   isMovedOut,
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
+import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import {
   buildMessage,
@@ -49,15 +50,16 @@ export function renderAttentionList(requests: readonly ListedRequest[]): KnownBl
 export interface StatusOverview extends ViewContext {
   readonly openRequests: readonly ListedRequest[];
   readonly trackedClusters: readonly ClusterFollowUps[];
+  readonly credentialImports: readonly CredentialImport[];
   /** Shown only if nothing is open. */
   readonly lastFinished?: ListedRequest | undefined;
 }
 
 /** Renders `/moveout status`: what needs attention, open follow-ups, then running and waiting requests. */
 export function renderStatusOverview(overview: StatusOverview): MessageContent {
-  const { openRequests, trackedClusters, lastFinished } = overview;
-  const followUpCount = arrangeFollowUps(trackedClusters).count;
-  const followUpBlocks = renderFollowUps(trackedClusters, overview);
+  const { openRequests, trackedClusters, credentialImports, lastFinished } = overview;
+  const followUpCount = arrangeFollowUps(trackedClusters).count + credentialImports.length;
+  const followUpBlocks = renderFollowUps(trackedClusters, overview, credentialImports);
   if (openRequests.length + followUpCount === 0) {
     const { text, blocks } = buildMessage(
       'No requests or follow-ups are open.',

@@ -2,10 +2,12 @@
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
+import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { assessDecommission, RemainingResources } from '../../domain/follow-up/decommission.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
+import { IMPORT_LABELS } from '../messages/credential-import.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
 import { formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
 import { formatListEntry, type ListedRequest, sortByUrgency } from '../messages/request-list.ts';
@@ -24,6 +26,8 @@ export interface DecommissionReport extends ViewContext {
   readonly openRequests: readonly ListedRequest[];
   /** The clusters that have left this OCP and may have to return. */
   readonly returningClusters: readonly ClusterFollowUps[];
+  /** The open credential imports of clusters that have left this OCP. */
+  readonly credentialImports: readonly CredentialImport[];
   /** How many clusters a new request could include now. */
   readonly eligibleCount: number;
 }
@@ -79,7 +83,7 @@ function describeVerdict({
 }
 
 function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
-  const { remaining, metadataCluster, returningClusters } = report;
+  const { remaining, metadataCluster, returningClusters, credentialImports } = report;
   const preparations = [...formatOpenRequestsStep(report), ...formatResourceSteps(report)];
   const blocks: KnownBlock[] = buildSections(
     preparations.map((text, index) => `${index + 1}. ${text}`),
@@ -102,12 +106,14 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
         `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. The metadata cluster stays; migrate any other cluster.`,
       ),
     );
-  if (returningClusters.length > 0)
+  const followUpStep =
+    returningClusters.length > 0
+      ? `Resolve the follow-ups below. Until then, a cluster may have to return to OCP ${report.ocp}.`
+      : `Import the credentials below, and then click *${IMPORT_LABELS.done}*.`;
+  if (returningClusters.length + credentialImports.length > 0)
     blocks.push(
-      buildSection(
-        `${++stepNumber}. Resolve the follow-ups below. Until then, a cluster may have to return to OCP ${report.ocp}.`,
-      ),
-      ...renderFollowUps(returningClusters, report),
+      buildSection(`${++stepNumber}. ${followUpStep}`),
+      ...renderFollowUps(returningClusters, report, credentialImports),
     );
   return blocks;
 }

@@ -2,6 +2,7 @@
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
+import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import {
   type ClusterFollowUps,
   listFollowUpsByUrgency,
@@ -22,6 +23,7 @@ import {
 } from '../messages/follow-ups.ts';
 import { formatCount, formatNames, selectPlural } from '../messages/lists.ts';
 import type { ViewContext } from '../messages/view-context.ts';
+import { BLOCKS_PER_IMPORT_ROW, formatImportLine, renderImportRow } from './credential-import.ts';
 
 /** The action ID of Mark as Taken Over and Dismiss. The value is a cluster's ID, or `<ID>|<backup scope>`. */
 const DISMISS_ACTION_ID = 'need.ask';
@@ -47,9 +49,16 @@ export function arrangeFollowUps(clusters: readonly ClusterFollowUps[]) {
   return { rows, groups, count: rows.length + groups.length };
 }
 
-/** Renders the open follow-ups of these clusters, and the clusters that were marked as taken over. */
-export function renderFollowUps(clusters: readonly ClusterFollowUps[], context: ViewContext): KnownBlock[] {
-  const { rows, groups, count } = arrangeFollowUps(clusters);
+/** Renders the open follow-ups of these clusters, then `imports`, and the clusters that were marked as taken over. */
+export function renderFollowUps(
+  clusters: readonly ClusterFollowUps[],
+  context: ViewContext,
+  imports: readonly CredentialImport[] = [],
+): KnownBlock[] {
+  const { rows, groups, count: clusterCount } = arrangeFollowUps(clusters);
+  const count = clusterCount + imports.length;
+  // Imports get the blocks that more urgent follow-ups leave. The others have a button on their request's card.
+  const maxImportRows = Math.floor((MAX_ROWS - rows.length) / BLOCKS_PER_IMPORT_ROW);
   const takenOver = clusters.filter(
     ({ cluster, followUps: open, ocp }) => cluster.externalOcp && open.length === 0 && !ocp,
   );
@@ -60,6 +69,8 @@ export function renderFollowUps(clusters: readonly ClusterFollowUps[], context: 
       groups.map((group) => formatGroup(group, context)),
       { maxBlocks: 5 },
     ),
+    ...imports.slice(0, maxImportRows).flatMap(renderImportRow),
+    ...buildSections(imports.slice(maxImportRows).map(formatImportLine), { maxBlocks: 2 }),
     ...takenOver.slice(-MAX_UNDO_ROWS).map(({ cluster }) => ({
       ...buildSection(formatMarkedAsTakenOver(cluster)),
       accessory: buildButton('Undo', UNDO_ACTION_ID, cluster.id),

@@ -99,6 +99,18 @@ it('counts a move-out without a target as a follow-up, not as an alert', async (
   expect((await fetch(`${url}/healthz`)).status).toBe(200);
 });
 
+it('counts a credential import as a follow-up, not as an alert', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  await harness.run(id);
+  expect(JSON.parse(await fetchText('/status')).followUps).toContainEqual({
+    kind: 'credential-import',
+    cluster: 'payments:1001',
+    request: id,
+  });
+  expect(await fetchGauges()).toContain('moveout_follow_ups{kind="credential-import"} 1');
+  expect((await fetch(`${url}/healthz`)).status).toBe(200);
+});
+
 it('counts a request that waits for next week as scheduled, not as running', async () => {
   const at = new Date(harness.now().getTime() + 7 * 86_400_000).toISOString();
   const id = await harness.submitMoveOut('payments', { start: { kind: 'at', at } });

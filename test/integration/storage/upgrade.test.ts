@@ -64,6 +64,22 @@ it.each([
   expect(await verifyRequests(backend)).toEqual({ requests: 6, problems: [] });
 });
 
+it('has a credential import only for a request that ends after the upgrade', async () => {
+  const { harness } = await startFromV1Data(undefined);
+  const { requestStore } = harness.engine();
+  const ended = await requestStore.listEnded(10);
+  expect(ended.flatMap(({ request }) => request.migrations.map(({ outcome }) => outcome))).toContain(
+    'migrated',
+  );
+  // Saving a cursor rewrites the record in the current format.
+  for (const { request } of ended) await requestStore.saveCursor(request.id, { postedSeq: request.seq });
+  expect(await requestStore.listOpenImports()).toEqual([]);
+
+  await handleAction(harness.engine(), STALLED, ADA, { kind: 'retry', versionToken: 'h21' });
+  await harness.run(STALLED);
+  expect(await requestStore.listOpenImports()).toMatchObject([{ requestId: STALLED, ocp: 'sh' }]);
+});
+
 describe('the format of a record', () => {
   it('is covered by the signature', async () => {
     const rawBackend = await createV1Data();

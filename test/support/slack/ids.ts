@@ -37,7 +37,13 @@ export const BUTTONS = {
   newRequest: 'form.open.home',
   dismissFollowUp: 'need.ask',
   undoTakenOver: 'need.here',
+  /** A card has this button too. It needs no confirmation. */
+  markImportDone: 'import.done',
+  dismissImport: 'import.dismiss',
 } as const;
+
+/** The callback ID of the modal that dismisses a credential import. */
+export const IMPORT_DISMISSAL_CALLBACK_ID = 'card.dismiss-import';
 
 /** The callback ID of the request form and of the notices that replace it. */
 export const FORM_CALLBACK_ID = 'form';

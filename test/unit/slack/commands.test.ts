@@ -13,7 +13,12 @@ it('lists an unmanaged cluster before a harmless stall, and both before a runnin
     buildFixture('problem-host-offline').view,
     buildFixture('problem-ocp-unreachable').view,
   ];
-  const { blocks } = renderStatusOverview({ ...running, openRequests, trackedClusters: [] });
+  const { blocks } = renderStatusOverview({
+    ...running,
+    openRequests,
+    trackedClusters: [],
+    credentialImports: [],
+  });
   expect(JSON.stringify(blocks).match(/🚨|❌|▶️/gu)).toEqual([
     SEVERITY_ICONS.critical,
     SEVERITY_ICONS.error,

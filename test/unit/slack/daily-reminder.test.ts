@@ -84,6 +84,30 @@ it.each<[string, ReturnType<typeof getReminder>, unknown]>([
   expect(reminder).toEqual(expected);
 });
 
+it.each<[string, FollowUp[]]>([
+  ['alone', []],
+  ['with other follow-ups', [{ kind: 'shared-host', neighbor: 'coupons:1008' }]],
+])('mentions a credential import %s on the first morning only', (_, followUps) => {
+  const request = buildRequest(inFirstMigration(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }));
+  const plan = (now: Date, lastCheckedAt = '') => {
+    const trackedClusters = [{ cluster: MOVED_OUT_CLUSTER, followUps, observedAt: now }];
+    const status = deriveRequestStatus(
+      request,
+      { trackedClusters },
+      { ...UNRESTRICTED_SCHEDULE, now, approvalTtlMs: 0 },
+    );
+    const view = { now, timezone: 'UTC', spec: request.spec, status };
+    return planDailyReminder(view, trackedClusters, { lastCheckedAt, admins: [] });
+  };
+  expect(plan(new Date('2026-11-03T09:00:00Z'), request.endedAt)).toEqual({
+    isLast: followUps.length === 0,
+    text: expect.stringContaining('Credential Management'),
+  });
+  expect(plan(new Date('2026-11-04T09:00:00Z'), '2026-11-03T09:00:00Z')?.text).not.toMatch(
+    /credential|No follow-ups/i,
+  );
+});
+
 it('derives the unmanaged follow-up for a cluster that has moved out', () => {
   expect(deriveFollowUps(MOVED_OUT_CLUSTER, { ocps: [], isCertain: true, backups: new Map() })).toEqual([
     UNMANAGED,

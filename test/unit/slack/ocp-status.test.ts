@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
+import { listCredentialImports } from '../../../src/domain/follow-up/credential-import.ts';
 import type { OcpResources } from '../../../src/domain/follow-up/decommission.ts';
 import type { RequestSpec } from '../../../src/domain/request/events.ts';
 import { createDurationHistory } from '../../../src/engine/duration-history.ts';
@@ -14,13 +15,20 @@ import type { SlackContext } from '../../../src/slack/context.ts';
 import { PHASE_ICONS } from '../../../src/slack/messages/icons.ts';
 import { type DecommissionReport, renderDecommissionReport } from '../../../src/slack/views/decommission.ts';
 import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
-import { buildRequest, TRACKED_CLUSTER, UNRESTRICTED_SCHEDULE } from '../../fixtures/requests.ts';
+import {
+  buildRequest,
+  inFirstMigration,
+  TRACKED_CLUSTER,
+  UNRESTRICTED_SCHEDULE,
+} from '../../fixtures/requests.ts';
 
 interface OcpScenario extends Partial<OcpResources> {
   readonly clusters?: readonly ClusterSummary[];
   /** The spec of an open request, if there is one. */
   readonly spec?: Partial<RequestSpec>;
   readonly trackedCluster?: Partial<TrackedCluster>;
+  /** The OCP that the clusters of an open credential import have left, if there is one. */
+  readonly importSource?: string;
   /** The clusters that OCP sh manages. */
   readonly targetClusters?: readonly ClusterSummary[];
 }
@@ -29,6 +37,7 @@ async function loadReport({
   clusters = [],
   spec,
   trackedCluster,
+  importSource,
   targetClusters = [],
   ...resources
 }: OcpScenario): Promise<DecommissionReport> {
@@ -39,9 +48,12 @@ async function loadReport({
   };
   const activeRequests = spec === undefined ? [] : [{ request: buildRequest([], spec) }];
   const movedOutCluster = { ...TRACKED_CLUSTER, addresses: [], locations: { hz: false } };
+  const migrated = inFirstMigration({ type: 'ended', outcome: 'migrated' });
+  const imports =
+    importSource === undefined ? [] : listCredentialImports(buildRequest(migrated, { source: importSource }));
   const engine = {
     ocps: [{ name: 'sh', listClusters: async () => targetClusters }],
-    requestStore: { listActive: async () => activeRequests },
+    requestStore: { listActive: async () => activeRequests, listOpenImports: async () => imports },
     clock: { now: () => new Date() },
     followUpCache: createFollowUpCache(),
     runtimeStates: createRuntimeStateStore(),
@@ -93,6 +105,8 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
   ['an open request as the source', { spec: { source: 'hz' } }, 'no', false],
   ['an open request as the target', { spec: { source: 'sh', target: 'hz' } }, 'no', false],
   ['an open request between two other OCPs', { spec: { source: 'sh', target: 'bj' } }, 'yes', true],
+  ['an open credential import', { importSource: 'hz' }, 'no', false],
+  ['an open credential import from another OCP', { importSource: 'bj' }, 'yes', true],
   ['a moved-out cluster that is unmanaged', { trackedCluster: {} }, 'no', false],
   ['an unmanaged cluster from another OCP', { trackedCluster: { source: 'sh' } }, 'yes', true],
   [

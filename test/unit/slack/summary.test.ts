@@ -66,8 +66,8 @@ it('names a retained host', () => {
   expect(summarize(MIGRATED, { migrations: [[clusterSpec]] }).at(-1)).toContain('payments-a1');
 });
 
-it('does not mention credentials when no delivery is recorded, as after restoring a backup', () => {
-  expect(summarize(MIGRATED).join()).not.toMatch(/credential/i);
+it('lists the import without a file when no delivery is recorded, as after restoring a backup', () => {
+  expect(summarize(MIGRATED).at(-1)).toMatch(/Credential Management\.$/);
 });
 
 it.each([
