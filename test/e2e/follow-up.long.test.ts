@@ -55,7 +55,7 @@ it('reports a disabled backup after a migration and its reversal, until the back
   await app.advanceToNextMorning();
   const reminder = await ada.waitForReply(
     card,
-    (_, text) => text.includes('@U0ADA') && backupOffPattern.test(text),
+    (_, text) => text.includes('@U0ADA @U0GRACE') && backupOffPattern.test(text),
   );
   expect(getMessageText(await ada.refetchMessage(card))).toContain('points');
   await app.runConsoleActions();
