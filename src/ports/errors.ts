@@ -120,3 +120,8 @@ function formatStack(error: unknown, depth: number): string {
   const stacks = includedCauses.map((cause) => formatStack(cause, depth - 1));
   return [error.stack ?? error.message, ...stacks].join('\nCaused by: ');
 }
+
+/** Ignores a damaged record. Any other error is rethrown, because the next read may succeed. */
+export function ignoreDamagedRecord(error: unknown): undefined {
+  if (!(error instanceof DamagedRecordError)) throw error;
+}

@@ -72,7 +72,7 @@ export interface RequestStore {
   open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
   /**
    * Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`.
-   * An archived request accepts only the resolution of a credential import, which makes it active again.
+   * An archived request accepts only events about a credential import, which make it active again.
    */
   append(
     expected: MigrationRequest,

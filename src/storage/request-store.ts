@@ -6,9 +6,14 @@ import { z } from 'zod';
 import { matchesClusterName } from '../domain/cluster/cluster.ts';
 import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
-import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/request/events.ts';
+import {
+  eventSchema,
+  isImportEvent,
+  REQUEST_ID_PATTERN,
+  type RequestEvent,
+} from '../domain/request/events.ts';
 import { foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
-import { DamagedRecordError, ignoreOperationalError, StorageError } from '../ports/errors.ts';
+import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
 import { hasData, upgradeDataVersion, withUpcast } from './format-version.ts';
@@ -81,12 +86,12 @@ export async function openRequestStore(
   }
   async function listOpenImports() {
     if (!isArchiveSearched)
-      for await (const file of readRecords(backend, 'archive', storedRequestSchema, skipIfDamaged))
+      for await (const file of readRecords(backend, 'archive', storedRequestSchema, ignoreDamagedRecord))
         noteOpenImports(file);
     isArchiveSearched = true;
     const requests = new Map((await listActive()).map(({ request }) => [request.id, request]));
     for (const id of archivedImportIds) {
-      const request = requests.get(id) ?? (await read(id).catch(skipIfDamaged))?.request;
+      const request = requests.get(id) ?? (await read(id).catch(ignoreDamagedRecord))?.request;
       if (request === undefined) continue;
       requests.set(id, request);
       if (listCredentialImports(request).length === 0) archivedImportIds.delete(id);
@@ -114,13 +119,13 @@ export async function openRequestStore(
       writeQueue.add(async () => {
         const active = await readActive(expected.id);
         const current = active ?? (await readOrThrow(expected.id));
-        const isResolvingImport = newEvents.some(({ type }) => type === 'credential-import-resolved');
-        if ((active === undefined && !isResolvingImport) || !isDeepStrictEqual(current.request, expected))
+        const concernsImport = newEvents.some(isImportEvent);
+        if ((active === undefined && !concernsImport) || !isDeepStrictEqual(current.request, expected))
           return { conflict: current };
         const events = [...current.events, ...newEvents];
         const appended = await write(getActivePath(expected.id), { ...current, events }, newEvents);
         // The request stays active until Slack has the new event. At startup, an archived file would replace it.
-        if (isResolvingImport && hasEnded(current.request)) await backend.remove(getArchivePath(current));
+        if (concernsImport && hasEnded(current.request)) await backend.remove(getArchivePath(current));
         return { appended };
       }),
     async listEnded(limit, cluster) {
@@ -156,11 +161,6 @@ export async function openRequestStore(
 /** The name starts with the end time, so the archive sorts chronologically. */
 function getArchivePath(file: StoredRequest): string {
   return `archive/${getEndTime(file).replaceAll(/[:.]/g, '-')}-${file.request.id}.json`;
-}
-
-/** Rethrows a failed read, because the file may be readable the next time. */
-function skipIfDamaged(error: unknown): undefined {
-  if (!(error instanceof DamagedRecordError)) throw error;
 }
 
 function throwUnreadableRequest(): never {

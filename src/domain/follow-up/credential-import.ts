@@ -29,10 +29,10 @@ export interface CredentialImport {
 export function listCredentialImports(request: MigrationRequest): CredentialImport[] {
   const { id: requestId, spec, migrations, resolvedImports, hasEndedInVersion1 } = request;
   if (hasEndedInVersion1) return [];
-  return (['target', 'source'] as const).flatMap((role) => {
-    const ocp = spec[role];
+  const ocps = new Set([spec.target, spec.source, ...request.observedTakeovers.map(({ ocp }) => ocp)]);
+  return [...ocps].flatMap((ocp) => {
     if (ocp === undefined) return [];
-    const arrived = migrations.flatMap((migration) => listArrivedClusters(migration, role));
+    const arrived = listArrivedClusters(request, ocp);
     const resolved = resolvedImports.flatMap((item) => (item.ocp === ocp ? item.clusters : []));
     const open = arrived.filter((cluster) => !resolved.includes(getClusterKey(cluster)));
     if (open.length === 0) return [];
@@ -49,15 +49,34 @@ export function listCredentialImports(request: MigrationRequest): CredentialImpo
   });
 }
 
-/** Lists the clusters that an ended migration left in an OCP. One that never moved out still has its credentials. */
-function listArrivedClusters({ outcome, clusterSpecs, knownLocations, history }: Migration, role: OcpRole) {
-  if (outcome === undefined) return [];
-  if (outcome === 'migrated') return role === 'target' ? clusterSpecs : [];
-  return clusterSpecs.filter((cluster) => {
-    const key = getClusterKey(cluster);
-    const location = outcome === 'rolled-back' ? 'source' : knownLocations[key];
-    return location === role && history.departed.includes(key);
-  });
+/** Lists the clusters that an OCP has taken over, through Moveout or in its console. */
+function listArrivedClusters({ spec, migrations, observedTakeovers }: MigrationRequest, ocp: string) {
+  return migrations.flatMap((migration) =>
+    migration.clusterSpecs.filter((clusterSpec) => {
+      const key = getClusterKey(clusterSpec);
+      const role = findReceivingRole(migration, key);
+      const wasObserved = observedTakeovers.some((item) => item.ocp === ocp && item.cluster === key);
+      return wasObserved || (role !== undefined && spec[role] === ocp);
+    }),
+  );
+}
+
+/** Finds the OCP in which an ended migration left a cluster. One that never moved out still has its credentials. */
+function findReceivingRole(
+  { outcome, knownLocations, history }: Migration,
+  key: string,
+): OcpRole | undefined {
+  if (outcome === 'migrated') return 'target';
+  if (outcome === undefined || !history.departed.includes(key)) return undefined;
+  const location = outcome === 'rolled-back' ? 'source' : knownLocations[key];
+  return location === 'source' || location === 'target' ? location : undefined;
+}
+
+/** Whether seeing a cluster in an OCP reveals a takeover that its request left to a user, and has not recorded yet. */
+export function isNewManualTakeover(request: MigrationRequest, key: string, ocp: string): boolean {
+  const { outcome } = request.migrations.find(({ clusters }) => clusters.includes(key)) ?? {};
+  if (request.hasEndedInVersion1 || (outcome !== 'moved-out' && outcome !== 'handed-off')) return false;
+  return !listArrivedClusters(request, ocp).map(getClusterKey).includes(key);
 }
 
 function listFiles(migrations: readonly Migration[], keys: readonly string[]): string[] {

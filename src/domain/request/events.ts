@@ -276,7 +276,9 @@ const lifecycleEventSchemas = [
    */
   defineEvent('paused', { downSince: timestampSchema.optional() }),
   defineEvent('resumed', {}),
-  /** An operator resolved the import of these clusters' credentials into `ocp`. It may follow the request's end. */
+  /** After its migration was handed off or had no target, a cluster was seen in `ocp`. */
+  defineEvent('takeover-observed', { ocp: z.string(), cluster: clusterKeySchema }),
+  /** An operator resolved the import of these clusters' credentials into `ocp`. */
   defineEvent('credential-import-resolved', {
     ocp: z.string(),
     clusters: z.array(clusterKeySchema),
@@ -312,3 +314,8 @@ export type StoredMigrationEvent = MigrationEvent &
   EventMetadata;
 /** Any entry in a request's event log. */
 export type RequestEvent = StoredLifecycleEvent | StoredMigrationEvent;
+
+/** Whether an event opens or resolves a credential import. Only these can follow the end of a request. */
+export function isImportEvent({ type }: Pick<EventBody, 'type'>): boolean {
+  return type === 'takeover-observed' || type === 'credential-import-resolved';
+}

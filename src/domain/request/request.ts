@@ -48,6 +48,8 @@ export interface MigrationRequest extends MigrationSequence {
   readonly since: string;
   readonly migrations: readonly Migration[];
   readonly endedAt?: string;
+  /** The clusters, by key, that someone took over in a console after their migration had ended. */
+  readonly observedTakeovers: readonly Readonly<{ ocp: string; cluster: string }>[];
   /** The keys of the clusters whose credential import into `ocp` was marked as done or dismissed. */
   readonly resolvedImports: readonly Readonly<{ ocp: string; clusters: readonly string[] }>[];
   /** Such a request has no credential import. */
@@ -81,6 +83,7 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     isReminded: false,
     approvals: [],
     decisions: [],
+    observedTakeovers: [],
     resolvedImports: [],
     ...(hasEndedInVersion1 && { hasEndedInVersion1 }),
   };
@@ -143,6 +146,10 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       return { ...request, isClosed: true, closed: { ...event, by: actor } };
     case 'paused':
       return { ...request, isPaused: true, paused: { by: actor, at, downSince: event.downSince } };
+    case 'takeover-observed': {
+      const { ocp, cluster } = event;
+      return { ...request, observedTakeovers: [...request.observedTakeovers, { ocp, cluster }] };
+    }
     case 'credential-import-resolved': {
       const { ocp, clusters } = event;
       return { ...request, resolvedImports: [...request.resolvedImports, { ocp, clusters }] };

@@ -10,11 +10,12 @@ import {
   type TrackedCluster,
   type TrackedStrategy,
 } from '../../domain/follow-up/cluster-record.ts';
+import { isNewManualTakeover } from '../../domain/follow-up/credential-import.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { isPending } from '../../domain/migration/migration.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { PreconditionError, StorageError } from '../../ports/errors.ts';
+import { ignoreDamagedRecord, PreconditionError, StorageError } from '../../ports/errors.ts';
 import { type BackupStrategy, backupStrategySchema, type OcpClient } from '../../ports/ocp-client.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
@@ -143,6 +144,23 @@ export async function trackMissingClusters(engine: EngineContext, request: Migra
       (record) => record ?? { ...identity, strategies, locations, isMigrating: true },
     );
   }
+}
+
+/** Opens the credential import for a cluster that has newly appeared in `ocp`, if a user took it over. Idempotent. */
+export async function recordManualTakeover(
+  engine: EngineContext,
+  tracked: TrackedCluster,
+  ocp: string,
+): Promise<void> {
+  const cluster = getClusterKey(tracked);
+  const { request } = (await engine.requestStore.read(tracked.request).catch(ignoreDamagedRecord)) ?? {};
+  if (request === undefined || !isNewManualTakeover(request, cluster, ocp)) return;
+  const at = engine.clock.now().toISOString();
+  const result = await engine.requestStore.append(request, [
+    { type: 'takeover-observed', ocp, cluster, at, actor: 'moveout' },
+  ]);
+  if ('conflict' in result) return recordManualTakeover(engine, tracked, ocp);
+  engine.scheduler.enqueue(request.id);
 }
 
 function deriveTrackedClusterId(identity: readonly string[]): string {

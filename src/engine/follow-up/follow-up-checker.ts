@@ -35,7 +35,12 @@ import { probeCluster } from '../observation/cluster-lookup.ts';
 import { needsSecondObservation } from '../observation/debounce.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { trackCondition } from '../time.ts';
-import { findTrackedCluster, syncTrackedClusters, trackMissingClusters } from './cluster-recorder.ts';
+import {
+  findTrackedCluster,
+  recordManualTakeover,
+  syncTrackedClusters,
+  trackMissingClusters,
+} from './cluster-recorder.ts';
 
 const CHECK_CONCURRENCY = 4;
 
@@ -108,6 +113,10 @@ async function checkClusters(engine: EngineContext, clusters = engine.trackedClu
       engine.followUpCache.setUnconfirmed(tracked.id, unconfirmed);
       return;
     }
+    // The import is stored first, so that the cluster is never without a follow-up in between.
+    const [managingOcp, ...otherOcps] = probe.ocps;
+    if (managingOcp !== undefined && otherOcps.length === 0 && tracked.locations[managingOcp] !== true)
+      await recordManualTakeover(engine, tracked, managingOcp);
     const applyToRecord = (record: TrackedCluster) =>
       applyObservation(record, { locations, managedBy: probe.ocps }, engine.clock.now());
     if (!isDeepStrictEqual(applyToRecord(tracked), tracked))

@@ -1,5 +1,5 @@
 /** Plans the replies that a request's thread is still missing, in order. It does no I/O. */
-import type { RequestEvent } from '../../domain/request/events.ts';
+import { isImportEvent, type RequestEvent } from '../../domain/request/events.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { AlertEpisode, Cursor, StoredRequest } from '../../ports/storage.ts';
 import {
@@ -81,8 +81,8 @@ export function planTimeline(
   return entries;
 }
 
-function endsRequest({ type, at }: RequestEvent, { status }: RequestView): boolean {
-  return status.endedAt === at && type !== 'credential-import-resolved';
+function endsRequest(event: RequestEvent, { status }: RequestView): boolean {
+  return status.endedAt === event.at && !isImportEvent(event);
 }
 
 function isStall(event: RequestEvent): boolean {
@@ -144,7 +144,8 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
         isSetback || causesPause ? formatPauseNotice(view) : undefined,
       ];
     }
-    // The progress message and the alerts cover these.
+    // The card, the progress message and the alerts cover these.
+    case 'takeover-observed':
     case 'credentials-delivered':
     case 'operation-intended':
     case 'operation-accepted':

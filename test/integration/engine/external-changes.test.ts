@@ -117,3 +117,18 @@ it('repeats an unconfirmed observation after a minute when the request is archiv
   expect(await reconcileRequest(harness.engine(), id)).toBeUndefined();
   expect(listFollowUps()).toEqual(['unmanaged']);
 });
+
+it('opens a credential import when someone takes a moved-out cluster over in a console', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
+  await harness.run(id);
+  expect((await loadStatus(id)).credentialImports).toEqual([]);
+  await takeOverManually(harness.sh);
+  await expect.poll(() => harness.fetchClusterStatus(harness.sh, PAYMENTS)).toBe('RUNNING');
+  await checkAllClusters(harness.engine());
+  harness.advanceClock(60_000);
+  await checkAllClusters(harness.engine());
+  expect(await harness.engine().requestStore.listOpenImports()).toMatchObject([
+    { requestId: id, source: 'hz', ocp: 'sh', clusters: [{ name: 'payments' }] },
+  ]);
+});
