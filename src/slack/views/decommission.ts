@@ -60,14 +60,14 @@ function describeVerdict({
   if (verdict === 'no')
     return {
       icon: SEVERITY_ICONS.warning,
-      headline: `OCP ${ocp} cannot be decommissioned yet`,
+      headline: `OCP ${ocp} cannot be shut down yet`,
       detail: 'Complete these steps in order.',
     };
   if (verdict === 'one-cluster-left' && metadataCluster === undefined)
     return {
       icon: SEVERITY_ICONS.warning,
-      headline: `OCP ${ocp} still manages one cluster`,
-      detail: `If ${names} stores OCP ${ocp}'s own data, you can decommission the OCP. Otherwise, migrate ${names} first.`,
+      headline: `OCP ${ocp} can be shut down if its last cluster is its metadata cluster`,
+      detail: `Only ${names} is left. If it does not store OCP ${ocp}'s own data, migrate ${names} first.`,
     };
   const detail =
     verdict === 'yes'
@@ -76,10 +76,10 @@ function describeVerdict({
   return isArbitrationUnknown
     ? {
         icon: SEVERITY_ICONS.warning,
-        headline: `OCP ${ocp} can be decommissioned if it has no arbitration service`,
+        headline: `OCP ${ocp} can be shut down if it has no arbitration service`,
         detail,
       }
-    : { icon: PHASE_ICONS.completed, headline: `OCP ${ocp} can be decommissioned`, detail };
+    : { icon: PHASE_ICONS.completed, headline: `OCP ${ocp} can be shut down`, detail };
 }
 
 function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
@@ -149,7 +149,7 @@ function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): stri
   );
   if (idleHosts.length === 0) return [];
   return compact([
-    '*Hosts that do not prevent decommissioning*',
+    '*Hosts that do not prevent the shutdown*',
     unused.length > 0 && `• Without a cluster: ${formatNames(unused)}`,
     leftBehind.length > 0 && `• Used by clusters that have left: ${joinItems(leftBehind)}`,
   ]);
