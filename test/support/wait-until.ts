@@ -3,19 +3,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 /** How long a test waits for a condition. */
 export interface WaitOptions {
   readonly timeoutMs?: number;
+  readonly intervalMs?: number;
 }
 
 /** Polls `probe` until it returns a value. On timeout, throws an error with the text of `describeFailure`. */
 export async function waitUntil<Result>(
   probe: () => Promise<Result | undefined> | Result | undefined,
   describeFailure: () => Promise<string> | string,
-  { timeoutMs = 20_000 }: WaitOptions = {},
+  { timeoutMs = 20_000, intervalMs = 50 }: WaitOptions = {},
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
     const result = await probe();
     if (result !== undefined) return result;
     if (performance.now() > deadline) throw new Error(await describeFailure());
-    await sleep(50);
+    await sleep(intervalMs);
   }
 }

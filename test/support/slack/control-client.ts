@@ -65,6 +65,11 @@ export class SlackSimulatorControls {
     await this.#http.post('app', update);
   }
 
+  /** Clicks one of the demo's buttons that stand in for an OCP console. */
+  async runConsoleAction(label: string): Promise<void> {
+    await this.#http.post('action', { label });
+  }
+
   /** Replaces the app's manifest. */
   async setManifest(text: string): Promise<void> {
     await this.#http.post('manifest', { text });

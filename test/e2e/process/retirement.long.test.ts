@@ -1,0 +1,84 @@
+/** Follows docs/retiring-an-ocp.md in the demo, as `npm start` runs it. The comments name the runbook's steps. */
+import { afterAll, expect, it } from 'vitest';
+import { captureEphemeralReply, submitMigrationForm } from '../../support/app-harness.ts';
+import { spawnBot } from '../../support/bot-process.ts';
+import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import { SlackSimulatorControls } from '../../support/slack/control-client.ts';
+import { BUTTONS, FIELDS } from '../../support/slack/ids.ts';
+import { selectAllClusters } from '../../support/slack/picker-driver.ts';
+import { UserDriver } from '../../support/slack/user-driver.ts';
+import { waitUntil } from '../../support/wait-until.ts';
+
+/** The runbook tells its reader to wait for these words, so this test depends on them too. */
+const [NOT_YET, READY] = ['cannot be shut down', 'can be shut down'];
+const PATIENT = { timeoutMs: 120_000 };
+const demo = spawnBot({ MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '0' });
+afterAll(async () => {
+  demo.kill('SIGTERM');
+  await demo.exited;
+});
+const url = await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//, PATIENT);
+const [ada, grace] = [new UserDriver(url, 'U0ADA'), new UserDriver(url, 'U0GRACE')];
+const controls = new SlackSimulatorControls(url);
+
+/** Clicks every console button whose label matches. Fails if there is none. */
+async function useConsole(pattern: RegExp): Promise<void> {
+  const labels = (await ada.fetchWorkspace()).actions.map(({ label }) => label);
+  expect(labels).toContainEqual(expect.stringMatching(pattern));
+  for (const label of labels) if (pattern.test(label)) await controls.runConsoleAction(label);
+}
+
+const runCommand = (command: string) => captureEphemeralReply(ada, () => ada.runCommand(command));
+
+/** Commands may show a list that is two seconds old, so this repeats one until its response matches. */
+function waitForResponse(command: string, predicate: (text: string) => boolean): Promise<string> {
+  let text = '';
+  return waitUntil(
+    async () => {
+      text = await runCommand(command);
+      return predicate(text) ? text : undefined;
+    },
+    () => `The last response to ${command} was:\n${text}`,
+    { ...PATIENT, intervalMs: 500 },
+  );
+}
+
+it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_000 }, async () => {
+  expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
+
+  // 1. Prepare
+  await useConsole(/Start archive_2024/);
+  await useConsole(/running task of search/);
+  await useConsole(/Correct the IDC/);
+
+  // 3. Move OBProxies and arbitration services out
+  await useConsole(/OBProxy: Migrate/);
+  await waitForResponse('/moveout status hz', (text) => !text.includes('obproxy_'));
+
+  // 4. Request the migration
+  const form = await selectAllClusters(ada, { first: 'payments' });
+  expect(form.listChecked(FIELDS.canary)).toHaveLength(1);
+  await submitMigrationForm(ada);
+  const card = await waitForCardAction(ada, 'approve', '10 clusters', PATIENT);
+  await clickCardAction(grace, card, 'approve');
+
+  // 5. Check the canary
+  const pausedCard = await waitForCardAction(ada, 'resume', card, PATIENT);
+  await clickCardAction(ada, pausedCard, 'resume');
+  const stalledCard = await waitForCardAction(ada, 'skip', card, PATIENT);
+  await useConsole(/logistics-c1 back online/);
+  await clickCardAction(ada, stalledCard, 'retry');
+  await waitForCardAction(ada, 'summary', card, PATIENT);
+
+  // 7. Resolve the follow-ups
+  await useConsole(/Back Up Now/);
+  await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
+  expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
+  const finishedCard = await ada.refetchMessage(card);
+  await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
+
+  // 8. Shut the old OCP down
+  const verdict = await waitForResponse('/moveout status hz', (text) => text.includes(READY));
+  expect(verdict).toContain('ocp_meta');
+  expect(await controls.listRejectedCalls()).toEqual([]);
+});
