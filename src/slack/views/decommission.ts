@@ -131,8 +131,9 @@ function formatResourceSteps({ ocp, remaining }: DecommissionReport): string[] {
       `In OCP ${ocp}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
     ...proxies.map(({ name, serves }) =>
       compact([
-        `Move out OBProxy ${formatCode(name)} in a quiet hour, because this interrupts connections. In OCP ${ocp}, open OBProxy, select ${formatCode(name)}, and click More > Migrate Cluster. Then open OBProxy in the new OCP and click Take Over.`,
+        `Move out OBProxy ${formatCode(name)} in a quiet hour, because this interrupts connections. In OCP ${ocp}, open OBProxy, select ${formatCode(name)}, and click More > Migrate Cluster.`,
         serves.length > 0 && `Migrate ${formatNames(serves)} on the same night.`,
+        'Then open OBProxy in the new OCP and click Take Over.',
       ]).join(' '),
     ),
     ...arbitration.map(
