@@ -1,6 +1,9 @@
 /** The request form, the cluster picker, and the notices that replace the form. */
 import type { ClusterFacts } from '../../src/domain/cluster/preflight.ts';
+import type { TakeoverRequirements } from '../../src/domain/request/takeover-prompts.ts';
 import { renderClusterPicker, renderFilledPicker } from '../../src/slack/form/cluster-picker.ts';
+import { validateFields } from '../../src/slack/form/fields/fields.ts';
+import type { FormModel } from '../../src/slack/form/model.ts';
 import {
   renderForm,
   renderLoadingView,
@@ -110,9 +113,24 @@ const MODALS = {
   'already moved out': renderExistingRequest('follow-up-unmanaged'),
 };
 
+/** Builds a form whose target, OCP bj, offers these SSH credentials and host types. */
+function buildFormOffering(hostOptions: TakeoverRequirements['hostOptions']): FormModel {
+  const { takeoverRequirements, ...form } = buildForm(single, 'bj', { targetOcpNames: ['sh', 'bj'] });
+  return { ...form, takeoverRequirements: takeoverRequirements && { ...takeoverRequirements, hostOptions } };
+}
+
+const choices = [1, 2].map((id) => ({ id, name: `choice ${id}` }));
+const invalidForms = [
+  buildForm(single, undefined, { values: { start: { kind: 'at' } } }),
+  buildFormOffering({ credentials: choices, types: choices }),
+  buildFormOffering({ credentials: undefined, types: [] }),
+];
+const fieldErrors = invalidForms.flatMap((form) => Object.values(validateFields({}, form)));
+
 /** The samples of the form. */
 export const FORM_SAMPLES: readonly Sample[] = [
   ...Object.entries(MODALS).map(([name, { view }]) => ({ name, content: view })),
+  { name: 'errors below empty fields, one per line', content: [...new Set(fieldErrors)].join('\n') },
   {
     name: 'picker after Select All, for 1,000 clusters',
     content: renderFilledPicker({

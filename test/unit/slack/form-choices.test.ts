@@ -1,9 +1,11 @@
 /** Slack may submit a choice that the form no longer offers. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { applyViewState, validateFields } from '../../../src/slack/form/fields/fields.ts';
-import type { FormModel } from '../../../src/slack/form/model.ts';
+import { getDefaultTargetOcp } from '../../../src/slack/form/fields/target-ocp.ts';
+import { type FormModel, MANUAL_TAKEOVER, toRequestSpec } from '../../../src/slack/form/model.ts';
+import { renderForm } from '../../../src/slack/form/view.ts';
 import type { ViewState } from '../../../src/slack/modals/view-state.ts';
-import { buildClusterFacts } from '../../fixtures/clusters.ts';
+import { buildClusterFacts, buildExampleHost } from '../../fixtures/clusters.ts';
 import { buildForm } from '../../fixtures/forms.ts';
 import { FIELDS } from '../../support/slack/ids.ts';
 
@@ -55,4 +57,40 @@ it("rejects the previous target's choices if they are submitted before Slack sho
     FIELDS.credential,
     FIELDS.hostType,
   ]);
+});
+
+it('keeps a prefilled target only while it is offered, and never substitutes the only other one', () => {
+  const prefilled = [undefined, 'sh', MANUAL_TAKEOVER, 'bj'];
+  expect(prefilled.map((target) => getDefaultTargetOcp(['sh'], target))).toEqual([
+    'sh',
+    'sh',
+    MANUAL_TAKEOVER,
+    undefined,
+  ]);
+});
+
+describe('hosts to keep', () => {
+  const hosts = Array.from({ length: 11 }, (_, index) => buildExampleHost(index + 1));
+  const form = buildForm([[buildClusterFacts({ hosts })]]);
+  const offered = buildExampleHost(1).address;
+  const retainedHosts = [offered, buildExampleHost(12).address];
+
+  it('preselects only those that are still offered', () => {
+    const { blocks } = renderForm({ ...form, values: { ...form.values, retainedHosts } }).view;
+    expect(blocks.find(({ block_id }) => block_id === FIELDS.hosts)).toMatchObject({
+      element: { initial_options: [{ value: offered }] },
+    });
+  });
+
+  it('ignores a submitted one that is no longer offered', () => {
+    const options = retainedHosts.map((value) => ({
+      text: { type: 'plain_text', text: value } as const,
+      value,
+    }));
+    const submitted = applyViewState(form, {
+      [FIELDS.hosts]: { keep: { type: 'multi_static_select', selected_options: options } },
+    });
+    expect(submitted.values.retainedHosts).toEqual([offered]);
+    expect(toRequestSpec(submitted).migrations).toMatchObject([[{ retainedHosts: [{ address: offered }] }]]);
+  });
 });
