@@ -86,6 +86,8 @@ export interface RequestStore {
   listEnded(limit: number, cluster?: string): Promise<readonly StoredRequest[]>;
   /** Lists the open credential imports of all requests, including archived ones, oldest request first. */
   listOpenImports(): Promise<readonly CredentialImport[]>;
+  /** Whether `listActive` or `listOpenImports` has skipped a file that it could not read. */
+  hasSkippedRecords(): boolean;
   loadCursor(id: string): Promise<Cursor>;
   saveCursor(id: string, cursor: Cursor): Promise<void>;
   /** Moves an ended request to the archive, unless it has events after `lastSeq`. Idempotent. */
@@ -95,6 +97,8 @@ export interface RequestStore {
 /** Stores records about clusters or OCPs. They are also held in memory, so that cards can read them synchronously. */
 export interface RecordStore<T> {
   list(): readonly T[];
+  /** Whether a file could not be read at startup, so that the list is incomplete. */
+  hasSkippedRecords(): boolean;
   /**
    * Saves the result of `transform`, or deletes the record if it is `undefined`. Updates are serialized and
    * durable.

@@ -116,10 +116,16 @@ async function openRecordStore<T extends { readonly id: string }>(
   onDamaged?: DamagedRecordHandler,
 ): Promise<RecordStore<T>> {
   const records = new Map<string, T>();
-  for await (const record of readRecords(backend, folder, schema, onDamaged)) records.set(record.id, record);
+  let hasSkipped = false;
+  const skip = (error: Error) => {
+    hasSkipped = true;
+    onDamaged?.(error);
+  };
+  for await (const record of readRecords(backend, folder, schema, skip)) records.set(record.id, record);
   const writeQueue = new PQueue({ concurrency: 1 });
   return {
     list: () => [...records.values()],
+    hasSkippedRecords: () => hasSkipped,
     update: (id, change) =>
       writeQueue.add(async () => {
         const current = records.get(id);

@@ -45,7 +45,12 @@ export async function openRequestStore(
     // A crash or a restored backup may have left the active file of an archived request.
     // If the archived file cannot be read, the active one is kept.
     const archived = await readArchived(backend, basename(name, '.json')).catch(ignoreOperationalError);
-    if (archived !== undefined) await backend.remove(`active/${name}`);
+    if (archived === undefined) continue;
+    const active = await readRecord(backend, `active/${name}`, storedRequestSchema).catch(
+      ignoreDamagedRecord,
+    );
+    const isReactivated = active !== undefined && hasNewImportEvents(active, archived);
+    await backend.remove(isReactivated ? getArchivePath(archived) : `active/${name}`);
   }
   /** Writes are serialized, so that two requests cannot lock the same cluster. */
   const writeQueue = new PQueue({ concurrency: 1 });
@@ -62,10 +67,17 @@ export async function openRequestStore(
     if (file === undefined) throw new Error(`There is no request ${id}.`);
     return file;
   }
+  /** Whether the latest listing skipped a file. A skipped archived file counts until the next start. */
+  const hasSkipped = { active: false, archive: false };
   async function listActive(handleDamaged = onDamaged): Promise<readonly StoredRequest[]> {
     const requests: StoredRequest[] = [];
-    for await (const file of readRecords(backend, 'active', storedRequestSchema, handleDamaged))
-      requests.push(file);
+    let isIncomplete = false;
+    const skip = (error: Error) => {
+      isIncomplete = true;
+      handleDamaged?.(error);
+    };
+    for await (const file of readRecords(backend, 'active', storedRequestSchema, skip)) requests.push(file);
+    hasSkipped.active = isIncomplete;
     return requests.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
   }
   /** Validates the content, so that nothing unreadable is stored. Returns it as a later read would. */
@@ -84,14 +96,18 @@ export async function openRequestStore(
   function noteOpenImports({ request }: StoredRequest): void {
     if (listCredentialImports(request).length > 0) archivedImportIds.add(request.id);
   }
+  function skipDamagedArchive(error: unknown): undefined {
+    ignoreDamagedRecord(error);
+    hasSkipped.archive = true;
+  }
   async function listOpenImports() {
     if (!isArchiveSearched)
-      for await (const file of readRecords(backend, 'archive', storedRequestSchema, ignoreDamagedRecord))
+      for await (const file of readRecords(backend, 'archive', storedRequestSchema, skipDamagedArchive))
         noteOpenImports(file);
     isArchiveSearched = true;
     const requests = new Map((await listActive()).map(({ request }) => [request.id, request]));
     for (const id of archivedImportIds) {
-      const request = requests.get(id) ?? (await read(id).catch(ignoreDamagedRecord))?.request;
+      const request = requests.get(id) ?? (await read(id).catch(skipDamagedArchive))?.request;
       if (request === undefined) continue;
       requests.set(id, request);
       if (listCredentialImports(request).length === 0) archivedImportIds.delete(id);
@@ -104,6 +120,7 @@ export async function openRequestStore(
   return {
     read,
     listOpenImports,
+    hasSkippedRecords: () => hasSkipped.active || hasSkipped.archive,
     listActive: () => listActive(),
     open: (id, event) =>
       writeQueue.add(async () => {
@@ -124,7 +141,7 @@ export async function openRequestStore(
           return { conflict: current };
         const events = [...current.events, ...newEvents];
         const appended = await write(getActivePath(expected.id), { ...current, events }, newEvents);
-        // The request stays active until Slack has the new event. At startup, an archived file would replace it.
+        // The request stays active until Slack has the new event.
         if (concernsImport && hasEnded(current.request)) await backend.remove(getArchivePath(current));
         return { appended };
       }),
@@ -156,6 +173,12 @@ export async function openRequestStore(
         await backend.remove(getActivePath(id));
       }),
   };
+}
+
+/** Whether the active file continues the archived one with events about a credential import. */
+function hasNewImportEvents(active: StoredRequest, archived: StoredRequest): boolean {
+  const newEvents = active.events.slice(archived.events.length);
+  return hasEnded(active.request) && newEvents.length > 0 && newEvents.every(isImportEvent);
 }
 
 /** The name starts with the end time, so the archive sorts chronologically. */

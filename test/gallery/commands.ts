@@ -166,6 +166,7 @@ const EMPTY_OCP: DecommissionReport = {
   openRequests: [],
   returningClusters: [],
   credentialImports: [],
+  hasSkippedRecords: false,
   eligibleCount: 0,
 };
 const ONE_CLUSTER_LEFT: DecommissionReport = {
@@ -195,6 +196,7 @@ const DECOMMISSION_SAMPLES: readonly Sample[] = Object.entries({
   'arbitration unknown': { ...EMPTY_OCP, isArbitrationUnknown: true },
   'one cluster left': ONE_CLUSTER_LEFT,
   'metadata cluster left': { ...ONE_CLUSTER_LEFT, metadataCluster: 'orders:1002' },
+  'damaged file': { ...EMPTY_OCP, verdict: 'no' as const, hasSkippedRecords: true },
   'steps left': BUSY_OCP,
   'credential import left': { ...EMPTY_OCP, verdict: 'no' as const, credentialImports: [IMPORT] },
   large: {

@@ -76,6 +76,7 @@ export function mayReturnToOcp(
  *
  * `openRequests` counts the requests with this OCP as source or target. `returningClusters` counts those
  * for which {@link mayReturnToOcp} holds, and `openImports` the credential imports of clusters that left it.
+ * `hasSkippedRecords` means that a stored file could not be read, so these counts may be too low.
  *
  * @returns `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster.
  */
@@ -85,9 +86,12 @@ export function assessDecommission(
     openRequests,
     returningClusters,
     openImports,
-  }: Readonly<Record<'openRequests' | 'returningClusters' | 'openImports', number>>,
+    hasSkippedRecords,
+  }: Readonly<
+    Record<'openRequests' | 'returningClusters' | 'openImports', number> & { hasSkippedRecords: boolean }
+  >,
 ): 'yes' | 'one-cluster-left' | 'no' {
-  if (openRequests + returningClusters + openImports > 0) return 'no';
+  if (hasSkippedRecords || openRequests + returningClusters + openImports > 0) return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }

@@ -115,7 +115,10 @@ async function checkClusters(engine: EngineContext, clusters = engine.trackedClu
     }
     // The import is stored first, so that the cluster is never without a follow-up in between.
     const [managingOcp, ...otherOcps] = probe.ocps;
-    if (managingOcp !== undefined && otherOcps.length === 0 && tracked.locations[managingOcp] !== true)
+    // The new OCP may already be on record, from a time when the source still listed the cluster too.
+    const mayHaveArrived = (ocp: string) =>
+      tracked.locations[ocp] !== true || (ocp !== tracked.source && !tracked.isResolved);
+    if (managingOcp !== undefined && otherOcps.length === 0 && mayHaveArrived(managingOcp))
       await recordManualTakeover(engine, tracked, managingOcp);
     const applyToRecord = (record: TrackedCluster) =>
       applyObservation(record, { locations, managedBy: probe.ocps }, engine.clock.now());

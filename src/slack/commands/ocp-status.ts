@@ -6,6 +6,7 @@ import {
   listRemainingResources,
   mayReturnToOcp,
 } from '../../domain/follow-up/decommission.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
 import { COMMAND_TIMEOUT_MS, fetchListings } from '../../engine/observation/cluster-facts.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
@@ -37,16 +38,23 @@ export async function loadDecommissionReport(
   const managedElsewhere = listManagedClusters(listings).filter((cluster) => cluster.ocp !== ocp.name);
   const trackedClusters = engine.trackedClusters.list();
   const remaining = listRemainingResources(clusters, resources, [...managedElsewhere, ...trackedClusters]);
-  const returningClusters = listClusterFollowUps(engine).filter(({ cluster, followUps }) =>
-    mayReturnToOcp(ocp.name, cluster, followUps),
-  );
   const openRequests = (await loadOpenRequests(slack)).filter(({ spec }) =>
     [spec.source, spec.target].includes(ocp.name),
   );
-  // They are read after the open requests, so that a request that ends in between is not missed by both.
+  // Follow-ups and imports are read after the open requests, so that a request that ends in between is not missed.
+  const returningClusters = listClusterFollowUps(engine)
+    .map((entry): ClusterFollowUps => {
+      const { isMigrating, request } = entry.cluster;
+      // A record is updated only after its request has ended. Until then, it has no follow-ups of its own.
+      const isLagging = isMigrating && !openRequests.some(({ id }) => id === request);
+      return isLagging ? { ...entry, followUps: [{ kind: 'location-unknown' }] } : entry;
+    })
+    .filter(({ cluster, followUps }) => mayReturnToOcp(ocp.name, cluster, followUps));
   const credentialImports = (await engine.requestStore.listOpenImports()).filter(
     ({ source }) => source === ocp.name,
   );
+  const hasSkippedRecords =
+    engine.requestStore.hasSkippedRecords() || engine.trackedClusters.hasSkippedRecords();
   const metadataCluster = remaining.clusters.find((cluster) => isMetadataCluster(trackedClusters, cluster));
   const { eligible } = partitionByEligibility(remaining.clusters, openRequests, trackedClusters);
   return {
@@ -56,6 +64,7 @@ export async function loadDecommissionReport(
       openRequests: openRequests.length,
       returningClusters: returningClusters.length,
       openImports: credentialImports.length,
+      hasSkippedRecords,
     }),
     remaining,
     metadataCluster: metadataCluster && getClusterKey(metadataCluster),
@@ -63,6 +72,7 @@ export async function loadDecommissionReport(
     openRequests: await loadListedRequests(slack, openRequests),
     returningClusters,
     credentialImports,
+    hasSkippedRecords,
     eligibleCount: eligible.flat().length,
   };
 }

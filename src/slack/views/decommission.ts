@@ -28,6 +28,8 @@ export interface DecommissionReport extends ViewContext {
   readonly returningClusters: readonly ClusterFollowUps[];
   /** The open credential imports of clusters that have left this OCP. */
   readonly credentialImports: readonly CredentialImport[];
+  /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */
+  readonly hasSkippedRecords: boolean;
   /** How many clusters a new request could include now. */
   readonly eligibleCount: number;
 }
@@ -84,7 +86,11 @@ function describeVerdict({
 
 function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
   const { remaining, metadataCluster, returningClusters, credentialImports } = report;
-  const preparations = [...formatOpenRequestsStep(report), ...formatResourceSteps(report)];
+  const preparations = [
+    ...formatRepairStep(report),
+    ...formatOpenRequestsStep(report),
+    ...formatResourceSteps(report),
+  ];
   const blocks: KnownBlock[] = buildSections(
     preparations.map((text, index) => `${index + 1}. ${text}`),
     { maxBlocks: 15 },
@@ -116,6 +122,13 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
       ...renderFollowUps(returningClusters, report, credentialImports),
     );
   return blocks;
+}
+
+function formatRepairStep({ ocp, hasSkippedRecords }: DecommissionReport): string[] {
+  if (!hasSkippedRecords) return [];
+  return [
+    `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('verify.js')}, restore them, and restart Moveout.`,
+  ];
 }
 
 function formatOpenRequestsStep({ openRequests }: DecommissionReport): string[] {

@@ -1,7 +1,7 @@
 /** Clusters that someone moves in the consoles while no migration of theirs is running. */
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { DAY_MS } from '../../../src/domain/schedule/calendar.ts';
+import { DAY_MS, HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
@@ -131,4 +131,21 @@ it('opens a credential import when someone takes a moved-out cluster over in a c
   expect(await harness.engine().requestStore.listOpenImports()).toMatchObject([
     { requestId: id, source: 'hz', ocp: 'sh', clusters: [{ name: 'payments' }] },
   ]);
+});
+
+it('opens the credential import if the source still listed the cluster when the target took it over', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.approve(id);
+  await harness.run(id);
+  await takeOverManually(harness.sh);
+  await expect.poll(() => harness.fetchClusterStatus(harness.sh, PAYMENTS)).toBe('RUNNING');
+  const { trackedClusters, requestStore } = harness.engine();
+  for (const tracked of trackedClusters.list())
+    await trackedClusters.update(tracked.id, () => ({ ...tracked, locations: { hz: true, sh: true } }));
+  for (let check = 0; check < 3; check++) {
+    await checkAllClusters(harness.engine());
+    harness.advanceClock(HOUR_MS);
+  }
+  expect(trackedClusters.list()).toMatchObject([{ locations: { hz: false, sh: true } }]);
+  expect(await requestStore.listOpenImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
 });

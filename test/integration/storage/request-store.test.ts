@@ -6,6 +6,7 @@ import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { StorageError, WriteOutcomeUnknownError } from '../../../src/ports/errors.ts';
 import { withWriteVerification } from '../../../src/storage/backends/backend.ts';
 import { createFilesystemBackend } from '../../../src/storage/backends/filesystem.ts';
+import { openRecordStores } from '../../../src/storage/record-store.ts';
 import { openRequestStore, verifyRequests } from '../../../src/storage/request-store.ts';
 import {
   appendToRequest,
@@ -203,4 +204,35 @@ it('lists ended requests newest first, up to the limit', async () => {
   }
   expect((await store.listEnded(2)).map(({ request }) => request.id)).toEqual([A, C]);
   expect((await store.listEnded(9)).map(({ request }) => request.id)).toEqual([A, C, B]);
+});
+
+it('keeps a new credential import after a crash that left the archived file behind', async () => {
+  const { backend, archived } = await createExampleStorage();
+  const stale = await readFile(archived);
+  const { at, actor } = buildCanceledEvent();
+  await appendToRequest(await openRequestStore(backend), B, [
+    { type: 'takeover-observed', ocp: 'sh', cluster: 'cl2:1', at, actor },
+  ]);
+  await writeFile(archived, stale);
+  const store = await openRequestStore(backend);
+  expect((await store.listEnded(9)).map(({ request }) => request.observedTakeovers.length)).toEqual([1]);
+});
+
+it.each(['active', 'archived'] as const)('admits that it skipped a damaged %s file', async (kind) => {
+  const storage = await createExampleStorage();
+  const hasSkipped = async () => {
+    const store = await openRequestStore(storage.backend);
+    await store.listOpenImports();
+    return store.hasSkippedRecords();
+  };
+  expect(await hasSkipped()).toBe(false);
+  await writeFile(storage[kind], '{');
+  expect(await hasSkipped()).toBe(true);
+});
+
+it('admits that it skipped the damaged record of a cluster', async () => {
+  const { backend } = await createExampleStorage();
+  await backend.write('clusters/CL-000000000001.json', '{');
+  const { trackedClusters, ocpRecords } = await openRecordStores(backend);
+  expect([trackedClusters.hasSkippedRecords(), ocpRecords.hasSkippedRecords()]).toEqual([true, false]);
 });

@@ -29,6 +29,8 @@ interface OcpScenario extends Partial<OcpResources> {
   readonly trackedCluster?: Partial<TrackedCluster>;
   /** The OCP that the clusters of an open credential import have left, if there is one. */
   readonly importSource?: string;
+  /** The store that has skipped a file, if any. */
+  readonly damaged?: 'requests' | 'clusters';
   /** The clusters that OCP sh manages. */
   readonly targetClusters?: readonly ClusterSummary[];
 }
@@ -38,6 +40,7 @@ async function loadReport({
   spec,
   trackedCluster,
   importSource,
+  damaged,
   targetClusters = [],
   ...resources
 }: OcpScenario): Promise<DecommissionReport> {
@@ -53,7 +56,11 @@ async function loadReport({
     importSource === undefined ? [] : listCredentialImports(buildRequest(migrated, { source: importSource }));
   const engine = {
     ocps: [{ name: 'sh', listClusters: async () => targetClusters }],
-    requestStore: { listActive: async () => activeRequests, listOpenImports: async () => imports },
+    requestStore: {
+      listActive: async () => activeRequests,
+      listOpenImports: async () => imports,
+      hasSkippedRecords: () => damaged === 'requests',
+    },
     clock: { now: () => new Date() },
     followUpCache: createFollowUpCache(),
     runtimeStates: createRuntimeStateStore(),
@@ -61,6 +68,7 @@ async function loadReport({
     durationHistory: createDurationHistory(),
     schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 86_400_000 },
     trackedClusters: {
+      hasSkippedRecords: () => damaged === 'clusters',
       list: () => (trackedCluster === undefined ? [] : [{ ...movedOutCluster, ...trackedCluster }]),
     },
     ocpRecords: { list: () => [] },
@@ -108,6 +116,14 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
   ['an open credential import', { importSource: 'hz' }, 'no', false],
   ['an open credential import from another OCP', { importSource: 'bj' }, 'yes', true],
   ['a moved-out cluster that is unmanaged', { trackedCluster: {} }, 'no', false],
+  ['a request that cannot be read', { damaged: 'requests' }, 'no', false],
+  ['a tracked cluster that cannot be read', { damaged: 'clusters' }, 'no', false],
+  [
+    'a cluster whose record lags behind its ended request',
+    { trackedCluster: { isMigrating: true } },
+    'no',
+    false,
+  ],
   ['an unmanaged cluster from another OCP', { trackedCluster: { source: 'sh' } }, 'yes', true],
   [
     'a moved-out cluster that an external OCP manages',
