@@ -128,3 +128,23 @@ it('opens no form if standbys take a selection above 50 clusters', async () => {
   expect(modal.listFieldIds()).toEqual([FIELDS.picker]);
   await modal.close();
 });
+
+it.each([1, 50, 51, 400])(
+  "stays within Slack's limits with %i clusters that have long names",
+  async (count) => {
+    const base = { ocp: 'hz', status: 'RUNNING', type: 'PRIMARY', standbys: [], addresses: [] };
+    const clusters = Array.from({ length: count }, (_, id) => ({
+      ...base,
+      id,
+      name: `c${id}`.padEnd(60, 'x'),
+      obClusterId: 1_700_000_000 + id,
+    }));
+    const picker = await openForm(ada);
+    overrides = { listClusters: async () => clusters, listTenantNames: async () => ['sys'] };
+    await picker.click(BUTTONS.selectAll);
+    await picker.waitForField(FIELDS.selection);
+    expect(picker.listChecked(FIELDS.selection)).toHaveLength(Math.min(count, 50));
+    expect(await app.controls.listRejectedCalls()).toEqual([]);
+    await picker.close();
+  },
+);

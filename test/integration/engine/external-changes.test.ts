@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
+import { handleImportAction } from '../../../src/engine/follow-up/import-handler.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { ADA, createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
@@ -148,4 +149,18 @@ it('opens the credential import if the source still listed the cluster when the 
   }
   expect(trackedClusters.list()).toMatchObject([{ locations: { hz: false, sh: true } }]);
   expect(await requestStore.listOpenImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
+});
+
+it('stores one decision if the import of an archived request is resolved twice at once', async () => {
+  const requestId = await harness.submitApprovedMigration(['payments']);
+  const { seq } = await harness.run(requestId);
+  const engine = harness.engine();
+  await engine.requestStore.archive(requestId);
+  const results = await Promise.all(
+    (['done', 'dismissed'] as const).map((resolution) =>
+      handleImportAction(engine, ADA, { requestId, ocp: 'sh', versionToken: '1', resolution }),
+    ),
+  );
+  expect(results.filter((result) => 'denial' in result)).toEqual([{ denial: 'already-resolved' }]);
+  expect((await engine.requestStore.read(requestId))?.request.seq).toBe(seq + 1);
 });
