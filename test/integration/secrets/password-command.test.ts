@@ -59,7 +59,10 @@ it.each([
 });
 
 it('runs at most four commands concurrently', async () => {
-  const { folder, read } = await createCommand('printf + >> runs; sleep 0.1; printf - >> runs; echo "$2"');
+  // No command finishes before four have started, however slowly a busy machine starts them.
+  const { folder, read } = await createCommand(
+    'printf + >> runs; while [ "$(wc -c < runs)" -lt 4 ]; do sleep 0.05; done; sleep 0.1; printf - >> runs; echo "$2"',
+  );
   const names = Array.from({ length: 12 }, (_, index) => `pay${index}`);
   const passwords = await Promise.all(names.map((name) => read('hz', { ...PAY, name }, 'root@sys')));
   expect(passwords).toEqual(names);
