@@ -42,14 +42,17 @@ export async function loadDecommissionReport(
     [spec.source, spec.target].includes(ocp.name),
   );
   // Follow-ups and imports are read after the open requests, so that a request that ends in between is not missed.
-  const returningClusters = listClusterFollowUps(engine)
+  const formerClusters = listClusterFollowUps(engine)
     .map((entry): ClusterFollowUps => {
       const { isMigrating, request } = entry.cluster;
       // A record is updated only after its request has ended. Until then, it has no follow-ups of its own.
       const isLagging = isMigrating && !openRequests.some(({ id }) => id === request);
       return isLagging ? { ...entry, followUps: [{ kind: 'location-unknown' }] } : entry;
     })
-    .filter(({ cluster, followUps }) => mayReturnToOcp(ocp.name, cluster, followUps));
+    .filter(({ cluster }) => cluster.source === ocp.name);
+  const returningClusters = formerClusters.filter(({ cluster, followUps }) =>
+    mayReturnToOcp(ocp.name, cluster, followUps),
+  );
   const credentialImports = (await engine.requestStore.listOpenImports()).filter(
     ({ source }) => source === ocp.name,
   );
@@ -71,6 +74,9 @@ export async function loadDecommissionReport(
     isArbitrationUnknown: resources.arbitration === undefined,
     openRequests: await loadListedRequests(slack, openRequests),
     returningClusters,
+    clustersWithoutBackups: formerClusters
+      .filter(({ followUps }) => followUps.some((followUp) => 'strategy' in followUp))
+      .map(({ cluster }) => getClusterKey(cluster)),
     credentialImports,
     hasSkippedRecords,
     eligibleCount: eligible.flat().length,

@@ -6,7 +6,7 @@ import { formatNames } from './lists.ts';
 
 /** Introduces the thread that holds the credential files of several clusters. */
 export function formatCredentialThreadIntro(source: string, clusterCount: number): string {
-  return `🔑 This thread gets a credential file for each of your ${clusterCount} clusters. Keep the files: OCP ${source} forgets a cluster's passwords when it moves out.`;
+  return `🔑 Moveout posts the credential files of your ${clusterCount} clusters in this thread. Keep the files: OCP ${source} deletes a cluster's passwords when it moves out.`;
 }
 
 /** Formats the comment on a credential file: what it is for, and then `importInstructions` (mrkdwn). */

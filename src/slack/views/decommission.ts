@@ -26,6 +26,8 @@ export interface DecommissionReport extends ViewContext {
   readonly openRequests: readonly ListedRequest[];
   /** The clusters that have left this OCP and may have to return. */
   readonly returningClusters: readonly ClusterFollowUps[];
+  /** The keys of the clusters that have left this OCP and have a backup follow-up. They do not affect the verdict. */
+  readonly clustersWithoutBackups: readonly string[];
   /** The open credential imports of clusters that have left this OCP. */
   readonly credentialImports: readonly CredentialImport[];
   /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */
@@ -46,7 +48,10 @@ export function renderDecommissionReport(
     blocks: [
       buildSection(`${icon} *${headline}*\n${detail}`),
       ...steps,
-      ...buildSections([...formatIdleHosts(report), ...formatFinalAdvice(report)], { maxBlocks: 2 }),
+      ...buildSections(
+        [...formatBackupWarning(report), ...formatIdleHosts(report), ...formatFinalAdvice(report)],
+        { maxBlocks: 3 },
+      ),
     ],
   };
 }
@@ -68,8 +73,8 @@ function describeVerdict({
   if (verdict === 'one-cluster-left' && metadataCluster === undefined)
     return {
       icon: SEVERITY_ICONS.warning,
-      headline: `OCP ${ocp} can be shut down if its last cluster is its metadata cluster`,
-      detail: `Only ${names} is left. If it does not store OCP ${ocp}'s own data, migrate ${names} first.`,
+      headline: `OCP ${ocp} can be shut down if the remaining cluster is its metadata cluster`,
+      detail: `Confirm that ${names} stores OCP ${ocp}'s own data. If it does not, migrate ${names} first.`,
     };
   const detail =
     verdict === 'yes'
@@ -109,7 +114,7 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
   if (suspected.length > 0)
     blocks.push(
       buildSection(
-        `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. The metadata cluster stays; migrate any other cluster.`,
+        `${++stepNumber}. Check whether ${formatNames(suspected)} ${selectPlural(suspected.length, 'stores', 'store')} OCP ${report.ocp}'s own data. Leave the cluster that does, and migrate any other.`,
       ),
     );
   const followUpStep =
@@ -145,8 +150,8 @@ function formatResourceSteps({ ocp, remaining }: DecommissionReport): string[] {
     ...proxies.map(({ name, serves }) =>
       compact([
         `Move out OBProxy ${formatCode(name)} in a quiet hour, because this interrupts connections. In OCP ${ocp}, open OBProxy, select ${formatCode(name)}, and click More > Migrate Cluster.`,
-        serves.length > 0 && `Migrate ${formatNames(serves)} on the same night.`,
-        'Then open OBProxy in the new OCP and click Take Over.',
+        serves.length > 0 && `It serves ${formatNames(serves)}, which you should migrate on the same night.`,
+        'Do not restart the OBProxy in the meantime. Finally, open OBProxy in the new OCP and click Take Over.',
       ]).join(' '),
     ),
     ...arbitration.map(
@@ -154,6 +159,13 @@ function formatResourceSteps({ ocp, remaining }: DecommissionReport): string[] {
         `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In OCP ${ocp}, open Arbitration Service.`,
     ),
   ]);
+}
+
+function formatBackupWarning({ clustersWithoutBackups }: DecommissionReport): string[] {
+  if (clustersWithoutBackups.length === 0) return [];
+  return [
+    `${SEVERITY_ICONS.warning} Backups still need attention for ${formatNames(clustersWithoutBackups)}. Run ${formatCode('/moveout status')} for the details.`,
+  ];
 }
 
 function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): string[] {
@@ -165,19 +177,19 @@ function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): stri
   return compact([
     '*Hosts that do not prevent the shutdown*',
     unused.length > 0 && `• Without a cluster: ${formatNames(unused)}`,
-    leftBehind.length > 0 && `• Used by clusters that have left: ${joinItems(leftBehind)}`,
+    leftBehind.length > 0 &&
+      `• Still used by migrated clusters, so do not delete them from the inventory: ${joinItems(leftBehind)}`,
   ]);
 }
 
-function formatFinalAdvice({ ocp, verdict, isArbitrationUnknown }: DecommissionReport): string[] {
+function formatFinalAdvice({ ocp, isArbitrationUnknown }: DecommissionReport): string[] {
   return compact([
     '*Check what Moveout cannot see*',
     isArbitrationUnknown &&
       `• Arbitration services. OCP ${ocp} did not report them, so open Arbitration Service in its console.`,
-    verdict !== 'no' &&
-      '• OBProxies that were moved out but not taken over. In their new OCP, open OBProxy and click Take Over.',
+    '• OBProxies that were moved out but not taken over. In their new OCP, open OBProxy and click Take Over.',
     `• Scripts and data pipelines that call OCP ${ocp}.`,
     `• Encrypted tenants that reach an external key service through OCP ${ocp}.`,
-    `When everything is done, stop OCP ${ocp} for a day before you uninstall it.`,
+    `When everything is done, stop OCP ${ocp} for at least a day before you uninstall it.`,
   ]);
 }

@@ -56,7 +56,7 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await waitForResponse('/moveout status hz', (text) => !text.includes('obproxy_'));
 
   // 4. Request the migration
-  const form = await selectAllClusters(ada, { first: 'payments' });
+  const form = await selectAllClusters(ada, { first: 'search' });
   expect(form.listChecked(FIELDS.canary)).toHaveLength(1);
   await submitMigrationForm(ada);
   const card = await waitForCardAction(ada, 'approve', '10 clusters', PATIENT);
@@ -71,6 +71,7 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   await waitForCardAction(ada, 'summary', card, PATIENT);
 
   // 7. Resolve the follow-ups
+  await waitForResponse('/moveout status hz', (text) => text.includes('loyalty:1007'));
   await useConsole(/Back Up Now/);
   await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
@@ -80,5 +81,6 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   // 8. Shut the old OCP down
   const verdict = await waitForResponse('/moveout status hz', (text) => text.includes(READY));
   expect(verdict).toContain('ocp_meta');
+  expect(verdict).not.toContain('loyalty:1007');
   expect(await controls.listRejectedCalls()).toEqual([]);
 });
