@@ -1,4 +1,4 @@
-/** Runs Moveout: in a Slack workspace if its tokens are set, and otherwise with the Slack simulator. */
+/** `moveout start`: runs the bot in a Slack workspace if its tokens are set, and otherwise with the Slack simulator. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +17,20 @@ let maskSecrets = createMasker([]);
 let fatalLogger = createLogger('error', writeToStderr);
 let isStopping = false;
 
-async function main(): Promise<void> {
+/** Starts the bot. If that fails, prints the reason and exits. */
+export async function runStart(): Promise<void> {
+  // With the default of 10 frames, an error thrown deep in a library may not reach our own code.
+  Error.stackTraceLimit = 30;
+  process.on('uncaughtException', (error) => {
+    // Even an operational error is a bug if nothing handles it.
+    exitWithError('Moveout ends. ', new Error('Uncaught exception', { cause: error }));
+  });
+  await configureAndStart().catch((error: unknown) =>
+    exitWithError(error instanceof ConfigError ? '' : 'Moveout did not start. ', error),
+  );
+}
+
+async function configureAndStart(): Promise<void> {
   const config = loadConfig();
   maskSecrets = createMasker(config.secrets);
   const log = createLogger(config.logLevel, writeToStderr, config.secrets);
@@ -79,14 +92,3 @@ function exitWithError(prefix: string, error: unknown): void {
   process.stderr.write(maskSecrets(`${prefix}${reason}\n`));
   process.exit(1);
 }
-
-// With the default of 10 frames, an error thrown deep in a library may not reach our own code.
-Error.stackTraceLimit = 30;
-process.on('uncaughtException', (error) => {
-  // Even an operational error is a bug if nothing handles it.
-  exitWithError('Moveout ends. ', new Error('Uncaught exception', { cause: error }));
-});
-
-main().catch((error: unknown) =>
-  exitWithError(error instanceof ConfigError ? '' : 'Moveout did not start. ', error),
-);

@@ -1,4 +1,4 @@
-/** `npm run verify`: checks the stored records, even while Moveout is running. `--sign` signs them first. */
+/** `moveout verify`: checks the stored records, even while Moveout is running. `--sign` signs them first. */
 import { stat } from 'node:fs/promises';
 import { loadConfig } from '../config/config.ts';
 import { normalizeEnv } from '../config/env.ts';
@@ -9,12 +9,25 @@ import { openStorage } from '../storage/storage.ts';
 
 const printLine = (line: string) => process.stdout.write(`${line}\n`);
 
-async function verify(args: readonly string[]): Promise<void> {
+interface VerifyOptions {
+  /** A directory or a database URL. Undefined means the configured storage. */
+  readonly location: string | undefined;
+  readonly isSigning: boolean;
+}
+
+/** Checks the records. Sets the exit code to 1 if any is damaged, and to 2 if the check cannot run. */
+export async function runVerify(options: VerifyOptions): Promise<void> {
+  await verify(options).catch((error: unknown) => {
+    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+    process.exitCode = 2;
+  });
+}
+
+async function verify({ location: givenLocation, isSigning }: VerifyOptions): Promise<void> {
   // NODE_ENV is dropped because `loadConfig` requires Slack tokens in production, and this command needs none.
   const { NODE_ENV: _, ...env } = normalizeEnv();
   const { data, key, slack } = loadConfig(env);
-  const [location = data] = args.filter((arg) => arg !== '--sign');
-  const isSigning = args.includes('--sign');
+  const location = givenLocation ?? data;
   const storageLocation = isSigning ? await dropPrivileges(location) : location;
   const {
     backend: unsignedBackend,
@@ -56,8 +69,3 @@ async function dropPrivileges(location: string): Promise<string> {
   process.setuid?.(uid);
   return '.';
 }
-
-verify(process.argv.slice(2)).catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
-  process.exitCode = 2;
-});

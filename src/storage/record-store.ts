@@ -15,7 +15,7 @@ import { upcastClusterRecord, upcastOcpRecord } from './upcast/v1.ts';
 
 /** An unsigned record should not be removed, because its cluster may be in the middle of a migration. */
 const UNSIGNED_REMEDY =
-  'if it is older than that key, stop Moveout and run verify.js --sign, else restore it from a backup';
+  'if it is older than that key, stop Moveout and run `moveout verify --sign`, else restore it from a backup';
 
 /** Called for each record that is skipped because it cannot be read. */
 export type DamagedRecordHandler = (error: Error) => void;

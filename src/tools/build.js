@@ -1,4 +1,4 @@
-// Builds dist/, which runs without node_modules. Each program has one entry file and loads optional parts lazily.
+// Builds dist/, which runs without node_modules. It has one entry file, which loads optional parts lazily.
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import { writeLicenseFiles } from './licenses.js';
@@ -10,11 +10,7 @@ const REQUIRE_SHIM =
 
 rmSync('dist', { recursive: true, force: true });
 const serverBuild = await build({
-  entryPoints: {
-    main: 'src/main.ts',
-    verify: 'src/cli/verify.ts',
-    'ocp-server': 'src/simulators/ocp/main.ts',
-  },
+  entryPoints: ['src/main.ts'],
   outdir: 'dist',
   bundle: true,
   // Minifying saves memory, because Node.js retains the source text of every loaded module.

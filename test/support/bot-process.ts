@@ -19,16 +19,16 @@ export interface WatchedProcess {
 interface SpawnBotOptions {
   /** The directory that contains `dist/`. */
   readonly cwd?: string;
-  readonly program?: string;
+  readonly args?: readonly string[];
 }
 
 /** Spawns the bot with `env` as its entire environment. Only PATH is inherited. */
 export function spawnBot(
   env: Readonly<Record<string, string>>,
-  { cwd = '.', program = 'main.js' }: SpawnBotOptions = {},
+  { cwd = '.', args = [] }: SpawnBotOptions = {},
 ): WatchedProcess {
   return watchProcess(
-    spawn(process.execPath, [`dist/${program}`], { cwd, env: { PATH: process.env.PATH, ...env } }),
+    spawn(process.execPath, ['dist/main.js', ...args], { cwd, env: { PATH: process.env.PATH, ...env } }),
   );
 }
 

@@ -26,7 +26,7 @@ interface Measurement {
 const directory = await mkdtemp(join(tmpdir(), 'moveout-bench-'));
 const slack = await startSlackProcess();
 const login = { OCP_USERNAME: 'moveout', OCP_PASSWORD: 'only-for-the-bench' };
-const ocp = spawnBot({ ...login, OCP_PORT: '0' }, { program: 'ocp-server.js' });
+const ocp = spawnBot({ ...login, OCP_PORT: '0' }, { args: ['simulate-ocp'] });
 const env = {
   PATH: process.env.PATH,
   SLACK_BOT_TOKEN: slack.botToken,

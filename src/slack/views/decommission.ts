@@ -132,7 +132,7 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
 function formatRepairStep({ ocp, hasSkippedRecords }: DecommissionReport): string[] {
   if (!hasSkippedRecords) return [];
   return [
-    `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('verify.js')}, restore them, and restart Moveout.`,
+    `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('moveout verify')} in a terminal, restore them, and restart Moveout.`,
   ];
 }
 

@@ -10,7 +10,7 @@ const LOGIN = { OCP_USERNAME: 'admin', OCP_PASSWORD: 'pass-of-the-test' };
 const authorization = `Basic ${btoa(`${LOGIN.OCP_USERNAME}:${LOGIN.OCP_PASSWORD}`)}`;
 
 function startServer(env: Readonly<Record<string, string>>): WatchedProcess {
-  const server = spawnBot(env, { program: 'ocp-server.js' });
+  const server = spawnBot(env, { args: ['simulate-ocp'] });
   onTestFinished(() => server.kill('SIGKILL'));
   return server;
 }

@@ -33,12 +33,7 @@ describe('the packages in the build', () => {
   let packageDirs: readonly string[];
   beforeAll(async () => {
     const { metafile } = await build({
-      entryPoints: [
-        'src/main.ts',
-        'src/cli/verify.ts',
-        'src/simulators/ocp/main.ts',
-        'src/simulators/slack/ui/page.ts',
-      ],
+      entryPoints: ['src/main.ts', 'src/simulators/slack/ui/page.ts'],
       bundle: true,
       platform: 'node',
       format: 'esm',

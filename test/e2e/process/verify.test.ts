@@ -1,5 +1,5 @@
 /**
- * Runs `node dist/verify.js` on data that another user owns: unsigned, signed, and with a forged approval.
+ * Runs `moveout verify` on data that another user owns: unsigned, signed, and with a forged approval.
  */
 import { execFile, execFileSync } from 'node:child_process';
 import { cp, readFile, stat, writeFile } from 'node:fs/promises';
@@ -18,7 +18,7 @@ function runVerify(cwd: string, args: readonly string[], keyFile = ''): Promise<
   // No Slack tokens are set, as on a machine where someone inspects a copy of the data.
   const env = { ...process.env, MOVEOUT_KEY_FILE: keyFile, NODE_ENV: 'production' };
   return new Promise((resolve) =>
-    execFile('node', ['dist/verify.js', ...args], { cwd, env }, (error, stdout, stderr) =>
+    execFile('node', ['dist/main.js', 'verify', ...args], { cwd, env }, (error, stdout, stderr) =>
       resolve(`${error?.code ?? 0} ${stdout}${stderr}`),
     ),
   );
@@ -43,7 +43,7 @@ it('signs data that predates the key, and then detects a forged approval', async
   await cp('dist', join(dir, 'dist'), { recursive: true });
 
   expect(await runVerify(dir, [dataDir])).toMatch(/^0 .* undamaged: 1\./);
-  expect(await runVerify(dir, [dataDir], keyFile)).toMatch(/^1 .*MOVEOUT_KEY_FILE.*verify\.js --sign/);
+  expect(await runVerify(dir, [dataDir], keyFile)).toMatch(/^1 .*MOVEOUT_KEY_FILE.*moveout verify --sign/);
   expect(await runVerify(dir, ['--sign', dataDir], keyFile)).toMatch(
     /^0 Signed: 3 files.\n.* undamaged and signed: 1\./,
   );

@@ -1,4 +1,4 @@
-/** Reads and validates the environment variables of `npm run ocp`. */
+/** Reads and validates the environment variables of `moveout simulate-ocp`. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import { createConfigError, createIntegerSchema, normalizeEnv, toConfigIssues } from '../../../config/env.ts';

@@ -1,13 +1,21 @@
-/** Serves the two simulated OCPs over HTTP, and prints the settings that connect Moveout to them. */
+/** `moveout simulate-ocp`: serves two simulated OCPs over HTTP, and prints the settings that connect Moveout to them. */
 import { mkdir } from 'node:fs/promises';
-import { createLogger, writeToStderr } from '../../observability/logger.ts';
-import { getOcpSettingName } from '../../ocp/http/connection.ts';
-import { openOcpSimulators } from './factory.ts';
-import { CREDENTIAL_EXPORT_PATH } from './operations/credentials.ts';
-import { readOcpServerConfig } from './server/config.ts';
-import { startOcpServer } from './server/server.ts';
+import { createLogger, writeToStderr } from '../observability/logger.ts';
+import { getOcpSettingName } from '../ocp/http/connection.ts';
+import { openOcpSimulators } from '../simulators/ocp/factory.ts';
+import { CREDENTIAL_EXPORT_PATH } from '../simulators/ocp/operations/credentials.ts';
+import { readOcpServerConfig } from '../simulators/ocp/server/config.ts';
+import { startOcpServer } from '../simulators/ocp/server/server.ts';
 
-async function main(): Promise<void> {
+/** Starts both servers. If that fails, prints the reason and exits. */
+export async function runSimulateOcp(): Promise<void> {
+  await startServers().catch((error: unknown) => {
+    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+    process.exit(1);
+  });
+}
+
+async function startServers(): Promise<void> {
   const config = readOcpServerConfig();
   const { OCP_USERNAME: username, OCP_PASSWORD: password, OCP_DATA_DIR: folder, OCP_PORT: port } = config;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => process.exit(0));
@@ -40,8 +48,3 @@ async function main(): Promise<void> {
   }
   process.stdout.write(`${settings.join('\n')}\n`);
 }
-
-main().catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
-  process.exit(1);
-});

@@ -1,0 +1,58 @@
+/** Defines the `moveout` command. Each subcommand is loaded only when it runs, which keeps the others out of memory. */
+import { parseArgs } from 'node:util';
+import { Command } from 'commander';
+import moveout from '../../package.json' with { type: 'json' };
+
+/** Differs from 1, which means that a command ran and found a problem. */
+const USAGE_EXIT_CODE = 2;
+
+/** Runs the subcommand that the arguments name. Prints usage and exits if any of them is unknown. */
+export async function runProgram(args: readonly string[]): Promise<void> {
+  await createProgram().parseAsync(withDefaultCommand(args), { from: 'user' });
+}
+
+function createProgram(): Command {
+  const program = new Command('moveout')
+    .description('A Slack bot that migrates OceanBase clusters between OceanBase Cloud Platforms (OCPs).')
+    .version(moveout.version, '-V, --version', 'print the version')
+    .helpOption('-h, --help', 'show this help')
+    .helpCommand('help [command]', 'show the help for a command')
+    .configureHelp({ showGlobalOptions: true })
+    .showHelpAfterError()
+    .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : USAGE_EXIT_CODE));
+
+  program
+    .command('start')
+    .description('run the bot (the default)')
+    .action(async () => (await import('./start.ts')).runStart());
+
+  program
+    .command('verify')
+    .description('check the stored records for damage and tampering')
+    .argument('[location]', 'a data directory or a mysql:// URL (default: the configured storage)')
+    .option('--sign', 'first sign every record as it is; stop Moveout before you do this')
+    .action(async (location: string | undefined, { sign = false }: { sign?: boolean }) =>
+      (await import('./verify.ts')).runVerify({ location, isSigning: sign }),
+    );
+
+  program
+    .command('simulate-ocp')
+    .description('serve two simulated OCPs over HTTP')
+    .action(async () => (await import('./simulate-ocp.ts')).runSimulateOcp());
+
+  return program;
+}
+
+/**
+ * Adds `start` if there are no arguments other than `--env`. Commander's `isDefault` is not used, because it would
+ * treat a mistyped command as an argument of `start` and suggest nothing.
+ */
+function withDefaultCommand(args: readonly string[]): readonly string[] {
+  const { tokens } = parseArgs({
+    args: [...args],
+    options: { env: { type: 'string' } },
+    strict: false,
+    tokens: true,
+  });
+  return tokens.every((token) => token.kind === 'option' && token.name === 'env') ? ['start', ...args] : args;
+}
