@@ -1,15 +1,17 @@
 // Builds dist/, which runs without node_modules. It has one entry file, which loads optional parts lazily.
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { cyclonedxEsbuildPlugin } from '@cyclonedx/cyclonedx-esbuild';
 import { build } from 'esbuild';
-import { writeLicenseFiles } from './licenses.js';
+import { completeLicenseFiles } from './licenses.js';
 
 const SIMULATOR_UI_DIRECTORY = 'src/simulators/slack/ui';
+const SBOM_FILE = 'moveout.cdx.json';
 // Bundled CommonJS packages call `require`, which ES modules do not provide.
 const REQUIRE_SHIM =
   "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
 
 rmSync('dist', { recursive: true, force: true });
-const serverBuild = await build({
+await build({
   entryPoints: ['src/main.ts'],
   outdir: 'dist',
   bundle: true,
@@ -23,15 +25,23 @@ const serverBuild = await build({
   format: 'esm',
   target: 'node20',
   banner: { js: REQUIRE_SHIM },
-  metafile: true,
+  plugins: [
+    cyclonedxEsbuildPlugin({
+      outputFile: SBOM_FILE,
+      gatherLicenseTexts: true,
+      outputReproducible: true,
+      // Validation would slow down every start, so a test does it.
+      validate: false,
+    }),
+  ],
 });
-const pageBuild = await build({
+// The page imports no packages, so it adds nothing to the SBOM. A test checks that.
+await build({
   entryPoints: [`${SIMULATOR_UI_DIRECTORY}/page.ts`],
   outdir: 'dist/page',
   bundle: true,
   format: 'esm',
   target: 'es2022',
-  metafile: true,
 });
 cpSync(SIMULATOR_UI_DIRECTORY, 'dist/page', {
   recursive: true,
@@ -39,4 +49,4 @@ cpSync(SIMULATOR_UI_DIRECTORY, 'dist/page', {
 });
 cpSync('manifest.yml', 'dist/manifest.yml');
 writeFileSync('dist/package.json', '{ "type": "module" }\n');
-writeLicenseFiles([serverBuild.metafile, pageBuild.metafile]);
+completeLicenseFiles(`dist/${SBOM_FILE}`);

@@ -7,15 +7,27 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
 const packageSchema = z.object({ name: z.string(), version: z.string(), license: z.string() });
-const componentSchema = z.object({
-  name: z.string(),
-  version: z.string(),
-  purl: z.string(),
-  licenses: z.tuple([z.object({ expression: z.string() })]),
-});
+const licenseSchema = z.union([
+  z.object({ license: z.object({ id: z.string() }) }).transform(({ license }) => license.id),
+  z.object({ expression: z.string() }).transform(({ expression }) => expression),
+]);
+const componentSchema = z
+  .object({
+    group: z.string().optional(),
+    name: z.string(),
+    version: z.string(),
+    purl: z.string(),
+    licenses: z.tuple([licenseSchema]),
+  })
+  .transform(({ group, name, version, purl, licenses: [license] }) => ({
+    name: group === undefined ? name : `${group}/${name}`,
+    version,
+    purl: purl.replace(/\?.*/, ''),
+    license,
+  }));
 const sbom = readFileSync('dist/moveout.cdx.json', 'utf8');
 const { components } = z.object({ components: z.array(componentSchema) }).parse(JSON.parse(sbom));
-const licenseTexts = readFileSync('dist/licences.txt', 'utf8');
+const licenseTexts = readFileSync('dist/licenses.txt', 'utf8');
 
 /**
  * Finds the root of the package that contains a file, skipping nested package.json files that lack a
@@ -51,10 +63,12 @@ describe('the packages in the build', () => {
         JSON.parse(readFileSync(`${dir}/package.json`, 'utf8')),
       );
       const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
-      return { name, version, purl, licenses: [{ expression: license }] };
+      return { name, version, purl, license };
     });
     const listed = components.filter(({ purl }) => purl.startsWith('pkg:npm/'));
     expect(new Set(listed)).toEqual(new Set(bundled));
+    const others = components.filter((component) => !listed.includes(component));
+    expect(others.map(({ name }) => name)).toEqual(['Noto Color Emoji', 'DejaVu Sans']);
   });
 
   it('have their license texts in one file, together with the font licenses', () => {
