@@ -1,7 +1,9 @@
 /** Defines the `moveout` command. Each subcommand is loaded only when it runs, which keeps the others out of memory. */
 import { parseArgs } from 'node:util';
-import { Command } from 'commander';
+import { Command, InvalidArgumentError } from 'commander';
 import moveout from '../../package.json' with { type: 'json' };
+import { formatError } from '../lib/errors.ts';
+import { PROGRAM_HELP, SIMULATE_OCP_HELP, START_HELP, VERIFY_HELP } from './help.ts';
 
 /** Differs from 1, which means that a command ran and found a problem. */
 const USAGE_EXIT_CODE = 2;
@@ -14,16 +16,20 @@ export async function runProgram(args: readonly string[]): Promise<void> {
 function createProgram(): Command {
   const program = new Command('moveout')
     .description('A Slack bot that migrates OceanBase clusters between OceanBase Cloud Platforms (OCPs).')
+    // Node.js intercepts the name `--env-file`, even after the name of the script.
+    .option('--env <file>', 'load settings from a file; environment variables override it', rejectRepeat)
+    .hook('preAction', (command) => applyEnvOption(command.opts().env))
+    .addHelpText('after', PROGRAM_HELP)
     .version(moveout.version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'show this help')
     .helpCommand('help [command]', 'show the help for a command')
     .configureHelp({ showGlobalOptions: true })
-    .showHelpAfterError()
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : USAGE_EXIT_CODE));
 
   program
     .command('start')
     .description('run the bot (the default)')
+    .addHelpText('after', START_HELP)
     .action(async () => (await import('./start.ts')).runStart());
 
   program
@@ -31,6 +37,7 @@ function createProgram(): Command {
     .description('check the stored records for damage and tampering')
     .argument('[location]', 'a data directory or a mysql:// URL (default: the configured storage)')
     .option('--sign', 'first sign every record as it is; stop Moveout before you do this')
+    .addHelpText('after', VERIFY_HELP)
     .action(async (location: string | undefined, { sign = false }: { sign?: boolean }) =>
       (await import('./verify.ts')).runVerify({ location, isSigning: sign }),
     );
@@ -38,9 +45,31 @@ function createProgram(): Command {
   program
     .command('simulate-ocp')
     .description('serve two simulated OCPs over HTTP')
+    .addHelpText('after', SIMULATE_OCP_HELP)
     .action(async () => (await import('./simulate-ocp.ts')).runSimulateOcp());
 
+  // The full help would push the error off a small screen.
+  for (const command of [program, ...program.commands]) {
+    const name = command === program ? 'moveout' : `moveout ${command.name()}`;
+    command.showHelpAfterError(`\nUsage: ${name} ${command.usage()}\nRun "${name} --help" for details.`);
+  }
   return program;
+}
+
+function rejectRepeat(value: string, previous: string | undefined): string {
+  if (previous !== undefined) throw new InvalidArgumentError('Pass this option only once.');
+  return value;
+}
+
+async function applyEnvOption(file: string | undefined): Promise<void> {
+  if (file === undefined) return;
+  const { loadEnvFile } = await import('../config/env-file.ts');
+  try {
+    for (const warning of loadEnvFile(file)) process.stderr.write(`Warning: ${warning}\n`);
+  } catch (error) {
+    process.stderr.write(`${formatError(error)}\n`);
+    process.exit(USAGE_EXIT_CODE);
+  }
 }
 
 /**

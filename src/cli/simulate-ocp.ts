@@ -1,7 +1,11 @@
 /** `moveout simulate-ocp`: serves two simulated OCPs over HTTP, and prints the settings that connect Moveout to them. */
 import { mkdir } from 'node:fs/promises';
+import { ConfigError } from '../config/env.ts';
+import { formatEnvLine } from '../config/env-file.ts';
+import { formatError } from '../lib/errors.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
+import { isSystemError } from '../ports/errors.ts';
 import { openOcpSimulators } from '../simulators/ocp/factory.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../simulators/ocp/operations/credentials.ts';
 import { readOcpServerConfig } from '../simulators/ocp/server/config.ts';
@@ -10,9 +14,21 @@ import { startOcpServer } from '../simulators/ocp/server/server.ts';
 /** Starts both servers. If that fails, prints the reason and exits. */
 export async function runSimulateOcp(): Promise<void> {
   await startServers().catch((error: unknown) => {
-    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+    process.stderr.write(`${formatStartupError(error)}\n`);
     process.exit(1);
   });
+}
+
+function formatStartupError(error: unknown): string {
+  if (error instanceof ConfigError) return error.message;
+  const summary = `The OCP simulator did not start: ${formatError(error).replace(/\.?$/, '.')}`;
+  if (!isSystemError(error)) return summary;
+  const { syscall }: NodeJS.ErrnoException = error;
+  if (syscall === 'mkdir') return `${summary} Set OCP_DATA_DIR to a directory that this user can write to.`;
+  if (syscall !== 'listen' && syscall !== 'getaddrinfo') return summary;
+  return error.code === 'EADDRINUSE' || error.code === 'EACCES'
+    ? `${summary} Set OCP_PORT to a free port. The port after it must be free too.`
+    : `${summary} Set OCP_HOST to an address of this machine.`;
 }
 
 async function startServers(): Promise<void> {
@@ -44,7 +60,10 @@ async function startServers(): Promise<void> {
       CREDENTIAL_EXPORT: `${CREDENTIAL_EXPORT_PATH}?clusterId={clusterId}`,
     };
     for (const [name, value] of Object.entries(ocpSettings))
-      settings.push(`${getOcpSettingName(simulator.name, name)}=${value}`);
+      settings.push(formatEnvLine(getOcpSettingName(simulator.name, name), value));
   }
+  process.stderr.write(
+    'Two simulated OCPs are running. Press Ctrl+C to stop them. Give Moveout these settings:\n',
+  );
   process.stdout.write(`${settings.join('\n')}\n`);
 }

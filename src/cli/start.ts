@@ -23,7 +23,7 @@ export async function runStart(): Promise<void> {
   Error.stackTraceLimit = 30;
   process.on('uncaughtException', (error) => {
     // Even an operational error is a bug if nothing handles it.
-    exitWithError('Moveout ends. ', new Error('Uncaught exception', { cause: error }));
+    exitWithError('Moveout has stopped. ', new Error('Uncaught exception', { cause: error }));
   });
   await configureAndStart().catch((error: unknown) =>
     exitWithError(error instanceof ConfigError ? '' : 'Moveout did not start. ', error),
@@ -48,7 +48,7 @@ async function configureAndStart(): Promise<void> {
 }
 
 async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[]): Promise<void> {
-  const onFatalError = (error: unknown) => exitWithError('Moveout ends. ', error);
+  const onFatalError = (error: unknown) => exitWithError('Moveout has stopped. ', error);
   // The simulator and practice mode use a temporary directory, so their requests can never migrate a real cluster.
   const isPersistent = config.slack !== undefined && !config.isPractice;
   const storageLocation = isPersistent ? config.data : await mkdtemp(join(tmpdir(), 'moveout-'));
@@ -67,7 +67,7 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   );
   shutdownHooks.push(slack.stop);
   ocpPool = await startMoveout({ ...options, channel: slack.channel, slack });
-  process.stdout.write(`Moveout with a local Slack: ${slack.url}\n`);
+  process.stdout.write(`Moveout is running with the Slack simulator. Open ${slack.url}\n`);
 }
 
 /** The first signal starts a graceful shutdown of at most five seconds. A second one exits immediately. */

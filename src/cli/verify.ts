@@ -1,11 +1,20 @@
 /** `moveout verify`: checks the stored records, even while Moveout is running. `--sign` signs them first. */
 import { stat } from 'node:fs/promises';
-import { loadConfig } from '../config/config.ts';
-import { normalizeEnv } from '../config/env.ts';
+import { resolve } from 'node:path';
+import { type Config, loadConfig } from '../config/config.ts';
+import { listEnvSecrets, normalizeEnv, tryParseUrl } from '../config/env.ts';
+import { formatError } from '../lib/errors.ts';
+import { createMasker } from '../lib/redaction.ts';
+import { SetupError } from '../ports/errors.ts';
 import { loadAge, reencryptSecrets } from '../secrets/secret-store.ts';
+import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
 import { signAllRecords, withSignatures } from '../storage/backends/signing.ts';
+import { hasData } from '../storage/format-version.ts';
 import { verifyRequests } from '../storage/request-store.ts';
 import { openStorage } from '../storage/storage.ts';
+
+const LOCATION_FIX =
+  'Pass the data directory as an argument, or check MOVEOUT_DATA_DIR and MOVEOUT_DATABASE_URL.';
 
 const printLine = (line: string) => process.stdout.write(`${line}\n`);
 
@@ -16,18 +25,25 @@ interface VerifyOptions {
 }
 
 /** Checks the records. Sets the exit code to 1 if any is damaged, and to 2 if the check cannot run. */
-export async function runVerify(options: VerifyOptions): Promise<void> {
-  await verify(options).catch((error: unknown) => {
-    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+export async function runVerify({ location: givenLocation, isSigning }: VerifyOptions): Promise<void> {
+  let secrets = listEnvSecrets({ location: givenLocation });
+  try {
+    // NODE_ENV is dropped because `loadConfig` requires Slack tokens in production, and this command needs none.
+    const { NODE_ENV: _, ...env } = normalizeEnv();
+    const config = loadConfig(env);
+    secrets = [...secrets, ...config.secrets];
+    process.exitCode = (await verify(config, givenLocation ?? config.data, isSigning)) ? 0 : 1;
+  } catch (error) {
+    process.stderr.write(createMasker(secrets)(`${formatError(error)}\n`));
     process.exitCode = 2;
-  });
+  }
 }
 
-async function verify({ location: givenLocation, isSigning }: VerifyOptions): Promise<void> {
-  // NODE_ENV is dropped because `loadConfig` requires Slack tokens in production, and this command needs none.
-  const { NODE_ENV: _, ...env } = normalizeEnv();
-  const { data, key, slack } = loadConfig(env);
-  const location = givenLocation ?? data;
+/** Prints each problem and a summary, and returns whether every record is intact. */
+async function verify({ key, slack }: Config, location: string, isSigning: boolean): Promise<boolean> {
+  if (isSigning && key === undefined)
+    throw new SetupError('--sign needs a key. Set MOVEOUT_KEY_FILE to the file that contains it.');
+  await assertLocationExists(location);
   const storageLocation = isSigning ? await dropPrivileges(location) : location;
   const {
     backend: unsignedBackend,
@@ -36,20 +52,46 @@ async function verify({ location: givenLocation, isSigning }: VerifyOptions): Pr
   } = await openStorage(storageLocation, { secret: key ?? '' });
   const backend = withSignatures(unsignedBackend, key);
   try {
-    if (isSigning) {
-      if (key === undefined) throw new Error('--sign needs MOVEOUT_KEY_FILE.');
-      await lease.acquire({ onWaiting: printLine, onLost: () => process.exit(2) });
-      printLine(`Signed: ${await signAllRecords(unsignedBackend, key)} files.`);
+    // Acquiring the lease writes to the location, so a wrong one must be rejected first.
+    if (!(await hasData(backend)))
+      throw new SetupError(`${backend.location} contains no Moveout data. ${LOCATION_FIX}`);
+    if (isSigning && key !== undefined) {
+      await lease.acquire({ onWaiting: reportWaiting, onLost: exitWithoutLease });
+      printLine(`Files signed: ${await signAllRecords(unsignedBackend, key)}`);
       await reencryptSecrets(backend, key, slack?.botToken ?? '');
     }
     const { requests, problems } = await verifyRequests(backend);
     for (const problem of problems) printLine(problem);
-    const condition = key === undefined ? 'undamaged' : 'undamaged and signed';
-    printLine(`Requests in ${backend.location} that are ${condition}: ${requests}.`);
-    process.exitCode = problems.length === 0 ? 0 : 1;
+    printLine(`Checked ${backend.location}`);
+    printLine(`Intact requests: ${requests}`);
+    printLine(`Unusable records: ${problems.length}`);
+    printLine(
+      `Signatures: ${key === undefined ? 'not checked, because MOVEOUT_KEY_FILE is not set' : 'checked'}`,
+    );
+    return problems.length === 0;
   } finally {
     await close();
   }
+}
+
+/** Rejects a missing directory, and a mistyped database URL, which would otherwise be taken for one. */
+async function assertLocationExists(location: string): Promise<void> {
+  if (location.startsWith('mysql://') && tryParseUrl(location) !== undefined) return;
+  // The location is not quoted, because a password in an invalid URL cannot be found and masked.
+  if (/^mysql:|:\/\//i.test(location))
+    throw new SetupError('The database URL must look like mysql://user:password@host:2881/moveout.');
+  const stats = await ignoreErrorCode('ENOENT', stat(location));
+  if (stats === undefined) throw new SetupError(`${resolve(location)} does not exist. ${LOCATION_FIX}`);
+  if (!stats.isDirectory()) throw new SetupError(`${resolve(location)} is not a directory. ${LOCATION_FIX}`);
+}
+
+function reportWaiting(reason: string): void {
+  printLine(`${reason} Waiting to sign. If Moveout is running, stop it first.`);
+}
+
+function exitWithoutLease(): void {
+  process.stderr.write('Another process took over the storage. Stop Moveout, and run this command again.\n');
+  process.exit(2);
 }
 
 /**

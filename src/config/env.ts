@@ -35,12 +35,25 @@ export function listEnvSecrets(env: Environment): string[] {
   });
 }
 
+/** The variables from the `--env` file that contain a secret, such as a proxy URL with a password. */
+const secretFileVariables = new Set<string>();
+
+/** Adds a variable from the `--env` file to the environment. Child processes do not get it if it has a secret. */
+export function addFileVariable(name: string, value: string): void {
+  process.env[name] = value;
+  if (listEnvSecrets({ [name]: value }).length > 0) secretFileVariables.add(name);
+}
+
 /**
  * Returns the environment for child processes. It omits Moveout's settings, which contain Slack and OCP
  * secrets.
  */
 export function getChildProcessEnv(env: Environment = process.env): Environment {
-  return Object.fromEntries(Object.entries(env).filter(([name]) => !/^(SLACK|OCP|MOVEOUT)_/i.test(name)));
+  return Object.fromEntries(
+    Object.entries(env).filter(
+      ([name]) => !/^(SLACK|OCP|MOVEOUT)_/i.test(name) && !secretFileVariables.has(name),
+    ),
+  );
 }
 
 /** Matches the variables that Kubernetes injects for each Service, which may be named `moveout`. */

@@ -74,7 +74,7 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
     }
     lastHolder = holder;
     const isFree = holder === undefined || startedAt - holderChangedAt >= ttlSeconds;
-    if (!isFree || !(await store.tryAcquire())) return 'Another process works on these data.';
+    if (!isFree || !(await store.tryAcquire())) return 'Another process is using this storage.';
     renewedAt = startedAt;
     return undefined;
   }

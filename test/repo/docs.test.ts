@@ -43,6 +43,10 @@ describe('README and docs', () => {
     expect(named.filter((name) => !(name in scripts))).toEqual([]);
   });
 
+  it('never run the unpublished package with npx, which would download another one', () => {
+    expect(text).not.toMatch(/\b(npx|npm exec)( -\S+)* moveout/);
+  });
+
   it('document every setting and no unknown ones', () => {
     const page = readFileSync('docs/settings.md', 'utf8');
     const all = [...SETTING_NAMES, ...OCP_SETTING_SUFFIXES.map((name) => `OCP_<NAME>_${name}`)];

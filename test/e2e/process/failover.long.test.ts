@@ -47,7 +47,7 @@ it('keeps a second process on standby until the leader exits', async () => {
   expect(await (await fetch(`${leaderUrl}/metrics`)).text()).toContain('moveout_call_seconds');
 
   const standby = startProcess(env);
-  await standby.waitForOutput(/"message":"waiting: Another process works/);
+  await standby.waitForOutput(/"message":"waiting: Another process is using/);
   const standbyUrl = await waitForMonitorUrl(standby);
   expect(await fetchHealthStatus(standbyUrl)).toBe('waiting');
   // A Kubernetes rollout completes only if the standby passes its probes too.

@@ -41,3 +41,10 @@ it('prints working settings for two OCPs with generated credentials', async () =
   );
   expect(lists.map((list) => list.length > 0)).toEqual([true, false]);
 });
+
+it('names the setting to change if its port is in use', async () => {
+  const url = await startServer({ OCP_PORT: '0' }).waitForOutput(/http:\/\/127\.0\.0\.1:\d+/);
+  const second = startServer({ OCP_PORT: new URL(url).port });
+  expect((await second.exited).code).toBe(1);
+  expect(second.stderr()).toMatch(/EADDRINUSE.*Set OCP_PORT to a free port/);
+});

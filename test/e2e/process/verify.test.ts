@@ -42,10 +42,10 @@ it('signs data that predates the key, and then detects a forged approval', async
   if (isRoot) execFileSync('chown', ['-R', '4242:4242', dataDir]);
   await cp('dist', join(dir, 'dist'), { recursive: true });
 
-  expect(await runVerify(dir, [dataDir])).toMatch(/^0 .* undamaged: 1\./);
+  expect(await runVerify(dir, [dataDir])).toMatch(/^0 .*Intact requests: 1\n.*Signatures: not checked/s);
   expect(await runVerify(dir, [dataDir], keyFile)).toMatch(/^1 .*MOVEOUT_KEY_FILE.*moveout verify --sign/);
   expect(await runVerify(dir, ['--sign', dataDir], keyFile)).toMatch(
-    /^0 Signed: 3 files.\n.* undamaged and signed: 1\./,
+    /^0 Files signed: 3\n.*Intact requests: 1\nUnusable records: 0\nSignatures: checked/s,
   );
   // Signing must preserve the heartbeat. Otherwise the next startup would assume a restored backup and pause
   // pending requests.

@@ -88,7 +88,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await expect(second.backend.write('n', '2')).rejects.toThrow('another instance has taken over');
       await first.close();
       await acquisition;
-      expect(leaseEvents).toEqual(['Another process works on these data.']);
+      expect(leaseEvents).toEqual(['Another process is using this storage.']);
       await expect(first.backend.write('n', '1')).rejects.toThrow();
       await second.backend.write('n', '2');
     });

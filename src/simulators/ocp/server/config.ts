@@ -20,6 +20,6 @@ const environmentSchema = z.object({
 export function readOcpServerConfig(): z.infer<typeof environmentSchema> {
   const env = normalizeEnv();
   const { data, error } = environmentSchema.safeParse(env);
-  if (data === undefined) throw createConfigError('The OCP server', toConfigIssues(error), env);
+  if (data === undefined) throw createConfigError('The OCP simulator', toConfigIssues(error), env);
   return data;
 }

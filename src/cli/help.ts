@@ -1,0 +1,51 @@
+/** The text that `--help` prints after the usage of a command. */
+
+/** Follows the list of commands. */
+export const PROGRAM_HELP = `
+Settings are environment variables, which .env.example and docs/settings.md
+describe. A .env file is loaded only if you pass --env .env.`;
+
+/** Follows the usage of `start`. */
+export const START_HELP = `
+With SLACK_BOT_TOKEN and SLACK_APP_TOKEN, Moveout connects to your Slack
+workspace. Without them, it runs with a Slack simulator and prints its address.
+.env.example and docs/settings.md describe all settings.`;
+
+/** Follows the usage of `verify`. */
+export const VERIFY_HELP = `
+Without --sign, this only reads, so it is safe while Moveout is running.
+
+Environment variables:
+  MOVEOUT_DATA_DIR      the data directory (default: ./data)
+  MOVEOUT_DATABASE_URL  the database, if Moveout uses one instead of a directory
+  MOVEOUT_KEY_FILE      the signing key; without it, signatures are not checked
+  SLACK_BOT_TOKEN       lets --sign re-encrypt passwords stored before the key
+
+Exit codes:
+  0  every record is intact
+  1  at least one record is damaged or has no valid signature
+  2  the check could not run, for example because there is no data
+
+Examples:
+  moveout verify /backup/moveout
+  moveout verify --env .env --sign`;
+
+/** Follows the usage of `simulate-ocp`. */
+export const SIMULATE_OCP_HELP = `
+OCP hz manages example clusters, and OCP sh can take them over. The settings
+that connect Moveout to both are printed to standard output.
+
+Environment variables:
+  OCP_HOST             the address to listen on (default: 127.0.0.1)
+  OCP_PORT             the port of hz; sh uses the next one (default: 8080)
+  OCP_USERNAME         the username to accept (default: admin)
+  OCP_PASSWORD         the password to accept (default: a new one at each start)
+  OCP_DATA_DIR         a directory that keeps the state across restarts
+  OCP_RATE_LIMIT       the most requests per path in ten seconds
+  MOVEOUT_INVENTORY    a JSON file with your own clusters (see docs/ocp.md)
+  MOVEOUT_OCP_PACE_MS  how long each subtask takes (default: 1000)
+
+Exit codes:
+  0  stopped with Ctrl+C or SIGTERM
+  1  the servers could not start
+  2  the arguments or the --env file are invalid`;

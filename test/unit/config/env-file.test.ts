@@ -1,0 +1,99 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { ConfigError, getChildProcessEnv } from '../../../src/config/env.ts';
+import { formatEnvLine, loadEnvFile, parseEnvFile } from '../../../src/config/env-file.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
+
+const parse = (text: string) => Object.fromEntries(parseEnvFile('.env', text));
+
+describe('parseEnvFile', () => {
+  it.each([
+    ['a byte order mark', '\uFEFFA=1\nB=2', { A: '1', B: '2' }],
+    ['Windows line endings', 'A=1\r\n\r\nB="2"\r\n', { A: '1', B: '2' }],
+    ['export', 'export A=1\nexport  B=2', { A: '1', B: '2' }],
+    ['spaces and tabs', 'A = 1 \n\tB=two words', { A: '1', B: 'two words' }],
+    ['empty values', 'A= \nB=""\nC= # none\nD=2', { A: '', B: '', C: '', D: '2' }],
+    ['comments', '  \n# X=1\nA=1 # one#\nB="2" # "two"\n# Y=1', { A: '1', B: '2' }],
+    ['# in quotes', `A="a#b"\nB='a #"b'\nC=\`#'"\``, { A: 'a#b', B: 'a #"b', C: `#'"` }],
+    ['escapes', String.raw`A="a\nb"`.concat('\n', String.raw`B='a\nb$A'`), { A: 'a\nb', B: 'a\\nb$A' }],
+    ['quotes and = inside a value', 'A=mysql://h/d?ssl={"a":true}', { A: 'mysql://h/d?ssl={"a":true}' }],
+    ['a repeated name', 'A=1\nA=2', { A: '2' }],
+  ])('reads %s', (_, text, expected) => {
+    expect(parse(text)).toEqual(expected);
+  });
+
+  it.each([
+    ['hunter', 'NAME=value'],
+    ['B: hunter', 'NAME=value'],
+    ['=hunter', 'NAME=value'],
+    ['B\u200B=hunter', 'NAME=value'],
+    ['B="hunter', 'quotes around the value of B'],
+    [`B='hunter's'`, 'quotes around the value of B'],
+    ['B=hunter#2', 'B contains #'],
+    ['B=#hunter', 'B contains #'],
+  ])('rejects %j by line number, without quoting it', (line, problem) => {
+    const parseLines = () => parse(`A=1\n${line}\nC="3"`);
+    expect(parseLines).toThrow(ConfigError);
+    expect(parseLines).toThrow(new RegExp(`^Cannot load \\.env:\\n- Line 2: .*${problem}.*$`));
+    expect(parseLines).not.toThrow('hunter');
+  });
+
+  it('rejects UTF-16, which Windows PowerShell writes', () => {
+    expect(() => parse(Buffer.from('\uFEFFA=1', 'utf16le').toString())).toThrow('Save it as UTF-8');
+  });
+
+  it.each(['plain', 'a#b', `it's #1`, `"quoted"`, `'a"#`, 'a#\\n'])(
+    'reads back %j from formatEnvLine',
+    (value) => {
+      expect(parse(formatEnvLine('A', value))).toEqual({ A: value });
+    },
+  );
+});
+
+describe('loadEnvFile', () => {
+  afterEach(() => vi.unstubAllEnvs());
+
+  /** Loads a file with these variables, of which only those in `env` are already set. */
+  async function load(
+    variables: Record<string, string>,
+    env: Record<string, string> = {},
+  ): Promise<string[]> {
+    for (const name of Object.keys(variables)) vi.stubEnv(name, env[name]);
+    const file = join(await createTempDir(), '.env');
+    const lines = Object.entries(variables).map(([name, value]) => formatEnvLine(name, value));
+    await writeFile(file, lines.join('\n'));
+    return loadEnvFile(file);
+  }
+
+  it('keeps variables that are already set, and warns if the file differs', async () => {
+    const warnings = await load({ A: 'from-file', B: 'same', C: 'new' }, { A: 'from-shell', B: 'same' });
+    expect(process.env).toMatchObject({ A: 'from-shell', B: 'same', C: 'new' });
+    expect(warnings).toEqual([expect.stringMatching(/^A in .* is ignored/)]);
+    expect(warnings.join()).not.toMatch(/from-(file|shell)/);
+  });
+
+  it.each(['NODE_EXTRA_CA_CERTS', 'NODE_OPTIONS'])(
+    'warns that %s works only in the environment',
+    async (name) => {
+      expect(await load({ [name]: 'value' })).toEqual([
+        expect.stringMatching(`^${name} in .* has no effect`),
+      ]);
+      expect(process.env[name]).toBeUndefined();
+      expect(await load({ [name]: 'value' }, { [name]: 'value' })).toEqual([]);
+    },
+  );
+
+  it("passes other programs' variables on to the password command, but none of Moveout's secrets", async () => {
+    await load({
+      VAULT_ADDR: 'https://vault.example.com',
+      SLACK_BOT_TOKEN: 'xoxb-hunter',
+      OCP_HZ_PASSWORD: 'hunter',
+      MOVEOUT_DATABASE_URL: 'mysql://user:hunter@db/moveout',
+      HTTPS_PROXY: 'http://user:hunter@proxy:3128',
+    });
+    expect(process.env.HTTPS_PROXY).toContain('hunter');
+    expect(getChildProcessEnv().VAULT_ADDR).toBe('https://vault.example.com');
+    expect(Object.values(getChildProcessEnv()).filter((value) => value?.includes('hunter'))).toEqual([]);
+  });
+});
