@@ -1,0 +1,53 @@
+# Prometheus alert rules for the jobs in prometheus.yaml. Page on `critical`; `warning` can wait until morning.
+# The gauges are aggregated, so that an alert stays the same alert when another process becomes the leader.
+groups:
+  - name: moveout
+    rules:
+      - alert: MoveoutDown
+        # Only the leader reports this gauge, so a standby that never takes over does not hide the outage.
+        expr: absent(moveout_requests{job="moveout"})
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: No Moveout process reports as the leader, so migrations may have stopped.
+          description: Check the process and its log, then run `moveout doctor` on its machine.
+
+      - alert: MoveoutNeedsAttention
+        expr: probe_success{job="moveout-healthz"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Moveout's health check is failing.
+          description: Open {{ $labels.instance }} and read `faults`. Do not restart a running Moveout because of this alert.
+
+      - alert: MoveoutClusterUnmanaged
+        expr: max by (job) (moveout_unmanaged_clusters{state="stalled"}) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: A migration has stalled, and its cluster has no monitoring or backups.
+          description: Act now. Run `/moveout status` in Slack, and follow the next step on the card.
+
+      - alert: MoveoutClusterManagedTwice
+        expr: max by (job) (moveout_follow_ups{kind="managed-twice"}) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Two OCPs manage the same cluster.
+          description: Act now. Run `/moveout status` in Slack, and follow the instruction on the card.
+
+      - alert: MoveoutFollowUpOverdue
+        expr: max by (job, kind) (moveout_follow_ups{kind=~"unmanaged|backups-off"}) > 0
+        for: 1d
+        labels: { severity: warning }
+        annotations:
+          summary: Follow-ups of the kind {{ $labels.kind }} have been open for a day, so a cluster may have no backups.
+          description: Run `/moveout status` in Slack, and follow the instruction on the card.
+
+      - alert: MoveoutHealthNotProbed
+        expr: absent(probe_success{job="moveout-healthz"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Nothing probes /healthz, so most of Moveout's problems would page nobody.
+          description: Check the blackbox exporter and the moveout-healthz job.
