@@ -51,7 +51,8 @@ it('keeps a second process on standby until the leader exits', async () => {
   const standbyUrl = await waitForMonitorUrl(standby);
   expect(await fetchHealthStatus(standbyUrl)).toBe('waiting');
   // A Kubernetes rollout completes only if the standby passes its probes too.
-  const probes = [...(await readFile('docs/run.md', 'utf8')).matchAll(/Probe: .*path: (\S+),/g)];
+  const manifest = await readFile('docs/deploy/kubernetes.yaml', 'utf8');
+  const probes = [...manifest.matchAll(/httpGet: .*path: (\S+),/g)];
   expect(probes).toHaveLength(2);
   for (const [, path] of probes)
     for (const baseUrl of [leaderUrl, standbyUrl])

@@ -1,0 +1,110 @@
+/** Checks that docs/deploy matches the code. `.ci/check-deploy` validates the files with their own tools. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { SETTING_NAMES } from '../../src/config/config.ts';
+import { createMetrics } from '../../src/observability/metrics.ts';
+import { startMonitorServer } from '../../src/observability/server.ts';
+
+const readDeployFile = (name: string) => readFileSync(`docs/deploy/${name}`, 'utf8');
+const allText = readdirSync('docs/deploy').map(readDeployFile).join('\n');
+const dockerfile = readDeployFile('Dockerfile');
+const kubernetes = readDeployFile('kubernetes.yaml');
+const prometheus = readDeployFile('prometheus.yaml');
+const alerts = readDeployFile('alerts.yaml');
+
+/** Returns the distinct values of the pattern's first capture group, sorted. Fails if there are none. */
+function findMatches(pattern: RegExp, text: string): string[] {
+  const matches = [...text.matchAll(pattern)].map(([, value = '']) => value);
+  expect(matches, String(pattern)).not.toEqual([]);
+  return [...new Set(matches)].sort();
+}
+
+/** Starts the monitoring server of a leader that has no requests, and returns its URL. */
+async function startMonitor(): Promise<string> {
+  const loadReport = async () => ({ requests: [], followUps: [] });
+  const { registry, registerStatusGauges } = createMetrics();
+  registerStatusGauges(loadReport);
+  const { url, close } = await startMonitorServer({
+    host: '127.0.0.1',
+    port: 0,
+    checks: [],
+    healthCacheMs: 0,
+    isLeader: () => true,
+    loadReport,
+    onInternalError: console.error,
+    registry,
+  });
+  onTestFinished(close);
+  return url;
+}
+
+describe('the deployment files', () => {
+  it('name only settings that exist', () => {
+    const names = findMatches(/\b((?:MOVEOUT|SLACK|NODE)_[A-Z_]+)/g, allText);
+    expect(SETTING_NAMES).toEqual(expect.arrayContaining(names));
+  });
+
+  it('use the configured monitoring port everywhere', () => {
+    const [port] = findMatches(/MOVEOUT_METRICS_PORT\D+(\d+)/g, kubernetes);
+    const patterns = [
+      /(?:MOVEOUT_METRICS_PORT[:,]\D+|containerPort: | port: )(\d+)/g,
+      /(?:targets|ports): .*:(\d+)/g,
+    ];
+    for (const pattern of patterns) expect(findMatches(pattern, allText)).toEqual([port]);
+  });
+
+  it('keep the data directory on persistent storage', () => {
+    const [directory, ...others] = findMatches(/MOVEOUT_DATA_DIR(?:=|: |, value: )([\w/]+)/g, allText);
+    expect(others).toEqual([]);
+    expect(findMatches(/^RUN install -d .* (\S+)$/gm, dockerfile)).toEqual([directory]);
+    expect(findMatches(/"data:(.+)"/g, readDeployFile('compose.yaml'))).toEqual([directory]);
+    expect(findMatches(/name: data, mountPath: (\S+)/g, kubernetes)).toEqual([directory]);
+    const [stateDirectory] = findMatches(/^StateDirectory=(.+)/gm, readDeployFile('moveout.service'));
+    expect(`/var/lib/${stateDirectory}`).toBe(directory);
+  });
+
+  it("start the package's entry point", () => {
+    const entryPoints = findMatches(/"main": "(.+)"/g, readFileSync('package.json', 'utf8'));
+    expect(findMatches(/\/opt\/moveout\/([\w/]+\.js)/g, allText)).toEqual(entryPoints);
+  });
+
+  it('run containers as one numeric user other than root', () => {
+    const ids = findMatches(/^USER ([1-9]\d*):\1$/gm, dockerfile);
+    expect(findMatches(/(?:runAsUser|runAsGroup|fsGroup): (\d+)/g, kubernetes)).toEqual(ids);
+  });
+
+  it('admit only the files that the Dockerfile copies into the build context', () => {
+    const ignored = readDeployFile('Dockerfile.dockerignore');
+    const copied = findMatches(/^COPY (?!--from)(.+) \S+$/gm, dockerfile).flatMap((line) => line.split(' '));
+    expect(findMatches(/^([^#\n].*)/gm, ignored)).toEqual(
+      ['*', '**/.env*', ...copied.map((path) => `!${path}`)].sort(),
+    );
+  });
+
+  it('probe only /livez in Kubernetes, so that a stalled migration causes no restart', () => {
+    expect(findMatches(/httpGet: .*path: ([^,]+)/g, kubernetes)).toEqual(['/livez']);
+  });
+
+  it('request only paths that Moveout serves', async () => {
+    const url = await startMonitor();
+    const paths = findMatches(/(?:path: |http:\/\/[\d.:]+)(\/\w+)/g, kubernetes + prometheus);
+    // The blackbox exporter serves /probe.
+    for (const path of paths.filter((candidate) => candidate !== '/probe'))
+      expect((await fetch(`${url}${path}`)).status, path).toBe(200);
+  });
+
+  it('alert only on jobs, metrics and label values that exist', async () => {
+    expect(findMatches(/job="([^"]+)"/g, alerts)).toEqual(findMatches(/job_name: (\S+)/g, prometheus));
+    const metrics = await (await fetch(`${await startMonitor()}/metrics`)).text();
+    for (const name of findMatches(/\b(moveout_\w+)/g, alerts)) expect(metrics).toContain(`\n${name}{`);
+    for (const [, name, matchers = ''] of alerts.matchAll(/\b(moveout_\w+)\{(.*?)\}/g))
+      for (const [, label, values = ''] of matchers.matchAll(/\b(?!job\b)(\w+)=~?"(.*?)"/g))
+        for (const value of values.split('|')) expect(metrics).toContain(`\n${name}{${label}="${value}"}`);
+  });
+
+  it('have a test in which each alert fires', () => {
+    expect(findMatches(/^ +alertname: (\w+)$/gm, readDeployFile('alerts.test.yaml'))).toEqual(
+      findMatches(/- alert: (\w+)/g, alerts),
+    );
+  });
+});
