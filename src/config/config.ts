@@ -1,6 +1,6 @@
 /** Loads and validates Moveout's settings from the environment. */
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { LOG_LEVELS } from '../observability/logger.ts';
 import {
   type ConfigIssue,

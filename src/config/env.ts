@@ -1,6 +1,6 @@
 /** Shared functions for reading and validating environment variables. */
 import { readFileSync } from 'node:fs';
-import { z } from 'zod';
+import * as z from 'zod';
 import { createMasker } from '../lib/redaction.ts';
 
 /** Environment variables by name, like `process.env`. */

@@ -1,5 +1,5 @@
 /** Loads and validates the per-OCP settings, such as `OCP_HZ_URL`. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
 import type { ConfigIssue } from './env.ts';
 import {

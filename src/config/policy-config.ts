@@ -1,5 +1,5 @@
 /** The settings that control who may request and approve migrations, and when they may run. */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Allowlist } from '../domain/actions/permissions.ts';
 import { type Calendar, isValidTimezone, parseFreeze, parseOffPeak } from '../domain/schedule/calendar.ts';
 import { createIntegerSchema, createPatternSchema } from './env.ts';

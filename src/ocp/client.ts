@@ -2,7 +2,7 @@
  * Implements the `OcpClient` port on top of OCP's HTTP API. Practice mode and the simulator use the same
  * client with an in-process transport.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { cacheResult } from '../lib/cache.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
 import { createBackupApi } from './api/backups.ts';

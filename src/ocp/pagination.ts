@@ -1,5 +1,5 @@
 /** Reads the paginated and unpaginated lists of the OCP API. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { OcpHttpClient } from './http/http-client.ts';
 import { parseResponse } from './schemas.ts';

@@ -1,7 +1,8 @@
 /**
  * Schemas for the records of all supported OCP versions. Only fields that Moveout depends on are required.
  */
-import { z } from 'zod';
+import * as z from 'zod';
+import { toDotPath } from 'zod/v4/core';
 import { UNREPORTED_SERVICES } from '../domain/cluster/cluster.ts';
 import { OcpError } from '../ports/ocp-client.ts';
 import type { OcpHttpClient } from './http/http-client.ts';
@@ -228,7 +229,7 @@ export function parseResponse<T>(
 ): T {
   const parsed = schema.safeParse(data);
   if (parsed.success) return parsed.data;
-  const field = z.core.toDotPath(parsed.error.issues[0]?.path ?? []);
+  const field = toDotPath(parsed.error.issues[0]?.path ?? []);
   const message = `Moveout does not understand a response from OCP ${connection.name}: ${path}${field === '' ? '' : `, ${field}`}.`;
   throw new OcpError({ message }, { outcome: 'unknown' });
 }

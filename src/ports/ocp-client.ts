@@ -1,7 +1,7 @@
 /** The port through which Moveout calls an OCP, with its parameters, results and errors. */
 
 import pTimeout from 'p-timeout';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
 import type { Task } from '../domain/cluster/task.ts';
 import type { BackupObstacle } from '../domain/follow-up/cluster-record.ts';

@@ -1,6 +1,6 @@
 /** The ports through which the engine persists requests, records, heartbeats and secrets. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
 import type { RequestEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';

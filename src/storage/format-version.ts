@@ -4,7 +4,7 @@
  * The `version` file names the newest format that the data may contain. Each record names its own
  * format inside the signed text, so old and new records can be mixed.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { SetupError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 

@@ -1,5 +1,5 @@
 /** Stores the time of the last heartbeat, which reveals downtime and restored backups. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { StorageError, WriteOutcomeUnknownError } from '../ports/errors.ts';
 import type { HeartbeatStore, StorageBackend } from '../ports/storage.ts';
 import { readRecord, writeJsonFile } from './record-store.ts';

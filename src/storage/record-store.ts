@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { Low } from 'lowdb';
 import PQueue from 'p-queue';
-import { z } from 'zod';
+import * as z from 'zod';
 import { trackedClusterSchema } from '../domain/follow-up/cluster-record.ts';
 import { ocpRecordSchema } from '../domain/follow-up/ocp-record.ts';
 import { formatError } from '../lib/errors.ts';

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
-import { z } from 'zod';
+import * as z from 'zod';
 import { matchesClusterName } from '../domain/cluster/cluster.ts';
 import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';

@@ -30,6 +30,8 @@ await build({
       outputFile: SBOM_FILE,
       gatherLicenseTexts: true,
       outputReproducible: true,
+      // Every other level prints a progress line before each start.
+      logLevel: 'silent',
       // Validation would slow down every start, so a test does it.
       validate: false,
     }),

@@ -1,5 +1,5 @@
 /** The warnings about a cluster, as codes. `slack/messages/findings.ts` words them. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { permanentObstacleSchema } from '../follow-up/backup-obstacle.ts';
 import { failureSchema } from '../migration/failure.ts';
 import { defineCode, legacyCodeSchema, namesSchema } from '../migration/failure-cause.ts';

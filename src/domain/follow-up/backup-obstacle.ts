@@ -1,5 +1,5 @@
 /** Decides whether Moveout can reproduce a backup strategy exactly. The warning and the takeover share this rule. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { isClusterScope } from './backup-scope.ts';
 
 /** Validates a stored {@link PermanentObstacle}. */

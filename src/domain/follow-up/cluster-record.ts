@@ -2,7 +2,7 @@
  * The tracked cluster: a record of a cluster's location and former backup strategies that outlives its
  * request.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/history.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';

@@ -1,6 +1,6 @@
 /** What Moveout has learned about an OCP from earlier takeovers. All requests share this record. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Failure } from '../migration/failure.ts';
 import { failureSchema } from '../migration/failure.ts';
 import type { Migration } from '../migration/history.ts';

@@ -1,5 +1,5 @@
 /** The causes of failure that Moveout detects itself, as codes. `slack/messages/failures.ts` words them. */
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** Defines one member of a union of codes with parameters. */
 export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(code: Code, shape: Shape) =>

@@ -1,6 +1,6 @@
 /** The stored form of a failure: its description, its classification, and the failed subtasks. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { failureCauseSchema } from './failure-cause.ts';
 
 /** Only `src/ocp` maps OCP's error codes and messages to these kinds. */

@@ -1,6 +1,6 @@
 /** The stored events of a request. They are the source of truth, and all other state is folded from them. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { clusterWarningSchema } from '../cluster/warning.ts';
 import { failureSchema, taskFailureSchema } from '../migration/failure.ts';
 

@@ -1,5 +1,5 @@
 /** The passwords, encryption key and host settings that users enter for a request. */
-import { z } from 'zod';
+import * as z from 'zod';
 
 const newHostSettingsSchema = z.object({
   credentialId: z.number().optional(),

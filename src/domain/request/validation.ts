@@ -7,9 +7,12 @@ export type InputError =
   | { readonly code: 'long-dash' | 'invalid-character' | 'too-few-classes' | 'html-entity' | 'wrong-phrase' }
   | { readonly code: 'wrong-length'; readonly length: number };
 
+/** An en dash or an em dash. */
+const LONG_DASH_PATTERN = /[\u2013\u2014]/;
+
 /** Validates a key exactly as it was typed. Returns `undefined` if the key is valid. */
 export function validateEncryptionKey(key: string): InputError | undefined {
-  if (/[–—]/.test(key)) return { code: 'long-dash' };
+  if (LONG_DASH_PATTERN.test(key)) return { code: 'long-dash' };
   if ([...key].some((character) => !CHARACTER_CLASSES.some((pattern) => pattern.test(character))))
     return { code: 'invalid-character' };
   // OCP accepts 8 characters, but such a key is too easy to guess.

@@ -1,6 +1,6 @@
 /** Maintains tracked clusters: their location, and the backup strategies that an OCP discards at a move-out. */
 import { createHash } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { isSameCluster, listServerAddresses } from '../../domain/cluster/identity.ts';
 import { encodeBackupScope, normalizeBackupScope } from '../../domain/follow-up/backup-scope.ts';

@@ -4,7 +4,7 @@
  * OCP documents these features but not their API fields. Every field name here is an assumption that has not
  * been confirmed with a real OCP.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 
 const STARTUP_MODE = 'ob_startup_mode';
 const sharedStorageModeSchema = z.string().regex(/^shared_storage$/i);

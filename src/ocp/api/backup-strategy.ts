@@ -1,6 +1,7 @@
 /** Parses OCP's backup strategies into settings that another OCP accepts and a summary for users. */
 import { isDeepStrictEqual } from 'node:util';
-import { z } from 'zod';
+import * as z from 'zod';
+import { toDotPath } from 'zod/v4/core';
 import { encodeUnreadScope, isClusterScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../ports/ocp-client.ts';
 import { findSeparateLogStorage, type LogStorage } from './assumed-fields.ts';
@@ -57,8 +58,7 @@ const noStrategySchema = z.object({ id: z.never().optional(), backupEnabled: z.l
 export function parseBackupStrategy(data: unknown, tenant = ''): BackupReport {
   if (noStrategySchema.safeParse(data).success) return mergeBackups([]);
   const parsed = apiStrategySchema.safeParse(data);
-  if (!parsed.success)
-    return createUnreadableBackups(tenant, z.core.toDotPath(parsed.error.issues[0]?.path ?? []));
+  if (!parsed.success) return createUnreadableBackups(tenant, toDotPath(parsed.error.issues[0]?.path ?? []));
   const { backupDimension, secondaryBackupEnabled, ...settings } = parsed.data;
   // A tenant that only inherits the cluster's strategy has none of its own.
   if (!isClusterScope(tenant) && backupDimension === 'CLUSTER') return mergeBackups([]);

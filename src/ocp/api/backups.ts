@@ -1,7 +1,7 @@
 /** Reads the backup strategies of a cluster and its tenants, and recreates them after a migration. */
 
 import PQueue from 'p-queue';
-import { z } from 'zod';
+import * as z from 'zod';
 import { findPermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import { encodeBackupScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import { createMasker } from '../../lib/redaction.ts';

@@ -1,5 +1,5 @@
 /** Reads what runs on the hosts of an OCP, and deletes hosts. */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { OcpResources } from '../../domain/follow-up/decommission.ts';
 import { ignoreRejection } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';

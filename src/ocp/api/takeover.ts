@@ -2,7 +2,7 @@
  * Prechecks and starts takeovers. These requests and their responses contain passwords, so they are never
  * logged and errors never quote a password.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { NamedResource } from '../../domain/request/takeover-prompts.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';

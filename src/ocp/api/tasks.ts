@@ -1,5 +1,5 @@
 /** Starts move-outs, and reads and controls OCP's tasks. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import type { MoveOutParams } from '../../ports/ocp-client.ts';

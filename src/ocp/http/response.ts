@@ -1,5 +1,5 @@
 /** Unwraps OCP's response envelope: returns its data, or throws the error it contains. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { createMasker } from '../../lib/redaction.ts';
 import { OcpError } from '../../ports/ocp-client.ts';
 import { classifyError } from '../error-classifier.ts';

@@ -1,7 +1,7 @@
 /** The request form's in-memory model, and its conversion to a request spec. */
 
 import type { KnownBlock } from '@slack/types';
-import { z } from 'zod';
+import * as z from 'zod';
 import { getClusterKey, type Host, isOffline, sortHosts } from '../../domain/cluster/cluster.ts';
 import { createClusterSpec, toExcludedClusters } from '../../domain/cluster/cluster-plan.ts';
 import {

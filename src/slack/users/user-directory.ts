@@ -1,6 +1,6 @@
 /** Looks up users, groups and channel members. The permission rules are in domain/actions/permissions.ts. */
 import type { UsersInfoResponse, WebClient } from '@slack/web-api';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Allowlist, checkRoleMembership, type UserRole } from '../../domain/actions/permissions.ts';
 import { cacheByKey } from '../../lib/cache.ts';
 import { SlackError } from '../../ports/errors.ts';

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import * as fs from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { LeaseOptions, LeaseStore } from '../lease.ts';
 import { ensurePrivateDirectory, STAGING_DIRECTORY } from './filesystem-directories.ts';
 import { ignoreErrorCode, wrapDiskErrors } from './filesystem-errors.ts';

@@ -1,6 +1,6 @@
 /** Reads and validates the environment variables of `moveout simulate-ocp`. */
 import { randomBytes } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import { createConfigError, createIntegerSchema, normalizeEnv, toConfigIssues } from '../../../config/env.ts';
 
 const environmentSchema = z.object({

@@ -1,5 +1,5 @@
 /** Implements the endpoints of OCP's API that Moveout uses. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { OcpError } from '../../../ports/ocp-client.ts';
 import type { OcpBackend } from '../backend.ts';
 import { createOcpRejection } from '../errors.ts';

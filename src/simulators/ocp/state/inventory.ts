@@ -1,6 +1,6 @@
 /** The initial data of a simulated OCP, loaded from the MOVEOUT_INVENTORY file. */
 import { readFile } from 'node:fs/promises';
-import { z } from 'zod';
+import * as z from 'zod';
 import { tryParseJson } from '../../../ocp/http/response.ts';
 import { SetupError } from '../../../ports/errors.ts';
 import {

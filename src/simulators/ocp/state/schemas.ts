@@ -2,7 +2,7 @@
  * The records of a simulated OCP. They extend the client's schemas with the fields that the simulator
  * needs, and preserve any other fields of an inventory.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import * as api from '../../../ocp/schemas.ts';
 
 const nonEmptyString = z.string().min(1);

@@ -1,5 +1,5 @@
 /** The state of a simulated OCP as one JSON value, with helpers that update it immutably. */
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   type SimulatedCluster,
   type SimulatedHost,

@@ -1,7 +1,7 @@
 /** Holds the state of a simulated OCP in memory. A change becomes visible only after it has been saved. */
 import type { Adapter } from 'lowdb';
 import PQueue from 'p-queue';
-import { z } from 'zod';
+import * as z from 'zod';
 import { tryParseJson } from '../../../ocp/http/response.ts';
 import { SetupError } from '../../../ports/errors.ts';
 import type { Inventory } from './inventory.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { SlackApiError } from '../errors.ts';
 import { LIMITS } from '../limits.ts';
 import { filterObjects, isObject, parseJson } from '../shared/json.ts';

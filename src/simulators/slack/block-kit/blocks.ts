@@ -1,5 +1,5 @@
 /** Schemas for views and for the block types that Moveout uses. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { LIMITS } from '../limits.ts';
 import { filterObjects } from '../shared/json.ts';
 import type { JsonObject } from '../shared/protocol.ts';

@@ -3,7 +3,7 @@
  *
  * A new element type also needs an entry in `state-values.ts` and a renderer in the UI.
  */
-import { z } from 'zod';
+import * as z from 'zod';
 import { countCodePoints, LIMITS } from '../limits.ts';
 import type { JsonObject } from '../shared/protocol.ts';
 import { listOptions } from '../shared/state-values.ts';

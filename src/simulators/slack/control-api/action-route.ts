@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Json, JsonObject } from '../shared/protocol.ts';
 import type { Workspace } from '../workspace.ts';
 

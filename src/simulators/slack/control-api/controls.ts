@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { parseAppManifest } from '../app-manifest.ts';
 import type { Workspace } from '../workspace.ts';
 import { ControlApiError, type ControlHandler, defineHandler, idSchema } from './action-route.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { openApp } from '../interaction/app-home.ts';
 import { click } from '../interaction/click.ts';
 import { sendCommand } from '../interaction/command.ts';
