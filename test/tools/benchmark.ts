@@ -1,6 +1,7 @@
 /**
  * `npm run bench`: compares Moveout, connected to an OCP over HTTP, with a minimal Bolt app. The two run
- * alternately on the same machine, and only the ratios are meaningful.
+ * alternately on the same machine, and only the ratios are meaningful. Each runs as it is normally deployed:
+ * Moveout from its bundle, and the Bolt app from node_modules.
  */
 import { spawn } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -13,8 +14,8 @@ import { startSlackProcess } from '../support/slack-process.ts';
 
 const START_COUNT = 9;
 const COMMAND_COUNT = 50;
-/** Node releases memory only after it has been idle for a while. */
-const IDLE_MS = 60_000;
+/** V8 shrinks an idle heap by about 10 MB, but may take over 100 seconds to do so. */
+const IDLE_MS = 120_000;
 const PROGRAMS = { bare: 'test/tools/bare-bot.mjs', moveout: 'dist/main.js' };
 
 interface Measurement {
@@ -22,6 +23,8 @@ interface Measurement {
   readonly helpResponseMs: number;
   readonly memoryMb: number;
 }
+
+type MeasurementPair = Readonly<Record<keyof typeof PROGRAMS, Measurement>>;
 
 const directory = await mkdtemp(join(tmpdir(), 'moveout-bench-'));
 const slack = await startSlackProcess();
@@ -40,7 +43,11 @@ const env = {
   MOVEOUT_DATA_DIR: join(directory, 'data'),
 };
 
-async function measure(program: string, idleMs = 0): Promise<Measurement> {
+async function measureBoth(idleMs = 0): Promise<MeasurementPair> {
+  return { bare: await measure(PROGRAMS.bare, idleMs), moveout: await measure(PROGRAMS.moveout, idleMs) };
+}
+
+async function measure(program: string, idleMs: number): Promise<Measurement> {
   const startedAt = performance.now();
   const bot = watchProcess(spawn(process.execPath, [program], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
   await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 60_000 });
@@ -57,52 +64,42 @@ async function measure(program: string, idleMs = 0): Promise<Measurement> {
   };
 }
 
-async function measureResponseTime(ada: UserDriver): Promise<number> {
+async function measureResponseTime(user: UserDriver): Promise<number> {
   const times: number[] = [];
   for (let count = 0; count < COMMAND_COUNT; count += 1) {
     const startedAt = performance.now();
-    await ada.runCommand('/moveout help');
+    await user.runCommand('/moveout help');
     times.push(performance.now() - startedAt);
   }
   return median(times);
 }
 
 function median(numbers: readonly number[]): number {
-  return (
-    [...numbers].sort((moveoutMedian, bareMedian) => moveoutMedian - bareMedian)[
-      Math.floor(numbers.length / 2)
-    ] ?? Number.NaN
+  return numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? Number.NaN;
+}
+
+function printComparison(
+  label: string,
+  key: keyof Measurement,
+  unit: string,
+  pairs: readonly MeasurementPair[],
+): void {
+  const moveout = median(pairs.map((pair) => pair.moveout[key]));
+  const bare = median(pairs.map((pair) => pair.bare[key]));
+  console.log(
+    `${label}: ${(moveout / bare).toFixed(2)} x (${moveout.toFixed(2)} vs. ${bare.toFixed(2)} ${unit})`,
   );
 }
 
 try {
-  const bare: Measurement[] = [];
-  const moveout: Measurement[] = [];
-  for (let count = 0; count < START_COUNT; count += 1) {
-    bare.push(await measure(PROGRAMS.bare));
-    moveout.push(await measure(PROGRAMS.moveout));
-  }
-  const compare = (
-    name: string,
-    unit: string,
-    moveoutResult: readonly number[],
-    bareResult: readonly number[],
-  ) => {
-    const [moveoutMedian, bareMedian] = [median(moveoutResult), median(bareResult)];
-    console.log(
-      `${name}: ${(moveoutMedian / bareMedian).toFixed(1)} x (${moveoutMedian.toFixed(1)} to ${bareMedian.toFixed(1)} ${unit})`,
-    );
-  };
-  const compareTimes = (name: string, pick: (measurement: Measurement) => number) =>
-    compare(name, 'ms', moveout.map(pick), bare.map(pick));
-  console.log(`Moveout to a bare Bolt app, medians of ${START_COUNT} runs in turns:`);
-  compareTimes('Start to ready', ({ startupMs }) => startupMs);
-  compareTimes('Answer to /moveout help', ({ helpResponseMs }) => helpResponseMs);
-  const [moveoutResult, bareResult] = [
-    await measure(PROGRAMS.moveout, IDLE_MS),
-    await measure(PROGRAMS.bare, IDLE_MS),
-  ];
-  compare('Memory after a quiet minute', 'MB', [moveoutResult.memoryMb], [bareResult.memoryMb]);
+  const starts: MeasurementPair[] = [];
+  for (let count = 0; count < START_COUNT; count += 1) starts.push(await measureBoth());
+  console.log('Moveout compared with a bare Bolt app:');
+  printComparison(`Startup, median of ${START_COUNT} runs`, 'startupMs', 'ms', starts);
+  printComparison(`Response to /moveout help, median of ${START_COUNT} runs`, 'helpResponseMs', 'ms', starts);
+  printComparison(`Memory after ${IDLE_MS / 1_000} idle seconds`, 'memoryMb', 'MB', [
+    await measureBoth(IDLE_MS),
+  ]);
 } finally {
   slack.process.kill('SIGTERM');
   ocp.kill('SIGTERM');
