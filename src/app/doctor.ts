@@ -1,98 +1,102 @@
-/** The checks of `/moveout doctor`. */
+/** The one list of checks that `moveout doctor` runs in a terminal, and `/moveout doctor` in Slack. */
 import pTimeout from 'p-timeout';
 import type { Config } from '../config/config.ts';
 import { isLoopback, tryParseUrl } from '../config/env.ts';
 import { isMovedOut } from '../domain/cluster/cluster.ts';
 import { checkTakeoverPermission } from '../engine/takeover/precheck.ts';
+import { type CheckOutcome, createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
+import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
-import type { OcpClient } from '../ports/ocp-client.ts';
+import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
-import type { SlackClients } from '../slack/client/web-client.ts';
-import type { DiagnosticCheck } from '../slack/context.ts';
-import { probeStorage } from '../storage/backends/backend.ts';
-import { verifyRequests } from '../storage/request-store.ts';
-import type { OcpClientPool } from './ocp-factory.ts';
+import { formatPlainFailure } from '../slack/messages/failures.ts';
+import { createSlackChecks, type SlackCheckOptions } from './slack-checks.ts';
+import { createStorageChecks } from './storage-checks.ts';
 
-/** Creates the checks that `/moveout doctor` runs against Slack, storage and each OCP. */
-export function createDiagnosticChecks(options: {
-  readonly clients: SlackClients;
-  readonly channel: string;
-  readonly backend: StorageBackend;
-  readonly ocpConnections: OcpClientPool;
-  readonly socketMonitor: SocketMonitor;
-  readonly config: Pick<Config, 'approvers' | 'data' | 'ocps' | 'isPractice'>;
-}): DiagnosticCheck[] {
-  const { channel, backend, ocpConnections, config } = options;
-  const client = options.clients.interactive;
+/** The inputs of {@link createDiagnosticChecks}. */
+export interface DiagnosticOptions {
+  readonly config: Pick<Config, 'approvers' | 'requesters' | 'data' | 'ocps' | 'isPractice'>;
+  /** Undefined if Slack is simulated and the simulator is not running. */
+  readonly slack: Omit<SlackCheckOptions, 'config'> | undefined;
+  /** Undefined if the data is temporary and does not exist yet. */
+  readonly backend: StorageBackend | undefined;
+  readonly ocps: readonly OcpClient[];
+  /** Set in the process that holds the lease and the connection. Elsewhere, checks that need them are skipped. */
+  readonly leader: Pick<SocketMonitor, 'assertSoleInstance'> | undefined;
+}
+
+/** Creates the checks of Slack, the storage and each OCP. */
+export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCheck[] {
+  const { config, slack, backend, ocps, leader } = options;
+  const isTakeoverPossible = ocps.length > 1;
   return [
-    {
-      name: 'Slack permissions',
-      async run() {
-        const { response_metadata } = await client.auth.test();
-        const grantedScopes = response_metadata?.scopes;
-        const missingScopes = REQUIRED_SCOPES.filter((scope) => grantedScopes?.includes(scope) === false);
-        if (missingScopes.length === 0) return undefined;
-        throw new CheckFailedError(
-          `The Slack app is missing these scopes: ${missingScopes.join(', ')}. Update it with manifest.yml and reinstall it.`,
-        );
-      },
-    },
-    { name: 'Slack app', run: options.socketMonitor.assertSoleInstance },
-    {
-      name: 'Slack channel',
-      async run() {
-        const { channel: info } = await client.conversations.info({ channel });
-        if (info?.is_archived === true)
-          throw new CheckFailedError(
-            `Channel ${channel} is archived. Set MOVEOUT_CHANNEL to another channel.`,
-          );
-        if (info?.is_member !== true)
-          throw new CheckFailedError(
-            `Moveout is not a member of channel ${channel}. Run /invite @Moveout in that channel.`,
-          );
-        return config.approvers === undefined && info.is_private !== true ? PUBLIC_CHANNEL_HINT : undefined;
-      },
-    },
-    createMembersOnlyCheck(`Storage (${backend.location})`, async () => {
-      await probeStorage(backend);
-      const { problems } = await verifyRequests(backend);
-      if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
-      return undefined;
-    }),
+    ...(slack === undefined
+      ? [createSkippedCheck('Slack', 'No Slack tokens are set, so Slack is simulated.')]
+      : [...createSlackChecks({ ...slack, config }), createConnectionCheck(leader)]),
+    ...(backend === undefined
+      ? [
+          createSkippedCheck(
+            'Storage',
+            'The demo and practice mode use a new temporary directory at each start.',
+          ),
+        ]
+      : createStorageChecks(backend, leader !== undefined)),
     ...listEndpoints(config)
       .filter(({ url }) => isUnencrypted(url))
-      .map(({ label }) => createMembersOnlyCheck(`Connection to ${label}`, async () => NO_TLS_HINT)),
-    ...ocpConnections.ocps.map((ocp) =>
-      createMembersOnlyCheck(`OCP ${ocp.name}`, async () => {
-        const problems = [...(await probeOcpReads(ocp))];
-        // Practice mode skips this check, because a sandbox allows takeovers that the real OCP might reject.
-        const canCheckTakeover = ocpConnections.ocps.length > 1 && !config.isPractice;
-        // The check makes OCP contact a nonexistent cluster, which can be slow, so a timeout is not reported.
-        const permissionProblem =
-          canCheckTakeover &&
-          (await pTimeout(checkTakeoverPermission(ocp), { milliseconds: 4_000, message: false }));
-        if (permissionProblem)
-          problems.push(
-            `${permissionProblem} Without this permission, no cluster can be migrated or returned to this OCP.`,
-          );
-        if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
-        const isEmpty = (await ocp.listClusters()).length === 0;
-        return isEmpty
-          ? "This OCP lists no clusters. If it has any, give Moveout's OCP user permission to view them."
-          : undefined;
-      }),
-    ),
+      .map(({ label }) =>
+        createMembersOnlyCheck(`Connection to ${label}`, async () => ({
+          kind: 'passed',
+          message: NO_TLS_HINT,
+        })),
+      ),
+    ...ocps.map((ocp) => ({
+      ...createMembersOnlyCheck(`OCP ${ocp.name}`, () =>
+        checkOcp(ocp, isTakeoverPossible && !config.isPractice),
+      ),
+      addressSettings: getOcpSettingName(ocp.name, 'URL'),
+    })),
+    ...(isTakeoverPossible && config.isPractice
+      ? [createSkippedCheck('Permission to take over clusters', 'Practice mode only reads your OCPs.')]
+      : []),
   ];
+}
+
+function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticCheck {
+  const name = 'Slack connection';
+  if (leader === undefined)
+    return createSkippedCheck(
+      name,
+      'A second Socket Mode connection would take clicks from a running Moveout. Run /moveout doctor in Slack.',
+    );
+  return { name, run: () => leader.assertSoleInstance().then(() => ({ kind: 'passed' })) };
+}
+
+async function checkOcp(ocp: OcpClient, shouldCheckTakeover: boolean): Promise<CheckOutcome> {
+  // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
+  const clusters = await ocp.listClusters().catch((error: unknown) => {
+    throw error instanceof OcpError ? new CheckFailedError(formatPlainFailure(error.failure)) : error;
+  });
+  const problems = [...(await probeOcpReads(ocp))];
+  // The check makes OCP contact a nonexistent cluster, which can be slow, so a timeout is not reported.
+  const permissionProblem =
+    shouldCheckTakeover &&
+    (await pTimeout(checkTakeoverPermission(ocp), { milliseconds: 4_000, message: false }));
+  if (permissionProblem)
+    problems.push(
+      `${permissionProblem} Without this permission, no cluster can be migrated or returned to this OCP.`,
+    );
+  if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
+  return { kind: 'passed', message: clusters.length === 0 ? NO_CLUSTERS_HINT : undefined };
 }
 
 function createMembersOnlyCheck(name: string, run: DiagnosticCheck['run']): DiagnosticCheck {
   return { name, isMembersOnly: true, run };
 }
 
-const PUBLIC_CHANNEL_HINT =
-  'The channel is public, so anyone can join it and approve requests. Set MOVEOUT_APPROVERS to restrict who can approve.';
+const NO_CLUSTERS_HINT =
+  "This OCP lists no clusters. If it has any, give Moveout's OCP user permission to view them.";
 const NO_TLS_HINT =
   'This connection does not use TLS, so others on the network can read or alter the traffic. Use https for an OCP, or the ssl option for a database.';
 
@@ -142,7 +146,3 @@ export async function probeOcpReads(ocp: OcpClient): Promise<readonly string[]> 
   await Promise.all([...clusterIdByVersion.values()].map(probeCluster));
   return [...problems];
 }
-
-const READ_SCOPES = ['users:read', 'usergroups:read', 'channels:read', 'groups:read'];
-/** The OAuth scopes that the bot token needs. They must match `manifest.yml`. */
-export const REQUIRED_SCOPES = ['chat:write', 'commands', ...READ_SCOPES, 'im:write', 'files:write'];

@@ -29,6 +29,7 @@ import { createPublisher } from '../slack/thread/publisher.ts';
 import { createUserDirectory } from '../slack/users/user-directory.ts';
 import { createDiagnosticChecks } from './doctor.ts';
 import type { OcpClientPool } from './ocp-factory.ts';
+import { logSlackProblems } from './slack-checks.ts';
 
 const BACKGROUND_TIMEOUT_MS = 20_000;
 
@@ -100,7 +101,7 @@ export interface SlackApp {
   /** Updates a request's Slack messages, and returns when to update them next. */
   publish(requestId: string): Promise<Date | undefined>;
   /**
-   * Connects to Slack. After `waitMs` without a response it resolves anyway and keeps trying.
+   * Connects to Slack, and logs any problem of its setup. After `waitMs` without a response it resolves anyway and keeps trying.
    * A refused token rejects the promise, or is passed to `onFatalError` if it has already resolved.
    */
   connect(waitMs: number, onFatalError: (error: unknown) => void): Promise<void>;
@@ -115,6 +116,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   const { access, clients, identity, shutdown } = options.api;
   const queue = createMessageQueue(clients.background, options.rateLimitWindowMs);
   const { app, socketMonitor } = createBoltApp({ ...access, log, identity });
+  const slackSetup = { client: clients.interactive, appToken: access.appToken, channel };
   const context: SlackContext = {
     // Views may show OCP responses that are up to two seconds old.
     engine: { ...engine, ocps: engine.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) },
@@ -124,12 +126,11 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
     requiredApprovals: config.approvals,
     approvers: config.approvers,
     diagnosticChecks: createDiagnosticChecks({
-      clients,
-      channel,
-      backend,
-      ocpConnections: options.ocpConnections,
-      socketMonitor,
       config,
+      slack: slackSetup,
+      backend,
+      ocps: options.ocpConnections.ocps,
+      leader: socketMonitor,
     }),
     modalSessions: createModalSessionStore(),
     passwordAttempts: createPasswordAttemptLimiter(),
@@ -151,11 +152,13 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
       const connection = identity
         .then(() => app.start())
         .then(() => (config.isPractice ? socketMonitor.assertSoleInstance() : undefined));
+      // The checks do not wait for the connection, because they also explain why there is none.
+      const setupChecks = identity.then(() => logSlackProblems({ ...slackSetup, config }, log));
       let isStarted = false;
       connection.catch((error: unknown) => {
         if (isStarted && !shutdown.signal.aborted) onFatalError(error);
       });
-      await pTimeout(connection, { milliseconds: waitMs, message: false });
+      await pTimeout(Promise.all([connection, setupChecks]), { milliseconds: waitMs, message: false });
       isStarted = true;
     },
     async disconnect() {

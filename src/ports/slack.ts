@@ -7,7 +7,7 @@ import type { CredentialFile } from './ocp-client.ts';
 export interface UserDirectory {
   /**
    * Returns why a user lacks a role, or `undefined` if they have it. Never throws: a Slack error yields
-   * `unknown`.
+   * a `RoleLookupFailure`.
    */
   checkRole(user: string, role: UserRole): Promise<RoleDenial | undefined>;
   /** Whether a user's account still exists. Never throws. */

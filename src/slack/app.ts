@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { App, type Context, SocketModeReceiver } from '@slack/bolt';
 import { formatError } from '../lib/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
-import { createInvalidTokenError, isTokenError, wrapSlackError } from './client/errors.ts';
+import { isTokenError, wrapSlackError } from './client/errors.ts';
+import { createInvalidTokenError, formatSetupAdvice } from './client/setup-advice.ts';
 import { createSocketMonitor } from './client/socket-monitor.ts';
 import {
   createClientOptions,
@@ -24,7 +25,7 @@ interface BoltAppOptions extends SlackClientConfig {
 }
 
 const SOCKET_FAILED_MESSAGE =
-  'the WebSocket to Slack failed: the network must let wss-primary.slack.com through';
+  'The WebSocket to Slack failed. Check that the firewall and HTTPS_PROXY allow wss-primary.slack.com.';
 /** Slack may be unreachable for hours, so reconnecting never gives up. */
 const RECONNECT_POLICY = { forever: true, factor: 1.3, maxTimeout: 30_000 };
 
@@ -87,7 +88,8 @@ function retryReconnectForever(client: SocketModeReceiver['client'], log: Logger
         return await connect();
       } catch (error) {
         if (!shouldReconnect) throw error;
-        log.warn('Slack refused a connection; retrying', { error: formatError(error) });
+        const reason = formatSetupAdvice(error, 'SLACK_APP_TOKEN') ?? formatError(error);
+        log.warn('Slack refused a connection; retrying', { error: reason });
         await sleep(10_000, undefined, { ref: false });
       }
     }

@@ -1,23 +1,11 @@
 import type { Allowlist } from '../domain/actions/permissions.ts';
 import { hasEnded, type MigrationRequest } from '../domain/request/request.ts';
 import type { EngineContext } from '../engine/context.ts';
+import type { DiagnosticCheck } from '../lib/diagnostics.ts';
 import type { Logger } from '../ports/runtime.ts';
 import type { SlackClients } from './client/web-client.ts';
 import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
 import type { ModalSessionStore } from './modals/modal-sessions.ts';
-
-/** One check of `/moveout doctor`. */
-export interface DiagnosticCheck {
-  readonly name: string;
-  /** Set if the result names storage locations or OCPs, which only channel members may see. */
-  readonly isMembersOnly?: true;
-  /**
-   * Resolves to a hint for the user, or `undefined` if there is nothing to report.
-   *
-   * @throws If the check fails. The error's message says how to fix the problem.
-   */
-  run(): Promise<string | undefined>;
-}
 
 /** The settings that affect the Slack app. */
 interface SlackAppConfig {

@@ -287,9 +287,14 @@ export const COMMAND_SAMPLES: readonly Sample[] = [
   {
     name: 'doctor',
     content: renderDoctorReport([
-      { name: 'Slack permissions', hasPassed: true },
-      { name: 'OCP sh', hasPassed: true, message: 'This OCP lists no clusters.' },
-      { name: 'Slack channel', hasPassed: false, message: 'Run /invite @Moveout in that channel.' },
+      { name: 'Slack permissions', kind: 'passed' },
+      { name: 'OCP sh', kind: 'passed', message: 'This OCP lists no clusters.' },
+      {
+        name: 'Permission to take over clusters',
+        kind: 'skipped',
+        message: 'Practice mode only reads your OCPs.',
+      },
+      { name: 'Slack channel', kind: 'failed', message: 'Run /invite @Moveout in that channel.' },
     ]),
   },
   { name: 'help', content: renderHelp() },

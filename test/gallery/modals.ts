@@ -76,6 +76,8 @@ const DENIALS: readonly (readonly [Denial, ActionKind, FixtureName])[] = [
   ['not-full-member', 'approve', 'awaiting-approval'],
   ['not-in-channel', 'approve', 'awaiting-approval'],
   ['not-on-allowlist', 'approve', 'awaiting-approval'],
+  ['channel-inaccessible', 'approve', 'awaiting-approval'],
+  ['slack-app-misconfigured', 'approve', 'awaiting-approval'],
   ['unknown', 'approve', 'awaiting-approval'],
   ['own-request', 'approve', 'awaiting-approval'],
   ['requester-deactivated', 'approve', 'awaiting-approval'],

@@ -13,8 +13,11 @@ export interface Allowlist {
   readonly groups: readonly string[];
 }
 
-/** Why a user does not hold a role; `unknown` if Slack could not identify the user. */
-export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | 'unknown';
+/** Why Slack could not tell whether a user holds a role. Only `unknown` may resolve itself. */
+export type RoleLookupFailure = 'channel-inaccessible' | 'slack-app-misconfigured' | 'unknown';
+
+/** Why a user does not hold a role. */
+export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | RoleLookupFailure;
 
 /** The state of a user's Slack account; `unknown` when Slack did not report it. */
 export type AccountStatus = 'active' | 'deactivated' | 'unknown';

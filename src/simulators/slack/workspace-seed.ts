@@ -52,6 +52,10 @@ interface UsergroupSeed {
 /** The initial contents of the simulated workspace. */
 export interface WorkspaceSeed {
   readonly team: { readonly id: string; readonly name: string; readonly domain: string };
+  /** Set if the app is installed org-wide in the Enterprise Grid with this ID. Its users then have no `team_id`. */
+  readonly orgId?: string;
+  /** The app that the app token belongs to, if it is not the bot's. */
+  readonly appTokenAppId?: string;
   readonly bot: BotSeed;
   readonly users: readonly UserSeed[];
   readonly channels: readonly ChannelSeed[];

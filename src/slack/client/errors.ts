@@ -4,8 +4,8 @@ import {
   WebAPIRateLimitedError,
   WebAPIRequestError,
 } from '@slack/web-api';
-import { findRootCause, formatError } from '../../lib/errors.ts';
-import { getErrorCode, SetupError, SlackError } from '../../ports/errors.ts';
+import { findRootCause } from '../../lib/errors.ts';
+import { getErrorCode, SlackError } from '../../ports/errors.ts';
 
 /** Returns Slack's error code, such as `not_in_channel`, or `undefined` if Slack did not reject the call. */
 export function getPlatformErrorCode(error: unknown): string | undefined {
@@ -56,15 +56,4 @@ export function isTokenError(error: unknown): boolean {
 export function isPermanentSlackError(error: unknown): boolean {
   const code = getPlatformErrorCode(error);
   return code !== undefined && !TRANSIENT_ERROR_CODES.includes(code) && !isTokenError(error);
-}
-
-/** Creates the startup error for a token that Slack rejects, naming the setting to fix. */
-export function createInvalidTokenError(
-  setting: 'SLACK_BOT_TOKEN' | 'SLACK_APP_TOKEN',
-  error: unknown,
-): Error {
-  const reason = `Slack does not take this token (${getPlatformErrorCode(error) ?? formatError(error)})`;
-  return new SetupError(
-    `${setting}: ${reason}. Copy it again from the app at api.slack.com/apps, and start again.`,
-  );
 }

@@ -2,11 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Logger as BoltLogger, LogLevel } from '@slack/logger';
 import type { ModalView } from '@slack/types';
-import { WebAPIRequestError, WebClient, type WebClientOptions } from '@slack/web-api';
+import { type AuthTestResponse, WebAPIRequestError, WebClient, type WebClientOptions } from '@slack/web-api';
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
-import { formatError } from '../../lib/errors.ts';
+import { findRootCause, formatError } from '../../lib/errors.ts';
+import { getErrorCode } from '../../ports/errors.ts';
 import type { Logger } from '../../ports/runtime.ts';
-import { createInvalidTokenError, getPlatformErrorCode, isTokenError } from './errors.ts';
+import { getPlatformErrorCode, isTokenError } from './errors.ts';
+import { createInvalidTokenError, formatSetupAdvice } from './setup-advice.ts';
 
 /** The two Web API clients, which differ in how long a call may take. */
 export interface SlackClients {
@@ -133,20 +135,39 @@ function formatLogArgument(argument: unknown): string {
   return typeof argument === 'string' ? argument : typeof argument;
 }
 
+/** Who the bot is, and where its app is installed. */
+export interface BotIdentity {
+  /** The workspace's ID. */
+  readonly teamId: string;
+  /** The ID of the Enterprise Grid organization; `undefined` unless the app is installed org-wide. */
+  readonly orgId?: string | undefined;
+  readonly botId: string;
+  readonly botUserId: string;
+}
+
+/** Reads the bot's identity from `auth.test`. For an org-wide install, `team_id` is the organization's ID. */
+export function toBotIdentity(response: AuthTestResponse): BotIdentity {
+  const { team_id: teamId = '', bot_id: botId = '', user_id: botUserId = '' } = response;
+  const isOrgWide = response.is_enterprise_install === true || teamId.startsWith('E');
+  return { teamId, orgId: isOrgWide ? (response.enterprise_id ?? teamId) : undefined, botId, botUserId };
+}
+
 /**
- * Fetches the bot's team and user IDs, retrying every five seconds until Slack responds.
+ * Fetches the bot's identity, retrying every five seconds until Slack responds. Each new kind of error is logged.
  *
  * @throws {SetupError} If Slack rejects the token.
  */
 export async function fetchBotIdentity(client: WebClient, log: Logger, signal: AbortSignal) {
-  for (let attempt = 0; ; attempt += 1) {
+  const loggedCodes = new Set<string>();
+  for (;;) {
     try {
-      const { team_id: teamId = '', bot_id: botId = '', user_id: botUserId = '' } = await client.auth.test();
-      return { teamId, botId, botUserId };
+      return toBotIdentity(await client.auth.test());
     } catch (error) {
       if (isTokenError(error)) throw createInvalidTokenError('SLACK_BOT_TOKEN', error);
-      const message = 'Slack is unreachable; retrying. Check the network, HTTPS_PROXY and SLACK_API_URL';
-      if (attempt === 0) log.warn(message, { error: formatError(error) });
+      const code = getErrorCode(error instanceof Error ? findRootCause(error) : error);
+      const reason = formatSetupAdvice(error, 'SLACK_BOT_TOKEN') ?? formatError(error);
+      if (!loggedCodes.has(code)) log.warn('cannot sign in to Slack; retrying', { error: reason });
+      loggedCodes.add(code);
     }
     await sleep(5_000, undefined, { signal });
   }

@@ -16,6 +16,10 @@ export function formatAccessDenied(denial: RoleDenial, channel: string): string 
       return `Only members of ${channel} can do that.`;
     case 'not-on-allowlist':
       return "You do not have permission to do that. Ask Moveout's administrator for access.";
+    case 'channel-inaccessible':
+      return 'Moveout cannot see its channel, so it cannot check your permissions. Invite @Moveout, or check MOVEOUT_CHANNEL.';
+    case 'slack-app-misconfigured':
+      return "Slack does not allow Moveout to check your permissions. Ask Moveout's administrator to run /moveout doctor, which shows the fix.";
     case 'unknown':
       return 'Moveout could not check your permissions with Slack. Try again in a minute.';
   }
@@ -45,6 +49,8 @@ export function formatDenial(
     case 'not-full-member':
     case 'not-in-channel':
     case 'not-on-allowlist':
+    case 'channel-inaccessible':
+    case 'slack-app-misconfigured':
     case 'unknown':
       return formatAccessDenied(denial, channel);
   }

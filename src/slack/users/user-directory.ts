@@ -1,16 +1,26 @@
 /** Looks up users, groups and channel members. The permission rules are in domain/actions/permissions.ts. */
 import type { UsersInfoResponse, WebClient } from '@slack/web-api';
 import * as z from 'zod';
-import { type Allowlist, checkRoleMembership, type UserRole } from '../../domain/actions/permissions.ts';
-import { cacheByKey } from '../../lib/cache.ts';
+import {
+  type Allowlist,
+  checkRoleMembership,
+  type RoleLookupFailure,
+  type UserRole,
+} from '../../domain/actions/permissions.ts';
+import { cacheByKey, cacheResult } from '../../lib/cache.ts';
 import { SlackError } from '../../ports/errors.ts';
 import type { UserDirectory } from '../../ports/slack.ts';
 import { getPlatformErrorCode, wrapSlackError } from '../client/errors.ts';
+import { formatSetupAdvice, isAppSetupError, isChannelHidden } from '../client/setup-advice.ts';
+import type { BotIdentity } from '../client/web-client.ts';
+
+/** Where the app is installed. */
+type Installation = Pick<BotIdentity, 'teamId' | 'orgId'>;
 
 /** The workspace, channel and allowlists against which roles are checked. */
 export interface UserDirectoryOptions {
   readonly channel: string;
-  readonly identity: Promise<{ readonly teamId: string }>;
+  readonly identity: Promise<Installation>;
   /** Who may submit requests. Without a list, every channel member may. */
   readonly requesters?: Allowlist | undefined;
   readonly approvers?: Allowlist | undefined;
@@ -21,11 +31,16 @@ export interface UserDirectoryOptions {
 /** One click causes several lookups. The TTL is short so that a user who has just left cannot approve. */
 const CACHE_TTL_MS = 1_000;
 
-/** Creates a {@link UserDirectory} backed by Slack's Web API. Failed lookups yield `unknown` or no members. */
+/** Creates a {@link UserDirectory} backed by Slack's Web API. A failed lookup never grants a role. */
 export function createUserDirectory(client: WebClient, options: UserDirectoryOptions): UserDirectory {
   const getChannelMembers = cacheByKey(CACHE_TTL_MS, (channel) => fetchChannelMembers(client, channel));
   const getUser = cacheByKey(CACHE_TTL_MS, async (id) => (await client.users.info({ user: id })).user);
-  const getGroupMembers = cacheByKey(CACHE_TTL_MS, (id) => fetchGroupMembers(client, id));
+  const getGroupWorkspace = cacheResult(Number.POSITIVE_INFINITY, async () =>
+    fetchGroupWorkspace(client, await options.identity, options.channel),
+  );
+  const getGroupMembers = cacheByKey(CACHE_TTL_MS, async (id) =>
+    fetchGroupMembers(client, id, await getGroupWorkspace()),
+  );
   const checkRole = (userId: string, role: UserRole) =>
     checkRoleMembership(userId, role, role === 'requester' ? options.requesters : options.approvers, {
       isInChannel: async () => (await getChannelMembers(options.channel)).includes(userId),
@@ -35,16 +50,12 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
   const reportAndReturn =
     <T>(fallback: T) =>
     (error: unknown) => {
-      const isMalformed = error instanceof z.ZodError;
-      options.onError?.(
-        isMalformed
-          ? new SlackError('Slack sent an incomplete response.', { cause: error })
-          : wrapSlackError(error),
-      );
+      options.onError?.(toLookupError(error));
       return fallback;
     };
   return {
-    checkRole: (userId, role) => checkRole(userId, role).catch(reportAndReturn('unknown' as const)),
+    checkRole: (userId, role) =>
+      checkRole(userId, role).catch((error: unknown) => reportAndReturn(classifyLookupError(error))(error)),
     async fetchAccountStatus(user) {
       const account = await getUser(user).catch(reportAndReturn(undefined));
       if (account?.deleted === undefined) return 'unknown';
@@ -59,26 +70,44 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
   };
 }
 
+function classifyLookupError(error: unknown): RoleLookupFailure {
+  if (isChannelHidden(error)) return 'channel-inaccessible';
+  return isAppSetupError(error) ? 'slack-app-misconfigured' : 'unknown';
+}
+
+/** Returns the error to log for a failed lookup, with the fix if the setup caused it. */
+function toLookupError(cause: unknown): unknown {
+  if (cause instanceof z.ZodError) return new SlackError('Slack sent an incomplete response.', { cause });
+  const advice = isChannelHidden(cause)
+    ? 'Moveout cannot see its channel. Invite @Moveout, or check MOVEOUT_CHANNEL.'
+    : formatSetupAdvice(cause, 'SLACK_BOT_TOKEN');
+  return advice === undefined ? wrapSlackError(cause) : new SlackError(advice, { cause });
+}
+
 const idsSchema = z.array(z.string());
 
 /** The fields that distinguish a full member from a guest. If a required one is missing, access is denied. */
 const userSchema = z.object({
   deleted: z.boolean(),
-  team_id: z.string(),
+  team_id: z.string().nullish(),
   is_bot: z.boolean(),
   is_restricted: z.boolean(),
   is_ultra_restricted: z.boolean(),
   is_stranger: z.boolean().optional(),
-  enterprise_user: z.object({ teams: idsSchema.optional() }).optional(),
+  enterprise_user: z.object({ enterprise_id: z.string().optional(), teams: idsSchema.optional() }).optional(),
 });
 
-function isFullMember(account: UsersInfoResponse['user'], { teamId }: { readonly teamId: string }): boolean {
+/** @throws {SlackError} If Slack does not say where the user belongs. */
+function isFullMember(account: UsersInfoResponse['user'], { teamId, orgId }: Installation): boolean {
   if (account?.deleted) return false;
   const user = userSchema.parse(account);
-  // In Enterprise Grid, a user can belong to several workspaces.
-  const teams = [user.team_id, ...(user.enterprise_user?.teams ?? [])];
-  const isBotOrGuest = user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger;
-  return !isBotOrGuest && teams.includes(teamId);
+  if (user.is_bot || user.is_restricted || user.is_ultra_restricted || user.is_stranger) return false;
+  // In Enterprise Grid, a user can belong to several workspaces, and `team_id` may be missing or name the
+  // organization. Belonging to the organization is enough only if the app is installed org-wide.
+  const { enterprise_id, teams = [] } = user.enterprise_user ?? {};
+  const memberships = [user.team_id, ...(orgId === undefined ? teams : [enterprise_id])].filter(Boolean);
+  if (memberships.length === 0) throw new SlackError('Slack did not say which workspace a user belongs to.');
+  return memberships.includes(orgId ?? teamId);
 }
 
 async function fetchChannelMembers(client: WebClient, channel: string): Promise<readonly string[]> {
@@ -88,10 +117,28 @@ async function fetchChannelMembers(client: WebClient, channel: string): Promise<
   return members;
 }
 
+/**
+ * Fetches the ID of the workspace in which to look up user groups, which Slack requires for an org-wide install
+ * only. It is assumed to be the channel's workspace; this was not confirmed in a real Enterprise Grid.
+ */
+export async function fetchGroupWorkspace(
+  client: WebClient,
+  { orgId }: Installation,
+  channel: string,
+): Promise<string | undefined> {
+  if (orgId === undefined) return undefined;
+  return (await client.conversations.info({ channel })).channel?.context_team_id;
+}
+
 /** Fetches the members of a user group. A group that does not exist counts as empty. */
-async function fetchGroupMembers(client: WebClient, usergroup: string): Promise<readonly string[]> {
+export async function fetchGroupMembers(
+  client: WebClient,
+  usergroup: string,
+  workspace: string | undefined,
+): Promise<readonly string[]> {
   try {
-    return idsSchema.parse((await client.usergroups.users.list({ usergroup })).users);
+    const scope = workspace === undefined ? {} : { team_id: workspace };
+    return idsSchema.parse((await client.usergroups.users.list({ usergroup, ...scope })).users);
   } catch (error) {
     if (getPlatformErrorCode(error) === 'no_such_subteam') return [];
     throw error;

@@ -36,7 +36,8 @@ async function findViewDenial({ engine }: Pick<SlackContext, 'engine'>, userId: 
   if (engine.admins.includes(userId)) return undefined;
   const denial = await engine.users.checkRole(userId, role);
   // `doctor` must still work when the user lookup fails, because it diagnoses that failure.
-  if (denial === undefined || (role === 'member' && denial === 'unknown')) return undefined;
+  const hasLookupFailed = denial === 'unknown' || denial === 'slack-app-misconfigured';
+  if (denial === undefined || (role === 'member' && hasLookupFailed)) return undefined;
   const active = await engine.requestStore.listActive();
   const isRequester = active.some(({ request }) => request.spec.requester === userId);
   return isRequester ? undefined : denial;

@@ -1,4 +1,5 @@
 /** The responses to the subcommands of `/moveout`. */
+
 import type { KnownBlock } from '@slack/types';
 import {
   type ClusterSummary,
@@ -8,6 +9,7 @@ import {
 } from '../../domain/cluster/cluster.ts';
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import { type CheckResult, summarizeChecks } from '../../lib/diagnostics.ts';
 import {
   buildMessage,
   buildSection,
@@ -163,26 +165,17 @@ export function renderClusterList(
   return { text: 'Clusters by OCP', blocks: [...followUps, ...clusters] };
 }
 
-/** The result of one diagnostic check. `message` is the fix for a failed check, or a hint for a passed one. */
-export interface CheckResult {
-  readonly name: string;
-  readonly hasPassed: boolean;
-  readonly message?: string | undefined;
-}
-
-/** Renders `/moveout doctor`: failed checks with their fixes, hints, then the names of the passed checks. */
+/** Renders `/moveout doctor`: failed checks with their fixes, hints, skipped checks, then those that passed. */
 export function renderDoctorReport(results: readonly CheckResult[]): MessageContent {
-  const failed = results.filter(({ hasPassed }) => !hasPassed);
-  const passed = results.filter(({ hasPassed }) => hasPassed);
-  const formatResult = (icon: string, { name, message }: CheckResult) =>
-    message === undefined ? [] : `${icon} *${name}*: ${escapeText(message, 2_000)}`;
-  const headline =
-    failed.length === 0
-      ? `${PHASE_ICONS.completed} All ${results.length} checks passed.`
-      : `${SEVERITY_ICONS.error} ${failed.length} of ${results.length} checks failed.`;
-  return buildMessage(headline, [
+  const select = (kind: CheckResult['kind']) => results.filter((result) => result.kind === kind);
+  const [failed, passed] = [select('failed'), select('passed')];
+  const formatResult = (prefix: string, { name, message }: CheckResult) =>
+    message === undefined ? [] : `${prefix} *${name}*: ${escapeText(message, 2_000)}`;
+  const icon = failed.length === 0 ? PHASE_ICONS.completed : SEVERITY_ICONS.error;
+  return buildMessage(`${icon} ${summarizeChecks(results)}`, [
     ...failed.flatMap((result) => formatResult(SEVERITY_ICONS.error, result)),
     ...passed.flatMap((result) => formatResult('💡', result)),
+    ...select('skipped').flatMap((result) => formatResult('Skipped', result)),
     ...(passed.length === 0 ? [] : [`✓ Passed: ${passed.map(({ name }) => name).join(', ')}`]),
   ]);
 }

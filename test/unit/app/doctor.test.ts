@@ -2,20 +2,14 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { createDiagnosticChecks } from '../../../src/app/doctor.ts';
 import { loadConfig } from '../../../src/config/config.ts';
+import { runChecks } from '../../../src/lib/diagnostics.ts';
 
 afterEach(() => vi.useRealTimers());
 
 const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: 'C1' };
 
 function createChecks(overrides: object) {
-  const options = {
-    channel: 'C1',
-    clients: {},
-    backend: {},
-    ocpConnections: { ocps: [] },
-    socketMonitor: {},
-    ...overrides,
-  };
+  const options = { ocps: [], ...overrides };
   return createDiagnosticChecks(options as unknown as Parameters<typeof createDiagnosticChecks>[0]);
 }
 
@@ -42,9 +36,24 @@ it('still reports on an OCP whose takeover precheck hangs', async () => {
     precheckTakeover: () => new Promise(() => undefined),
   };
   const config = loadConfig({});
-  const diagnosticChecks = createChecks({ config, ocpConnections: { ocps: [ocp, ocp] } });
+  const diagnosticChecks = createChecks({ config, ocps: [ocp, ocp] });
   const hint = diagnosticChecks.at(-1)?.run();
   // This is just under doctor's timeout for one check.
   await vi.advanceTimersByTimeAsync(7_900);
-  expect(await Promise.race([hint, 'late'])).toContain('no clusters');
+  expect(await Promise.race([hint, 'late'])).toEqual({
+    kind: 'passed',
+    message: expect.stringContaining('no clusters'),
+  });
+});
+
+it('fails the check of an OCP that never responds, and names its setting', async () => {
+  vi.useFakeTimers();
+  const ocp = { name: 'hz', listClusters: () => new Promise(() => undefined) };
+  const results = runChecks(createChecks({ config: loadConfig({}), ocps: [ocp] }), String);
+  await vi.runAllTimersAsync();
+  expect((await results).at(-1)).toEqual({
+    name: 'OCP hz',
+    kind: 'failed',
+    message: expect.stringContaining('OCP_HZ_URL'),
+  });
 });

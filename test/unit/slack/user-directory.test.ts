@@ -22,9 +22,10 @@ type SlackResponses = Readonly<Record<string, object>>;
  * Creates a directory whose Slack responses describe a full member of the channel and the group, unless
  * `responses` overrides a method.
  */
-function createTestDirectory(responses: SlackResponses) {
+function createTestDirectory(responses: SlackResponses, orgId?: string) {
   const getResponses = (): SlackResponses => ({
     'conversations.members': { members: ['U0GRACE'] },
+    'conversations.info': { channel: { context_team_id: 'T0TEAM' } },
     'users.info': { user: MEMBER },
     'usergroups.users.list': { users: ['U0GRACE'] },
     ...responses,
@@ -36,7 +37,7 @@ function createTestDirectory(responses: SlackResponses) {
   const approvers = { users: [], groups: ['S0DBA'] };
   return createUserDirectory(client, {
     channel: 'C0ONCALL',
-    identity: Promise.resolve({ teamId: 'T0TEAM' }),
+    identity: Promise.resolve({ teamId: orgId ?? 'T0TEAM', orgId }),
     approvers,
   });
 }
@@ -56,8 +57,46 @@ it.each<[string, SlackResponses, string | undefined]>([
   ['a user without `team_id`', { 'users.info': omitUserField('team_id') }, 'unknown'],
   ['a response without channel members', { 'conversations.members': { members: undefined } }, 'unknown'],
   ['a response without group members', { 'usergroups.users.list': { users: undefined } }, 'unknown'],
+  [
+    'a hidden channel',
+    { 'conversations.members': { ok: false, error: 'channel_not_found' } },
+    'channel-inaccessible',
+  ],
+  ['a missing scope', { 'users.info': { ok: false, error: 'missing_scope' } }, 'slack-app-misconfigured'],
+  [
+    'an uninstalled app',
+    { 'users.info': { ok: false, error: 'account_inactive' } },
+    'slack-app-misconfigured',
+  ],
+  [
+    'a free plan',
+    { 'usergroups.users.list': { ok: false, error: 'plan_upgrade_required' } },
+    'slack-app-misconfigured',
+  ],
+  ['an outage', { 'conversations.members': { ok: false, error: 'internal_error' } }, 'unknown'],
 ])('checks the approver role given %s', async (_, responses, expected) => {
   expect(await createTestDirectory(responses).checkRole('U0GRACE', 'approver')).toBe(expected);
+});
+
+const inGrid = (enterprise_id: string, teams?: string[]) => ({
+  team_id: undefined,
+  enterprise_user: { enterprise_id, teams },
+});
+
+it.each<[string, string | undefined, object, string | undefined]>([
+  ['a member without `team_id`', undefined, inGrid('E0ORG', ['T0TEAM']), undefined],
+  ['a member of a sibling workspace', undefined, inGrid('E0ORG', ['T0SALES']), 'not-full-member'],
+  ['a user without any workspace', undefined, inGrid('E0ORG'), 'unknown'],
+  ['a member', 'E0ORG', { ...inGrid('E0ORG', ['T0TEAM']), team_id: 'T0TEAM' }, undefined],
+  ['a member without `team_id`', 'E0ORG', inGrid('E0ORG'), undefined],
+  ['a guest', 'E0ORG', { ...inGrid('E0ORG'), is_restricted: true }, 'not-full-member'],
+  ['a single-channel guest', 'E0ORG', { ...inGrid('E0ORG'), is_ultra_restricted: true }, 'not-full-member'],
+  ['a user of another organization', 'E0ORG', inGrid('E0VENDOR', ['T0VENDOR']), 'not-full-member'],
+  ['a user of an external workspace', 'E0ORG', { team_id: 'T0VENDOR' }, 'not-full-member'],
+  ['a user without any workspace', 'E0ORG', { team_id: undefined }, 'unknown'],
+])('checks %s in Enterprise Grid (org-wide install: %s)', async (_, orgId, fields, expected) => {
+  const users = createTestDirectory({ 'users.info': { user: { ...MEMBER, ...fields } } }, orgId);
+  expect(await users.checkRole('U0GRACE', 'approver')).toBe(expected);
 });
 
 it('denies approval to a user who has just left the channel', async () => {

@@ -13,11 +13,12 @@ function cloneJson(value: StateValues | readonly JsonObject[]): Json {
 }
 
 /** Builds the `user` object of `users.info`. Slack returns fewer fields for a deactivated user. */
-export function toApiUser(user: SimulatedUser): JsonObject {
+export function toApiUser({ seed: { orgId } }: Workspace, user: SimulatedUser): JsonObject {
   const { id, name, realName, title, kind, teamId, workspaces, timeZone } = user;
+  const isInOrg = orgId !== undefined && kind !== 'stranger';
   const baseFields = {
     id,
-    team_id: teamId,
+    ...(isInOrg ? {} : { team_id: teamId }),
     name,
     deleted: kind === 'deleted',
     is_bot: kind === 'bot',
@@ -36,6 +37,9 @@ export function toApiUser(user: SimulatedUser): JsonObject {
     is_ultra_restricted: false,
     ...(kind === 'stranger' ? { is_stranger: true } : {}),
     ...(workspaces === undefined ? {} : { enterprise_user: { id, teams: [...workspaces] } }),
+    ...(isInOrg
+      ? { enterprise_user: { id, enterprise_id: orgId, teams: [...(workspaces ?? [teamId])] } }
+      : {}),
   };
 }
 

@@ -4,26 +4,33 @@ import { toApiChannel, toApiUser } from './api-objects.ts';
 import { defineBotMethod, type WebApiCall, type WebApiMethods } from './call.ts';
 
 function testAuth({ workspace, tokenType }: WebApiCall): WebApiResult {
-  const { team, bot } = workspace.seed;
-  if (tokenType === 'app') return { app_name: workspace.manifest.appName, app_id: bot.appId };
+  const { team, bot, orgId, appTokenAppId = bot.appId } = workspace.seed;
+  if (tokenType === 'app') return { app_name: workspace.manifest.appName, app_id: appTokenAppId };
   return {
     url: workspace.url,
     team: team.name,
     user: bot.name,
-    team_id: team.id,
+    team_id: orgId ?? team.id,
     user_id: bot.id,
     bot_id: bot.botId,
-    is_enterprise_install: false,
+    is_enterprise_install: orgId !== undefined,
+    ...(orgId === undefined ? {} : { enterprise_id: orgId }),
   };
 }
 
-/** Returns a WebSocket URL that is valid for one connection. */
+function getBotInfo({ workspace, args }: WebApiCall): WebApiResult {
+  const { id, botId, appId, name } = workspace.seed.bot;
+  if (args.getString('bot') !== botId) return new SlackApiError('bot_not_found');
+  return { bot: { id: botId, deleted: false, name, app_id: appId, user_id: id } };
+}
+
+/** Returns a WebSocket URL that is valid for one connection. With Socket Mode off, Slack only adds a warning. */
 function openConnection({ workspace }: WebApiCall): WebApiResult {
-  if (!workspace.manifest.socketMode) return new SlackApiError('not_allowed');
   const link = new URL('link/', workspace.url.replace(/^http/, 'ws'));
   link.searchParams.set('ticket', workspace.sockets.issueTicket());
   link.searchParams.set('app_id', workspace.seed.bot.appId);
-  return { url: link.href };
+  const warning = { response_metadata: { messages: ['[WARN] Socket Mode is not turned on.'] } };
+  return { url: link.href, ...(workspace.manifest.socketMode ? {} : warning) };
 }
 
 function getChannelInfo({ workspace, args }: WebApiCall): WebApiResult {
@@ -55,11 +62,13 @@ function openConversation({ workspace, args }: WebApiCall): WebApiResult {
 
 function getUserInfo({ workspace, args }: WebApiCall): WebApiResult {
   const user = workspace.users.get(args.getString('user') ?? '');
-  return user ? { user: toApiUser(user) } : new SlackApiError('user_not_found');
+  return user ? { user: toApiUser(workspace, user) } : new SlackApiError('user_not_found');
 }
 
 function listUsergroupMembers({ workspace, args }: WebApiCall): WebApiResult {
   if (!workspace.access.usergroups) return new SlackApiError('plan_upgrade_required');
+  if (workspace.seed.orgId !== undefined && !args.has('team_id'))
+    return new SlackApiError('missing_argument');
   const group = workspace.usergroups.get(args.getString('usergroup') ?? '');
   if (!group || (group.disabled && !args.getBoolean('include_disabled')))
     return new SlackApiError('no_such_subteam');
@@ -74,6 +83,7 @@ function listUsergroupMembers({ workspace, args }: WebApiCall): WebApiResult {
 export const workspaceMethods: WebApiMethods = {
   'auth.test': { tokenTypes: ['bot', 'app'], scopes: [], run: testAuth },
   'apps.connections.open': { tokenTypes: ['app'], scopes: [], run: openConnection },
+  'bots.info': defineBotMethod('users:read', getBotInfo),
   'conversations.info': defineBotMethod([], getChannelInfo),
   'conversations.members': defineBotMethod([], listChannelMembers),
   'conversations.open': defineBotMethod('im:write', openConversation),

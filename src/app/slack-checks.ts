@@ -1,0 +1,151 @@
+/** The diagnostic checks of the Slack setup. They only read, and open no Socket Mode connection. */
+import type { WebClient } from '@slack/web-api';
+import type { Config } from '../config/config.ts';
+import type { Allowlist } from '../domain/actions/permissions.ts';
+import { type CheckOutcome, type DiagnosticCheck, runChecks } from '../lib/diagnostics.ts';
+import { formatError } from '../lib/errors.ts';
+import { CheckFailedError } from '../ports/errors.ts';
+import type { Logger } from '../ports/runtime.ts';
+import { wrapSlackError } from '../slack/client/errors.ts';
+import { formatSetupAdvice, isChannelHidden, type TokenSetting } from '../slack/client/setup-advice.ts';
+import { toBotIdentity } from '../slack/client/web-client.ts';
+import { fetchGroupMembers, fetchGroupWorkspace } from '../slack/users/user-directory.ts';
+
+/** The inputs of {@link createSlackChecks}. */
+export interface SlackCheckOptions {
+  /** A client with the bot token. */
+  readonly client: WebClient;
+  readonly appToken: string;
+  readonly channel: string;
+  readonly config: Pick<Config, 'approvers' | 'requesters'>;
+}
+
+const READ_SCOPES = ['users:read', 'usergroups:read', 'channels:read', 'groups:read'];
+/** The OAuth scopes that the bot token needs. They must match `manifest.yml`. */
+export const REQUIRED_SCOPES = ['chat:write', 'commands', ...READ_SCOPES, 'im:write', 'files:write'];
+
+const PASSED: CheckOutcome = { kind: 'passed' };
+
+/** Creates the checks of the tokens, the scopes, the channel and the user groups. */
+export function createSlackChecks(options: SlackCheckOptions): DiagnosticCheck[] {
+  const { client, appToken, config } = options;
+  const botTokenCheck = createCheck('Slack bot token', () => client.auth.test().then(() => PASSED));
+  const requireBotToken = (check: DiagnosticCheck) => ({ ...check, requires: botTokenCheck });
+  const appTokenCheck = requireBotToken(
+    createCheck('Slack app token', () => checkSocketMode(client, appToken), 'SLACK_APP_TOKEN'),
+  );
+  const allowlists = [
+    ['MOVEOUT_APPROVERS', config.approvers],
+    ['MOVEOUT_REQUESTERS', config.requesters],
+  ] as const;
+  return [
+    botTokenCheck,
+    requireBotToken(createCheck('Slack permissions', () => checkScopes(client))),
+    appTokenCheck,
+    { ...createCheck('Slack tokens match', () => checkSameApp(client, appToken)), requires: appTokenCheck },
+    requireBotToken(createCheck('Slack channel', () => checkChannel(options))),
+    ...allowlists.flatMap(([setting, allowlist]) =>
+      allowlist === undefined || allowlist.groups.length === 0
+        ? []
+        : requireBotToken(
+            createCheck(`User groups in ${setting}`, () => checkGroups(options, setting, allowlist)),
+          ),
+    ),
+  ];
+}
+
+/** Runs the checks and logs those that fail, because a broken Slack setup cannot be diagnosed in Slack. */
+export async function logSlackProblems(options: SlackCheckOptions, log: Logger): Promise<void> {
+  const results = await runChecks(createSlackChecks(options), (error) => formatError(wrapSlackError(error)));
+  for (const { name, kind, message } of results)
+    if (kind === 'failed') log.warn('setup check failed', { check: name, problem: message });
+}
+
+function createCheck(
+  name: string,
+  run: DiagnosticCheck['run'],
+  token: TokenSetting = 'SLACK_BOT_TOKEN',
+): DiagnosticCheck {
+  const explain = (error: unknown): never => {
+    const advice = formatSetupAdvice(error, token);
+    if (advice !== undefined) throw new CheckFailedError(advice);
+    if (wrapSlackError(error) === error) throw error;
+    throw new CheckFailedError(
+      `A call to Slack failed (${formatError(error)}). Try again in a minute, and check slack-status.com.`,
+    );
+  };
+  return { name, addressSettings: 'HTTPS_PROXY', run: () => run().catch(explain) };
+}
+
+async function checkScopes(client: WebClient): Promise<CheckOutcome> {
+  const grantedScopes = (await client.auth.test()).response_metadata?.scopes;
+  if (grantedScopes === undefined) return { kind: 'skipped', message: 'Slack did not report the scopes.' };
+  const missingScopes = REQUIRED_SCOPES.filter((scope) => !grantedScopes.includes(scope));
+  if (missingScopes.length === 0) return PASSED;
+  throw new CheckFailedError(
+    `The Slack app is missing these scopes: ${missingScopes.join(', ')}. Update it with manifest.yml and reinstall it.`,
+  );
+}
+
+/**
+ * With Socket Mode off, Slack still accepts connections but sends nothing over them. This warning is the only
+ * sign. It is known from other apps' logs, not from Slack's documentation.
+ */
+const SOCKET_MODE_OFF = /Socket Mode is not turned on/i;
+
+async function checkSocketMode(client: WebClient, token: string): Promise<CheckOutcome> {
+  // This only issues a URL. Nothing connects to it, so a running Moveout keeps receiving all events.
+  const { response_metadata } = await client.apiCall('apps.connections.open', { token });
+  if (!response_metadata?.messages?.some((message) => SOCKET_MODE_OFF.test(message))) return PASSED;
+  throw new CheckFailedError(
+    'Socket Mode is off, so Moveout receives no commands or clicks. Turn it on under "Socket Mode" in the app at api.slack.com/apps.',
+  );
+}
+
+async function checkSameApp(client: WebClient, appToken: string): Promise<CheckOutcome> {
+  const [{ bot_id: bot = '' }, { app_id: appTokenAppId }] = await Promise.all([
+    client.auth.test(),
+    client.auth.test({ token: appToken }),
+  ]);
+  const botAppId = (await client.bots.info({ bot })).bot?.app_id;
+  if (botAppId === undefined || appTokenAppId === undefined)
+    return { kind: 'skipped', message: 'Slack did not report which app each token belongs to.' };
+  if (botAppId === appTokenAppId) return PASSED;
+  throw new CheckFailedError(
+    `SLACK_BOT_TOKEN belongs to the Slack app ${botAppId}, but SLACK_APP_TOKEN to ${appTokenAppId}, so no form can open. Copy both tokens from the same app at api.slack.com/apps.`,
+  );
+}
+
+const PUBLIC_CHANNEL_HINT =
+  'The channel is public, so anyone can join it and approve requests. Set MOVEOUT_APPROVERS to restrict who can approve.';
+
+async function checkChannel({ client, channel, config }: SlackCheckOptions): Promise<CheckOutcome> {
+  const { channel: info } = await client.conversations.info({ channel }).catch((error: unknown) => {
+    if (!isChannelHidden(error)) throw error;
+    throw new CheckFailedError(
+      `Channel ${channel} is private or does not exist. Invite @Moveout, or check MOVEOUT_CHANNEL.`,
+    );
+  });
+  if (info?.is_archived === true)
+    throw new CheckFailedError(`Channel ${channel} is archived. Set MOVEOUT_CHANNEL to another channel.`);
+  if (info?.is_member !== true)
+    throw new CheckFailedError(
+      `Moveout is not a member of channel ${channel}. Run /invite @Moveout in that channel, or check MOVEOUT_CHANNEL.`,
+    );
+  const isOpenToAll = config.approvers === undefined && info.is_private !== true;
+  return isOpenToAll ? { kind: 'passed', message: PUBLIC_CHANNEL_HINT } : PASSED;
+}
+
+async function checkGroups(
+  { client, channel }: SlackCheckOptions,
+  setting: string,
+  { groups }: Allowlist,
+): Promise<CheckOutcome> {
+  const workspace = await fetchGroupWorkspace(client, toBotIdentity(await client.auth.test()), channel);
+  const members = await Promise.all(groups.map((id) => fetchGroupMembers(client, id, workspace)));
+  const emptyGroups = groups.filter((_, index) => members[index]?.length === 0);
+  if (emptyGroups.length === 0) return PASSED;
+  throw new CheckFailedError(
+    `These user groups do not exist, are deactivated or have no members: ${emptyGroups.join(', ')}. Correct ${setting}.`,
+  );
+}

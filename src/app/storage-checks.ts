@@ -1,0 +1,81 @@
+/** The diagnostic checks of the storage. */
+import { access, constants, readdir, stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { type CheckOutcome, createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
+import { findRootCause } from '../lib/errors.ts';
+import { CheckFailedError, getErrorCode, isSystemError, StorageError } from '../ports/errors.ts';
+import type { StorageBackend } from '../ports/storage.ts';
+import { probeStorage } from '../storage/backends/backend.ts';
+import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
+import { hasData } from '../storage/format-version.ts';
+import { verifyRequests } from '../storage/request-store.ts';
+
+/** Creates the checks that read all records and write a test file. Without the lease, nothing is written. */
+export function createStorageChecks(backend: StorageBackend, hasLease: boolean): DiagnosticCheck[] {
+  const isDatabase = backend.location.startsWith('mysql://');
+  const setting = isDatabase ? 'MOVEOUT_DATABASE_URL' : 'MOVEOUT_DATA_DIR';
+  const explain = (error: unknown): never => {
+    if (!(error instanceof StorageError) || error.message.includes(setting)) throw error;
+    throw new CheckFailedError(`${error.message} Check ${setting}.`);
+  };
+  const createCheck = (name: string, run: DiagnosticCheck['run']): DiagnosticCheck => ({
+    name,
+    isMembersOnly: true,
+    addressSettings: setting,
+    run: () => run().catch(explain),
+  });
+  const writeCheckName = 'Storage write test';
+  return [
+    createCheck(`Storage (${backend.location})`, async () => {
+      if (!isDatabase) await assertWritableDirectory(backend.location);
+      return checkRecords(backend);
+    }),
+    hasLease
+      ? createCheck(writeCheckName, () => probeStorage(backend).then(() => ({ kind: 'passed' })))
+      : createSkippedCheck(
+          writeCheckName,
+          'Only the running Moveout may write. Run /moveout doctor in Slack.',
+        ),
+  ];
+}
+
+async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
+  if (!(await hasData(backend).catch(ignoreMissingTable)))
+    return { kind: 'passed', message: 'There is no data yet, so this is a new installation.' };
+  const { problems } = await verifyRequests(backend);
+  if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
+  return { kind: 'passed' };
+}
+
+/** The tables are created when Moveout first starts. */
+function ignoreMissingTable(error: unknown): false {
+  if (error instanceof StorageError && getErrorCode(findRootCause(error)) === 'ER_NO_SUCH_TABLE')
+    return false;
+  throw error;
+}
+
+const FULL_ACCESS = constants.R_OK | constants.W_OK | constants.X_OK;
+/** A volume's root may hold this directory, which belongs to root and which Moveout never opens. */
+const FOREIGN_DIRECTORY = 'lost+found';
+
+/** Checks, without writing, that this user could create the directory, or write to it and its subdirectories. */
+async function assertWritableDirectory(directory: string): Promise<void> {
+  try {
+    const entries = await ignoreErrorCode('ENOENT', readdir(directory, { withFileTypes: true }));
+    if (entries === undefined)
+      return await access(await findExistingParent(directory), constants.W_OK | constants.X_OK);
+    const subdirectories = entries.filter((entry) => entry.isDirectory() && entry.name !== FOREIGN_DIRECTORY);
+    for (const path of [directory, ...subdirectories.map(({ name }) => join(directory, name))])
+      await ignoreErrorCode('ENOENT', access(path, FULL_ACCESS));
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    throw new CheckFailedError(
+      `This user cannot create or write to ${directory} (${error.message}). Set MOVEOUT_DATA_DIR to a directory that Moveout's user owns, and run this check as that user.`,
+    );
+  }
+}
+
+async function findExistingParent(path: string): Promise<string> {
+  const parent = dirname(path);
+  return (await ignoreErrorCode('ENOENT', stat(parent))) === undefined ? findExistingParent(parent) : parent;
+}

@@ -1,0 +1,114 @@
+/**
+ * `moveout doctor`: checks the setup from a terminal. It may run next to a running Moveout, because it opens no
+ * Socket Mode connection, takes no lease and writes nothing.
+ */
+import { createDiagnosticChecks } from '../app/doctor.ts';
+import { systemMonotonicClock } from '../app/ocp-factory.ts';
+import { connectStorage } from '../app/storage.ts';
+import { type Config, loadConfig } from '../config/config.ts';
+import { ConfigError, type Environment } from '../config/env.ts';
+import {
+  type CheckResult,
+  createSkippedCheck,
+  type DiagnosticCheck,
+  runChecks,
+  summarizeChecks,
+} from '../lib/diagnostics.ts';
+import { formatError } from '../lib/errors.ts';
+import { createMasker } from '../lib/redaction.ts';
+import { createLogger } from '../observability/logger.ts';
+import { createOcpClient } from '../ocp/client.ts';
+import { describeError, OperationalError } from '../ports/errors.ts';
+import { createBoltLogger, InterceptedWebClient } from '../slack/client/web-client.ts';
+
+const CONFIGURATION = 'Configuration';
+
+/** Prints the result of every check, and ends the process: with 1 if a check failed, and otherwise with 0. */
+export async function runDoctor(env: Environment = process.env): Promise<void> {
+  const results = await diagnose(env);
+  const exitCode = results.some(({ kind }) => kind === 'failed') ? 1 : 0;
+  // A check that timed out may still hold a connection, which would keep the process alive.
+  process.stdout.write(formatReport(results), () => process.exit(exitCode));
+}
+
+async function diagnose(env: Environment): Promise<readonly CheckResult[]> {
+  let config: Config;
+  try {
+    config = loadConfig(env);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    const message = `The check "${CONFIGURATION}" must pass first.`;
+    return [
+      { name: CONFIGURATION, kind: 'failed', message: error.message },
+      ...['Slack', 'Storage', 'OCPs'].map((name) => ({ name, kind: 'skipped', message }) as const),
+    ];
+  }
+  const maskSecrets = createMasker(config.secrets);
+  const results = await runChecks(await createChecks(config), describeFailure);
+  return [
+    { name: CONFIGURATION, kind: 'passed', message: describeMode(config) },
+    ...results.map((result) =>
+      result.message === undefined ? result : { ...result, message: maskSecrets(result.message) },
+    ),
+  ];
+}
+
+async function createChecks(config: Config): Promise<DiagnosticCheck[]> {
+  const { slack, channel = '' } = config;
+  // The report says everything that the SDK would log.
+  const logger = createBoltLogger(createLogger('error', () => undefined));
+  const client = slack && new InterceptedWebClient({ ...slack, logger }, (_service, _method, call) => call());
+  const isPersistent = slack !== undefined && !config.isPractice;
+  const storage = isPersistent ? await connectStorage(config.data, config.key, slack.botToken) : undefined;
+  // Practice mode is checked against the real OCPs, which its configuration makes read-only.
+  const ocps = config.ocps.map((ocp) => createOcpClient(ocp, { monotonicClock: systemMonotonicClock }).ocp);
+  const checks = createDiagnosticChecks({
+    config,
+    slack: client && { client, appToken: slack.appToken, channel },
+    backend: storage?.backend,
+    ocps,
+    leader: undefined,
+  });
+  return ocps.length > 0 ? checks : [...checks, createSimulatorCheck(config)];
+}
+
+/** The simulated OCPs can only fail on their inventory file. */
+function createSimulatorCheck({ inventory }: Config): DiagnosticCheck {
+  if (inventory === undefined)
+    return createSkippedCheck('OCPs', 'No OCP is configured, so two are simulated.');
+  return {
+    name: 'Inventory of the simulated OCPs',
+    async run() {
+      const { loadInventory } = await import('../simulators/ocp/state/inventory.ts');
+      await loadInventory(inventory);
+      return { kind: 'passed' };
+    },
+  };
+}
+
+function describeMode({ isPractice, slack }: Config): string | undefined {
+  if (isPractice) return 'This is practice mode: Moveout only reads your OCPs, and migrates copies.';
+  return slack === undefined
+    ? 'No Slack tokens are set, so Moveout would start the demo. To check a real installation, set its variables or pass --env.'
+    : undefined;
+}
+
+function describeFailure(error: unknown): string {
+  if (error instanceof OperationalError || error instanceof ConfigError) return formatError(error);
+  return `Moveout hit an internal error. Report it with this stack trace:\n${describeError(error).stack}`;
+}
+
+const LABELS: Readonly<Record<CheckResult['kind'], string>> = {
+  passed: 'ok',
+  failed: 'FAILED',
+  skipped: 'skipped',
+};
+const LABEL_WIDTH = 9;
+
+function formatReport(results: readonly CheckResult[]): string {
+  const lines = results.flatMap(({ name, kind, message }) => [
+    `${LABELS[kind].padEnd(LABEL_WIDTH)}${name}`,
+    ...(message?.split('\n') ?? []).map((line) => `${' '.repeat(LABEL_WIDTH + 2)}${line}`),
+  ]);
+  return `${lines.join('\n')}\n\n${summarizeChecks(results)}\n`;
+}
