@@ -6,7 +6,7 @@ import { createDiagnosticChecks } from '../app/doctor.ts';
 import { systemMonotonicClock } from '../app/ocp-factory.ts';
 import { connectStorage } from '../app/storage.ts';
 import { type Config, loadConfig } from '../config/config.ts';
-import { ConfigError, type Environment } from '../config/env.ts';
+import { ConfigError } from '../config/env.ts';
 import {
   type CheckResult,
   createSkippedCheck,
@@ -18,23 +18,23 @@ import { formatError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger } from '../observability/logger.ts';
 import { createOcpClient } from '../ocp/client.ts';
-import { describeError, OperationalError } from '../ports/errors.ts';
+import { CheckFailedError, describeError, isSystemError, OperationalError } from '../ports/errors.ts';
 import { createBoltLogger, InterceptedWebClient } from '../slack/client/web-client.ts';
 
 const CONFIGURATION = 'Configuration';
 
 /** Prints the result of every check, and ends the process: with 1 if a check failed, and otherwise with 0. */
-export async function runDoctor(env: Environment = process.env): Promise<void> {
-  const results = await diagnose(env);
+export async function runDoctor(): Promise<void> {
+  const results = await diagnose();
   const exitCode = results.some(({ kind }) => kind === 'failed') ? 1 : 0;
   // A check that timed out may still hold a connection, which would keep the process alive.
   process.stdout.write(formatReport(results), () => process.exit(exitCode));
 }
 
-async function diagnose(env: Environment): Promise<readonly CheckResult[]> {
+async function diagnose(): Promise<readonly CheckResult[]> {
   let config: Config;
   try {
-    config = loadConfig(env);
+    config = loadConfig();
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const message = `The check "${CONFIGURATION}" must pass first.`;
@@ -80,7 +80,10 @@ function createSimulatorCheck({ inventory }: Config): DiagnosticCheck {
     name: 'Inventory of the simulated OCPs',
     async run() {
       const { loadInventory } = await import('../simulators/ocp/state/inventory.ts');
-      await loadInventory(inventory);
+      await loadInventory(inventory).catch((error: unknown) => {
+        if (!isSystemError(error)) throw error;
+        throw new CheckFailedError(`${inventory} cannot be read (${error.code}). Check MOVEOUT_INVENTORY.`);
+      });
       return { kind: 'passed' };
     },
   };

@@ -33,6 +33,11 @@ function createProgram(): Command {
     .action(async () => (await import('./start.ts')).runStart());
 
   program
+    .command('doctor')
+    .description('check the configuration, Slack, storage and each OCP; safe next to a running bot')
+    .action(async () => (await import('./doctor.ts')).runDoctor());
+
+  program
     .command('verify')
     .description('check the stored records for damage and tampering')
     .argument('[location]', 'a data directory or a mysql:// URL (default: the configured storage)')

@@ -18,6 +18,7 @@ import { openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
+import { exampleWorkspace, type WorkspaceSeed } from '../../src/simulators/slack/workspace-seed.ts';
 import { createFaultInjector } from './fault-injector.ts';
 import { saveBlockSamples } from './slack/block-samples.ts';
 import { getMessageText } from './slack/block-text.ts';
@@ -58,6 +59,8 @@ export interface AppHarnessOptions {
   readonly timeouts?: Partial<Timeouts>;
   /** The bot reaches Slack only through this HTTP proxy. */
   readonly proxy?: URL;
+  /** The Slack workspace. Defaults to the example. */
+  readonly seed?: WorkspaceSeed;
 }
 
 /** The running bot with its Slack and OCP simulators. */
@@ -71,8 +74,9 @@ export async function startAppHarness({
   useRealCron,
   timeouts,
   proxy,
+  seed = exampleWorkspace,
 }: AppHarnessOptions = {}) {
-  const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
+  const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8'), seed });
   const { botToken, appToken, apiUrl } = slack;
   const dataDir = await mkdtemp(join(tmpdir(), 'moveout-test-'));
   const logLines: string[] = [];

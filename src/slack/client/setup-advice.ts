@@ -48,13 +48,14 @@ export function formatSetupAdvice(error: unknown, setting: TokenSetting): string
   if (error instanceof WebAPIHTTPError && error.statusCode < 500)
     return `Something other than Slack's API responded, with HTTP ${error.statusCode}. Check HTTPS_PROXY and SLACK_API_URL, and that the firewall allows slack.com.`;
   if (!(error instanceof WebAPIPlatformError)) return undefined;
-  const { error: code, needed = 'that Moveout needs' } = error.data;
+  const code = error.data.error;
   if (code === 'plan_upgrade_required')
     return 'User groups need a paid Slack plan. List user IDs in MOVEOUT_APPROVERS and MOVEOUT_REQUESTERS instead.';
   if (code !== 'missing_scope') return undefined;
+  const scope = 'needed' in error.data ? `the scope ${error.data.needed}` : 'a scope';
   return setting === 'SLACK_APP_TOKEN'
     ? `SLACK_APP_TOKEN lacks the scope connections:write. Generate a token with it on the page "${TOKEN_PAGES[setting]}" of the app at api.slack.com/apps.`
-    : `The Slack app lacks the scope ${needed}. Update it with manifest.yml and reinstall it.`;
+    : `The Slack app lacks ${scope}. Update it with manifest.yml and reinstall it.`;
 }
 
 /** Matches OpenSSL's codes for a certificate whose issuer is not trusted. */

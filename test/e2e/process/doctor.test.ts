@@ -1,0 +1,142 @@
+/** `moveout doctor`, run as the built program. */
+import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { type SlackSimulator, startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
+import { CHANNEL } from '../../support/app-harness.ts';
+import { spawnBot } from '../../support/bot-process.ts';
+import { openInProcessOcps, serveOcp } from '../../support/ocp-harness.ts';
+import { runDoctor } from '../../support/run-doctor.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
+
+const LOGIN = { username: 'mover', password: 'Sesame-Open-42' };
+
+async function startSlack(): Promise<SlackSimulator> {
+  const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8') });
+  onTestFinished(slack.stop);
+  return slack;
+}
+
+async function serveOcps() {
+  const { simulators, stop } = await openInProcessOcps();
+  onTestFinished(stop);
+  const [hz, sh] = [await serveOcp(simulators.hz, LOGIN), await serveOcp(simulators.sh, LOGIN)];
+  onTestFinished(hz.stop);
+  onTestFinished(sh.stop);
+  return { OCP_NAMES: 'hz,sh', ...hz.settings, ...sh.settings };
+}
+
+/** Returns a working setup whose data directory, inside `parent`, does not exist yet. */
+async function createSetup() {
+  const [slack, parent] = [await startSlack(), await createTempDir()];
+  const env = {
+    SLACK_BOT_TOKEN: slack.botToken,
+    SLACK_APP_TOKEN: slack.appToken,
+    SLACK_API_URL: slack.apiUrl,
+    MOVEOUT_CHANNEL: CHANNEL,
+    MOVEOUT_APPROVERS: 'S0DBA',
+    MOVEOUT_DATA_DIR: join(parent, 'moveout', 'data'),
+    ...(await serveOcps()),
+  };
+  return { env, parent };
+}
+
+/** Lists every entry of a directory with the time of its last change. */
+async function snapshotDirectory(directory: string) {
+  const names = ['.', ...(await readdir(directory, { recursive: true })).sort()];
+  return Promise.all(names.map(async (name) => [name, (await stat(join(directory, name))).ctimeMs]));
+}
+
+it('passes for a new installation, and creates nothing', async () => {
+  const { env, parent } = await createSetup();
+  const report = await runDoctor(env);
+  expect(report).toMatchObject({ code: 0, failed: [], skipped: ['Slack connection', 'Storage write test'] });
+  expect(report.passed).toEqual([
+    'Configuration',
+    'Slack bot token',
+    'Slack permissions',
+    'Slack app token',
+    'Slack tokens match',
+    'Slack channel',
+    'User groups in MOVEOUT_APPROVERS',
+    `Storage (${env.MOVEOUT_DATA_DIR})`,
+    'OCP hz',
+    'OCP sh',
+  ]);
+  expect(report.output).toContain('new installation');
+  expect(await readdir(parent)).toEqual([]);
+});
+
+it('opens no socket and changes no file next to a running bot', async () => {
+  const logRequests = `import { subscribe } from 'node:diagnostics_channel';
+    subscribe('undici:client:sendHeaders', ({ headers }) => console.error(headers));`;
+  const NODE_OPTIONS = `--import data:text/javascript,${encodeURIComponent(logRequests)}`;
+  const env = { ...(await createSetup()).env, NODE_OPTIONS };
+  const websocketHandshake = /upgrade: websocket/i;
+  const bot = spawnBot(env);
+  onTestFinished(async () => {
+    bot.kill('SIGKILL');
+    await bot.exited;
+  });
+  await bot.waitForOutput(/"message":"ready"/);
+  await bot.waitForOutput(websocketHandshake);
+  // A suspended bot keeps its lease and its socket, so any change to the files would be doctor's.
+  bot.kill('SIGSTOP');
+  const before = await snapshotDirectory(env.MOVEOUT_DATA_DIR);
+  const report = await runDoctor(env);
+  expect(report).toMatchObject({ code: 0, failed: [] });
+  expect(report.output).not.toContain('new installation');
+  expect(report.stderr).toContain('POST /api/auth.test');
+  expect(report.stderr).not.toMatch(websocketHandshake);
+  expect(await snapshotDirectory(env.MOVEOUT_DATA_DIR)).toEqual(before);
+});
+
+it('names a damaged record, and leaves the version of older data alone', async () => {
+  const { env } = await createSetup();
+  const directory = env.MOVEOUT_DATA_DIR;
+  await mkdir(join(directory, 'active'), { recursive: true });
+  await writeFile(join(directory, 'version'), '1');
+  await writeFile(join(directory, 'active', 'MO-DAMAGE.json'), 'torn');
+  const before = await snapshotDirectory(directory);
+  const report = await runDoctor(env);
+  expect(report).toMatchObject({ code: 1, failed: [`Storage (${directory})`] });
+  expect(report.output).toContain('MO-DAMAGE.json');
+  expect(await snapshotDirectory(directory)).toEqual(before);
+});
+
+it('reports several mistakes at once, each with its setting and without secrets', async () => {
+  const { env, parent } = await createSetup();
+  await writeFile(join(parent, 'moveout'), 'A file is in the way.');
+  const mistakes = {
+    MOVEOUT_CHANNEL: 'C0TYPO',
+    OCP_HZ_PASSWORD: 'Wrong-Secret-7',
+    OCP_SH_URL: 'http://127.0.0.1:1',
+  };
+  const report = await runDoctor({ ...env, ...mistakes });
+  expect(report).toMatchObject({
+    code: 1,
+    failed: ['Slack channel', `Storage (${env.MOVEOUT_DATA_DIR})`, 'OCP hz', 'OCP sh'],
+  });
+  for (const setting of [...Object.keys(mistakes), 'MOVEOUT_DATA_DIR'])
+    expect(report.output).toContain(setting);
+  expect(report.output).not.toMatch(/Wrong-Secret|Sesame|xoxb-|xapp-/);
+});
+
+it('lists every issue of an invalid configuration', async () => {
+  const report = await runDoctor({ MOVEOUT_APPROVALS: 'two', MOVEOUT_TIMEZONE: 'Mars' });
+  expect(report).toMatchObject({ code: 1, failed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
+  for (const setting of ['MOVEOUT_APPROVALS', 'MOVEOUT_TIMEZONE']) expect(report.output).toContain(setting);
+});
+
+it('skips what the demo simulates', async () => {
+  const report = await runDoctor({});
+  expect(report).toMatchObject({ code: 0, passed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
+});
+
+it('checks the real OCPs in practice mode', async () => {
+  expect(await runDoctor({ ...(await serveOcps()), MOVEOUT_PRACTICE: 'yes' })).toMatchObject({
+    code: 0,
+    passed: ['Configuration', 'OCP hz', 'OCP sh'],
+    skipped: ['Slack', 'Storage', 'Permission to take over clusters'],
+  });
+});

@@ -1,0 +1,178 @@
+/** Mistakes in the Slack setup: what the checks, the startup log and Slack users are told. */
+import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createSlackChecks } from '../../src/app/slack-checks.ts';
+import { loadConfig } from '../../src/config/config.ts';
+import { runChecks } from '../../src/lib/diagnostics.ts';
+import { createLogger } from '../../src/observability/logger.ts';
+import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
+import { exampleWorkspace } from '../../src/simulators/slack/workspace-seed.ts';
+import {
+  createBoltLogger,
+  InterceptedWebClient,
+  type SlackConnectionConfig,
+} from '../../src/slack/client/web-client.ts';
+import {
+  type AppHarnessOptions,
+  CHANNEL,
+  captureEphemeralReply,
+  openForm,
+  startAppHarness,
+  submitMoveOutForm,
+} from '../support/app-harness.ts';
+import { startHttpProxy } from '../support/http-proxy.ts';
+import { clickCardAction } from '../support/slack/card-driver.ts';
+import { SlackSimulatorControls } from '../support/slack/control-client.ts';
+import { UserDriver } from '../support/slack/user-driver.ts';
+
+const MANIFEST = await readFile('manifest.yml', 'utf8');
+const CHANNEL_ADVICE = 'Invite @Moveout, or check MOVEOUT_CHANNEL';
+
+describe('the Slack checks', () => {
+  async function startSlack() {
+    const slack = await startSlackSimulator({ manifest: MANIFEST });
+    onTestFinished(slack.stop);
+    return slack;
+  }
+
+  /** Returns the message of each failed check by its name. */
+  async function findFailures(access: SlackConnectionConfig) {
+    const logger = createBoltLogger(createLogger('error', () => undefined));
+    const client = new InterceptedWebClient({ ...access, logger }, (_service, _method, call) => call());
+    const config = loadConfig({ MOVEOUT_APPROVERS: 'S0DBA' });
+    const checks = createSlackChecks({ client, appToken: access.appToken, channel: CHANNEL, config });
+    const failures = (await runChecks(checks, String)).filter(({ kind }) => kind === 'failed');
+    return Object.fromEntries(failures.map(({ name, message }) => [name, message]));
+  }
+
+  const GROUPS = 'User groups in MOVEOUT_APPROVERS';
+  it.each<[string, (controls: SlackSimulatorControls) => Promise<void>, string, RegExp]>([
+    [
+      'an uninstalled app',
+      (controls) => controls.setApp({ bot_token: 'account_inactive' }),
+      'Slack bot token',
+      /SLACK_BOT_TOKEN.*Install it again/,
+    ],
+    [
+      'a revoked app token',
+      (controls) => controls.setApp({ app_token: 'invalid_auth' }),
+      'Slack app token',
+      /SLACK_APP_TOKEN.*Basic Information/,
+    ],
+    [
+      'an app token without its scope',
+      (controls) => controls.setApp({ app_token: 'missing_scope' }),
+      'Slack app token',
+      /SLACK_APP_TOKEN.*connections:write/,
+    ],
+    [
+      'Socket Mode turned off',
+      (controls) =>
+        controls.setManifest(MANIFEST.replace('socket_mode_enabled: true', 'socket_mode_enabled: false')),
+      'Slack app token',
+      /Socket Mode is off/,
+    ],
+    [
+      'a missing scope',
+      (controls) => controls.setManifest(MANIFEST.replace('- files:write', '')),
+      'Slack permissions',
+      /files:write.*manifest\.yml/,
+    ],
+    [
+      'an archived channel',
+      (controls) => controls.setArchived(CHANNEL, true),
+      'Slack channel',
+      /MOVEOUT_CHANNEL/,
+    ],
+    [
+      'a plan without user groups',
+      (controls) => controls.setApp({ usergroups: false }),
+      GROUPS,
+      /paid Slack plan/,
+    ],
+    [
+      'an unknown user group',
+      (controls) =>
+        controls.injectFault({ kind: 'fail', method: 'usergroups.users.list', error: 'no_such_subteam' }),
+      GROUPS,
+      /S0DBA.*MOVEOUT_APPROVERS/,
+    ],
+  ])('report %s once, with its fix', async (_, breakSetup, check, fix) => {
+    const slack = await startSlack();
+    await breakSetup(new SlackSimulatorControls(slack.url));
+    expect(await findFailures(slack)).toEqual({ [check]: expect.stringMatching(fix) });
+  });
+
+  it('report a proxy that requires a login', async () => {
+    const proxy = await startHttpProxy('refuse');
+    onTestFinished(proxy.stop);
+    const access = { ...(await startSlack()), proxy: { url: proxy.url.href, except: undefined } };
+    expect(await findFailures(access)).toEqual({
+      'Slack bot token': expect.stringMatching(/407.*HTTPS_PROXY/),
+    });
+  });
+
+  it('report a certificate that is not trusted', async () => {
+    const [cert, key] = await Promise.all(
+      ['cert', 'key'].map((name) => readFile(`test/fixtures/tls/localhost-${name}.pem`)),
+    );
+    const server = createServer({ cert, key }).listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const apiUrl = `https://127.0.0.1:${(server.address() as AddressInfo).port}/api/`;
+    expect(await findFailures({ botToken: 'xoxb-1', appToken: 'xapp-1', apiUrl })).toEqual({
+      'Slack bot token': expect.stringContaining('NODE_EXTRA_CA_CERTS'),
+    });
+  });
+});
+
+describe('a running bot', () => {
+  async function startApp(options: AppHarnessOptions) {
+    const app = await startAppHarness(options);
+    onTestFinished(app.stop);
+    return app;
+  }
+
+  it.each([
+    ['a mistyped channel ID', 'C0TYPO'],
+    ['a private channel without the bot', 'G0SECRET'],
+  ])('starts with %s, and gives the fix in the log and in Slack', async (_, channel) => {
+    const secret = {
+      id: 'G0SECRET',
+      name: 'secret',
+      kind: 'private',
+      topic: '',
+      members: ['U0ADA'],
+    } as const;
+    const app = await startApp({
+      seed: { ...exampleWorkspace, channels: [...exampleWorkspace.channels, secret] },
+    });
+    const { ada } = app;
+    expect(app.log()).not.toContain('setup check failed');
+    await app.restart(channel);
+    await expect.poll(app.log).toContain(CHANNEL_ADVICE);
+    for (const command of ['/moveout list', '/moveout doctor'])
+      expect(await captureEphemeralReply(ada, () => ada.runCommand(command))).toContain(CHANNEL_ADVICE);
+    expect((await openForm(ada, 'payments')).text()).toContain(CHANNEL_ADVICE);
+  });
+
+  it('logs that its tokens belong to different apps', async () => {
+    const app = await startApp({ seed: { ...exampleWorkspace, appTokenAppId: 'A0OTHER' } });
+    await expect.poll(app.log).toMatch(/SLACK_BOT_TOKEN.*A0MOVEOUT.*SLACK_APP_TOKEN.*A0OTHER/);
+    expect(app.fatalErrors).toEqual([]);
+  });
+
+  it('works when installed org-wide, but not for guests or external users', async () => {
+    const env = { MOVEOUT_APPROVERS: 'S0DBA' };
+    const app = await startApp({ env, seed: { ...exampleWorkspace, orgId: 'E0HARBOUR' } });
+    for (const user of [app.guest, new UserDriver(app.slack.url, 'U0STRANGER')])
+      expect((await openForm(user, 'payments')).text()).toContain('Only full members');
+    const card = await submitMoveOutForm(app.ada, 'payments');
+    await clickCardAction(app.grace, card, 'approve');
+    await app.waitForStatus(card, ({ approvedBy }) => approvedBy.includes(app.grace.id));
+    expect(app.log()).not.toContain('setup check failed');
+  });
+});
