@@ -57,6 +57,7 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
   const clock = options.clock ?? { now: () => new Date() };
   const onFatalError = (error: unknown) => options.onFatalError?.(error);
 
+  for (const warning of config.warnings) log.warn(warning);
   const storage = await connectStorage(options.storageLocation, config.key, options.slack.botToken);
   shutdownHooks.push(storage.close);
   const { backend, lease } = storage;

@@ -1,7 +1,7 @@
 import type { Config } from '../config/config.ts';
 import type { EngineStorage } from '../engine/context.ts';
 import { writeAuditLog } from '../observability/audit-log.ts';
-import { SetupError } from '../ports/errors.ts';
+import { SetupError, StorageError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { createSecretStore } from '../secrets/secret-store.ts';
@@ -43,15 +43,40 @@ export async function connectStorage(
   return { backend: withSignatures(backend, key), lease, close, secret };
 }
 
-/** Waits until this process holds the lease, and then loads the stores. */
+const LEASE_LOST =
+  'Another process has taken over the leader lease. Restart this one to run it as a standby process.';
+const DATA_DIRECTORY_ADVICE =
+  'Make sure that the user who runs Moveout can read and write this directory and that its disk has free space, or set MOVEOUT_DATA_DIR to another directory.';
+
+/**
+ * Waits until this process holds the lease, and then loads the stores.
+ *
+ * @throws If the storage cannot be used. The message names the setting to check.
+ */
 export async function createStorage(
+  connection: StorageConnection,
+  log: Logger,
+  onLeaseLost: (error: SetupError) => void,
+): Promise<LoadedStorage> {
+  try {
+    return await loadStoresAsLeader(connection, log, onLeaseLost);
+  } catch (error) {
+    const { location } = connection.backend;
+    // Database errors already include their own advice.
+    if (!(error instanceof StorageError) || location.startsWith('mysql:')) throw error;
+    const message = `The data directory ${location} is not usable. ${error.message} ${DATA_DIRECTORY_ADVICE}`;
+    throw new SetupError(message, { cause: error });
+  }
+}
+
+async function loadStoresAsLeader(
   { backend, lease, secret }: StorageConnection,
   log: Logger,
   onLeaseLost: (error: SetupError) => void,
 ): Promise<LoadedStorage> {
   await lease.acquire({
-    onWaiting: (reason) => log.info(`waiting: ${reason}`, { data: backend.location }),
-    onLost: () => onLeaseLost(new SetupError('Another process has taken over the leader lease.')),
+    onWaiting: (reason) => log.info('waiting for the leader lease', { reason, data: backend.location }),
+    onLost: () => onLeaseLost(new SetupError(LEASE_LOST)),
   });
   const damagedFiles = new Set<string>();
   const reportDamaged = ({ message }: Error) => {

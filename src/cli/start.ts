@@ -6,9 +6,10 @@ import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts
 import type { OcpClientPool } from '../app/ocp-factory.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
+import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
-import { describeError, isSystemError, OperationalError } from '../ports/errors.ts';
+import { describeError, isSystemError, OperationalError, SetupError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
 
 /** Replaced once the configuration is loaded, so that it masks the configured secrets too. */
@@ -51,7 +52,7 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   const onFatalError = (error: unknown) => exitWithError('Moveout has stopped. ', error);
   // The simulator and practice mode use a temporary directory, so their requests can never migrate a real cluster.
   const isPersistent = config.slack !== undefined && !config.isPractice;
-  const storageLocation = isPersistent ? config.data : await mkdtemp(join(tmpdir(), 'moveout-'));
+  const storageLocation = isPersistent ? config.data : await createTemporaryDirectory();
   if (!isPersistent) shutdownHooks.push(() => rm(storageLocation, { recursive: true, force: true }));
   const options = { config, log, shutdownHooks, onFatalError, storageLocation };
   if (config.slack !== undefined) {
@@ -66,8 +67,19 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
     () => ocpPool?.listConsoleActions?.() ?? [],
   );
   shutdownHooks.push(slack.stop);
+  if (config.localPort !== 0 && new URL(slack.url).port !== String(config.localPort))
+    log.warn(
+      `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
+    );
   ocpPool = await startMoveout({ ...options, channel: slack.channel, slack });
   process.stdout.write(`Moveout is running with the Slack simulator. Open ${slack.url}\n`);
+}
+
+function createTemporaryDirectory(): Promise<string> {
+  return mkdtemp(join(tmpdir(), 'moveout-')).catch((cause: unknown) => {
+    const problem = `A temporary directory cannot be created in ${tmpdir()}: ${formatSystemError(cause)}.`;
+    throw new SetupError(`${problem} Set TMPDIR to a writable directory.`, { cause });
+  });
 }
 
 /** The first signal starts a graceful shutdown of at most five seconds. A second one exits immediately. */

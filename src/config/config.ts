@@ -1,47 +1,51 @@
 /** Loads and validates Moveout's settings from the environment. */
+import { accessSync, constants, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { formatSystemError } from '../lib/errors.ts';
 import { LOG_LEVELS } from '../observability/logger.ts';
+import { tryParseJson } from '../ocp/http/response.ts';
 import {
-  type ConfigIssue,
   createConfigError,
   createIntegerSchema,
   createPatternSchema,
   type Environment,
-  findUnknownSettings,
+  fileContentSchema,
+  formatConfigIssues,
   httpProxySchema,
   isLoopback,
   listEnvSecrets,
   normalizeEnv,
-  readFileOrEmpty,
-  toConfigIssues,
   tryParseUrl,
 } from './env.ts';
+import { findIgnoredSettings } from './ignored-settings.ts';
 import { EXAMPLE_OCP_NAMES, loadOcpConfigs } from './ocp-config.ts';
 import { policyEnvSchema, toCalendar } from './policy-config.ts';
+import { findUnknownSettings } from './unknown-settings.ts';
 
 /** Moveout's validated configuration. */
 export type Config = ReturnType<typeof loadConfig>;
 
 const INVALID_API_URL =
-  'must be a URL such as https://slack.example.com/api/; plain http only to this machine';
+  'must be a URL such as https://slack.example.com/api/. Plain http is allowed only for localhost';
 const INVALID_DATABASE_URL =
-  'must be a URL such as mysql://user@tenant:password@host:2881/moveout; write # as %23';
+  'must be a URL such as mysql://user@tenant:password@host:2881/moveout. In the user name and password, write # as %23, / as %2F, ? as %3F and % as %25';
 const INVALID_DATABASE_OPTIONS =
-  'for TLS write ?ssl={"rejectUnauthorized":true}, and nothing else behind the ?';
+  'supports only one option, ?ssl={"rejectUnauthorized":true}, which enables TLS. Remove any others, and put the URL in single quotes so that its JSON stays intact';
 const INVALID_KEY_FILE =
-  'must be a readable file with 32 characters or more, such as from `openssl rand -hex 32`';
-const INVALID_PASSWORD_COMMAND = 'must be the whole path of a program, such as /etc/moveout/password';
+  'must name a file with a key of at least 32 characters. Generate one with `openssl rand -hex 32`';
+const INVALID_PASSWORD_COMMAND = 'must be the absolute path of a program, such as /etc/moveout/password';
 const INVALID_LOG_LEVEL = `must be ${LOG_LEVELS.slice(0, -1).join(', ')} or ${LOG_LEVELS.at(-1)}`;
 
 const portSchema = createIntegerSchema(0, 65_535);
-const INVALID_LISTEN_ADDRESS = 'must be an address to listen on, such as 127.0.0.1 or 0.0.0.0';
+const INVALID_LISTEN_ADDRESS =
+  'must be an IP address or host name to listen on, such as 127.0.0.1 or 0.0.0.0';
 
 /** `label` and `page` tell the user where to find the token in Slack's app settings. */
 function createSlackTokenSchema(pattern: RegExp, label: string, page: string) {
   return createPatternSchema(
     pattern,
-    `must be the ${label}, from the page "${page}" of the app at api.slack.com/apps`,
+    `must be the ${label}. Copy it from your app's "${page}" page at api.slack.com/apps`,
   );
 }
 
@@ -59,34 +63,39 @@ function isDatabaseUrl(text: string): boolean {
  * Allows only the `ssl` option. The driver ignores unknown options, so another spelling would silently
  * disable TLS.
  */
-const DATABASE_OPTIONS_PATTERN = /^[^?]*(\?ssl=(\{|%7B)[^&]*(\}|%7D))?$/i;
+function hasSupportedDatabaseOptions(text: string): boolean {
+  if (!text.includes('?')) return true;
+  if (!/^[^?]*\?ssl=(\{|%7B)[^&]*(\}|%7D)$/i.test(text)) return false;
+  // The driver takes anything but JSON for the name of a TLS profile.
+  return tryParseJson(Buffer.from(tryParseUrl(text)?.searchParams.get('ssl') ?? '')) !== undefined;
+}
 
 const envSchema = policyEnvSchema.extend({
   SLACK_BOT_TOKEN: createSlackTokenSchema(
     /^xoxb-[\w-]+$/,
-    'Bot User OAuth Token (xoxb-)',
+    'Bot User OAuth Token (xoxb-...)',
     'OAuth & Permissions',
   ).optional(),
   SLACK_APP_TOKEN: createSlackTokenSchema(
     /^xapp-[\w-]+$/,
-    'App-Level Token (xapp-)',
+    'App-Level Token (xapp-...)',
     'Basic Information',
   ).optional(),
   SLACK_API_URL: z.string().refine(isSafeUrl, INVALID_API_URL).optional(),
   HTTPS_PROXY: httpProxySchema.optional(),
   NO_PROXY: z.string().optional(),
   MOVEOUT_DATA_DIR: z.string().default('./data'),
-  MOVEOUT_DATABASE_URL: createPatternSchema(DATABASE_OPTIONS_PATTERN, INVALID_DATABASE_OPTIONS)
-    .refine(isDatabaseUrl, INVALID_DATABASE_URL)
-    .optional(),
-  MOVEOUT_KEY_FILE: z
+  MOVEOUT_DATABASE_URL: z
     .string()
-    .transform(readFileOrEmpty)
-    .pipe(z.string().min(32, INVALID_KEY_FILE))
+    .refine(isDatabaseUrl, { error: INVALID_DATABASE_URL, abort: true })
+    .refine(hasSupportedDatabaseOptions, INVALID_DATABASE_OPTIONS)
     .optional(),
+  MOVEOUT_KEY_FILE: fileContentSchema.pipe(z.string().min(32, INVALID_KEY_FILE)).optional(),
   NODE_ENV: z.string().optional(),
   OCP_NAMES: z.string().optional(),
-  MOVEOUT_PRACTICE: z.literal('yes', 'must be "yes", or unset').optional(),
+  MOVEOUT_PRACTICE: z
+    .literal('yes', 'must be "yes". To turn practice mode off, remove the setting')
+    .optional(),
   MOVEOUT_INVENTORY: z.string().optional(),
   MOVEOUT_PASSWORD_COMMAND: createPatternSchema(/^\//, INVALID_PASSWORD_COMMAND).optional(),
   MOVEOUT_OCP_PACE_MS: createIntegerSchema(0, 600_000).default(1_000),
@@ -96,8 +105,11 @@ const envSchema = policyEnvSchema.extend({
   MOVEOUT_METRICS_HOST: createPatternSchema(/^[\w.:-]+$/, INVALID_LISTEN_ADDRESS).default('127.0.0.1'),
 });
 
-/** The names of all settings except the per-OCP ones in `ocp-config.ts`. `docs/settings.md` describes each. */
+/** The names of all settings except the per-OCP ones in `ocp-config.ts`. `.env.example` describes each. */
 export const SETTING_NAMES: readonly string[] = Object.keys(envSchema.shape);
+
+/** The settings in {@link SETTING_NAMES} that have a default, which `.env.example` must state. */
+export const SETTINGS_WITH_DEFAULTS: readonly string[] = Object.keys(envSchema.parse({}));
 
 /**
  * Loads the configuration from environment variables and the files that they name.
@@ -105,18 +117,21 @@ export const SETTING_NAMES: readonly string[] = Object.keys(envSchema.shape);
  * @throws {ConfigError} With a list of every invalid setting.
  */
 export function loadConfig(env: Environment = process.env) {
-  const { HTTPS_PROXY: proxy, ...withoutProxy } = normalizeEnv(env);
-  // The Slack simulator uses no proxy, so an invalid HTTPS_PROXY must not prevent it from starting.
-  const variables =
-    proxy && withoutProxy.SLACK_BOT_TOKEN ? { ...withoutProxy, HTTPS_PROXY: proxy } : withoutProxy;
-  const { data: settings, error } = envSchema.safeParse(variables);
-  const ocpResults = loadOcpConfigs(variables);
-  const ocps = ocpResults.filter((result) => 'url' in result);
+  const variables = normalizeEnv(env);
+  const proxyName = 'HTTPS_PROXY' in variables ? 'HTTPS_PROXY' : 'https_proxy';
+  const { data: settings, error } = envSchema.safeParse({
+    ...variables,
+    // The Slack simulator uses no proxy, so an invalid one must not prevent it from starting.
+    HTTPS_PROXY: 'SLACK_BOT_TOKEN' in variables ? variables[proxyName] : undefined,
+    NO_PROXY: variables.NO_PROXY ?? variables.no_proxy,
+  });
+  const { names: ocpNames, ocps, issues: ocpIssues } = loadOcpConfigs(variables);
   const issues = [
-    ...findUnknownSettings(variables, SETTING_NAMES),
-    ...toConfigIssues(error),
-    ...ocpResults.filter((result) => 'message' in result),
-    ...findModeIssues(variables, ocps.length > 0),
+    ...findUnknownSettings(variables, SETTING_NAMES, ocpNames),
+    ...formatConfigIssues(error, (name) => (name === 'HTTPS_PROXY' ? proxyName : name)),
+    ...ocpIssues,
+    ...findModeIssues(variables, ocpNames.length > 0),
+    ...findPasswordCommandIssues(variables),
   ];
   if (settings === undefined || issues.length > 0) throw createConfigError('Moveout', issues, variables);
   const isPractice = settings.MOVEOUT_PRACTICE === 'yes';
@@ -128,7 +143,7 @@ export function loadConfig(env: Environment = process.env) {
     approvalTtlMs: settings.MOVEOUT_APPROVAL_TTL,
     requesters: settings.MOVEOUT_REQUESTERS,
     approvers: settings.MOVEOUT_APPROVERS,
-    admins: settings.MOVEOUT_ADMINS,
+    admins: settings.MOVEOUT_ADMINS ?? [],
     /** Signs records, and encrypts secrets instead of the bot token. Undefined without MOVEOUT_KEY_FILE. */
     key,
     /** A directory or a database URL. Example data gets its own directory, so it never mixes with real data. */
@@ -148,6 +163,8 @@ export function loadConfig(env: Environment = process.env) {
     passwordCommand: isPractice ? undefined : settings.MOVEOUT_PASSWORD_COMMAND,
     secrets: [...listEnvSecrets(variables), ...(key === undefined ? [] : [key])],
     slack: toSlackConfig(settings),
+    /** A sentence for each setting that has no effect in this mode. */
+    warnings: findIgnoredSettings(variables, ocpNames),
   };
 }
 
@@ -163,25 +180,47 @@ function toSlackConfig(settings: z.infer<typeof envSchema>) {
   };
 }
 
-const MISSING_TOKEN_PAIR = 'goes with SLACK_APP_TOKEN: set both, or none';
+const MISSING_BOT_TOKEN =
+  'SLACK_BOT_TOKEN is not set. Copy the Bot User OAuth Token (xoxb-...) from your app\'s "OAuth & Permissions" page at api.slack.com/apps.';
+const MISSING_APP_TOKEN =
+  'SLACK_APP_TOKEN is not set. Create an App-Level Token (xapp-...) with the connections:write scope on your app\'s "Basic Information" page at api.slack.com/apps.';
 const MISSING_OCP_NAMES =
-  'is missing: name your OCPs, with URL and login of each; or write example, to try it';
+  'OCP_NAMES is not set. List your OCPs, such as hz,sh, or set it to "example" to try Moveout with simulated OCPs.';
 const MISSING_PRACTICE_FLAG =
-  'is missing: without Slack tokens only copies of your OCPs move. Set it to yes for that';
-const MISSING_CHANNEL = 'is missing: the id of the channel for all cards, such as C0123456789, not its #name';
-const MISSING_TOKEN_IN_PRODUCTION = 'is missing; with NODE_ENV=production the local Slack does not start';
+  'MOVEOUT_PRACTICE is not set, and the Slack simulator never changes a real OCP. Set it to "yes" to practice on copies of your OCPs, or set SLACK_BOT_TOKEN and SLACK_APP_TOKEN to migrate real clusters.';
+const MISSING_CHANNEL =
+  'MOVEOUT_CHANNEL is not set. Set it to the ID of the channel for requests, such as C0123456789. Slack shows the ID at the bottom of the channel details.';
+const MISSING_TOKENS_IN_PRODUCTION =
+  'SLACK_BOT_TOKEN and SLACK_APP_TOKEN are not set. Set both, or remove NODE_ENV=production to use the Slack simulator.';
 
 /** Checks the rules that involve several settings. */
-function findModeIssues(variables: Record<string, string>, hasOcps: boolean): ConfigIssue[] {
-  const usesSimulator = !('SLACK_BOT_TOKEN' in variables);
+function findModeIssues(variables: Record<string, string>, hasOcps: boolean): string[] {
+  const hasBotToken = 'SLACK_BOT_TOKEN' in variables;
   const hasAppToken = 'SLACK_APP_TOKEN' in variables;
-  if (hasAppToken === usesSimulator) return [{ name: 'SLACK_BOT_TOKEN', message: MISSING_TOKEN_PAIR }];
+  if (hasBotToken !== hasAppToken) return [hasBotToken ? MISSING_APP_TOKEN : MISSING_BOT_TOKEN];
+  const usesSimulator = !hasBotToken;
   const isPractice = 'MOVEOUT_PRACTICE' in variables;
-  const rules: readonly (readonly [name: string, message: string, isViolated: boolean])[] = [
-    ['SLACK_BOT_TOKEN', MISSING_TOKEN_IN_PRODUCTION, usesSimulator && variables.NODE_ENV === 'production'],
-    ['OCP_NAMES', MISSING_OCP_NAMES, !('OCP_NAMES' in variables) && (isPractice || !usesSimulator)],
-    ['MOVEOUT_CHANNEL', MISSING_CHANNEL, !('MOVEOUT_CHANNEL' in variables) && !usesSimulator],
-    ['MOVEOUT_PRACTICE', MISSING_PRACTICE_FLAG, hasOcps && usesSimulator && !isPractice],
+  const rules: readonly (readonly [issue: string, isViolated: boolean])[] = [
+    [MISSING_TOKENS_IN_PRODUCTION, usesSimulator && variables.NODE_ENV === 'production'],
+    [MISSING_OCP_NAMES, !('OCP_NAMES' in variables) && (isPractice || !usesSimulator)],
+    [MISSING_CHANNEL, !('MOVEOUT_CHANNEL' in variables) && !usesSimulator],
+    [MISSING_PRACTICE_FLAG, hasOcps && usesSimulator && !isPractice],
   ];
-  return rules.flatMap(([name, message, isViolated]) => (isViolated ? [{ name, message }] : []));
+  return rules.flatMap(([issue, isViolated]) => (isViolated ? [issue] : []));
+}
+
+/** Checks that the password command can be run, so that a mistake does not surface during a migration. */
+function findPasswordCommandIssues(variables: Record<string, string>): string[] {
+  const program = variables.MOVEOUT_PASSWORD_COMMAND;
+  // Practice mode never runs the command, and the schema reports a relative path.
+  if ('MOVEOUT_PRACTICE' in variables || !program?.startsWith('/')) return [];
+  try {
+    accessSync(program, constants.X_OK);
+    if (statSync(program).isFile()) return [];
+    return ['MOVEOUT_PASSWORD_COMMAND names a directory. Set it to the path of a program.'];
+  } catch (error) {
+    return [
+      `MOVEOUT_PASSWORD_COMMAND cannot be run: ${formatSystemError(error)}. Set it to the path of a program, without arguments, and make that file executable (chmod +x).`,
+    ];
+  }
 }

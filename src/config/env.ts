@@ -1,6 +1,7 @@
 /** Shared functions for reading and validating environment variables. */
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
+import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 
 /** Environment variables by name, like `process.env`. */
@@ -11,17 +12,14 @@ export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
-/** A problem with one setting. */
-export interface ConfigIssue {
-  readonly name: string;
-  /** A clause that follows the setting's name, such as "must be a whole number". */
-  readonly message: string;
-}
-
-/** Creates one error that lists all issues, and masks any secrets from `env` in its message. */
-export function createConfigError(program: string, issues: readonly ConfigIssue[], env: Environment) {
-  const lines = issues.map(({ name, message }) => `- ${name} ${message.replace(/\.?$/, '.')}`);
-  const text = [`${program} does not start, because the environment is wrong:`, ...lines].join('\n');
+/**
+ * Creates one error that lists all issues, and masks any secrets from `env` in its message.
+ *
+ * @param issues Whole sentences, each of which names a setting and says how to fix it.
+ */
+export function createConfigError(program: string, issues: readonly string[], env: Environment) {
+  const lines = issues.map((issue) => `- ${issue}`);
+  const text = [`${program} cannot start until these settings are fixed:`, ...lines].join('\n');
   // A message may quote part of a value, and a token may have been put into the wrong variable.
   return new ConfigError(createMasker(listEnvSecrets(env))(text));
 }
@@ -56,26 +54,31 @@ export function getChildProcessEnv(env: Environment = process.env): Environment 
   );
 }
 
-/** Matches the variables that Kubernetes injects for each Service, which may be named `moveout`. */
-const KUBERNETES_SERVICE_LINK = /_SERVICE_(HOST|PORT)|_PORT_\d+_|=(tcp|udp|sctp):/;
+/** Whether Kubernetes injected the variable for a Service, which may be named `moveout` or `ocp-hz`. */
+function isKubernetesServiceLink(name: string, value: string): boolean {
+  if (/_SERVICE_(HOST$|PORT(_|$))|_PORT_\d+_(TCP|UDP|SCTP)(_|$)/.test(name)) return true;
+  return name.endsWith('_PORT') && /^(tcp|udp|sctp):/.test(value);
+}
 
 /** Trims all values, and drops empty variables and Kubernetes service links. */
 export function normalizeEnv(env: Environment = process.env): Record<string, string> {
   const entries = Object.entries(env).map(([name, value]) => [name, (value ?? '').trim()] as const);
   return Object.fromEntries(
-    entries.filter(([name, value]) => value !== '' && !KUBERNETES_SERVICE_LINK.test(`${name}=${value}`)),
+    entries.filter(([name, value]) => value !== '' && !isKubernetesServiceLink(name, value)),
   );
 }
 
-/** Returns a file's trimmed content, or an empty string if it cannot be read. */
-export function readFileOrEmpty(file: string): string {
+/** Reads the file that a setting names, and yields its trimmed content. */
+export const fileContentSchema = z.string().transform((file, context) => {
   try {
     return readFileSync(file, 'utf8').trim();
-  } catch {
-    // The caller reports the setting that names this file.
-    return '';
+  } catch (error) {
+    // The path is not quoted, because the secret itself may have been given instead of its file.
+    const reason = formatSystemError(error);
+    context.addIssue(`names a file that cannot be read: ${reason}. Check the path and its permissions.`);
+    return z.NEVER;
   }
-}
+});
 
 /** Parses a URL. Returns undefined if it is invalid or its credentials cannot be percent-decoded. */
 export function tryParseUrl(text: string): URL | undefined {
@@ -94,13 +97,24 @@ export function isHttpUrl(text: string): boolean {
   return /^https?:$/.test(tryParseUrl(text)?.protocol ?? '');
 }
 
-const INVALID_PROXY_URL = 'must be the address of an HTTP proxy, such as http://proxy.example.com:3128';
+const INVALID_PROXY_URL = 'must be the URL of an HTTP proxy, such as http://proxy.example.com:3128';
 /** Validates the URL of an HTTP proxy. */
 export const httpProxySchema = z.string().refine(isHttpUrl, INVALID_PROXY_URL);
 
-/** Converts a validation error, if any, to issues named after the settings that failed. */
-export function toConfigIssues(error: z.ZodError | undefined): ConfigIssue[] {
-  return error?.issues.map((issue) => ({ name: String(issue.path[0]), message: issue.message })) ?? [];
+/**
+ * Converts a validation error, if any, to one sentence per problem. A schema's message is the part of the
+ * sentence that follows the setting's name, such as "must be a whole number".
+ *
+ * @param getSettingName Returns the variable from which a key of the schema was read.
+ */
+export function formatConfigIssues(
+  error: z.ZodError | undefined,
+  getSettingName = (key: string) => key,
+): string[] {
+  const issues = error?.issues ?? [];
+  return issues.map(
+    ({ path, message }) => `${getSettingName(String(path[0]))} ${message.replace(/\.?$/, '.')}`,
+  );
 }
 
 /** Creates a schema that parses a decimal integer from `min` to `max`, inclusive. */
@@ -119,23 +133,4 @@ export function createPatternSchema(pattern: RegExp, message: string) {
 /** Whether a URL's hostname refers to this machine: `localhost`, `127.x.x.x` or `[::1]`. */
 export function isLoopback(hostname: string): boolean {
   return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
-}
-
-const UNKNOWN_SETTING = 'is no setting of Moveout; rename or unset it. docs/settings.md lists what there is';
-
-const INVISIBLE_CHARACTERS = /[\p{C}\u00A0]/gu;
-
-const INVISIBLE_CHARACTER_IN_NAME =
-  'has an invisible character in its name; save the file as UTF-8 without BOM, or type the line again';
-
-/**
- * Finds misspelled settings, which would otherwise be silently ignored: `MOVEOUT_` variables that are not in
- * `settings`, and any variable with an invisible character in its name.
- */
-export function findUnknownSettings(env: Environment, settings: readonly string[]): readonly ConfigIssue[] {
-  return Object.keys(env).flatMap((name) => {
-    const visibleName = name.replaceAll(INVISIBLE_CHARACTERS, '');
-    if (visibleName !== name) return [{ name: visibleName, message: INVISIBLE_CHARACTER_IN_NAME }];
-    return /^MOVEOUT_/i.test(name) && !settings.includes(name) ? [{ name, message: UNKNOWN_SETTING }] : [];
-  });
 }

@@ -1,38 +1,35 @@
 /** Loads and validates the per-OCP settings, such as `OCP_HZ_URL`. */
 import * as z from 'zod';
 import { getOcpSettingName, type OcpConnection } from '../ocp/http/connection.ts';
-import type { ConfigIssue } from './env.ts';
 import {
   createPatternSchema,
+  fileContentSchema,
+  formatConfigIssues,
   httpProxySchema,
   isHttpUrl,
-  readFileOrEmpty,
-  toConfigIssues,
   tryParseUrl,
 } from './env.ts';
 
 type EnvVariables = Readonly<Record<string, string>>;
-type OcpConfigResults = readonly (OcpConnection | ConfigIssue)[];
 
+const OCP_NAME_PATTERN = /^[a-z][a-z0-9-]{0,19}$/;
 const INVALID_OCP_NAMES =
-  'must list different names such as hz,sh: up to 20 small letters, digits or hyphens, a letter first';
+  'OCP_NAMES must be a comma-separated list of unique names, such as hz,sh. A name starts with a letter, and has up to 20 lowercase letters, digits or hyphens.';
+const MISSING_OCP_URL = "is not set. Set it to the OCP's URL, such as https://ocp.example.com:8080";
 const INVALID_OCP_URL =
-  'must be an address such as https://ocp.example.com:8080, without user, password or query';
-const INVALID_CA_FILE = 'must be a file with certificates in PEM form that Moveout can read';
-const INVALID_LOGIN =
-  'goes with ..._ACCESS_KEY_SECRET; or set ..._USERNAME and ..._PASSWORD in place of these two';
+  'must be a URL such as https://ocp.example.com:8080, with no user name, password, query or fragment';
+const INVALID_CA_FILE =
+  'must name a file with certificates in PEM format, which start with -----BEGIN CERTIFICATE-----';
 const INVALID_CREDENTIAL_EXPORT =
-  'must be "console", or a path that names the cluster, such as /api/...?id={clusterId}';
+  'must be "console", or an API path such as /api/...?id={clusterId}. The path needs {clusterId}, {clusterName} or {obClusterId}, and allows no other placeholder';
 
 const ocpEnvSchema = z.object({
-  URL: z.string(INVALID_OCP_URL).refine(isOcpUrl, INVALID_OCP_URL),
+  URL: z.string(MISSING_OCP_URL).refine(isOcpUrl, INVALID_OCP_URL),
   ACCESS_KEY_ID: z.string().optional(),
   ACCESS_KEY_SECRET: z.string().optional(),
   USERNAME: z.string().optional(),
   PASSWORD: z.string().optional(),
-  CA_FILE: z
-    .string()
-    .transform(readFileOrEmpty)
+  CA_FILE: fileContentSchema
     .pipe(createPatternSchema(/-----BEGIN CERTIFICATE-----/, INVALID_CA_FILE))
     .optional(),
   PROXY: httpProxySchema.optional(),
@@ -48,30 +45,70 @@ export const OCP_SETTING_SUFFIXES: readonly string[] = Object.keys(ocpEnvSchema.
 /** The value of OCP_NAMES that selects two simulated OCPs with example clusters. */
 export const EXAMPLE_OCP_NAMES = 'example';
 
-/** Returns a connection for each valid OCP and an issue for each invalid setting. Empty if simulators are used. */
-export function loadOcpConfigs(env: EnvVariables): OcpConfigResults {
-  if (env.OCP_NAMES === undefined || env.OCP_NAMES === EXAMPLE_OCP_NAMES) return [];
-  const names = env.OCP_NAMES.split(/[\s,]+/).filter((name) => name !== '');
-  const areNamesValid = names.length > 0 && names.every((name) => /^[a-z][a-z0-9-]{0,19}$/.test(name));
-  if (!areNamesValid || new Set(names).size < names.length)
-    return [{ name: 'OCP_NAMES', message: INVALID_OCP_NAMES }];
-  return names.flatMap((name) => loadOcpConfig(name, env));
+/** The result of {@link loadOcpConfigs}. All lists are empty if simulators are used. */
+export interface LoadedOcpConfigs {
+  /** The names in OCP_NAMES, including those of OCPs with invalid settings. */
+  readonly names: readonly string[];
+  readonly ocps: readonly OcpConnection[];
+  readonly issues: readonly string[];
 }
 
-function loadOcpConfig(name: string, env: EnvVariables): OcpConfigResults {
+/** Returns a connection for each valid OCP, and an issue for each invalid setting. */
+export function loadOcpConfigs(env: EnvVariables): LoadedOcpConfigs {
+  if (env.OCP_NAMES === undefined || env.OCP_NAMES === EXAMPLE_OCP_NAMES)
+    return { names: [], ocps: [], issues: [] };
+  const names = env.OCP_NAMES.split(/[\s,]+/).filter((name) => name !== '');
+  const areNamesValid = names.length > 0 && names.every((name) => OCP_NAME_PATTERN.test(name));
+  if (!areNamesValid || new Set(names).size < names.length)
+    return { names: [], ocps: [], issues: [INVALID_OCP_NAMES] };
+  const results = names.map((name) => loadOcpConfig(name, env));
+  return {
+    names,
+    ocps: results.flatMap(({ ocps }) => ocps),
+    issues: results.flatMap(({ issues }) => issues),
+  };
+}
+
+/** Lists the names of all settings of one OCP. */
+export function listOcpSettingNames(ocp: string): string[] {
+  return OCP_SETTING_SUFFIXES.map((suffix) => getOcpSettingName(ocp, suffix));
+}
+
+/** Finds OCPs that have settings but are not in `names`. A URL alone may belong to another program. */
+export function findUnlistedOcps(env: EnvVariables, names: readonly string[]): string[] {
+  return Object.keys(env)
+    .flatMap((name) => /^OCP_([A-Z0-9_]+)_URL$/.exec(name)?.[1]?.toLowerCase().replaceAll('_', '-') ?? [])
+    .filter((ocp) => !names.includes(ocp))
+    .filter((ocp) => listOcpSettingNames(ocp).filter((name) => name in env).length > 1);
+}
+
+function loadOcpConfig(name: string, env: EnvVariables): Omit<LoadedOcpConfigs, 'names'> {
   const ocpEnv = Object.fromEntries(
     OCP_SETTING_SUFFIXES.map((suffix) => [suffix, env[getOcpSettingName(name, suffix)]]),
   );
   const { data, error } = ocpEnvSchema.safeParse(ocpEnv);
   const login = parseLogin(ocpEnv);
-  const issues = toConfigIssues(error);
-  if (login === undefined) issues.push({ name: 'ACCESS_KEY_ID', message: INVALID_LOGIN });
-  if (data === undefined || login === undefined)
-    return issues.map((issue) => ({ ...issue, name: getOcpSettingName(name, issue.name) }));
+  const issues = formatConfigIssues(error, (suffix) => getOcpSettingName(name, suffix));
+  if (login === undefined) issues.push(formatLoginIssue(name, env));
+  if (data === undefined || login === undefined) return { ocps: [], issues };
   const { URL: url, CA_FILE: ca, PROXY, CREDENTIAL_EXPORT: path } = data;
   const proxy = PROXY === undefined ? undefined : new URL(PROXY);
   const credentialExport = path === 'console' ? path : { path };
-  return [{ name, url: new URL(url), login, ca, proxy, credentialExport }];
+  return { ocps: [{ name, url: new URL(url), login, ca, proxy, credentialExport }], issues };
+}
+
+/** Explains why the settings do not amount to exactly one login. */
+function formatLoginIssue(ocp: string, env: EnvVariables): string {
+  const pairs = [
+    ['ACCESS_KEY_ID', 'ACCESS_KEY_SECRET'],
+    ['USERNAME', 'PASSWORD'],
+  ].map((suffixes) => suffixes.map((suffix) => getOcpSettingName(ocp, suffix)));
+  const choice = `either ${pairs.map((pair) => pair.join(' and ')).join(', or ')}`;
+  const [usedPair, otherPair] = pairs.filter((pair) => pair.some((name) => name in env));
+  if (usedPair === undefined) return `OCP ${ocp} has no login. Set ${choice}.`;
+  if (otherPair !== undefined) return `OCP ${ocp} has settings for two kinds of login. Keep ${choice}.`;
+  const [missing, present] = [usedPair.find((name) => !(name in env)), usedPair.find((name) => name in env)];
+  return `${missing} is not set. Set it together with ${present}.`;
 }
 
 function parseLogin(

@@ -4,10 +4,12 @@ import type { Allowlist } from '../domain/actions/permissions.ts';
 import { type Calendar, isValidTimezone, parseFreeze, parseOffPeak } from '../domain/schedule/calendar.ts';
 import { createIntegerSchema, createPatternSchema } from './env.ts';
 
-const INVALID_CHANNEL = 'must be the id of a channel such as C0123456789, not its name';
-const INVALID_USER_LIST = 'must list Slack ids of people, such as U0123456789, with commas';
+const INVALID_CHANNEL =
+  'must be a channel ID such as C0123456789, not a channel name. Slack shows the ID at the bottom of the channel details';
+const INVALID_USER_LIST =
+  'must be a comma-separated list of Slack member IDs, such as U0123456789. Names and user groups are not supported';
 const INVALID_ALLOWLIST =
-  'must list Slack ids of people (U0123456789) and user groups (S0123456789), with commas';
+  'must be a comma-separated list of Slack member IDs (U0123456789) or user group IDs (S0123456789), not names';
 const INVALID_DURATION = 'must be a duration from 10s to 30d, such as 24h, 90m or 2d';
 const MS_PER_UNIT: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
@@ -28,7 +30,7 @@ const allowlistSchema = createIdListSchema('UWS', INVALID_ALLOWLIST).transform(
 );
 
 function createValidatedSchema(findProblem: (text: string) => string | undefined) {
-  const error = ({ input }: { readonly input: unknown }) => `is wrong: ${findProblem(String(input))}`;
+  const error = ({ input }: { readonly input: unknown }) => `is invalid: ${findProblem(String(input))}`;
   return z.string().refine((text) => findProblem(text) === undefined, { error });
 }
 
@@ -55,7 +57,7 @@ export const policyEnvSchema = z.object({
   MOVEOUT_CHANNEL: createPatternSchema(/^[CG][A-Z0-9]+$/, INVALID_CHANNEL).optional(),
   MOVEOUT_REQUESTERS: allowlistSchema.optional(),
   MOVEOUT_APPROVERS: allowlistSchema.optional(),
-  MOVEOUT_ADMINS: createIdListSchema('UW', INVALID_USER_LIST).default([]),
+  MOVEOUT_ADMINS: createIdListSchema('UW', INVALID_USER_LIST).optional(),
   MOVEOUT_APPROVALS: createIntegerSchema(1, 20).default(1),
   MOVEOUT_APPROVAL_TTL: durationSchema.default(86_400_000),
   MOVEOUT_TIMEZONE: createValidatedSchema(validateTimezone).default('UTC'),

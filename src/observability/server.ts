@@ -5,8 +5,8 @@ import pTimeout from 'p-timeout';
 import type { Registry } from 'prom-client';
 import type { StatusReport } from '../domain/status/report.ts';
 import { cacheResult } from '../lib/cache.ts';
-import { formatError } from '../lib/errors.ts';
-import { CheckFailedError, OperationalError, SetupError } from '../ports/errors.ts';
+import { formatError, formatSystemError } from '../lib/errors.ts';
+import { CheckFailedError, getErrorCode, OperationalError, SetupError } from '../ports/errors.ts';
 
 /** One check behind `/healthz`. It fails if `run` rejects or takes more than two seconds. */
 export interface HealthCheck {
@@ -61,7 +61,7 @@ export async function startMonitorServer(options: MonitorServerOptions) {
   });
   server.listen(port, host);
   await once(server, 'listening').catch((error: unknown) => {
-    throw new SetupError(`MOVEOUT_METRICS_PORT: ${host}:${port} cannot be used (${String(error)}).`);
+    throw createListenError(`${host}:${port}`, error);
   });
   const address = server.address();
   const boundPort = typeof address === 'object' && address !== null ? address.port : port;
@@ -109,4 +109,19 @@ async function runHealthChecks(options: MonitorServerOptions) {
   if (isFailing) return { status: 'failing', faults };
   if (Object.keys(faults).length > 0) return { status: 'degraded', faults };
   return { status: isLeader ? 'ok' : 'waiting', faults };
+}
+
+const LISTEN_ADVICE_BY_CODE: Readonly<Record<string, string>> = {
+  EADDRINUSE: 'Stop the process that uses this port, or set MOVEOUT_METRICS_PORT to a free port.',
+  EACCES: 'Set MOVEOUT_METRICS_PORT to a port above 1023.',
+};
+
+function createListenError(address: string, cause: unknown): SetupError {
+  const advice =
+    LISTEN_ADVICE_BY_CODE[getErrorCode(cause)] ??
+    'Set MOVEOUT_METRICS_HOST to an address of this machine, such as 127.0.0.1.';
+  return new SetupError(
+    `The monitoring server cannot listen on ${address}: ${formatSystemError(cause)}. ${advice}`,
+    { cause },
+  );
 }

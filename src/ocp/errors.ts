@@ -5,6 +5,7 @@ import { OcpError } from '../ports/ocp-client.ts';
 import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './http/connection.ts';
 
 const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
+const HANDSHAKE_ERROR_PATTERN = /^(ERR_SSL_|EPROTO$)/;
 
 /** Describes a timeout, certificate error or connection failure, and names the settings to check. */
 function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown): string {
@@ -12,10 +13,32 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
   const urlSetting = getOcpSettingName(name, 'URL');
   const rootCause = cause instanceof Error ? findRootCause(cause) : {};
   const code = 'code' in rootCause ? String(rootCause.code) : 'no connection';
+  if (code === 'CERT_HAS_EXPIRED')
+    return `OCP ${name}'s certificate has expired (${code}). Renew the certificate of ${urlSetting}.`;
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return `OCP ${name}'s certificate was issued for another host (${code}). Use the certificate's host name in ${urlSetting}.`;
   if (CERTIFICATE_ERROR_PATTERN.test(code))
-    return `OCP ${name}'s certificate is not trusted (${code}). Renew the certificate, or check ${urlSetting} and ${getOcpSettingName(name, 'CA_FILE')}.`;
+    return `OCP ${name}'s certificate is not trusted (${code}). Set ${getOcpSettingName(name, 'CA_FILE')} to a PEM file with the certificate of its issuer, and check ${urlSetting}.`;
   const settings = proxy === undefined ? urlSetting : `${urlSetting} and ${getOcpSettingName(name, 'PROXY')}`;
+  if (HANDSHAKE_ERROR_PATTERN.test(code))
+    return `The TLS handshake with OCP ${name} failed (${code}). That port may serve plain http, so check the scheme and port in ${settings}.`;
+  if (code === 'ENOTFOUND')
+    return `OCP ${name} cannot be reached, because DNS does not know the host (${code}). Check the host name in ${settings}.`;
   return `OCP ${name} cannot be reached (${code}). Make sure that it is running, and check ${settings}.`;
+}
+
+/** Says that an OCP rejected the login, and names the settings to check. */
+export function formatLoginAdvice({ name, login }: OcpConnection): string {
+  const advice =
+    login.kind === 'user'
+      ? 'and that the account is not locked'
+      : "that OCP's and Moveout's clocks agree, and that no proxy alters the signed request";
+  return `Moveout cannot log in to OCP ${name}. Check ${formatLoginSettings(name, login.kind)}, ${advice}.`;
+}
+
+function formatLoginSettings(ocp: string, kind: OcpConnection['login']['kind']): string {
+  const suffixes = kind === 'user' ? ['USERNAME', 'PASSWORD'] : ['ACCESS_KEY_ID', 'ACCESS_KEY_SECRET'];
+  return suffixes.map((suffix) => getOcpSettingName(ocp, suffix)).join(' and ');
 }
 
 /**
@@ -24,24 +47,21 @@ function formatUnreachableMessage({ name, proxy }: OcpConnection, cause: unknown
  * The caller must already have masked any secrets in `reasons`.
  */
 export function describeRejection(
-  { name, login }: OcpConnection,
+  connection: OcpConnection,
   { method, path }: OcpHttpRequest,
   { status, kind, reasons }: { status: number; kind?: FailureKind | undefined; reasons: readonly string[] },
 ): Pick<Failure, 'message' | 'detail'> {
+  const { name, login } = connection;
   const usesPassword = login.kind === 'user';
-  const userSettings = `${getOcpSettingName(name, 'USERNAME')} and ${getOcpSettingName(name, 'PASSWORD')}`;
-  const keySettings = `${getOcpSettingName(name, 'ACCESS_KEY_ID')} and ${getOcpSettingName(name, 'ACCESS_KEY_SECRET')}`;
   const detail = joinReasons(reasons) || undefined;
   if (kind === 'login-rejected') {
-    const advice = usesPassword
-      ? `Check ${userSettings}, and that the account is not locked. Moveout waits 5 minutes before it logs in again.`
-      : `Check ${keySettings}, that OCP's and Moveout's clocks agree, and that no proxy alters the signed request.`;
-    return { detail, message: `Moveout cannot log in to OCP ${name}. ${advice}` };
+    const backoffNote = usesPassword ? ' Moveout waits 5 minutes before it logs in again.' : '';
+    return { detail, message: `${formatLoginAdvice(connection)}${backoffNote}` };
   }
   if (kind === 'decryption-failed' && !usesPassword)
     return {
       detail,
-      message: `OCP ${name} cannot decrypt passwords that are sent with an access key. Set ${userSettings} instead of ${keySettings}.`,
+      message: `OCP ${name} cannot decrypt passwords that are sent with an access key. Set ${formatLoginSettings(name, 'user')} instead of ${formatLoginSettings(name, 'access key')}.`,
     };
   if (kind !== 'permission-denied')
     return detail === undefined

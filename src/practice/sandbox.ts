@@ -4,11 +4,13 @@ import { Memory } from 'lowdb';
 import { formatError } from '../lib/errors.ts';
 import { resolveExportEndpoint } from '../ocp/api/credentials.ts';
 import { createOcpClient } from '../ocp/client.ts';
-import type { OcpConnection, OcpHttpRequest } from '../ocp/http/connection.ts';
+import { formatLoginAdvice } from '../ocp/errors.ts';
+import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from '../ocp/http/connection.ts';
 import { createOcpHttpClient, type OcpCallLogEntry, type OcpHttpClient } from '../ocp/http/http-client.ts';
 import { fetchAllPages } from '../ocp/pagination.ts';
 import { withClusterNormalizer, withHostNormalizer } from '../ocp/schemas.ts';
-import { describeError, OperationalError } from '../ports/errors.ts';
+import { describeError, OperationalError, SetupError, toErrorMessage } from '../ports/errors.ts';
+import { OcpError } from '../ports/ocp-client.ts';
 import type { Clock, Logger } from '../ports/runtime.ts';
 import { type OcpBackend, openOcpBackend } from '../simulators/ocp/backend.ts';
 import { listConsoleActions, listFaultToggles } from '../simulators/ocp/console-actions.ts';
@@ -43,7 +45,7 @@ export interface SandboxOptions {
 /**
  * Creates a sandbox for each OCP, and returns clients for the sandboxes.
  *
- * @throws If the clusters or hosts of an OCP cannot be read.
+ * @throws {SetupError} If the clusters or hosts of an OCP cannot be read.
  */
 export async function openSandboxes(connections: readonly OcpConnection[], options: SandboxOptions) {
   const backends: OcpBackend[] = [];
@@ -66,7 +68,7 @@ async function openSandbox(
   const realOcp = createOcpHttpClient(connection, { monotonicClock, onCall });
   const name = `practice-${connection.name}`;
   const onWriteError = (error: unknown) =>
-    log.error(`the copy of OCP ${connection.name} failed`, describeError(error));
+    log.error(`the practice copy of OCP ${connection.name} could not save its state`, describeError(error));
   const backend: OcpBackend = await openOcpBackend({
     name,
     file: name,
@@ -74,13 +76,19 @@ async function openSandbox(
     clock,
     subtaskDurationMs: subtaskDurationMs,
     onWriteError,
-    inventory: () => fetchInventory(realOcp, log),
+    inventory: () =>
+      fetchInventory(realOcp, log).catch((error: unknown) => {
+        throw error instanceof OcpError ? createCopyError(connection, error) : error;
+      }),
     getPeers: () => backends.filter((other) => other !== backend),
   });
   const readThrough = createReadThrough(realOcp, backend);
   const transport = createInProcessTransport(backend, async (call) => {
     if (call.method === 'GET') return readThrough(call);
-    log.info('practice: a real move sends this', { ocp: connection.name, ...toCallLogFields(call) });
+    log.info('practice: a real migration would send this request', {
+      ocp: connection.name,
+      ...toCallLogFields(call),
+    });
     return simulateCredentialExport(backend, connection, call);
   });
   return {
@@ -117,15 +125,36 @@ function toCallLogFields({ method, path, body }: OcpHttpRequest) {
   return { call: `${method} ${path}`, body: inspect(redactSecrets(body, '***'), inspectOptions) };
 }
 
+/** Startup ends with this error, so it must not promise a retry. */
+function createCopyError(connection: OcpConnection, cause: OcpError): SetupError {
+  const { name } = connection;
+  const { failure } = cause;
+  const reason =
+    failure.kind === 'login-rejected'
+      ? toErrorMessage({ ...failure, message: formatLoginAdvice(connection) })
+      : cause.message;
+  return new SetupError(
+    `Practice mode cannot copy OCP ${name} from ${getOcpSettingName(name, 'URL')}. ${reason} Fix the problem, and start Moveout again.`,
+    { cause },
+  );
+}
+
 /** Fetches only the top-level lists. A cluster's details are fetched when a user selects it. */
 async function fetchInventory(realOcp: OcpHttpClient, log: Logger): Promise<Inventory> {
-  const [clusters, hosts, proxyClusters] = await Promise.all([
-    fetchAllPages(realOcp, '/api/v2/ob/clusters', withClusterNormalizer(simulatedClusterSchema)),
+  // This request goes first, so that a wrong password costs only one of the attempts that lock an account.
+  const clusters = await fetchAllPages(
+    realOcp,
+    '/api/v2/ob/clusters',
+    withClusterNormalizer(simulatedClusterSchema),
+  );
+  const [hosts, proxyClusters] = await Promise.all([
     fetchAllPages(realOcp, '/api/v2/compute/hosts', withHostNormalizer(simulatedHostSchema)),
     fetchAllPages(realOcp, '/api/v2/obproxy/clusters', simulatedProxyClusterSchema).catch(
       (error: unknown) => {
         if (!(error instanceof OperationalError)) throw error;
-        log.warn(`OBProxies are not copied: ${formatError(error)}`);
+        log.warn(
+          `Practice mode continues without the OBProxies of OCP ${realOcp.connection.name}. ${formatError(error)}`,
+        );
         return [];
       },
     ),

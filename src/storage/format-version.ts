@@ -17,8 +17,8 @@ async function readDataVersion(backend: StorageBackend): Promise<string | undefi
   const version = (await backend.read('version'))?.toString();
   if (version === undefined || READABLE_VERSIONS.includes(version)) return version;
   throw new SetupError(
-    `A newer Moveout has written the data in ${backend.location}. ` +
-      'Start that one again, or put the copy back that was made before the upgrade.',
+    `The data in ${backend.location} was written by a newer version of Moveout. ` +
+      'Run that version, or restore a backup from before the upgrade to MOVEOUT_DATA_DIR or MOVEOUT_DATABASE_URL.',
   );
 }
 

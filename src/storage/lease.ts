@@ -9,6 +9,7 @@ import { StorageUnavailableError } from './backends/backend.ts';
 const CLOCK_DRIFT_MARGIN = 0.1;
 const POLL_INTERVAL_MS = 500;
 const RENEWALS_PER_TTL = 4;
+const LEASE_HELD_REASON = 'Another Moveout process is the leader. This one takes over when the leader stops.';
 
 /** Notifications from {@link createLease}. */
 export interface LeaseCallbacks {
@@ -68,13 +69,13 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
       const isHolderAlive = lastHolder !== undefined && holder?.mark !== undefined;
       if (isHolderAlive && holder.mark !== mark)
         throw new SetupError(
-          'Another Moveout works on these data with another bot token or key. All need the same.',
+          'Another Moveout process is using the same storage with a different bot token or key. Give all processes the same SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE. For a separate installation, change MOVEOUT_DATA_DIR or MOVEOUT_DATABASE_URL.',
         );
       holderChangedAt = uptime();
     }
     lastHolder = holder;
     const isFree = holder === undefined || startedAt - holderChangedAt >= ttlSeconds;
-    if (!isFree || !(await store.tryAcquire())) return 'Another process is using this storage.';
+    if (!isFree || !(await store.tryAcquire())) return LEASE_HELD_REASON;
     renewedAt = startedAt;
     return undefined;
   }

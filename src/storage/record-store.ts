@@ -15,7 +15,8 @@ import { upcastClusterRecord, upcastOcpRecord } from './upcast/v1.ts';
 
 /** An unsigned record should not be removed, because its cluster may be in the middle of a migration. */
 const UNSIGNED_REMEDY =
-  'if it is older than that key, stop Moveout and run `moveout verify --sign`, else restore it from a backup';
+  'If the key has changed, restore the previous key. If the file predates the key, stop Moveout and run `moveout verify --sign`. Otherwise, restore the file from a backup.';
+const DAMAGED_REMEDY = 'Restore it from a backup, or move it out of the storage.';
 
 /** Called for each record that is skipped because it cannot be read. */
 export type DamagedRecordHandler = (error: Error) => void;
@@ -52,16 +53,15 @@ export async function readRecord<T>(
     await database.read();
     if (database.data === null) return undefined;
     const record = schema.parse(database.data);
-    if (!basename(path, '.json').endsWith(record.id)) throw new Error(`it is ${record.id}`);
+    if (!basename(path, '.json').endsWith(record.id)) throw new Error(`it contains the record ${record.id}`);
     return record;
   } catch (error) {
     if (error instanceof StorageError || error instanceof WriteOutcomeUnknownError) throw error;
     const problem = formatParseError(error);
-    const remedy =
-      problem === INVALID_SIGNATURE_MESSAGE ? UNSIGNED_REMEDY : 'restore it from a backup or move it away';
+    const remedy = problem === INVALID_SIGNATURE_MESSAGE ? UNSIGNED_REMEDY : DAMAGED_REMEDY;
     // The cause is omitted, because a parser's error may quote the file.
     throw new DamagedRecordError(
-      `${backend.location}/${path} cannot be used (${problem}); ${remedy}, and start Moveout again.`,
+      `${backend.location}/${path} cannot be used (${problem}). ${remedy} Then restart Moveout.`,
     );
   }
 }
@@ -97,7 +97,7 @@ function openJsonFile(backend: StorageBackend, path: string, content: unknown): 
 
 /** Describes why a record is invalid without quoting its content, which may be secret. */
 function formatParseError(error: unknown): string {
-  if (error instanceof SyntaxError) return 'it does not parse';
+  if (error instanceof SyntaxError) return 'it is not valid JSON';
   return error instanceof z.ZodError ? z.prettifyError(error) : formatError(error);
 }
 

@@ -124,7 +124,7 @@ export async function openRequestStore(
     listActive: () => listActive(),
     open: (id, event) =>
       writeQueue.add(async () => {
-        if ((await read(id)) !== undefined) throw new Error(`The request id ${id} is taken.`);
+        if ((await read(id)) !== undefined) throw new Error(`The request ID ${id} is already in use.`);
         const lockKeys = listLockKeys(foldRequest(id, [event]).spec);
         const activeRequests = await listActive(throwUnreadableRequest);
         const busy = activeRequests.find(({ request }) => holdsAnyLock(request, lockKeys));
@@ -198,7 +198,10 @@ function throwUnreadableRequest(): never {
  * @throws If the location has no data, or a newer release wrote it.
  */
 export async function verifyRequests(backend: StorageBackend) {
-  if (!(await hasData(backend))) throw new Error(`There are no data of Moveout in ${backend.location}.`);
+  if (!(await hasData(backend)))
+    throw new Error(
+      `No Moveout data was found in ${backend.location}. Check MOVEOUT_DATA_DIR or MOVEOUT_DATABASE_URL.`,
+    );
   const validIds = new Set<string>();
   const problems: string[] = [];
   const onDamaged = ({ message }: Error) => problems.push(message);

@@ -51,7 +51,7 @@ function createInventoryPasswordReader(ocps: readonly OcpSimulator[]): PasswordP
       .find((credential) => credential.tenantName === 'sys' && belongsToCluster(cluster, credential));
     if (sysCredential !== undefined) return sysCredential.password;
     throw new PreconditionError(
-      `The inventory has no password of ${user} in ${getClusterKey(cluster)} of OCP ${ocp}.`,
+      `The inventory has no ${user} password for ${getClusterKey(cluster)} in OCP ${ocp}.`,
     );
   };
 }
@@ -65,13 +65,15 @@ async function openPersistentSimulator(
 ): Promise<OcpSimulator> {
   const { name, folder, inventory, subtaskDurationMs, clock, log, getPeers } = options;
   const file = join(folder ?? '', name === 'hz' ? 'ocp.json' : 'ocp-sh.json');
-  return openOcpSimulator({
+  let isInventoryRead = false;
+  const simulator = await openOcpSimulator({
     name,
     getPeers,
     file,
     subtaskDurationMs: subtaskDurationMs,
     clock,
     async inventory() {
+      isInventoryRead = true;
       const sourceInventory =
         inventory === undefined ? createExampleInventory() : await loadInventory(inventory);
       return name === 'hz' ? sourceInventory : toIdleHostInventory(sourceInventory);
@@ -83,6 +85,11 @@ async function openPersistentSimulator(
     isExportedInConsole: name === 'sh',
     onWriteError: (error) => log.warn('the OCP simulator could not save its state', { error: String(error) }),
   });
+  if (inventory !== undefined && !isInventoryRead)
+    log.warn(
+      `MOVEOUT_INVENTORY is ignored, because the simulated OCP ${name} has saved its state. Delete ${file} to load the inventory again.`,
+    );
+  return simulator;
 }
 
 /** Clusters of the example whose hosts `sh` does not know. */

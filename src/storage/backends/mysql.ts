@@ -191,7 +191,7 @@ function openSession(
     try {
       return await pTimeout(pendingConnection.then(work), {
         milliseconds: QUERY_TIMEOUT_MS,
-        message: 'No answer',
+        message: 'The query timed out.',
       });
     } catch (error) {
       dropConnection();
@@ -214,16 +214,28 @@ function isProgrammingError(error: unknown): boolean {
 /** MySQL 8 rejects most logins without TLS. */
 const TLS_REQUIRED_CODES = ['PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED', 'ER_SECURE_TRANSPORT_REQUIRED'];
 
-/**
- * Rejected logins (SQLSTATE 28) and missing permissions (42) are permanent. Other errors may be transient,
- * and become a {@link StorageUnavailableError}.
- */
+/** Converts a driver error. One that may be transient becomes a {@link StorageUnavailableError}. */
 function toStorageError(error: unknown): StorageError {
-  const { code = 'no answer', sqlState = '' }: Partial<QueryError> = error instanceof Error ? error : {};
+  const { code = 'no response', sqlState = '' }: Partial<QueryError> = error instanceof Error ? error : {};
+  const rejection = formatRejection(code, sqlState);
+  if (rejection !== undefined) return new StorageError(rejection, { cause: error });
+  const advice = /SSL|CERT/.test(code)
+    ? 'Make sure that it supports TLS and that its certificate is trusted, and check the ssl option in MOVEOUT_DATABASE_URL.'
+    : 'Make sure that it is running, and check the host and port in MOVEOUT_DATABASE_URL.';
+  return new StorageUnavailableError(`Moveout's database is unavailable (${code}). ${advice}`, {
+    cause: error,
+  });
+}
+
+/** Explains a permanent error, such as a rejected login (SQLSTATE 28) or statement (42). Otherwise undefined. */
+function formatRejection(code: string, sqlState: string): string | undefined {
   if (TLS_REQUIRED_CODES.includes(code))
-    return new StorageError("Moveout's database requires TLS. Enable it in MOVEOUT_DATABASE_URL.", {
-      cause: error,
-    });
-  const ErrorClass = /^(28|42)/.test(sqlState) ? StorageError : StorageUnavailableError;
-  return new ErrorClass(`Moveout's database is unavailable (${code}).`, { cause: error });
+    return `Moveout's database requires TLS. Add ?ssl={"rejectUnauthorized":true} to MOVEOUT_DATABASE_URL.`;
+  if (code === 'ER_BAD_DB_ERROR')
+    return `The database in MOVEOUT_DATABASE_URL does not exist (${code}). Create it, or correct its name.`;
+  if (sqlState.startsWith('28'))
+    return `Moveout cannot log in to its database (${code}). Check the user name and password in MOVEOUT_DATABASE_URL.`;
+  if (sqlState.startsWith('42'))
+    return `Moveout's database denied access (${code}). Check the database name in MOVEOUT_DATABASE_URL, and grant its user CREATE, SELECT, INSERT, UPDATE and DELETE on that database.`;
+  return undefined;
 }

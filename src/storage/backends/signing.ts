@@ -3,7 +3,7 @@ import { createHmac, hkdfSync } from 'node:crypto';
 import type { StorageBackend } from '../../ports/storage.ts';
 
 /** The message of the error that is thrown when a record's signature is missing or wrong. */
-export const INVALID_SIGNATURE_MESSAGE = 'it was not written with the key of MOVEOUT_KEY_FILE';
+export const INVALID_SIGNATURE_MESSAGE = 'it is not signed with the key in MOVEOUT_KEY_FILE';
 
 /** Whether the path is one of Moveout's records. The directories may also contain unrelated files. */
 function isRecordPath(path: string): boolean {

@@ -47,7 +47,7 @@ it('keeps a second process on standby until the leader exits', async () => {
   expect(await (await fetch(`${leaderUrl}/metrics`)).text()).toContain('moveout_call_seconds');
 
   const standby = startProcess(env);
-  await standby.waitForOutput(/"message":"waiting: Another process is using/);
+  await standby.waitForOutput(/"message":"waiting for the leader lease"/);
   const standbyUrl = await waitForMonitorUrl(standby);
   expect(await fetchHealthStatus(standbyUrl)).toBe('waiting');
   // A Kubernetes rollout completes only if the standby passes its probes too.
@@ -65,7 +65,7 @@ it('keeps a second process on standby until the leader exits', async () => {
 
   const wrongTokenProcess = startProcess({ ...env, SLACK_BOT_TOKEN: `${slack.botToken}-other` });
   expect(await wrongTokenProcess.exited).toEqual(EXIT_FAILURE);
-  expect(wrongTokenProcess.stderr()).toContain('works on these data with another bot token');
+  expect(wrongTokenProcess.stderr()).toContain('with a different bot token');
 });
 
 const READY = /"message":"ready"/;

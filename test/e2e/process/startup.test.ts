@@ -44,6 +44,12 @@ it('moves a cluster out using only the build, and removes its temporary files on
   expect(await readdir(tempDir)).toEqual([]);
 });
 
+it('names TMPDIR when it cannot create its temporary directory', async () => {
+  const child = startProcess({ TMPDIR: join(await createTempDir(), 'missing') });
+  expect(await child.exited).toEqual(EXIT_FAILURE);
+  expect(child.stderr()).toMatch(/ENOENT.*Set TMPDIR/);
+});
+
 it('exits with a one-line error on an unsupported Node.js version', async () => {
   // Node.js 18 has no global `File`, which some dependencies need at import time.
   const simulateNode18 = `delete globalThis.File; Object.defineProperty(process, 'versions', { value: { node: '18.20.8' } })`;

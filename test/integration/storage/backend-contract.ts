@@ -88,7 +88,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await expect(second.backend.write('n', '2')).rejects.toThrow('another instance has taken over');
       await first.close();
       await acquisition;
-      expect(leaseEvents).toEqual(['Another process is using this storage.']);
+      expect(leaseEvents).toEqual([expect.stringContaining('process is the leader')]);
       await expect(first.backend.write('n', '1')).rejects.toThrow();
       await second.backend.write('n', '2');
     });
@@ -97,7 +97,9 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       const location = await createLocation();
       const first = await openAsLeader(location, { secret: 'first', ttlSeconds: SHORT_TTL_SECONDS });
       const second = await openTestStorage(location, { secret: 'second' });
-      await expect(second.lease.acquire(recordLeaseEvents([]))).rejects.toThrow('with another bot token');
+      await expect(second.lease.acquire(recordLeaseEvents([]))).rejects.toThrow(
+        /SLACK_BOT_TOKEN or MOVEOUT_KEY_FILE/,
+      );
       await first.close();
       await openAsLeader(location, { secret: 'second' });
     });

@@ -120,7 +120,7 @@ it('rejects data from a newer version without changing it', async () => {
   await writeFile(join(directory, 'version'), '9');
   const backend = createFilesystemBackend(directory, () => true);
   await expect(openRequestStore(backend)).rejects.toThrow(
-    `A newer Moveout has written the data in ${directory}`,
+    `The data in ${directory} was written by a newer version`,
   );
   expect(await readdir(directory)).toEqual(['version']);
 });

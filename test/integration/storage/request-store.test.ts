@@ -135,10 +135,10 @@ describe('the request store', () => {
 
 describe('a damaged request', () => {
   it.each<[string, (text: string) => string, string]>([
-    ['is truncated', (text) => text.slice(0, -20), 'does not parse); restore it from a backup'],
+    ['is truncated', (text) => text.slice(0, -20), 'not valid JSON). Restore it from a backup'],
     ['is null', () => 'null', 'cannot be used'],
     ['is unrelated JSON', () => '{"name":"foreign"}', 'cannot be used'],
-    ['has the ID of another request', (text) => text.replace(/MO-\w+/, C), `it is ${C}`],
+    ['has the ID of another request', (text) => text.replace(/MO-\w+/, C), `it contains the record ${C}`],
     ['has an unknown event', (text) => text.replace(/"type":"\w+"/, '"type":"of tomorrow"'), 'events[0]'],
     [
       'has events in an invalid order',
@@ -178,8 +178,8 @@ describe('a damaged request', () => {
     const { backend, active } = await createExampleStorage();
     await writeFile(active, 'torn');
     const store = await openRequestStore(backend);
-    await expect(store.read(A)).rejects.toThrow('does not parse');
-    await expect(store.open(A, buildRequestedEvent())).rejects.toThrow('does not parse');
+    await expect(store.read(A)).rejects.toThrow('not valid JSON');
+    await expect(store.open(A, buildRequestedEvent())).rejects.toThrow('not valid JSON');
     await expect(store.open(C, buildRequestedEvent())).rejects.toBeInstanceOf(StorageError);
     expect(await readFile(active, 'utf8')).toBe('torn');
   });

@@ -169,8 +169,8 @@ describe('the version file', () => {
   it('stops both the leader and verifyRequests if it is newer', async () => {
     const { backend, writtenPaths } = await createSpiedData('3');
 
-    await expect(openRequestStore(backend)).rejects.toThrow('A newer Moveout');
-    await expect(verifyRequests(backend)).rejects.toThrow('A newer Moveout');
+    await expect(openRequestStore(backend)).rejects.toThrow('a newer version');
+    await expect(verifyRequests(backend)).rejects.toThrow('a newer version');
     expect(writtenPaths).toEqual([]);
   });
 });

@@ -12,12 +12,12 @@ it.each([
     /password$/m,
   ],
   ['a missing file', undefined, /ENOENT/],
-  ['truncated JSON', '{"credentials":[{"password":"4711"', /expected object/],
+  ['truncated JSON', '{"credentials":[{"password":"4711"', /not valid JSON/],
 ])('rejects an inventory with %s without revealing its values', async (_name, content, expectedMessage) => {
   const file = join(await createTempDir(), 'inventory.json');
   if (content !== undefined) await writeFile(file, content);
   const message = await loadInventory(file).catch((error: unknown) => String(error));
   expect(message).toMatch(expectedMessage);
-  expect(message).toContain(file);
+  expect(message).toContain(`${file} in MOVEOUT_INVENTORY`);
   expect(message).not.toContain('4711');
 });

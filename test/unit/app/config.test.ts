@@ -14,6 +14,11 @@ const DATABASE = 'mysql://moveout@tenant%23c:p%40ss-hidden@db.example.com:2881/m
 const TLS = 'ssl={"rejectUnauthorized":true}';
 const WORKSPACE = { ...TOKENS, ...OCP, MOVEOUT_CHANNEL: 'C1' };
 
+function buildOcpEnv(name: string): Environment {
+  const prefix = `OCP_${name}`;
+  return { [`${prefix}_URL`]: 'https://ocp', [`${prefix}_USERNAME`]: 'u', [`${prefix}_PASSWORD`]: 'p' };
+}
+
 /** Returns the startup error for this environment, or an empty string if it is valid. */
 function getConfigErrorMessage(env: Environment): string {
   try {
@@ -55,13 +60,23 @@ describe('loadConfig', () => {
         },
       },
     ],
+    [
+      { ...WORKSPACE, https_proxy: 'http://lower:1', no_proxy: 'lower.test' },
+      { slack: { proxy: { url: 'http://lower:1', except: 'lower.test' } } },
+    ],
+    [
+      { ...WORKSPACE, https_proxy: 'invalid', HTTPS_PROXY: 'http://upper:1', no_proxy: 'a', NO_PROXY: 'b' },
+      { slack: { proxy: { url: 'http://upper:1', except: 'b' } } },
+    ],
+    [{ https_proxy: 'socks5://proxy:1' }, { slack: undefined }],
+    [{ MOVEOUT_PASSWORD_COMMAND: process.execPath }, { passwordCommand: process.execPath }],
     [{ LOG_LEVEL: 'WARN' }, { logLevel: 'warn' }],
     [
       { OCP_API_URL: 'of another program', SLACK_WEBHOOK_URL: 'x' },
       { slack: undefined, ocps: [] },
     ],
     [
-      { ...OCP, MOVEOUT_PRACTICE: 'yes', MOVEOUT_PASSWORD_COMMAND: '/bin/false' },
+      { ...OCP, MOVEOUT_PRACTICE: 'yes', MOVEOUT_PASSWORD_COMMAND: '/nowhere' },
       { slack: undefined, isPractice: true, ocps: [{ isReadOnly: true }], passwordCommand: undefined },
     ],
     [
@@ -86,7 +101,7 @@ describe('loadConfig', () => {
   });
 
   it.each<[Environment, ...string[]]>([
-    [{ SLACK_BOT_TOKEN: 'xoxb-1' }, 'SLACK_BOT_TOKEN'],
+    [{ SLACK_BOT_TOKEN: 'xoxb-1' }, 'SLACK_APP_TOKEN'],
     [{ SLACK_APP_TOKEN: 'xapp-1' }, 'SLACK_BOT_TOKEN'],
     [{ ...WORKSPACE, SLACK_APP_TOKEN: 'xoxb-1' }, 'SLACK_APP_TOKEN'],
     [{ ...WORKSPACE, SLACK_API_URL: 'http://127.0.0.1.evil.test/' }, 'SLACK_API_URL'],
@@ -94,12 +109,17 @@ describe('loadConfig', () => {
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE.replace('%23', '#') }, 'MOVEOUT_DATABASE_URL'],
     [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: 'mysql://db.example.com' }, 'MOVEOUT_DATABASE_URL'],
     // These are other drivers' TLS options, which ours would ignore.
-    ...['ssl-mode=REQUIRED', 'sslmode=require', 'useSSL=true', 'ssl=true', 'ssl={}&x=1'].map(
-      (options): [Environment, string] => [
-        { ...WORKSPACE, MOVEOUT_DATABASE_URL: `${DATABASE}?${options}` },
-        'MOVEOUT_DATABASE_URL',
-      ],
-    ),
+    ...[
+      'ssl-mode=REQUIRED',
+      'sslmode=require',
+      'useSSL=true',
+      'ssl=true',
+      'ssl={}&x=1',
+      'ssl={rejectUnauthorized:true}',
+    ].map((options): [Environment, string] => [
+      { ...WORKSPACE, MOVEOUT_DATABASE_URL: `${DATABASE}?${options}` },
+      'MOVEOUT_DATABASE_URL',
+    ]),
     [TOKENS, 'OCP_NAMES', 'MOVEOUT_CHANNEL'],
     [{ ...WORKSPACE, MOVEOUT_CHANNEL: '#ops' }, 'MOVEOUT_CHANNEL'],
     [
@@ -118,6 +138,18 @@ describe('loadConfig', () => {
       { MOVEOUT_KEY_FILE: file },
       'MOVEOUT_KEY_FILE',
     ]),
+    ...['password.sh', '/nowhere', '/etc/passwd', '/etc', `${process.execPath} get`].map(
+      (program): [Environment, string] => [{ MOVEOUT_PASSWORD_COMMAND: program }, 'MOVEOUT_PASSWORD_COMMAND'],
+    ),
+    [{ ...WORKSPACE, https_proxy: 'proxy:3128' }, 'https_proxy'],
+    [{ ...WORKSPACE, HTTPS_PROXY: 'proxy:3128' }, 'HTTPS_PROXY'],
+    [{ MOVEOUT_ADMINS: 'S1' }, 'MOVEOUT_ADMINS'],
+    [{ MOVEOUT_METRICS_PORT: '70000' }, 'MOVEOUT_METRICS_PORT'],
+    [{ MOVEOUT_METRICS_HOST: 'http://0.0.0.0' }, 'MOVEOUT_METRICS_HOST'],
+    [{ ...WORKSPACE, OCP_HZ_CA_FILE: '/nowhere' }, 'OCP_HZ_CA_FILE'],
+    [{ ...WORKSPACE, OCP_HZ_ACCESS_KEY_SECRET: '' }, 'OCP_HZ_ACCESS_KEY_SECRET'],
+    [{ ...WORKSPACE, ...SH, OCP_NAMES: 'hz,sh', OCP_SH_PASSWORD: '' }, 'OCP_SH_PASSWORD'],
+    [{ ...WORKSPACE, OCP_NAMES: 'hz,sh' }, 'OCP_SH_URL', 'OCP_SH_ACCESS_KEY_ID'],
     [OCP, 'MOVEOUT_PRACTICE'],
     [{ ...OCP, OCP_HZ_URL: 'http://127.0.0.1:8080' }, 'MOVEOUT_PRACTICE'],
     [{ ...WORKSPACE, MOVEOUT_PRACTICE: 'no' }, 'MOVEOUT_PRACTICE'],
@@ -135,14 +167,83 @@ describe('loadConfig', () => {
       'OCP_HZ_CREDENTIAL_EXPORT',
     ],
     [{ ...WORKSPACE, OCP_HZ_CREDENTIAL_EXPORT: '/x' }, 'OCP_HZ_CREDENTIAL_EXPORT'],
-  ])('rejects %o', (env, ...names) => {
-    expect([...getConfigErrorMessage(env).matchAll(/^- (\w+) .+\.$/gm)].map(([, name]) => name)).toEqual(
-      names,
-    );
+  ])('rejects %o, and names the setting first', (env, ...names) => {
+    const issues = getConfigErrorMessage(env).matchAll(/^- .*?\b(\w+_\w+)\b.*[.?]$/gm);
+    expect([...issues].map(([, name]) => name)).toEqual(names);
+  });
+
+  it.each([
+    ['MOVEOUT_APROVERS', 'MOVEOUT_APPROVERS'],
+    ['MOVEOUT_CHANNEL_ID', 'MOVEOUT_CHANNEL'],
+    ['MOVEOUT_LOG_LEVEL', 'LOG_LEVEL'],
+    ['moveout_admins', 'MOVEOUT_ADMINS'],
+    ['OCP_HZ_CAFILE', 'OCP_HZ_CA_FILE'],
+    ['OCP_HZ_USER', 'OCP_HZ_USERNAME'],
+    ['OCP_HZ_PROXY_URL', 'OCP_HZ_PROXY'],
+    ['OCP_hz_URL', 'OCP_HZ_URL'],
+    ['OCP_HZ_2_USER', 'OCP_HZ_2_USERNAME'],
+  ])('rejects %s and suggests %s', (name, suggestion) => {
+    const env = { ...WORKSPACE, ...buildOcpEnv('HZ_2'), OCP_NAMES: 'hz,hz-2', [name]: 'x' };
+    expect(getConfigErrorMessage(env).split('\n').slice(1)).toEqual([
+      `- Unknown setting ${name}. Did you mean ${suggestion}?`,
+    ]);
+  });
+
+  it.each(['MOVEOUT_COLOR', 'OCP_HZ_TIMEOUT'])('rejects %s without a far-fetched suggestion', (name) => {
+    expect(getConfigErrorMessage({ ...WORKSPACE, [name]: 'x' })).toContain(`Unknown setting ${name}. Remove`);
+  });
+
+  it.each<[string, Environment]>([
+    ['an OCP whose name extends another', { ...buildOcpEnv('HZ_2'), OCP_NAMES: 'hz,hz-2' }],
+    ['such an OCP after it was removed from OCP_NAMES', buildOcpEnv('HZ_2')],
+    ['an OCP whose name resembles a service link', { ...buildOcpEnv('PORT_1'), OCP_NAMES: 'port-1' }],
+    ['a password that resembles a service link', { OCP_HZ_ACCESS_KEY_SECRET: 'tcp:_SERVICE_HOST' }],
+    ['the OCP simulator', { ...buildOcpEnv('DATA'), OCP_NAMES: 'data', OCP_DATA_DIR: '/x', OCP_PORT: '1' }],
+    [
+      'Kubernetes Services named ocp-hz and moveout-metrics',
+      {
+        OCP_HZ_SERVICE_HOST: '10.96.0.7',
+        OCP_HZ_SERVICE_PORT: '80',
+        OCP_HZ_SERVICE_PORT_HTTP: '80',
+        OCP_HZ_PORT: 'tcp://10.96.0.7:80',
+        OCP_HZ_PORT_80_TCP: 'tcp://10.96.0.7:80',
+        OCP_HZ_PORT_80_TCP_ADDR: '10.96.0.7',
+        MOVEOUT_METRICS_PORT: 'tcp://10.96.0.8:9464',
+      },
+    ],
+  ])('accepts the variables of %s', (_case, env) => {
+    expect(getConfigErrorMessage({ ...WORKSPACE, ...env })).toBe('');
+  });
+
+  it.each<[Environment, ...RegExp[]]>([
+    [{}],
+    [{ ...WORKSPACE, MOVEOUT_DATA_DIR: '/x', OCP_API_URL: 'of another program' }],
+    [{ ...WORKSPACE, MOVEOUT_DATABASE_URL: DATABASE, MOVEOUT_METRICS_PORT: '1', MOVEOUT_METRICS_HOST: '::' }],
+    [{ ...OCP, MOVEOUT_PRACTICE: 'yes', MOVEOUT_OCP_PACE_MS: '1', MOVEOUT_LOCAL_PORT: '1' }],
+    [
+      { ...WORKSPACE, MOVEOUT_PRACTICE: 'yes', MOVEOUT_DATA_DIR: '/x', MOVEOUT_DATABASE_URL: DATABASE },
+      /^MOVEOUT_DATA_DIR .*practice mode.*temporary/,
+      /^MOVEOUT_DATABASE_URL .*practice mode.*temporary/,
+    ],
+    [{ ...OCP, MOVEOUT_PRACTICE: 'yes', MOVEOUT_PASSWORD_COMMAND: '/x' }, /^MOVEOUT_PASSWORD_COMMAND /],
+    [{ MOVEOUT_DATA_DIR: '/x', MOVEOUT_CHANNEL: 'C1' }, /^MOVEOUT_DATA_DIR .*simulator/, /^MOVEOUT_CHANNEL /],
+    [{ ...WORKSPACE, MOVEOUT_DATA_DIR: '/x', MOVEOUT_DATABASE_URL: DATABASE }, /^MOVEOUT_DATA_DIR /],
+    [
+      { ...WORKSPACE, OCP_NAMES: 'example', MOVEOUT_DATA_DIR: '/x', MOVEOUT_DATABASE_URL: DATABASE },
+      /^MOVEOUT_DATABASE_URL .*example/,
+      /OCP_HZ_\*/,
+    ],
+    [{ ...WORKSPACE, ...SH }, /OCP_SH_\*.*OCP_NAMES/],
+    [{ ...WORKSPACE, MOVEOUT_LOCAL_PORT: '1' }, /^MOVEOUT_LOCAL_PORT /],
+    [{ ...WORKSPACE, MOVEOUT_INVENTORY: '/x' }, /^MOVEOUT_INVENTORY /],
+    [{ ...WORKSPACE, MOVEOUT_OCP_PACE_MS: '1' }, /^MOVEOUT_OCP_PACE_MS /],
+    [{ MOVEOUT_METRICS_HOST: '0.0.0.0' }, /^MOVEOUT_METRICS_HOST .*MOVEOUT_METRICS_PORT/],
+  ])('warns about exactly the ignored settings in %o', (env, ...warnings) => {
+    expect(loadConfig(env).warnings).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
   });
 
   it('explains the format of OCP names', () => {
-    expect(getConfigErrorMessage({ ...WORKSPACE, OCP_NAMES: 'Hz' })).toMatch(/20 small letters/);
+    expect(getConfigErrorMessage({ ...WORKSPACE, OCP_NAMES: 'Hz' })).toMatch(/20 lowercase letters/);
   });
 
   it('collects every secret that must be masked', () => {
@@ -161,6 +262,7 @@ describe('loadConfig', () => {
   it.each<Environment>([
     { SLACK_BOT_TOKEN: 'wrong-hidden', SLACK_APP_TOKEN: 'xapp-1' },
     { MOVEOUT_OFF_PEAK: 'xoxb-hidden-1' },
+    { MOVEOUT_KEY_FILE: 'hidden-key-instead-of-its-file' },
     { MOVEOUT_CHANNEL: 'xapp-1-hidden' },
     { ...WORKSPACE, MOVEOUT_DATABASE_URL: 'mysql://u@t#c:hidden@h/db' },
     { ...WORKSPACE, OCP_HZ_ACCESS_KEY_ID: '', OCP_HZ_ACCESS_KEY_SECRET: 'hidden-half' },

@@ -1,7 +1,12 @@
 /** Reads and validates the environment variables of `moveout simulate-ocp`. */
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
-import { createConfigError, createIntegerSchema, normalizeEnv, toConfigIssues } from '../../../config/env.ts';
+import {
+  createConfigError,
+  createIntegerSchema,
+  formatConfigIssues,
+  normalizeEnv,
+} from '../../../config/env.ts';
 
 const environmentSchema = z.object({
   OCP_HOST: z.string().default('127.0.0.1'),
@@ -16,10 +21,13 @@ const environmentSchema = z.object({
   MOVEOUT_OCP_PACE_MS: createIntegerSchema(0, 600_000).default(1_000),
 });
 
+/** The names of the OCP simulator's own settings. */
+export const OCP_SIMULATOR_SETTING_NAMES: readonly string[] = Object.keys(environmentSchema.shape);
+
 /** Reads the server's settings. Throws a `ConfigError` that lists every invalid one. */
 export function readOcpServerConfig(): z.infer<typeof environmentSchema> {
   const env = normalizeEnv();
   const { data, error } = environmentSchema.safeParse(env);
-  if (data === undefined) throw createConfigError('The OCP simulator', toConfigIssues(error), env);
+  if (data === undefined) throw createConfigError('The OCP simulator', formatConfigIssues(error), env);
   return data;
 }

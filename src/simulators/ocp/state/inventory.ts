@@ -1,6 +1,7 @@
 /** The initial data of a simulated OCP, loaded from the MOVEOUT_INVENTORY file. */
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
+import { formatSystemError } from '../../../lib/errors.ts';
 import { tryParseJson } from '../../../ocp/http/response.ts';
 import { SetupError } from '../../../ports/errors.ts';
 import {
@@ -29,7 +30,15 @@ export type Inventory = z.infer<typeof inventorySchema>;
  * @throws {@link SetupError} listing each invalid field, but never its value, which may be a password.
  */
 export async function loadInventory(file: string): Promise<Inventory> {
-  const { data, error } = inventorySchema.safeParse(tryParseJson(await readFile(file)));
+  const subject = `The file ${file} in MOVEOUT_INVENTORY`;
+  const content = await readFile(file).catch((error: unknown) => {
+    throw new SetupError(
+      `${subject} cannot be read: ${formatSystemError(error)}. Check the path and its permissions.`,
+    );
+  });
+  const json = tryParseJson(content);
+  if (json === undefined) throw new SetupError(`${subject} is not valid JSON. Fix its syntax.`);
+  const { data, error } = inventorySchema.safeParse(json);
   if (data !== undefined) return data;
-  throw new SetupError(`MOVEOUT_INVENTORY: ${file} is no inventory.\n${z.prettifyError(error)}`);
+  throw new SetupError(`${subject} is not a valid inventory. Fix these fields:\n${z.prettifyError(error)}`);
 }

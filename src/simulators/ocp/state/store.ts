@@ -20,7 +20,10 @@ export type OcpStateStore = Awaited<ReturnType<typeof openOcpStateStore>>;
 
 /** Loads the stored state, or creates it from the inventory. Throws if either cannot be read. */
 export async function openOcpStateStore({ file, adapter, inventory }: OcpStateStoreOptions) {
-  const stored = await adapter.read();
+  const stored = await adapter.read().catch((error: unknown) => {
+    // The parser's message is omitted, because it may quote a password.
+    throw error instanceof SyntaxError ? createDamagedStateError(file, 'It is not valid JSON.') : error;
+  });
   let state = parseState(file, stored ?? { ...(await inventory()), version: STATE_VERSION });
   if (stored === null) await adapter.write(state);
   const queue = new PQueue({ concurrency: 1 });
@@ -46,7 +49,11 @@ function parseState(file: string, stored: unknown): OcpSimulatorState {
     tryParseJson(Buffer.from(JSON.stringify(stored))),
   );
   if (data !== undefined) return data;
-  throw new SetupError(
-    `${file} is not a state of the local OCP. Move it away to begin with the inventory again.\n${z.prettifyError(error)}`,
+  throw createDamagedStateError(file, z.prettifyError(error));
+}
+
+function createDamagedStateError(file: string, detail: string): SetupError {
+  return new SetupError(
+    `The OCP simulator's state in ${file} is damaged. Delete that file to start over from the inventory.\n${detail}`,
   );
 }

@@ -1,0 +1,115 @@
+/** A startup that fails after the settings were loaded names the setting to fix. */
+import { once } from 'node:events';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { runShutdownHooks, type ShutdownHook, startMoveout } from '../../../src/app/app.ts';
+import { loadConfig } from '../../../src/config/config.ts';
+import type { Environment } from '../../../src/config/env.ts';
+import { createLogger } from '../../../src/observability/logger.ts';
+import { OperationalError } from '../../../src/ports/errors.ts';
+import { findFreePort } from '../../support/free-port.ts';
+import { replyWithError, startStubOcpServer } from '../../support/stub-server.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
+
+/** Starts Moveout, and returns the expected error that stops it before it contacts Slack. */
+async function captureStartupError(env: Environment, storageLocation: string) {
+  const logLines: string[] = [];
+  const log = createLogger('info', (line) => logLines.push(line));
+  const shutdownHooks: ShutdownHook[] = [];
+  const slack = { botToken: 'xoxb-1', appToken: 'xapp-1', apiUrl: 'http://127.0.0.1:9/' };
+  const options = { config: loadConfig(env), slack, channel: 'C1', storageLocation, log, shutdownHooks };
+  const error = await startMoveout(options).catch((thrown: unknown) => thrown);
+  await runShutdownHooks(shutdownHooks, log);
+  if (!(error instanceof OperationalError)) throw new Error('Expected a setup error.', { cause: error });
+  return { message: error.message, log: logLines.join('') };
+}
+
+function buildPracticeEnv(url: string): Environment {
+  return {
+    MOVEOUT_PRACTICE: 'yes',
+    OCP_NAMES: 'hz',
+    OCP_HZ_URL: url,
+    OCP_HZ_USERNAME: 'reader',
+    OCP_HZ_PASSWORD: 'wrong-password',
+  };
+}
+
+async function occupyPort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  return (server.address() as AddressInfo).port;
+}
+
+it.each<[string, RegExp, (directory: string) => Promise<Environment>]>([
+  [
+    'the data directory is a file',
+    /EEXIST.*set MOVEOUT_DATA_DIR/,
+    (directory) => writeFile(directory, '').then(() => ({})),
+  ],
+  [
+    'a file in the data directory cannot be read',
+    /EISDIR.*set MOVEOUT_DATA_DIR/,
+    (directory) => mkdir(join(directory, 'version'), { recursive: true }).then(() => ({})),
+  ],
+  [
+    'a newer version wrote the data',
+    /newer version.*restore.*MOVEOUT_DATA_DIR/,
+    async (directory) => {
+      await mkdir(directory);
+      await writeFile(join(directory, 'version'), '9');
+      return {};
+    },
+  ],
+  [
+    "the OCP simulator's state is damaged",
+    /ocp\.json is damaged\. Delete/,
+    async (directory) => {
+      await mkdir(directory);
+      await writeFile(join(directory, 'ocp.json'), '{');
+      return {};
+    },
+  ],
+  [
+    'the metrics port is in use',
+    /EADDRINUSE.*set MOVEOUT_METRICS_PORT/,
+    async () => ({ MOVEOUT_METRICS_PORT: String(await occupyPort()) }),
+  ],
+  [
+    'the metrics host is another machine',
+    /EADDRNOTAVAIL.*Set MOVEOUT_METRICS_HOST/,
+    async () => ({ MOVEOUT_METRICS_PORT: '0', MOVEOUT_METRICS_HOST: '192.0.2.1' }),
+  ],
+  ['the inventory is missing', /MOVEOUT_INVENTORY.*ENOENT/, async () => ({ MOVEOUT_INVENTORY: '/nowhere' })],
+  [
+    'practice mode cannot reach an OCP',
+    /ECONNREFUSED.*check OCP_HZ_URL/,
+    async () => buildPracticeEnv(`http://127.0.0.1:${await findFreePort()}`),
+  ],
+  [
+    'practice mode uses https for a plain http port',
+    /plain http.*OCP_HZ_URL/,
+    async () => buildPracticeEnv(`https://127.0.0.1:${(await startStubOcpServer({})).port}`),
+  ],
+])('says what to fix when %s', async (_case, expected, prepare) => {
+  const directory = join(await createTempDir(), 'data');
+  const { message } = await captureStartupError(await prepare(directory), directory);
+  expect(message).toMatch(expected);
+});
+
+it('tries a wrong password once in practice mode, and promises no retry', async () => {
+  const server = await startStubOcpServer({
+    '/api/v2/ob/clusters': replyWithError(401, 'IAM10001', 'Wrong user name or password.'),
+  });
+  const env = {
+    ...buildPracticeEnv(`http://127.0.0.1:${server.port}`),
+    MOVEOUT_DATA_DIR: '/var/lib/moveout',
+  };
+  const { message, log } = await captureStartupError(env, await createTempDir());
+  expect(message).toMatch(/Wrong user name or password.*OCP_HZ_PASSWORD.*start Moveout again/);
+  expect(message).not.toContain('minutes');
+  expect(server.requests).toHaveLength(1);
+  expect(log).toContain('MOVEOUT_DATA_DIR is ignored');
+});
