@@ -18,7 +18,7 @@ import { formatError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger } from '../observability/logger.ts';
 import { createOcpClient } from '../ocp/client.ts';
-import { CheckFailedError, describeError, isSystemError, OperationalError } from '../ports/errors.ts';
+import { describeError, OperationalError } from '../ports/errors.ts';
 import { createBoltLogger, InterceptedWebClient } from '../slack/client/web-client.ts';
 
 const CONFIGURATION = 'Configuration';
@@ -44,9 +44,10 @@ async function diagnose(): Promise<readonly CheckResult[]> {
     ];
   }
   const maskSecrets = createMasker(config.secrets);
+  const notes = [describeMode(config), ...config.warnings].filter((note) => note !== undefined);
   const results = await runChecks(await createChecks(config), describeFailure);
   return [
-    { name: CONFIGURATION, kind: 'passed', message: describeMode(config) },
+    { name: CONFIGURATION, kind: 'passed', message: notes.length > 0 ? notes.join('\n') : undefined },
     ...results.map((result) =>
       result.message === undefined ? result : { ...result, message: maskSecrets(result.message) },
     ),
@@ -80,10 +81,7 @@ function createSimulatorCheck({ inventory }: Config): DiagnosticCheck {
     name: 'Inventory of the simulated OCPs',
     async run() {
       const { loadInventory } = await import('../simulators/ocp/state/inventory.ts');
-      await loadInventory(inventory).catch((error: unknown) => {
-        if (!isSystemError(error)) throw error;
-        throw new CheckFailedError(`${inventory} cannot be read (${error.code}). Check MOVEOUT_INVENTORY.`);
-      });
+      await loadInventory(inventory);
       return { kind: 'passed' };
     },
   };

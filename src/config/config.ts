@@ -73,12 +73,12 @@ function hasSupportedDatabaseOptions(text: string): boolean {
 const envSchema = policyEnvSchema.extend({
   SLACK_BOT_TOKEN: createSlackTokenSchema(
     /^xoxb-[\w-]+$/,
-    'Bot User OAuth Token (xoxb-...)',
+    'Bot User OAuth Token (starts with xoxb-)',
     'OAuth & Permissions',
   ).optional(),
   SLACK_APP_TOKEN: createSlackTokenSchema(
     /^xapp-[\w-]+$/,
-    'App-Level Token (xapp-...)',
+    'App-Level Token (starts with xapp-)',
     'Basic Information',
   ).optional(),
   SLACK_API_URL: z.string().refine(isSafeUrl, INVALID_API_URL).optional(),
@@ -181,9 +181,9 @@ function toSlackConfig(settings: z.infer<typeof envSchema>) {
 }
 
 const MISSING_BOT_TOKEN =
-  'SLACK_BOT_TOKEN is not set. Copy the Bot User OAuth Token (xoxb-...) from your app\'s "OAuth & Permissions" page at api.slack.com/apps.';
+  'SLACK_BOT_TOKEN is not set. Copy the Bot User OAuth Token (starts with xoxb-) from your app\'s "OAuth & Permissions" page at api.slack.com/apps.';
 const MISSING_APP_TOKEN =
-  'SLACK_APP_TOKEN is not set. Create an App-Level Token (xapp-...) with the connections:write scope on your app\'s "Basic Information" page at api.slack.com/apps.';
+  'SLACK_APP_TOKEN is not set. Create an App-Level Token (starts with xapp-) with the connections:write scope on your app\'s "Basic Information" page at api.slack.com/apps.';
 const MISSING_OCP_NAMES =
   'OCP_NAMES is not set. List your OCPs, such as hz,sh, or set it to "example" to try Moveout with simulated OCPs.';
 const MISSING_PRACTICE_FLAG =

@@ -55,7 +55,7 @@ export function describeRejection(
   const usesPassword = login.kind === 'user';
   const detail = joinReasons(reasons) || undefined;
   if (kind === 'login-rejected') {
-    const backoffNote = usesPassword ? ' Moveout waits 5 minutes before it logs in again.' : '';
+    const backoffNote = usesPassword ? ' While Moveout runs, it waits 5 minutes between login attempts.' : '';
     return { detail, message: `${formatLoginAdvice(connection)}${backoffNote}` };
   }
   if (kind === 'decryption-failed' && !usesPassword)

@@ -59,3 +59,9 @@ it('exits with a one-line error on an unsupported Node.js version', async () => 
   expect(await child.exited).toEqual(EXIT_FAILURE);
   expect(child.stderr()).toMatch(/^Moveout needs Node\.js 20\.19 or later.*18\.20\.8\.\n$/);
 });
+
+it('reports ignored settings in `moveout doctor`', async () => {
+  const child = startProcess({ MOVEOUT_DATA_DIR: '/var/lib/moveout' }, { args: ['doctor'] });
+  expect(await child.exited).toEqual(EXIT_SUCCESS);
+  expect(child.stdout()).toContain('MOVEOUT_DATA_DIR is ignored');
+});
