@@ -6,6 +6,7 @@ import { isMovedOut } from '../domain/cluster/cluster.ts';
 import { checkTakeoverPermission } from '../engine/takeover/precheck.ts';
 import { type CheckOutcome, createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
+import { formatLoginAdvice } from '../ocp/errors.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
@@ -30,7 +31,6 @@ export interface DiagnosticOptions {
 /** Creates the checks of Slack, the storage and each OCP. */
 export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCheck[] {
   const { config, slack, backend, ocps, leader } = options;
-  const isTakeoverPossible = ocps.length > 1;
   return [
     ...(slack === undefined
       ? [createSkippedCheck('Slack', 'No Slack tokens are set, so Slack is simulated.')]
@@ -52,12 +52,10 @@ export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCh
         })),
       ),
     ...ocps.map((ocp) => ({
-      ...createMembersOnlyCheck(`OCP ${ocp.name}`, () =>
-        checkOcp(ocp, isTakeoverPossible && !config.isPractice),
-      ),
+      ...createMembersOnlyCheck(`OCP ${ocp.name}`, () => checkOcp(ocp, options)),
       addressSettings: getOcpSettingName(ocp.name, 'URL'),
     })),
-    ...(isTakeoverPossible && config.isPractice
+    ...(ocps.length > 1 && config.isPractice
       ? [createSkippedCheck('Permission to take over clusters', 'Practice mode only reads your OCPs.')]
       : []),
   ];
@@ -73,12 +71,15 @@ function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticC
   return { name, run: () => leader.assertSoleInstance().then(() => ({ kind: 'passed' })) };
 }
 
-async function checkOcp(ocp: OcpClient, shouldCheckTakeover: boolean): Promise<CheckOutcome> {
+async function checkOcp(ocp: OcpClient, options: DiagnosticOptions): Promise<CheckOutcome> {
   // If the first read fails, the others are not tried: they would repeat its error, and may lock the account.
   const clusters = await ocp.listClusters().catch((error: unknown) => {
-    throw error instanceof OcpError ? new CheckFailedError(formatPlainFailure(error.failure)) : error;
+    throw error instanceof OcpError
+      ? new CheckFailedError(describeOcpError(ocp.name, error, options))
+      : error;
   });
   const problems = [...(await probeOcpReads(ocp))];
+  const shouldCheckTakeover = options.ocps.length > 1 && !options.config.isPractice;
   // The check makes OCP contact a nonexistent cluster, which can be slow, so a timeout is not reported.
   const permissionProblem =
     shouldCheckTakeover &&
@@ -89,6 +90,18 @@ async function checkOcp(ocp: OcpClient, shouldCheckTakeover: boolean): Promise<C
     );
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
   return { kind: 'passed', message: clusters.length === 0 ? NO_CLUSTERS_HINT : undefined };
+}
+
+/** Only the running bot waits before its next login, so in a terminal the message must not say so. */
+function describeOcpError(
+  name: string,
+  { failure }: OcpError,
+  { config, leader }: DiagnosticOptions,
+): string {
+  const connection = config.ocps.find((ocp) => ocp.name === name);
+  if (failure.kind !== 'login-rejected' || leader !== undefined || connection === undefined)
+    return formatPlainFailure(failure);
+  return formatPlainFailure({ ...failure, message: formatLoginAdvice(connection) });
 }
 
 function createMembersOnlyCheck(name: string, run: DiagnosticCheck['run']): DiagnosticCheck {

@@ -119,6 +119,7 @@ it('reports several mistakes at once, each with its setting and without secrets'
   });
   for (const setting of [...Object.keys(mistakes), 'MOVEOUT_DATA_DIR'])
     expect(report.output).toContain(setting);
+  expect(report.output).not.toContain('waits 5 minutes');
   expect(report.output).not.toMatch(/Wrong-Secret|Sesame|xoxb-|xapp-/);
 });
 
@@ -133,8 +134,14 @@ it('skips what the demo simulates', async () => {
   expect(report).toMatchObject({ code: 0, passed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
 });
 
-it('checks the real OCPs in practice mode', async () => {
-  expect(await runDoctor({ ...(await serveOcps()), MOVEOUT_PRACTICE: 'yes' })).toMatchObject({
+it('checks the real OCPs in practice mode, and names a setting that it ignores', async () => {
+  const report = await runDoctor({
+    ...(await serveOcps()),
+    MOVEOUT_PRACTICE: 'yes',
+    MOVEOUT_DATA_DIR: '/data',
+  });
+  expect(report.output).toContain('MOVEOUT_DATA_DIR');
+  expect(report).toMatchObject({
     code: 0,
     passed: ['Configuration', 'OCP hz', 'OCP sh'],
     skipped: ['Slack', 'Storage', 'Permission to take over clusters'],
