@@ -14,14 +14,15 @@ import { startSlackProcess } from '../support/slack-process.ts';
 
 const START_COUNT = 9;
 const COMMAND_COUNT = 50;
-/** V8 shrinks an idle heap by about 10 MB, but may take over 100 seconds to do so. */
-const IDLE_MS = 120_000;
+/** V8 shrinks an idle heap by about 10 MB, but may take over 100 seconds to do so. Both states are reported. */
+const IDLE_MINUTES = 2;
 const PROGRAMS = { bare: 'test/tools/bare-bot.mjs', moveout: 'dist/main.js' };
 
 interface Measurement {
   readonly startupMs: number;
   readonly helpResponseMs: number;
-  readonly memoryMb: number;
+  /** The resident memory after each idle minute. */
+  readonly memoryMb: readonly number[];
 }
 
 type MeasurementPair = Readonly<Record<keyof typeof PROGRAMS, Measurement>>;
@@ -43,25 +44,28 @@ const env = {
   MOVEOUT_DATA_DIR: join(directory, 'data'),
 };
 
-async function measureBoth(idleMs = 0): Promise<MeasurementPair> {
-  return { bare: await measure(PROGRAMS.bare, idleMs), moveout: await measure(PROGRAMS.moveout, idleMs) };
+async function measureBoth(idleMinutes = 0): Promise<MeasurementPair> {
+  return {
+    bare: await measure(PROGRAMS.bare, idleMinutes),
+    moveout: await measure(PROGRAMS.moveout, idleMinutes),
+  };
 }
 
-async function measure(program: string, idleMs: number): Promise<Measurement> {
+async function measure(program: string, idleMinutes: number): Promise<Measurement> {
   const startedAt = performance.now();
   const bot = watchProcess(spawn(process.execPath, [program], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
   await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 60_000 });
   const startupMs = performance.now() - startedAt;
   const helpResponseMs = await measureResponseTime(new UserDriver(slack.url, 'U0ADA'));
-  await sleep(idleMs);
-  const status = await readFile(`/proc/${bot.pid}/status`, 'utf8');
+  const memoryMb = [];
+  for (let minute = 0; minute < idleMinutes; minute += 1) {
+    await sleep(60_000);
+    const status = await readFile(`/proc/${bot.pid}/status`, 'utf8');
+    memoryMb.push(Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1_024);
+  }
   bot.kill('SIGTERM');
   await bot.exited;
-  return {
-    startupMs,
-    helpResponseMs,
-    memoryMb: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1_024,
-  };
+  return { startupMs, helpResponseMs, memoryMb };
 }
 
 async function measureResponseTime(user: UserDriver): Promise<number> {
@@ -80,12 +84,12 @@ function median(numbers: readonly number[]): number {
 
 function printComparison(
   label: string,
-  key: keyof Measurement,
+  select: (measurement: Measurement) => number,
   unit: string,
   pairs: readonly MeasurementPair[],
 ): void {
-  const moveout = median(pairs.map((pair) => pair.moveout[key]));
-  const bare = median(pairs.map((pair) => pair.bare[key]));
+  const moveout = median(pairs.map((pair) => select(pair.moveout)));
+  const bare = median(pairs.map((pair) => select(pair.bare)));
   console.log(
     `${label}: ${(moveout / bare).toFixed(2)} x (${moveout.toFixed(2)} vs. ${bare.toFixed(2)} ${unit})`,
   );
@@ -95,11 +99,21 @@ try {
   const starts: MeasurementPair[] = [];
   for (let count = 0; count < START_COUNT; count += 1) starts.push(await measureBoth());
   console.log('Moveout compared with a bare Bolt app:');
-  printComparison(`Startup, median of ${START_COUNT} runs`, 'startupMs', 'ms', starts);
-  printComparison(`Response to /moveout help, median of ${START_COUNT} runs`, 'helpResponseMs', 'ms', starts);
-  printComparison(`Memory after ${IDLE_MS / 1_000} idle seconds`, 'memoryMb', 'MB', [
-    await measureBoth(IDLE_MS),
-  ]);
+  printComparison(`Startup, median of ${START_COUNT} runs`, ({ startupMs }) => startupMs, 'ms', starts);
+  printComparison(
+    `Response to /moveout help, median of ${START_COUNT} runs`,
+    ({ helpResponseMs }) => helpResponseMs,
+    'ms',
+    starts,
+  );
+  const idle = await measureBoth(IDLE_MINUTES);
+  for (const minute of idle.moveout.memoryMb.keys())
+    printComparison(
+      `Memory after idle minute ${minute + 1}`,
+      ({ memoryMb }) => memoryMb[minute] ?? Number.NaN,
+      'MB',
+      [idle],
+    );
 } finally {
   slack.process.kill('SIGTERM');
   ocp.kill('SIGTERM');
