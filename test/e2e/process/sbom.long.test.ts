@@ -49,6 +49,8 @@ describe('the packages in the build', () => {
       bundle: true,
       platform: 'node',
       format: 'esm',
+      // The build replaces these with a placeholder.
+      external: ['express', 'raw-body', 'jsonwebtoken'],
       outdir: 'dist',
       write: false,
       metafile: true,
@@ -78,7 +80,7 @@ describe('the packages in the build', () => {
         .filter((file) => /^licen[cs]e/i.test(file))
         .map((file) => join(dir, file)),
     );
-    expect(files.length).toBeGreaterThan(100);
+    expect(files.length).toBeGreaterThan(components.length / 2);
     const fontLicenses = ['emoji', 'symbols'].map((font) => `src/simulators/slack/ui/${font}-license.txt`);
     const missing = [...files, ...fontLicenses].filter(
       (file) => !licenseTexts.includes(readFileSync(file, 'utf8')),
