@@ -213,28 +213,45 @@ function isProgrammingError(error: unknown): boolean {
 
 /** MySQL 8 rejects most logins without TLS. */
 const TLS_REQUIRED_CODES = ['PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED', 'ER_SECURE_TRANSPORT_REQUIRED'];
+const EXPIRED_PASSWORD_CODES = ['ER_MUST_CHANGE_PASSWORD', 'ER_MUST_CHANGE_PASSWORD_LOGIN'];
+const READ_ONLY_CODES = ['ER_OPTION_PREVENTS_STATEMENT', 'ER_READ_ONLY_MODE'];
+/** MySQL's number and MariaDB's. The driver gives the latter the name of an unrelated MySQL error. */
+const LOCKED_ACCOUNT_ERRNOS = [3118, 4151];
 
 /** Converts a driver error. One that may be transient becomes a {@link StorageUnavailableError}. */
 function toStorageError(error: unknown): StorageError {
-  const { code = 'no response', sqlState = '' }: Partial<QueryError> = error instanceof Error ? error : {};
-  const rejection = formatRejection(code, sqlState);
+  const details: Partial<QueryError> = error instanceof Error ? error : {};
+  const { code = 'no response', errno = 0, sqlState = '' } = details;
+  const rejection = formatRejection(code, errno, sqlState);
   if (rejection !== undefined) return new StorageError(rejection, { cause: error });
+  return new StorageUnavailableError(formatOutage(code), { cause: error });
+}
+
+/** Explains an error that may be transient. A server is also read-only for a while during a failover. */
+function formatOutage(code: string): string {
+  if (READ_ONLY_CODES.includes(code))
+    return `Moveout's database is read-only (${code}). Make it writable, or put the primary server in MOVEOUT_DATABASE_URL.`;
   const advice = /SSL|CERT/.test(code)
     ? 'Make sure that it supports TLS and that its certificate is trusted, and check the ssl option in MOVEOUT_DATABASE_URL.'
     : 'Make sure that it is running, and check the host and port in MOVEOUT_DATABASE_URL.';
-  return new StorageUnavailableError(`Moveout's database is unavailable (${code}). ${advice}`, {
-    cause: error,
-  });
+  return `Moveout's database is unavailable (${code}). ${advice}`;
 }
 
 /** Explains a permanent error, such as a rejected login (SQLSTATE 28) or statement (42). Otherwise undefined. */
-function formatRejection(code: string, sqlState: string): string | undefined {
+function formatRejection(code: string, errno: number, sqlState: string): string | undefined {
   if (TLS_REQUIRED_CODES.includes(code))
     return `Moveout's database requires TLS. Add ?ssl={"rejectUnauthorized":true} to MOVEOUT_DATABASE_URL.`;
   if (code === 'ER_BAD_DB_ERROR')
     return `The database in MOVEOUT_DATABASE_URL does not exist (${code}). Create it, or correct its name.`;
+  if (LOCKED_ACCOUNT_ERRNOS.includes(errno))
+    return 'The database user in MOVEOUT_DATABASE_URL is locked. Unlock it with ALTER USER ... ACCOUNT UNLOCK.';
+  if (EXPIRED_PASSWORD_CODES.includes(code))
+    return `The database password has expired (${code}). Set a new password, and put it in MOVEOUT_DATABASE_URL.`;
+  if (code === 'ER_HOST_NOT_PRIVILEGED')
+    return `Moveout's database accepts no user from this host (${code}). Allow the user in MOVEOUT_DATABASE_URL to connect from it.`;
+  // MariaDB also reports a login without the required TLS this way.
   if (sqlState.startsWith('28'))
-    return `Moveout cannot log in to its database (${code}). Check the user name and password in MOVEOUT_DATABASE_URL.`;
+    return `Moveout cannot log in to its database (${code}). Check the user name and password in MOVEOUT_DATABASE_URL. If the server requires TLS, add ?ssl={"rejectUnauthorized":true} to it.`;
   if (sqlState.startsWith('42'))
     return `Moveout's database denied access (${code}). Check the database name in MOVEOUT_DATABASE_URL, and grant its user CREATE, SELECT, INSERT, UPDATE and DELETE on that database.`;
   return undefined;

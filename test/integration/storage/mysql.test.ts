@@ -31,6 +31,8 @@ it.each([
   ['rejects the password', () => startRejectingServer(1045, '28000'), /user name and password/, false],
   ['does not know the database', () => startRejectingServer(1049, '42000'), /Create it/, false],
   ['denies access to the database', () => startRejectingServer(1044, '42000'), /grant/, false],
+  ['has locked the account', () => startRejectingServer(3118, 'HY000'), /Unlock/, false],
+  ['rejects this host', () => startRejectingServer(1130, 'HY000'), /from this host/, false],
   ['requires TLS', () => startRejectingServer(3159, 'HY000'), /\?ssl=/, false],
 ])('says how to fix MOVEOUT_DATABASE_URL when the server %s', async (_case, getPort, advice, isRetried) => {
   const url = `mysql://moveout:hidden@127.0.0.1:${await getPort()}/moveout`;

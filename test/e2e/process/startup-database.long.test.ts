@@ -1,0 +1,107 @@
+/** What `moveout start` and `moveout doctor` say about mistakes in the setup of a real database. */
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { spawnBot } from '../../support/bot-process.ts';
+import { type DatabaseServer, MARIADB, startDatabase } from '../../support/database-server.ts';
+import { runDoctor } from '../../support/run-doctor.ts';
+
+const PASSWORD = 'Sesame-Open-42';
+const WRONG_PASSWORD = 'Sesame-Shut-7';
+const DOCUMENTED_PRIVILEGES = 'create, select, insert, update, delete';
+
+/** Only the storage is of interest, so nothing listens at these addresses. */
+const ENV = {
+  SLACK_BOT_TOKEN: 'xoxb-1',
+  SLACK_APP_TOKEN: 'xapp-1',
+  SLACK_API_URL: 'http://127.0.0.1:1/api/',
+  MOVEOUT_CHANNEL: 'C0ONCALL',
+  OCP_NAMES: 'hz',
+  OCP_HZ_URL: 'http://127.0.0.1:1',
+  OCP_HZ_ACCESS_KEY_ID: 'AKID',
+  OCP_HZ_ACCESS_KEY_SECRET: 'very-secret-half',
+};
+
+interface DatabaseSetup {
+  readonly privileges?: string;
+  /** Follows `create user`. */
+  readonly userOptions?: string;
+  readonly editUrl?: (url: string) => string;
+}
+
+describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
+  let server: DatabaseServer;
+  beforeAll(async () => {
+    server = await startDatabase(MARIADB);
+    await server.query('set global disconnect_on_expired_password = 1');
+  });
+  afterAll(() => server.stop());
+
+  /** Creates an empty database and a user of the same name, and returns Moveout's environment. */
+  async function createEnv({ privileges = DOCUMENTED_PRIVILEGES, userOptions = '', editUrl }: DatabaseSetup) {
+    const { host, pathname } = new URL(await server.createDatabase());
+    const name = pathname.slice(1);
+    await server.query(`create user ${name}@localhost identified by '${PASSWORD}' ${userOptions}`);
+    await server.query(`grant ${privileges} on ${name}.* to ${name}@localhost`);
+    const url = `mysql://${name}:${PASSWORD}@${host}/${name}`;
+    return { ...ENV, MOVEOUT_DATABASE_URL: editUrl?.(url) ?? url };
+  }
+
+  function startBot(env: Record<string, string>) {
+    const bot = spawnBot(env);
+    onTestFinished(async () => {
+      bot.kill('SIGKILL');
+      await bot.exited;
+    });
+    return bot;
+  }
+
+  async function expectStartupError(env: Record<string, string>, fix: RegExp): Promise<void> {
+    const bot = startBot(env);
+    const error = await bot.waitForOutput(/Moveout did not start.*\n/);
+    expect(error).toMatch(fix);
+    expect(error).toContain('MOVEOUT_DATABASE_URL');
+    expect((await bot.exited).code).toBe(1);
+    expect(bot.stderr()).not.toContain('Sesame');
+  }
+
+  it.each<[string, DatabaseSetup, RegExp]>([
+    ['a wrong password', { editUrl: (url) => url.replace(PASSWORD, WRONG_PASSWORD) }, /name and password/],
+    ['a mistyped database', { editUrl: (url) => `${url}x` }, /Check the database name/],
+    ['a missing database', { editUrl: (url) => `${url.replace(/\/\/.*@/, '//root@')}x` }, /Create it/],
+    ['a locked account', { userOptions: 'account lock' }, /is locked.*Unlock/],
+    ['an expired password', { userOptions: 'password expire' }, /has expired.*new password/],
+  ])('stops on %s, and the doctor gives the same fix', async (_, setup, fix) => {
+    const env = await createEnv(setup);
+    await expectStartupError(env, fix);
+    const { failed, output } = await runDoctor(env);
+    expect(failed).toContainEqual(expect.stringMatching(/^Storage \(/));
+    expect(output).toMatch(fix);
+  });
+
+  it('stops if its user may not create tables', async () => {
+    await expectStartupError(await createEnv({ privileges: 'select' }), /grant its user CREATE/);
+  });
+
+  it('stops if the server requires TLS', async () => {
+    // This server has no certificate, so the setting could not be undone over TCP.
+    const strictServer = await startDatabase(MARIADB);
+    onTestFinished(strictServer.stop);
+    const url = await strictServer.createDatabase();
+    await strictServer.query('set global require_secure_transport = 1');
+    await expectStartupError({ ...ENV, MOVEOUT_DATABASE_URL: url }, /\?ssl=/);
+  });
+
+  it('keeps trying if the server has no TLS, and says so', async () => {
+    const bot = startBot(await createEnv({ editUrl: (url) => `${url}?ssl={"rejectUnauthorized":true}` }));
+    await bot.waitForOutput(/waiting for the leader lease.*supports TLS.*MOVEOUT_DATABASE_URL/);
+  });
+
+  it('waits for a read-only server, and starts with the documented privileges once it is writable', async () => {
+    const env = await createEnv({});
+    await server.query('set global read_only = 1');
+    const bot = startBot(env);
+    await bot
+      .waitForOutput(/waiting for the leader lease.*read-only.*MOVEOUT_DATABASE_URL/)
+      .finally(() => server.query('set global read_only = 0'));
+    await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 30_000 });
+  });
+});
