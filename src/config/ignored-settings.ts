@@ -1,5 +1,8 @@
 /** Finds valid settings that have no effect in the selected mode. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
+import { VERSION_FILE } from '../ports/storage.ts';
 import { EXAMPLE_OCP_NAMES, findUnlistedOcps } from './ocp-config.ts';
 
 interface IgnoredSettingsRule {
@@ -29,6 +32,10 @@ export function findIgnoredSettings(
   return [...settingWarnings, ...ocpWarnings];
 }
 
+function containsData(directory: string | undefined): boolean {
+  return directory !== undefined && existsSync(join(directory, VERSION_FILE));
+}
+
 /** If several rules apply to a setting, the first one gives the reason. */
 function listRules(env: Readonly<Record<string, string>>, hasOcps: boolean): IgnoredSettingsRule[] {
   const isPractice = 'MOVEOUT_PRACTICE' in env;
@@ -52,8 +59,9 @@ function listRules(env: Readonly<Record<string, string>>, hasOcps: boolean): Ign
     },
     {
       names: ['MOVEOUT_DATA_DIR'],
-      isIgnored: hasOcps && 'MOVEOUT_DATABASE_URL' in env,
-      reason: 'the data is stored in MOVEOUT_DATABASE_URL',
+      // The files in docs/deploy always set the directory, so it is worth a warning only if data was left in it.
+      isIgnored: hasOcps && 'MOVEOUT_DATABASE_URL' in env && containsData(env.MOVEOUT_DATA_DIR),
+      reason: 'MOVEOUT_DATABASE_URL is set. The data in that directory is not copied to the database',
     },
     {
       names: ['MOVEOUT_PASSWORD_COMMAND'],

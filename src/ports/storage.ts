@@ -141,3 +141,6 @@ export interface StorageBackend {
   remove(path: string): Promise<void>;
   list(folder: string): Promise<readonly string[]>;
 }
+
+/** The file that names the format of the data. It exists wherever Moveout has stored any. */
+export const VERSION_FILE = 'version';

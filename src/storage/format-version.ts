@@ -6,7 +6,7 @@
  */
 import * as z from 'zod';
 import { SetupError } from '../ports/errors.ts';
-import type { StorageBackend } from '../ports/storage.ts';
+import { type StorageBackend, VERSION_FILE } from '../ports/storage.ts';
 
 /** The format of new records. Raise it when earlier releases can no longer read them. */
 export const FORMAT_VERSION = 2;
@@ -14,7 +14,7 @@ export const FORMAT_VERSION = 2;
 const READABLE_VERSIONS = ['1', '2'];
 
 async function readDataVersion(backend: StorageBackend): Promise<string | undefined> {
-  const version = (await backend.read('version'))?.toString();
+  const version = (await backend.read(VERSION_FILE))?.toString();
   if (version === undefined || READABLE_VERSIONS.includes(version)) return version;
   throw new SetupError(
     `The data in ${backend.location} was written by a newer version of Moveout. ` +
@@ -38,7 +38,7 @@ export async function hasData(backend: StorageBackend): Promise<boolean> {
  */
 export async function upgradeDataVersion(backend: StorageBackend): Promise<void> {
   const current = String(FORMAT_VERSION);
-  if ((await readDataVersion(backend)) !== current) await backend.write('version', current);
+  if ((await readDataVersion(backend)) !== current) await backend.write(VERSION_FILE, current);
 }
 
 /** A record without a `format` field is in format 1. */

@@ -1,6 +1,9 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadConfig, SETTING_NAMES } from '../../../src/config/config.ts';
 import { ConfigError, type Environment } from '../../../src/config/env.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const TOKENS = { SLACK_BOT_TOKEN: 'xoxb-1-bot-secret', SLACK_APP_TOKEN: 'xapp-1-app-secret' };
 const OCP = {
@@ -227,7 +230,7 @@ describe('loadConfig', () => {
     ],
     [{ ...OCP, MOVEOUT_PRACTICE: 'yes', MOVEOUT_PASSWORD_COMMAND: '/x' }, /^MOVEOUT_PASSWORD_COMMAND /],
     [{ MOVEOUT_DATA_DIR: '/x', MOVEOUT_CHANNEL: 'C1' }, /^MOVEOUT_DATA_DIR .*simulator/, /^MOVEOUT_CHANNEL /],
-    [{ ...WORKSPACE, MOVEOUT_DATA_DIR: '/x', MOVEOUT_DATABASE_URL: DATABASE }, /^MOVEOUT_DATA_DIR /],
+    [{ ...WORKSPACE, MOVEOUT_DATA_DIR: '/x', MOVEOUT_DATABASE_URL: DATABASE }],
     [
       { ...WORKSPACE, OCP_NAMES: 'example', MOVEOUT_DATA_DIR: '/x', MOVEOUT_DATABASE_URL: DATABASE },
       /^MOVEOUT_DATABASE_URL .*example/,
@@ -240,6 +243,13 @@ describe('loadConfig', () => {
     [{ MOVEOUT_METRICS_HOST: '0.0.0.0' }, /^MOVEOUT_METRICS_HOST .*MOVEOUT_METRICS_PORT/],
   ])('warns about exactly the ignored settings in %o', (env, ...warnings) => {
     expect(loadConfig(env).warnings).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
+  });
+
+  it('warns about the data directory next to a database only if it contains data', async () => {
+    const env = { ...WORKSPACE, MOVEOUT_DATA_DIR: await createTempDir(), MOVEOUT_DATABASE_URL: DATABASE };
+    expect(loadConfig(env).warnings).toEqual([]);
+    await writeFile(join(env.MOVEOUT_DATA_DIR, 'version'), '2');
+    expect(loadConfig(env).warnings).toEqual([expect.stringMatching(/^MOVEOUT_DATA_DIR .*not copied/)]);
   });
 
   it('explains the format of OCP names', () => {
