@@ -48,9 +48,13 @@ async function diagnose(): Promise<readonly CheckResult[]> {
   const results = await runChecks(await createChecks(config), describeFailure);
   return [
     { name: CONFIGURATION, kind: 'passed', message: notes.length > 0 ? notes.join('\n') : undefined },
-    ...results.map((result) =>
-      result.message === undefined ? result : { ...result, message: maskSecrets(result.message) },
-    ),
+    ...results.map((result) => {
+      // The name of the storage check contains the value of a setting.
+      const name = maskSecrets(result.name);
+      return result.message === undefined
+        ? { ...result, name }
+        : { ...result, name, message: maskSecrets(result.message) };
+    }),
   ];
 }
 

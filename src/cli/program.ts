@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util';
 import { Command, InvalidArgumentError } from 'commander';
 import moveout from '../../package.json' with { type: 'json' };
 import { formatError } from '../lib/errors.ts';
+import { MASK } from '../lib/redaction.ts';
 import { PROGRAM_HELP, SIMULATE_OCP_HELP, START_HELP, VERIFY_HELP } from './help.ts';
 
 /** Differs from 1, which means that a command ran and found a problem. */
@@ -10,10 +11,10 @@ const USAGE_EXIT_CODE = 2;
 
 /** Runs the subcommand that the arguments name. Prints usage and exits if any of them is unknown. */
 export async function runProgram(args: readonly string[]): Promise<void> {
-  await createProgram().parseAsync(withDefaultCommand(args), { from: 'user' });
+  await createProgram(args).parseAsync(withDefaultCommand(args), { from: 'user' });
 }
 
-function createProgram(): Command {
+function createProgram(args: readonly string[]): Command {
   const program = new Command('moveout')
     .description('A Slack bot that migrates OceanBase clusters between OceanBase Cloud Platforms (OCPs).')
     // Node.js intercepts the name `--env-file`, even after the name of the script.
@@ -24,6 +25,7 @@ function createProgram(): Command {
     .helpOption('-h, --help', 'show this help')
     .helpCommand('help [command]', 'show the help for a command')
     .configureHelp({ showGlobalOptions: true })
+    .configureOutput({ outputError: (message, write) => write(maskArguments(message, args)) })
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : USAGE_EXIT_CODE));
 
   program
@@ -59,6 +61,20 @@ function createProgram(): Command {
     command.showHelpAfterError(`\nUsage: ${name} ${command.usage()}\nRun "${name} --help" for details.`);
   }
   return program;
+}
+
+/** Masks the arguments that a usage error quotes, because a secret may have been pasted as one. */
+function maskArguments(message: string, args: readonly string[]): string {
+  return args
+    .flatMap((arg) => [arg, arg.replace(/^--env=/, '')])
+    .reduce((text, arg) => text.replaceAll(`'${arg}'`, () => `'${maskArgument(arg)}'`), message);
+}
+
+/** Keeps a short lowercase word, option or path. Of anything else, keeps only the name of an option or setting. */
+function maskArgument(arg: string): string {
+  if (/^(-[A-Za-z]|(?!-[^-])[a-z./-]{0,24})$/.test(arg)) return arg;
+  const [name = ''] = /^(--[a-z-]+=|-[A-Za-z]|[A-Z_]+=)/.exec(arg) ?? [];
+  return `${name}${MASK}`;
 }
 
 function rejectRepeat(value: string, previous: string | undefined): string {

@@ -1,8 +1,8 @@
 /** `moveout verify`: checks the stored records, even while Moveout is running. `--sign` signs them first. */
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { type Config, loadConfig } from '../config/config.ts';
-import { listEnvSecrets, normalizeEnv, tryParseUrl } from '../config/env.ts';
+import { type Config, isDatabaseUrl, loadConfig } from '../config/config.ts';
+import { listEnvSecrets, normalizeEnv } from '../config/env.ts';
 import { formatError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { SetupError } from '../ports/errors.ts';
@@ -76,11 +76,11 @@ async function verify({ key, slack }: Config, location: string, isSigning: boole
 
 /** Rejects a missing directory, and a mistyped database URL, which would otherwise be taken for one. */
 async function assertLocationExists(location: string): Promise<void> {
-  if (location.startsWith('mysql://') && tryParseUrl(location) !== undefined) return;
-  // The location is not quoted, because a password in an invalid URL cannot be found and masked.
-  if (/^mysql:|:\/\//i.test(location))
-    throw new SetupError('The database URL must look like mysql://user:password@host:2881/moveout.');
+  if (location.startsWith('mysql://') && isDatabaseUrl(location)) return;
   const stats = await ignoreErrorCode('ENOENT', stat(location));
+  // The location is not quoted, because a password in an invalid URL cannot be found and masked.
+  if (stats === undefined && /^mysql:|:\/\/|:.*@/i.test(location))
+    throw new SetupError('The database URL must look like mysql://user:password@host:2881/moveout.');
   if (stats === undefined) throw new SetupError(`${resolve(location)} does not exist. ${LOCATION_FIX}`);
   if (!stats.isDirectory()) throw new SetupError(`${resolve(location)} is not a directory. ${LOCATION_FIX}`);
 }

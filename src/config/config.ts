@@ -28,6 +28,7 @@ export type Config = ReturnType<typeof loadConfig>;
 
 const INVALID_API_URL =
   'must be a URL such as https://slack.example.com/api/. Plain http is allowed only for localhost';
+const INVALID_DATA_DIRECTORY = 'must be a directory, not a URL. For a database, set MOVEOUT_DATABASE_URL';
 const INVALID_DATABASE_URL =
   'must be a URL such as mysql://user@tenant:password@host:2881/moveout. In the user name and password, write # as %23, / as %2F, ? as %3F and % as %25';
 const INVALID_DATABASE_OPTIONS =
@@ -54,9 +55,16 @@ function isSafeUrl(text: string): boolean {
   return protocol === 'https:' || (protocol === 'http:' && isLoopback(hostname));
 }
 
-function isDatabaseUrl(text: string): boolean {
+/** Whether the text is a valid database URL, so that its password can be found and masked. */
+export function isDatabaseUrl(text: string): boolean {
   const { protocol, hostname = '', pathname = '', hash } = tryParseUrl(text) ?? {};
-  return protocol === 'mysql:' && hostname !== '' && pathname.length > 1 && hash === '';
+  // An unescaped slash in the password moves the rest of it, and the @ after it, into the path.
+  return protocol === 'mysql:' && hostname !== '' && /^\/[^@]+$/.test(pathname) && hash === '';
+}
+
+/** Rejects a URL, whose password would become part of a directory's name. A valid database URL still works. */
+function isDataLocation(text: string): boolean {
+  return !text.includes('://') || (text.startsWith('mysql://') && isDatabaseUrl(text));
 }
 
 /**
@@ -84,7 +92,7 @@ const envSchema = policyEnvSchema.extend({
   SLACK_API_URL: z.string().refine(isSafeUrl, INVALID_API_URL).optional(),
   HTTPS_PROXY: httpProxySchema.optional(),
   NO_PROXY: z.string().optional(),
-  MOVEOUT_DATA_DIR: z.string().default('./data'),
+  MOVEOUT_DATA_DIR: z.string().refine(isDataLocation, INVALID_DATA_DIRECTORY).default('./data'),
   MOVEOUT_DATABASE_URL: z
     .string()
     .refine(isDatabaseUrl, { error: INVALID_DATABASE_URL, abort: true })

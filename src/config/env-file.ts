@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { getSystemErrorMap, parseEnv } from 'node:util';
+import { createMasker } from '../lib/redaction.ts';
 import { isSystemError } from '../ports/errors.ts';
 import { addFileVariable, ConfigError } from './env.ts';
 
@@ -45,6 +46,11 @@ function readEnvFile(file: string): string {
     return readFileSync(file, 'utf8');
   } catch (error) {
     if (!isSystemError(error)) throw error;
+    // Docker's option of the same name takes NAME=value, so the argument may be a secret.
+    if (/=|:\/\//.test(file) || createMasker([])(file) !== file)
+      throw new ConfigError(
+        '--env takes the path of a file, not a setting. Put NAME=value lines in that file.',
+      );
     const [, reason = error.code] = getSystemErrorMap().get(error.errno) ?? [];
     throw new ConfigError(
       `Cannot read ${resolve(file)}: ${reason}. Pass --env the path of a file that this user can read.`,

@@ -62,6 +62,24 @@ it.each([
   expect(stderr).toContain('Usage: moveout');
 });
 
+it.each([
+  ['xoxb-1-hunter', 'unknown command'],
+  ['OCP_HZ_PASSWORD=hunter', "unknown command 'OCP_HZ_PASSWORD=***'"],
+  ['mysql://user:hunter@db/moveout', 'unknown command'],
+  ['verify --password=hunter', "unknown option '--password=***'"],
+  ['verify -phunter', "unknown option '-p***'"],
+  ['--env .env --env=xoxb-1-hunter', 'only once'],
+  ['--env OCP_HZ_PASSWORD=hunter', 'the path of a file'],
+  ['--env xoxb-1-hunter', 'the path of a file'],
+  ['verify user:hunter@db/moveout', 'The database URL must look like'],
+  ['verify mysql://user:1/hunter@127.0.0.1:1/moveout', 'The database URL must look like'],
+])('does not repeat the secret in "%s"', async (line, reason) => {
+  const { code, stdout, stderr } = await runCommand(line.split(' '));
+  expect(stdout + stderr).not.toContain('hunter');
+  expect(stderr).toContain(reason);
+  expect(code).toBe(2);
+});
+
 describe('--env', () => {
   it.each([
     ['--env .env', 'LOG_LEVEL'],

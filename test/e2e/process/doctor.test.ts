@@ -159,6 +159,17 @@ it('lists every issue of an invalid configuration', async () => {
   for (const setting of ['MOVEOUT_APPROVALS', 'MOVEOUT_TIMEZONE']) expect(report.output).toContain(setting);
 });
 
+it.each([
+  ['MOVEOUT_DATA_DIR', 'mariadb://user:hunter@db/moveout', 1],
+  ['MOVEOUT_DATA_DIR', 'mysql://user:hunter#2@db/moveout', 1],
+  ['MOVEOUT_DATA_DIR', 'xoxb-1-hunter', 0],
+  ['MOVEOUT_DATABASE_URL', 'mysql://user@tenant:1/hunter@127.0.0.1:1/moveout', 1],
+])('does not print the secret in %s=%s', async (setting, value, failures) => {
+  const { output, stderr, failed } = await runDoctor({ ...(await createSetup()).env, [setting]: value });
+  expect(output + stderr).not.toContain('hunter');
+  expect(failed).toEqual(Array(failures).fill('Configuration'));
+});
+
 it('skips what the demo simulates', async () => {
   const report = await runDoctor({});
   expect(report).toMatchObject({ code: 0, passed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
