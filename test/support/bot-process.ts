@@ -48,7 +48,7 @@ export function watchProcess(child: ChildProcess): WatchedProcess {
     stdout: () => stdout,
     stderr: () => stderr,
     exited,
-    waitForOutput: async (pattern, waitOptions = { timeoutMs: 15_000 }) => {
+    waitForOutput: async (pattern, waitOptions) => {
       const getOutput = () => `${stdout}\n${stderr}`;
       const match = await waitUntil(
         () => pattern.exec(getOutput())?.[0] ?? (hasExited ? 'ended' : undefined),

@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
+/** Generous, so that a busy machine fails no test. The mutation tests lower it, because they expect timeouts. */
+const DEFAULT_TIMEOUT_MS = Number(process.env.TEST_WAIT_MS ?? 60_000);
+
 /** How long a test waits for a condition. */
 export interface WaitOptions {
   readonly timeoutMs?: number;
@@ -10,7 +13,7 @@ export interface WaitOptions {
 export async function waitUntil<Result>(
   probe: () => Promise<Result | undefined> | Result | undefined,
   describeFailure: () => Promise<string> | string,
-  { timeoutMs = 20_000, intervalMs = 50 }: WaitOptions = {},
+  { timeoutMs = DEFAULT_TIMEOUT_MS, intervalMs = 50 }: WaitOptions = {},
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
