@@ -112,7 +112,7 @@ async function checkSameApp(client: WebClient, appToken: string): Promise<CheckO
     return { kind: 'skipped', message: 'Slack did not report which app each token belongs to.' };
   if (botAppId === appTokenAppId) return PASSED;
   throw new CheckFailedError(
-    `SLACK_BOT_TOKEN belongs to the Slack app ${botAppId}, but SLACK_APP_TOKEN to ${appTokenAppId}, so no form can open. Copy both tokens from the same app at api.slack.com/apps.`,
+    `SLACK_BOT_TOKEN belongs to the Slack app ${botAppId}, but SLACK_APP_TOKEN belongs to ${appTokenAppId}, so Moveout cannot open forms. Copy both tokens from the same app at api.slack.com/apps.`,
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Config } from '../config/config.ts';
 import type { EngineStorage } from '../engine/context.ts';
 import { writeAuditLog } from '../observability/audit-log.ts';
-import { SetupError, StorageError } from '../ports/errors.ts';
+import { isSystemError, SetupError, StorageError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { createSecretStore } from '../secrets/secret-store.ts';
@@ -45,8 +45,6 @@ export async function connectStorage(
 
 const LEASE_LOST =
   'Another process has taken over the leader lease. Restart this one to run it as a standby process.';
-const DATA_DIRECTORY_ADVICE =
-  'Make sure that the user who runs Moveout can read and write this directory and that its disk has free space, or set MOVEOUT_DATA_DIR to another directory.';
 
 /**
  * Waits until this process holds the lease, and then loads the stores.
@@ -64,9 +62,16 @@ export async function createStorage(
     const { location } = connection.backend;
     // Database errors already include their own advice.
     if (!(error instanceof StorageError) || location.startsWith('mysql:')) throw error;
-    const message = `The data directory ${location} is not usable. ${error.message} ${DATA_DIRECTORY_ADVICE}`;
+    const message = `${error.message} ${formatDirectoryFix(location, error)}, or set MOVEOUT_DATA_DIR to another directory.`;
     throw new SetupError(message, { cause: error });
   }
+}
+
+function formatDirectoryFix(directory: string, { cause }: StorageError): string {
+  const code = isSystemError(cause) ? cause.code : undefined;
+  if (code === 'ENOSPC' || code === 'EDQUOT') return `Free up disk space for ${directory}`;
+  if (code === 'ENOTDIR' || code === 'EEXIST') return `Make sure that no part of ${directory} is a file`;
+  return `Make sure that the user who runs Moveout can read and write the files in ${directory}`;
 }
 
 async function loadStoresAsLeader(
@@ -75,7 +80,11 @@ async function loadStoresAsLeader(
   onLeaseLost: (error: SetupError) => void,
 ): Promise<LoadedStorage> {
   await lease.acquire({
-    onWaiting: (reason) => log.info('waiting for the leader lease', { reason, data: backend.location }),
+    onWaiting: (reason, isOutage) => {
+      const fields = { reason, data: backend.location };
+      if (isOutage) log.warn('waiting for the database', fields);
+      else log.info('waiting for the leader lease', fields);
+    },
     onLost: () => onLeaseLost(new SetupError(LEASE_LOST)),
   });
   const damagedFiles = new Set<string>();

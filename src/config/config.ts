@@ -46,7 +46,7 @@ const INVALID_LISTEN_ADDRESS =
 function createSlackTokenSchema(pattern: RegExp, label: string, page: string) {
   return createPatternSchema(
     pattern,
-    `must be the ${label}. Copy it from your app's "${page}" page at api.slack.com/apps`,
+    `must be the ${label}. Copy it from your app's ${page} page at api.slack.com/apps`,
   );
 }
 
@@ -189,9 +189,9 @@ function toSlackConfig(settings: z.infer<typeof envSchema>) {
 }
 
 const MISSING_BOT_TOKEN =
-  'SLACK_BOT_TOKEN is not set. Copy the Bot User OAuth Token (starts with xoxb-) from your app\'s "OAuth & Permissions" page at api.slack.com/apps.';
+  "SLACK_BOT_TOKEN is not set. Copy the Bot User OAuth Token (starts with xoxb-) from your app's OAuth & Permissions page at api.slack.com/apps.";
 const MISSING_APP_TOKEN =
-  'SLACK_APP_TOKEN is not set. Create an App-Level Token (starts with xapp-) with the connections:write scope on your app\'s "Basic Information" page at api.slack.com/apps.';
+  "SLACK_APP_TOKEN is not set. Create an App-Level Token (starts with xapp-) with the connections:write scope on your app's Basic Information page at api.slack.com/apps.";
 const MISSING_OCP_NAMES =
   'OCP_NAMES is not set. List your OCPs, such as hz,sh, or set it to "example" to try Moveout with simulated OCPs.';
 const MISSING_PRACTICE_FLAG =

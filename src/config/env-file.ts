@@ -91,9 +91,17 @@ function parseLine(line: string): { name: string; value: string } | { problem: s
     };
   // Without quotes, the rest of the value would be dropped as a comment, which silently shortens a password.
   if (!QUOTED_VALUE_PATTERN.test(rawValue) && /^(#|[^#]*[^#\s]#)/.test(rawValue))
-    return { problem: `The value of ${name} contains #. Put it in quotes, as in ${name}='a#b'.` };
+    return { problem: `The value of ${name} contains #. ${formatHashAdvice(name)}` };
   const { VALUE: value = '' }: NodeJS.Dict<string> = parseEnv(`VALUE=${rawValue.trim()}\n`);
   return { name, value };
+}
+
+/** Quotes do not help where the setting itself allows no #. */
+function formatHashAdvice(name: string): string {
+  if (name === 'MOVEOUT_CHANNEL') return 'Use the channel ID, such as C0123456789, instead of its name.';
+  if (/_(URL|PROXY)$/i.test(name))
+    return 'In a password, write # as %23. Otherwise, remove # and what follows it.';
+  return `Put it in quotes, as in ${name}='a#b'.`;
 }
 
 /** Formats a line for such a file, with quotes if the value needs them. */

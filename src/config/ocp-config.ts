@@ -17,7 +17,7 @@ const INVALID_OCP_NAMES =
   'OCP_NAMES must be a comma-separated list of unique names, such as hz,sh. A name starts with a letter, and has up to 20 lowercase letters, digits or hyphens.';
 const MISSING_OCP_URL = "is not set. Set it to the OCP's URL, such as https://ocp.example.com:8080";
 const INVALID_OCP_URL =
-  'must be a URL such as https://ocp.example.com:8080, with no user name, password, query or fragment';
+  'must start with http:// or https://, as in https://ocp.example.com:8080, and have no user name, password, query or fragment';
 const INVALID_CA_FILE =
   'must name a file with certificates in PEM format, which start with -----BEGIN CERTIFICATE-----';
 const INVALID_CREDENTIAL_EXPORT =
@@ -62,11 +62,19 @@ export function loadOcpConfigs(env: EnvVariables): LoadedOcpConfigs {
   if (!areNamesValid || new Set(names).size < names.length)
     return { names: [], ocps: [], issues: [INVALID_OCP_NAMES] };
   const results = names.map((name) => loadOcpConfig(name, env));
-  return {
-    names,
-    ocps: results.flatMap(({ ocps }) => ocps),
-    issues: results.flatMap(({ issues }) => issues),
-  };
+  const ocps = results.flatMap((result) => result.ocps);
+  return { names, ocps, issues: [...results.flatMap(({ issues }) => issues), ...findDuplicateUrls(ocps)] };
+}
+
+/** Reports each OCP that repeats an earlier one's URL, because a cluster would be migrated to its own OCP. */
+function findDuplicateUrls(ocps: readonly OcpConnection[]): string[] {
+  // Behind different proxies, the same private address can belong to different OCPs.
+  const getAddress = ({ url, proxy }: OcpConnection) => `${url.href.replace(/\/+$/, '')} ${proxy?.host}`;
+  return ocps.flatMap((ocp, index) => {
+    const earlier = ocps.slice(0, index).find((other) => getAddress(other) === getAddress(ocp));
+    if (earlier === undefined) return [];
+    return `${getOcpSettingName(ocp.name, 'URL')} is the same as ${getOcpSettingName(earlier.name, 'URL')}. Give each OCP its own URL, or remove one from OCP_NAMES.`;
+  });
 }
 
 /** Lists the names of all settings of one OCP. */

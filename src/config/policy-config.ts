@@ -37,7 +37,7 @@ function createValidatedSchema(findProblem: (text: string) => string | undefined
 function validateTimezone(zone: string): string | undefined {
   return isValidTimezone(zone)
     ? undefined
-    : `"${zone}" is not an unambiguous time zone. Use UTC, or an area and city such as Asia/Shanghai.`;
+    : `"${zone}" is not a known time zone. Use UTC, or an area and city such as Asia/Shanghai.`;
 }
 
 function validateOffPeak(text: string): string | undefined {

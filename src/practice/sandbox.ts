@@ -129,12 +129,12 @@ function toCallLogFields({ method, path, body }: OcpHttpRequest) {
 function createCopyError(connection: OcpConnection, cause: OcpError): SetupError {
   const { name } = connection;
   const { failure } = cause;
-  const reason =
-    failure.kind === 'login-rejected'
-      ? toErrorMessage({ ...failure, message: formatLoginAdvice(connection) })
-      : cause.message;
+  if (failure.kind === 'login-rejected') {
+    const reason = toErrorMessage({ ...failure, message: formatLoginAdvice(connection) });
+    return new SetupError(`${reason} Then start Moveout again.`, { cause });
+  }
   return new SetupError(
-    `Practice mode cannot copy OCP ${name} from ${getOcpSettingName(name, 'URL')}. ${reason} Fix the problem, and start Moveout again.`,
+    `Practice mode cannot copy OCP ${name} from ${getOcpSettingName(name, 'URL')}. ${cause.message} Fix the problem, and start Moveout again.`,
     { cause },
   );
 }

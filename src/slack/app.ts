@@ -63,7 +63,12 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
       },
     },
   });
-  receiver.client.on('error', () => options.log.warn(SOCKET_FAILED_MESSAGE));
+  // Closing a socket that is still connecting also raises an error.
+  let isStopping = false;
+  receiver.client.on('disconnecting', () => (isStopping = true));
+  receiver.client.on('error', () => {
+    if (!isStopping) options.log.warn(SOCKET_FAILED_MESSAGE);
+  });
   retryReconnectForever(receiver.client, options.log);
   const start = receiver.start.bind(receiver);
   receiver.start = () =>

@@ -9,12 +9,17 @@ import { StorageUnavailableError } from './backends/backend.ts';
 const CLOCK_DRIFT_MARGIN = 0.1;
 const POLL_INTERVAL_MS = 500;
 const RENEWALS_PER_TTL = 4;
-const LEASE_HELD_REASON = 'Another Moveout process is the leader. This one takes over when the leader stops.';
+const LEASE_HELD_REASON =
+  'Another Moveout process is the leader, or was until it stopped uncleanly. This one takes over when the lease is released or expires.';
 
 /** Notifications from {@link createLease}. */
 export interface LeaseCallbacks {
-  /** Called when this process has to wait for the lease, and whenever the reason changes. */
-  onWaiting(reason: string): void;
+  /**
+   * Called when this process has to wait for the lease, and whenever the reason changes.
+   *
+   * @param isOutage Whether the storage is unavailable, rather than leased to another process.
+   */
+  onWaiting(reason: string, isOutage: boolean): void;
   /** Called once if a renewal finds that this process no longer holds the lease. */
   onLost(): void;
 }
@@ -82,14 +87,16 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
 
   async function acquire(callbacks: LeaseCallbacks): Promise<void> {
     for (let lastReason = ''; ; await sleep(POLL_INTERVAL_MS, undefined, { signal })) {
+      let isOutage = false;
       const reason = await attemptAcquire().catch((error: unknown) => {
         if (!(error instanceof StorageUnavailableError)) throw error;
         // The holder could not renew during the outage either, so the expiry timer restarts.
         lastHolder = undefined;
+        isOutage = true;
         return error.message;
       });
       if (reason === undefined) return void renewPeriodically(callbacks);
-      if (reason !== lastReason) callbacks.onWaiting(reason);
+      if (reason !== lastReason) callbacks.onWaiting(reason, isOutage);
       lastReason = reason;
     }
   }

@@ -68,7 +68,9 @@ export function createResponseParser(connection: OcpConnection) {
       throw new OcpError({ message }, { outcome: request.method !== 'GET' ? 'unknown' : 'rejected' });
     }
     const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
-    const message = `OCP ${ocp} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}.`;
+    // A gateway's error page says nothing about the path.
+    const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
+    const message = `OCP ${ocp} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}${pathAdvice}.`;
     throw new OcpError({ message }, { outcome: 'unknown' });
   };
 }

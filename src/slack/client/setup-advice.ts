@@ -17,12 +17,12 @@ export function createInvalidTokenError(setting: TokenSetting, error: unknown): 
 function formatTokenAdvice(setting: TokenSetting, error: unknown): string {
   const code = getPlatformErrorCode(error);
   const problem = `Slack rejects ${setting} (${code ?? formatError(error)}).`;
-  const source = `the page "${TOKEN_PAGES[setting]}" of the app at api.slack.com/apps`;
+  const source = `your app's ${TOKEN_PAGES[setting]} page at api.slack.com/apps`;
   if (code === 'account_inactive')
     return `${problem} The app was uninstalled or deactivated. Install it again, and copy the token from ${source}.`;
   if (code === 'team_access_not_granted')
     return `${problem} Ask an Enterprise Grid administrator to add the app to the workspace of MOVEOUT_CHANNEL.`;
-  return `${problem} Copy the token again from ${source}. If the app restricts IP addresses, allow this machine's.`;
+  return `${problem} Copy the token again from ${source}. If the app restricts IP addresses, allow this machine's address.`;
 }
 
 /** Whether Slack denied a call because of the app's token, scopes or plan, so that waiting cannot help. */
@@ -54,7 +54,7 @@ export function formatSetupAdvice(error: unknown, setting: TokenSetting): string
   if (code !== 'missing_scope') return undefined;
   const scope = 'needed' in error.data ? `the scope ${error.data.needed}` : 'a scope';
   return setting === 'SLACK_APP_TOKEN'
-    ? `SLACK_APP_TOKEN lacks the scope connections:write. Generate a token with it on the page "${TOKEN_PAGES[setting]}" of the app at api.slack.com/apps.`
+    ? `SLACK_APP_TOKEN lacks the scope connections:write. Generate a token with it on your app's ${TOKEN_PAGES[setting]} page at api.slack.com/apps.`
     : `The Slack app lacks ${scope}. Update it with manifest.yml and reinstall it.`;
 }
 
@@ -72,5 +72,5 @@ function formatNetworkAdvice(cause: Error): string {
     return 'The proxy requires a login (HTTP 407). Set HTTPS_PROXY to a URL such as http://user:password@proxy.example.com:3128.';
   if (status !== undefined)
     return `The proxy refused to connect to Slack (HTTP ${status}). Check HTTPS_PROXY, and that the proxy allows slack.com and its subdomains.`;
-  return `Slack is unreachable (${cause.message}). Check the network, HTTPS_PROXY and SLACK_API_URL.`;
+  return `Slack is unreachable (${cause.message}). Check the network and SLACK_API_URL. If HTTPS_PROXY or https_proxy is set, check the proxy too: the address that failed may be the proxy's.`;
 }

@@ -2,7 +2,7 @@ import type { SocketModeReceiver } from '@slack/bolt';
 import { CheckFailedError } from '../../ports/errors.ts';
 
 const DUPLICATE_INSTANCE_MESSAGE =
-  'Another Moveout process is connected to this Slack app, and receives half of the clicks and commands. Stop the test installation, or give it its own Slack app.';
+  'Another Moveout process is connected to this Slack app, and receives half of the clicks and commands. Stop the other process, or give this one its own Slack app.';
 
 /**
  * Tracks this process's Socket Mode connections, and detects other processes that use the same Slack app.

@@ -114,18 +114,24 @@ export async function sendPrivateMessage(
   await interactive.chat.postMessage({ channel: conversation.channel?.id ?? userId, text });
 }
 
+/** Matches the Slack libraries' lines about connection failures, which Moveout reports itself, with advice. */
+const REDUNDANT_LINE_PATTERN = /^(http request failed|Failed to retrieve a new WSS URL|WebSocket error)/;
+
 /** Adapts our logger for Bolt. Debug and info lines are dropped, because payloads contain secrets. */
 export function createBoltLogger(log: Logger): BoltLogger {
   const noop = () => undefined;
-  const formatLine = (args: unknown[]) => args.map(formatLogArgument).join(' ');
+  const write = (level: 'warn' | 'error', args: unknown[]) => {
+    const line = args.map(formatLogArgument).join(' ');
+    log[REDUNDANT_LINE_PATTERN.test(line) ? 'debug' : level](line);
+  };
   return {
     debug: noop,
     info: noop,
     setLevel: noop,
     setName: noop,
     getLevel: () => LogLevel.WARN,
-    warn: (...args: unknown[]) => log.warn(formatLine(args)),
-    error: (...args: unknown[]) => log.error(formatLine(args)),
+    warn: (...args: unknown[]) => write('warn', args),
+    error: (...args: unknown[]) => write('error', args),
   };
 }
 

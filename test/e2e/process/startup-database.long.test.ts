@@ -92,7 +92,7 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
 
   it('keeps trying if the server has no TLS, and says so', async () => {
     const bot = startBot(await createEnv({ editUrl: (url) => `${url}?ssl={"rejectUnauthorized":true}` }));
-    await bot.waitForOutput(/waiting for the leader lease.*supports TLS.*MOVEOUT_DATABASE_URL/);
+    await bot.waitForOutput(/waiting for the database.*supports TLS.*MOVEOUT_DATABASE_URL/);
   });
 
   it('waits for a read-only server, and starts with the documented privileges once it is writable', async () => {
@@ -100,7 +100,7 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     await server.query('set global read_only = 1');
     const bot = startBot(env);
     await bot
-      .waitForOutput(/waiting for the leader lease.*read-only.*MOVEOUT_DATABASE_URL/)
+      .waitForOutput(/waiting for the database.*read-only.*MOVEOUT_DATABASE_URL/)
       .finally(() => server.query('set global read_only = 0'));
     await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 30_000 });
   });

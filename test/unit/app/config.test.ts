@@ -160,6 +160,7 @@ describe('loadConfig', () => {
     [{ ...WORKSPACE, OCP_NAMES: 'HZ' }, 'OCP_NAMES'],
     [{ ...WORKSPACE, OCP_NAMES: 'hz,hz' }, 'OCP_NAMES'],
     [{ ...WORKSPACE, OCP_HZ_URL: '' }, 'OCP_HZ_URL'],
+    [{ ...WORKSPACE, ...SH, OCP_NAMES: 'hz,sh', OCP_HZ_URL: `${SH.OCP_SH_URL}/` }, 'OCP_SH_URL'],
     [{ ...WORKSPACE, OCP_HZ_URL: 'https://u:p@ocp' }, 'OCP_HZ_URL'],
     [{ ...WORKSPACE, OCP_HZ_ACCESS_KEY_ID: '' }, 'OCP_HZ_ACCESS_KEY_ID'],
     [{ ...WORKSPACE, OCP_HZ_USERNAME: 'u', OCP_HZ_PASSWORD: 'p' }, 'OCP_HZ_ACCESS_KEY_ID'],

@@ -153,6 +153,7 @@ describe('a secret', () => {
 
   it.each([
     'from the page "Basic Information" of the app',
+    "from your app's Basic Information page at api.slack.com/apps",
     'under Basic Information, and start',
     'Basic Information.',
   ])('is not detected in the name of Slack\'s "Basic Information" page: %s', (text) => {
