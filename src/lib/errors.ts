@@ -5,6 +5,9 @@ export function formatError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const rootCause = findRootCause(error);
   if (error.message.includes(rootCause.message)) return error.message;
+  // A system error has already been explained if the message names its code.
+  if ('syscall' in rootCause && 'code' in rootCause && error.message.includes(`${rootCause.code})`))
+    return error.message;
   return `${error.message} (${rootCause.message})`;
 }
 

@@ -66,9 +66,11 @@ function createReceiver(options: BoltAppOptions): SocketModeReceiver {
   // Closing a socket that is still connecting also raises an error.
   let isStopping = false;
   receiver.client.on('disconnecting', () => (isStopping = true));
-  receiver.client.on('error', () => {
-    if (!isStopping) options.log.warn(SOCKET_FAILED_MESSAGE);
+  receiver.client.on('error', (error: unknown) => {
+    if (!isStopping) options.log.warn(SOCKET_FAILED_MESSAGE, { error: formatError(error) });
   });
+  // The client retries network errors silently, so this is the only sign of an outage in the log.
+  receiver.client.on('reconnecting', () => options.log.info('reconnecting to Slack'));
   retryReconnectForever(receiver.client, options.log);
   const start = receiver.start.bind(receiver);
   receiver.start = () =>
