@@ -8,9 +8,11 @@ import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
 import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../engine/timeouts.ts';
 import { describeError } from '../ports/errors.ts';
-import type { Clock, Logger } from '../ports/runtime.ts';
+import type { Clock, LogFields, Logger } from '../ports/runtime.ts';
+import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
 import { guardWithLease } from '../storage/lease.ts';
+import { logOcpProblems } from './doctor.ts';
 import { createEngine, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
 import { type OcpClientPool, openOcps, systemMonotonicClock } from './ocp-factory.ts';
@@ -124,8 +126,21 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
   monitor.serveStatus(engine);
   // The Slack app's OCP clients cache each response for two seconds, so health checks add few calls.
   monitor.checks.push(...createHealthChecks(slackApp.context, damagedFiles, slackApp.socketMonitor));
-  log.info('ready', { version: moveout.version, requests: active.length, data: backend.location });
+  const summary = { version: moveout.version, requests: active.length, data: backend.location };
+  logReady(log, summary, slackApp.socketMonitor);
+  // Practice mode has already read the real OCPs, and now works on copies.
+  if (config.ocps.length > 0 && !config.isPractice)
+    void logOcpProblems(ocpConnections.ocps, log, api.shutdown.signal);
   return ocpConnections;
+}
+
+/** Moveout is ready even without Slack, so the log must not suggest that Slack works. */
+function logReady(log: Logger, fields: LogFields, socketMonitor: SocketMonitor): void {
+  const isConnected = socketMonitor.isConnected();
+  log.info('ready', { ...fields, slack: isConnected ? 'connected' : 'connecting' });
+  if (isConnected) return;
+  log.warn('not connected to Slack; migrations continue, but commands and buttons do not work yet');
+  socketMonitor.onNextConnection(() => log.info('connected to Slack'));
 }
 
 /** Runs the hooks in reverse order and empties the list. A failing hook is logged, and the rest still run. */

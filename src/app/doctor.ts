@@ -4,21 +4,27 @@ import type { Config } from '../config/config.ts';
 import { isLoopback, tryParseUrl } from '../config/env.ts';
 import { isMovedOut } from '../domain/cluster/cluster.ts';
 import { checkTakeoverPermission } from '../engine/takeover/precheck.ts';
-import { type CheckOutcome, createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
+import {
+  type CheckOutcome,
+  createSkippedCheck,
+  type DiagnosticCheck,
+  runChecks,
+} from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
 import { formatLoginAdvice } from '../ocp/errors.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { CheckFailedError, OperationalError } from '../ports/errors.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
+import type { Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import { formatPlainFailure } from '../slack/messages/failures.ts';
-import { createSlackChecks, type SlackCheckOptions } from './slack-checks.ts';
+import { createSlackChecks, logFailedChecks, type SlackCheckOptions } from './slack-checks.ts';
 import { createStorageChecks } from './storage-checks.ts';
 
 /** The inputs of {@link createDiagnosticChecks}. */
 export interface DiagnosticOptions {
-  readonly config: Pick<Config, 'approvers' | 'requesters' | 'data' | 'ocps' | 'isPractice'>;
+  readonly config: Pick<Config, 'admins' | 'approvers' | 'requesters' | 'data' | 'ocps' | 'isPractice'>;
   /** Undefined if Slack is simulated and the simulator is not running. */
   readonly slack: Omit<SlackCheckOptions, 'config'> | undefined;
   /** Undefined if the data is temporary and does not exist yet. */
@@ -49,6 +55,7 @@ export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCh
         createMembersOnlyCheck(`Connection to ${label}`, async () => ({
           kind: 'passed',
           message: NO_TLS_HINT,
+          isWarning: true,
         })),
       ),
     ...ocps.map((ocp) => ({
@@ -59,6 +66,29 @@ export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCh
       ? [createSkippedCheck('Permission to take over clusters', 'Practice mode only reads your OCPs.')]
       : []),
   ];
+}
+
+/**
+ * Reads each OCP's cluster list once, and logs the OCPs for which that fails. Never rejects.
+ *
+ * @param shutdown Once it is aborted, nothing is logged, because closing the clients also fails their calls.
+ */
+export async function logOcpProblems(
+  ocps: readonly OcpClient[],
+  log: Logger,
+  shutdown: AbortSignal,
+): Promise<void> {
+  const checks = ocps.map(
+    (ocp): DiagnosticCheck => ({
+      name: `OCP ${ocp.name}`,
+      addressSettings: getOcpSettingName(ocp.name, 'URL'),
+      run: () => ocp.listClusters().then(() => ({ kind: 'passed' })),
+    }),
+  );
+  const results = await runChecks(checks, (error) =>
+    error instanceof OcpError ? formatPlainFailure(error.failure) : formatError(error),
+  );
+  if (!shutdown.aborted) logFailedChecks(results, log);
 }
 
 function createConnectionCheck(leader: DiagnosticOptions['leader']): DiagnosticCheck {

@@ -32,6 +32,8 @@ import type { OcpClientPool } from './ocp-factory.ts';
 import { logSlackProblems } from './slack-checks.ts';
 
 const BACKGROUND_TIMEOUT_MS = 20_000;
+const SHARED_APP_ADVICE =
+  'It receives half of the clicks and commands. Stop it, or give it its own Slack app. Slack may also still count a process that just ended, so run /moveout doctor to confirm.';
 
 /** The inputs of {@link createSlackApi}. */
 export interface SlackApiOptions {
@@ -151,7 +153,12 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
       // Practice mode must not intercept the clicks meant for a production instance.
       const connection = identity
         .then(() => app.start())
-        .then(() => (config.isPractice ? socketMonitor.assertSoleInstance() : undefined));
+        .then(() => {
+          if (config.isPractice) return socketMonitor.assertSoleInstance();
+          if (socketMonitor.isShared())
+            log.warn('another process is connected to this Slack app', { problem: SHARED_APP_ADVICE });
+          return undefined;
+        });
       // The checks do not wait for the connection, because they also explain why there is none.
       const setupChecks = identity.then(() => logSlackProblems({ ...slackSetup, config }, log));
       let isStarted = false;

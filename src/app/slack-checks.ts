@@ -2,11 +2,11 @@
 import type { WebClient } from '@slack/web-api';
 import type { Config } from '../config/config.ts';
 import type { Allowlist } from '../domain/actions/permissions.ts';
-import { type CheckOutcome, type DiagnosticCheck, runChecks } from '../lib/diagnostics.ts';
+import { type CheckOutcome, type CheckResult, type DiagnosticCheck, runChecks } from '../lib/diagnostics.ts';
 import { formatError } from '../lib/errors.ts';
 import { CheckFailedError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
-import { wrapSlackError } from '../slack/client/errors.ts';
+import { getPlatformErrorCode, wrapSlackError } from '../slack/client/errors.ts';
 import { formatSetupAdvice, isChannelHidden, type TokenSetting } from '../slack/client/setup-advice.ts';
 import { toBotIdentity } from '../slack/client/web-client.ts';
 import { fetchGroupMembers, fetchGroupWorkspace } from '../slack/users/user-directory.ts';
@@ -17,7 +17,7 @@ export interface SlackCheckOptions {
   readonly client: WebClient;
   readonly appToken: string;
   readonly channel: string;
-  readonly config: Pick<Config, 'approvers' | 'requesters'>;
+  readonly config: Pick<Config, 'admins' | 'approvers' | 'requesters'>;
 }
 
 const READ_SCOPES = ['users:read', 'usergroups:read', 'channels:read', 'groups:read'];
@@ -26,8 +26,15 @@ export const REQUIRED_SCOPES = ['chat:write', 'commands', ...READ_SCOPES, 'im:wr
 
 const PASSED: CheckOutcome = { kind: 'passed' };
 
-/** Creates the checks of the tokens, the scopes, the channel and the user groups. */
-export function createSlackChecks(options: SlackCheckOptions): DiagnosticCheck[] {
+/**
+ * Creates the checks of the tokens, the scopes, the channel, the user groups and the users.
+ *
+ * @param scope Startup omits the users, because each of them takes a call to Slack.
+ */
+export function createSlackChecks(
+  options: SlackCheckOptions,
+  scope: 'doctor' | 'startup' = 'doctor',
+): DiagnosticCheck[] {
   const { client, appToken, config } = options;
   const botTokenCheck = createCheck('Slack bot token', () => client.auth.test().then(() => PASSED));
   const requireBotToken = (check: DiagnosticCheck) => ({ ...check, requires: botTokenCheck });
@@ -38,6 +45,10 @@ export function createSlackChecks(options: SlackCheckOptions): DiagnosticCheck[]
     ['MOVEOUT_APPROVERS', config.approvers],
     ['MOVEOUT_REQUESTERS', config.requesters],
   ] as const;
+  const userLists = [
+    ...allowlists.map(([setting, allowlist]) => ({ setting, users: allowlist?.users ?? [] })),
+    { setting: 'MOVEOUT_ADMINS', users: config.admins },
+  ].filter(({ users }) => scope === 'doctor' && users.length > 0);
   return [
     botTokenCheck,
     requireBotToken(createCheck('Slack permissions', () => checkScopes(client))),
@@ -51,12 +62,22 @@ export function createSlackChecks(options: SlackCheckOptions): DiagnosticCheck[]
             createCheck(`User groups in ${setting}`, () => checkGroups(options, setting, allowlist)),
           ),
     ),
+    ...userLists.map(({ setting, users }) =>
+      requireBotToken(createCheck(`Users in ${setting}`, () => checkUsers(client, setting, users))),
+    ),
   ];
 }
 
 /** Runs the checks and logs those that fail, because a broken Slack setup cannot be diagnosed in Slack. */
 export async function logSlackProblems(options: SlackCheckOptions, log: Logger): Promise<void> {
-  const results = await runChecks(createSlackChecks(options), (error) => formatError(wrapSlackError(error)));
+  const results = await runChecks(createSlackChecks(options, 'startup'), (error) =>
+    formatError(wrapSlackError(error)),
+  );
+  logFailedChecks(results, log);
+}
+
+/** Logs a warning for each check that failed. */
+export function logFailedChecks(results: readonly CheckResult[], log: Logger): void {
   for (const { name, kind, message } of results)
     if (kind === 'failed') log.warn('setup check failed', { check: name, problem: message });
 }
@@ -133,7 +154,7 @@ async function checkChannel({ client, channel, config }: SlackCheckOptions): Pro
       `Moveout is not a member of channel ${channel}. Run /invite @Moveout in that channel, or check MOVEOUT_CHANNEL.`,
     );
   const isOpenToAll = config.approvers === undefined && info.is_private !== true;
-  return isOpenToAll ? { kind: 'passed', message: PUBLIC_CHANNEL_HINT } : PASSED;
+  return isOpenToAll ? { kind: 'passed', message: PUBLIC_CHANNEL_HINT, isWarning: true } : PASSED;
 }
 
 async function checkGroups(
@@ -147,5 +168,28 @@ async function checkGroups(
   if (emptyGroups.length === 0) return PASSED;
   throw new CheckFailedError(
     `These user groups do not exist, are deactivated or have no members: ${emptyGroups.join(', ')}. Correct ${setting}.`,
+  );
+}
+
+async function checkUsers(
+  client: WebClient,
+  setting: string,
+  users: readonly string[],
+): Promise<CheckOutcome> {
+  const exists = await Promise.all(
+    users.map((user) =>
+      client.users.info({ user }).then(
+        () => true,
+        (error: unknown) => {
+          if (getPlatformErrorCode(error) !== 'user_not_found') throw error;
+          return false;
+        },
+      ),
+    ),
+  );
+  const unknownUsers = users.filter((_, index) => !exists[index]);
+  if (unknownUsers.length === 0) return PASSED;
+  throw new CheckFailedError(
+    `These users do not exist: ${unknownUsers.join(', ')}. Correct ${setting}. To find an ID, open the user's Slack profile and select "Copy member ID".`,
   );
 }

@@ -47,7 +47,12 @@ async function diagnose(): Promise<readonly CheckResult[]> {
   const notes = [describeMode(config), ...config.warnings].filter((note) => note !== undefined);
   const results = await runChecks(await createChecks(config), describeFailure);
   return [
-    { name: CONFIGURATION, kind: 'passed', message: notes.length > 0 ? notes.join('\n') : undefined },
+    {
+      name: CONFIGURATION,
+      kind: 'passed',
+      message: notes.length > 0 ? notes.join('\n') : undefined,
+      isWarning: config.warnings.length > 0,
+    },
     ...results.map((result) => {
       // The name of the storage check contains the value of a setting.
       const name = maskSecrets(result.name);
@@ -110,10 +115,14 @@ const LABELS: Readonly<Record<CheckResult['kind'], string>> = {
 };
 const LABEL_WIDTH = 9;
 
+function getLabel(result: CheckResult): string {
+  return result.kind === 'passed' && result.isWarning === true ? 'warning' : LABELS[result.kind];
+}
+
 function formatReport(results: readonly CheckResult[]): string {
-  const lines = results.flatMap(({ name, kind, message }) => [
-    `${LABELS[kind].padEnd(LABEL_WIDTH)}${name}`,
-    ...(message?.split('\n') ?? []).map((line) => `${' '.repeat(LABEL_WIDTH + 2)}${line}`),
+  const lines = results.flatMap((result) => [
+    `${getLabel(result).padEnd(LABEL_WIDTH)}${result.name}`,
+    ...(result.message?.split('\n') ?? []).map((line) => `${' '.repeat(LABEL_WIDTH + 2)}${line}`),
   ]);
   return `${lines.join('\n')}\n\n${summarizeChecks(results)}\n`;
 }

@@ -1,9 +1,12 @@
 /** Runs diagnostic checks. `moveout doctor`, `/moveout doctor` and the startup log each render the results. */
 import pTimeout from 'p-timeout';
 
-/** What a check that did not fail found. A `message` is a hint if it passed, and the reason if it was skipped. */
+/**
+ * What a check that did not fail found. A `message` is a note if it passed, and the reason if it was skipped.
+ * `isWarning` marks a note about something that should probably be changed.
+ */
 export type CheckOutcome =
-  | { readonly kind: 'passed'; readonly message?: string | undefined }
+  | { readonly kind: 'passed'; readonly message?: string | undefined; readonly isWarning?: boolean }
   | { readonly kind: 'skipped'; readonly message: string };
 
 /** The result of one check. The `message` of a failed check says how to fix the problem. */

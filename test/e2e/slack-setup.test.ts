@@ -15,6 +15,7 @@ import {
   InterceptedWebClient,
   type SlackConnectionConfig,
 } from '../../src/slack/client/web-client.ts';
+import { RawSocketClient } from '../simulators/slack/harness.ts';
 import {
   type AppHarnessOptions,
   CHANNEL,
@@ -24,6 +25,7 @@ import {
   submitMoveOutForm,
 } from '../support/app-harness.ts';
 import { startHttpProxy } from '../support/http-proxy.ts';
+import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
@@ -157,6 +159,51 @@ describe('a running bot', () => {
     for (const command of ['/moveout list', '/moveout doctor'])
       expect(await captureEphemeralReply(ada, () => ada.runCommand(command))).toContain(CHANNEL_ADVICE);
     expect((await openForm(ada, 'payments')).text()).toContain(CHANNEL_ADVICE);
+  });
+
+  it('logs each OCP that it cannot read, after it is ready', async () => {
+    const { simulators, stop } = await openInProcessOcps();
+    onTestFinished(stop);
+    const login = { username: 'mover', password: 'Sesame-Open-42' };
+    const [hz, sh] = [await serveOcp(simulators.hz, login), await serveOcp(simulators.sh, login)];
+    onTestFinished(hz.stop);
+    onTestFinished(sh.stop);
+    const tokens = { SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1', MOVEOUT_CHANNEL: CHANNEL };
+    const env = {
+      ...tokens,
+      OCP_NAMES: 'hz,sh',
+      ...hz.settings,
+      ...sh.settings,
+      OCP_SH_PASSWORD: 'Wrong-Secret-7',
+    };
+    const app = await startApp({ env });
+    await expect.poll(app.log).toMatch(/"ready".*setup check failed[^\n]*OCP sh[^\n]*OCP_SH_PASSWORD/s);
+    expect(app.log().match(/setup check failed/g)).toHaveLength(1);
+  });
+
+  it('says that Slack is not connected yet, and then that it is', async () => {
+    const app = await startApp({});
+    expect(app.log()).toMatch(/"ready".*"slack":"connected"/);
+    expect(app.log()).not.toContain('connected to Slack');
+    await app.restart(CHANNEL, () =>
+      app.controls.injectFault({ kind: 'delay', method: 'apps.connections.open', ms: 4_500 }),
+    );
+    expect(app.log()).toMatch(/"ready".*"slack":"connecting".*\n.*"not connected to Slack/);
+    await expect.poll(app.log, { timeout: 15_000 }).toContain('"connected to Slack"');
+  });
+
+  it('warns about another process on the same Slack app', async () => {
+    const app = await startApp({});
+    expect(app.log()).not.toContain('another process');
+    const otherInstance = await RawSocketClient.connect(app.slack);
+    await app.restart();
+    await expect.poll(app.log).toContain('another process');
+    await otherInstance.close();
+  });
+
+  it('looks up no users at startup', async () => {
+    const app = await startApp({ env: { MOVEOUT_APPROVERS: 'U0ADA,U0GRACE', MOVEOUT_ADMINS: 'U0LINUS' } });
+    expect((await app.controls.listCalls()).map(({ method }) => method)).not.toContain('users.info');
   });
 
   it('logs that its tokens belong to different apps', async () => {

@@ -13,6 +13,7 @@ export async function runDoctor(env: Readonly<Record<string, string>>) {
     output,
     stderr: child.stderr(),
     passed: listChecks('ok'),
+    warnings: listChecks('warning'),
     failed: listChecks('FAILED'),
     skipped: listChecks('skipped'),
   };

@@ -19,7 +19,14 @@ export function createSocketMonitor(client: SocketModeReceiver['client']) {
     ownSockets.add(socket);
     connectionCount = Number(/"num_connections":\s*(\d+)/.exec(String(message))?.[1] ?? 0);
   });
+  /** Whether Slack counted another process's connection. This is current only right after connecting. */
+  const isShared = () => connectionCount > ownSockets.size;
   return {
+    isShared,
+    /** Whether a socket is open. */
+    isConnected: () => ownSockets.size > 0,
+    /** Calls `listener` once, when the next socket opens. */
+    onNextConnection: (listener: () => void): void => void client.once('connected', listener),
     /** @throws {CheckFailedError} If no socket is open. */
     async assertConnected(): Promise<void> {
       if (ownSockets.size === 0) throw new CheckFailedError('Moveout is not connected to Slack.');
@@ -33,9 +40,9 @@ export function createSocketMonitor(client: SocketModeReceiver['client']) {
       const previousSocket = client.websocket;
       if (previousSocket?.isActive() !== true) return;
       await client.start();
-      const isShared = connectionCount > ownSockets.size;
+      const wasShared = isShared();
       previousSocket.disconnect();
-      if (isShared) throw new CheckFailedError(DUPLICATE_INSTANCE_MESSAGE);
+      if (wasShared) throw new CheckFailedError(DUPLICATE_INSTANCE_MESSAGE);
     },
   };
 }

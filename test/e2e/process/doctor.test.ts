@@ -184,7 +184,22 @@ it('checks the real OCPs in practice mode, and names a setting that it ignores',
   expect(report.output).toContain('MOVEOUT_DATA_DIR');
   expect(report).toMatchObject({
     code: 0,
-    passed: ['Configuration', 'OCP hz', 'OCP sh'],
+    passed: ['OCP hz', 'OCP sh'],
+    warnings: ['Configuration'],
     skipped: ['Slack', 'Storage', 'Permission to take over clusters'],
   });
+});
+
+it('warns about a public channel, and still exits with 0', async () => {
+  const { MOVEOUT_APPROVERS: _, ...env } = (await createSetup()).env;
+  expect(await runDoctor(env)).toMatchObject({ code: 0, warnings: ['Slack channel'] });
+});
+
+it('names the users that do not exist', async () => {
+  const settings = ['MOVEOUT_APPROVERS', 'MOVEOUT_REQUESTERS', 'MOVEOUT_ADMINS'];
+  const lists = Object.fromEntries(settings.map((setting) => [setting, 'U0ADA,U0GRACE,U0TYPO']));
+  const report = await runDoctor({ ...(await createSetup()).env, ...lists });
+  expect(report).toMatchObject({ code: 1, failed: settings.map((setting) => `Users in ${setting}`) });
+  expect(report.output).toContain('U0TYPO');
+  expect(report.output).not.toContain('U0ADA');
 });

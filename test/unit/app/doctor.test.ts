@@ -1,8 +1,10 @@
 /** The hints that doctor gives for a setup that works. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { createDiagnosticChecks } from '../../../src/app/doctor.ts';
+import { createDiagnosticChecks, logOcpProblems } from '../../../src/app/doctor.ts';
 import { loadConfig } from '../../../src/config/config.ts';
 import { runChecks } from '../../../src/lib/diagnostics.ts';
+import { createLogger } from '../../../src/observability/logger.ts';
+import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -56,4 +58,16 @@ it('fails the check of an OCP that never responds, and names its setting', async
     kind: 'failed',
     message: expect.stringContaining('OCP_HZ_URL'),
   });
+});
+
+it.each([
+  [false, 1],
+  [true, 0],
+])('logs a failed OCP read unless Moveout has stopped (stopped: %s)', async (isStopped, lineCount) => {
+  const ocp = { name: 'hz', listClusters: () => Promise.reject(new Error('closed')) } as unknown as OcpClient;
+  const [write, shutdown] = [vi.fn(), new AbortController()];
+  const check = logOcpProblems([ocp], createLogger('warn', write), shutdown.signal);
+  if (isStopped) shutdown.abort();
+  await check;
+  expect(write).toHaveBeenCalledTimes(lineCount);
 });
