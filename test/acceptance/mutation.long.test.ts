@@ -25,11 +25,7 @@ await symlink(resolve('node_modules'), join(projectCopy, 'node_modules'));
 
 /** Runs Node.js in the project copy and returns its standard output. */
 async function runNode(...args: readonly string[]): Promise<string> {
-  const child = spawn(process.execPath, args, {
-    cwd: projectCopy,
-    env: { ...process.env, TEST_WAIT_MS: '20000' },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  const child = spawn(process.execPath, args, { cwd: projectCopy, stdio: ['ignore', 'pipe', 'inherit'] });
   let stdout = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
   await once(child, 'close');

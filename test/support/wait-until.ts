@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Generous, so that a busy machine fails no test. The mutation tests lower it, because they expect timeouts. */
-const DEFAULT_TIMEOUT_MS = Number(process.env.TEST_WAIT_MS ?? 60_000);
+/** Generous, so that a busy machine fails no test. */
+const DEFAULT_TIMEOUT_MS = 60_000;
 
 /** How long a test waits for a condition. */
 export interface WaitOptions {
