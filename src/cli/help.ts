@@ -2,14 +2,14 @@
 
 /** Follows the list of commands. */
 export const PROGRAM_HELP = `
-Settings are environment variables, which .env.example and docs/settings.md
+Settings are environment variables, which .env.example and docs/configuration.md
 describe. A .env file is loaded only if you pass --env .env.`;
 
 /** Follows the usage of `start`. */
 export const START_HELP = `
 With SLACK_BOT_TOKEN and SLACK_APP_TOKEN, Moveout connects to your Slack
 workspace. Without them, it runs with a Slack simulator and prints its address.
-.env.example and docs/settings.md describe all settings.`;
+.env.example and docs/configuration.md describe all settings.`;
 
 /** Follows the usage of `verify`. */
 export const VERIFY_HELP = `
@@ -42,7 +42,7 @@ Environment variables:
   OCP_PASSWORD         the password to accept (default: a new one at each start)
   OCP_DATA_DIR         a directory that keeps the state across restarts
   OCP_RATE_LIMIT       the most requests per path in ten seconds
-  MOVEOUT_INVENTORY    a JSON file with your own clusters (see docs/ocp.md)
+  MOVEOUT_INVENTORY    a JSON file with your own clusters (see docs/ocp-setup.md)
   MOVEOUT_OCP_PACE_MS  how long each subtask takes (default: 1000)
 
 Exit codes:

@@ -48,7 +48,7 @@ describe('README and docs', () => {
   });
 
   it('document every setting and no unknown ones', () => {
-    const page = readFileSync('docs/settings.md', 'utf8');
+    const page = readFileSync('docs/configuration.md', 'utf8');
     const all = [...SETTING_NAMES, ...OCP_SETTING_SUFFIXES.map((name) => `OCP_<NAME>_${name}`)];
     expect(findMatches(/^\| `([^`]+)`/gm, page)).toEqual(all.sort());
     expect(

@@ -35,7 +35,7 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
     await ada.runCommand('/moveout payments');
     const form = page.getByRole('dialog');
     await form.getByLabel('Reason').fill(REASON);
-    await form.screenshot({ path: 'docs/form.png' });
+    await form.screenshot({ path: 'docs/images/form.png' });
     await page.keyboard.press('Escape');
     await form.waitFor({ state: 'hidden' });
 
@@ -45,7 +45,7 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
     await page.goto(`${url}?as=U0GRACE`);
     const card = page.locator(`[data-ts="${ts}"]`);
     await card.getByText('1 reply').waitFor();
-    await card.screenshot({ path: 'docs/card.png' });
+    await card.screenshot({ path: 'docs/images/card.png' });
 
     await selectClusters(ada, 'loyalty', 'search', 'orders:1002', 'logistics', 'analytics');
     await (await submitMigrationForm(ada)).close();
@@ -64,7 +64,7 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
     const thread = page.locator('aside');
     // The thread's last messages follow the card's final update.
     await page.waitForTimeout(5_000);
-    await thread.screenshot({ path: 'docs/migration.png' });
+    await thread.screenshot({ path: 'docs/images/migration.png' });
   } finally {
     bot.kill('SIGTERM');
   }

@@ -68,7 +68,7 @@ it('passes for a new installation, and creates nothing', async () => {
   expect(await readdir(parent)).toEqual([]);
 });
 
-it('passes as each command in docs/run.md runs it', async () => {
+it('passes as each command in docs/operations.md runs it', async () => {
   const { env, parent } = await createSetup();
   const envFile = join(parent, 'moveout.env');
   await writeFile(
@@ -77,7 +77,7 @@ it('passes as each command in docs/run.md runs it', async () => {
       .map(([name, value]) => formatEnvLine(name, value))
       .join('\n'),
   );
-  const guide = await readFile('docs/run.md', 'utf8');
+  const guide = await readFile('docs/operations.md', 'utf8');
   // What follows the script, or the name of the image or service, is passed to Moveout.
   const commands = [...guide.matchAll(/^ {4}(.*(?:dist\/main\.js| moveout)) (doctor.*)$/gm)];
   expect(commands).toHaveLength(guide.match(/^ {4}.* doctor\b/gm)?.length ?? 1);
