@@ -109,5 +109,5 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: moveout-healthz }
             exp_annotations:
-              summary: Nothing probes /healthz, so most of Moveout's problems would page nobody.
+              summary: Nothing probes /healthz, so most of Moveout's problems would not page anyone.
               description: Check the blackbox exporter and the moveout-healthz job.

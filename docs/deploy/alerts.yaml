@@ -49,5 +49,5 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: Nothing probes /healthz, so most of Moveout's problems would page nobody.
+          summary: Nothing probes /healthz, so most of Moveout's problems would not page anyone.
           description: Check the blackbox exporter and the moveout-healthz job.

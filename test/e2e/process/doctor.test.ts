@@ -68,34 +68,37 @@ it('passes for a new installation, and creates nothing', async () => {
   expect(await readdir(parent)).toEqual([]);
 });
 
-it('passes as each command in docs/operations.md runs it', async () => {
-  const { env, parent } = await createSetup();
-  const envFile = join(parent, 'moveout.env');
-  await writeFile(
-    envFile,
-    Object.entries(env)
-      .map(([name, value]) => formatEnvLine(name, value))
-      .join('\n'),
-  );
-  const guide = await readFile('docs/operations.md', 'utf8');
-  // What follows the script, or the name of the image or service, is passed to Moveout.
-  const commands = [...guide.matchAll(/^ {4}(.*(?:dist\/main\.js| moveout)) (doctor.*)$/gm)];
-  expect(commands).toHaveLength(guide.match(/^ {4}.* doctor\b/gm)?.length ?? 1);
-  const containerEnv = {
-    ...env,
-    NODE_ENV: 'production',
-    MOVEOUT_METRICS_HOST: '0.0.0.0',
-    MOVEOUT_METRICS_PORT: '9464',
-  };
-  const argumentLists = commands.map(([, , text = '']) => text.replace(/--env \S+/, '--env FILE'));
-  for (const text of new Set(argumentLists)) {
-    const args = text.split(' ').map((arg) => (arg === 'FILE' ? envFile : arg));
-    const doctor = spawnBot(args.includes('--env') ? {} : containerEnv, { args });
-    expect((await doctor.exited).code, doctor.stdout() + doctor.stderr()).toBe(0);
-    expect(doctor.stdout()).toContain(`Storage (${env.MOVEOUT_DATA_DIR})`);
-    expect(doctor.stdout()).not.toContain('is ignored');
-  }
-});
+it.each(['docs/installation.md', 'docs/operations.md'])(
+  'passes as each command in %s runs it',
+  async (page) => {
+    const { env, parent } = await createSetup();
+    const envFile = join(parent, 'moveout.env');
+    await writeFile(
+      envFile,
+      Object.entries(env)
+        .map(([name, value]) => formatEnvLine(name, value))
+        .join('\n'),
+    );
+    const script = (await readFile(page, 'utf8')).match(/```bash\n[^`]*```/g)?.join('\n') ?? '';
+    // What follows the script, or the name of the image or service, is passed to Moveout.
+    const commands = [...script.matchAll(/^(.*(?:dist\/main\.js| moveout)) (doctor.*)$/gm)];
+    expect(commands).toHaveLength(script.match(/^.* doctor\b/gm)?.length ?? 1);
+    const containerEnv = {
+      ...env,
+      NODE_ENV: 'production',
+      MOVEOUT_METRICS_HOST: '0.0.0.0',
+      MOVEOUT_METRICS_PORT: '9464',
+    };
+    const argumentLists = commands.map(([, , text = '']) => text.replace(/--env \S+/, '--env FILE'));
+    for (const text of new Set(argumentLists)) {
+      const args = text.split(' ').map((arg) => (arg === 'FILE' ? envFile : arg));
+      const doctor = spawnBot(args.includes('--env') ? {} : containerEnv, { args });
+      expect((await doctor.exited).code, doctor.stdout() + doctor.stderr()).toBe(0);
+      expect(doctor.stdout()).toContain(`Storage (${env.MOVEOUT_DATA_DIR})`);
+      expect(doctor.stdout()).not.toContain('is ignored');
+    }
+  },
+);
 
 it('opens no socket and changes no file next to a running bot', async () => {
   const logRequests = `import { subscribe } from 'node:diagnostics_channel';
