@@ -70,7 +70,7 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
     monotonicClock: systemMonotonicClock,
     scheduler: publishScheduler,
   });
-  // The monitor starts first, because a standby must answer health checks while it waits for the lease.
+  // The monitor starts first, because a standby must respond to health checks while it waits for the lease.
   const monitor = await startMonitoring(config, storage, { log, internalErrors }, timeouts.healthCacheMs);
   shutdownHooks.push(monitor.close);
   const { stores, damagedFiles } = await createStorage(storage, log, onFatalError);

@@ -10,7 +10,7 @@ import { SourceMap } from 'node:module';
 const BUNDLE_DIRECTORY = new URL('.', import.meta.url).href;
 const STACK_LOCATION_PATTERN = /(file:\/\/\S+\.js):(\d+):(\d+)/g;
 
-/** A burst of errors shares one parsed map, and the garbage collector frees it afterwards. */
+/** A burst of errors shares one parsed map, and the garbage collector frees it afterward. */
 const parsedMaps = new Map<string, WeakRef<SourceMap>>();
 
 /** Replaces each location in a bundle with one such as `src/engine/migration/migration-reconciler.ts:71:5`, and leaves the others unchanged. */

@@ -1,4 +1,4 @@
-/** Builds the errors and messages for requests that OCP rejects or does not answer. */
+/** Builds the errors and messages for requests that OCP rejects or does not respond to. */
 import type { Failure, FailureKind } from '../domain/migration/failure.ts';
 import { findRootCause } from '../lib/errors.ts';
 import { OcpError } from '../ports/ocp-client.ts';

@@ -184,7 +184,7 @@ export interface OcpClient {
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
   /** Explains how to open or import an exported file, in Slack mrkdwn. */
   formatImportInstructions(fileName: string): Promise<string>;
-  /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterwards. */
+  /** Whether a move-out can also delete and skip hosts: from V4.3.5 on. Otherwise Moveout deletes the hosts afterward. */
   hasMoveOutOptions(): Promise<boolean>;
   /** Starts a move-out. Not idempotent. */
   moveOut(clusterId: number, params: MoveOutParams): Promise<Task>;

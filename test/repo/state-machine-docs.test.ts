@@ -10,19 +10,26 @@ const SECTION_TITLES = {
   none: 'No operation is open',
 };
 
-const INTRO = `# The migration state machine
+const INTRO = `# Migration state machine
 
-A migration consists of two operations: the source OCP moves the cluster out, and the target OCP takes it over. Each operation starts a task
-in that OCP. A primary and its standbys form one migration.
+This page lists every transition that a migration can take. It is generated from \`src/domain/migration/state-machine.ts\`. The
+[specification](specification.md) describes the same behavior from a user's point of view.
 
-Once a migration is approved and due, Moveout polls the OCPs. It evaluates the first table below, then the table for the current state, and
-applies the first transition whose condition holds. If none holds, it waits. If an OCP rejects an operation, Moveout closes the operation,
-stalls and asks an operator. If no cluster has moved out yet, it also retries automatically for two hours.
+A migration consists of two operations: the source OCP moves the cluster out, and the target OCP takes it over. Each operation
+starts a task in that OCP. A primary and its standbys form one migration.
 
-- **Rechecks**: Moveout keeps polling for five minutes, or for two minutes while a cluster is unmanaged.
-- **Stalls**: Moveout reports the problem in Slack and keeps evaluating the tables.
+Once a migration is approved and due, Moveout polls the OCPs. It evaluates the first table below and then the table for the
+current state, and applies the first transition whose condition holds. If none holds, it waits. It logs each transition that it
+applies, except those that only wait.
 
-This page is generated from \`src/domain/migration/state-machine.ts\`. Moveout logs each transition that it applies, except those that wait.
+Two verbs in the tables have a specific meaning:
+
+- "Rechecks" means that Moveout keeps polling for five minutes, or for two minutes while a cluster is unmanaged.
+- "Stalls" means that Moveout reports the problem in Slack and keeps evaluating the tables.
+
+Rejections are handled outside the tables. If an OCP rejects an operation, Moveout closes the operation, stalls and asks an
+operator. If no cluster has moved out yet, it also retries every ten minutes for two hours, unless OCP rejected the cluster as its
+metadata cluster.
 `;
 
 it('docs/state-machine.md lists every transition', async () => {

@@ -21,7 +21,7 @@ export type HostDisposition =
   | { readonly kind: 'delete' }
   | { readonly kind: 'retain'; readonly reason: 'in-use'; readonly usedBy: readonly HostUser[] }
   | { readonly kind: 'retain'; readonly reason: 'offline' }
-  /** `unreadableOcps` names the OCPs that did not say what runs on the host. */
+  /** `unreadableOcps` names the OCPs that did not report what runs on the host. */
   | { readonly kind: 'unknown'; readonly unreadableOcps: readonly string[] };
 
 /** What a classification is based on. */

@@ -60,7 +60,7 @@ export function confirmOperation(): TransitionEffect {
 
 /** Asks OCP to retry, skip or roll back the failed task, as an operator chose. */
 export function applyTaskRecovery(): TransitionEffect {
-  return { description: 'asks the OCP to do so', step: () => ({ kind: 'recover-task' }) };
+  return { description: 'sends that action to the OCP', step: () => ({ kind: 'recover-task' }) };
 }
 
 /** Retains the hosts that now run another service. */

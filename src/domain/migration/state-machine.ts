@@ -104,7 +104,7 @@ export const TRANSITIONS: readonly Transition[] = [
 
   ['none', 'a task started in a console is running', hasTask('running', 'rolling-back'), wait()],
   ['none', 'a task started in a console has failed', hasFailedExternalTask, adoptTask()],
-  ['none', 'the source lists a host again that it had deleted', hasReappearedHost, awaitHostsAgain()],
+  ['none', 'a deleted host has reappeared in the source', hasReappearedHost, awaitHostsAgain()],
   ['none', 'the location of a cluster is unknown', hasClusterLocated('unknown'), stall('unreachable')],
   ['none', 'both OCPs manage a cluster', hasClusterLocated('both'), stall('managed-twice')],
   [
@@ -130,7 +130,7 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
   [
     'none',
-    'the source lists a host that should be deleted, and has not been asked to',
+    'a host should be deleted, and its deletion has not been requested yet',
     hasHostToRequest,
     requestDeletion(),
   ],
@@ -147,7 +147,7 @@ export const TRANSITIONS: readonly Transition[] = [
     hasDeletionFailed,
     stallOnHosts(),
   ],
-  ['none', 'the source lists such a host, or its hosts cannot be read', mayHaveBlockingHost, wait()],
+  ['none', 'a host awaits deletion, or the host list cannot be read', mayHaveBlockingHost, wait()],
   [
     'none',
     'a cluster must still move, but the migration is stalled and no operator has decided',

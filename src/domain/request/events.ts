@@ -82,7 +82,7 @@ const requestSpecSchema = z.object({
   excluded: z.array(excludedClusterSchema),
   exportedInConsole: z.literal(true).optional(),
   keepClusterInfo: z.literal(true).optional(),
-  /** Makes the first migration a canary: the others wait until someone clicks Continue. */
+  /** Makes the first migration a canary: the others wait until an operator resumes the request. */
   pauseAfterFirst: z.literal(true).optional(),
 });
 /** What was requested and approved. It never changes, and Moveout never does more than this. */

@@ -170,7 +170,7 @@ function listProblems(
       state: 'delayed',
       migrationIndex: findActiveMigrationIndex(request) ?? 0,
     });
-  // At the same severity, a stall comes first, because it holds up the whole request.
+  // At the same severity, a stall comes first, because it delays the whole request.
   const rank = (problem: Problem) =>
     2 * SEVERITY_RANK[getProblemSeverity(problem, { clusters })] + Number(problem.state !== 'stalled');
   return problems.sort((a, b) => rank(a) - rank(b));

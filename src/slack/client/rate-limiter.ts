@@ -39,7 +39,7 @@ export function createMessageQueue(client: WebClient, minuteMs = 60_000) {
         const noUnfurl = { unfurl_links: false, unfurl_media: false };
         const destination = threadTs === undefined ? { channel } : { channel, thread_ts: threadTs };
         const { ts } = await client.chat.postMessage({ ...destination, ...render(), ...noUnfurl });
-        if (ts === undefined) throw new SlackError('Slack did not say where it put the message.');
+        if (ts === undefined) throw new SlackError('Slack returned no timestamp for the message.');
         return ts;
       }, isUrgent),
     edit: ({ isUrgent, ...messageRef }: EditTarget, render: () => MessageContent) =>

@@ -129,7 +129,7 @@ async function loadForm(
   return renderForm(await loadTargetRequirements(slack, form, target));
 }
 
-/** Answers "Select all" with a picker that holds the OCP's eligible clusters. */
+/** Responds to "Select all" with a picker that holds the OCP's eligible clusters. */
 async function loadFilledPicker(
   slack: SlackContext,
   ocp: OcpClient,

@@ -67,7 +67,7 @@ function describeRecovery({ code, ocp }: Recovery, names: string): string {
     'ocp-unreachable': `OCP ${ocp} is responding again.`,
     'outcome-unknown': `Moveout has found out what happened to its request in OCP ${ocp}.`,
     'listing-mismatch': `OCP ${ocp}'s cluster list is up to date.`,
-    'hosts-not-deleted': 'The hosts no longer hold up the takeover.',
+    'hosts-not-deleted': 'The hosts no longer delay the takeover.',
     'hosts-unreadable': 'Moveout can read the host list again.',
     'managed-twice': `Two OCPs no longer manage ${names} at the same time.`,
     'slow-subtask': `The slow step in OCP ${ocp} has ended.`,

@@ -18,7 +18,7 @@ export function formatCredentialComment(
   const subject = `This file holds the encrypted passwords of ${formatCode(clusterKey)}.`;
   return migrations.flat().length > 1
     ? `${subject}\n${importInstructions}`
-    : `🔑 ${subject} Keep it: OCP ${source} forgets them when the cluster moves out.\n${importInstructions}`;
+    : `🔑 ${subject} Keep it: OCP ${source} deletes them when the cluster moves out.\n${importInstructions}`;
 }
 
 /** Formats thread messages for delivery by direct message, because Slack rejects posts to `channel`. */

@@ -6,7 +6,7 @@ export const SEVERITY_ICONS = { critical: '🚨', error: '❌', warning: '⚠️
   string
 >;
 
-/** The icon of each phase, for a request that has nothing to worry about. */
+/** The icon of each phase, for a request whose severity is `none`. */
 export const PHASE_ICONS = {
   'awaiting-approval': '⏳',
   scheduled: '🕙',

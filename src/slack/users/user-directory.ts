@@ -106,7 +106,8 @@ function isFullMember(account: UsersInfoResponse['user'], { teamId, orgId }: Ins
   // organization. Belonging to the organization is enough only if the app is installed org-wide.
   const { enterprise_id, teams = [] } = user.enterprise_user ?? {};
   const memberships = [user.team_id, ...(orgId === undefined ? teams : [enterprise_id])].filter(Boolean);
-  if (memberships.length === 0) throw new SlackError('Slack did not say which workspace a user belongs to.');
+  if (memberships.length === 0)
+    throw new SlackError('Slack did not report which workspace a user belongs to.');
   return memberships.includes(orgId ?? teamId);
 }
 

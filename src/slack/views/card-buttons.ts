@@ -48,7 +48,7 @@ const BUTTONS_BY_STALL: Partial<Record<ProblemCode, readonly CardAction[]>> = {
 /**
  * Renders a card's actions: the recommended one in green, the other likely ones, and a menu with the rest.
  *
- * @param isPrivate Leaves out Approve and Reject, because a vote must happen next to the thread.
+ * @param isPrivate Leaves out Approve and Reject, because approval happens only on the card in the channel.
  */
 export function renderCardButtons(status: RequestStatus, isPrivate = false): ActionsBlock {
   const actions = listCardActions(status).filter(

@@ -7,7 +7,7 @@ export class StorageUnavailableError extends StorageError {}
 
 /** Creates the error for a write by a process that does not hold the leader lease. */
 export function createLeaseNotHeldError(): StorageError {
-  return new StorageError('Moveout cannot reach its storage, or another instance has taken over.');
+  return new StorageError('Moveout cannot reach its storage, or another process has become the leader.');
 }
 
 /**

@@ -85,7 +85,7 @@ export function describeStorageContract(name: string, createLocation: () => Prom
         () => 'The standby never reported that it was waiting.',
       );
       expect([first.lease.isHeld(), second.lease.isHeld()]).toEqual([true, false]);
-      await expect(second.backend.write('n', '2')).rejects.toThrow('another instance has taken over');
+      await expect(second.backend.write('n', '2')).rejects.toThrow('another process has become the leader');
       await first.close();
       await acquisition;
       expect(leaseEvents).toEqual([expect.stringContaining('process is the leader')]);

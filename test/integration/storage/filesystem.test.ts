@@ -80,7 +80,7 @@ it('rejects writes and reports the loss when the lease file is deleted', async (
   });
   await lease.acquire({ ...callbacks, onLost: resolveLost });
   await rm(join(directory, 'lease-1'));
-  await expect(backend.write('a', 'late')).rejects.toThrow('another instance has taken over');
+  await expect(backend.write('a', 'late')).rejects.toThrow('another process has become the leader');
   const next = await openStorage(directory);
   await next.lease.acquire(callbacks);
   await lost;

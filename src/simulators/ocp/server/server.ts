@@ -67,7 +67,7 @@ async function handleRequest(
 ): Promise<SerializedResponse> {
   const isLocalOnly = /^(127\.|::1$|localhost$)/.test(host);
   if (isLocalOnly && !isTrustedRequest(request))
-    return { status: 403, headers: {}, body: 'This server answers on loopback only.' };
+    return { status: 403, headers: {}, body: 'This server accepts only loopback requests.' };
   const { method = 'GET', url: pathAndQuery = '/', headers } = request;
   const body = await buffer(request);
   if (!isAuthenticated({ method, pathAndQuery, headers, body }, logins))

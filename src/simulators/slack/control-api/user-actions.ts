@@ -54,7 +54,7 @@ function withView(
   run: (view: StoredView) => Promise<UserActionResult> | UserActionResult,
 ): Promise<UserActionResult> | UserActionResult {
   const view = workspace.views.find(viewId);
-  return view?.owner === user.id ? run(view) : { ok: false, error: 'This modal is not open any more.' };
+  return view?.owner === user.id ? run(view) : { ok: false, error: 'This modal is no longer open.' };
 }
 
 /** The handlers for user actions, keyed by the last path segment. */

@@ -14,7 +14,7 @@ import type { SimulatedUser } from '../state/users.ts';
 import type { Workspace } from '../workspace.ts';
 import { buildBasePayload, buildMessageFields, buildViewFields, issueResponseUrl } from './payload.ts';
 
-const ELEMENT_GONE: UserActionResult = { ok: false, error: 'This is not there any more.' };
+const ELEMENT_GONE: UserActionResult = { ok: false, error: 'This element is no longer available.' };
 
 const NOT_INTERACTIVE: UserActionResult = {
   ok: false,
