@@ -5,7 +5,7 @@ import { createOcpClient } from '../ocp/client.ts';
 import type { OcpCallLogEntry } from '../ocp/http/http-client.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
 import type { Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
-import type { ConsoleAction } from '../simulators/ocp/console-actions.ts';
+import type { OcpPanelFactory } from '../simulators/ocp/panel-source.ts';
 import type { CallInterceptor } from '../slack/client/web-client.ts';
 
 /** A clock for timeouts and backoff. Changes to the system time do not affect it. */
@@ -17,8 +17,8 @@ export const systemMonotonicClock: Clock = {
 export interface OcpClientPool {
   readonly ocps: readonly OcpClient[];
   stop(): Promise<void>;
-  /** Lists the manual actions on simulated OCPs and their hosts, which the Slack simulator shows as buttons. */
-  listConsoleActions?(): readonly ConsoleAction[];
+  /** Set if the OCPs are simulated. The Slack simulator shows them in a panel. */
+  readonly createPanel?: OcpPanelFactory;
   /** Provides the passwords of simulated clusters, so they need no MOVEOUT_PASSWORD_COMMAND. */
   readonly readPassword?: PasswordProvider;
 }

@@ -3,9 +3,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts';
-import type { OcpClientPool } from '../app/ocp-factory.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
+import type { EngineContext } from '../engine/context.ts';
 import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
@@ -61,17 +61,18 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   }
   // The simulator is loaded lazily, so that it uses no memory in production.
   const { startBundledSlackSimulator } = await import('../simulators/slack/simulator.ts');
-  let ocpPool: OcpClientPool | undefined;
-  const slack = await startBundledSlackSimulator(
-    config.localPort,
-    () => ocpPool?.listConsoleActions?.() ?? [],
-  );
+  const slack = await startBundledSlackSimulator(config.localPort);
   shutdownHooks.push(slack.stop);
   if (config.localPort !== 0 && new URL(slack.url).port !== String(config.localPort))
     log.warn(
       `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
     );
-  ocpPool = await startMoveout({ ...options, channel: slack.channel, slack });
+  let engine: EngineContext | undefined;
+  const onEngineCreated = (created: EngineContext) => {
+    engine = created;
+  };
+  const { createPanel } = await startMoveout({ ...options, channel: slack.channel, slack, onEngineCreated });
+  if (createPanel !== undefined) slack.showOcpPanel(createPanel(() => engine?.trackedClusters.list() ?? []));
   process.stdout.write(`Moveout is running with the Slack simulator. Open ${slack.url}\n`);
 }
 

@@ -13,11 +13,11 @@ import { describeError, OperationalError, SetupError, toErrorMessage } from '../
 import { OcpError } from '../ports/ocp-client.ts';
 import type { Clock, Logger } from '../ports/runtime.ts';
 import { type OcpBackend, openOcpBackend } from '../simulators/ocp/backend.ts';
-import { listConsoleActions, listFaultToggles } from '../simulators/ocp/console-actions.ts';
 import {
   CREDENTIAL_EXPORT_PATH,
   formatDecryptionInstructions,
 } from '../simulators/ocp/operations/credentials.ts';
+import { createPanelFactory } from '../simulators/ocp/panel-source.ts';
 import { routeOcpRequest } from '../simulators/ocp/server/routes.ts';
 import { createInProcessTransport } from '../simulators/ocp/simulator.ts';
 import type { Inventory } from '../simulators/ocp/state/inventory.ts';
@@ -56,7 +56,10 @@ export async function openSandboxes(connections: readonly OcpConnection[], optio
   return {
     ocps: sandboxes.map(({ ocp }) => ocp),
     stop: async () => void (await Promise.all(sandboxes.map(({ stop }) => stop()))),
-    listConsoleActions: () => [...listConsoleActions(backends), ...listFaultToggles(backends)],
+    createPanel: createPanelFactory(
+      'practice',
+      sandboxes.map(({ copy: backend, description }) => ({ backend, description })),
+    ),
   };
 }
 
@@ -98,6 +101,7 @@ async function openSandbox(
       formatImportInstructions: async (fileName: string) => formatDecryptionInstructions(fileName),
     },
     copy: backend,
+    description: `a copy of OCP ${connection.name}`,
     async stop() {
       await backend.stop();
       await realOcp.close();

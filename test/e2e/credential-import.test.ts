@@ -45,7 +45,6 @@ async function runSubcommand(text: string): Promise<MessageSnapshot> {
 
 it('shows the import of an archived request after a restart, until an operator marks it as done', async () => {
   const card = await migratePayments();
-  await app.runConsoleActions();
   await runSubcommand('status');
   await waitForCardIcon(ada, PHASE_ICONS.completed, card);
   await app.advanceToNextMorning();

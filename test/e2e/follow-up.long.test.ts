@@ -58,7 +58,7 @@ it('reports a disabled backup after a migration and its reversal, until the back
     (_, text) => text.includes('@U0ADA @U0GRACE') && backupOffPattern.test(text),
   );
   expect(getMessageText(await ada.refetchMessage(card))).toContain('points');
-  await app.runConsoleActions();
+  await app.controls.runConsoleActions('set-up-backups/hz/loyalty:1007');
   await app.advanceToNextMorning();
   const resolvedMessage = await ada.waitForReply(
     card,

@@ -50,7 +50,7 @@ it('migrates five clusters in sequence', async () => {
   for (const expected of ['@U0GRACE', '5 clusters']) expect(closingMessage).toContain(expected);
   // One backup strategy was rejected and one needs a first backup. The status command refreshes the list.
   await ada.waitForReply(card, /unmounted.points.*Back Up Now.*obproxy_orders/s);
-  await app.runConsoleActions(/Back/);
+  await app.controls.runConsoleActions('set-up-backups/sh/loyalty:1007', 'back-up-now/sh/orders:1002');
   await ada.runCommand('/moveout status');
   // Only coupons is left, which shares a host with loyalty.
   await ada.waitForReply(card, (_, text) => /^☐ .*coupons/m.test(text) && !/points|Back Up Now/.test(text));

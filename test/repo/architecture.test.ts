@@ -48,8 +48,12 @@ const LAYERS: readonly Layer[] = [
   ...FORM_VIEWS.map((name) => ({ name, imports: FORM_VIEW_IMPORTS })),
   { name: 'slack/form/model.ts', imports: [...FORM_VIEW_IMPORTS, 'ports/ocp-client.ts'] },
   { name: 'practice', imports: [...ADAPTER, 'ocp', 'simulators/ocp'] },
-  { name: 'simulators/slack', imports: [] },
-  { name: 'simulators/ocp', imports: [...ADAPTER, 'ocp', 'observability', 'config'] },
+  { name: 'simulators/ocp-panel.ts', imports: [] },
+  { name: 'simulators/slack', imports: ['simulators/ocp-panel.ts'] },
+  {
+    name: 'simulators/ocp',
+    imports: [...ADAPTER, 'ocp', 'observability', 'config', 'simulators/ocp-panel.ts'],
+  },
 ];
 
 /** These wire the other layers together, and may import anything. */

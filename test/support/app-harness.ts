@@ -13,8 +13,7 @@ import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/engine/timeouts.ts';
 import { formatError } from '../../src/lib/errors.ts';
 import { createLogger } from '../../src/observability/logger.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
-import { type ConsoleAction, listConsoleActions } from '../../src/simulators/ocp/console-actions.ts';
-import { openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
+import { createDemoPanelFactory, openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
 import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
@@ -76,7 +75,8 @@ export async function startAppHarness({
   proxy,
   seed = exampleWorkspace,
 }: AppHarnessOptions = {}) {
-  const slack = await startSlackSimulator({ manifest: await readFile('manifest.yml', 'utf8'), seed });
+  const manifest = await readFile('manifest.yml', 'utf8');
+  const slack = await startSlackSimulator({ manifest, seed, pageDir: 'dist/page' });
   const { botToken, appToken, apiUrl } = slack;
   const dataDir = await mkdtemp(join(tmpdir(), 'moveout-test-'));
   const logLines: string[] = [];
@@ -89,7 +89,6 @@ export async function startAppHarness({
     if (sourceOcp === undefined) throw new Error('This harness has no OCP simulator.');
     return sourceOcp.state();
   }
-  let consoleActions: () => readonly ConsoleAction[] = () => [];
   let engine: EngineContext | undefined;
   let clockOffsetMs = 0;
   const clock = { now: () => new Date(Date.now() + clockOffsetMs) };
@@ -102,7 +101,7 @@ export async function startAppHarness({
     return () => undefined;
   };
   async function start(channel = CHANNEL) {
-    await startMoveout({
+    const { createPanel } = await startMoveout({
       config,
       shutdownHooks,
       slack: { botToken, appToken, apiUrl, ...(proxy && { proxy: { url: proxy.href, except: undefined } }) },
@@ -122,11 +121,7 @@ export async function startAppHarness({
         engine = created;
       },
       async openOcps(_config, _log, directory) {
-        if (config.ocps.length > 0) {
-          const opened = await openOcps(config, log, directory, clock);
-          consoleActions = opened.listConsoleActions ?? consoleActions;
-          return opened;
-        }
+        if (config.ocps.length > 0) return openOcps(config, log, directory, clock);
         const { hz, sh } = await openOcpSimulators({
           ...config,
           folder: directory,
@@ -135,13 +130,13 @@ export async function startAppHarness({
           log,
         });
         sourceOcp = hz;
-        consoleActions = () => listConsoleActions([hz, sh]);
         hz.start();
         sh.start();
         return {
           ocps: [...[hz.ocp, sh.ocp].map(wrapOcp), ...otherOcps].map((client) =>
             faults.wrap(client.name, client),
           ),
+          createPanel: createDemoPanelFactory({ hz, sh }, config.inventory),
           stop: async () => {
             await hz.stop();
             await sh.stop();
@@ -152,6 +147,8 @@ export async function startAppHarness({
       await stop();
       throw error;
     });
+    if (createPanel !== undefined)
+      slack.showOcpPanel(createPanel(() => engine?.trackedClusters.list() ?? []));
   }
 
   async function getStatus(request: MessageSnapshot | string): Promise<RequestStatus> {
@@ -205,12 +202,6 @@ export async function startAppHarness({
       // A fresh heartbeat keeps the bot from treating the clock jump as downtime.
       await writeFile(join(dataDir, 'alive.json'), JSON.stringify({ id: 'alive', at: clock.now() }));
       await runHourlyCheck();
-    },
-    /** Runs the pending OCP console actions whose label matches, and returns their labels. */
-    async runConsoleActions(labelPattern = /./): Promise<readonly string[]> {
-      const actions = consoleActions().filter(({ label }) => labelPattern.test(label));
-      for (const { run } of actions) await run();
-      return actions.map(({ label }) => label);
     },
     /** Returns the state of OCP `hz`. */
     getOcpState,

@@ -94,7 +94,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     timeout: 600_000,
   }, async () => {
     const initialStates = realOcps.map(({ local }) => local.state());
-    const { ada, grace } = harness;
+    const { ada, grace, controls } = harness;
     // The README's command must work, although the copy is named practice-hz.
     const form = await selectAllClusters(ada);
     await form.type(FIELDS.rootPassword, TYPED_PASSWORD);
@@ -109,9 +109,10 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     const card = await waitForCardAction(ada, 'approve', `${clusterCount} clusters`);
     await clickCardAction(grace, card, 'approve');
     await clickCardAction(grace, await waitForCardAction(ada, 'resume', card), 'resume');
-    await harness.runConsoleActions(/practice-hz: Fail a Host/);
+    await controls.runConsoleActions('fail-host/practice-hz');
     const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
-    await harness.runConsoleActions(/^Bring /);
+    const actionIds = await controls.listConsoleActions();
+    await controls.runConsoleActions(...actionIds.filter((id) => id.startsWith('bring-hosts-online/')));
     await clickCardAction(grace, stalledCard, 'retry');
     if (hasTargetOutage) {
       const moveOutCount = listLoggedCalls(/moveOut"/).length;
@@ -119,11 +120,11 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
         () => listLoggedCalls(/moveOut"/).length > moveOutCount || undefined,
         () => 'No further move-out started.',
       );
-      await harness.runConsoleActions(/practice-sh: Stop OCP/);
+      await controls.runConsoleActions('stop-ocp/practice-sh');
       await harness.waitForStatus(card, 'needs-attention', { timeoutMs: 30_000 });
       expect((await harness.getStatus(card)).problems).toMatchObject([{ ocp: 'practice-sh' }]);
       // Moveout resumes automatically.
-      await harness.runConsoleActions(/practice-sh: Start OCP/);
+      await controls.runConsoleActions('undo-stop-ocp/practice-sh');
     }
     await waitForCardAction(ada, 'summary', card, { timeoutMs: 300_000 });
     expect(await harness.getStatus(card)).toMatchObject({

@@ -36,6 +36,7 @@ export async function openOcpBackend(options: OcpBackendOptions) {
   return {
     name,
     state: store.state,
+    subscribe: store.subscribe,
     /** Returns the current state of this OCP and its peers, for a precheck. */
     getTakeoverContext: () => toTakeoverContext(store.state()),
     /** Applies a change that creates or modifies a task, then runs the task. `now` is an OCP timestamp. */

@@ -1,102 +1,146 @@
-/** Demo buttons that stand in for what an operator would do in OCP's console or on a host. */
-import { isOffline } from '../../domain/cluster/cluster.ts';
+/** Finds the fixes that an operator could make to a simulated cluster, in OCP's console or on a host. */
+import { getClusterKey, isMovedOut, isOffline } from '../../domain/cluster/cluster.ts';
+import { isClusterScope } from '../../domain/follow-up/backup-scope.ts';
+import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
+import type { ConsoleActionKind } from '../ocp-panel.ts';
 import type { OcpBackend } from './backend.ts';
-import { listTenantsWithoutBackup } from './operations/backups.ts';
-import { isAbortedTakeover } from './operations/clusters.ts';
-import { mapIdcsByAddress } from './operator-actions.ts';
-import type { SimulatorBehavior } from './state/state.ts';
+import { findBackup } from './operations/backups.ts';
+import { belongsToCluster, isAbortedTakeover, listClusterTenants } from './operations/clusters.ts';
+import type { SimulatedCluster } from './state/schemas.ts';
+import type { OcpSimulatorState } from './state/state.ts';
 
-export interface ConsoleAction {
-  readonly label: string;
-  /** Marks a secondary action, which the demo shows in its sidebar. */
-  readonly isAside?: true;
+/** A console action, with the function that performs it. */
+export interface ConsoleFix {
+  readonly kind: ConsoleActionKind;
+  readonly subjects: readonly string[];
   run(): Promise<unknown>;
 }
 
-/** Lists the manual fixes that currently apply to the simulated OCPs. */
-export function listConsoleActions(ocps: readonly OcpBackend[]): readonly ConsoleAction[] {
-  const offlineHostNames = ocps.flatMap((ocp) =>
+/** What determines the fixes for a cluster, besides the cluster itself. */
+export interface ConsoleContext {
+  readonly ocps: readonly OcpBackend[];
+  /** Moveout's records of moved clusters. Only they tell which backup strategies a cluster has lost. */
+  readonly trackedClusters: readonly TrackedCluster[];
+}
+
+/** Lists the fixes for a cluster in the list of `ocp`. */
+export function listClusterFixes(
+  { ocps, trackedClusters }: ConsoleContext,
+  ocp: OcpBackend,
+  cluster: SimulatedCluster,
+): readonly ConsoleFix[] {
+  const state = ocp.state();
+  const proxyFixes = listProxyFixes(
+    ocp,
+    state.proxyClusters.filter((proxy) => servesCluster(proxy, cluster)),
+  );
+  if (isMovedOut(cluster) || isAbortedTakeover(state, cluster)) {
+    // Without the task that left the record behind, the simulator cannot tell what becomes of the cluster.
+    const hasTask = state.tasks.some(({ record }) => record.clusterId === cluster.id);
+    const run = () => ocp.deleteClusterRecord(cluster.id);
+    return [...proxyFixes, ...(hasTask ? [{ kind: 'delete-record', subjects: [], run } as const] : [])];
+  }
+  const markRunning = { subjects: [], run: () => ocp.markClusterRunning(cluster.id) };
+  return [
+    ...(cluster.status === 'STOPPED' ? [{ kind: 'start-cluster', ...markRunning } as const] : []),
+    ...(cluster.status === 'OPERATING' ? [{ kind: 'finish-task', ...markRunning } as const] : []),
+    ...proxyFixes,
+    ...listHostFixes(ocps, cluster, ocp),
+    ...listBackupFixes(ocp, cluster, trackedClusters),
+  ];
+}
+
+/** Lists the fixes for the OBProxies of `ocp` that serve none of the clusters in its list. */
+export function listOcpFixes(ocp: OcpBackend): readonly ConsoleFix[] {
+  const { proxyClusters, clusters } = ocp.state();
+  return listProxyFixes(
+    ocp,
+    proxyClusters.filter((proxy) => !clusters.some((cluster) => servesCluster(proxy, cluster))),
+  );
+}
+
+type SimulatedProxyCluster = OcpSimulatorState['proxyClusters'][number];
+
+function servesCluster({ name, obLinks = [] }: SimulatedProxyCluster, cluster: SimulatedCluster): boolean {
+  const isNamedByCluster = cluster.obproxyClusters?.some((proxy) => proxy.name === name) ?? false;
+  return isNamedByCluster || obLinks.some((link) => belongsToCluster(cluster, link));
+}
+
+function listProxyFixes(ocp: OcpBackend, proxies: readonly SimulatedProxyCluster[]): readonly ConsoleFix[] {
+  const subjects = proxies.map(({ name }) => name);
+  if (subjects.length === 0) return [];
+  return [{ kind: 'move-proxy-out', subjects, run: () => ocp.moveProxiesOut(subjects) }];
+}
+
+/**
+ * Lists the fixes for a cluster's hosts. They apply in every OCP that knows the host.
+ *
+ * @param manager The OCP that manages the cluster, if any. A wrong IDC matters only in the other OCPs.
+ */
+export function listHostFixes(
+  ocps: readonly OcpBackend[],
+  cluster: SimulatedCluster,
+  manager?: OcpBackend,
+): readonly ConsoleFix[] {
+  const key = getClusterKey(cluster);
+  const idcByAddress = new Map(
+    cluster.zones.flatMap(({ servers, idcName }) => servers.map(({ ip }) => [ip, idcName] as const)),
+  );
+  const hosts = ocps.flatMap((ocp) =>
     ocp
       .state()
-      .hosts.filter(isOffline)
-      .map(({ name }) => name),
+      .hosts.filter(
+        ({ innerIpAddress, services }) =>
+          idcByAddress.has(innerIpAddress) || (ocp === manager && services.some(({ name }) => name === key)),
+      )
+      .map((host) => ({ ocp, host, idcName: idcByAddress.get(host.innerIpAddress) ?? host.idcName })),
   );
-  const bringHostsOnline = () => Promise.all(ocps.map((ocp) => ocp.bringHostsOnline()));
-  return [
-    ...(offlineHostNames.length === 0
-      ? []
-      : [{ label: `Bring ${summarizeNames(offlineHostNames)} back online`, run: bringHostsOnline }]),
-    ...ocps.flatMap((ocp) => listRepairActions(ocp, ocps)),
-  ];
-}
-
-/** Lists one button for each manual fix that applies to `ocp`. */
-function listRepairActions(ocp: OcpBackend, ocps: readonly OcpBackend[]): readonly ConsoleAction[] {
-  const { clusters, proxyClusters, hosts } = ocp.state();
-  const idcByAddress = mapIdcsByAddress(
-    ocps.filter((other) => other !== ocp).flatMap((other) => other.state().clusters),
-  );
-  const hostsWithWrongIdc = hosts.filter(
-    ({ innerIpAddress, idcName }) => (idcByAddress.get(innerIpAddress) ?? idcName) !== idcName,
-  );
-  const abortedTakeovers = clusters.filter((cluster) => isAbortedTakeover(ocp.state(), cluster));
-  const filterByStatus = (wanted: string) => clusters.filter(({ status }) => status === wanted);
-  const repairs = [
-    { action: 'OBProxy: Migrate', targets: proxyClusters, run: ocp.moveProxiesOut },
+  const offline = hosts.filter(({ host }) => isOffline(host));
+  const misplaced = hosts.filter(({ ocp, host, idcName }) => ocp !== manager && idcName !== host.idcName);
+  const listNames = (entries: typeof hosts) => [...new Set(entries.map(({ host }) => host.name))];
+  const fixes: readonly ConsoleFix[] = [
     {
-      action: 'Clusters: Start',
-      targets: filterByStatus('STOPPED'),
-      run: () => ocp.markClustersRunning('STOPPED'),
+      kind: 'bring-hosts-online',
+      subjects: listNames(offline),
+      run: () => Promise.all(offline.map(({ ocp, host }) => ocp.setHostStatus(host.id, 'ONLINE'))),
     },
     {
-      action: 'Clusters: Delete the record of',
-      targets: abortedTakeovers,
-      run: () => Promise.all(abortedTakeovers.map(({ id }) => ocp.deleteClusterRecord(id))),
-    },
-    {
-      action: 'Task Center: Finish the running task of',
-      targets: filterByStatus('OPERATING'),
-      run: () => ocp.markClustersRunning('OPERATING'),
-    },
-    // As in the real console, each tenant needs its own click.
-    ...listTenantsWithoutBackup(ocp.state()).map((owner) => ({
-      action: 'Backup & Recovery: Back Up Now for',
-      targets: [{ name: `${owner.tenantName} of ${owner.clusterName}:${owner.obClusterId}` }],
-      run: () => ocp.setUpBackups([owner]),
-    })),
-    {
-      action: 'Hosts: Correct the IDC of',
-      targets: hostsWithWrongIdc,
-      run: () => ocp.correctHostIdcs(idcByAddress),
+      kind: 'correct-idc',
+      subjects: listNames(misplaced),
+      run: () => Promise.all(misplaced.map(({ ocp, host, idcName }) => ocp.setHostIdc(host.id, idcName))),
     },
   ];
-  return repairs
-    .filter(({ targets }) => targets.length > 0)
-    .map(({ action, targets, run }) => {
-      const label = `OCP ${ocp.name}, ${action} ${summarizeNames(targets.map(({ name }) => name))}`;
-      return { label, isAside: true, run };
-    });
+  return fixes.filter(({ subjects }) => subjects.length > 0);
 }
 
-function summarizeNames([first = '', second, ...rest]: readonly string[]): string {
-  if (second === undefined) return first;
-  return rest.length === 0 ? `${first} and ${second}` : `${first} and ${rest.length + 1} more`;
-}
-
-/** Each injectable fault, with the labels that turn it on and off. docs/on-call.md describes the effects. */
-const FAULT_TOGGLES: readonly (readonly [keyof SimulatorBehavior, string, string])[] = [
-  ['losesHost', 'Fail a Host During the Next Task', 'Cancel the Host Failure'],
-  ['checksClocks', 'Block ICMP', 'Set ocp.host.check.clock-diff.enable to false'],
-  ['isOff', 'Stop OCP', 'Start OCP'],
-];
-
-/** Lists the buttons that inject or clear a fault, to show how Moveout reacts. */
-export function listFaultToggles(ocps: readonly OcpBackend[]): readonly ConsoleAction[] {
-  return ocps.flatMap(({ name, state, setBehavior }) =>
-    FAULT_TOGGLES.map(([flag, enableLabel, disableLabel]) => {
-      const isOn = state().habits[flag];
-      const label = `OCP ${name}: ${isOn ? disableLabel : enableLabel}`;
-      return { label, isAside: true, run: () => setBehavior({ [flag]: !isOn }) };
-    }),
+/** Offers to replace the strategies that a migration has lost, and to run the first backup of new ones. */
+function listBackupFixes(
+  ocp: OcpBackend,
+  cluster: SimulatedCluster,
+  trackedClusters: readonly TrackedCluster[],
+): readonly ConsoleFix[] {
+  if (cluster.isTakenOver !== true || cluster.status !== 'RUNNING') return [];
+  const state = ocp.state();
+  const tenants = listClusterTenants(cluster)
+    .map(({ name }) => name)
+    .filter((name) => name !== 'sys');
+  // During a migration, Moveout is still recreating the strategies.
+  const scopes = trackedClusters
+    .filter((tracked) => getClusterKey(tracked) === getClusterKey(cluster) && !tracked.isMigrating)
+    .flatMap(({ strategies }) => strategies.map(({ tenant }) => tenant));
+  const lacksClusterStrategy = scopes.some(isClusterScope) && findBackup(state, cluster) === undefined;
+  const lost = tenants.filter(
+    (tenant) =>
+      findBackup(state, cluster, tenant) === undefined && (lacksClusterStrategy || scopes.includes(tenant)),
   );
+  const waiting = tenants.filter((tenant) => {
+    const strategy = findBackup(state, cluster, tenant);
+    return strategy !== undefined && strategy.newestBackup == null;
+  });
+  const subjects = [...lost, ...waiting];
+  if (subjects.length === 0) return [];
+  const { name: clusterName, obClusterId } = cluster;
+  const run = () =>
+    ocp.setUpBackups(subjects.map((tenantName) => ({ clusterName, obClusterId, tenantName })));
+  return [{ kind: lost.length > 0 ? 'set-up-backups' : 'back-up-now', subjects, run }];
 }

@@ -5,8 +5,8 @@ import { JSONFile } from 'lowdb/node';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { PreconditionError } from '../../ports/errors.ts';
 import type { Clock, Logger, PasswordProvider } from '../../ports/runtime.ts';
-import { listConsoleActions, listFaultToggles } from './console-actions.ts';
 import { belongsToCluster } from './operations/clusters.ts';
+import { createPanelFactory, type OcpPanelFactory } from './panel-source.ts';
 import { type OcpSimulator, openOcpSimulator } from './simulator.ts';
 import { createExampleInventory } from './state/example-inventory.ts';
 import { type Inventory, loadInventory } from './state/inventory.ts';
@@ -31,16 +31,28 @@ export async function openOcpSimulators(
   return { hz, sh };
 }
 
-/** Opens and starts both simulators, and returns their clients and demo controls. */
+/** Opens and starts both simulators, and returns their clients and the demo's panel. */
 export async function startOcpSimulators(options: OcpSimulatorPairOptions) {
-  const simulators = Object.values(await openOcpSimulators(options));
+  const pair = await openOcpSimulators(options);
+  const simulators = Object.values(pair);
   for (const simulator of simulators) simulator.start();
   return {
     ocps: simulators.map(({ ocp }) => ocp),
     stop: async () => void (await Promise.all(simulators.map((simulator) => simulator.stop()))),
-    listConsoleActions: () => [...listConsoleActions(simulators), ...listFaultToggles(simulators)],
+    createPanel: createDemoPanelFactory(pair, options.inventory),
     readPassword: createInventoryPasswordReader(simulators),
   };
+}
+
+/** Creates the panel factory for the pair. `inventory` is the MOVEOUT_INVENTORY file, if any. */
+export function createDemoPanelFactory(
+  { hz, sh }: { readonly hz: OcpSimulator; readonly sh: OcpSimulator },
+  inventory: string | undefined,
+): OcpPanelFactory {
+  return createPanelFactory(inventory === undefined ? 'example' : 'inventory', [
+    { backend: hz, description: 'the old OCP, in Hangzhou' },
+    { backend: sh, description: 'the new OCP, in Shanghai' },
+  ]);
 }
 
 /** Creates a stand-in for MOVEOUT_PASSWORD_COMMAND that returns the passwords from the inventory. */

@@ -3,7 +3,7 @@ import { isOffline } from '../../domain/cluster/cluster.ts';
 import type { Clock } from '../../ports/runtime.ts';
 import { listTenantsWithoutBackup, withCompletedBackups } from './operations/backups.ts';
 import { withoutClusterRecord } from './operations/move-out-subtasks.ts';
-import { type OcpSimulatorState, type SimulatorBehavior, withHost } from './state/state.ts';
+import { type OcpSimulatorState, type SimulatorBehavior, withCluster, withHost } from './state/state.ts';
 import type { OcpStateStore } from './state/store.ts';
 
 export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
@@ -20,27 +20,13 @@ export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
         ...state,
         hosts: state.hosts.map((host) => (isOffline(host) ? { ...host, status: 'ONLINE' } : host)),
       })),
-    /**
-     * Sets all clusters with this status to RUNNING, as if they were started or their operation had
-     * finished.
-     */
-    markClustersRunning: (status: 'STOPPED' | 'OPERATING') =>
-      updateState((state) => ({
-        ...state,
-        clusters: state.clusters.map((cluster) =>
-          cluster.status === status ? { ...cluster, status: 'RUNNING' } : cluster,
-        ),
-      })),
-    /** Sets the IDC of each host to the one that its cluster reports. */
-    correctHostIdcs: (idcByAddress: IdcByAddress) =>
-      updateState((state) => ({
-        ...state,
-        hosts: state.hosts.map((host) => ({
-          ...host,
-          idcName: idcByAddress.get(host.innerIpAddress) ?? host.idcName,
-        })),
-      })),
-    moveProxiesOut: () => updateState(withoutProxies),
+    /** Sets a cluster to RUNNING, as if it was started or its operation had finished. */
+    markClusterRunning: (clusterId: number) =>
+      updateState((state) => withCluster(state, clusterId, { status: 'RUNNING' })),
+    setHostIdc: (hostId: number, idcName: unknown) =>
+      updateState((state) => withHost(state, hostId, { idcName })),
+    /** Moves the OBProxy clusters with these names out of the OCP. */
+    moveProxiesOut: (names: readonly string[]) => updateState((state) => withoutProxies(state, names)),
     /** Configures and completes a backup of the given tenants, by default of all that lack one. */
     setUpBackups: (owners?: ReturnType<typeof listTenantsWithoutBackup>) =>
       updateState((state) =>
@@ -55,23 +41,18 @@ export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
   };
 }
 
-/** The IDCs of servers by their addresses. */
-type IdcByAddress = ReadonlyMap<string, unknown>;
-
-/** Maps each server address to the IDC that its cluster reports for it. */
-export function mapIdcsByAddress(clusters: OcpSimulatorState['clusters']): IdcByAddress {
-  const zones = clusters.flatMap((cluster) => cluster.zones);
-  return new Map(zones.flatMap(({ servers, idcName }) => servers.map(({ ip }) => [ip, idcName] as const)));
-}
-
-function withoutProxies(state: OcpSimulatorState): OcpSimulatorState {
+function withoutProxies(state: OcpSimulatorState, names: readonly string[]): OcpSimulatorState {
+  const isKept = ({ name }: { readonly name: string }) => !names.includes(name);
   return {
     ...state,
-    proxyClusters: [],
-    clusters: state.clusters.map(({ obproxyClusters: _removed, ...cluster }) => cluster),
+    proxyClusters: state.proxyClusters.filter(isKept),
+    clusters: state.clusters.map((cluster) => ({
+      ...cluster,
+      obproxyClusters: cluster.obproxyClusters?.filter(isKept),
+    })),
     hosts: state.hosts.map((host) => ({
       ...host,
-      services: host.services.filter(({ type }) => type !== 'OB_PROXY'),
+      services: host.services.filter((service) => service.type !== 'OB_PROXY' || isKept(service)),
     })),
   };
 }

@@ -4,9 +4,10 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { isTrustedRequest } from '../../lib/loopback-guard.ts';
+import type { OcpPanelSource } from '../ocp-panel.ts';
 import { parseAppManifest } from './app-manifest.ts';
 import { handleRequest, parseUrl } from './http/routes.ts';
-import { createWorkspace, type PageAction, type Workspace } from './workspace.ts';
+import { createWorkspace, type Workspace } from './workspace.ts';
 import { exampleWorkspace, type WorkspaceSeed } from './workspace-seed.ts';
 
 /** Longer than the clients' keep-alive, so that they never reuse a connection that the server is closing. */
@@ -25,8 +26,6 @@ export interface SlackSimulatorOptions {
   readonly now?: () => number;
   /** How long the bot has to acknowledge an envelope. Defaults to Slack's 3,000 ms. */
   readonly ackMs?: number;
-  /** Returns extra buttons to show in the UI. */
-  readonly actions?: () => readonly PageAction[];
 }
 
 /** A running Slack simulator. */
@@ -40,6 +39,8 @@ export interface SlackSimulator {
   readonly botUserId: string;
   /** The ID of the first channel that the bot belongs to. */
   readonly channel: string;
+  /** Shows simulated OCPs next to the channel, and pushes their changes to open pages. */
+  showOcpPanel(source: OcpPanelSource): void;
   /** Closes all sockets, event streams and the server. */
   stop(): Promise<void>;
 }
@@ -51,13 +52,12 @@ export interface SlackSimulator {
  */
 export async function startSlackSimulator(options: SlackSimulatorOptions): Promise<SlackSimulator> {
   const { manifest, port = 0, seed = exampleWorkspace } = options;
-  const { now, ackMs, pageDir, actions } = options;
+  const { now, ackMs, pageDir } = options;
   const workspace = createWorkspace({
     seed,
     manifest: parseAppManifest(manifest),
     now,
     ackMs,
-    actions,
   });
   const server = createServer({ keepAliveTimeout: KEEP_ALIVE_MS });
   server.listen(port, '127.0.0.1');
@@ -72,9 +72,9 @@ export async function startSlackSimulator(options: SlackSimulatorOptions): Promi
 }
 
 /** Starts the simulator with the bundled manifest and UI. Falls back to a free port if `port` is in use. */
-export async function startBundledSlackSimulator(port: number, actions: () => readonly PageAction[]) {
+export async function startBundledSlackSimulator(port: number) {
   const manifest = await readFile(new URL('manifest.yml', import.meta.url), 'utf8');
-  const options = { manifest, pageDir: fileURLToPath(new URL('page/', import.meta.url)), actions };
+  const options = { manifest, pageDir: fileURLToPath(new URL('page/', import.meta.url)) };
   return startSlackSimulator({ ...options, port }).catch(() => startSlackSimulator(options));
 }
 
@@ -86,6 +86,11 @@ function createHandle(workspace: Workspace, server: Server): SlackSimulator {
     appToken: workspace.appToken,
     botUserId: workspace.seed.bot.id,
     channel: workspace.seed.channels.find(({ members }) => members.includes(workspace.seed.bot.id))?.id ?? '',
+    showOcpPanel(source) {
+      workspace.ocpPanel = source;
+      source.subscribe(() => workspace.events.notify());
+      workspace.events.notify();
+    },
     stop: () => stop(workspace, server),
   };
 }

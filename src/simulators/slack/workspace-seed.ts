@@ -70,7 +70,7 @@ const ONCALL_MEMBERS = ['U0ADA', 'U0GRACE', 'U0LINUS', 'U0GUEST', 'U0GONE', 'U0S
  * deactivated user, and a user outside the channel.
  */
 export const exampleWorkspace: WorkspaceSeed = {
-  team: { id: TEAM_ID, name: 'Harbour Database Team', domain: 'harbour-local' },
+  team: { id: TEAM_ID, name: 'Harbor Database Team', domain: 'harbor-local' },
   bot: { id: 'U0MOVEOUT', botId: 'B0MOVEOUT', appId: 'A0MOVEOUT', name: 'moveout', realName: 'Moveout' },
   users: [
     { id: 'U0ADA', name: 'ada', realName: 'Ada Lovelace', title: 'Database engineer', kind: 'member' },
@@ -113,7 +113,7 @@ export const exampleWorkspace: WorkspaceSeed = {
       id: 'C0ONCALL',
       name: 'database-oncall',
       kind: 'channel',
-      topic: 'OceanBase on call: moves, incidents, hand-overs',
+      topic: 'OceanBase migrations, incidents and handoffs',
       members: [...ONCALL_MEMBERS, 'U0MOVEOUT'],
       shared: true,
     },
@@ -121,14 +121,14 @@ export const exampleWorkspace: WorkspaceSeed = {
       id: 'C0GENERAL',
       name: 'general',
       kind: 'channel',
-      topic: 'Everybody; the bot was never invited',
+      topic: 'Company-wide chat. Moveout is not in this channel.',
       members: [...ONCALL_MEMBERS, 'U0OUTSIDE'],
     },
     {
       id: 'G0DBA',
       name: 'dba-private',
       kind: 'private',
-      topic: 'Two engineers and the bot',
+      topic: 'Ada, Grace and Moveout',
       members: ['U0ADA', 'U0GRACE', 'U0MOVEOUT'],
     },
   ],

@@ -1,3 +1,4 @@
+import type { OcpPanelSource } from '../ocp-panel.ts';
 import type { AppManifest } from './app-manifest.ts';
 import { EventStreams } from './http/page.ts';
 import { LIMITS } from './limits.ts';
@@ -13,14 +14,6 @@ import { WebApiCallLog } from './web-api/call-log.ts';
 import { SlackFaultQueue } from './web-api/faults.ts';
 import type { WorkspaceSeed } from './workspace-seed.ts';
 
-/** An extra button that the host program adds to the simulator's UI. */
-export interface PageAction {
-  readonly label: string;
-  /** Shows the button in the sidebar instead of above the messages. */
-  readonly isAside?: true;
-  run(): Promise<unknown>;
-}
-
 interface WorkspaceOptions {
   readonly seed: WorkspaceSeed;
   readonly manifest: AppManifest;
@@ -28,7 +21,6 @@ interface WorkspaceOptions {
   readonly now?: (() => number) | undefined;
   /** How long the bot has to acknowledge an envelope. */
   readonly ackMs?: number | undefined;
-  readonly actions?: (() => readonly PageAction[]) | undefined;
 }
 
 /** The simulator's entire state, which is held in memory only. */
@@ -36,14 +28,13 @@ export type Workspace = ReturnType<typeof createWorkspace>;
 
 /** Creates a workspace from its seed. */
 export function createWorkspace(options: WorkspaceOptions) {
-  const { seed, manifest, now = Date.now, ackMs = LIMITS.ackMs, actions = () => [] } = options;
+  const { seed, manifest, now = Date.now, ackMs = LIMITS.ackMs } = options;
   const timestamps = new TimestampGenerator(now);
   const events = new EventStreams();
   const onChange = (): void => events.notify();
   const log = new WebApiCallLog(now);
   return {
     seed,
-    actions,
     now,
     timestamps,
     events,
@@ -52,6 +43,8 @@ export function createWorkspace(options: WorkspaceOptions) {
     manifest,
     /** The URL of the UI, such as `http://127.0.0.1:4000/`. Set once the server is listening. */
     url: '',
+    /** The simulated OCPs, once the host program has started them. */
+    ocpPanel: undefined as OcpPanelSource | undefined,
     /** What the app may do. Each token is either `valid` or the error that its calls fail with. */
     access: { bot: 'valid', app: 'valid', uploads: true, usergroups: true },
     botToken: `xoxb-local-${generateId(16)}`,

@@ -20,11 +20,6 @@ it.skipIf('skipReason' in launched)('migrates a cluster between two OCPs in the 
   if ('skipReason' in launched) return;
   const page = await launched.browser.newPage({ viewport: { width: 390, height: 800 } });
   page.setDefaultTimeout(20_000);
-  // The harness's Slack simulator does not serve the UI, so its files come from the build.
-  await page.route(/\/(\?.*)?$|\.(js|css|woff2|svg)$/, (route) => {
-    const { pathname } = new URL(route.request().url());
-    return route.fulfill({ path: `dist/page${pathname === '/' ? '/index.html' : pathname}` });
-  });
   await page.goto(app.slack.url);
   await page.getByLabel('Message #database-oncall').fill('/moveout payments');
   await page.getByRole('button', { name: 'Send' }).click();
@@ -54,8 +49,7 @@ it.skipIf('skipReason' in launched)('migrates a cluster between two OCPs in the 
   await submitButton.click();
   await dialog.waitFor({ state: 'detached' });
 
-  await page.getByText('Harbour Database Team').click();
-  await page.getByRole('link', { name: 'Grace Hopper' }).click();
+  await page.getByRole('link', { name: 'Switch to Grace' }).click();
   const card = await waitForCardAction(app.ada, 'approve', 'payments');
   await page.getByRole('button', { name: formatActionLabel('approve', await app.getStatus(card)) }).click();
   const confirmation = await waitForConfirmation(app.grace, 'approve');

@@ -14,21 +14,11 @@ let harness: SlackSimulatorHarness;
 let browser: Browser | undefined;
 let page: Page;
 const browserErrors: string[] = [];
-let offlineHost: string | undefined = 'logistics-c1';
 
 beforeAll(async () => {
   if ('skipReason' in launched) return;
   browser = launched.browser;
-  const restoreHostAction = {
-    label: `Bring ${offlineHost} back`,
-    async run() {
-      offlineHost = undefined;
-    },
-  };
-  harness = await startSlackHarness({
-    pageDir: 'dist/page',
-    actions: () => (offlineHost === undefined ? [] : [restoreHostAction]),
-  });
+  harness = await startSlackHarness({ pageDir: 'dist/page' });
   page = await browser.newPage({ viewport: { width: 390, height: 800 } });
   page.setDefaultTimeout(20_000);
   page.on('console', (message) => message.type() === 'error' && browserErrors.push(message.text()));
@@ -38,17 +28,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser?.close();
   await harness?.stop();
-});
-
-test('shows the slash command in an empty channel, without horizontal overflow', async () => {
-  await page.getByText('/moveout').waitFor();
-  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
-});
-
-test('shows a simulator action button until its action has run', async () => {
-  const restoreButton = page.getByRole('button', { name: 'Bring logistics-c1 back' });
-  await restoreButton.click();
-  await restoreButton.waitFor({ state: 'detached' });
 });
 
 test('escapes HTML in messages and collapses three of eight buttons', async () => {

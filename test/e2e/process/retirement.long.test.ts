@@ -21,13 +21,6 @@ const url = await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//, PATIENT);
 const [ada, grace] = [new UserDriver(url, 'U0ADA'), new UserDriver(url, 'U0GRACE')];
 const controls = new SlackSimulatorControls(url);
 
-/** Clicks every console button whose label matches. Fails if there is none. */
-async function useConsole(pattern: RegExp): Promise<void> {
-  const labels = (await ada.fetchWorkspace()).actions.map(({ label }) => label);
-  expect(labels).toContainEqual(expect.stringMatching(pattern));
-  for (const label of labels) if (pattern.test(label)) await controls.runConsoleAction(label);
-}
-
 const runCommand = (command: string) => captureEphemeralReply(ada, () => ada.runCommand(command));
 
 /** Commands may show a list that is two seconds old, so this repeats one until its response matches. */
@@ -47,12 +40,14 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
 
   // 1. Prepare
-  await useConsole(/Start archive_2024/);
-  await useConsole(/running task of search/);
-  await useConsole(/Correct the IDC/);
+  await controls.runConsoleActions(
+    'start-cluster/hz/archive_2024:1004',
+    'finish-task/hz/search:1006',
+    'correct-idc/hz/coupons:1008',
+  );
 
   // 3. Move OBProxies and arbitration services out
-  await useConsole(/OBProxy: Migrate/);
+  await controls.runConsoleActions('move-proxy-out/hz/orders:1002', 'move-proxy-out/hz/archive_2024:1004');
   await waitForResponse('/moveout status hz', (text) => !text.includes('obproxy_'));
 
   // 4. Request the migration
@@ -66,13 +61,19 @@ it('takes OCP hz from its initial state to "can be shut down"', { timeout: 600_0
   const pausedCard = await waitForCardAction(ada, 'resume', card, PATIENT);
   await clickCardAction(ada, pausedCard, 'resume');
   const stalledCard = await waitForCardAction(ada, 'skip', card, PATIENT);
-  await useConsole(/logistics-c1 back online/);
+  await controls.runConsoleActions('bring-hosts-online/hz/logistics:1005');
   await clickCardAction(ada, stalledCard, 'retry');
   await waitForCardAction(ada, 'summary', card, PATIENT);
 
   // 7. Resolve the follow-ups
   await waitForResponse('/moveout status hz', (text) => text.includes('loyalty:1007'));
-  await useConsole(/Back Up Now/);
+  const backupActions = [
+    'set-up-backups/sh/loyalty:1007',
+    'set-up-backups/sh/billing:1010',
+    'back-up-now/sh/orders:1002',
+  ];
+  expect((await controls.listConsoleActions()).toSorted()).toEqual(backupActions.toSorted());
+  await controls.runConsoleActions(...backupActions);
   await waitForResponse('/moveout status', (text) => !text.includes('Backup & Recovery'));
   expect(await runCommand('/moveout status hz')).toContain(NOT_YET);
   const finishedCard = await ada.refetchMessage(card);

@@ -1,3 +1,4 @@
+import type { OcpPanelSnapshot } from '../../../src/simulators/ocp-panel.ts';
 import type {
   AppAccessUpdate,
   JsonObject,
@@ -65,9 +66,21 @@ export class SlackSimulatorControls {
     await this.#http.post('app', update);
   }
 
-  /** Clicks one of the demo's buttons that stand in for an OCP console. */
-  async runConsoleAction(label: string): Promise<void> {
-    await this.#http.post('action', { label });
+  /** Fetches what the OCP panel shows. */
+  async fetchOcpPanel(): Promise<OcpPanelSnapshot> {
+    return (await this.#http.get<{ panel: OcpPanelSnapshot }>('ocps')).panel;
+  }
+
+  /** Runs actions of the OCP panel by their IDs, in order. Throws if one is not on offer. */
+  async runConsoleActions(...ids: readonly string[]): Promise<void> {
+    for (const id of ids) await this.#http.post('ocp-action', { id });
+  }
+
+  /** Lists the IDs of the console actions that the OCP panel offers, without the failures. */
+  async listConsoleActions(): Promise<readonly string[]> {
+    const { ocps, unmanaged } = await this.fetchOcpPanel();
+    const owners = [...ocps, ...ocps.flatMap(({ clusters }) => clusters), ...unmanaged];
+    return owners.flatMap(({ actions }) => actions.map(({ id }) => id));
   }
 
   /** Replaces the app's manifest. */

@@ -27,8 +27,11 @@ export async function openOcpStateStore({ file, adapter, inventory }: OcpStateSt
   let state = parseState(file, stored ?? { ...(await inventory()), version: STATE_VERSION });
   if (stored === null) await adapter.write(state);
   const queue = new PQueue({ concurrency: 1 });
+  const listeners = new Set<() => void>();
   return {
     state: () => state,
+    /** Calls `listener` after every change. */
+    subscribe: (listener: () => void): void => void listeners.add(listener),
     /**
      * Applies a change to the latest state and resolves once it is saved. If it throws, the state is
      * unchanged.
@@ -36,8 +39,10 @@ export async function openOcpStateStore({ file, adapter, inventory }: OcpStateSt
     update: <T>(change: (state: OcpSimulatorState) => readonly [OcpSimulatorState, T]): Promise<T> =>
       queue.add(async () => {
         const [next, result] = change(state);
-        if (next !== state) await adapter.write(next);
+        if (next === state) return result;
+        await adapter.write(next);
         state = next;
+        for (const listener of listeners) listener();
         return result;
       }),
   };

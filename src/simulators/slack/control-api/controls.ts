@@ -21,7 +21,7 @@ const accessSchema = z.strictObject({
   usergroups: z.boolean().optional(),
 });
 
-const UNKNOWN_ID = new ControlApiError('Unknown channel or action.');
+const UNKNOWN_CHANNEL = new ControlApiError('Unknown channel.');
 
 /** The handlers that change the workspace or disrupt the bot's connection, keyed by the last path segment. */
 export const controlHandlers: Readonly<Record<string, ControlHandler>> = {
@@ -61,7 +61,7 @@ export const controlHandlers: Readonly<Record<string, ControlHandler>> = {
     z.object({ channel: idSchema, archived: z.boolean() }),
     (workspace, { channel: channelId, archived }) => {
       const channel = workspace.channels.find(channelId);
-      if (!channel) return UNKNOWN_ID;
+      if (!channel) return UNKNOWN_CHANNEL;
       workspace.channels.setArchived(channel, archived);
       return notifyChanged(workspace);
     },
@@ -70,17 +70,16 @@ export const controlHandlers: Readonly<Record<string, ControlHandler>> = {
     z.object({ channel: idSchema, user: idSchema }),
     (workspace, { channel: channelId, user: userId }) => {
       const channel = workspace.channels.find(channelId);
-      if (!channel) return UNKNOWN_ID;
+      if (!channel) return UNKNOWN_CHANNEL;
       workspace.channels.join(channel, userId);
       return notifyChanged(workspace);
     },
   ),
-  action: defineHandler(z.object({ label: z.string() }), async (workspace, { label }) => {
-    const pageAction = workspace.actions().find((action) => action.label === label);
-    if (!pageAction) return UNKNOWN_ID;
-    await pageAction.run();
-    return notifyChanged(workspace);
-  }),
+  'ocp-action': defineHandler(z.object({ id: z.string() }), async ({ ocpPanel }, { id }) =>
+    (await ocpPanel?.runAction(id))
+      ? { ok: true }
+      : new ControlApiError('This action no longer applies.', 409),
+  ),
 };
 
 function notifyChanged(workspace: Workspace): object {

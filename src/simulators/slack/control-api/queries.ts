@@ -27,6 +27,7 @@ export function handleQuery(query: ControlQuery): ControlApiError | undefined {
   const path = url.pathname.slice('/local/'.length);
   if (path === 'events') return void workspace.events.add(response);
   if (path === 'log') return void sendJson(response, workspace.log);
+  if (path === 'ocps') return void sendJson(response, { panel: workspace.ocpPanel?.getSnapshot() });
   const userId = url.searchParams.get('as');
   const user = userId === null ? [...workspace.users.values()][0] : workspace.users.get(userId);
   if (!user) return new ControlApiError('`as` must be the ID of a user in the workspace.');
@@ -91,7 +92,6 @@ function toWorkspaceSnapshot(workspace: Workspace, user: SimulatedUser): Workspa
     bot_connected: workspace.sockets.connected,
     views: modal ? [toViewSnapshot(modal)] : [],
     home: home && toViewSnapshot(home),
-    actions: workspace.actions().map(({ label, isAside }) => ({ label, ...(isAside && { isAside }) })),
   };
 }
 

@@ -9,6 +9,7 @@
  * | `GET /local/workspace?as=U` | The user's {@link WorkspaceSnapshot}. `as` defaults to the first user. |
  * | `GET /local/history?as=U&channel=C` | `{ messages: MessageSnapshot[] }`, oldest first, including replies and ephemeral messages. |
  * | `GET /local/files/{id}?as=U` | The file's content, as a download. |
+ * | `GET /local/ocps` | `{ panel?: OcpPanelSnapshot }`: the simulated OCPs. `POST /local/ocp-action` runs an action by its `id`. |
  * | `GET /local/events` | A server-sent event for every change. |
  * | `GET /local/log` | `{ calls: LoggedSlackCall[], acks: JsonObject[] }`: the bot's API calls and acks. |
  */
@@ -61,8 +62,6 @@ export interface WorkspaceSnapshot {
   readonly views: readonly ViewSnapshot[];
   /** The user's Home tab. Absent until the app publishes one. */
   readonly home?: ViewSnapshot | undefined;
-  /** The extra buttons that the host program has added. */
-  readonly actions: readonly { readonly label: string; readonly isAside?: true }[];
 }
 
 export interface FileSnapshot {

@@ -5,7 +5,7 @@ const UNREACHABLE_MESSAGE = 'The Slack simulator is not responding. Is it still 
 const ERROR_MESSAGES: Readonly<Record<string, string>> = {
   operation_timeout: 'The bot did not respond in time.',
   dispatch_failed: 'The bot is not connected.',
-  invalid_command: 'No app here knows this command.',
+  invalid_command: 'That is not a valid command.',
   not_in_channel: 'You are not a member of this channel.',
   is_archived: 'This channel is archived.',
 };

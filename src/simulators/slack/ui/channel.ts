@@ -3,21 +3,21 @@ import { postAction } from './api.ts';
 import { createElement, createNotice, showNotice, syncChildren } from './dom.ts';
 import { toMessageItems } from './message.ts';
 import { formatChannelTitle, isReply, type PageState, toHref } from './state.ts';
+import { toWelcomeItems } from './welcome.ts';
 
 /** Creates the channel pane with its composer, and returns the function that updates it. */
 export function createChannelPane(main: HTMLElement): (state: PageState) => void {
   const header = createElement('header');
   const list = createElement('ol', { attributes: { 'aria-label': 'Messages' } });
-  const emptyState = createElement(
-    'p',
-    { class: 'empty' },
-    'Nothing has happened here yet. Type ',
-    createElement('code', {}, '/moveout'),
-    ' to move a cluster out. To approve it, switch to another user in the menu.',
-  );
+  const welcome = createElement('div');
+  const emptyState = createElement('p', { class: 'empty' }, 'No messages yet.');
   const composer = createComposer();
   // The scroller uses `column-reverse`, so the browser keeps the newest message in view.
-  const scroller = createElement('div', { class: 'scroller' }, createElement('div', {}, emptyState, list));
+  const scroller = createElement(
+    'div',
+    { class: 'scroller' },
+    createElement('div', {}, welcome, emptyState, list),
+  );
   main.append(header, scroller, composer.node);
   return (state) => {
     const { channel, messages } = state;
@@ -27,10 +27,12 @@ export function createChannelPane(main: HTMLElement): (state: PageState) => void
       createElement(
         'p',
         {},
-        `${channel.topic}${channel.shared ? ' · shared with another organisation' : ''}`,
+        `${channel.topic}${channel.shared ? ' · shared with another organization' : ''}`,
       ),
     );
-    emptyState.hidden = topLevel.length > 0 || channel.kind === 'im';
+    const welcomeItems = toWelcomeItems(state);
+    syncChildren(welcome, welcomeItems);
+    emptyState.hidden = topLevel.length + welcomeItems.length > 0;
     syncChildren(list, toMessageItems(state, topLevel));
     composer.update(state, `Message ${formatChannelTitle(channel)}`);
   };
@@ -92,7 +94,7 @@ function createComposer(): MessageComposer {
     if (text === '') return;
     const isCommand = text.startsWith('/');
     if (isCommand && destination.thread_ts !== undefined)
-      return showNotice(node, 'Slash commands do not work in threads. Type it in the channel.');
+      return showNotice(node, 'Slash commands do not work in threads. Run it in the channel.');
     input.value = '';
     showNotice(node);
     void postAction(isCommand ? 'command' : 'post', { ...destination, text }).then(({ error }) => {
@@ -115,5 +117,5 @@ function createComposer(): MessageComposer {
 
 function getReadOnlyReason({ archived, members }: SimulatedChannel, userId: string): string | undefined {
   if (archived) return 'This channel is archived.';
-  return members.includes(userId) ? undefined : 'You are not in this channel and can only look.';
+  return members.includes(userId) ? undefined : 'You are not a member of this channel.';
 }

@@ -1,3 +1,4 @@
+import { isObject } from '../shared/json.ts';
 import type { ViewSnapshot, ViewSubmitResult, WorkspaceSnapshot } from '../shared/protocol.ts';
 import { buildStateValues } from '../shared/state-values.ts';
 import { postAction } from './api.ts';
@@ -12,8 +13,12 @@ interface ModalDialog {
 
 const openModals = new Map<string, ModalDialog>();
 
-/** Opens, updates and closes dialogs to match the user's open views. */
-export function syncModals(workspace: WorkspaceSnapshot): void {
+/**
+ * Opens, updates and closes dialogs to match the user's open views.
+ *
+ * @param renderTip Renders a tip, if there is one, for dialogs that ask for text.
+ */
+export function syncModals(workspace: WorkspaceSnapshot, renderTip: () => readonly HTMLElement[]): void {
   const { views } = workspace;
   for (const [id, { dialog }] of openModals) {
     if (views.some((view) => view.id === id)) continue;
@@ -21,13 +26,17 @@ export function syncModals(workspace: WorkspaceSnapshot): void {
     dialog.remove();
   }
   for (const view of views) {
-    const modal = openModals.get(view.id) ?? createModal(view, workspace);
+    const modal = openModals.get(view.id) ?? createModal(view, workspace, renderTip());
     openModals.set(view.id, modal);
     modal.update(view);
   }
 }
 
-function createModal({ id }: ViewSnapshot, workspace: WorkspaceSnapshot): ModalDialog {
+function createModal(
+  { id }: ViewSnapshot,
+  workspace: WorkspaceSnapshot,
+  tip: readonly HTMLElement[],
+): ModalDialog {
   const surface: BlockSurface = { workspace, container: { kind: 'view', view_id: id }, values: {} };
   const title = createElement('h2');
   const body = createElement('div', { class: 'blocks' });
@@ -37,6 +46,7 @@ function createModal({ id }: ViewSnapshot, workspace: WorkspaceSnapshot): ModalD
     'form',
     { class: 'notice-scope', attributes: { novalidate: true } },
     title,
+    ...tip,
     body,
     createNotice(),
     createElement('div', { class: 'footer' }, cancel, submit),
@@ -75,6 +85,10 @@ function createModal({ id }: ViewSnapshot, workspace: WorkspaceSnapshot): ModalD
       submit.textContent = view.submit ?? '';
       submit.hidden = view.submit === undefined;
       submit.disabled = false;
+      const asksForText = view.blocks.some(
+        ({ element }) => isObject(element) && element.type === 'plain_text_input',
+      );
+      for (const node of tip) node.hidden = !asksForText;
       renderBlocks(body, view.blocks, surface);
     },
   };

@@ -2,31 +2,36 @@ import { buildStateValues } from '../shared/state-values.ts';
 import { postAction } from './api.ts';
 import { renderBlocks } from './blocks.ts';
 import { createChannelPane, createThreadPane } from './channel.ts';
-import { createElement, createNotice, syncChildren } from './dom.ts';
+import { createElement, createNotice } from './dom.ts';
 import { syncModals } from './modal.ts';
-import { createSidebar, toActionButton } from './sidebar.ts';
+import { createOcpPanel } from './ocp-panel.ts';
+import { createSidebar } from './sidebar.ts';
 import { fetchPageState, type PageState, parseRoute } from './state.ts';
+import { createTopBar } from './top-bar.ts';
+import { renderFormTip } from './welcome.ts';
 
 const route = parseRoute(location.search);
 const statusBanner = createElement('p', { class: 'status-banner', attributes: { role: 'status' } });
-const actions = createElement('div', { class: 'row' });
+const topBar = createElement('header', { class: 'top-bar' });
 const sidebar = createElement('nav', { attributes: { 'aria-label': 'Workspace' } });
 const main = createElement('main');
-const aside = createElement('aside', { attributes: { hidden: true } });
-document.body.append(sidebar, main, aside);
+const aside = createElement('aside', { attributes: { hidden: true, 'aria-label': 'Thread' } });
+const ocpPanel = createElement('section', {
+  class: 'ocp-panel notice-scope',
+  attributes: { hidden: true, 'aria-label': 'Simulated OCPs' },
+});
+document.body.append(topBar, sidebar, main, aside, ocpPanel);
 
 const updaters = [
+  createTopBar(topBar),
   createSidebar(sidebar),
   route.app === 'home' ? createHomePane() : createChannelPane(main),
   createThreadPane(aside),
-  updateActions,
+  createOcpPanel(ocpPanel),
   updateConnectionStatus,
-  ({ workspace }: PageState) => syncModals(workspace),
+  (state: PageState) => syncModals(state.workspace, () => renderFormTip(state)),
 ];
-main.prepend(
-  statusBanner,
-  createElement('div', { class: 'page-actions notice-scope' }, actions, createNotice()),
-);
+main.prepend(statusBanner);
 
 /** Creates the App Home pane and returns the function that updates it. */
 function createHomePane(): (state: PageState) => void {
@@ -40,15 +45,10 @@ function createHomePane(): (state: PageState) => void {
   };
 }
 
-/** Shows the host program's extra buttons above the messages. */
-function updateActions({ workspace }: PageState): void {
-  syncChildren(actions, workspace.actions.filter(({ isAside }) => isAside !== true).map(toActionButton));
-}
-
 function updateConnectionStatus({ workspace: { bot, bot_connected: connected } }: PageState): void {
   statusBanner.textContent = connected
     ? ''
-    : `${bot.real_name} is not connected. Buttons work again when it is.`;
+    : `${bot.real_name} is not connected. Its buttons will work again once it reconnects.`;
 }
 
 let isFetching = false;

@@ -1,13 +1,12 @@
 import type { SimulatedChannel, UserSnapshot } from '../shared/protocol.ts';
-import { postAction } from './api.ts';
-import { createDomId, createElement, type KeyedChild, showNotice, syncChildren } from './dom.ts';
+import { createDomId, createElement, type KeyedChild, syncChildren } from './dom.ts';
 import { renderAvatar } from './message.ts';
 import { countUnread, formatChannelTitle, type PageState, toHref } from './state.ts';
 
 const USER_KIND_LABELS: Readonly<Record<UserSnapshot['kind'], string>> = {
   member: '',
   guest: 'guest',
-  deleted: 'deleted account',
+  deleted: 'deactivated',
   stranger: 'external',
   bot: 'app',
 };
@@ -20,12 +19,12 @@ const WIDE_SCREEN = matchMedia('(min-width: 800px)');
  */
 export function createSidebar(sidebar: HTMLElement): (state: PageState) => void {
   const summary = createElement('summary');
-  const lists = ['Channels', 'Direct messages', 'Apps', 'You are', 'Consoles of the OCPs'].map((title) => {
+  const lists = ['Channels', 'Direct messages', 'Apps', 'Switch user'].map((title) => {
     const id = createDomId();
     const heading = createElement('h2', { attributes: { id } }, title);
     return { heading, list: createElement('ul', { attributes: { 'aria-labelledby': id } }) };
   });
-  const restartHint = 'Nothing here is kept. To start over, stop Moveout and start it again.';
+  const restartHint = 'Nothing is saved. Restart Moveout to start over.';
   const details = createElement(
     'details',
     {},
@@ -46,7 +45,7 @@ export function createSidebar(sidebar: HTMLElement): (state: PageState) => void 
     const title = state.route.app === 'home' ? bot.real_name : formatChannelTitle(channel);
     summary.replaceChildren(
       createElement('strong', {}, workspace.team.name),
-      createElement('small', {}, `${title} · ${me.real_name}`),
+      createElement('small', {}, title),
     );
     document.title = `${title} – ${me.real_name} – ${workspace.team.name}`;
     const items = [
@@ -54,7 +53,6 @@ export function createSidebar(sidebar: HTMLElement): (state: PageState) => void 
       channels.filter(({ kind }) => kind === 'im').map((entry) => toChannelItem(entry, state)),
       [toHomeItem(state)],
       users.map((user) => toUserItem(user, state)),
-      workspace.actions.filter(({ isAside }) => isAside === true).map(toActionItem),
     ];
     lists.forEach(({ heading, list }, index) => {
       heading.hidden = items[index]?.length === 0;
@@ -70,7 +68,7 @@ function toChannelItem(channel: SimulatedChannel, state: PageState): KeyedChild 
     isCurrent: route.app === undefined && channel.id === state.channel.id,
     name: formatChannelTitle(channel),
     caption: channel.kind === 'private' ? 'private' : '',
-    unreadable: countUnread(state, channel.id),
+    unread: countUnread(state, channel.id),
   });
 }
 
@@ -80,7 +78,7 @@ function toHomeItem({ route, workspace }: PageState): KeyedChild {
     href,
     isCurrent: route.app === 'home',
     name: workspace.bot.real_name,
-    caption: 'home',
+    caption: 'Home',
   });
 }
 
@@ -90,26 +88,9 @@ function toUserItem({ id, real_name: name, kind }: UserSnapshot, { route, channe
     href: toHref({ ...route, as: id, message: undefined }),
     isCurrent: id === route.as,
     name,
-    caption: isOutsider ? 'outside' : USER_KIND_LABELS[kind],
+    caption: isOutsider ? 'not in channel' : USER_KIND_LABELS[kind],
     hasAvatar: true,
   });
-}
-
-function toActionItem(action: PageState['workspace']['actions'][number]): KeyedChild {
-  const button = toActionButton(action);
-  return { ...button, build: () => createElement('li', {}, button.build()) };
-}
-
-/** Converts one of the host program's extra buttons to a keyed child. */
-export function toActionButton({ label }: PageState['workspace']['actions'][number]): KeyedChild {
-  const build = (): HTMLElement => {
-    const button = createElement('button', { class: 'button' }, label);
-    button.addEventListener('click', () => {
-      void postAction('action', { label }).then(({ error }) => showNotice(button, error));
-    });
-    return button;
-  };
-  return { key: label, data: label, build };
 }
 
 interface SidebarItem {
@@ -117,12 +98,12 @@ interface SidebarItem {
   readonly isCurrent: boolean;
   readonly name: string;
   readonly caption: string;
-  readonly unreadable?: number;
+  readonly unread?: number;
   readonly hasAvatar?: boolean;
 }
 
 function toKeyedItem(item: SidebarItem): KeyedChild {
-  const { href, isCurrent, name, caption, unreadable = 0, hasAvatar = false } = item;
+  const { href, isCurrent, name, caption, unread = 0, hasAvatar = false } = item;
   const build = (): HTMLElement =>
     createElement(
       'li',
@@ -133,9 +114,9 @@ function toKeyedItem(item: SidebarItem): KeyedChild {
         ...(hasAvatar ? [renderAvatar(name)] : []),
         createElement('span', { class: 'sidebar-name' }, name),
         createElement('small', {}, caption),
-        ...(unreadable === 0
+        ...(unread === 0
           ? []
-          : [createElement('b', { attributes: { title: 'unreadable' } }, String(unreadable))]),
+          : [createElement('b', { attributes: { title: 'Unread messages' } }, String(unread))]),
       ),
     );
   return { key: `${name} ${href}`, data: item, build };

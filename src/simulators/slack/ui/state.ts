@@ -1,3 +1,4 @@
+import type { OcpPanelSnapshot } from '../../ocp-panel.ts';
 import type {
   MessageSnapshot,
   SimulatedChannel,
@@ -35,10 +36,15 @@ export interface PageState {
   readonly channel: SimulatedChannel;
   /** The messages by channel ID, oldest first. */
   readonly messages: ReadonlyMap<string, readonly MessageSnapshot[]>;
+  /** Undefined until the simulated OCPs have started. */
+  readonly panel: OcpPanelSnapshot | undefined;
 }
 
 export async function fetchPageState(route: PageRoute): Promise<PageState> {
-  const workspace = await fetchControlApi<WorkspaceSnapshot>('workspace', { as: route.as });
+  const [workspace, { panel }] = await Promise.all([
+    fetchControlApi<WorkspaceSnapshot>('workspace', { as: route.as }),
+    fetchControlApi<{ panel?: OcpPanelSnapshot }>('ocps', {}),
+  ]);
   const { channels, me } = workspace;
   const firstJoined = channels.find(({ members }) => members.includes(me.id));
   const channel = channels.find(({ id }) => id === route.channel) ?? firstJoined ?? channels[0];
@@ -55,11 +61,17 @@ export async function fetchPageState(route: PageRoute): Promise<PageState> {
     workspace,
     channel,
     messages: new Map(await Promise.all(histories)),
+    panel,
   };
 }
 
 export function findUser({ me, bot, users }: WorkspaceSnapshot, id: string): UserSnapshot | undefined {
   return [me, bot, ...users].find((user) => user.id === id);
+}
+
+/** Finds the teammate who can approve the current user's requests: the first other full member. */
+export function findTeammate({ me, users }: WorkspaceSnapshot): UserSnapshot | undefined {
+  return users.find(({ id, kind }) => kind === 'member' && id !== me.id);
 }
 
 export function getUserName(workspace: WorkspaceSnapshot, id: string): string {

@@ -1,0 +1,120 @@
+/** Describes the simulated OCPs for the demo's panel, and runs the actions that the panel offers. */
+import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
+import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
+import type {
+  ConsoleAction,
+  OcpPanelSnapshot,
+  OcpPanelSource,
+  PanelCluster,
+  PanelFailure,
+  PanelTask,
+} from '../ocp-panel.ts';
+import type { OcpBackend } from './backend.ts';
+import { type ConsoleFix, listClusterFixes, listHostFixes, listOcpFixes } from './console-actions.ts';
+import { isAbortedTakeover, isSameDatabase } from './operations/clusters.ts';
+import type { SimulatedCluster } from './state/schemas.ts';
+import type { OcpSimulatorState, SimulatorBehavior } from './state/state.ts';
+
+/** Creates the panel's source, given a function that lists Moveout's records of moved clusters. */
+export type OcpPanelFactory = (listTrackedClusters: () => readonly TrackedCluster[]) => OcpPanelSource;
+
+interface DescribedOcp {
+  readonly backend: OcpBackend;
+  readonly description: string;
+}
+
+const FAILURE_FLAGS: readonly (readonly [PanelFailure['kind'], keyof SimulatorBehavior])[] = [
+  ['fail-host', 'losesHost'],
+  ['block-icmp', 'checksClocks'],
+  ['stop-ocp', 'isOff'],
+];
+
+/** Creates the panel factory for these OCPs. */
+export function createPanelFactory(
+  mode: OcpPanelSnapshot['mode'],
+  ocps: readonly DescribedOcp[],
+): OcpPanelFactory {
+  return (listTrackedClusters) => ({
+    getSnapshot: () => ({ mode, ...inspectOcps(ocps, listTrackedClusters()).lists }),
+    async runAction(id) {
+      const run = inspectOcps(ocps, listTrackedClusters()).handlers.get(id);
+      await run?.();
+      return run !== undefined;
+    },
+    subscribe(listener) {
+      for (const { backend } of ocps) backend.subscribe(listener);
+    },
+  });
+}
+
+/** Builds the panel's lists, and collects the handler of each action in them by its ID. */
+function inspectOcps(described: readonly DescribedOcp[], trackedClusters: readonly TrackedCluster[]) {
+  const ocps = described.map(({ backend }) => backend);
+  const handlers = new Map<string, () => Promise<unknown>>();
+  const offerFixes = (fixes: readonly ConsoleFix[], ...owner: readonly string[]): ConsoleAction[] =>
+    fixes.map(({ kind, subjects, run }) => {
+      const id = [kind, ...owner].join('/');
+      handlers.set(id, run);
+      return { id, kind, subjects };
+    });
+  const offerFailures = (ocp: OcpBackend): PanelFailure[] =>
+    FAILURE_FLAGS.map(([kind, flag]) => {
+      const isActive = ocp.state().habits[flag];
+      const id = `${isActive ? 'undo-' : ''}${kind}/${ocp.name}`;
+      handlers.set(id, () => ocp.setBehavior({ [flag]: !isActive }));
+      return { id, kind, isActive };
+    });
+  const lists = {
+    ocps: described.map(({ backend: ocp, description }) => ({
+      name: ocp.name,
+      description,
+      clusters: sortArrivalsFirst(ocp.state().clusters).map((cluster) => {
+        const fixes = listClusterFixes({ ocps, trackedClusters }, ocp, cluster);
+        const actions = offerFixes(fixes, ocp.name, getClusterKey(cluster));
+        return { ...toPanelCluster(cluster, actions), task: findOpenTask(ocp.state(), cluster) };
+      }),
+      actions: offerFixes(listOcpFixes(ocp), ocp.name),
+      failures: offerFailures(ocp),
+    })),
+    unmanaged: listUnmanagedClusters(ocps.map((ocp) => ocp.state())).map((cluster) =>
+      toPanelCluster(cluster, offerFixes(listHostFixes(ocps, cluster), getClusterKey(cluster))),
+    ),
+  };
+  return { lists, handlers };
+}
+
+function sortArrivalsFirst(clusters: readonly SimulatedCluster[]): readonly SimulatedCluster[] {
+  const hasArrived = ({ isTakenOver }: SimulatedCluster) => isTakenOver === true;
+  return [...clusters.filter(hasArrived).reverse(), ...clusters.filter((cluster) => !hasArrived(cluster))];
+}
+
+function toPanelCluster(cluster: SimulatedCluster, actions: readonly ConsoleAction[]): PanelCluster {
+  const { status, type, isTakenOver } = cluster;
+  const key = getClusterKey(cluster);
+  return { key, status, isStandby: type === 'STANDBY', isTakenOver: isTakenOver === true, actions };
+}
+
+function findOpenTask({ tasks }: OcpSimulatorState, { id }: SimulatedCluster): PanelTask | undefined {
+  const task = tasks.findLast(({ record }) => record.clusterId === id)?.record;
+  if (task === undefined || !['RUNNING', 'FAILED'].includes(task.status)) return undefined;
+  const runningState = task.operation === 'ROLLBACK' ? 'rolling-back' : 'running';
+  return {
+    state: task.status === 'FAILED' ? 'failed' : runningState,
+    doneSubtasks: task.subtasks.filter(({ status }) => status === 'SUCCESSFUL').length,
+    totalSubtasks: task.subtasks.length,
+  };
+}
+
+/** Lists the released clusters that no OCP manages, newest first. An OCP never learns that another took one over. */
+function listUnmanagedClusters(states: readonly OcpSimulatorState[]): readonly SimulatedCluster[] {
+  const managed = states.flatMap((state) =>
+    state.clusters.filter((cluster) => !isMovedOut(cluster) && !isAbortedTakeover(state, cluster)),
+  );
+  const released = states.flatMap(({ unmanaged }) => unmanaged.map(({ cluster }) => cluster));
+  return released
+    .filter(
+      (cluster, index) =>
+        ![...managed, ...released.slice(0, index)].some((other) => isSameDatabase(other, cluster)),
+    )
+    .reverse();
+}

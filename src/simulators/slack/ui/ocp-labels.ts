@@ -1,0 +1,69 @@
+/** The wording of the OCP panel. */
+import type { ConsoleAction, PanelCluster, PanelFailure } from '../../ocp-panel.ts';
+
+/** A cluster's state in words, and how much attention it needs. */
+interface ClusterStateLabel {
+  readonly text: string;
+  readonly tone: 'normal' | 'arrived' | 'moving' | 'warning' | 'failed' | 'gone';
+}
+
+const STATUS_LABELS: Readonly<Record<string, ClusterStateLabel>> = {
+  RUNNING: { text: 'Running', tone: 'normal' },
+  MOVINGOUT: { text: 'Moving out', tone: 'moving' },
+  TAKINGOVER: { text: 'Taking over', tone: 'moving' },
+  MOVED_OUT: { text: 'Moved out', tone: 'gone' },
+};
+
+/** Describes the state of a cluster in an OCP's list, or of an unmanaged one. */
+export function describeClusterState(cluster: PanelCluster, isManaged: boolean): ClusterStateLabel {
+  const { status, task, isTakenOver, actions } = cluster;
+  if (!isManaged) return { text: status === 'STOPPED' ? 'Stopped' : 'Still running', tone: 'warning' };
+  if (task?.state === 'failed') return { text: 'Task failed', tone: 'failed' };
+  if (task?.state === 'rolling-back') return { text: 'Rolling back', tone: 'moving' };
+  if (status === 'TAKINGOVER' && actions.some(({ kind }) => kind === 'delete-record'))
+    return { text: 'Takeover aborted', tone: 'gone' };
+  if (status === 'RUNNING' && isTakenOver) return { text: 'Running', tone: 'arrived' };
+  const text = status.charAt(0) + status.slice(1).toLowerCase().replaceAll('_', ' ');
+  return STATUS_LABELS[status] ?? { text, tone: 'warning' };
+}
+
+/** Returns the label of a console action's button, and a sentence that explains it. */
+export function describeAction({ kind, subjects }: ConsoleAction): { label: string; hint: string } {
+  const names = subjects.join(', ');
+  switch (kind) {
+    case 'start-cluster':
+      return { label: 'Start Cluster', hint: 'Starts the stopped cluster.' };
+    case 'finish-task':
+      return { label: 'Finish Task', hint: 'Finishes the OCP task that keeps the cluster busy.' };
+    case 'move-proxy-out':
+      return { label: 'Move OBProxy Out', hint: `Moves ${names} out of this OCP.` };
+    case 'correct-idc':
+      return {
+        label: 'Correct Host IDC',
+        hint: `Sets the IDC of ${names} to the one that the cluster reports.`,
+      };
+    case 'bring-hosts-online':
+      return {
+        label: `Bring ${subjects.length === 1 ? names : `${subjects.length} Hosts`} Online`,
+        hint: `Brings ${names} back online.`,
+      };
+    case 'set-up-backups':
+      return { label: 'Set Up Backups', hint: `Sets up and runs a backup of ${names}.` };
+    case 'back-up-now':
+      return { label: 'Back Up Now', hint: `Runs the first backup of ${names}.` };
+    case 'delete-record':
+      return { label: 'Delete Record', hint: 'Deletes the leftover record from this OCP.' };
+  }
+}
+
+/** Returns the label of the button that injects a failure, and a sentence that describes it while it is active. */
+export function describeFailure({ kind }: PanelFailure, ocp: string): { label: string; effect: string } {
+  switch (kind) {
+    case 'fail-host':
+      return { label: 'Fail a Host', effect: `A host will fail during the next task in OCP ${ocp}.` };
+    case 'block-icmp':
+      return { label: 'Block ICMP', effect: `ICMP is blocked, so OCP ${ocp} cannot add new hosts.` };
+    case 'stop-ocp':
+      return { label: 'Stop OCP', effect: `OCP ${ocp} is stopped.` };
+  }
+}
