@@ -14,7 +14,8 @@ export async function runProgram(args: readonly string[]): Promise<void> {
   await createProgram(args).parseAsync(withDefaultCommand(args), { from: 'user' });
 }
 
-function createProgram(args: readonly string[]): Command {
+/** Creates the command with its subcommands. `args` are needed only to mask them in usage errors. */
+export function createProgram(args: readonly string[]): Command {
   const program = new Command('moveout')
     .description('A Slack bot that migrates OceanBase clusters between OceanBase Cloud Platforms (OCPs).')
     // Node.js intercepts the name `--env-file`, even after the name of the script.

@@ -1,66 +1,192 @@
-/** Checks that the links, scripts, settings and commands in the README and docs/ match the code. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+/** Checks that the links, paths, settings, commands, metrics and labels in the README and docs/ match the code. */
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
+import moveout from '../../package.json' with { type: 'json' };
+import { createProgram } from '../../src/cli/program.ts';
 import { SETTING_NAMES } from '../../src/config/config.ts';
 import { OCP_SETTING_SUFFIXES } from '../../src/config/ocp-config.ts';
+import { createMetrics } from '../../src/observability/metrics.ts';
 import { SUBCOMMANDS } from '../../src/slack/commands/router.ts';
+import {
+  findMatches,
+  listAnchors,
+  listBoldLabels,
+  listCode,
+  listIndentedCode,
+  listLocalLinks,
+  readDocumentation,
+} from '../support/markdown.ts';
+import { isRealLabel } from '../support/ui-labels.ts';
 
-const pages = ['README.md', ...readdirSync('docs').map((name) => join('docs', name))]
-  .filter((path) => path.endsWith('.md'))
-  .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
-const text = pages.map((page) => page.text).join('\n');
-const { scripts } = z
-  .object({ scripts: z.record(z.string(), z.string()) })
-  .parse(JSON.parse(readFileSync('package.json', 'utf8')));
+const MAX_README_LINES = 125;
+/** Labels in Slack's own pages, which the code cannot confirm. */
+const SLACK_OWN_LABELS: readonly string[] = [];
 
-/** Returns the distinct values of the pattern's first capture group, sorted. */
-function findMatches(pattern: RegExp, content = text): string[] {
-  return [...new Set([...content.matchAll(pattern)].map(([, name = '']) => name))].sort();
+const pages = readDocumentation();
+const allText = pages.map(({ text }) => text).join('\n');
+const readText = (path: string) => readFileSync(path, 'utf8');
+const program = createProgram([]);
+
+const metrics = createMetrics();
+metrics.registerStatusGauges(async () => ({ requests: [], followUps: [] }));
+const metricNames = metrics.registry
+  .getMetricsAsArray()
+  .map(({ name }) => name)
+  .filter((name) => name.startsWith('moveout_'));
+/** The database tables have the same prefix as the metrics. */
+const tableNames = findMatches(
+  /create table if not exists (\w+)/g,
+  readText('src/storage/backends/mysql.ts'),
+);
+
+function isBrokenLink(page: string, link: string): boolean {
+  const [file = '', anchor] = link.split('#');
+  const target = file === '' ? page : join(dirname(page), file);
+  return !existsSync(target) || (anchor !== undefined && !listAnchors(readText(target)).includes(anchor));
 }
 
-function toAnchor(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replaceAll(/[^\w -]/g, '')
-    .replaceAll(' ', '-');
+function listMissingPaths(text: string): string[] {
+  const paths = findMatches(
+    /(?<![\w./-])((?:src|test|docs|\.ci|\.github)\/[\w./-]*)/g,
+    listCode(text).join('\n'),
+  );
+  return paths.filter((path) => !existsSync(path.replace(/\.$/, '')));
 }
 
-describe('README and docs', () => {
-  it.each(pages)('$path has no broken links', ({ path, text: page }) => {
-    for (const link of findMatches(/(?:\]\(|src=")((?!https?:)[^)"]+)/g, page)) {
-      const [file = '', heading] = link.split('#');
-      const target = file === '' ? path : join(dirname(path), file);
-      expect(existsSync(target), link).toBe(true);
-      if (heading === undefined) continue;
-      expect(findMatches(/^#+ (.+)$/gm, readFileSync(target, 'utf8')).map(toAnchor)).toContain(heading);
-    }
-  });
-
-  it('mention only npm scripts that exist', () => {
-    const named = findMatches(/npm run (?:--silent )?([\w:-]+)/g);
-    expect(named.filter((name) => !(name in scripts))).toEqual([]);
-  });
-
-  it('never run the unpublished package with npx, which would download another one', () => {
-    expect(text).not.toMatch(/\b(npx|npm exec)( -\S+)* moveout/);
-  });
-
-  it('document every setting and no unknown ones', () => {
-    const page = readFileSync('docs/configuration.md', 'utf8');
-    const all = [...SETTING_NAMES, ...OCP_SETTING_SUFFIXES.map((name) => `OCP_<NAME>_${name}`)];
-    expect(findMatches(/^\| `([^`]+)`/gm, page)).toEqual(all.sort());
-    expect(
-      findMatches(/\b((?:MOVEOUT|SLACK)_[A-Z_]+)\b/g).filter((name) => !SETTING_NAMES.includes(name)),
-    ).toEqual([]);
-    expect(findMatches(/\bOCP_HZ_([A-Z_]+)/g).filter((name) => !OCP_SETTING_SUFFIXES.includes(name))).toEqual(
-      [],
+/** Lists the subcommands and options in a page's `moveout` command lines that the program does not have. */
+function listUnknownArguments(text: string): string[] {
+  const commandLines = findMatches(/(?:\bmain\.js|^moveout) ([^#|&;>\n]*)/gm, listCode(text).join('\n'));
+  return commandLines.flatMap((line) => {
+    const args = line.replace(/--env[ =]\S+/, '').match(/\S+/g) ?? [];
+    // Placeholders such as `<command>` and `[options]` do not start with a letter.
+    const name = args.find((arg) => /^[a-z]/i.test(arg));
+    const command = program.commands.find((candidate) => candidate.name() === name);
+    const flags = [...program.createHelp().visibleOptions(program), ...(command?.options ?? [])].flatMap(
+      ({ short, long }) => [short, long],
     );
+    return [
+      ...(name === undefined || name === 'help' || command !== undefined ? [] : [name]),
+      ...args.filter((arg) => arg.startsWith('-') && !flags.includes(arg)),
+    ];
+  });
+}
+
+function listUnknownMetrics(text: string): string[] {
+  return findMatches(/\b(moveout_[a-z_]+?)(?:_bucket|_sum|_count)?\b/g, text).filter(
+    (name) => !metricNames.includes(name) && !tableNames.includes(name),
+  );
+}
+
+function listUnknownLabels(text: string): string[] {
+  return listBoldLabels(text).filter((label) => !isRealLabel(label) && !SLACK_OWN_LABELS.includes(label));
+}
+
+describe.each(pages)('$path', ({ path, text }) => {
+  it('has no broken links', () => {
+    expect(listLocalLinks(text).filter((link) => isBrokenLink(path, link))).toEqual([]);
   });
 
-  it('document every subcommand', () => {
-    const documented = findMatches(/^\| `\/moveout (\w+)`/gm);
+  it('names only paths, commands, options and metrics that exist', () => {
+    const scripts = findMatches(/npm run (?:--silent )?([\w:-]+)/g, text);
+    expect([
+      ...listMissingPaths(text),
+      ...scripts.filter((name) => !(name in moveout.scripts)),
+      ...listUnknownArguments(text),
+      ...listUnknownMetrics(text),
+    ]).toEqual([]);
+  });
+
+  it('names only buttons that exist', () => {
+    expect(listUnknownLabels(text)).toEqual([]);
+  });
+
+  it('has no indented code blocks', () => {
+    expect(listIndentedCode(text)).toEqual([]);
+  });
+});
+
+describe('the documentation', () => {
+  it(`has a README of at most ${MAX_README_LINES} lines`, () => {
+    expect(readText('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(MAX_README_LINES);
+  });
+
+  it('links every page from the index', () => {
+    const linked = listLocalLinks(readText('docs/README.md')).map((link) =>
+      join('docs', link.replace(/#.*/, '')),
+    );
+    const paths = pages.map(({ path }) => path).filter((path) => !/^(docs\/)?README\.md$/.test(path));
+    expect(paths.filter((path) => !linked.includes(path))).toEqual([]);
+  });
+
+  it('has a changelog entry for the current version', () => {
+    expect(findMatches(/^## (\S+)/gm, readText('docs/CHANGELOG.md'))).toContain(moveout.version);
+  });
+
+  it('never runs the unpublished package with npx, which would download another one', () => {
+    expect(allText).not.toMatch(/\b(npx|npm exec)( -\S+)* moveout/);
+  });
+
+  it('describes every setting and no unknown ones', () => {
+    const all = [...SETTING_NAMES, ...OCP_SETTING_SUFFIXES.map((name) => `OCP_<NAME>_${name}`)];
+    expect(findMatches(/^\| `([^`]+)`/gm, readText('docs/configuration.md'))).toEqual(all.sort());
+    expect(
+      findMatches(/\b((?:MOVEOUT|SLACK)_[A-Z_]+)\b/g, allText).filter(
+        (name) => !SETTING_NAMES.includes(name),
+      ),
+    ).toEqual([]);
+    expect(
+      findMatches(/\bOCP_HZ_([A-Z_]+)/g, allText).filter((name) => !OCP_SETTING_SUFFIXES.includes(name)),
+    ).toEqual([]);
+  });
+
+  it('describes every slash command', () => {
+    const documented = findMatches(/^\| `\/moveout (\w+)/gm, allText);
     expect(SUBCOMMANDS.map(({ name }) => name).filter((name) => !documented.includes(name))).toEqual([]);
+  });
+
+  it('describes every subcommand and option of the command line', () => {
+    const words = listCode(readText('docs/operations.md')).flatMap((code) => code.split(/[^\w-]+/));
+    const options = [program, ...program.commands].flatMap((command) => command.options);
+    const names = [
+      ...program.commands.map((command) => command.name()),
+      ...options.map(({ long = '' }) => long),
+    ];
+    expect(names.filter((name) => !words.includes(name))).toEqual([]);
+  });
+
+  it('describes every metric', () => {
+    const code = listCode(readText('docs/monitoring.md'));
+    expect(metricNames.filter((name) => !code.includes(name))).toEqual([]);
+  });
+});
+
+describe('the checks', () => {
+  it.each([
+    ['Click **Finish by Hand**.', ['Finish by Hand']],
+    ['Choose **Retry**, and then\n**Send Again**. It is **not** safe.', ['Send Again']],
+    ['| Button | Effect |\n| --- | --- |\n| **Ask Again** | **Nothing** |', ['Ask Again']],
+    ['Select **Back to OCP hz** or **Resume 9 Hosts**.', ['Back to OCP hz', 'Resume 9 Hosts']],
+    ['Click **Return billing to OCP hz**, **Resume 39 Clusters** or **Pause After *name***.', []],
+    ['**Do not click twice.** It is **not** safe.', []],
+  ])('find the unknown labels in %j', (text, expected) => {
+    expect(listUnknownLabels(text)).toEqual(expected);
+  });
+
+  it('find unknown subcommands and options', () => {
+    const text =
+      '`node dist/main.js --env .env verify --sign`, `moveout check`\n\n```sh\nnode dist/main.js doctor --sign\n```';
+    expect(listUnknownArguments(text).sort()).toEqual(['--sign', 'check']);
+  });
+
+  it('find unknown metrics, missing paths and broken links', () => {
+    expect(listUnknownMetrics('`moveout_call_seconds_bucket`, `moveout_moves`')).toEqual(['moveout_moves']);
+    expect(listMissingPaths('`src/main.ts`, `npx tsx src/verify.ts`')).toEqual(['src/verify.ts']);
+    expect(isBrokenLink('README.md', 'docs/reliability.md#speed')).toBe(true);
+  });
+
+  it('tell indented code from the continuation of a list item', () => {
+    const text = '1. Item\n   - Nested\n\n     Continued\n\n         nested code\n\nText\n\n    code\n';
+    expect(listIndentedCode(text)).toEqual(['nested code', 'code']);
   });
 });
