@@ -295,6 +295,18 @@ const OTHER_SCENARIOS = {
         detail: 'No space left on device.',
       }),
   },
+  'rollback-failed-without-target': {
+    spec: NO_TARGET,
+    tell: (story) =>
+      failTask(
+        failedMoveOut(story).choose('roll-back').record({ type: 'task-recovery-sent' }),
+        { detail: 'Connection refused.' },
+        { name: 'Uninstall agent', isOffline: true },
+      ),
+  },
+  'takeover-outcome-unknown': {
+    tell: (story) => story.begin().moveOut().send('takeover').stall({ reason: 'outcome-unknown' }),
+  },
   'stalled-with-follow-ups': {
     needsQueue: true,
     tell: (story) =>
