@@ -21,7 +21,7 @@ import { isRealLabel } from '../support/ui-labels.ts';
 
 const MAX_README_LINES = 125;
 /** Labels in Slack's own pages, which the code cannot confirm. */
-const SLACK_OWN_LABELS: readonly string[] = [];
+const SLACK_OWN_LABELS = ['Create New App', 'From a manifest', 'Install to Workspace'];
 
 const pages = readDocumentation();
 const allText = pages.map(({ text }) => text).join('\n');

@@ -8,13 +8,15 @@ import { GALLERY } from '../gallery/index.ts';
 import { toPayload } from '../gallery/sample.ts';
 import { findMatches } from './markdown.ts';
 
-/** The demo page is drawn in a browser, so its labels are read from the string literals under these paths. */
-const DEMO_SOURCES = ['src/simulators/slack/ui/', 'src/simulators/ocp/console-actions.ts'];
+/** The demo page is drawn in a browser, so its labels are read from the string literals in this directory. */
+const DEMO_PAGE_DIR = 'src/simulators/slack/ui';
+/** Matches an expression in a template literal, which may contain another template literal. */
+const INTERPOLATION = /\$\{(?:[^{}]|\{[^{}]*\})*\}/g;
 
 const NAMES = ['hz', 'sh', 'Ada', 'Grace', ...createExampleInventory().clusters.map(({ name }) => name)];
-/** Matches an example name, a count, or a placeholder such as `<cluster>`, `*name*`, `N` or `${name}`. */
+/** Matches the slash command, an example name, a count, or a placeholder such as `<cluster>`, `*name*` or `N`. */
 const VARIABLE_PART = new RegExp(
-  String.raw`\$\{.*?\}|<.*?>|\*.+?\*|\b_.+?_\b|\x60.*?\x60|…|\.{3}|\b(?:${NAMES.join('|')}|N|\d+)(?::\d+)?\b`,
+  String.raw`/moveout|<.*?>|\*.+?\*|\b_.+?_\b|\x60.*?\x60|…|\.{3}|\b(?:${NAMES.join('|')}|N|\d+)(?::\d+|-[\w-]+)?\b`,
   'g',
 );
 
@@ -31,11 +33,15 @@ function listControlLabels(value: Json | undefined): string[] {
 }
 
 function listDemoLabels(): string[] {
-  return readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .map((name) => join('src', name))
-    .filter((path) => path.endsWith('.ts') && DEMO_SOURCES.some((prefix) => path.startsWith(prefix)))
-    .map((path) => readFileSync(path, 'utf8').replaceAll(/\/\*[\s\S]*?\*\/|^ *\/\/.*/gm, ''))
-    .flatMap((source) => [...findMatches(/'([^'\n]*)'/g, source), ...findMatches(/`([^`\n]*)`/g, source)]);
+  return readdirSync(DEMO_PAGE_DIR)
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) =>
+      readFileSync(join(DEMO_PAGE_DIR, name), 'utf8').replaceAll(/\/\*[\s\S]*?\*\/|^ *\/\/.*/gm, ''),
+    )
+    .flatMap((source) => [
+      ...findMatches(/'([^'\n]*)'/g, source),
+      ...findMatches(/`([^`\n]*)`/g, source.replaceAll(INTERPOLATION, '')),
+    ]);
 }
 
 const slackLabels = Object.values(GALLERY).flat().map(toPayload).flatMap(listControlLabels);
