@@ -59,6 +59,7 @@ const CONFIRMATIONS: readonly (readonly [ActionKind, FixtureName, Size, string[]
   ['retry-blocked', 'problem-preflight-failed', 'batch'],
   ['skip', 'problem-host-offline', 'batch'],
   ['roll-back', 'problem-host-offline', 'batch'],
+  ['roll-back', 'problem-task-failed', 'single'],
   ['roll-back', 'problem-ocp-unreachable', 'large', ['sh']],
   ['roll-forward', 'rolling-back', 'batch'],
   ['pause', 'running', 'batch'],

@@ -334,6 +334,19 @@ const OTHER_SCENARIOS = {
             ],
       ),
   },
+  'old-record-identified': {
+    tell: (story) =>
+      rejectTakeover(story, {
+        kind: 'record-exists',
+        cause: {
+          code: 'stale-record',
+          ocp: 'sh',
+          cluster: 'payments:1001',
+          status: 'taking-over',
+          proxies: [],
+        },
+      }),
+  },
   'migrated-again-later': {
     tell: (story) => {
       const { trackedClusters = [] } = migrated(story).track(() => []).observations;

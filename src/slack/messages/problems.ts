@@ -100,11 +100,22 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
       ];
     case 'record-exists': {
       const alternative = button('roll-forward') || rollBackButton;
+      const description = [
+        `OCP ${problem.ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
+        detail,
+      ];
+      // Deletion is advised only for a record whose status shows that it no longer controls the cluster.
+      if (problem.failure?.cause?.code === 'stale-record')
+        return [
+          description,
+          [
+            alternative && `The safest choice is ${alternative}.`,
+            `${alternative ? 'Otherwise, delete' : 'Delete'} that old record in OCP ${problem.ocp}, and nothing else.`,
+            retry,
+          ],
+        ];
       return [
-        [
-          `OCP ${problem.ocp} still has an old record of ${names}, so it cannot take the cluster over.`,
-          detail,
-        ],
+        description,
         [
           `*Do not use Delete in OCP ${problem.ocp}: it can destroy the cluster's data.*`,
           alternative && `Click ${alternative}.`,

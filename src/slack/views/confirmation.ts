@@ -241,7 +241,11 @@ function describeRollBack({ status, spec }: RequestView): Paragraphs {
   const { source, clusters } = status;
   const active = listActive(status);
   const names = formatClusters(active);
+  const operation = status.recovery?.operation;
   return [
+    operation?.kind === 'takeover' &&
+      operation.taskId !== undefined &&
+      `Moveout first rolls back task ${operation.taskId} in OCP ${operation.ocp}. If OCP does not allow that, Moveout aborts the task, which cannot be undone. OCP ${operation.ocp} then keeps an old record with the status Taking Over. Deleting only that record does not affect the database.`,
     active.some(isUnmanaged)
       ? `OCP ${source} takes over ${names} again, and monitoring resumes. Moveout recreates the backup strategies there, and lists any that you must set up manually.`
       : `Moveout rolls back the move-out, so that OCP ${source} keeps monitoring and backing up ${names}.`,
