@@ -75,6 +75,9 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
   const giveUp = rollBackButton && `To roll back instead, click ${rollBackButton}.`;
   const override =
     retryButton && `${retryButton} skips this wait, but two OCPs could then manage the same hosts.`;
+  // A move-out is rolled back within its own task.
+  const nameTask = (operation: 'move-out' | 'takeover') =>
+    operation === 'move-out' && status.recovery?.isReturning ? 'rollback' : operation;
   const autoRetry =
     problem.retryUntil && `Moveout retries automatically until ${formatTime(problem.retryUntil, view)}.`;
 
@@ -131,7 +134,7 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
           ? [`Host ${formatNames(hosts)} is`, 'host']
           : [`Hosts ${formatNames(hosts)} are`, 'hosts'];
       return [
-        [`${hostsAre} offline, so the ${problem.operation} failed${failedAt}.`],
+        [`${hostsAre} offline, so the ${nameTask(problem.operation)} failed${failedAt}.`],
         [`Start the ${object}.`, retry],
       ];
     }
@@ -153,7 +156,7 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
         problem.subtasks.length > 0 &&
         `Failed step: ${joinItems(problem.subtasks.map(formatSubtaskName), 3)}.`;
       return [
-        [`The ${problem.operation} task in OCP ${problem.ocp} failed${failedAt}.`, steps, detail],
+        [`The ${nameTask(problem.operation)} task in OCP ${problem.ocp} failed${failedAt}.`, steps, detail],
         [`Open the task in OCP ${problem.ocp}'s Task Center, and fix the cause.`, retry, giveUp],
       ];
     }
