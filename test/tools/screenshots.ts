@@ -1,5 +1,5 @@
 /**
- * `npm run pictures`: takes the README's screenshots of the form, a pending card and a multi-cluster thread.
+ * `npm run pictures`: takes the docs' screenshots of the demo, the form, a pending card and a multi-cluster thread.
  * `npm run pictures -- --gallery <directory> [--only <pattern>]` draws the gallery's samples instead.
  */
 
@@ -9,19 +9,52 @@ import { selectClusters, submitMigrationForm } from '../support/app-harness.ts';
 import { spawnBot } from '../support/bot-process.ts';
 import { launchBrowser } from '../support/browser.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
+import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { drawGallery } from './gallery-pictures.ts';
 
-const REASON = 'Change 4812: moves to the new OCP';
+const REASON = 'Change 4812: moving to the new OCP';
 
 const { values } = parseArgs({ options: { gallery: { type: 'string' }, only: { type: 'string' } } });
 const launched = await launchBrowser();
 if ('skipReason' in launched) throw new Error(launched.skipReason);
 try {
-  if (values.gallery === undefined) await drawReadmePictures(launched.browser);
-  else await drawGallery(launched.browser, values.gallery, new RegExp(values.only ?? ''));
+  if (values.gallery === undefined) {
+    await drawDemoPicture(launched.browser);
+    await drawReadmePictures(launched.browser);
+  } else await drawGallery(launched.browser, values.gallery, new RegExp(values.only ?? ''));
 } finally {
   await launched.browser.close();
+}
+
+/** Draws the whole page during a takeover, below the card of an earlier migration. */
+async function drawDemoPicture(browser: Browser): Promise<void> {
+  // Slow subtasks give the rate-limited thread time to catch up with the panel.
+  const bot = spawnBot({ MOVEOUT_LOCAL_PORT: '0', MOVEOUT_OCP_PACE_MS: '4000' });
+  try {
+    const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
+    const [ada, grace] = [new UserDriver(url, 'U0ADA'), new UserDriver(url, 'U0GRACE')];
+    const startMigration = async (cluster: string) => {
+      await ada.runCommand(`/moveout ${cluster}`);
+      await submitMigrationForm(ada, { reason: REASON });
+      const card = await waitForCardAction(ada, 'approve', cluster);
+      await clickCardAction(grace, card, 'approve');
+      return card;
+    };
+    await new SlackSimulatorControls(url).runConsoleActions('finish-task/hz/search:1006');
+    await waitForCardAction(ada, 'summary', await startMigration('search'), { timeoutMs: 120_000 });
+    const { ts } = await startMigration('payments');
+    const page = await browser.newPage({ viewport: { width: 1_400, height: 800 }, deviceScaleFactor: 2 });
+    await page.goto(`${url}?as=U0LINUS&thread=${ts}`);
+    await page
+      .getByRole('list', { name: 'Replies' })
+      .getByText('Taking over in')
+      .waitFor({ timeout: 120_000 });
+    await page.locator('progress:not([value="0"])').waitFor();
+    await page.screenshot({ path: 'docs/images/demo.png' });
+  } finally {
+    bot.kill('SIGTERM');
+  }
 }
 
 async function drawReadmePictures(browser: Browser): Promise<void> {
@@ -29,12 +62,14 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
   try {
     const url = await bot.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//);
     const ada = new UserDriver(url, 'U0ADA');
-    const page = await browser.newPage({ viewport: { width: 1_000, height: 1_200 }, deviceScaleFactor: 2 });
+    const page = await browser.newPage({ viewport: { width: 1_300, height: 1_200 }, deviceScaleFactor: 2 });
 
     await page.goto(`${url}?as=U0ADA`);
     await ada.runCommand('/moveout payments');
     const form = page.getByRole('dialog');
     await form.getByLabel('Reason').fill(REASON);
+    // The tip belongs to the demo, not to Moveout's form.
+    await form.locator('.form-tip').evaluate((tip) => tip.remove());
     await form.screenshot({ path: 'docs/images/form.png' });
     await page.keyboard.press('Escape');
     await form.waitFor({ state: 'hidden' });
@@ -60,7 +95,7 @@ async function drawReadmePictures(browser: Browser): Promise<void> {
       .locator(`[data-ts="${pendingCard.ts}"]`)
       .getByRole('link', { name: /replies/ })
       .click();
-    await page.setViewportSize({ width: 1_000, height: 1_350 });
+    await page.setViewportSize({ width: 1_500, height: 1_400 });
     const thread = page.locator('aside');
     // The thread's last messages follow the card's final update.
     await page.waitForTimeout(5_000);

@@ -30,17 +30,18 @@ function renderMessage(state: PageState, message: MessageSnapshot, replyCount: n
     const container = { kind: 'message', channel, ts } as const;
     renderBlocks(body, blocks, { workspace, container, values: buildStateValues(blocks) });
   }
+  const isBot = findUser(workspace, userId)?.kind === 'bot';
+  const avatar = renderAvatar(getUserName(workspace, userId));
+  avatar.classList.toggle('bot', isBot);
   return createElement(
     'li',
     { class: `message notice-scope ${ephemeral ? 'ephemeral' : ''}`, attributes: { 'data-ts': ts } },
-    renderAvatar(getUserName(workspace, userId)),
+    avatar,
     createElement(
       'div',
       { class: 'message-body' },
       createElement('strong', {}, getUserName(workspace, userId)),
-      ...(findUser(workspace, userId)?.kind === 'bot'
-        ? [createElement('small', { class: 'tag' }, 'App')]
-        : []),
+      ...(isBot ? [createElement('small', { class: 'tag' }, 'App')] : []),
       createElement('small', {}, renderDate(Number(ts), '{time}')),
       ...(edited ? [createElement('small', {}, '(edited)')] : []),
       ...(ephemeral ? [createElement('small', {}, 'Only visible to you')] : []),

@@ -88,7 +88,7 @@ function toUserItem({ id, real_name: name, kind }: UserSnapshot, { route, channe
     href: toHref({ ...route, as: id, message: undefined }),
     isCurrent: id === route.as,
     name,
-    caption: isOutsider ? 'not in channel' : USER_KIND_LABELS[kind],
+    caption: isOutsider ? 'outsider' : USER_KIND_LABELS[kind],
     hasAvatar: true,
   });
 }

@@ -70,13 +70,16 @@ export function renderFormTip(state: PageState): HTMLElement[] {
 function formatIntroduction({ mode }: OcpPanelSnapshot): string {
   return mode === 'practice'
     ? 'You are working on copies of your OCPs, in a simulated Slack. Your real OCPs are only read, so no real cluster is changed.'
-    : 'Moveout migrates OceanBase clusters from one OceanBase Cloud Platform (OCP) to another. Everything here is simulated, so you cannot break anything.';
+    : 'Moveout migrates OceanBase clusters from one OceanBase Cloud Platform (OCP) to another. Everything here is simulated, so nothing can break.';
 }
 
 function renderFormAdvice({ mode }: OcpPanelSnapshot, approver: UserSnapshot): (Node | string)[] {
   const key = createElement('code', {}, EXAMPLE_KEY);
-  const choice = `Choose ${approver.real_name} as the approver.`;
   return mode === 'practice'
-    ? ['Any password is accepted. If you are asked for an encryption key, use ', key, `. ${choice}`]
-    : ['Use ', key, ` as the encryption key. ${choice}`];
+    ? [
+        'Any password is accepted. If you are asked for an encryption key, use ',
+        key,
+        `. Choose ${approver.real_name} as the approver.`,
+      ]
+    : ['Use ', key, ` as the encryption key and ${approver.real_name} as the approver.`];
 }

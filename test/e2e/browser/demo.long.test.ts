@@ -1,0 +1,190 @@
+/** Migrations in the demo's page: a newcomer's first one, one among 40 clusters, and one in practice mode. */
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Memory } from 'lowdb';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { openOcpBackend } from '../../../src/simulators/ocp/backend.ts';
+import { buildInventory } from '../../fixtures/large-inventory.ts';
+import {
+  type AppHarness,
+  type AppHarnessOptions,
+  startAppHarness,
+  submitMigrationForm,
+} from '../../support/app-harness.ts';
+import { spawnBot } from '../../support/bot-process.ts';
+import { launchBrowser } from '../../support/browser.ts';
+import {
+  hasFocus,
+  isInView,
+  locateCluster,
+  locatePanel,
+  openDemoPage,
+  tabTo,
+} from '../../support/demo-page.ts';
+import { serveOcp } from '../../support/ocp-harness.ts';
+import { clickCardAction, waitForCardAction } from '../../support/slack/card-driver.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
+
+const launched = await launchBrowser();
+afterAll(async () => {
+  if ('browser' in launched) await launched.browser.close();
+});
+
+function test(name: string, run: (browser: Browser) => Promise<void>): void {
+  it.skipIf('skipReason' in launched)(name, { timeout: 180_000 }, async () => {
+    if ('browser' in launched) await run(launched.browser);
+  });
+}
+
+async function startApp(options: AppHarnessOptions): Promise<AppHarness> {
+  const app = await startAppHarness(options);
+  onTestFinished(() => app.stop());
+  return app;
+}
+
+async function startMigration({ ada, grace }: AppHarness, cluster: string) {
+  await ada.runCommand(`/moveout ${cluster}`);
+  expect((await submitMigrationForm(ada)).errors).toEqual({});
+  const card = await waitForCardAction(ada, 'approve', cluster);
+  await clickCardAction(grace, card, 'approve');
+  return card;
+}
+
+test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start` runs it', async (browser) => {
+  const demo = spawnBot({ MOVEOUT_LOCAL_PORT: '0' });
+  onTestFinished(async () => {
+    demo.kill('SIGTERM');
+    await demo.exited;
+  });
+  const page = await openDemoPage(
+    browser,
+    await demo.waitForOutput(/http:\/\/127\.0\.0\.1:\d+\//),
+    'desktop',
+  );
+  const press = async (target: Parameters<typeof tabTo>[0], key = 'Enter') => {
+    await tabTo(target);
+    await page.keyboard.press(key);
+  };
+  const dialog = page.getByRole('dialog');
+  const type = async (label: RegExp, text: string) => {
+    await tabTo(dialog.getByLabel(label));
+    await page.keyboard.type(text);
+  };
+  const welcome = page.getByRole('region', { name: 'Welcome' });
+  expect(await welcome.textContent()).toContain('Everything here is simulated');
+  const key = await welcome.locator('code').innerText();
+
+  await press(welcome.getByRole('button', { name: 'Run /moveout payments' }));
+  await dialog.getByText(key).waitFor();
+  await type(/^Encryption key/, key);
+  await type(/^Reason/, 'Trying it out');
+  await press(dialog.locator('.picker summary'));
+  await press(dialog.getByLabel('Grace Hopper'), 'Space');
+  await type(/to confirm/, 'move out');
+  await page.keyboard.press('Enter');
+  await welcome.waitFor({ state: 'detached' });
+  await press(page.getByRole('link', { name: 'Switch to Grace' }));
+  await page.waitForURL(/as=U0GRACE/);
+  await press(page.getByRole('button', { name: /^Approve/ }));
+  await press(dialog.getByRole('button', { name: /^Approve/ }));
+
+  await locateCluster(page, 'OCP hz', 'payments:1001').getByText('Moving out').waitFor();
+  await locateCluster(page, 'OCP sh', 'payments:1001').getByText('Taking over').waitFor();
+  await locateCluster(page, 'OCP sh', 'payments:1001').getByText('Running').waitFor();
+  await page.getByRole('button', { name: 'Summary' }).waitFor();
+  // Its backup strategy was recreated, so it is listed once and needs no action.
+  const rows = locatePanel(page).getByRole('listitem').filter({ hasText: 'payments' });
+  expect([await rows.count(), await rows.getByRole('button').count()]).toEqual([1, 0]);
+});
+
+test('keeps the moving cluster in view among 40, without taking the focus or scrolling', async (browser) => {
+  const inventory = join(await createTempDir(), 'inventory.json');
+  const names = Array.from({ length: 40 }, (_, index) => `bank-${index + 10}`);
+  await writeFile(inventory, JSON.stringify(buildInventory(names)));
+  const app = await startApp({ env: { MOVEOUT_INVENTORY: inventory } });
+  const laptop = await openDemoPage(browser, app.slack.url, 'laptop');
+  const phone = await openDemoPage(browser, `${app.slack.url}?as=U0LINUS`, 'phone');
+  expect(await laptop.getByRole('region', { name: 'Welcome' }).textContent()).not.toContain('payments');
+  const key = 'bank-49:1';
+  expect(await isInView(locateCluster(laptop, 'OCP hz', key))).toBe(false);
+  const list = laptop.getByRole('list', { name: 'OCP hz clusters' });
+  await list.evaluate((element) => element.scrollTo(0, 100));
+  const expectInView = async (page: Page, group: string, state: string) => {
+    await locateCluster(page, group, key).getByText(state).waitFor();
+    expect(await isInView(locateCluster(page, group, key))).toBe(true);
+  };
+
+  // A failed host holds the cluster in the source, and a slow takeover request between the OCPs.
+  await app.controls.runConsoleActions('fail-host/hz');
+  let allowTakeover = (): void => undefined;
+  const takeoverAllowed = new Promise<void>((resolve) => {
+    allowTakeover = resolve;
+  });
+  onTestFinished(() => allowTakeover());
+  app.faults.inject('sh.takeOver', { kind: 'preceded', action: () => takeoverAllowed });
+  const card = await startMigration(app, 'bank-49');
+  for (const page of [laptop, phone]) await expectInView(page, 'OCP hz', 'Task failed');
+  const hostButton = locateCluster(phone, 'OCP hz', key).getByRole('button', {
+    name: /^Bring bank-49-a\d Online/,
+  });
+  await hostButton.click();
+  await hostButton.waitFor({ state: 'detached' });
+
+  const composer = laptop.getByLabel('Message #database-oncall');
+  await composer.fill('Half a sentence');
+  await clickCardAction(app.grace, await waitForCardAction(app.grace, 'retry', card), 'retry');
+  for (const page of [laptop, phone]) await expectInView(page, 'Unmanaged', 'Still running');
+  expect(await locatePanel(laptop).getByRole('status').textContent()).toBe(`${key} is unmanaged.`);
+  allowTakeover();
+  await expectInView(laptop, 'OCP sh', 'Running');
+  await phone.getByText('OCP hz: 39 · Unmanaged: 0 · OCP sh: 1').waitFor();
+  expect(await list.evaluate((element) => element.scrollTop)).toBe(100);
+  expect([await hasFocus(composer), await composer.inputValue()]).toEqual([true, 'Half a sentence']);
+});
+
+/** Starts practice mode on OCPs with these names. The first one manages the cluster `crm`. */
+async function startPractice(names: readonly string[]): Promise<AppHarness> {
+  const env = { MOVEOUT_PRACTICE: 'yes', OCP_NAMES: names.join(','), MOVEOUT_OCP_PACE_MS: '1' };
+  for (const [index, name] of names.entries()) {
+    const backend = await openOcpBackend({
+      name,
+      file: name,
+      adapter: new Memory(),
+      subtaskDurationMs: 0,
+      clock: { now: () => new Date() },
+      inventory: async () => buildInventory(index === 0 ? ['crm'] : []),
+      onWriteError: () => undefined,
+    });
+    const server = await serveOcp(backend, { username: 'reader', password: 'pass-of-the-reader' });
+    onTestFinished(() => server.stop());
+    Object.assign(env, server.settings);
+  }
+  return startApp({ env });
+}
+
+for (const [names, groups] of [
+  [['east'], ['OCP practice-east', 'Unmanaged']],
+  [
+    ['east', 'west', 'north'],
+    ['OCP practice-east', 'Unmanaged', 'OCP practice-west', 'OCP practice-north'],
+  ],
+] as const)
+  test(`shows practice mode for ${names.join()}, and nothing of the example`, async (browser) => {
+    const page = await openDemoPage(browser, (await startPractice(names)).slack.url, 'desktop');
+    expect(await locatePanel(page).getByRole('heading', { level: 3 }).allTextContents()).toEqual(groups);
+    expect(await page.locator('body').textContent()).not.toMatch(/payments|Hangzhou|Shanghai/);
+    const welcome = page.getByRole('region', { name: 'Welcome' });
+    expect(await welcome.textContent()).toMatch(/only read.*Any password/);
+    await welcome.getByRole('button', { name: 'Run /moveout', exact: true }).click();
+    await page.getByRole('dialog').getByText('crm:1').first().waitFor();
+  });
+
+test('shows a cluster arriving in practice mode', async (browser) => {
+  const app = await startPractice(['east', 'west']);
+  const page = await openDemoPage(browser, app.slack.url, 'desktop');
+  await locateCluster(page, 'OCP practice-east', 'crm:1').waitFor();
+  await startMigration(app, 'crm');
+  await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
+  expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
+});
