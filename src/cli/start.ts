@@ -73,7 +73,9 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
   };
   const { createPanel } = await startMoveout({ ...options, channel: slack.channel, slack, onEngineCreated });
   if (createPanel !== undefined) slack.showOcpPanel(createPanel(() => engine?.trackedClusters.list() ?? []));
-  process.stdout.write(`Moveout is running with the Slack simulator. Open ${slack.url}\n`);
+  process.stdout.write(
+    `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,
+  );
 }
 
 function createTemporaryDirectory(): Promise<string> {

@@ -6,6 +6,7 @@ import { createElement, createNotice, type KeyedChild, showNotice } from './dom.
 import { findTeammate, type PageState } from './state.ts';
 
 const EXAMPLE_KEY = 'Demo-Key-2026';
+const LAST_FIELDS = 'Give any reason, and type "move out" in the last field.';
 
 /** Formats the label of the link that switches to another user. */
 export function formatSwitchLabel({ real_name: name }: UserSnapshot): string {
@@ -79,7 +80,7 @@ function renderFormAdvice({ mode }: OcpPanelSnapshot, approver: UserSnapshot): (
     ? [
         'Any password is accepted. If you are asked for an encryption key, use ',
         key,
-        `. Choose ${approver.real_name} as the approver.`,
+        `. Choose ${approver.real_name} as the approver. ${LAST_FIELDS}`,
       ]
-    : ['Use ', key, ` as the encryption key and ${approver.real_name} as the approver.`];
+    : ['Use ', key, ` as the encryption key and ${approver.real_name} as the approver. ${LAST_FIELDS}`];
 }
