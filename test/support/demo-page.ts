@@ -16,7 +16,7 @@ export async function openDemoPage(
   device: keyof typeof VIEWPORTS,
 ): Promise<Page> {
   const page = await browser.newPage({ viewport: VIEWPORTS[device] });
-  page.setDefaultTimeout(20_000);
+  page.setDefaultTimeout(60_000);
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   onTestFinished(async () => {

@@ -86,12 +86,20 @@ test('lets a newcomer follow the welcome by keyboard, in the demo as `npm start`
   await welcome.waitFor({ state: 'detached' });
   await press(page.getByRole('link', { name: 'Switch to Grace' }));
   await page.waitForURL(/as=U0GRACE/);
+  // A busy machine could miss a state that lasts only seconds, so the page records every announcement.
+  const announcements = await locatePanel(page)
+    .getByRole('status')
+    .evaluateHandle((status) => {
+      const texts: unknown[] = [];
+      const { MutationObserver } = status.ownerDocument.defaultView;
+      new MutationObserver(() => texts.push(status.textContent)).observe(status, { childList: true });
+      return texts;
+    });
   await press(page.getByRole('button', { name: /^Approve/ }));
   await press(dialog.getByRole('button', { name: /^Approve/ }));
 
-  await locateCluster(page, 'OCP hz', 'payments:1001').getByText('Moving out').waitFor();
-  await locateCluster(page, 'OCP sh', 'payments:1001').getByText('Taking over').waitFor();
   await locateCluster(page, 'OCP sh', 'payments:1001').getByText('Running').waitFor();
+  expect((await announcements.jsonValue()).join(' ')).toMatch(/OCP hz: Moving out.*OCP sh: Taking over/);
   await page.getByRole('button', { name: 'Summary' }).waitFor();
   // Its backup strategy was recreated, so it is listed once and needs no action.
   const rows = locatePanel(page).getByRole('listitem').filter({ hasText: 'payments' });
@@ -187,4 +195,18 @@ test('shows a cluster arriving in practice mode', async (browser) => {
   await startMigration(app, 'crm');
   await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
   expect(await locatePanel(page).getByRole('listitem').filter({ hasText: 'crm' }).count()).toBe(1);
+});
+
+test('rehearses a host failure in practice mode', async (browser) => {
+  const app = await startPractice(['east', 'west']);
+  const page = await openDemoPage(browser, app.slack.url, 'desktop');
+  await page.getByText('Simulate a failure').click();
+  await page.getByRole('button', { name: 'Fail a Host: OCP practice-east' }).click();
+  await page.getByRole('button', { name: /^Undo/ }).waitFor();
+  await waitForCardAction(app.ada, 'retry', await startMigration(app, 'crm'));
+  const hostButton = page.getByRole('button', { name: /^Bring crm-a\d Online/ });
+  await hostButton.click();
+  await hostButton.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Retry' }).click();
+  await locateCluster(page, 'OCP practice-west', 'crm:1').getByText('Running').waitFor();
 });

@@ -1,5 +1,8 @@
 /** The demo's welcome and OCP panel, in a browser. */
-import { afterAll, expect, it } from 'vitest';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { buildInventory } from '../../fixtures/large-inventory.ts';
 import { startAppHarness } from '../../support/app-harness.ts';
 import { launchBrowser } from '../../support/browser.ts';
 import {
@@ -10,6 +13,7 @@ import {
   openDemoPage,
   tabTo,
 } from '../../support/demo-page.ts';
+import { createTempDir } from '../../support/temp-directory.ts';
 
 const launched = await launchBrowser();
 const app = await startAppHarness();
@@ -58,5 +62,77 @@ it.skipIf('skipReason' in launched)(
     await undoButton.click();
     await undoButton.waitFor({ state: 'detached' });
     expect(app.getOcpState().habits.isOff).toBe(false);
+  },
+);
+
+it.skipIf('skipReason' in launched)('runs only one action on a double-click', async () => {
+  if ('skipReason' in launched) return;
+  const page = await openDemoPage(launched.browser, app.slack.url, 'desktop');
+  await app.controls.runConsoleActions('fail-host/sh', 'block-icmp/sh');
+  const undoButtons = page.getByRole('button', { name: /^Undo/ });
+  await undoButtons.nth(1).waitFor();
+  await undoButtons.nth(1).click();
+  await undoButtons.nth(1).waitFor({ state: 'detached' });
+
+  // The other button has moved under the pointer, where it receives the second click.
+  const requests: unknown[] = [];
+  await page.route('**/ocp-action', (route) => {
+    requests.push(route.request().postDataJSON());
+    return route.fulfill({ json: { ok: false, error: 'Rejected' } });
+  });
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await locateCluster(page, 'OCP hz', 'search:1006').getByRole('button').click();
+  await locatePanel(page).getByText('Rejected').waitFor();
+  await app.controls.runConsoleActions('undo-fail-host/sh');
+  expect(requests).toEqual([{ id: 'finish-task/hz/search:1006' }]);
+});
+
+it.skipIf('skipReason' in launched)('shows long cluster and host names in full, as text', async () => {
+  if ('skipReason' in launched) return;
+  const name = `<b>${'a'.repeat(57)}`;
+  const { hosts, ...rest } = buildInventory([name]);
+  const offlineHosts = hosts.map((host, index) => (index === 0 ? { ...host, status: 'OFFLINE' } : host));
+  const inventory = join(await createTempDir(), 'inventory.json');
+  await writeFile(inventory, JSON.stringify({ ...rest, hosts: offlineHosts }));
+  const longApp = await startAppHarness({ env: { MOVEOUT_INVENTORY: inventory } });
+  onTestFinished(() => longApp.stop());
+
+  for (const device of ['laptop', 'phone'] as const) {
+    const page = await openDemoPage(launched.browser, longApp.slack.url, device);
+    if (device === 'phone') await page.getByRole('button', { name: 'Show OCPs' }).click();
+    const row = locateCluster(page, 'OCP hz', `${name}:1`);
+    expect(await row.getByRole('button').textContent()).toBe(`Bring ${name}-a1 Online`);
+    for (const part of [row, row.getByTitle(`${name}:1`)])
+      expect(await part.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+  }
+});
+
+it.skipIf('skipReason' in launched)(
+  'shows the welcome if a restart has discarded the open thread',
+  async () => {
+    if ('skipReason' in launched) return;
+    const page = await openDemoPage(launched.browser, `${app.slack.url}?thread=1700000000.000001`, 'laptop');
+    expect(await page.getByRole('region', { name: 'Welcome' }).isVisible()).toBe(true);
+  },
+);
+
+it.skipIf('skipReason' in launched)(
+  'reports a lost connection while a thread covers the channel',
+  async () => {
+    if ('skipReason' in launched) return;
+    const page = await openDemoPage(launched.browser, app.slack.url, 'laptop');
+    await page.getByRole('link', { name: '#general' }).click();
+    await page.getByLabel('Message #general').fill('Hello');
+    await page.keyboard.press('Enter');
+    const ts = await page.locator('main [data-ts]').last().getAttribute('data-ts');
+    await page.goto(`${page.url()}&thread=${ts}`);
+    await page.getByLabel('Reply in this thread').waitFor();
+
+    await page.route('**/local/workspace?*', (route) => route.abort());
+    await app.controls.runConsoleActions('block-icmp/hz', 'undo-block-icmp/hz');
+    const banner = page.getByText('The Slack simulator is not responding.');
+    await banner.waitFor({ state: 'attached' });
+    expect(await isInView(banner)).toBe(true);
   },
 );

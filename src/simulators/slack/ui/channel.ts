@@ -59,7 +59,8 @@ export function createThreadPane(aside: HTMLElement): (state: PageState) => void
     const threadMessages = (messages.get(channel.id) ?? []).filter(
       ({ ts, thread_ts = ts }) => route.thread !== undefined && thread_ts === route.thread,
     );
-    aside.hidden = route.thread === undefined;
+    // After a restart, the URL can still name a thread that no longer exists.
+    aside.hidden = threadMessages.length === 0;
     closeLink.href = toHref({ ...route, thread: undefined });
     syncChildren(
       parent,

@@ -202,7 +202,9 @@ function renderAction(action: ConsoleAction, owner: string): HTMLElement {
 function renderActionButton(id: string, label: string, context: string): HTMLButtonElement {
   const attributes = { 'data-id': id, 'aria-label': `${label}: ${context}` };
   const button = createElement('button', { class: 'link', attributes }, label);
-  button.addEventListener('click', () => {
+  button.addEventListener('click', ({ detail: clickCount }) => {
+    // The second click of a double-click would hit whichever button has taken the place of the first.
+    if (clickCount > 1) return;
     // The button may be gone by the time the response arrives.
     const panel = button.closest('.ocp-panel') ?? button;
     void postAction('ocp-action', { id }).then(({ error }) => showNotice(panel, error));

@@ -20,7 +20,7 @@ const ocpPanel = createElement('section', {
   class: 'ocp-panel notice-scope',
   attributes: { hidden: true, 'aria-label': 'Simulated OCPs' },
 });
-document.body.append(topBar, sidebar, main, aside, ocpPanel);
+document.body.append(topBar, statusBanner, sidebar, main, aside, ocpPanel);
 
 const updaters = [
   createTopBar(topBar),
@@ -31,7 +31,6 @@ const updaters = [
   updateConnectionStatus,
   (state: PageState) => syncModals(state.workspace, () => renderFormTip(state)),
 ];
-main.prepend(statusBanner);
 
 /** Creates the App Home pane and returns the function that updates it. */
 function createHomePane(): (state: PageState) => void {
