@@ -131,6 +131,8 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
   // Practice mode has already read the real OCPs, and now works on copies.
   if (config.ocps.length > 0 && !config.isPractice)
     void logOcpProblems(ocpConnections.ocps, log, api.shutdown.signal);
+  // The checks come last, so that they do not delay the migrations that are waiting to resume.
+  await pTimeout(slackApp.logSetupProblems(), { milliseconds: STARTUP_WAIT_MS, message: false });
   return ocpConnections;
 }
 

@@ -103,10 +103,12 @@ export interface SlackApp {
   /** Updates a request's Slack messages, and returns when to update them next. */
   publish(requestId: string): Promise<Date | undefined>;
   /**
-   * Connects to Slack, and logs any problem of its setup. After `waitMs` without a response it resolves anyway and keeps trying.
+   * Connects to Slack. After `waitMs` without a response it resolves anyway and keeps trying.
    * A refused token rejects the promise, or is passed to `onFatalError` if it has already resolved.
    */
   connect(waitMs: number, onFatalError: (error: unknown) => void): Promise<void>;
+  /** Logs any problem of the Slack setup. This needs no connection, so it can also explain why there is none. */
+  logSetupProblems(): Promise<void>;
   disconnect(): Promise<void>;
   /** Stops the queue of outgoing messages. */
   stopQueue(): unknown;
@@ -159,15 +161,19 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
             log.warn('another process is connected to this Slack app', { problem: SHARED_APP_ADVICE });
           return undefined;
         });
-      // The checks do not wait for the connection, because they also explain why there is none.
-      const setupChecks = identity.then(() => logSlackProblems({ ...slackSetup, config }, log));
       let isStarted = false;
       connection.catch((error: unknown) => {
         if (isStarted && !shutdown.signal.aborted) onFatalError(error);
       });
-      await pTimeout(Promise.all([connection, setupChecks]), { milliseconds: waitMs, message: false });
+      await pTimeout(connection, { milliseconds: waitMs, message: false });
       isStarted = true;
     },
+    // A failed sign-in is reported by `connect`.
+    logSetupProblems: () =>
+      identity.then(
+        () => logSlackProblems({ ...slackSetup, config }, log),
+        () => undefined,
+      ),
     async disconnect() {
       // From here on, a connection error is no longer fatal.
       shutdown.abort();
