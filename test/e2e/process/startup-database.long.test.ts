@@ -99,9 +99,11 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     const env = await createEnv({});
     await server.query('set global read_only = 1');
     const bot = startBot(env);
-    await bot
-      .waitForOutput(/waiting for the database.*read-only.*MOVEOUT_DATABASE_URL/)
-      .finally(() => server.query('set global read_only = 0'));
+    try {
+      await bot.waitForOutput(/waiting for the database.*read-only.*MOVEOUT_DATABASE_URL/);
+    } finally {
+      await server.query('set global read_only = 0');
+    }
     await bot.waitForOutput(/"message":"ready"/, { timeoutMs: 30_000 });
   });
 });
