@@ -44,12 +44,12 @@ interface QueueEntry {
   isEnqueued: boolean;
   /** The due time on both clocks: the wall clock can be set back, and the monotonic one stops during sleep. */
   due?: { readonly at: number; readonly monotonicAt: number } | undefined;
-  failures: { readonly errorCode: string; readonly count: number };
+  /** The error that keeps recurring, and when it first occurred on the monotonic clock. */
+  failure?: { readonly errorCode: string; readonly since: number } | undefined;
 }
 
 const INITIAL_BACKOFF_MS = 1_000;
 const MAX_BACKOFF_MS = 60_000;
-const NO_FAILURES = { errorCode: '', count: 0 } as const;
 
 /** Creates a {@link Scheduler} and starts its ticker. */
 export function createScheduler({
@@ -64,7 +64,7 @@ export function createScheduler({
   function enqueue(queueName: QueueName, id: string): void {
     if (isStopped) return;
     const key = `${queueName} ${id}`;
-    const entry = entries.get(key) ?? { queueName, id, isEnqueued: false, failures: NO_FAILURES };
+    const entry = entries.get(key) ?? { queueName, id, isEnqueued: false };
     entries.set(key, entry);
     entry.isEnqueued = true;
     entry.running ??= drain(key, entry);
@@ -85,14 +85,17 @@ export function createScheduler({
     const { queueName, id } = entry;
     try {
       const due = await reconcile(queueName, id);
-      entry.failures = NO_FAILURES;
+      entry.failure = undefined;
       return due && computeDueTime(due.getTime() - clock.now().getTime());
     } catch (error) {
       // `reconcile` has already logged the error.
       const errorCode = getErrorCode(error);
-      const count = entry.failures.errorCode === errorCode ? entry.failures.count + 1 : 1;
-      entry.failures = { errorCode, count };
-      return computeDueTime(Math.min(INITIAL_BACKOFF_MS * 2 ** (count - 1), MAX_BACKOFF_MS));
+      const now = monotonicClock.now().getTime();
+      const since = entry.failure?.errorCode === errorCode ? entry.failure.since : now;
+      entry.failure = { errorCode, since };
+      // Adding the elapsed time doubles the delay with each retry. Counting attempts instead would let a burst of
+      // events during a brief outage delay the next one by a minute.
+      return computeDueTime(Math.min(INITIAL_BACKOFF_MS + now - since, MAX_BACKOFF_MS));
     }
   }
 

@@ -90,6 +90,16 @@ it('retries with exponential backoff up to 60 seconds, and immediately when enqu
   expect(count('publish A')).toBe(10);
 });
 
+it('does not lengthen the backoff for attempts that new events trigger', async () => {
+  reconcilers['publish A'] = () => Promise.reject(new Error('Slack is unreachable.'));
+  for (let event = 0; event < 8; event += 1) {
+    scheduler.enqueuePublish('A');
+    await settle();
+  }
+  await wait(1_000);
+  expect(count('publish A')).toBe(9);
+});
+
 const DAY = 24 * 3_600_000;
 it.each([
   ['after three months', 90 * DAY, {}],
