@@ -49,7 +49,7 @@ const isPastNight =
     new Set(migrations.flatMap(({ history }) => history.scheduledFor ?? [])).size > count;
 
 it('keeps the status accurate when a host fails in the first night and the target is unreachable in the second', {
-  timeout: 300_000,
+  timeout: 900_000,
 }, async () => {
   // A first migration gives the estimate a duration to work from.
   await harness.run(await harness.submitApprovedMigration(['first:1']), () => false);

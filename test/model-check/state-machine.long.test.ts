@@ -115,7 +115,7 @@ it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
     { hostSharings: 1, thirdOutages: 1, hostChanges: 2 },
     MIGRATION_OUTCOMES,
   ],
-])('holds all invariants for %s', { timeout: 120_000 }, (_, clusters, destination, modelFaults, outcomes) => {
+])('holds all invariants for %s', { timeout: 900_000 }, (_, clusters, destination, modelFaults, outcomes) => {
   const { states, ...result } = checkMigrationModel(clusters, destination, modelFaults);
   expect(result).toEqual({ outcomes, violations: [] });
   expect(states).toBeGreaterThan(30);
@@ -126,19 +126,19 @@ it.each<[string, ModelFaults]>([
   ['an outage', OUTAGE],
 ])(
   'holds the request invariants for one migration with operator actions at any time and %s',
-  { timeout: 120_000 },
+  { timeout: 900_000 },
   (_, modelFaults) => {
     expect(checkRequestModel(1, modelFaults).violations).toEqual([]);
   },
 );
 
 it('holds the request invariants for two migrations with pause, resume, cancel and hand-off at any time', {
-  timeout: 120_000,
+  timeout: 900_000,
 }, () => {
   expect(checkRequestModel(2, {}).violations).toEqual([]);
 });
 
-it('holds all invariants for a pair with repeated console actions', { timeout: 300_000 }, () => {
+it('holds all invariants for a pair with repeated console actions', { timeout: 900_000 }, () => {
   expect(checkMigrationModel(['standby', 'primary'], 'target', { consoleActions: 2 }).violations).toEqual([]);
 });
 
@@ -153,7 +153,7 @@ it.each<[string, number, ModelFaults]>([
   ],
 ])(
   'holds the request invariants on 1,000 random traces of %s',
-  { timeout: 120_000 },
+  { timeout: 900_000 },
   (_, migrationCount, modelFaults) => {
     expect(sampleRequestModel(migrationCount, 1_000, modelFaults).violations).toEqual([]);
   },

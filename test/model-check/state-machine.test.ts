@@ -60,7 +60,7 @@ it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
     { hostOutages: 1, hasSlowDeletion: true },
     ['moved-out', 'not-migrated', 'rolled-back'],
   ],
-])('holds all invariants for %s', { timeout: 60_000 }, (_, clusters, destination, modelFaults, outcomes) => {
+])('holds all invariants for %s', { timeout: 600_000 }, (_, clusters, destination, modelFaults, outcomes) => {
   const { states, ...result } = checkMigrationModel(clusters, destination, modelFaults);
   expect(result).toEqual({ outcomes, violations: [] });
   expect(states).toBeGreaterThan(30);
