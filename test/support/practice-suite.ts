@@ -95,7 +95,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
   }, async () => {
     const initialStates = realOcps.map(({ local }) => local.state());
     const { ada, grace, controls } = harness;
-    // The README's command must work, although the copy is named practice-hz.
+    // The OCP's real name must work too, although the copy is named practice-hz.
     const form = await selectAllClusters(ada);
     await form.type(FIELDS.rootPassword, TYPED_PASSWORD);
     await form.select(FIELDS.connectionMode, 'direct');
