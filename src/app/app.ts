@@ -2,7 +2,6 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
-import type { EngineContext } from '../engine/context.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
 import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
@@ -11,11 +10,18 @@ import { describeError } from '../ports/errors.ts';
 import type { Clock, LogFields, Logger } from '../ports/runtime.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
+import type { SlackContext } from '../slack/context.ts';
 import { guardWithLease } from '../storage/lease.ts';
+import type { openStorage } from '../storage/storage.ts';
 import { logOcpProblems } from './doctor.ts';
 import { createEngine, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
-import { type OcpClientPool, openOcps, systemMonotonicClock } from './ocp-factory.ts';
+import {
+  type OcpClientPool,
+  type OcpTransportFactory,
+  openOcps,
+  systemMonotonicClock,
+} from './ocp-factory.ts';
 import { createSlackApi, createSlackApp } from './slack-app.ts';
 import { connectStorage, createStorage } from './storage.ts';
 
@@ -31,15 +37,21 @@ export interface AppOptions {
   readonly shutdownHooks: ShutdownHook[];
   /** Called when Moveout cannot continue: it lost the leader lease, or Slack rejected its token. */
   onFatalError?(error: unknown): void;
-  /** Tests use this and the following options to replace the OCPs, timers and timeouts. */
+  /** Tests use this and the following options to replace the OCPs, the storage, timers and timeouts. */
   readonly openOcps?: typeof openOcps;
+  readonly createOcpTransport?: OcpTransportFactory;
+  readonly openStorage?: typeof openStorage;
   readonly timeouts?: Timeouts | undefined;
   readonly slackRateLimitWindowMs?: number | undefined;
   readonly clock?: Clock | undefined;
   readonly startTicker?: SchedulerOptions['startTicker'];
   readonly scheduleHourly?: typeof runEveryHour;
-  /** Lets tests read the status of requests. */
-  onEngineCreated?(engine: EngineContext): void;
+}
+
+/** A Moveout process that is ready. */
+export interface RunningApp extends Pick<OcpClientPool, 'createPanel'> {
+  /** What the Slack listeners work with, including the engine. */
+  readonly context: SlackContext;
 }
 
 /** How long startup waits for Slack, and then for the OCPs, before it continues without them. */
@@ -49,18 +61,22 @@ const STARTUP_WAIT_MS = 3_000;
 export type ShutdownHook = () => unknown;
 
 /**
- * Starts Moveout, and resolves with its OCP clients once it is ready. A standby process waits here until it
- * becomes the leader.
+ * Starts Moveout, and resolves once it is ready. A standby process waits here until it becomes the leader.
  *
  * @throws If storage, Slack or another dependency is unusable. The message explains how to fix it.
  */
-export async function startMoveout(options: AppOptions): Promise<OcpClientPool> {
+export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   const { config, log, channel, shutdownHooks, timeouts = DEFAULT_TIMEOUTS } = options;
   const clock = options.clock ?? { now: () => new Date() };
   const onFatalError = (error: unknown) => options.onFatalError?.(error);
 
   for (const warning of config.warnings) log.warn(warning);
-  const storage = await connectStorage(options.storageLocation, config.key, options.slack.botToken);
+  const storage = await connectStorage(
+    options.storageLocation,
+    config.key,
+    options.slack.botToken,
+    options.openStorage,
+  );
   shutdownHooks.push(storage.close);
   const { backend, lease } = storage;
   // No request is reconciled before `scheduler` exists.
@@ -74,7 +90,13 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
   const monitor = await startMonitoring(config, storage, { log, internalErrors }, timeouts.healthCacheMs);
   shutdownHooks.push(monitor.close);
   const { stores, damagedFiles } = await createStorage(storage, log, onFatalError);
-  const ocpConnections = await (options.openOcps ?? openOcps)(config, log, backend.location, clock);
+  const ocpConnections = await (options.openOcps ?? openOcps)(
+    config,
+    log,
+    backend.location,
+    clock,
+    options.createOcpTransport,
+  );
   shutdownHooks.push(ocpConnections.stop);
 
   const callTimed = monitor.metrics.timeCall;
@@ -101,7 +123,6 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
     timeouts,
     ticker: options.startTicker,
   });
-  options.onEngineCreated?.(engine);
   const slackApp = createSlackApp({
     config,
     api,
@@ -133,7 +154,7 @@ export async function startMoveout(options: AppOptions): Promise<OcpClientPool> 
     void logOcpProblems(ocpConnections.ocps, log, api.shutdown.signal);
   // The checks come last, so that they do not delay the migrations that are waiting to resume.
   await pTimeout(slackApp.logSetupProblems(), { milliseconds: STARTUP_WAIT_MS, message: false });
-  return ocpConnections;
+  return { context: slackApp.context, createPanel: ocpConnections.createPanel };
 }
 
 /** Moveout is ready even without Slack, so the log must not suggest that Slack works. */

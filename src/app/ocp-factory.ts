@@ -2,7 +2,9 @@
 
 import type { Config } from '../config/config.ts';
 import { createOcpClient } from '../ocp/client.ts';
+import type { OcpConnection } from '../ocp/http/connection.ts';
 import type { OcpCallLogEntry } from '../ocp/http/http-client.ts';
+import type { Transport } from '../ocp/http/transport.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
 import type { Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
 import type { OcpPanelFactory } from '../simulators/ocp/panel-source.ts';
@@ -18,10 +20,13 @@ export interface OcpClientPool {
   readonly ocps: readonly OcpClient[];
   stop(): Promise<void>;
   /** Set if the OCPs are simulated. The Slack simulator shows them in a panel. */
-  readonly createPanel?: OcpPanelFactory;
+  readonly createPanel?: OcpPanelFactory | undefined;
   /** Provides the passwords of simulated clusters, so they need no MOVEOUT_PASSWORD_COMMAND. */
   readonly readPassword?: PasswordProvider;
 }
+
+/** Creates what carries the requests to a configured OCP, in place of the network. */
+export type OcpTransportFactory = (connection: OcpConnection) => Transport;
 
 /**
  * Opens the configured OCPs, or their sandboxes in practice mode. If none is configured, starts two
@@ -34,6 +39,7 @@ export async function openOcps(
   log: Logger,
   directory: string,
   clock: Clock,
+  createTransport?: OcpTransportFactory,
 ): Promise<OcpClientPool> {
   if (config.ocps.length === 0) {
     const { startOcpSimulators } = await import('../simulators/ocp/factory.ts');
@@ -51,7 +57,9 @@ export async function openOcps(
       log,
     });
   }
-  const clients = config.ocps.map((connection) => createOcpClient(connection, options));
+  const clients = config.ocps.map((connection) =>
+    createOcpClient(connection, { ...options, transport: createTransport?.(connection) }),
+  );
   return {
     ocps: clients.map(({ ocp }) => ocp),
     stop: async () => void (await Promise.all(clients.map(({ close }) => close()))),

@@ -37,9 +37,10 @@ export async function connectStorage(
   location: string,
   key: Config['key'],
   botToken: string,
+  open = openStorage,
 ): Promise<StorageConnection> {
   const secret = key ?? botToken;
-  const { backend, lease, close } = await openStorage(location, { secret });
+  const { backend, lease, close } = await open(location, { secret });
   return { backend: withSignatures(backend, key), lease, close, secret };
 }
 

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../app/app.ts';
 import { type Config, loadConfig } from '../config/config.ts';
 import { ConfigError } from '../config/env.ts';
-import type { EngineContext } from '../engine/context.ts';
 import { formatSystemError } from '../lib/errors.ts';
 import { createMasker } from '../lib/redaction.ts';
 import { createLogger, writeToStderr } from '../observability/logger.ts';
@@ -67,12 +66,8 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
     log.warn(
       `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
     );
-  let engine: EngineContext | undefined;
-  const onEngineCreated = (created: EngineContext) => {
-    engine = created;
-  };
-  const { createPanel } = await startMoveout({ ...options, channel: slack.channel, slack, onEngineCreated });
-  if (createPanel !== undefined) slack.showOcpPanel(createPanel(() => engine?.trackedClusters.list() ?? []));
+  const { context, createPanel } = await startMoveout({ ...options, channel: slack.channel, slack });
+  if (createPanel !== undefined) slack.showOcpPanel(createPanel(context.engine.trackedClusters.list));
   process.stdout.write(
     `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,
   );

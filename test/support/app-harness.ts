@@ -101,7 +101,7 @@ export async function startAppHarness({
     return () => undefined;
   };
   async function start(channel = CHANNEL) {
-    const { createPanel } = await startMoveout({
+    const { context, createPanel } = await startMoveout({
       config,
       shutdownHooks,
       slack: { botToken, appToken, apiUrl, ...(proxy && { proxy: { url: proxy.href, except: undefined } }) },
@@ -117,9 +117,6 @@ export async function startAppHarness({
         return () => clearInterval(timer);
       },
       onFatalError: (error) => fatalErrors.push(formatError(error)),
-      onEngineCreated(created) {
-        engine = created;
-      },
       async openOcps(_config, _log, directory) {
         if (config.ocps.length > 0) return openOcps(config, log, directory, clock);
         const { hz, sh } = await openOcpSimulators({
@@ -147,8 +144,8 @@ export async function startAppHarness({
       await stop();
       throw error;
     });
-    if (createPanel !== undefined)
-      slack.showOcpPanel(createPanel(() => engine?.trackedClusters.list() ?? []));
+    engine = context.engine;
+    if (createPanel !== undefined) slack.showOcpPanel(createPanel(engine.trackedClusters.list));
   }
 
   async function getStatus(request: MessageSnapshot | string): Promise<RequestStatus> {

@@ -46,7 +46,7 @@ export interface OcpHttpOptions {
   /** Called after every attempted request, whether or not it succeeded. */
   readonly onCall?: (entry: OcpCallLogEntry) => void;
   /** Replaces the network, for example with a simulator. */
-  readonly transport?: Transport;
+  readonly transport?: Transport | undefined;
 }
 
 /**

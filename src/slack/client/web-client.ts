@@ -26,6 +26,8 @@ export interface SlackConnectionConfig {
   readonly apiUrl?: string | undefined;
   /** An HTTP proxy, and the hosts that bypass it, in NO_PROXY format. */
   readonly proxy?: { readonly url: string; readonly except: string | undefined } | undefined;
+  /** Carries the Web API calls, in place of the network. */
+  readonly fetch?: WebClientOptions['fetch'];
 }
 
 /** The connection settings, plus the logger for Slack's SDK. */
@@ -71,7 +73,7 @@ export function createProxyDispatcher(proxy: SlackConnectionConfig['proxy']): Di
 
 /** Creates `WebClient` options without retries. Each client needs its own, because the SDK mutates them. */
 export function createClientOptions(
-  { apiUrl = 'https://slack.com/api/', logger, proxy }: SlackClientConfig,
+  { apiUrl = 'https://slack.com/api/', logger, proxy, fetch: send }: SlackClientConfig,
   timeoutMs = 5_000,
 ): WebClientOptions {
   // This is typed as `object` because Node's fetch types come from a different version of undici.
@@ -79,7 +81,7 @@ export function createClientOptions(
   return {
     logger,
     timeout: timeoutMs,
-    fetch: (url, init) => fetch(url, { ...init, ...viaProxy }),
+    fetch: send ?? ((url, init) => fetch(url, { ...init, ...viaProxy })),
     retryConfig: { retries: 0 },
     rejectRateLimitedCalls: true,
     // Without an explicit URL, Bolt would read SLACK_API_URL itself, unvalidated.
