@@ -12,7 +12,6 @@ import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
 import type { SlackContext } from '../slack/context.ts';
 import { guardWithLease } from '../storage/lease.ts';
-import type { openStorage } from '../storage/storage.ts';
 import { logOcpProblems } from './doctor.ts';
 import { createEngine, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
@@ -40,7 +39,7 @@ export interface AppOptions {
   /** Tests use this and the following options to replace the OCPs, the storage, timers and timeouts. */
   readonly openOcps?: typeof openOcps;
   readonly createOcpTransport?: OcpTransportFactory;
-  readonly openStorage?: typeof openStorage;
+  readonly connectStorage?: typeof connectStorage;
   readonly timeouts?: Timeouts | undefined;
   readonly slackRateLimitWindowMs?: number | undefined;
   readonly clock?: Clock | undefined;
@@ -71,11 +70,10 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   const onFatalError = (error: unknown) => options.onFatalError?.(error);
 
   for (const warning of config.warnings) log.warn(warning);
-  const storage = await connectStorage(
+  const storage = await (options.connectStorage ?? connectStorage)(
     options.storageLocation,
     config.key,
     options.slack.botToken,
-    options.openStorage,
   );
   shutdownHooks.push(storage.close);
   const { backend, lease } = storage;

@@ -3,7 +3,7 @@ import type { EngineStorage } from '../engine/context.ts';
 import { writeAuditLog } from '../observability/audit-log.ts';
 import { isSystemError, SetupError, StorageError } from '../ports/errors.ts';
 import type { Logger } from '../ports/runtime.ts';
-import type { StorageBackend } from '../ports/storage.ts';
+import type { SecretStore, StorageBackend } from '../ports/storage.ts';
 import { createSecretStore } from '../secrets/secret-store.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
 import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
@@ -16,8 +16,8 @@ import { openStorage } from '../storage/storage.ts';
 export interface StorageConnection extends Pick<StorageHandle, 'lease' | 'close'> {
   /** Signs and verifies records if a key is configured. */
   readonly backend: StorageBackend;
-  /** The secret from which the encryption key is derived. */
-  readonly secret: string;
+  /** Encrypts with the configured key, or with the bot token if there is none. */
+  readonly secretStore: SecretStore;
 }
 
 /** The stores of the leader. */
@@ -37,11 +37,11 @@ export async function connectStorage(
   location: string,
   key: Config['key'],
   botToken: string,
-  open = openStorage,
 ): Promise<StorageConnection> {
   const secret = key ?? botToken;
-  const { backend, lease, close } = await open(location, { secret });
-  return { backend: withSignatures(backend, key), lease, close, secret };
+  const { backend, lease, close } = await openStorage(location, { secret });
+  const signed = withSignatures(backend, key);
+  return { backend: signed, secretStore: createSecretStore(signed, secret), lease, close };
 }
 
 const LEASE_LOST =
@@ -76,7 +76,7 @@ function formatDirectoryFix(directory: string, { cause }: StorageError): string 
 }
 
 async function loadStoresAsLeader(
-  { backend, lease, secret }: StorageConnection,
+  { backend, lease, secretStore }: StorageConnection,
   log: Logger,
   onLeaseLost: (error: SetupError) => void,
 ): Promise<LoadedStorage> {
@@ -98,7 +98,7 @@ async function loadStoresAsLeader(
       writeAuditLog(log, request, events),
     ),
     ...(await openRecordStores(backend, reportDamaged)),
-    secretStore: createSecretStore(backend, secret),
+    secretStore,
     heartbeatStore: createHeartbeatStore(backend),
   };
   return { stores, damagedFiles };
