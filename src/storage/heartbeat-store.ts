@@ -18,6 +18,7 @@ export function createHeartbeatStore(backend: StorageBackend): HeartbeatStore {
         return undefined;
       }
     },
-    write: (timestamp) => writeJsonFile(backend, 'alive.json', { id: 'alive', at: timestamp }),
+    write: async (timestamp) =>
+      void (await writeJsonFile(backend, 'alive.json', { id: 'alive', at: timestamp })),
   };
 }

@@ -27,19 +27,32 @@ export const storedClusterSchema = withUpcast(trackedClusterSchema, upcastCluste
 /** Parses an OCP record in any readable format. */
 export const storedOcpSchema = withUpcast(ocpRecordSchema, upcastOcpRecord);
 
-/** Writes a request, cluster or OCP record in the current format. */
-export async function writeRecord(backend: StorageBackend, path: string, record: object): Promise<void> {
-  await writeJsonFile(backend, path, { format: FORMAT_VERSION, ...record });
+/** A record, and the text of its file. */
+export interface ParsedFile<T> {
+  readonly text: string;
+  readonly record: T;
 }
 
-/** Writes a value as JSON, without a format version. */
-export async function writeJsonFile(backend: StorageBackend, path: string, content: unknown): Promise<void> {
-  await openJsonFile(backend, path, content).write();
+/** Writes a request, cluster or OCP record in the current format. Resolves to the text of the file. */
+export function writeRecord(backend: StorageBackend, path: string, record: object): Promise<string> {
+  return writeJsonFile(backend, path, { format: FORMAT_VERSION, ...record });
+}
+
+/** Writes a value as JSON, without a format version. Resolves to the text of the file. */
+export async function writeJsonFile(
+  backend: StorageBackend,
+  path: string,
+  content: unknown,
+): Promise<string> {
+  const text = JSON.stringify(content);
+  await openTextFile(backend, path, text).write();
+  return text;
 }
 
 /**
  * Reads and validates a record. Returns undefined if the file does not exist.
  *
+ * @param parsedFiles The latest result for each path, which is reused while the file's text is the same.
  * @throws {DamagedRecordError} If it is invalid, has a bad signature, or has an ID that does not match its
  * file name.
  */
@@ -47,13 +60,18 @@ export async function readRecord<T>(
   backend: StorageBackend,
   path: string,
   schema: RecordSchema<T>,
+  parsedFiles?: Map<string, ParsedFile<T>>,
 ): Promise<T | undefined> {
-  const database = openJsonFile(backend, path, null);
+  const database = openTextFile(backend, path, '');
   try {
     await database.read();
-    if (database.data === null) return undefined;
-    const record = schema.parse(database.data);
+    const text = database.data;
+    if (text === '') return undefined;
+    const known = parsedFiles?.get(path);
+    if (known?.text === text) return known.record;
+    const record = schema.parse(JSON.parse(text));
     if (!basename(path, '.json').endsWith(record.id)) throw new Error(`it contains the record ${record.id}`);
+    parsedFiles?.set(path, { text, record });
     return record;
   } catch (error) {
     if (error instanceof StorageError || error instanceof WriteOutcomeUnknownError) throw error;
@@ -75,10 +93,11 @@ export async function* readRecords<T>(
   folder: string,
   schema: RecordSchema<T>,
   onDamaged?: DamagedRecordHandler,
+  parsedFiles?: Map<string, ParsedFile<T>>,
 ) {
   for (const path of (await listRecordPaths(backend, folder)).reverse())
     try {
-      const record = await readRecord(backend, path, schema);
+      const record = await readRecord(backend, path, schema, parsedFiles);
       if (record !== undefined) yield record;
     } catch (error) {
       if (error instanceof StorageUnavailableError || error instanceof WriteOutcomeUnknownError) throw error;
@@ -86,13 +105,13 @@ export async function* readRecords<T>(
     }
 }
 
-function openJsonFile(backend: StorageBackend, path: string, content: unknown): Low<unknown> {
+function openTextFile(backend: StorageBackend, path: string, text: string): Low<string> {
   const read = async () => {
-    const text = await backend.read(path);
-    // lowdb treats any falsy value as a missing file, so such content becomes `{}` and fails validation.
-    return text === undefined ? null : JSON.parse(String(text)) || {};
+    const content = await backend.read(path);
+    // lowdb treats an empty string as a missing file, so an empty file becomes a space and fails validation.
+    return content === undefined ? null : String(content) || ' ';
   };
-  return new Low({ read, write: (data) => backend.write(path, JSON.stringify(data)) }, content);
+  return new Low({ read, write: (data) => backend.write(path, data) }, text);
 }
 
 /** Describes why a record is invalid without quoting its content, which may be secret. */

@@ -1,4 +1,4 @@
-/** Stores each request and its events in one file. No request is cached, so reads always reflect the storage. */
+/** Stores each request and its events in one file. Every read goes to the storage, and parses the file if it has changed. */
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
@@ -12,13 +12,14 @@ import {
   REQUEST_ID_PATTERN,
   type RequestEvent,
 } from '../domain/request/events.ts';
-import { foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
+import { applyEvent, foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
 import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
 import { hasData, upgradeDataVersion, withUpcast } from './format-version.ts';
 import {
   type DamagedRecordHandler,
+  type ParsedFile,
   readRecord,
   readRecords,
   storedClusterSchema,
@@ -55,7 +56,8 @@ export async function openRequestStore(
   /** Writes are serialized, so that two requests cannot lock the same cluster. */
   const writeQueue = new PQueue({ concurrency: 1 });
   const getActivePath = (id: string) => `active/${id}.json`;
-  const readActive = (id: string) => readRecord(backend, getActivePath(id), storedRequestSchema);
+  const activeFiles = new Map<string, ParsedFile<RequestFile>>();
+  const readActive = (id: string) => readRecord(backend, getActivePath(id), storedRequestSchema, activeFiles);
 
   async function read(id: string): Promise<RequestFile | undefined> {
     if (!REQUEST_ID_PATTERN.test(id)) return undefined;
@@ -76,18 +78,18 @@ export async function openRequestStore(
       isIncomplete = true;
       handleDamaged?.(error);
     };
-    for await (const file of readRecords(backend, 'active', storedRequestSchema, skip)) requests.push(file);
+    for await (const file of readRecords(backend, 'active', storedRequestSchema, skip, activeFiles))
+      requests.push(file);
     hasSkipped.active = isIncomplete;
     return requests.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
   }
-  /** Validates the content, so that nothing unreadable is stored. Returns it as a later read would. */
-  async function write(path: string, content: RequestFileContent, newEvents: readonly RequestEvent[] = []) {
-    const written = requestSchema.parse(JSON.parse(JSON.stringify(content)));
-    const { request, ...record } = written;
+  async function writeActive(file: RequestFile, newEvents: readonly RequestEvent[] = []) {
+    const { request, ...content } = file;
     // The audit log comes first: someone with database access could intercept the signed text and store it later.
     onEvents?.(request, newEvents);
-    await writeRecord(backend, path, record);
-    return written;
+    const path = getActivePath(file.id);
+    activeFiles.set(path, { text: await writeRecord(backend, path, content), record: file });
+    return file;
   }
 
   /** The archived requests that may have an open credential import. The archive is searched only once. */
@@ -129,8 +131,8 @@ export async function openRequestStore(
         const activeRequests = await listActive(throwUnreadableRequest);
         const busy = activeRequests.find(({ request }) => holdsAnyLock(request, lockKeys));
         if (busy !== undefined) return { busy };
-        const content = { id, events: [event], cursor: { postedSeq: 0 } };
-        return { opened: await write(getActivePath(id), content, [event]) };
+        const file = validate(requestSchema, { id, events: [event], cursor: { postedSeq: 0 } });
+        return { opened: await writeActive(file, [event]) };
       }),
     append: (expected, newEvents) =>
       writeQueue.add(async () => {
@@ -139,8 +141,12 @@ export async function openRequestStore(
         const concernsImport = newEvents.some(isImportEvent);
         if ((active === undefined && !concernsImport) || !isDeepStrictEqual(current.request, expected))
           return { conflict: current };
-        const events = [...current.events, ...newEvents];
-        const appended = await write(getActivePath(expected.id), { ...current, events }, newEvents);
+        const added = newEvents.map((event) => validate(eventSchema, event));
+        const request = added.reduce(applyEvent, current.request);
+        const appended = await writeActive(
+          { ...current, events: [...current.events, ...added], request },
+          newEvents,
+        );
         // The request stays active until Slack has the new event.
         if (concernsImport && hasEnded(current.request)) await backend.remove(getArchivePath(current));
         return { appended };
@@ -161,18 +167,24 @@ export async function openRequestStore(
     saveCursor: (id, cursor) =>
       writeQueue.add(async () => {
         const file = await readActive(id);
-        if (file !== undefined) await write(getActivePath(id), { ...file, cursor });
+        if (file !== undefined) await writeActive({ ...file, cursor: validate(cursorSchema, cursor) });
       }),
     archive: (id, lastSeq) =>
       writeQueue.add(async () => {
         const file = await readActive(id);
         if (file === undefined || (lastSeq !== undefined && file.request.seq > lastSeq)) return;
         if (!hasEnded(file.request)) throw new Error(`The request ${id} has not ended.`);
-        await write(getArchivePath(file), file);
+        await writeRecord(backend, getArchivePath(file), { id, events: file.events, cursor: file.cursor });
         noteOpenImports(file);
         await backend.remove(getActivePath(id));
+        activeFiles.delete(getActivePath(id));
       }),
   };
+}
+
+/** Returns a value as a later read would, and throws if that read would fail. Nothing unreadable is stored. */
+function validate<T>(schema: z.ZodType<T>, value: unknown): T {
+  return schema.parse(JSON.parse(JSON.stringify(value)));
 }
 
 /** Whether the active file continues the archived one with events about a credential import. */
@@ -233,7 +245,6 @@ const requestSchema = z
   .transform((content) => ({ ...content, request: foldRequest(content.id, content.events) }));
 const storedRequestSchema = withUpcast(requestSchema, (record) => markIfEnded(upcastRequestRecord(record)));
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;
-type RequestFileContent = Omit<RequestFile, 'request'>;
 
 /** Marks a converted record if version 1.0.0 had ended its request, which only folding its events reveals. */
 function markIfEnded(record: unknown): unknown {
