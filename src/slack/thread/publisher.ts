@@ -1,7 +1,8 @@
 /** Keeps a request's card and thread in sync with its events. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { findActiveMigrationIndex, hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
+import { isInProgress } from '../../domain/migration/migration.ts';
+import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import {
   canHaveFollowUps,
@@ -105,9 +106,14 @@ export function createPublisher(
       throw error;
     }
     const { episodes = [], publishAlertedAt } = await loadCursor(id);
-    if (findActiveMigrationIndex(request) !== undefined)
-      return getTimeAfter(engine, PROGRESS_INTERVAL_MS * Math.max(1, engine.runtimeStates.countRequests()));
-    const { cardRefreshMs } = engine.timeouts;
+    const { cardRefreshMs, stalledPollMs } = engine.timeouts;
+    const active = request.migrations.filter(isInProgress);
+    if (active.length > 0) {
+      const intervalMs = PROGRESS_INTERVAL_MS * Math.max(1, engine.runtimeStates.countRequests());
+      // What is known about a stalled migration changes only as often as it is observed.
+      const isStalled = active.every(({ stallReason }) => stallReason !== undefined);
+      return getTimeAfter(engine, isStalled ? Math.max(intervalMs, stalledPollMs) : intervalMs);
+    }
     if (episodes.length > 0 || publishAlertedAt !== undefined)
       return getTimeAfter(engine, Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS));
     return hasEnded(request) ? undefined : getTimeAfter(engine, cardRefreshMs);
