@@ -21,7 +21,7 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
   const otherBlocked = status.clusters.filter(
     ({ phase, migrationIndex }) => phase === 'blocked' && migrationIndex !== problem.migrationIndex,
   );
-  return formatHeadlineReply({ ...view, status: ownStatus }, mentions, [
+  const reply = formatHeadlineReply({ ...view, status: ownStatus }, mentions, [
     ...formatFactLines(clusters, view),
     `*Problem:* ${text.problem}`,
     text.nextStep && `*Next step:* ${text.nextStep}`,
@@ -29,6 +29,9 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
       otherBlocked.length > 0 &&
       `*Also blocked:* ${formatClusters(otherBlocked)}`,
   ]);
+  const { migrationIndex, state, code } = problem;
+  const ocp = 'ocp' in problem ? problem.ocp : undefined;
+  return { ...reply, topic: { kind: 'alert', migrationIndex, state, code, ocp } };
 }
 
 /** A problem that was alerted and is over. Times are ISO 8601. */

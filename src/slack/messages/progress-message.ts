@@ -32,6 +32,7 @@ export function formatProgressMessage(view: RequestView, { results, active }: Pr
       active !== undefined && `${icon} ${formatClusters(listMigrationClusters(status, active))}`,
       ...(showsSteps ? steps.map((step) => `${INDENT}${formatStep(step, icon, view)}`) : []),
     ]).join('\n'),
+    topic: { kind: 'progress', results },
   };
 }
 
@@ -43,6 +44,7 @@ export function formatReplacedProgress(view: RequestView, { results, active }: P
       ...formatResults(view, results),
       clusters.length > 0 && `The progress of ${formatClusters(clusters)} continues below.`,
     ]).join('\n'),
+    topic: { kind: 'progress', results },
   };
 }
 

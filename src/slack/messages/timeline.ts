@@ -1,4 +1,5 @@
 /** The wording of the thread's messages about approvals, decisions, pauses and the end of a request. */
+import type { Problem } from '../../domain/status/problem.ts';
 import {
   type ClusterStatus,
   listClustersInPhase,
@@ -21,7 +22,22 @@ export interface Reply {
   readonly text: string;
   /** The text of its notification, without markup. Defaults to `text`. */
   readonly notification?: string;
+  readonly topic?: ReplyTopic;
 }
+
+/**
+ * What a reply is about. It is sent as the ID of the first block, so that a program can recognize the message
+ * whatever its wording. Numbers other than `seq` are migration indexes.
+ */
+export type ReplyTopic =
+  /** Reports the event with this sequence number. */
+  | { readonly kind: 'event'; readonly seq: number }
+  | ({ readonly kind: 'alert'; readonly ocp?: string | undefined } & Pick<
+      Problem,
+      'migrationIndex' | 'state' | 'code'
+    >)
+  | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
+  | { readonly kind: 'progress'; readonly results: readonly number[] };
 
 /** Mentions each of these users and groups once. */
 export function formatMentions(ids: readonly string[]): string {

@@ -207,7 +207,9 @@ export function planAllClears(
         recovery === mentioned ? formatOperatorMentions(view) : '',
       ).text,
   );
-  return { replies: lines.length === 0 ? [] : [{ text: lines.join('\n') }], episodes };
+  const migrations = [...new Set(recoveries.map(({ migrationIndex }) => migrationIndex))];
+  const reply: Reply = { text: lines.join('\n'), topic: { kind: 'all-clear', migrations } };
+  return { replies: lines.length === 0 ? [] : [reply], episodes };
 }
 
 /** Whether an episode's problem still exists, or it is too early to tell. */

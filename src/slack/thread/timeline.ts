@@ -71,7 +71,9 @@ export function planTimeline(
     const plan = planEvent(event, after, view, episodes);
     const followsProgress =
       isStall(event) || ['ended', 'scheduled'].includes(event.type) || endsRequest(event, view);
-    add(plan, { postedSeq: index + 1 }, followsProgress && plan.replies.length > 0 ? view : undefined);
+    const seq = index + 1;
+    const replies = plan.replies.map((reply): Reply => ({ topic: { kind: 'event', seq }, ...reply }));
+    add({ ...plan, replies }, { postedSeq: seq }, followsProgress && replies.length > 0 ? view : undefined);
   }
   const view = createView(request);
   add(planAllClears(view, episodes, view.now));

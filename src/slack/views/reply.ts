@@ -3,6 +3,9 @@ import { truncate } from '../blocks/mrkdwn.ts';
 import type { Reply } from '../messages/timeline.ts';
 
 /** Renders a reply in a request's thread. */
-export function renderReply({ text, notification = text }: Reply): MessageContent {
-  return { text: truncate(notification, 3_000), blocks: buildSections(text.split('\n'), { maxBlocks: 40 }) };
+export function renderReply({ text, notification = text, topic }: Reply): MessageContent {
+  const blocks = buildSections(text.split('\n'), { maxBlocks: 40 }).map((block, index) =>
+    index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,
+  );
+  return { text: truncate(notification, 3_000), blocks };
 }
