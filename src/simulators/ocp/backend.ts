@@ -12,8 +12,8 @@ import { createTaskRunner } from './tasks/task-runner.ts';
 export interface OcpBackendOptions extends OcpStateStoreOptions {
   /** Defaults to `hz`. */
   readonly name?: string | undefined;
-  /** How long a subtask takes, in milliseconds. */
-  readonly subtaskDurationMs: number;
+  /** How long a subtask takes, in milliseconds. A function is called for each subtask. */
+  readonly subtaskDurationMs: number | (() => number);
   readonly clock: Clock;
   /** Called when the state of a running task cannot be saved. The write is retried. */
   readonly onWriteError: (error: unknown) => void;

@@ -15,7 +15,7 @@ const WRITE_RETRY_DELAY_MS = 1_000;
 export function createTaskRunner(options: {
   readonly store: OcpStateStore;
   readonly clock: Clock;
-  readonly subtaskDurationMs: number;
+  readonly subtaskDurationMs: number | (() => number);
   readonly onWriteError: (error: unknown) => void;
 }) {
   const { store, clock, subtaskDurationMs, onWriteError } = options;
@@ -51,7 +51,7 @@ export function createTaskRunner(options: {
 
   function scheduleSubtask(taskId: number, subtaskId: number): void {
     track(
-      wait(subtaskDurationMs).then(() =>
+      wait(typeof subtaskDurationMs === 'number' ? subtaskDurationMs : subtaskDurationMs()).then(() =>
         applyWithRetry(taskId, (state, now) => runSubtask(state, taskId, subtaskId, now)),
       ),
     );
