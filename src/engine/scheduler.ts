@@ -12,7 +12,7 @@ const QUEUE_NAMES = ['request', 'migration', 'blocked', 'publish'] as const;
  * The queues of a request. They run independently, so that a Slack outage, for example, never delays a migration.
  *
  * - `request`: deadlines, secrets, follow-ups and archiving
- * - `migration`: the active migration, or the next one to start
+ * - `migration`: the migrations in progress, or the next one to start
  * - `blocked`: the migrations that could not start
  * - `publish`: the messages in Slack
  */

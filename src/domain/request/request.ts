@@ -226,7 +226,10 @@ export function hasEnded({ endedAt }: Pick<MigrationRequest, 'endedAt'>): boolea
   return endedAt !== undefined;
 }
 
-/** Finds the index of the migration that is in progress. There is at most one. */
+/**
+ * Finds the index of the migration that the recovery actions apply to: the first one in progress. There are several
+ * only if someone has moved a cluster in a console.
+ */
 export function findActiveMigrationIndex({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
@@ -234,7 +237,7 @@ export function findActiveMigrationIndex({
   return index < 0 ? undefined : index;
 }
 
-/** Finds the migration that is in progress. There is at most one. */
+/** Finds the migration at {@link findActiveMigrationIndex}. */
 export function findActiveMigration(request: Pick<MigrationRequest, 'migrations'>): Migration | undefined {
   return request.migrations[findActiveMigrationIndex(request) ?? -1];
 }

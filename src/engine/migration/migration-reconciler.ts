@@ -16,15 +16,11 @@ import {
 import type { Failure } from '../../domain/migration/failure.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
-import { mayHaveLeftSource } from '../../domain/migration/migration.ts';
+import { isInProgress, mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
 import type { MigrationEvent, RequestEvent } from '../../domain/request/events.ts';
-import {
-  findActiveMigrationIndex,
-  isPausedAfterDowntime,
-  type MigrationRequest,
-} from '../../domain/request/request.ts';
+import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
 import { selectNextMigration, shouldReconcile } from '../../domain/request/sequencing.ts';
 import { getNextStartTime } from '../../domain/schedule/start-time.ts';
 import {
@@ -58,7 +54,8 @@ import { startTakeover } from './steps/takeover.ts';
 import { fetchTaskFailure, recoverTask } from './steps/task-recovery.ts';
 
 /**
- * Reconciles a request's active migration, or the next one to start.
+ * Reconciles a request's migrations that are in progress, or else the next one to start. Moveout starts one at a
+ * time, but someone in a console may move the clusters of others.
  *
  * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
  */
@@ -68,8 +65,14 @@ export async function reconcileNextMigration(
 ): Promise<Date | undefined> {
   const request = (await engine.requestStore.read(requestId))?.request;
   if (request === undefined) return undefined;
-  const index = findActiveMigrationIndex(request) ?? selectNextMigration(ignoreDowntimePause(request));
-  return typeof index === 'number' ? reconcileMigration(engine, requestId, index) : undefined;
+  const next = selectNextMigration(ignoreDowntimePause(request));
+  const dueTimes: number[] = [];
+  for (const [index, migration] of request.migrations.entries()) {
+    if (index !== next && !isInProgress(migration)) continue;
+    const due = await reconcileMigration(engine, requestId, index);
+    if (due !== undefined) dueTimes.push(due.getTime());
+  }
+  return dueTimes.length === 0 ? undefined : new Date(Math.min(...dueTimes));
 }
 
 /** The next migration is observed even during a pause after downtime, because its cluster may be unmanaged by now. */
