@@ -347,6 +347,14 @@ const OTHER_SCENARIOS = {
         },
       }),
   },
+  'preflight-failed-after-console-move': {
+    tell: (story) =>
+      story
+        .begin()
+        .stall({ reason: 'moved-externally', locations: { [story.keys[0] ?? '']: 'none' } })
+        .choose('retry')
+        .stall({ reason: 'blocked', failure: otherTask(story.keys.at(-1)) }),
+  },
   'migrated-again-later': {
     tell: (story) => {
       const { trackedClusters = [] } = migrated(story).track(() => []).observations;

@@ -93,6 +93,21 @@ export const EMPTY_HISTORY: MigrationHistory = {
   stalledMs: 0,
 };
 
+/**
+ * Whether the preflight checks, the precheck and the credential delivery must pass before the next move-out. They
+ * must until Moveout has moved a cluster out, even if someone else already has. A resend repeats only the call.
+ */
+export function needsPreparation({ history, knownLocations, destination, operation }: Migration): boolean {
+  if (operation.kind !== 'none' || operation.isResend || destination === 'source') return false;
+  const hasMovedOut = history.startedAt !== undefined && history.movedOutAt !== undefined;
+  return !hasMovedOut && Object.values(knownLocations).includes('source');
+}
+
+/** Lists the specs of the clusters that are still in the source. */
+export function listSpecsInSource({ clusterSpecs, knownLocations }: Migration): readonly ClusterSpec[] {
+  return clusterSpecs.filter((clusterSpec) => knownLocations[getClusterKey(clusterSpec)] === 'source');
+}
+
 function addClusterId(
   { ids }: MigrationHistory,
   { cluster, ocp }: Operation,

@@ -122,7 +122,7 @@ const retentionReasonSchema = z.discriminatedUnion('code', [
 ]);
 
 const stallReasonSchema = z.enum([
-  /** A preflight check failed, or a prerequisite is missing. No cluster has moved. */
+  /** A preflight check failed, or a prerequisite is missing. Moveout has moved no cluster. */
   'blocked',
   'rejected',
   'task-failed',

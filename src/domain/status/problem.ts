@@ -117,9 +117,7 @@ function classifyStall(
       if (failure?.kind === 'record-exists') return { code: failure.kind, ...attempt };
       if (failure?.kind === 'clock-skew' || failure?.kind === 'host-check-failed')
         return { code: failure.kind, subtasks: [], ...attempt };
-      return reason === 'blocked' && !mayHaveLeftSource(migration)
-        ? { code: 'preflight-failed' }
-        : { code: 'rejected', ...attempt };
+      return reason === 'blocked' ? { code: 'preflight-failed' } : { code: 'rejected', ...attempt };
   }
 }
 

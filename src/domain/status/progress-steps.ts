@@ -1,8 +1,10 @@
 /** The steps of a migration. A step counts as done only once its result was observed. */
+
+import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName } from '../cluster/cluster-plan.ts';
 import type { Task } from '../cluster/task.ts';
 import { listApprovedHosts } from '../hosts/approved-hosts.ts';
-import type { Migration } from '../migration/history.ts';
+import { listSpecsInSource, type Migration, needsPreparation } from '../migration/history.ts';
 import { hasSucceeded, isStalledOnHosts, mayHaveLeftSource } from '../migration/migration.ts';
 import type { RequestSpec } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
@@ -53,12 +55,8 @@ export function listProgressSteps(
 }
 
 function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepState[] {
-  const { clusters, destination, knownLocations, outcome, history } = migration;
-  const results: ProgressStepState[] = [{ kind: 'preflight', isDone: true }];
-  if (!spec.exportedInConsole) {
-    const isDone = mayHaveLeftSource(migration) || history.delivered.length >= clusters.length;
-    results.push({ kind: 'credentials', isDone });
-  }
+  const { destination, knownLocations, outcome, history } = migration;
+  const results = listPreparationResults(spec, migration);
   if (destination === 'source' || outcome === 'rolled-back')
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
   if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));
@@ -66,6 +64,20 @@ function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepS
   const hasArrived =
     outcome === 'migrated' || Object.values(knownLocations).every((location) => location === 'target');
   return [...results, { kind: 'takeover', isDone: hasArrived }];
+}
+
+/** Lists the steps before the move-out, except those that will never happen because someone used a console. */
+function listPreparationResults(
+  { exportedInConsole }: RequestSpec,
+  migration: Migration,
+): ProgressStepState[] {
+  const { startedAt, delivered } = migration.history;
+  const isAhead = migration.outcome === undefined && needsPreparation(migration);
+  const lacksFile =
+    isAhead && listSpecsInSource(migration).some((spec) => !delivered.includes(getClusterKey(spec)));
+  const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
+  if (!exportedInConsole) results.push({ kind: 'credentials', isDone: delivered.length > 0 && !lacksFile });
+  return results.filter(({ isDone }) => isDone || isAhead);
 }
 
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */

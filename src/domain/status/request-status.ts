@@ -280,6 +280,7 @@ function findClockCheckRisk(
 
 /** What to click for each stall, in order of preference. Other stalls end automatically, or need an override. */
 const REMEDIES: Partial<Record<ProblemCode, readonly ActionKind[]>> = {
+  'preflight-failed': ['retry'],
   rejected: ['retry'],
   'credentials-rejected': ['retry'],
   'record-exists': ['roll-forward', 'roll-back'],

@@ -14,7 +14,7 @@ import {
   toOcpRecordId,
 } from '../../domain/follow-up/ocp-record.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
-import type { Migration } from '../../domain/migration/history.ts';
+import { type Migration, needsPreparation } from '../../domain/migration/history.ts';
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
 import { isInProgress, mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
@@ -311,9 +311,9 @@ async function recheckAfterOutage(context: StepContext): Promise<readonly Migrat
   const { engine, request, migration } = context;
   const { stallReason, operation, destination, clusterSpecs } = migration;
   if (stallReason !== 'unreachable' || operation.kind !== 'none') return [];
-  const event = mayHaveLeftSource(migration) ? undefined : await prepareMigration(context);
+  const event = needsPreparation(migration) ? await prepareMigration(context) : undefined;
   const clusterSpec = clusterSpecs.at(-1);
-  if (mayHaveLeftSource(migration) && destination !== 'none' && clusterSpec !== undefined)
+  if (!needsPreparation(migration) && destination !== 'none' && clusterSpec !== undefined)
     await runPrecheck(
       getOcpByRole(engine, request, destination),
       clusterSpec,

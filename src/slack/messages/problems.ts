@@ -85,7 +85,9 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
     case 'preflight-failed':
       return [
         [detail || `A preflight check of ${names} failed.`],
-        [autoRetry, retryButton && `If the cause is gone before then, click ${retryButton}.`],
+        autoRetry
+          ? [autoRetry, retryButton && `If the cause is gone before then, click ${retryButton}.`]
+          : ['Fix the cause.', retry, giveUp],
       ];
     case 'rejected':
       return [

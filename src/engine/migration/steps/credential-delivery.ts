@@ -2,6 +2,7 @@
 
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { getFailureDescription } from '../../../domain/migration/failure.ts';
+import { listSpecsInSource } from '../../../domain/migration/history.ts';
 import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { isRejection } from '../../../ports/ocp-client.ts';
@@ -20,7 +21,7 @@ import { loadRequestSecrets } from '../../secrets/request-secrets.ts';
  */
 export async function sendNextCredentials(context: StepContext): Promise<MigrationEvent | undefined> {
   const { request, migration } = context;
-  const clusterSpec = migration.clusterSpecs.find(
+  const clusterSpec = listSpecsInSource(migration).find(
     (candidate) => !migration.history.delivered.includes(getClusterKey(candidate)),
   );
   if (clusterSpec === undefined || request.spec.exportedInConsole) return undefined;

@@ -1,6 +1,6 @@
 /** The step that moves a cluster out of its source OCP. */
 
-import { getClusterKey, isOffline } from '../../../domain/cluster/cluster.ts';
+import { isOffline } from '../../../domain/cluster/cluster.ts';
 import { shouldKeepClusterInfo } from '../../../domain/cluster/cluster-plan.ts';
 import type { ClusterFacts } from '../../../domain/cluster/preflight.ts';
 import {
@@ -10,7 +10,7 @@ import {
 } from '../../../domain/hosts/approved-hosts.ts';
 import { omitUnreadableThirdOcps } from '../../../domain/hosts/classification.ts';
 import { toDeletionRequests } from '../../../domain/hosts/deletion.ts';
-import { mayHaveLeftSource } from '../../../domain/migration/migration.ts';
+import { listSpecsInSource, needsPreparation } from '../../../domain/migration/history.ts';
 import type { Operation } from '../../../domain/request/events.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
 import type { StepContext, StepResult } from '../../context.ts';
@@ -29,20 +29,19 @@ import { sendOnce } from './send-once.ts';
  */
 export async function startMoveOut(context: StepContext, operation: Operation): Promise<StepResult> {
   const { engine, request, migration } = context;
-  const event = mayHaveLeftSource(migration) ? undefined : await prepareMigration(context);
+  const isFirst = needsPreparation(migration);
+  const event = isFirst ? await prepareMigration(context) : undefined;
   if (event !== undefined) return { events: [event] };
   const ocp = getOcpByRole(engine, request, 'source');
   const clusterSpec = getClusterSpec(migration, operation.cluster);
   // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
   const facts = await fetchClusterFacts(engine, ocp, (await requireListedCluster(ocp, clusterSpec)).id);
-  const listings = mayHaveLeftSource(migration)
-    ? omitUnreadableThirdOcps(facts.listings, request.spec.target)
-    : facts.listings;
+  const listings = isFirst ? facts.listings : omitUnreadableThirdOcps(facts.listings, request.spec.target);
   const hosts = listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, { ...facts, listings });
   const retention = retainHostsInUse(hosts);
   if (retention !== undefined) return { events: [retention] };
   // An OCP has become unreadable since the preflight checks, which decide what that means.
-  if (!mayHaveLeftSource(migration) && hosts.some(({ disposition }) => disposition.kind === 'unknown'))
+  if (isFirst && hosts.some(({ disposition }) => disposition.kind === 'unknown'))
     return { requeueAt: getTimeAfter(engine, engine.timeouts.retryDelayMs) };
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
   const params = {
@@ -51,9 +50,7 @@ export async function startMoveOut(context: StepContext, operation: Operation): 
     keepClusterInfo: shouldKeepClusterInfo(request.spec, clusterSpec, facts.cluster),
   };
   // All clusters are tracked now, because an operator may move the remaining ones manually.
-  for (const member of migration.clusterSpecs)
-    if (migration.knownLocations[getClusterKey(member)] === 'source')
-      await trackCluster(engine, request, ocp, member);
+  for (const member of listSpecsInSource(migration)) await trackCluster(engine, request, ocp, member);
   const otherHostIds = (await listConcurrentMigrations(context))
     .flatMap(({ clusterSpecs }) => clusterSpecs.flatMap(listApprovedHosts))
     .map(({ id }) => id);

@@ -9,6 +9,7 @@ import {
   retainUnknownHosts,
 } from '../../../domain/hosts/approved-hosts.ts';
 import type { RemainingHost } from '../../../domain/hosts/deletion.ts';
+import { listSpecsInSource } from '../../../domain/migration/history.ts';
 import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { OcpError } from '../../../ports/ocp-client.ts';
@@ -38,8 +39,8 @@ export async function prepareMigration(context: StepContext): Promise<MigrationE
 }
 
 /**
- * Runs the preflight checks on fresh data, and returns the cluster keys (standbys first) and the classified
- * hosts.
+ * Runs the preflight checks on fresh data for the clusters in the source. Returns their classified hosts, and the
+ * keys of all clusters in move-out order.
  *
  * @throws {PreconditionError} If the migration may not start.
  * @throws {OcpError} If data that the checks need cannot be read.
@@ -52,7 +53,7 @@ export async function recheckPreflight(
   const plan: MigrationPlan = { together: migration.clusters, target: request.spec.target };
   const clusters: Cluster[] = [];
   const hosts: RemainingHost[] = [];
-  for (const clusterSpec of migration.clusterSpecs) {
+  for (const clusterSpec of listSpecsInSource(migration)) {
     const facts = await fetchClusterFacts(engine, ocp, (await requireListedCluster(ocp, clusterSpec)).id);
     const blocker = runPreflight(facts, plan).find((finding) => finding.level === 'blocker');
     if (blocker?.isUnread) throw new OcpError(blocker.failure, { outcome: 'unknown' });
@@ -63,8 +64,8 @@ export async function recheckPreflight(
   }
   // Standbys come first, according to their current roles.
   const isPrimary = ({ type }: Cluster) => Number(type !== 'STANDBY');
-  const sorted = clusters.toSorted((a, b) => isPrimary(a) - isPrimary(b));
-  return { clusters: sorted.map(getClusterKey), hosts };
+  const sorted = clusters.toSorted((a, b) => isPrimary(a) - isPrimary(b)).map(getClusterKey);
+  return { clusters: [...migration.clusters.filter((key) => !sorted.includes(key)), ...sorted], hosts };
 }
 
 /** Throws unless the target can take the cluster over. No cluster moves out before all have passed this check. */
