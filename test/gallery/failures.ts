@@ -32,6 +32,7 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'all-hosts-offline': inSource,
   'hosts-added': { cluster, hosts },
   'proxies-unreported': inSource,
+  'backups-unreported': inSource,
   'proxy-linked': { cluster },
   'encryption-key-lost': {},
   'start-missed': {},

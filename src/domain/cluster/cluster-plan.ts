@@ -1,5 +1,6 @@
 /** Builds and queries the spec of a cluster: its hosts, status and warnings as the approvers see them. */
 
+import { coversBackupScope } from '../follow-up/backup-scope.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { ClusterSpec, ExcludedCluster, HostRef, RequestSpec } from '../request/events.ts';
@@ -57,6 +58,16 @@ export function listAddedHosts(clusterSpec: ClusterSpec, { hosts }: Cluster): re
   return hosts
     .filter(({ address }) => !knownAddresses.includes(address))
     .map((host) => formatHostName(host, hosts));
+}
+
+/**
+ * Whether the approvers were warned about each of these unreadable backup strategies.
+ *
+ * @param unread Scope keys; see `backup-scope.ts`.
+ */
+export function isUnreadBackupApproved({ warnings }: ClusterSpec, unread: readonly string[]): boolean {
+  const warned = warnings.flatMap((warning) => (warning.code === 'backups-unread' ? warning.scopes : []));
+  return unread.every((key) => warned.some((scope) => coversBackupScope(scope, key)));
 }
 
 /** Marks clusters as excluded for a reason. Returns none if `reason` is `undefined`. */

@@ -52,3 +52,11 @@ export function normalizeBackupScope(key: string): string {
 export function isClusterScope(key: string): boolean {
   return parseBackupScope(key).kind === 'cluster';
 }
+
+/** Whether the strategy with the key `inner` is unreadable too if the one with the key `outer` is. */
+export function coversBackupScope(outer: string, inner: string): boolean {
+  if (normalizeBackupScope(outer) === normalizeBackupScope(inner)) return true;
+  const scope = parseBackupScope(inner);
+  if (scope.kind === 'second-copy') return coversBackupScope(outer, encodeBackupScope(scope.of));
+  return scope.kind === 'tenant' && outer === ALL_TENANTS;
+}

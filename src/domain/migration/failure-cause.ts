@@ -33,6 +33,7 @@ const preflightCauseSchemas = [
   defineCode('all-hosts-offline', { ocp, cluster }),
   defineCode('hosts-added', { cluster, hosts: namesSchema }),
   defineCode('proxies-unreported', { ocp, cluster }),
+  defineCode('backups-unreported', { ocp, cluster }),
   defineCode('proxy-linked', { cluster }),
   defineCode('encryption-key-lost', {}),
   defineCode('start-missed', {}),

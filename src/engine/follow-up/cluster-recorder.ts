@@ -66,6 +66,7 @@ export function findTrackedCluster(
 /**
  * Creates or refreshes the tracked record of a cluster, with a snapshot of its backup strategies.
  *
+ * @returns The scope keys of the strategies that the OCP did not report.
  * @throws {PreconditionError} If the OCP no longer lists the cluster.
  */
 export async function trackCluster(
@@ -73,7 +74,7 @@ export async function trackCluster(
   request: MigrationRequest,
   ocp: OcpClient,
   clusterSpec: ClusterSpec,
-): Promise<void> {
+): Promise<readonly string[]> {
   const listed = await requireListedCluster(ocp, clusterSpec);
   const { name, obClusterId } = clusterSpec;
   const addresses = listServerAddresses(clusterSpec);
@@ -93,6 +94,7 @@ export async function trackCluster(
   // The earlier request's card must stop showing this cluster's follow-ups.
   if (existing !== undefined && existing.request !== request.id)
     engine.scheduler.enqueuePublish(existing.request);
+  return strategies.filter(({ summary }) => summary === undefined).map(({ tenant }) => tenant);
 }
 
 /**

@@ -10,11 +10,10 @@ import {
   type BackupOutcome,
   type BackupReport,
   type BackupStrategy,
-  ignoreRejection,
   OcpError,
   requireRejection,
 } from '../../ports/ocp-client.ts';
-import { describeRejection } from '../errors.ts';
+import { describeRejection, ignoreReportedFailure, requireReportedFailure } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets, lenientStringSchema } from '../http/response.ts';
 import { fetchAllPages } from '../pagination.ts';
@@ -86,7 +85,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
       const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
         createUnreadableBackups(
           encodeBackupScope({ kind: 'all-tenants' }),
-          toErrorMessage(requireRejection(error)),
+          toErrorMessage(requireReportedFailure(error)),
         ),
       );
       const [clusterReport, tenantReport] = await Promise.all([
@@ -122,7 +121,7 @@ const backupTaskListSchema = z.object({ contents: z.array(backupTaskSchema) });
 async function fetchLatestBackup(api: OcpHttpClient, clusterId: number, { id, name: tenant }: ApiTenant) {
   const path = `${getBackupPath(clusterId, id)}/task/dataBackupTasks`;
   const query = { page: 1, size: api.limits.pageSize };
-  const parsed = backupTaskListSchema.safeParse(await ignoreRejection(api.get(path, query)));
+  const parsed = backupTaskListSchema.safeParse(await ignoreReportedFailure(api.get(path, query)));
   if (!parsed.success) return { tenant, newest: 'unreadable' as const };
   const completed = parsed.data.contents.filter(({ status }) => status === 'DONE');
   const finishTimes = completed.flatMap(({ finishTime }) => finishTime ?? []);
@@ -139,7 +138,7 @@ async function fetchStrategy(api: OcpHttpClient, path: string, tenant = ''): Pro
       ? report
       : { ...report, parseError: `${path}/${STRATEGY_PATH}, ${report.parseError}` };
   } catch (error) {
-    const { kind, message } = requireRejection(error);
+    const { kind, message } = requireReportedFailure(error);
     return kind === 'no-backup-strategy' ? mergeBackups([]) : createUnreadableBackups(tenant, message);
   }
 }

@@ -1,7 +1,7 @@
 /** Reads what runs on the hosts of an OCP, and deletes hosts. */
 import * as z from 'zod';
 import type { OcpResources } from '../../domain/follow-up/decommission.ts';
-import { ignoreRejection } from '../../ports/ocp-client.ts';
+import { ignoreReportedFailure } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { fetchAllPages } from '../pagination.ts';
 import type { OcpListFetchers } from './clusters.ts';
@@ -27,9 +27,9 @@ export function createHostApi(api: OcpHttpClient, lists: OcpListFetchers) {
 
 const arbitrationServiceSchema = z.object({ svrIp: z.string(), svrPort: z.int() });
 
-/** Fetches the `ip:port` of each arbitration service. Returns undefined if OCP rejects the request. */
+/** Fetches the `ip:port` of each arbitration service. Returns undefined if OCP reports a failure. */
 async function fetchArbitrationServices(api: OcpHttpClient): Promise<readonly string[] | undefined> {
-  const services = await ignoreRejection(
+  const services = await ignoreReportedFailure(
     fetchAllPages(api, '/api/v2/arbitration/services', arbitrationServiceSchema),
   );
   return services?.map(({ svrIp, svrPort }) => `${svrIp}:${svrPort}`);

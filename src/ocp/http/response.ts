@@ -112,11 +112,14 @@ function unwrapEnvelope(
     ocp: connection.name,
     ...(/^[\w.-]{1,64}$/.test(code) && { code }),
   };
-  // An error with a reason is a rejection, whatever its status. After a 5xx without one, it is unknown
-  // whether OCP executed the request.
+  // After a 5xx, any reason shows that OCP did not execute a write. A read may just have hit a passing fault, which
+  // says nothing about what it asked for, unless the code has a definite meaning.
   const isReason = (text: string) => !['', '0'].includes(text);
-  const hasReason = [error.code, ...messages].some(isReason);
-  throw new OcpError(failure, { outcome: status >= 500 && !hasReason ? 'unknown' : 'rejected' });
+  const isConclusive =
+    request.method === 'GET'
+      ? classification?.certainty === 'definite'
+      : [error.code, ...messages].some(isReason);
+  throw new OcpError(failure, { outcome: status >= 500 && !isConclusive ? 'unknown' : 'rejected' });
 }
 
 /** Whether a body has OCP's envelope, and so came from OCP rather than from a gateway. */

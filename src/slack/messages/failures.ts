@@ -102,6 +102,8 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
       return `${list(cause.hosts)} ${selectPlural(cause.hosts.length, 'was', 'were')} added to ${cluster} after this request was submitted. Submit a new request.`;
     case 'proxies-unreported':
       return `${ocp} did not report which OBProxies are linked to ${cluster}.`;
+    case 'backups-unreported':
+      return `${ocp} did not report a backup strategy of ${cluster}, which the move-out would delete.`;
     case 'proxy-linked':
       return `An OBProxy was linked to ${cluster} after this request was submitted. Submit a new request.`;
     case 'encryption-key-lost':

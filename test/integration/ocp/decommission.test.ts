@@ -23,6 +23,7 @@ async function createStubClient(handlers: Readonly<Record<string, StubHandler>>)
 it.each<[string, StubHandler, readonly string[] | undefined]>([
   ['lists them', replyWithPage([{ id: 21, svrIp: '10.0.0.1', svrPort: 2882 }]), ['10.0.0.1:2882']],
   ['denies access', replyWithError(403, 'IAM11000', 'no'), undefined],
+  ['fails with a reason', replyWithError(500, 'COM10000', 'no'), undefined],
   ['lacks the endpoint', replyWithError(404, 0, 'no'), undefined],
 ])('reports the arbitration services of an OCP that %s', async (_name, handler, arbitration) => {
   const ocp = await createStubClient({ [ARBITRATION]: handler });

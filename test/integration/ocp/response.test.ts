@@ -38,6 +38,16 @@ describe('an error code', () => {
     const ocp = await createStubClient(replyWithError(500, code, reason));
     expect((await captureOcpError(ocp.retryTask(7))).outcome === 'unknown').toBe(isUnknown);
   });
+
+  it.each([
+    [500, 'COM10000', 'unknown'],
+    [500, 'OBE11101', 'unknown'],
+    [500, 'IAM10017', 'rejected'],
+    [400, 'COM10000', 'rejected'],
+  ])('makes a failed read a rejection only if it is definite: HTTP %i, %s', async (status, code, outcome) => {
+    const ocp = await createStubClient(replyWithError(status, code, 'Something failed.'));
+    expect(await captureOcpError(ocp.listTasks(7))).toMatchObject({ outcome });
+  });
 });
 
 describe('a rejection', () => {

@@ -20,7 +20,7 @@ import { requireListedCluster } from '../../observation/cluster-lookup.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { getTimeAfter } from '../../time.ts';
 import { listConcurrentMigrations } from './host-deletion.ts';
-import { prepareMigration } from './preflight.ts';
+import { prepareMigration, requireBackupsRead } from './preflight.ts';
 import { sendOnce } from './send-once.ts';
 
 /**
@@ -50,7 +50,10 @@ export async function startMoveOut(context: StepContext, operation: Operation): 
     keepClusterInfo: shouldKeepClusterInfo(request.spec, clusterSpec, facts.cluster),
   };
   // All clusters are tracked now, because an operator may move the remaining ones manually.
-  for (const member of listSpecsInSource(migration)) await trackCluster(engine, request, ocp, member);
+  for (const member of listSpecsInSource(migration)) {
+    const unread = await trackCluster(engine, request, ocp, member);
+    if (isFirst) requireBackupsRead(ocp.name, member, unread);
+  }
   const otherHostIds = (await listConcurrentMigrations(context))
     .flatMap(({ clusterSpecs }) => clusterSpecs.flatMap(listApprovedHosts))
     .map(({ id }) => id);

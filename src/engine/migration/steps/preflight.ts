@@ -1,7 +1,11 @@
 /** Repeats the preflight checks right before a migration starts. User permissions are not checked again. */
 
 import { type Cluster, getClusterKey } from '../../../domain/cluster/cluster.ts';
-import { listAddedHosts, listLinkedProxies } from '../../../domain/cluster/cluster-plan.ts';
+import {
+  isUnreadBackupApproved,
+  listAddedHosts,
+  listLinkedProxies,
+} from '../../../domain/cluster/cluster-plan.ts';
 import { type MigrationPlan, runPreflight } from '../../../domain/cluster/preflight.ts';
 import {
   listRemainingHosts,
@@ -58,6 +62,7 @@ export async function recheckPreflight(
     const blocker = runPreflight(facts, plan).find((finding) => finding.level === 'blocker');
     if (blocker?.isUnread) throw new OcpError(blocker.failure, { outcome: 'unknown' });
     if (blocker !== undefined) throw new PreconditionError(blocker.failure);
+    requireBackupsRead(ocp.name, clusterSpec, facts.unreadBackups);
     if (plan.target !== undefined) await requireTargetReady(context, clusterSpec, facts.cluster);
     clusters.push(facts.cluster);
     hosts.push(...listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts));
@@ -66,6 +71,17 @@ export async function recheckPreflight(
   const isPrimary = ({ type }: Cluster) => Number(type !== 'STANDBY');
   const sorted = clusters.toSorted((a, b) => isPrimary(a) - isPrimary(b)).map(getClusterKey);
   return { clusters: [...migration.clusters.filter((key) => !sorted.includes(key)), ...sorted], hosts };
+}
+
+/**
+ * Keeps the move-out from deleting a backup strategy that Moveout could not read, unless the approvers knew that.
+ *
+ * @throws {OcpError} So that the read is repeated.
+ */
+export function requireBackupsRead(ocp: string, clusterSpec: ClusterSpec, unread: readonly string[]): void {
+  if (isUnreadBackupApproved(clusterSpec, unread)) return;
+  const cause = { code: 'backups-unreported', ocp, cluster: getClusterKey(clusterSpec) } as const;
+  throw new OcpError({ cause, ocp }, { outcome: 'unknown' });
 }
 
 /** Throws unless the target can take the cluster over. No cluster moves out before all have passed this check. */
