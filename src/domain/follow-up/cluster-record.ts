@@ -7,7 +7,7 @@ import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/history.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';
 import { permanentObstacleSchema } from './backup-obstacle.ts';
-import { encodeBackupScope } from './backup-scope.ts';
+import { coversBackupScope } from './backup-scope.ts';
 
 const backupObstacleSchema = z.enum([...permanentObstacleSchema.options, 'not-ready']);
 /** What kept Moveout from recreating a backup strategy. Only `not-ready` is worth retrying. */
@@ -23,6 +23,8 @@ const trackedStrategySchema = z.object({
   obstacle: backupObstacleSchema.optional(),
   /** Set if the last source did not report the strategy, so it dates from an earlier migration. */
   isFromEarlierMigration: z.literal(true).optional(),
+  /** Set from its read until the cluster leaves. Until then, it is gone for good if the source no longer has it. */
+  isStillInSource: z.literal(true).optional(),
 });
 
 /** A backup strategy that a cluster had before it moved out. */
@@ -68,31 +70,41 @@ export const trackedClusterSchema = z.object({
  */
 export type TrackedCluster = Readonly<z.infer<typeof trackedClusterSchema>>;
 
-/** Updates a record before a move-out, keeping earlier strategies that the current source does not report. */
+/**
+ * Updates a record before a move-out. The new read replaces earlier ones, but a strategy is kept if it is unreadable
+ * now, or if an earlier migration lost it.
+ */
 export function mergeTrackedCluster(
   before: TrackedCluster | undefined,
   latest: TrackedCluster,
 ): TrackedCluster {
-  const current = new Map(latest.strategies.map((strategy) => [strategy.tenant, strategy]));
-  const isUnread = (tenant: string) =>
-    [tenant, encodeBackupScope({ kind: 'all-tenants' })].some(
-      (scope) => current.has(scope) && current.get(scope)?.summary === undefined,
-    );
-  const known = (before?.strategies ?? []).map((strategy): TrackedStrategy => {
-    const newer = current.get(strategy.tenant);
-    if (newer?.summary !== undefined) return newer;
-    return strategy.summary !== undefined && isUnread(strategy.tenant)
-      ? { ...strategy, isFromEarlierMigration: true }
-      : strategy;
+  const current = latest.strategies.map(
+    (strategy): TrackedStrategy => ({ ...strategy, isStillInSource: true }),
+  );
+  const unread = current.filter(({ summary }) => summary === undefined);
+  const known = (before?.strategies ?? []).flatMap((strategy): TrackedStrategy[] => {
+    const newer = current.find(({ tenant }) => tenant === strategy.tenant);
+    if (newer?.summary !== undefined) return [newer];
+    const isUnread = unread.some(({ tenant }) => coversBackupScope(tenant, strategy.tenant));
+    if (strategy.isStillInSource) return isUnread ? [strategy] : [];
+    return [
+      isUnread && strategy.summary !== undefined ? { ...strategy, isFromEarlierMigration: true } : strategy,
+    ];
   });
   const isNew = ({ tenant }: TrackedStrategy) => !known.some((strategy) => strategy.tenant === tenant);
-  return { ...before, ...latest, strategies: [...known, ...latest.strategies.filter(isNew)] };
+  return { ...before, ...latest, strategies: [...known, ...current.filter(isNew)] };
+}
+
+/** From the time at which a cluster leaves, it is owed the strategies that it had. */
+function markLeft(tracked: TrackedCluster, leftAt: string): TrackedCluster {
+  const strategies = tracked.strategies.map(({ isStillInSource: _, ...strategy }) => strategy);
+  return { ...tracked, leftAt, strategies };
 }
 
 /** Records that the cluster left its source. An earlier hand-off or external OCP no longer applies. */
 export function markMovedOut(before: TrackedCluster, leftAt: string): TrackedCluster {
   const { handoff: _, externalOcp: _externalOcp, ...tracked } = before;
-  return { ...tracked, leftAt, locations: { [tracked.source]: false } };
+  return { ...markLeft(tracked, leftAt), locations: { [tracked.source]: false } };
 }
 
 /**
@@ -112,9 +124,7 @@ export function applyObservation(
   const wasInSource = cluster.locations[source] === true && !isMigrating && handoff === undefined;
   // An unreachable source still counts as having it, which must not renew the time on every check.
   const hasLeft = !managedBy.includes(source) && (locations[source] === false || leftAt === undefined);
-  return wasInSource && hasLeft
-    ? { ...cluster, locations, leftAt: now.toISOString() }
-    : { ...cluster, locations };
+  return { ...(wasInSource && hasLeft ? markLeft(cluster, now.toISOString()) : cluster), locations };
 }
 
 /** Whether the cluster left its source while this was its latest request, through Moveout or in a console. */
@@ -148,7 +158,7 @@ export function applyMigrationProgress(
   if (outcome !== 'handed-off' || location !== 'source') return { ...settled, locations };
   const task =
     operation.kind === 'task' && history.stall?.reason === 'task-failed' ? operation.id : undefined;
-  return { ...settled, locations, leftAt: now, handoff: { by: history.by ?? '', task } };
+  return { ...markLeft(settled, now), locations, handoff: { by: history.by ?? '', task } };
 }
 
 function toPresenceByOcp(

@@ -103,8 +103,26 @@ it.each<[string, TrackedStrategy[], object[]]>([
   ['has none', [], [WEEKLY]],
   ['has one more', [crm], [WEEKLY, crm]],
 ])('merges a tracked backup strategy when the next source %s', (_, strategies, expected) => {
-  expect(mergeTrackedCluster(MOVED_OUT, { ...TRACKED_CLUSTER, strategies }).strategies).toEqual(expected);
+  const merged = mergeTrackedCluster(MOVED_OUT, { ...TRACKED_CLUSTER, strategies });
+  expect(markMovedOut(merged, atMinute(2).toISOString()).strategies).toEqual(expected);
 });
+
+it.each<[string, TrackedStrategy[], TrackedStrategy[], object[]]>([
+  ['was deleted', [crm], [], [WEEKLY]],
+  ['is unreadable', [crm], [{ tenant: 'crm' }], [WEEKLY, crm]],
+  ['was unreadable, and does not exist', [{ tenant: 'crm' }], [], [WEEKLY]],
+  ['was recreated by hand, and then deleted', [WEEKLY], [], []],
+  ["is the cluster's and was deleted", [{ ...crm, tenant: '' }], [allTenants], [fromEarlier, allTenants]],
+])(
+  'lets a second read before the move-out replace the first when a strategy %s',
+  (_, first, second, expected) => {
+    const merged = [first, second].reduce(
+      (record, strategies) => mergeTrackedCluster(record, { ...TRACKED_CLUSTER, strategies }),
+      MOVED_OUT,
+    );
+    expect(markMovedOut(merged, atMinute(2).toISOString()).strategies).toEqual(expected);
+  },
+);
 
 const WITHOUT_STRATEGIES = { ...MOVED_OUT, strategies: [] };
 const afterDays = (count: number) => atMinute(1 + count * 24 * 60);
