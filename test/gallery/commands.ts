@@ -182,6 +182,7 @@ const BUSY_OCP: DecommissionReport = {
     clusters: [ORDERS_CLUSTER, { ...ORDERS_CLUSTER, name: 'ocp_meta', obClusterId: 1 }],
     proxies: [{ name: 'odp-orders', serves: ['orders:1002'] }],
     arbitration: ['10.0.9.1'],
+    staleRecords: ['billing:1010'],
     hidden: ['audit:7'],
     idleHosts: [
       { name: 'spare-1', of: undefined },

@@ -1,5 +1,13 @@
 /** Works out what is left in an OCP, and whether it can be decommissioned. */
-import { type ClusterSummary, getClusterKey, isMovedOut, type Service } from '../cluster/cluster.ts';
+
+import {
+  type ClusterSummary,
+  getClusterKey,
+  hasStableStatus,
+  isMovedOut,
+  type Service,
+} from '../cluster/cluster.ts';
+import { isSameCluster } from '../cluster/identity.ts';
 import type { TrackedCluster } from './cluster-record.ts';
 import type { FollowUp } from './follow-up.ts';
 
@@ -16,15 +24,22 @@ export interface OcpResources {
  * Lists what an OCP still manages, in the order in which it must be removed.
  *
  * @param listed The OCP's cluster list.
- * @param formerClusters Clusters that may have run on its hosts before.
+ * @param formerClusters Clusters that may have run on its hosts before. Those in another OCP have their `status`.
  */
 export function listRemainingResources(
   listed: readonly ClusterSummary[],
   resources: OcpResources,
-  formerClusters: readonly Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'>[] = [],
+  formerClusters: readonly (Pick<ClusterSummary, 'name' | 'obClusterId' | 'addresses'> & {
+    readonly status?: string;
+  })[] = [],
 ) {
   const { proxies, arbitration = [], hosts } = resources;
-  const clusters = listed.filter((cluster) => !isMovedOut(cluster));
+  const isStale = (record: ClusterSummary) =>
+    record.status === 'TAKINGOVER' &&
+    formerClusters.some(
+      ({ status = '', ...other }) => hasStableStatus({ status }) && isSameCluster(other, record),
+    );
+  const clusters = listed.filter((cluster) => !isMovedOut(cluster) && !isStale(cluster));
   const keys = clusters.map(getClusterKey);
   const listedNames = [...listed.map(getClusterKey), ...proxies.map(({ name }) => name)];
   const isClusterOrProxy = ({ type }: Service) => type === 'OB_CLUSTER' || type === 'OB_PROXY';
@@ -41,6 +56,8 @@ export function listRemainingResources(
     })),
     arbitration,
     clusters,
+    /** The keys of the clusters that another OCP manages, and whose takeover here was left unfinished. */
+    staleRecords: listed.filter(isStale).map(getClusterKey),
     /**
      * Clusters and OBProxies that run on its hosts but are not listed. Moveout's account may lack permission
      * to see them.

@@ -7,7 +7,7 @@ import { hasSucceeded } from '../migration/migration.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { ClusterFollowUps } from './follow-up-status.ts';
 
-/** Something to do, or to avoid, after the migrations that have succeeded. */
+/** Something to do, or to avoid, after a migration. */
 export type ManualStep =
   /** These strategies date from an earlier migration, so their storage may have changed since. */
   | {
@@ -17,6 +17,8 @@ export type ManualStep =
         readonly strategy: TrackedStrategy;
       }[];
     }
+  /** An unfinished takeover has left a record of the cluster in an OCP that does not manage it. */
+  | { readonly kind: 'delete-record'; readonly ocp: string; readonly cluster: string }
   | { readonly kind: 'move-obproxies'; readonly proxies: readonly string[] }
   /** The source still lists these hosts, and no OCP has taken their cluster over yet. */
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly string[] }
@@ -38,6 +40,11 @@ export function listManualSteps(
   const steps: ManualStep[] = [];
   if (strategies.length > 0) steps.push({ kind: 'verify-backup-storage', strategies });
   if (proxies.length > 0) steps.push({ kind: 'move-obproxies', proxies });
+  for (const { cause } of migrations.flatMap(
+    ({ outcome, history }) => (outcome !== 'not-migrated' && history.reason) || [],
+  ))
+    if (cause?.code === 'stale-record')
+      steps.push({ kind: 'delete-record', ocp: cause.ocp, cluster: cause.cluster });
   return [...steps, ...listHostSteps(succeeded, spec.target !== undefined)];
 }
 

@@ -268,7 +268,7 @@ function waitForStart({ engine, request, migration, runtime }: StepContext): Ste
 async function enrichEvents(
   context: StepContext,
   events: readonly MigrationEvent[],
-  { explanation, clusterSummaries, inconclusiveOcps = [] }: DetailedObservation,
+  { explanation, clusterSummaries, staleRecord, inconclusiveOcps = [] }: DetailedObservation,
   inventoryFailure: Failure | undefined,
 ): Promise<StepResult> {
   const { engine, migration, request, runtime } = context;
@@ -298,6 +298,11 @@ async function enrichEvents(
       return {
         events: [{ ...event, reason: { cause: { code: 'move-out-aborted', ocp: summary.ocp, cluster } } }],
       };
+    if (staleRecord !== undefined) {
+      const { ocp, key } = staleRecord;
+      const cause = { code: 'stale-record', ocp, cluster: key, status: 'taking-over', proxies: [] } as const;
+      return { events: [{ ...event, reason: { cause } }] };
+    }
   }
   return { events };
 }

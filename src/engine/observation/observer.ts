@@ -33,6 +33,8 @@ export interface DetailedObservation extends Observation {
   readonly unreachableOcps: readonly string[];
   /** The names of the OCPs that did not confirm whether they manage the clusters; `undefined` if none was probed. */
   readonly inconclusiveOcps?: readonly string[];
+  /** The record that an unfinished takeover has left in an OCP that does not manage the cluster. */
+  readonly staleRecord?: Pick<OcpObservation, 'ocp' | 'key'> | undefined;
   /** An OCP that should list one of the clusters lists none at all. */
   readonly isListEmpty?: boolean;
   /** The source lists no cluster at all, whether or not that is expected. */
@@ -180,7 +182,11 @@ async function probeAllOcps(
       operation.kind === 'task' &&
       probes.some(({ task, role }) => task?.kind === 'running' && role !== operation.intent.ocp),
     isBusy: probes.some(
-      ({ key, role, record }) => migration.knownLocations[key] !== role && record && !hasStableStatus(record),
+      ({ key, role, record, isManaged }) =>
+        isManaged && migration.knownLocations[key] !== role && record && !hasStableStatus(record),
+    ),
+    staleRecord: probes.find(
+      ({ record, isManaged }) => isManaged === false && record?.status === 'TAKINGOVER',
     ),
     clusterSummaries: Object.fromEntries(records),
     areAllInSource: migration.clusters.every((key) =>

@@ -224,6 +224,8 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
       );
     case 'move-obproxies':
       return `Move ${selectPlural(step.proxies.length, 'OBProxy', 'OBProxies')} ${formatNames(step.proxies)} from ${source} to ${target}. Choose a quiet hour, because this restarts OBProxy and interrupts connections.`;
+    case 'delete-record':
+      return formatStaleRecordAdvice(step.ocp, [step.cluster]);
     case 'delete-hosts':
       return `Before the takeover, open Hosts in ${source} and delete ${formatHosts(step.hosts)} from the inventory. The servers keep running.`;
     case 'retain-hosts': {
@@ -231,6 +233,11 @@ function formatManualStep(step: ManualStep, view: RequestView): string {
       return `${source} ${step.isUncertain ? 'may still list' : 'still lists'} ${formatHosts(step.hosts)}. Do not delete ${pronoun} from ${source}'s inventory, because ${target} could then lose its connection to ${pronoun}.`;
     }
   }
+}
+
+/** Names the records that unfinished takeovers have left in an OCP. `clusters` are keys. */
+export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]): string {
+  return `Under Clusters, OCP ${ocp} still lists ${formatNames(clusters)} as Taking Over. That record is left over from an unfinished takeover, and must not be migrated. Deleting only that record does not affect the database.`;
 }
 
 const formatHosts = (hosts: readonly string[]) =>

@@ -1,4 +1,5 @@
 /** The response to `/moveout status <ocp>`: the checklist for decommissioning an OCP. */
+
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
@@ -8,6 +9,7 @@ import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { IMPORT_LABELS } from '../messages/credential-import.ts';
+import { formatStaleRecordAdvice } from '../messages/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
 import { formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
 import { formatListEntry, type ListedRequest, sortByUrgency } from '../messages/request-list.ts';
@@ -49,7 +51,12 @@ export function renderDecommissionReport(
       buildSection(`${icon} *${headline}*\n${detail}`),
       ...steps,
       ...buildSections(
-        [...formatBackupWarning(report), ...formatIdleHosts(report), ...formatFinalAdvice(report)],
+        [
+          ...formatBackupWarning(report),
+          ...formatStaleRecords(report),
+          ...formatIdleHosts(report),
+          ...formatFinalAdvice(report),
+        ],
         { maxBlocks: 3 },
       ),
     ],
@@ -159,6 +166,10 @@ function formatResourceSteps({ ocp, remaining }: DecommissionReport): string[] {
         `Move arbitration service ${formatCode(address)} to the new OCP before the clusters that use it. In OCP ${ocp}, open Arbitration Service.`,
     ),
   ]);
+}
+
+function formatStaleRecords({ ocp, remaining: { staleRecords } }: DecommissionReport): string[] {
+  return staleRecords.length === 0 ? [] : [formatStaleRecordAdvice(ocp, staleRecords)];
 }
 
 function formatBackupWarning({ clustersWithoutBackups }: DecommissionReport): string[] {

@@ -148,3 +148,16 @@ it.each<[string, OcpScenario]>([
   ]);
   expect(JSON.stringify(renderDecommissionReport(report).blocks)).toMatch(/orders-a1\W+orders:1002/);
 });
+
+it.each([
+  ['names a leftover takeover record, and does not ask to migrate it', [ORDERS_CLUSTER], 'yes', 1],
+  ['counts a takeover of a cluster that no other OCP manages', [], 'one-cluster-left', 0],
+])('%s', async (_, managedInTarget, verdict, staleCount) => {
+  const addresses = ['10.0.0.1'];
+  const report = await loadReport({
+    clusters: [{ ...ORDERS_CLUSTER, addresses, status: 'TAKINGOVER' }],
+    targetClusters: managedInTarget.map((cluster) => ({ ...cluster, addresses, ocp: 'sh' })),
+  });
+  expect(report.verdict).toBe(verdict);
+  expect(report.remaining.staleRecords).toHaveLength(staleCount);
+});
