@@ -1,33 +1,54 @@
 import type { OcpRole } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import { OcpNotConfiguredError } from '../ports/errors.ts';
-import type { OcpClient } from '../ports/ocp-client.ts';
+import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 
 /** The clients of all configured OCPs. */
 export interface OcpClients {
   readonly ocps: readonly OcpClient[];
 }
 
-/**
- * Returns the client of the OCP with this name.
- *
- * @throws {OcpNotConfiguredError} If the OCP has been removed from the settings.
- */
+/** Returns the client of the OCP with this name. An OCP that has been removed from the settings never responds. */
 export function getOcpByName({ ocps }: OcpClients, name: string): OcpClient {
-  const ocp = ocps.find((candidate) => candidate.name === name);
-  if (ocp === undefined) throw new OcpNotConfiguredError(name);
-  return ocp;
+  return ocps.find((candidate) => candidate.name === name) ?? createRemovedOcp(name);
 }
 
-/**
- * Returns the client of a request's source or target OCP.
- *
- * @throws {OcpNotConfiguredError} If the OCP has been removed from the settings.
- */
+/** Returns the client of a request's source or target OCP; see {@link getOcpByName}. */
 export function getOcpByRole(
   clients: OcpClients,
   { spec }: Pick<MigrationRequest, 'spec'>,
   role: OcpRole,
 ): OcpClient {
   return getOcpByName(clients, role === 'source' ? spec.source : (spec.target ?? ''));
+}
+
+function createRemovedOcp(name: string): OcpClient {
+  const message = `OCP ${name} is no longer configured. If it is still needed, add it to OCP_NAMES again.`;
+  const fail = () =>
+    Promise.reject(new OcpError({ message, ocp: name }, { outcome: 'not-sent', retryAfterMs: 2_000 }));
+  return {
+    name,
+    listClusters: fail,
+    fetchCluster: fail,
+    listHosts: fail,
+    exportCredentials: fail,
+    formatImportInstructions: fail,
+    hasMoveOutOptions: fail,
+    moveOut: fail,
+    deleteHosts: fail,
+    precheckTakeover: fail,
+    takeOver: fail,
+    fetchHostOptions: fail,
+    fetchResources: fail,
+    listTenantNames: fail,
+    fetchBackups: fail,
+    hasTenantStrategyApi: fail,
+    createBackupStrategy: fail,
+    listTasks: fail,
+    fetchTask: fail,
+    fetchSubtaskFailure: fail,
+    retryTask: fail,
+    skipSubtask: fail,
+    rollBackTask: fail,
+    abortTask: fail,
+  };
 }

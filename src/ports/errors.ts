@@ -24,15 +24,6 @@ export class CheckFailedError extends OperationalError {
   readonly code = 'check-failed';
 }
 
-/** A request names an OCP that has been removed from the settings. */
-export class OcpNotConfiguredError extends OperationalError {
-  override readonly name = 'OcpNotConfiguredError';
-  readonly code = 'ocp-not-configured';
-  constructor(ocp: string) {
-    super(`OCP ${ocp} is no longer configured. Add it to OCP_NAMES again.`);
-  }
-}
-
 /** A Slack API call failed or got no response. */
 export class SlackError extends OperationalError {
   override readonly name = 'SlackError';
