@@ -51,11 +51,12 @@ export function getStartTime(constraints: StartConstraints, since: Date, now: Da
   for (const { from, to } of windows) {
     const startTime = maxDate(from, since);
     if (to.getTime() - startTime.getTime() <= minRemainingMs) continue;
-    const isMissed =
-      now.getTime() - startTime.getTime() > MAX_START_DELAY_MS ||
-      to.getTime() - now.getTime() <= minRemainingMs;
-    if (!isMissed) return startTime;
-    return isNightly ? getStartTime(constraints, now, now) : 'never';
+    // Only the time in which the migration was allowed to start counts toward its delay.
+    const isMissed = Math.min(now.getTime(), to.getTime()) - startTime.getTime() > MAX_START_DELAY_MS;
+    const isOver = to.getTime() - now.getTime() <= minRemainingMs;
+    if (isNightly && (isMissed || isOver)) return getStartTime(constraints, now, now);
+    if (isMissed) return 'never';
+    if (!isOver) return startTime;
   }
   return 'never';
 }

@@ -27,7 +27,10 @@ describe('getStartTime', () => {
     ['Moveout was down for three hours', 'on-approval', '01T10:00', '01T13:01', 'never'],
     ['approved in a freeze', 'on-approval', '10T15:00', '10T15:00', '12T00:00'],
     ['approved just before a freeze', 'on-approval', '09T23:59', '09T23:59', '09T23:59'],
-    ['blocked until a freeze has started', 'on-approval', '09T23:59', '10T00:30', 'never'],
+    ['a freeze begins before it has started', 'on-approval', '09T23:59', '10T00:30', '12T00:00'],
+    ['that freeze has ended', 'on-approval', '09T23:59', '12T01:00', '12T00:00'],
+    ['Moveout was down after that freeze', 'on-approval', '09T23:59', '12T02:01', 'never'],
+    ['it was missed before the freeze began', 'on-approval', '09T21:59', '10T00:30', 'never'],
     ['a pause that lasts for 30 days', 'on-approval', '31T00:00', '31T00:00', 'never'],
 
     ['approved in the day, for the night', 'off-peak', '01T10:00', '01T10:00', '01T22:00'],
