@@ -1,7 +1,7 @@
 /** Keeps a request's card and thread in sync with its events. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { isInProgress } from '../../domain/migration/migration.ts';
+import { isInProgress, isPending } from '../../domain/migration/migration.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import {
@@ -107,7 +107,12 @@ export function createPublisher(
     }
     const { episodes = [], publishAlertedAt } = await loadCursor(id);
     const { cardRefreshMs, stalledPollMs } = engine.timeouts;
-    const active = request.migrations.filter(isInProgress);
+    // A failing read becomes a warning without an event, even before the migration has started.
+    const active = request.migrations.filter(
+      (migration, index) =>
+        isInProgress(migration) ||
+        (isPending(migration) && engine.runtimeStates.get(id, index).transientError !== undefined),
+    );
     if (active.length > 0) {
       const intervalMs = PROGRESS_INTERVAL_MS * Math.max(1, engine.runtimeStates.countRequests());
       // What is known about a stalled migration changes only as often as it is observed.
