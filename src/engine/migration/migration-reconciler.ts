@@ -203,6 +203,8 @@ async function runStep(context: StepContext): Promise<StepResult> {
   if (!mayHaveLeftSource(migration) && (await pauseAfterDowntime(engine)))
     return { requeueAt: engine.clock.now() };
   const waitResult = hasNoneMoved ? waitForStart(context) : undefined;
+  // Nothing is attempted during the wait, so an earlier error no longer delays the migration.
+  if (waitResult !== undefined && 'requeueAt' in waitResult) runtime.transientError = undefined;
   if (waitResult !== undefined) return waitResult;
   const hosts = await observeHosts(context, observation);
   const decision = decideNextStep(migration, { ...observation, hosts });
