@@ -1,0 +1,88 @@
+/** The engineer on call. After the faults, they repair the world and do what each card advises. */
+import type { ActionKind } from '../../../src/domain/actions/available-actions.ts';
+import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { Problem } from '../../../src/domain/status/problem.ts';
+import type { RequestStatus } from '../../../src/domain/status/status.ts';
+import type { OcpName } from '../scenario.ts';
+import { listAddresses, listClusterKeys } from '../world/inventory.ts';
+import { findRecord, listOcpsWith, listTasks } from '../world/presence.ts';
+import type { World } from '../world/world.ts';
+import { useConsole } from './console-user.ts';
+import { repairOcp } from './script.ts';
+import { click, getStatus } from './slack-user.ts';
+
+/** What to click if the card recommends nothing, in order of preference. Finish Manually would prove nothing. */
+const FALLBACK_ACTIONS: readonly ActionKind[] = ['retry', 'resume', 'retry-blocked', 'roll-forward'];
+
+/** Ends all faults. An OCP that was removed from the settings returns only if it is still needed. */
+export async function heal(world: World): Promise<void> {
+  const { bot, faults, ocps, journal } = world;
+  faults.endAll();
+  bot.settings.crashCountdown = 0;
+  ocps.delayNextSubtask(0);
+  for (const name of ocps.backends.keys()) await repairOcp(world, name);
+  const needed = [...bot.settings.removedOcps].filter((name) => isOcpNeeded(world, name));
+  for (const name of needed) bot.settings.removedOcps.delete(name);
+  if (needed.length > 0) bot.kill();
+  journal.add('phase', { name: 'healed' });
+}
+
+/** The target is always needed. Another OCP can be shut down once Moveout has seen its clusters leave. */
+function isOcpNeeded({ setup, ocps, storage }: World, name: OcpName): boolean {
+  const migrations = storage.listRequests().flatMap((request) => request.migrations);
+  const isExpectedInSource = migrations.some(
+    ({ knownLocations, destination }) =>
+      destination === 'source' || Object.values(knownLocations).includes('source'),
+  );
+  const hasRecord = listClusterKeys(setup).some((key) => findRecord(ocps.getStates().get(name), key));
+  return name === 'sh' || hasRecord || (name === 'hz' && isExpectedInSource);
+}
+
+/** Takes one step toward the end of a request: a fix in a console if the problem calls for one, and then a click. */
+export async function followAdvice(world: World, request: MigrationRequest): Promise<void> {
+  const status = getStatus(world, request);
+  if (status === undefined) return;
+  for (const problem of status.problems)
+    for (const key of request.migrations[problem.migrationIndex]?.clusters ?? [])
+      await fixInConsole(world, problem, key);
+  const button = chooseButton(status);
+  if (button !== undefined) await click(world, request.id, button);
+}
+
+function chooseButton({ actions, problems, recommendedAction }: RequestStatus): ActionKind | undefined {
+  const available = actions.map(({ kind }) => kind);
+  const stall = problems.find(({ state }) => state === 'stalled');
+  // Retry cannot help with a source that shows nothing, and the old record has just been deleted.
+  if (stall?.code === 'ocp-unreachable' && available.includes('roll-forward')) return 'roll-forward';
+  if (stall?.code === 'task-failed' && stall.retriedAt !== undefined && available.includes('skip'))
+    return 'skip';
+  const recommended = stall?.code === 'record-exists' ? undefined : recommendedAction;
+  return recommended ?? FALLBACK_ACTIONS.find((kind) => available.includes(kind));
+}
+
+async function fixInConsole(world: World, { code, failure }: Problem, cluster: string): Promise<unknown> {
+  const { backends, getStates } = world.ocps;
+  const states = getStates();
+  const managers = listOcpsWith(states, cluster, 'managed');
+  if (code === 'managed-twice' || code === 'managed-by-other-ocp') {
+    const ocp = managers.includes('bj') ? 'bj' : managers.length > 1 && 'hz';
+    return ocp && useConsole(world, { ocp, action: 'move-out', cluster });
+  }
+  if (code === 'hosts-not-deleted')
+    return backends.get('hz')?.updateState((state) => ({
+      ...state,
+      hosts: state.hosts.filter(
+        (host) => !listAddresses(cluster).includes(host.innerIpAddress) || host.services.length > 1,
+      ),
+    }));
+  if (code === 'record-exists') {
+    const [ocp] = listOcpsWith(states, cluster, 'aborted');
+    return ocp && backends.get(ocp)?.deleteClusterRecord(findRecord(states.get(ocp), cluster)?.id ?? 0);
+  }
+  // Moveout cannot retry a task that someone started in a third OCP, or before its own move-out.
+  const foreignTask = listTasks(states, cluster).find(
+    ({ ocp, status }) =>
+      status === 'FAILED' && (ocp === 'bj' || failure?.cause?.code === 'other-task-failed'),
+  );
+  return foreignTask && useConsole(world, { ocp: foreignTask.ocp, action: 'retry', cluster });
+}

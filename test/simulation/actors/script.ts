@@ -1,0 +1,106 @@
+/** Plays a scenario's steps as the requests reach their milestones. */
+import type { Action, Milestone, OcpName, Step } from '../scenario.ts';
+import { now, SECOND } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
+import type { World } from '../world/world.ts';
+import { changeCluster } from './cluster-changes.ts';
+import { useConsole } from './console-user.ts';
+import { click } from './slack-user.ts';
+
+/** Starts listening for milestones. `spawn` runs a step without waiting for it. */
+export function startScript(world: World, steps: readonly Step[], spawn: (work: Promise<unknown>) => void) {
+  const counts = new Map<Milestone, number>();
+  let busyUntil = 0;
+  let isStopped = false;
+
+  function schedule({ on: _on, nth: _nth, after = 0, ...action }: Step, requestId: string): void {
+    const perform = () => isStopped || spawn(performAction(world, action, requestId));
+    busyUntil = Math.max(busyUntil, now() + (after + ('seconds' in action ? action.seconds : 0)) * SECOND);
+    if (after === 0) perform();
+    else setTimeout(perform, after * SECOND);
+  }
+
+  world.journal.subscribe((entry) => {
+    const milestone = entry.kind === 'event' ? toMilestone(entry) : undefined;
+    if (entry.kind !== 'event' || milestone === undefined) return;
+    const count = (counts.get(milestone) ?? 0) + 1;
+    counts.set(milestone, count);
+    for (const step of steps)
+      if (step.on === milestone && (step.nth ?? 1) === count) schedule(step, entry.requestId);
+  });
+
+  return {
+    /** Whether a step is waiting for its time, or its effect has not ended. */
+    isBusy: () => now() <= busyUntil,
+    /** Drops the remaining steps. */
+    stop(): void {
+      isStopped = true;
+    },
+  };
+}
+
+function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined {
+  if (!('migration' in event)) return event.type === 'approved' ? 'approved' : undefined;
+  const { operation, knownLocations = {} } = request.migrations[event.migration] ?? {};
+  const kind = operation !== undefined && operation.kind !== 'none' ? operation.intent.kind : 'move-out';
+  const hasUnmanaged = Object.values(knownLocations).includes('none');
+  const milestones: Partial<Record<typeof event.type, Milestone | undefined>> = {
+    started: 'started',
+    'operation-intended': `${kind}-sent`,
+    'operation-accepted': `${kind}-accepted`,
+    'operation-succeeded': `${kind}-succeeded`,
+    'operation-confirmed': hasUnmanaged ? 'moved-out' : undefined,
+    'operation-rejected': 'stalled',
+    stalled: 'stalled',
+    'recovery-chosen': 'decided',
+    ended: 'ended',
+  };
+  return milestones[event.type];
+}
+
+async function performAction(world: World, action: Action, requestId: string): Promise<unknown> {
+  const { bot, ocps, faults, journal, slack } = world;
+  journal.add('step', { action });
+  switch (action.do) {
+    case 'ocp':
+    case 'slack':
+    case 'storage':
+      return faults.start(action, ocps.getStates());
+    case 'console':
+      return useConsole(world, action);
+    case 'change':
+      return changeCluster(world, action);
+    case 'click':
+      return click(world, requestId, action.button);
+    case 'restart':
+      return bot.kill(action.seconds * SECOND);
+    case 'crash':
+      bot.settings.crashCountdown = action.at;
+      return undefined;
+    case 'remove-ocp':
+      // Without any OCP, Moveout would start its demo.
+      if (bot.settings.removedOcps.size === 0) bot.settings.removedOcps.add(action.ocp);
+      return bot.kill();
+    case 'set-clock':
+      bot.settings.clockOffsetMs += action.bySeconds * SECOND;
+      return undefined;
+    case 'fail-task':
+      return ocps.backends.get(action.ocp)?.setBehavior({ losesHost: true });
+    case 'fail-clock-check':
+      return ocps.backends.get(action.ocp)?.setBehavior({ checksClocks: true });
+    case 'repair':
+      return repairOcp(world, action.ocp);
+    case 'slow-subtask':
+      return ocps.delayNextSubtask(action.seconds * SECOND);
+    case 'delete-card':
+      return slack.deleteCard(requestId);
+    case 'wait':
+      return undefined;
+  }
+}
+
+/** Makes the OCP's tasks succeed from now on. */
+export async function repairOcp({ ocps }: World, name: OcpName): Promise<void> {
+  await ocps.backends.get(name)?.setBehavior({ losesHost: false, checksClocks: false });
+  await ocps.backends.get(name)?.bringHostsOnline();
+}

@@ -1,0 +1,150 @@
+/** What people do in Slack. They call the same use cases as the listeners, with what a modal would collect. */
+import { type ActionKind, findTakeoverNeedingInput } from '../../../src/domain/actions/available-actions.ts';
+import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
+import type { ClusterSpec, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
+import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
+import type { RequestStatus } from '../../../src/domain/status/status.ts';
+import type { EngineContext } from '../../../src/engine/context.ts';
+import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
+import { getOcpByName } from '../../../src/engine/ocp-lookup.ts';
+import { findUnreachableOcps, handleAction } from '../../../src/engine/request/action-handler.ts';
+import { submitRequest } from '../../../src/engine/request/submission.ts';
+import { getRequestStatus } from '../../../src/engine/status-reader.ts';
+import { ignoreOperationalError } from '../../../src/ports/errors.ts';
+import { SSH_CREDENTIALS } from '../../../src/simulators/ocp/operations/takeover.ts';
+import { loadDecommissionReport } from '../../../src/slack/commands/ocp-status.ts';
+import { MIGRATIONS, type RequestSetup } from '../scenario.ts';
+import { MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
+import { findRecord } from '../world/presence.ts';
+import { APPROVER, REQUESTER } from '../world/slack-api.ts';
+import type { World } from '../world/world.ts';
+import { getPassword } from './cluster-changes.ts';
+
+export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
+const READING_MS = 2.5 * SECOND;
+const [WORKING_CREDENTIAL, WRONG_CREDENTIAL] = SSH_CREDENTIALS;
+
+/** Returns what Moveout would say about a request now, or `undefined` while it is down. */
+export function getStatus({ bot }: World, request: MigrationRequest): RequestStatus | undefined {
+  const context = bot.getContext();
+  return context && getRequestStatus(context.engine, request);
+}
+
+/** Submits the form, and returns the request's ID. Nothing may be broken yet. */
+export async function submitForm(world: World, form: RequestSetup): Promise<string> {
+  const engine = world.bot.getContext()?.engine;
+  if (engine === undefined) throw new Error('Moveout has not started.');
+  const target = form.hasNoTarget ? undefined : 'sh';
+  const { timezone, offPeak = [] } = engine.schedulePolicy.calendar;
+  const spec: RequestSpec = {
+    requester: REQUESTER,
+    reason: 'OCP hz is being retired',
+    approvers: [APPROVER],
+    requiredApprovals: 1,
+    start: chooseStart(engine, form),
+    hours: { timezone, offPeak },
+    source: 'hz',
+    target,
+    migrations: await Promise.all(
+      form.migrations.map((name) => planMigration(world, engine, MIGRATIONS[name], target)),
+    ),
+    excluded: [],
+    exportedInConsole: world.setup.isExportedInConsole || undefined,
+    pauseAfterFirst: form.hasCanary || undefined,
+  };
+  const keys = form.migrations.flatMap((name) => MIGRATIONS[name]);
+  const credential = form.hasWrongSshCredential ? WRONG_CREDENTIAL : WORKING_CREDENTIAL;
+  const secrets = { key: ENCRYPTION_KEY, ...(target && enterInputs(world, keys, target, credential.id)) };
+  const result = await submitRequest(engine, { viewId: form.migrations.join(), spec, secrets });
+  if ('busy' in result) throw new Error('The requests of a scenario must name different migrations.');
+  return result.opened.request.id;
+}
+
+function chooseStart(
+  { clock, schedulePolicy }: EngineContext,
+  { startsInMinutes }: RequestSetup,
+): StartPolicy {
+  if (startsInMinutes === undefined)
+    return { kind: schedulePolicy.calendar.offPeak ? 'off-peak' : 'on-approval' };
+  return { kind: 'at', at: new Date(clock.now().getTime() + startsInMinutes * MINUTE).toISOString() };
+}
+
+function planMigration(
+  { ocps }: World,
+  engine: EngineContext,
+  together: readonly string[],
+  target: string | undefined,
+): Promise<ClusterSpec[]> {
+  const planCluster = async (key: string) => {
+    const id = findRecord(ocps.getStates().get('hz'), key)?.id ?? 0;
+    const facts = await fetchClusterFacts(engine, getOcpByName(engine, 'hz'), id);
+    const hostIds = facts.cluster.hosts.map((host) => host.id);
+    return createClusterSpec(facts, hostIds, { together, target });
+  };
+  return Promise.all(together.map(planCluster));
+}
+
+function enterInputs(
+  world: World,
+  keys: readonly string[],
+  ocp: string,
+  credentialId: number,
+): RequestSecrets {
+  return {
+    passwords: Object.fromEntries(keys.map((key) => [key, getPassword(world, key)])),
+    hosts: { [ocp]: { credentialId, hostTypeId: 1 } },
+  };
+}
+
+/** Clicks a button and confirms it. Does nothing if the request has no such button, or Moveout is down. */
+export async function click(world: World, requestId: string, button: ActionKind | number): Promise<void> {
+  const engine = world.bot.getContext()?.engine;
+  const request = world.storage.listRequests().find(({ id }) => id === requestId);
+  const action = request && findAction(getStatus(world, request)?.actions ?? [], button);
+  if (engine === undefined || request === undefined || action === undefined) return;
+  const clickedAt = now();
+  try {
+    const unreachableOcps = await findUnreachableOcps(engine, request, action.kind);
+    await sleep(READING_MS);
+    const input = { ...action, reason: 'Not tonight', unreachableOcps };
+    const result = await handleAction(
+      engine,
+      requestId,
+      APPROVER,
+      input,
+      reenterInputs(world, request, action.kind),
+    );
+    const fields = { requestId, button: action.kind, waivedOcps: unreachableOcps, clickedAt };
+    world.journal.add('click', { ...fields, result: 'denial' in result ? result.denial : 'done' });
+  } catch (error) {
+    ignoreOperationalError(error);
+  }
+}
+
+function findAction(actions: RequestStatus['actions'], button: ActionKind | number) {
+  if (typeof button === 'string') return actions.find(({ kind }) => kind === button);
+  // Finish Manually ends a migration early, so only its name selects it.
+  const choices = actions.filter(({ kind }) => kind !== 'hand-off');
+  return choices[button % choices.length];
+}
+
+function reenterInputs(
+  world: World,
+  request: MigrationRequest,
+  kind: ActionKind,
+): RequestSecrets | undefined {
+  const takeover = findTakeoverNeedingInput(kind, request);
+  if (takeover === undefined) return undefined;
+  const keys = takeover.clusterSpecs.map(({ name, obClusterId }) => `${name}:${obClusterId}`);
+  return enterInputs(world, keys, takeover.role === 'source' ? 'hz' : 'sh', WORKING_CREDENTIAL.id);
+}
+
+/** Runs `/moveout status hz`, unless hz has been removed from the settings. */
+export async function askForVerdict({ bot, journal }: World): Promise<void> {
+  const context = bot.getContext();
+  const source = context?.engine.ocps.find(({ name }) => name === 'hz');
+  const report =
+    context && source && (await loadDecommissionReport(context, source).catch(ignoreOperationalError));
+  if (report !== undefined) journal.add('verdict', { canShutDown: report.verdict !== 'no' });
+}

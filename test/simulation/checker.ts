@@ -1,0 +1,102 @@
+/** Checks the invariants during a run, and collects their violations. */
+import {
+  ENTRY_INVARIANTS,
+  type EntryInvariant,
+  FINAL_INVARIANTS,
+  type Invariant,
+  LASTING_INVARIANTS,
+} from './invariants/catalog.ts';
+import { listShownSubjects, listSubjectsOf, type Subject } from './invariants/subject.ts';
+import { type Breach, findKnownDefect } from './known-violations.ts';
+import { now } from './virtual-time.ts';
+import type { Entry, EntryKind } from './world/journal.ts';
+import type { World } from './world/world.ts';
+
+/** A run that has exceeded one of these is in a loop, and is not watched any longer. */
+const RUNAWAY = { events: 1_000, ocpCalls: 50_000 };
+
+/** An invariant that did not hold for a cluster. */
+export interface Violation {
+  /** The name of the invariant's function. */
+  readonly invariant: string;
+  readonly cluster: string;
+  /** The length of the journal at that time. */
+  readonly position: number;
+  /** In virtual milliseconds. */
+  readonly at: number;
+  /** The entry in `known-violations.ts` that explains it. */
+  readonly knownAs: string | undefined;
+}
+
+export type Checker = ReturnType<typeof startChecker>;
+
+/** Starts judging each new journal entry. The caller samples the state regularly, and checks it at the end. */
+export function startChecker(world: World) {
+  const violations = new Map<string, Violation>();
+  /** Since when each lasting invariant has been broken, by `<invariant> <cluster>`. */
+  const brokenSince = new Map<string, number>();
+  const errors: unknown[] = [];
+
+  function report(invariant: Invariant, subject: Subject, details: Partial<Breach> = {}): void {
+    const knownAs = findKnownDefect(invariant, { subject, world, since: now(), ...details });
+    const id = `${invariant.name} ${subject.key} ${knownAs}`;
+    const position = world.journal.entries.length;
+    if (!violations.has(id))
+      violations.set(id, { invariant: invariant.name, cluster: subject.key, position, at: now(), knownAs });
+  }
+
+  function checkEntry(entry: Entry): void {
+    const invariants = (ENTRY_INVARIANTS[entry.kind] ?? []) as readonly EntryInvariant<EntryKind>[];
+    for (const subject of invariants.length === 0 ? [] : listSubjectsOf(entry, world))
+      for (const holds of invariants) if (!holds(entry, subject, world)) report(holds, subject, { entry });
+  }
+
+  function sample(): void {
+    if (canSpeak(world)) checkLastingInvariants();
+    else brokenSince.clear();
+  }
+
+  function checkLastingInvariants(): void {
+    for (const subject of listShownSubjects(world))
+      for (const [holds, graceMs] of LASTING_INVARIANTS) {
+        const id = `${holds.name} ${subject.key}`;
+        const since = brokenSince.get(id) ?? now();
+        if (holds(subject, world)) brokenSince.delete(id);
+        else if (now() - since >= graceMs) report(holds, subject, { since });
+        else brokenSince.set(id, since);
+      }
+  }
+
+  world.journal.subscribe((entry) => {
+    if (entry.kind === 'process') brokenSince.clear();
+    // Moveout is on the stack, and would take an error in an invariant for a failed call.
+    try {
+      checkEntry(entry);
+      // An alert may be answered before the next sample would see it.
+      if (entry.kind === 'post' && entry.topic?.kind === 'alert') sample();
+    } catch (error) {
+      errors.push(error);
+    }
+  });
+
+  return {
+    sample,
+    /** @throws The first error of an invariant, or of work that was spawned. */
+    checkEnd(): void {
+      if (errors.length > 0) throw errors[0];
+      if (world.bot.getContext() === undefined) throw new Error('Moveout has not started again.');
+      for (const subject of listShownSubjects(world))
+        for (const holds of FINAL_INVARIANTS) if (!holds(subject, world)) report(holds, subject);
+    },
+    /** Lets work run in the background, without losing its error. */
+    spawn: (work: Promise<unknown>) => void work.catch((error: unknown) => errors.push(error)),
+    isRunaway: () =>
+      world.journal.list('event').length > RUNAWAY.events || world.network.countCalls() > RUNAWAY.ocpCalls,
+    listViolations: () => [...violations.values()],
+  };
+}
+
+/** If only the channel rejects messages, Moveout can still send direct ones. */
+function canSpeak({ faults, storage }: World): boolean {
+  return storage.isReachable() && faults.list('slack').every(({ mode }) => mode === 'channel-rejects');
+}

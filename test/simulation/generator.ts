@@ -1,0 +1,232 @@
+/** Turns a seed into a scenario, and shrinks a scenario that fails. */
+import fc from 'fast-check';
+import {
+  type Action,
+  CALENDARS,
+  MIGRATIONS,
+  type Milestone,
+  OCP_FAILURES,
+  OCP_SCOPES,
+  type OcpName,
+  type RequestSetup,
+  type Scenario,
+  type Setup,
+  type Step,
+} from './scenario.ts';
+import { listClusterKeys } from './world/inventory.ts';
+
+/** Shrinking moves toward the first value, so each list begins with the simplest. */
+const pick = <const T>(...values: readonly T[]) => fc.constantFrom(...values);
+const keysOf = <T extends object>(object: T) => Object.keys(object) as (keyof T)[];
+
+/** Is absent most of the time, and after shrinking. */
+function sometimes<T>(percent: number, arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> {
+  const absent = { weight: 100 - percent, arbitrary: fc.constant(undefined) };
+  return fc.oneof({ withCrossShrink: true }, absent, { weight: percent, arbitrary });
+}
+const maybe = (percent: number) => sometimes(percent, fc.constant(true));
+
+const ocp = pick<OcpName>('hz', 'sh', 'hz', 'sh', 'bj');
+const seconds = pick(3, 3, 20, 20, 50, 50, 100, 100, 200, 200, 400, 400, 700, 1_100);
+const rate = sometimes(30, pick(0.9, 0.5));
+/** An index into the scenario's clusters, which `resolveClusters` replaces with a key. */
+const cluster = sometimes(50, fc.nat(6).map(String));
+
+const ocpOutage = fc.record({
+  do: pick('ocp'),
+  ocp,
+  mode: pick('refused', 'timeout', 'slow', ...OCP_FAILURES),
+  scope: sometimes(45, pick(...keysOf(OCP_SCOPES))),
+  seconds,
+  rate,
+});
+const lostWrite = fc.record({
+  do: pick('ocp'),
+  ocp: pick('hz', 'sh'),
+  mode: pick('lost-response', 'late', 'gateway', 'refused', 'error-500'),
+  scope: pick('writes'),
+  seconds,
+  rate,
+});
+const lists = sometimes(60, pick('lists', 'clusters', 'hosts'));
+// The specification promises nothing for a list that is stale for over a minute, or empty for over five.
+const wrongList = fc.oneof(
+  fc.record({ do: pick('ocp'), ocp, mode: pick('stale'), scope: lists, seconds: pick(20, 50), rate }),
+  fc.record({ do: pick('ocp'), ocp, mode: pick('empty'), scope: lists, seconds: pick(20, 100, 280), rate }),
+);
+const undeletedHosts = fc.record({
+  do: pick('ocp'),
+  ocp: pick('hz'),
+  mode: pick('ignored', 'forbidden'),
+  scope: pick('delete-hosts'),
+  seconds,
+});
+const click = fc.record({
+  do: pick('click'),
+  button: fc.oneof(fc.nat(11), fc.nat(11), fc.nat(11), pick('pause', 'roll-back', 'hand-off')),
+});
+const consoleAction = fc.record({
+  do: pick('console'),
+  ocp,
+  action: pick('move-out', 'takeover', 'move-out', 'takeover', 'takeover', 'retry', 'rollback', 'abort'),
+  cluster,
+});
+const change = fc.record({
+  do: pick('change'),
+  change: pick('backup-deleted', 'backup-edited', 'host-down', 'host-shared', 'password'),
+  cluster,
+});
+const kill = fc.oneof(
+  fc.record({ do: pick('restart'), seconds: pick(1, 5, 30, 30, 1_000) }),
+  fc.record({ do: pick('crash'), at: fc.integer({ min: 1, max: 40 }) }),
+);
+const slackFault = fc.record({
+  do: pick('slack'),
+  mode: pick('down', 'lost-response', 'rate-limited', 'channel-rejects'),
+  seconds,
+});
+const storageFault = fc.record({
+  do: pick('storage'),
+  mode: pick('full', 'down', 'unacknowledged'),
+  seconds,
+});
+const taskFault = fc.record({ do: pick('fail-task', 'fail-clock-check', 'repair'), ocp: pick('hz', 'sh') });
+const oddity = fc.oneof(
+  fc.record({ do: pick('delete-card') }),
+  fc.record({ do: pick('set-clock'), bySeconds: pick(45, -45, 600, -600, 7_200, -7_200) }),
+  fc.record({ do: pick('remove-ocp'), ocp }),
+  fc.record({ do: pick('slow-subtask'), seconds: pick(200, 200, 200, 2_200) }),
+  fc.record({ do: pick('wait'), seconds: pick(1_300, 1_300, 1_300, 5_000, 7_800) }),
+);
+
+const EARLY_MILESTONES: readonly Milestone[] = [
+  'approved',
+  'started',
+  'move-out-sent',
+  'move-out-accepted',
+  'move-out-succeeded',
+  'moved-out',
+  'takeover-sent',
+  'takeover-accepted',
+  'takeover-succeeded',
+];
+const nth = sometimes(15, pick(2, 3));
+const duringMigration = fc.record({
+  on: pick(...EARLY_MILESTONES),
+  nth,
+  after: sometimes(50, pick(1, 5, 20, 70)),
+});
+const afterTrouble = fc.record({
+  on: pick('stalled', 'stalled', 'stalled', 'decided', 'ended'),
+  nth,
+  after: pick(5, 0, 20, 45, 70, 130, 320),
+});
+
+function at(timing: fc.Arbitrary<object>, ...actions: readonly fc.Arbitrary<object>[]): fc.Arbitrary<object> {
+  return fc.tuple(timing, fc.oneof(...actions)).map(([time, action]) => ({ ...time, ...action }));
+}
+const anyTime = fc.oneof(duringMigration, duringMigration, afterTrouble);
+const reaction = at(afterTrouble, click, click, click, consoleAction, taskFault);
+
+/** Most scenarios are made to stall, because the steps that react to a stall would otherwise never run. */
+const stall = pick<Action & Pick<Step, 'on'>>(
+  { on: 'approved', do: 'fail-task', ocp: 'hz' },
+  { on: 'approved', do: 'fail-task', ocp: 'sh' },
+  { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 },
+  { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+  { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 },
+);
+
+/** Each scenario has one theme, so that steps that matter only in combination meet often ("swarm testing"). */
+const THEMES = [
+  [at(anyTime, ocpOutage, ocpOutage, lostWrite, wrongList, undeletedHosts, kill), reaction],
+  [at(anyTime, kill, kill, slackFault, slackFault, storageFault, oddity, ocpOutage), reaction],
+  [
+    at(anyTime, consoleAction, consoleAction, ocpOutage, wrongList, kill),
+    at(afterTrouble, consoleAction),
+    reaction,
+  ],
+  [at(duringMigration, change, change, click, taskFault, lostWrite, undeletedHosts, oddity), reaction],
+  [
+    at(
+      anyTime,
+      ocpOutage,
+      lostWrite,
+      wrongList,
+      kill,
+      slackFault,
+      storageFault,
+      change,
+      consoleAction,
+      oddity,
+    ),
+    reaction,
+  ],
+].map((steps) => fc.array(fc.oneof(...steps), { maxLength: 10, size: 'max' }));
+
+const requestOptions = {
+  hasNoTarget: maybe(12),
+  hasCanary: maybe(15),
+  hasWrongSshCredential: maybe(6),
+  startsInMinutes: sometimes(12, pick(3, 10)),
+  approvedAfterMinutes: sometimes(3, pick(20)),
+};
+
+const setup = fc
+  .record({
+    names: fc.uniqueArray(pick(...keysOf(MIGRATIONS)), { minLength: 6, maxLength: 6 }),
+    count: pick(1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 3, 5),
+    first: fc.record(requestOptions),
+    second: sometimes(12, fc.record(requestOptions)),
+    calendar: sometimes(12, pick(...keysOf(CALENDARS))),
+    sourceVersion: sometimes(40, pick('4.3.3', '4.3.3', '4.2.2')),
+    targetVersion: sometimes(15, pick('4.3.3', '4.2.2')),
+    isExportedInConsole: maybe(15),
+    isSourceBare: maybe(20),
+    hasThirdOcp: maybe(30),
+    isPermissive: maybe(65),
+  })
+  .map(({ names, count, first, second, ...options }) => {
+    const requests = [{ migrations: names.slice(0, count), ...first }];
+    return {
+      requests: second ? [...requests, { migrations: names.slice(-1), ...second }] : requests,
+      ...options,
+    };
+  });
+
+const scenarioArbitrary = fc
+  .tuple(setup, sometimes(65, stall), fc.oneof(...THEMES))
+  // The round trip drops the absent fields.
+  .map(
+    ([chosen, first, steps]): Scenario =>
+      JSON.parse(JSON.stringify({ setup: chosen, steps: first ? [first, ...steps] : steps })),
+  )
+  .map((scenario) => ({ setup: withValidStarts(scenario.setup), steps: resolveClusters(scenario) }));
+
+/** The form rejects a start time in a freeze or near the end of off-peak hours, so calendars get none. */
+function withValidStarts(chosen: Setup): Setup {
+  const dropStart = ({ startsInMinutes: _, ...request }: RequestSetup) => request;
+  return chosen.calendar === undefined ? chosen : { ...chosen, requests: chosen.requests.map(dropStart) };
+}
+
+function resolveClusters({ setup: chosen, steps }: Scenario): Step[] {
+  const keys = listClusterKeys(chosen);
+  return steps.map((step) =>
+    'cluster' in step ? { ...step, cluster: keys[Number(step.cluster) % keys.length] ?? '' } : step,
+  );
+}
+
+const toParameters = (seed: number) => ({ seed, numRuns: 1, unbiased: true });
+
+export function generateScenario(seed: number): Scenario {
+  return fc.sample(scenarioArbitrary, toParameters(seed))[0] as Scenario;
+}
+
+/** Simplifies a seed's scenario for as long as it `fails`. Returns `undefined` if it does not fail at all. */
+export async function shrinkScenario(
+  seed: number,
+  fails: (scenario: Scenario) => Promise<boolean>,
+): Promise<Scenario | undefined> {
+  const property = fc.asyncProperty(scenarioArbitrary, async (scenario) => !(await fails(scenario)));
+  return (await fc.check(property, toParameters(seed))).counterexample?.[0];
+}

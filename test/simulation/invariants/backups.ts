@@ -1,0 +1,133 @@
+/** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
+import { findChangeTime } from '../actors/cluster-changes.ts';
+import { now } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
+import {
+  findRecord,
+  getStorageUrl,
+  listOcpsWith,
+  listStrategies,
+  listTasks,
+  type Strategy,
+} from '../world/presence.ts';
+import type { World } from '../world/world.ts';
+import { hadOcpFault, listEvents, listWrites } from './history.ts';
+import type { ShownSubject, Subject } from './subject.ts';
+
+/** Finds Moveout's move-out that first removed the cluster. Its `before` has the strategies to recreate. */
+function findMoveOut({ key, states }: Subject, world: World): Entry<'write'> | undefined {
+  const hasTaskBefore = ({ before }: Entry<'write'>) => listTasks(before, key).length > 0;
+  const moveOut = listWrites([key], world, 'moveOut').findLast((write) => !hasTaskBefore(write));
+  const wasConsoleFirst = world.journal
+    .list('console')
+    .some(({ cluster, action }) => cluster === key && action === 'move-out');
+  return listTasks(states, key).length > 0 && !wasConsoleFirst ? moveOut : undefined;
+}
+
+/** Whether Moveout's last read before the move-out may have missed a change. */
+function mayHaveMissedChange(subject: Subject, moveOut: Entry<'write'>, world: World): boolean {
+  const changedAt = findChangeTime(world, subject.key, 'backup-deleted', 'backup-edited');
+  if (changedAt === undefined) return false;
+  const intentAt =
+    listEvents(subject, world, 'operation-intended').findLast(({ at }) => at <= moveOut.at)?.at ?? 0;
+  return changedAt > intentAt - 1_000 || hadOcpFault(world, changedAt, { ocp: 'hz' });
+}
+
+/** Moveout creates no strategy that the cluster no longer had when it moved out. */
+export function recreatesOnlyCurrentStrategies(
+  { call, body }: Entry<'write'>,
+  subject: Subject,
+  world: World,
+): boolean {
+  const moveOut = call === 'backupStrategy' ? findMoveOut(subject, world) : undefined;
+  if (moveOut === undefined || mayHaveMissedChange(subject, moveOut, world)) return true;
+  return listStrategies(moveOut.before.get('hz'), subject.key).some(
+    ({ storageUrl }) => storageUrl === getStorageUrl(body),
+  );
+}
+
+/** Lists the strategies that the cluster had when Moveout moved it out, and that its one OCP now lacks. */
+function listLostStrategies(subject: Subject, world: World): Strategy[] {
+  const { key, states, managers } = subject;
+  const [manager, ...others] = managers;
+  const moveOut = findMoveOut(subject, world);
+  if (manager === undefined || others.length > 0 || moveOut === undefined) return [];
+  if (mayHaveMissedChange(subject, moveOut, world)) return [];
+  const current = listStrategies(states.get(manager), key);
+  return listStrategies(moveOut.before.get('hz'), key).filter(
+    (before) =>
+      !current.some(({ tenant, storageUrl }) => tenant === before.tenant && storageUrl === before.storageUrl),
+  );
+}
+
+/** After a takeover, the OCP has each strategy that can be recreated, unless it kept failing meanwhile. */
+export function restoresBackups(subject: Subject, world: World): boolean {
+  const { key, migration, managers, states } = subject;
+  const [manager] = managers;
+  const isTakenOver = manager !== undefined && findRecord(states.get(manager), key)?.isTakenOver === true;
+  if (!isTakenOver || (migration.outcome !== 'migrated' && migration.outcome !== 'rolled-back')) return true;
+  const arrivedAt = listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? 0;
+  const wasHindered =
+    hadOcpFault(world, arrivedAt, { ocp: manager }) || world.faults.list('storage', arrivedAt).length > 0;
+  const wasMovedSince = world.journal
+    .list('console')
+    .some(({ cluster, action }) => cluster === key && action === 'move-out');
+  return (
+    wasHindered ||
+    wasMovedSince ||
+    !listLostStrategies(subject, world).some((lost) => canRecreate(lost, world))
+  );
+}
+
+/** The example's S3 key is masked, and `/unmounted` is unreachable. */
+function canRecreate({ tenant, storageUrl }: Strategy, { setup }: World): boolean {
+  const hasTenantApi = setup.sourceVersion !== '4.2.2' && setup.targetVersion !== '4.2.2';
+  return storageUrl.startsWith('/obbackup/') && (tenant === '' || hasTenantApi);
+}
+
+/** A strategy that is lost is a follow-up. */
+export function showsLostBackups(subject: ShownSubject, world: World): boolean {
+  const scopes = listFollowUps(subject).flatMap((followUp) =>
+    'strategy' in followUp ? [followUp.strategy.tenant] : [],
+  );
+  const isUnknown = listFollowUps(subject).some(({ kind }) => kind === 'backups-unknown');
+  return listLostStrategies(subject, world).every(({ tenant }) => scopes.includes(tenant) || isUnknown);
+}
+
+/** No follow-up says that backups are off while the OCP has the strategy. */
+export function showsOnlyLostBackups(subject: ShownSubject): boolean {
+  const current = subject.managers.flatMap((ocp) => listStrategies(subject.states.get(ocp), subject.key));
+  return listFollowUps(subject).every(
+    (followUp) =>
+      followUp.kind !== 'backups-off' || !current.some(({ tenant }) => tenant === followUp.strategy.tenant),
+  );
+}
+
+function listFollowUps({ key, status }: ShownSubject) {
+  return status.followUps
+    .filter(({ cluster }) => `${cluster.name}:${cluster.obClusterId}` === key)
+    .map(({ followUp }) => followUp);
+}
+
+/** A cluster that no OCP manages, or that two do, has a follow-up. */
+export function showsMissingManager(subject: ShownSubject): boolean {
+  return subject.managers.length === 1 || listFollowUps(subject).length > 0;
+}
+
+/** The credentials of a cluster that was taken over await their import. */
+export function opensCredentialImport({ key, managers, states, status }: ShownSubject): boolean {
+  const [manager, ...others] = managers;
+  if (manager === undefined || others.length > 0 || !findRecord(states.get(manager), key)?.isTakenOver)
+    return true;
+  return status.credentialImports.some(({ ocp }) => ocp === manager);
+}
+
+/** `/moveout status hz` does not allow the shutdown while a cluster that left hz is unmanaged. */
+export function keepsSourceWhileNeeded(
+  { canShutDown }: Entry<'verdict'>,
+  { key, states }: Subject,
+  world: World,
+) {
+  const isRace = world.journal.list('console').some(({ at }) => at > now() - 1_000);
+  return !canShutDown || isRace || listOcpsWith(states, key, 'managed').length > 0;
+}

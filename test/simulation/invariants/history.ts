@@ -1,0 +1,117 @@
+/** Questions about the past that several invariants ask. Times are in virtual milliseconds. */
+import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import type { OcpFault } from '../scenario.ts';
+import { MINUTE, now, SECOND } from '../virtual-time.ts';
+import type { Entry, WriteCall } from '../world/journal.ts';
+import type { World } from '../world/world.ts';
+import type { Subject } from './subject.ts';
+
+type EventEntry<Type extends RequestEvent['type']> = Entry<'event'> & {
+  readonly event: { readonly type: Type };
+};
+
+/** Lists the events of these types that concern the subject's migration or its whole request. */
+export function listEvents<Type extends RequestEvent['type']>(
+  { request, index }: Subject,
+  { journal }: World,
+  ...types: readonly Type[]
+): EventEntry<Type>[] {
+  return journal
+    .list('event')
+    .filter(
+      ({ requestId, event }) =>
+        requestId === request.id && (!('migration' in event) || event.migration === index),
+    )
+    .filter((entry): entry is EventEntry<Type> => types.some((type) => type === entry.event.type));
+}
+
+/** Returns the journal position of the latest such event, or -1 if there is none. */
+export function findLastPosition(
+  subject: Subject,
+  world: World,
+  ...types: readonly RequestEvent['type'][]
+): number {
+  return listEvents(subject, world, ...types).at(-1)?.position ?? -1;
+}
+
+/** Returns how long ago the subject's request stored its latest event. */
+export function getIdleMs({ request }: Subject, { journal }: World): number {
+  return now() - (journal.list('event').findLast(({ requestId }) => requestId === request.id)?.at ?? 0);
+}
+
+/** Lists Moveout's calls about these clusters that an OCP may have executed. */
+export function listWrites(keys: readonly string[], { journal }: World, call: WriteCall): Entry<'write'>[] {
+  return journal
+    .list('write')
+    .filter(
+      (write) => write.call === call && write.outcome !== 'rejected' && keys.includes(write.cluster ?? ''),
+    );
+}
+
+/** Lists the messages about the subject's request. */
+export function listPosts({ request }: Subject, { journal }: World): Entry<'post'>[] {
+  return journal.list('post').filter(({ requestId }) => requestId === request.id);
+}
+
+/** Whether an OCP, by default any, has had a fault or been removed from the settings at some time after `since`. */
+export function hadOcpFault(
+  { faults, journal }: World,
+  since: number,
+  { ocp, modes }: { readonly ocp?: string | undefined; readonly modes?: readonly OcpFault['mode'][] } = {},
+): boolean {
+  const healedAt = journal.list('phase')[0]?.at ?? now();
+  const wasRemoved = journal
+    .list('step')
+    .some(({ action }) => action.do === 'remove-ocp' && action.ocp === (ocp ?? action.ocp));
+  if (wasRemoved && modes === undefined && healedAt >= since) return true;
+  return faults.list('ocp', since - LOGIN_BACKOFF_MS).some((fault) => {
+    const until = fault.until + (fault.mode === 'login-rejected' ? LOGIN_BACKOFF_MS : 0);
+    return until > since && fault.ocp === (ocp ?? fault.ocp) && (modes?.includes(fault.mode) ?? true);
+  });
+}
+
+/** After a rejected login, Moveout does not call that OCP for this long. */
+const LOGIN_BACKOFF_MS = 5 * MINUTE;
+
+/**
+ * Returns how old the reads can be on which Moveout is acting now. What has changed since then is a race that it
+ * cannot win. Timeouts, and lists that lag, make that much longer.
+ */
+export function getRaceWindowMs(world: World): number {
+  const modes = ['timeout', 'slow', 'stale', 'empty'] as const;
+  const since = now() - 5 * MINUTE;
+  const isSlow = hadOcpFault(world, since, { modes }) || world.faults.list('slack', since).length > 0;
+  return isSlow ? 7 * MINUTE : 5 * SECOND;
+}
+
+/** Whether someone has used a console on one of these clusters after `since`. */
+export function wasConsoleUsed(keys: readonly string[], { journal }: World, since = 0): boolean {
+  return journal.list('console').some(({ at, cluster }) => at >= since && keys.includes(cluster));
+}
+
+/** Whether anything has happened after which the specification allows a message to appear twice. */
+export function mayRepeatMessages({ journal, faults }: World): boolean {
+  return (
+    journal.list('process').some(({ state }) => state === 'killed') ||
+    journal.list('step').some(({ action }) => action.do === 'delete-card') ||
+    faults.list('storage', 0).length + faults.list('slack', 0).length > 0
+  );
+}
+
+/** Whether an operator has asked to send an operation again, because its outcome was unknown. */
+export function isResending(subject: Subject, world: World): boolean {
+  const decision = listEvents(subject, world, 'recovery-chosen').at(-1);
+  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').at(-1);
+  const isUnknown = stall?.event.type === 'stalled' && stall.event.reason === 'outcome-unknown';
+  return isUnknown && decision !== undefined && decision.position > stall.position;
+}
+
+/** Whether a change in a console has emptied an OCP's list too recently to be believed, which takes five minutes. */
+export function isEmptyListUnconfirmed({ migration, states }: Subject, world: World): boolean {
+  const hasEmptyList = [...states.values()].some(
+    ({ clusters, tasks }) => clusters.length === 0 && tasks.length > 0,
+  );
+  // A restart begins the five minutes again.
+  const wasRestarted = (world.journal.list('process').at(-1)?.at ?? 0) > now() - 5 * MINUTE;
+  return hasEmptyList && wasConsoleUsed(migration.clusters, world, wasRestarted ? 0 : now() - 5 * MINUTE);
+}

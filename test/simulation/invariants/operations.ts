@@ -1,0 +1,235 @@
+/** What Moveout may send to an OCP, and when it may call an operation done. */
+import { listManagedStandbys } from '../../../src/simulators/ocp/operations/clusters.ts';
+import { findChangeTime } from '../actors/cluster-changes.ts';
+import { MINUTE, now } from '../virtual-time.ts';
+import { listAddresses } from '../world/inventory.ts';
+import type { Entry } from '../world/journal.ts';
+import { findRecord, getPresence, listOcpsWith } from '../world/presence.ts';
+import { REQUESTER } from '../world/slack-api.ts';
+import type { World } from '../world/world.ts';
+import {
+  findLastPosition,
+  getRaceWindowMs,
+  hadOcpFault,
+  isResending,
+  listEvents,
+  listWrites,
+  wasConsoleUsed,
+} from './history.ts';
+import type { Subject } from './subject.ts';
+
+type Write = Entry<'write'>;
+
+/** Guarantee 1: a call that OCP may have executed is repeated only after an operator's decision. */
+export function sendsEachOperationOnce(write: Write, subject: Subject, world: World): boolean {
+  if (write.call !== 'moveOut' && write.call !== 'takeOver') return true;
+  return !wasSentSinceDecision(write, subject, world);
+}
+
+/** Each decision retries, skips, rolls back or aborts a task at most once, and nothing else does. */
+export function recoversTasksOnlyAsDecided(write: Write, subject: Subject, world: World): boolean {
+  if (!write.path.includes('/tasks/')) return true;
+  return (
+    findLastPosition(subject, world, 'recovery-chosen') >= 0 && !wasSentSinceDecision(write, subject, world)
+  );
+}
+
+function wasSentSinceDecision(write: Write, subject: Subject, world: World): boolean {
+  const decision = findLastPosition(subject, world, 'recovery-chosen');
+  return listWrites([subject.key], world, write.call).some(
+    (earlier) => earlier !== write && earlier.path === write.path && earlier.position > decision,
+  );
+}
+
+/** Guarantee 5: the intent is stored before the call, so that a crash cannot hide the call. */
+export function storesIntentFirst({ call, ocp }: Write, { key, migration: { operation } }: Subject): boolean {
+  if (call !== 'moveOut' && call !== 'takeOver') return true;
+  const role = ocp === 'hz' ? 'source' : 'target';
+  return operation.kind === 'sent' && operation.intent.cluster === key && operation.intent.ocp === role;
+}
+
+/** A takeover goes to the approved target, or to the source after an operator chose to roll back. */
+export function takesOverOnlyWhereChosen({ call, ocp }: Write, subject: Subject, world: World): boolean {
+  if (call !== 'takeOver') return true;
+  const direction = listEvents(subject, world, 'recovery-chosen').findLast(
+    ({ event }) => event.action !== 'retry',
+  );
+  return ocp === (direction?.event.action === 'roll-back' ? 'hz' : subject.request.spec.target);
+}
+
+/** Guarantee 8: Moveout takes no cluster over that it knew, or could have known, to be in another OCP. */
+export function neverCausesTwoManagers(
+  { call, ocp, before }: Write,
+  subject: Subject,
+  world: World,
+): boolean {
+  if (call !== 'takeOver') return true;
+  const { key, request } = subject;
+  const raceStart = now() - getRaceWindowMs(world);
+  const clicks = world.journal.list('click').filter(({ requestId }) => requestId === request.id);
+  return listOcpsWith(before, key, 'managed', 'arriving').every((other) => {
+    if (other === ocp || clicks.some(({ waivedOcps }) => waivedOcps.includes(other))) return true;
+    const listedAt = world.network.getListingTime(other, findRecord(before.get(other), key)?.id);
+    // An OCP that has never listed the cluster need not respond.
+    if (listedAt === undefined && hadOcpFault(world, raceStart, { ocp: other })) return true;
+    return listedAt === undefined ? wasConsoleUsed([key], world, raceStart) : listedAt > raceStart;
+  });
+}
+
+/** Guarantee 3. */
+export function deliversCredentialsFirst({ call }: Write, subject: Subject, world: World): boolean {
+  return call !== 'moveOut' || subject.request.spec.exportedInConsole || hasReceivedFile(subject.key, world);
+}
+
+/** Whether the requester has the credential file of a cluster. */
+export function hasReceivedFile(key: string, { journal }: World): boolean {
+  return journal
+    .list('file')
+    .some(({ user, name }) => user === REQUESTER && name.startsWith(key.replace(':', '-')));
+}
+
+/** Before a migration's first move-out, the target's precheck has passed for its clusters in this attempt. */
+export function prechecksBeforeMoveOut(write: Write, subject: Subject, world: World): boolean {
+  const { clusters } = subject.migration;
+  if (write.call !== 'moveOut' || subject.request.spec.target === undefined) return true;
+  if (listWrites(clusters, world, 'moveOut').length > 1 || isResending(subject, world)) return true;
+  const attemptStart = findLastPosition(
+    subject,
+    world,
+    'approved',
+    'scheduled',
+    'recovery-chosen',
+    'stall-cleared',
+  );
+  const inSource = clusters.filter((key) => getPresence(write.before.get('hz'), key) === 'managed');
+  return inSource.every((key) => hasPassedPrecheck(key, 'sh', attemptStart, world));
+}
+
+/** The precheck has passed since the last move-out or takeover of the cluster. */
+export function prechecksBeforeTakeover(write: Write, { key }: Subject, world: World): boolean {
+  if (write.call !== 'takeOver') return true;
+  const previous = world.journal
+    .list('write')
+    .findLast(
+      (other) => other !== write && other.cluster === key && ['moveOut', 'takeOver'].includes(other.call),
+    );
+  return hasPassedPrecheck(key, write.ocp, previous?.position ?? -1, world);
+}
+
+function hasPassedPrecheck(key: string, ocp: string, afterPosition: number, world: World): boolean {
+  return listWrites([key], world, 'takeOverPreCheck').some(
+    (precheck) =>
+      precheck.ocp === ocp && precheck.outcome === 'accepted' && precheck.position > afterPosition,
+  );
+}
+
+/** Requirement 10. */
+export function movesStandbysFirst(
+  { call, before }: Write,
+  { key, migration }: Subject,
+  world: World,
+): boolean {
+  const source = before.get('hz');
+  const record = findRecord(source, key);
+  if (call !== 'moveOut' || source === undefined || record === undefined) return true;
+  return listManagedStandbys(source, record).length === 0 || wasConsoleUsed(migration.clusters, world);
+}
+
+/** Requirement 5. */
+export function deletesHostsBeforeTakeover(
+  { call, ocp, before }: Write,
+  subject: Subject,
+  world: World,
+): boolean {
+  if (call !== 'takeOver' || ocp !== 'sh' || getPresence(before.get('hz'), subject.key) !== 'absent')
+    return true;
+  const approved = listApprovedAddresses(subject);
+  const remaining = (before.get('hz')?.hosts ?? []).filter(
+    ({ innerIpAddress, status, services }) =>
+      approved.includes(innerIpAddress) &&
+      status !== 'OFFLINE' &&
+      services.every(({ type }) => type === 'OCP_AGENT'),
+  );
+  return remaining.length === 0 || wasHostWaitOverridden(subject, world) || wasHostRetainable(subject, world);
+}
+
+function wasHostWaitOverridden(subject: Subject, world: World): boolean {
+  const events = listEvents(subject, world, 'stalled', 'recovery-chosen').map(({ event }) => event);
+  return events.some((event, index) => {
+    const stall = events[index - 1];
+    const answersHostStall = stall?.type === 'stalled' && stall.reason === 'hosts-not-deleted';
+    return event.type === 'recovery-chosen' && (event.isOcpAbandoned || answersHostStall);
+  });
+}
+
+/** Moveout does not wait for a host that was offline, and cannot see that a stale list omits one. */
+function wasHostRetainable({ key }: Subject, world: World): boolean {
+  const wasOffline = world.journal.list('write').some(({ at, before }) => {
+    const hosts = before.get('hz')?.hosts ?? [];
+    const isRecent = at > now() - getRaceWindowMs(world);
+    return (
+      isRecent &&
+      hosts.some((host) => host.status === 'OFFLINE' && listAddresses(key).includes(host.innerIpAddress))
+    );
+  });
+  return wasOffline || hadOcpFault(world, 0, { ocp: 'hz', modes: ['empty'] });
+}
+
+function listApprovedAddresses({ key, migration }: Subject): string[] {
+  const spec = migration.clusterSpecs.find(({ name, obClusterId }) => `${name}:${obClusterId}` === key);
+  return spec?.hostsToDelete.map(({ address }) => address) ?? [];
+}
+
+/** Requirements 3 and 4: a host is deleted only if that was approved, and nothing else runs on it. */
+export function deletesOnlyApprovedIdleHosts(
+  { body, before }: Write,
+  subject: Subject,
+  world: World,
+): boolean {
+  const { deleteHostIds = [], hostIdList = deleteHostIds } = (body ?? {}) as Record<
+    string,
+    number[] | undefined
+  >;
+  const { key } = subject;
+  const sharedAt = findChangeTime(world, key, 'host-shared') ?? Number.NEGATIVE_INFINITY;
+  const isRace = sharedAt > now() - getRaceWindowMs(world);
+  return (before.get('hz')?.hosts ?? [])
+    .filter(
+      ({ id, innerIpAddress }) => hostIdList.includes(id) && listAddresses(key).includes(innerIpAddress),
+    )
+    .every(({ innerIpAddress, services }) => {
+      const isIdle = services.every(({ type, name }) => type === 'OCP_AGENT' || name === key);
+      return listApprovedAddresses(subject).includes(innerIpAddress) && (isIdle || isRace);
+    });
+}
+
+/** Guarantee 2: a move-out or takeover counts as done only if it is. */
+export function confirmsOnlyFinishedOperations(
+  { event }: Entry<'event'>,
+  subject: Subject,
+  world: World,
+): boolean {
+  const intent = listEvents(subject, world, 'operation-intended').at(-1)?.event.intent;
+  if (event.type !== 'operation-confirmed' || intent?.cluster !== subject.key) return true;
+  const isManaged = subject.managers.includes(intent.ocp === 'source' ? 'hz' : 'sh');
+  return isManaged === (intent.kind === 'takeover') || wasConsoleUsed([subject.key], world);
+}
+
+const MANAGER_BY_OUTCOME = {
+  migrated: 'sh',
+  'rolled-back': 'hz',
+  'not-migrated': 'hz',
+  'moved-out': undefined,
+};
+
+/** Guarantee 2: when Moveout ends a migration, its clusters are where the outcome says. */
+export function reportsTrueOutcome(
+  { event }: Entry<'event'>,
+  { key, managers }: Subject,
+  world: World,
+): boolean {
+  if (event.type !== 'ended' || event.outcome === 'handed-off') return true;
+  const expected = MANAGER_BY_OUTCOME[event.outcome];
+  const isTrue = expected === undefined ? !managers.includes('hz') : managers.some((ocp) => ocp === expected);
+  return isTrue || wasConsoleUsed([key], world, now() - getRaceWindowMs(world) - MINUTE);
+}

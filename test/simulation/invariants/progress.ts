@@ -1,0 +1,56 @@
+/** Guarantee 6: no cluster is abandoned. Moveout keeps working on it, without flooding anything. */
+import type { Problem } from '../../../src/domain/status/problem.ts';
+import { MINUTE, now } from '../virtual-time.ts';
+import { listTasks } from '../world/presence.ts';
+import type { World } from '../world/world.ts';
+import { getIdleMs, hadOcpFault, wasConsoleUsed } from './history.ts';
+import type { ShownSubject, Subject } from './subject.ts';
+
+const SELF_HEALING_CODES = ['ocp-unreachable', 'non-ocp-failure', 'listing-mismatch', 'hosts-unreadable'];
+
+/** Whether a problem ends without an operator once its cause is gone. */
+export function isSelfHealing({ state, code, failure }: Problem): boolean {
+  if (state === 'blocked')
+    return code !== 'credentials-rejected' && failure?.cause?.code !== 'other-task-failed';
+  return state === 'delayed' || SELF_HEALING_CODES.includes(code);
+}
+
+/** Whether the subject's migration is hindered by nothing that Moveout could be waiting for. */
+function isUndisturbed({ request, states }: Subject, world: World): boolean {
+  const keys = request.migrations.flatMap(({ clusters }) => clusters);
+  const hasRunningTask = keys.some((key) =>
+    listTasks(states, key).some(({ status }) => status === 'RUNNING'),
+  );
+  return !hasRunningTask && !hadOcpFault(world, now()) && world.faults.list('storage').length === 0;
+}
+
+/** A request that is shown as running stores events, and a migration that has left the source goes on. */
+export function keepsWorking(subject: ShownSubject, world: World): boolean {
+  const { migration, status, shown } = subject;
+  if (migration.outcome !== undefined || !isUndisturbed(subject, world)) return true;
+  const isActive = ['moving-out', 'taking-over', 'rolling-back'].includes(shown.phase);
+  const isNext = shown.phase === 'queued' && status.phase === 'running';
+  return !(isActive || isNext) || getIdleMs(subject, world) < MINUTE;
+}
+
+/** Once an outage or a blocker is over, the migration continues without an operator. */
+export function recoversWithoutOperator(subject: ShownSubject, world: World): boolean {
+  const { status, index, migration } = subject;
+  const problem = status.problems.find((other) => other.migrationIndex === index && isSelfHealing(other));
+  if (problem === undefined || !isUndisturbed(subject, world)) return true;
+  // The specification leaves a source that shows nothing, and what someone left behind in a console, to an operator.
+  const isSourceGone =
+    problem.failure?.cause?.code === 'empty-lists' || world.bot.settings.removedOcps.size > 0;
+  return isSourceGone || wasConsoleUsed(migration.clusters, world);
+}
+
+/** With the faults over and an operator who follows the card, every migration ends. */
+export function endsEveryMigration({ migration }: Subject): boolean {
+  return migration.outcome !== undefined;
+}
+
+/** Retries store no event each, and cost a bounded number of calls. */
+export function staysWithinLimits({ request }: Subject, { network }: World): boolean {
+  const maxCalls = 1_000 + (now() / MINUTE) * 1_200;
+  return request.seq <= 150 * request.migrations.length && network.countCalls() <= maxCalls;
+}

@@ -1,0 +1,116 @@
+/** When a migration may start, and when Moveout may give it up. These rules read the raw events, not the fold. */
+import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import { HOUR, MINUTE, now } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
+import type { World } from '../world/world.ts';
+import { getRaceWindowMs, hadOcpFault, isResending, listEvents, listWrites } from './history.ts';
+import type { ShownSubject, Subject } from './subject.ts';
+
+type Stored = Entry<'event'>;
+
+/** Whether Moveout is about to move the first cluster of a migration that no one has touched. */
+function isStart({ event }: Stored, subject: Subject, world: World): boolean {
+  const { clusters, knownLocations } = subject.migration;
+  return (
+    event.type === 'operation-intended' &&
+    event.intent.kind === 'move-out' &&
+    !isResending(subject, world) &&
+    listWrites(clusters, world, 'moveOut').length === 0 &&
+    Object.values(knownLocations).every((location) => location === 'source')
+  );
+}
+
+function listRequestEvents({ request }: Subject, { journal }: World): RequestEvent[] {
+  return journal.list('event').flatMap(({ requestId, event }) => (requestId === request.id ? [event] : []));
+}
+
+/** A migration starts only in a request that is approved, and neither closed nor paused. */
+export function startsOnlyWhenAllowed(entry: Stored, subject: Subject, world: World): boolean {
+  if (!isStart(entry, subject, world)) return true;
+  const types = listRequestEvents(subject, world).map(({ type }) => type);
+  return (
+    types.includes('approved') &&
+    !types.includes('closed') &&
+    types.lastIndexOf('paused') <= types.lastIndexOf('resumed')
+  );
+}
+
+/** After the canary, a rollback or a hand-off, nothing starts until an operator resumes the request. */
+export function pausesAfterCanaryOrSetback(entry: Stored, subject: Subject, world: World): boolean {
+  if (!isStart(entry, subject, world)) return true;
+  const events = listRequestEvents(subject, world);
+  const findEnd = (...outcomes: readonly string[]) =>
+    events.flatMap((event, index) =>
+      event.type === 'ended' && outcomes.includes(event.outcome) ? [index] : [],
+    );
+  const canary = subject.request.spec.pauseAfterFirst ? findEnd('migrated', 'moved-out').slice(0, 1) : [];
+  const resumedAt = events.findLastIndex(({ type }) => type === 'resumed');
+  return [...canary, ...findEnd('rolled-back', 'handed-off')].every((index) => index < resumedAt);
+}
+
+/** After more than 15 minutes of downtime, an approved request waits for an operator. */
+export function pausesAfterDowntime(entry: Stored, subject: Subject, world: World): boolean {
+  if (!isStart(entry, subject, world)) return true;
+  const allowedAt = listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
+  const changes = world.journal.list('process');
+  return changes.every(({ state, at }, index) => {
+    const downMs = (changes[index + 1]?.at ?? at) - at;
+    return state === 'ready' || at < allowedAt || downMs < 16 * MINUTE || wasClockSet(world);
+  });
+}
+
+function wasClockSet({ journal }: World): boolean {
+  return journal.list('step').some(({ action }) => action.do === 'set-clock');
+}
+
+/** Moveout starts no migration while another one of the request has moved a cluster and not ended. */
+export function runsOneMigrationAtATime(entry: Stored, subject: Subject, world: World): boolean {
+  if (!isStart(entry, subject, world)) return true;
+  const isUnderWay = ({ outcome, clusters }: Subject['migration']) =>
+    outcome === undefined &&
+    listWrites(clusters, world, 'moveOut').some((write) => write.outcome === 'accepted');
+  return !subject.request.migrations.some(isUnderWay);
+}
+
+/** Nothing starts before the chosen time, in a change freeze, or outside the chosen off-peak hours. */
+export function startsOnlyAtPermittedTimes(entry: Stored, subject: Subject, world: World): boolean {
+  if (!isStart(entry, subject, world) || wasClockSet(world)) return true;
+  const startedAt = Date.parse(entry.event.at);
+  return [startedAt, startedAt - getRaceWindowMs(world)].some((time) => isPermitted(time, subject, world));
+}
+
+/** For each calendar, the times of day (UTC) at which off-peak migrations may start. */
+const OFF_PEAK_STARTS: Readonly<Record<string, readonly [from: string, to: string]>> = {
+  'off-peak-begins': ['00:05', '05:30'],
+  'off-peak-ends': ['22:00', '24:00'],
+};
+const FROZEN_DATES: Readonly<Record<string, string>> = {
+  'freeze-ends': '2026-11-02',
+  'freeze-begins': '2026-11-03',
+};
+
+function isPermitted(time: number, { request: { spec } }: Subject, { setup: { calendar } }: World): boolean {
+  const [date, timeOfDay = ''] = new Date(time).toISOString().split('T');
+  const [from, to] = OFF_PEAK_STARTS[calendar ?? ''] ?? ['00:00', '24:00'];
+  if (date === FROZEN_DATES[calendar ?? '']) return false;
+  if (spec.start.kind === 'at') return time >= Date.parse(spec.start.at);
+  return timeOfDay >= from && timeOfDay < to;
+}
+
+/** Moveout gives a migration up only after two hours in which it was allowed to start. */
+export function givesUpOnlyAfterTwoHours({ event }: Stored, subject: Subject, world: World): boolean {
+  if (event.type !== 'ended' || event.outcome !== 'not-migrated' || wasClockSet(world)) return true;
+  const readyAt = listEvents(subject, world, 'approved', 'recovery-chosen').at(-1)?.at ?? 0;
+  return now() - readyAt >= 2 * HOUR;
+}
+
+/** A migration stays blocked for two hours at most, if the source confirms that it has the clusters. */
+export function givesUpAfterTwoHours(subject: ShownSubject, world: World): boolean {
+  if (subject.shown.phase !== 'blocked' || wasClockSet(world) || hadOcpFault(world, now())) return true;
+  const restart =
+    listEvents(subject, world, 'recovery-chosen', 'resumed', 'scheduled').at(-1)?.position ?? -1;
+  const firstFailure = listEvents(subject, world, 'stalled', 'operation-rejected').find(
+    ({ position }) => position > restart,
+  );
+  return now() - (firstFailure?.at ?? now()) < 2 * HOUR;
+}

@@ -1,0 +1,42 @@
+/** Guarantee 4, and how long secrets are kept. */
+import { isCredentialFailure } from '../../../src/domain/migration/failure.ts';
+import { findChangeTime, PASSWORDS } from '../actors/cluster-changes.ts';
+import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
+import type { Entry } from '../world/journal.ts';
+import type { World } from '../world/world.ts';
+import type { Subject } from './subject.ts';
+
+const SECRETS = [ENCRYPTION_KEY, PASSWORDS.initial, PASSWORDS.changed];
+
+/** No file, message or log line contains the encryption key or a password. */
+export function revealsNoSecret(_subject: Subject, { storage, slack, journal }: World): boolean {
+  const texts = [
+    ...storage.files.values(),
+    ...slack.messages.flatMap(({ text, blocks }) => [text, blocks]),
+    ...journal.list('log').map(({ text }) => text),
+  ];
+  return !texts.some((text) => SECRETS.some((secret) => text.includes(secret)));
+}
+
+/** An ended request has no secrets. */
+export function deletesSecrets({ request }: Subject, { storage }: World): boolean {
+  return request.endedAt === undefined || !storage.files.has(`sealed/${request.id}`);
+}
+
+/** Moveout keeps a secret until its last use, so it asks again only for one that is really wrong. */
+export function keepsSecretsWhileNeeded(
+  { event }: Entry<'event'>,
+  { migration }: Subject,
+  world: World,
+): boolean {
+  const failure = event.type === 'stalled' || event.type === 'operation-rejected' ? event.failure : undefined;
+  if (failure?.cause?.code === 'encryption-key-lost') return false;
+  if (!isCredentialFailure(failure)) return true;
+  const hasChangedPassword = migration.clusters.some(
+    (key) => findChangeTime(world, key, 'password') !== undefined,
+  );
+  const hasWrongCredential = world.setup.requests.some(({ hasWrongSshCredential }) => hasWrongSshCredential);
+  // The form asks only for what the target needs.
+  const isReturning = migration.destination === 'source';
+  return isReturning || (failure?.kind === 'wrong-ssh-credential' ? hasWrongCredential : hasChangedPassword);
+}

@@ -1,0 +1,99 @@
+/** Guarantee 8: Moveout never states what is not so. */
+import type { ProgressStep } from '../../../src/domain/status/progress-steps.ts';
+import { MINUTE, now } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
+import { listOcpsWith, listTasks } from '../world/presence.ts';
+import type { World } from '../world/world.ts';
+import { hadOcpFault, isEmptyListUnconfirmed, listEvents } from './history.ts';
+import { hasReceivedFile } from './operations.ts';
+import type { ShownSubject, Subject } from './subject.ts';
+
+/** While a migration is open, an OCP is shown as a cluster's manager only if it is. */
+export function showsOnlyTrueManagers(subject: ShownSubject, world: World): boolean {
+  const { migration, managers } = subject;
+  const { management } = subject.shown;
+  if (
+    migration.outcome !== undefined ||
+    management.kind !== 'managed' ||
+    isEmptyListUnconfirmed(subject, world)
+  )
+    return true;
+  return management.ocps.every((ocp) => managers.some((manager) => manager === ocp));
+}
+
+/** While a migration is open and the OCPs respond, the status names every OCP that manages its cluster. */
+export function showsEveryManager({ migration, shown, managers }: ShownSubject, world: World): boolean {
+  if (migration.outcome !== undefined || hadOcpFault(world, now() - MINUTE)) return true;
+  const { management } = shown;
+  if (management.kind === 'managed') return management.ocps.length >= managers.length;
+  return management.kind !== 'unmanaged' || managers.length === 0;
+}
+
+/** After the hourly check, the status says exactly where a cluster is. */
+export function showsFinalManagers({ key, states, managers, shown: { management } }: ShownSubject): boolean {
+  if (management.kind === 'managed') return management.ocps.join() === managers.join();
+  if (management.kind === 'unknown') return listOcpsWith(states, key, 'arriving').length > 0;
+  return management.kind === 'unmanaged' && managers.length === 0;
+}
+
+/** A step is shown as done only if it happened. */
+export function showsOnlyFinishedSteps(subject: ShownSubject, world: World): boolean {
+  const steps = subject.status.steps[subject.index] ?? [];
+  return steps.every(({ kind, state }) => state !== 'done' || hasHappened(kind, subject, world));
+}
+
+function hasHappened(step: ProgressStep['kind'], subject: Subject, world: World): boolean {
+  const { key, states, migration } = subject;
+  const hasFinishedTask = (ocp: string) =>
+    listTasks(states, key).some((task) => task.ocp === ocp && task.status === 'SUCCESSFUL');
+  switch (step) {
+    case 'preflight':
+      return listEvents(subject, world, 'started').length > 0;
+    case 'credentials':
+      return migration.clusters.some((cluster) => hasReceivedFile(cluster, world));
+    case 'move-out':
+    case 'host-deletion':
+      return hasFinishedTask('hz');
+    case 'takeover':
+      return hasFinishedTask('sh');
+    case 'rollback':
+      return true;
+  }
+}
+
+/** The progress counts the clusters that have reached their destination. One that was handed off may have. */
+export function countsFinishedClusters({ request, status }: ShownSubject): boolean {
+  const count = (...outcomes: readonly string[]) =>
+    request.migrations.flatMap(({ outcome = '', clusters }) => (outcomes.includes(outcome) ? clusters : []))
+      .length;
+  const { done } = status.progress;
+  return done >= count('migrated', 'moved-out') && done <= count('migrated', 'moved-out', 'handed-off');
+}
+
+/** An OCP is called unreachable only if it did not respond as it should. */
+export function blamesOnlyFailingOcps({ topic }: Entry<'post'>, subject: Subject, world: World): boolean {
+  if (topic?.kind !== 'alert' || topic.code !== 'ocp-unreachable') return true;
+  // The alert may be posted late, or be a reminder.
+  const stall = listEvents(subject, world, 'stalled').find(({ event }) => event.failure?.ocp === topic.ocp);
+  const isRemoved = world.bot.settings.removedOcps.has(topic.ocp as never);
+  return isRemoved || hadOcpFault(world, (stall?.at ?? now()) - 5 * MINUTE, { ocp: topic.ocp });
+}
+
+/** A migration stalls on an outage only after two minutes of it, or five while its clusters are managed. */
+export function ridesOutBriefOutages(
+  { event }: Entry<'event'>,
+  { migration }: Subject,
+  world: World,
+): boolean {
+  if (event.type !== 'stalled' || event.reason !== 'unreachable') return true;
+  const patienceMs = (Object.values(migration.knownLocations).includes('none') ? 2 : 5) * MINUTE;
+  const troubles = world.journal
+    .list('step')
+    .filter(({ action }) => action.do !== 'click' && action.do !== 'wait');
+  return troubles.some(({ at }) => at <= now() - patienceMs);
+}
+
+/** Whatever goes wrong around it, Moveout has no internal error. */
+export function hasNoInternalError({ level }: Entry<'log'>): boolean {
+  return level !== 'error';
+}

@@ -1,0 +1,94 @@
+/**
+ * The defects that are known and still open. Any other violation fails a run.
+ *
+ * Each entry names the invariants that its defect breaks, and the circumstances in which it does. Keep those narrow:
+ * whatever they match is no longer checked. Delete an entry together with its defect.
+ */
+import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
+import type { Invariant } from './invariants/catalog.ts';
+import { hadOcpFault, listEvents, wasConsoleUsed } from './invariants/history.ts';
+import { blamesOnlyFailingOcps, showsEveryManager, showsOnlyTrueManagers } from './invariants/status.ts';
+import type { Subject } from './invariants/subject.ts';
+import { alertsAboutUnmanagedCluster } from './invariants/thread.ts';
+import { MINUTE, now } from './virtual-time.ts';
+import type { Entry } from './world/journal.ts';
+import type { World } from './world/world.ts';
+
+/** The circumstances of a violation. */
+export interface Breach {
+  readonly subject: Subject;
+  readonly world: World;
+  /** Since when the invariant has been broken, in virtual milliseconds. */
+  readonly since: number;
+  /** The entry that broke it, unless it is about the state. */
+  readonly entry?: Entry;
+}
+
+interface KnownDefect {
+  readonly invariants: readonly Invariant[];
+  /** A seed that shows it. A test checks that it still does. */
+  readonly seed: number;
+  matches(breach: Breach): boolean;
+}
+
+export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
+  'the wait for host deletion delays the alert': {
+    invariants: [alertsAboutUnmanagedCluster],
+    seed: 0,
+    matches: ({ subject: { migration }, since }) =>
+      listClustersForHostCheck(migration).some(
+        (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
+      ) &&
+      migration.stallReason === undefined &&
+      now() - since < 17 * MINUTE,
+  },
+  'a move-out that cannot be confirmed delays the alert': {
+    invariants: [alertsAboutUnmanagedCluster],
+    seed: 0,
+    matches: ({
+      subject: {
+        migration: { operation, stallReason },
+      },
+      world,
+      since,
+    }) =>
+      operation.kind !== 'none' &&
+      operation.intent.kind === 'move-out' &&
+      stallReason === undefined &&
+      hadOcpFault(world, since, { ocp: 'hz' }) &&
+      now() - since < 8 * MINUTE,
+  },
+  'a call that waits for its timeout delays the alert': {
+    invariants: [alertsAboutUnmanagedCluster],
+    seed: 0,
+    matches: ({ subject, world, since }) =>
+      subject.migration.stallReason === undefined &&
+      hadOcpFault(world, since, { modes: ['timeout', 'lost-response', 'slow'] }) &&
+      now() - since < 9 * MINUTE,
+  },
+  'an event that cannot be stored delays the alert and the status': {
+    invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
+    seed: 0,
+    matches: ({ world }) => world.faults.list('storage', now() - MINUTE).some(({ mode }) => mode === 'full'),
+  },
+  'a waiting cluster is not observed': {
+    invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
+    seed: 0,
+    matches: ({ subject: { migration, key }, world }) =>
+      isPending(migration) && migration.stallReason === undefined && wasConsoleUsed([key], world),
+  },
+  'an OCP that responds inconclusively is called unreachable': {
+    invariants: [blamesOnlyFailingOcps],
+    seed: 0,
+    matches: ({ subject, world }) =>
+      listEvents(subject, world, 'stalled').findLast(({ event }) => event.reason === 'unreachable')?.event
+        .failure?.cause !== undefined,
+  },
+};
+
+/** Returns the name of the known defect that explains a violation, if there is one. */
+export function findKnownDefect(invariant: Invariant, breach: Breach): string | undefined {
+  return Object.entries(KNOWN_DEFECTS).find(
+    ([, { invariants, matches }]) => invariants.includes(invariant) && matches(breach),
+  )?.[0];
+}

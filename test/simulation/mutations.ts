@@ -1,0 +1,190 @@
+/** Deliberate bugs in the engine and the publisher. The simulation must catch each one. */
+import type { Mutation as SourceMutation } from '../acceptance/mutations.ts';
+
+export interface Mutation extends Pick<SourceMutation, 'file' | 'search' | 'replacement'> {
+  /** What Moveout does wrong. */
+  readonly title: string;
+  /** A seed that catches it, which is tried first to save time. */
+  readonly seed?: number;
+}
+
+const RECONCILER = 'engine/migration/migration-reconciler.ts';
+
+/** Each of these reverts the fix of a defect in `regressions.ts`. */
+export const REVERTED_FIXES: readonly Mutation[] = [
+  {
+    title: 'reconciles only the first migration in progress',
+    file: RECONCILER,
+    search: 'index !== next && !isInProgress(migration)',
+    replacement: 'index !== next && index !== request.migrations.findIndex(isInProgress)',
+  },
+  {
+    title: 'skips the preparation once any cluster has left the source',
+    file: 'domain/migration/history.ts',
+    search: "Object.values(knownLocations).includes('source')",
+    replacement: "Object.values(knownLocations).every((location) => location === 'source')",
+  },
+  {
+    title: 'shows the preflight checks as passed although they never ran',
+    file: 'domain/status/progress-steps.ts',
+    search: 'isDone: startedAt !== undefined',
+    replacement: 'isDone: true',
+  },
+  {
+    title: 'moves a cluster out although its backup strategy is unreadable',
+    file: 'engine/migration/steps/preflight.ts',
+    search: 'if (isUnreadBackupApproved(clusterSpec, unread)) return;',
+    replacement: 'return;',
+  },
+  {
+    title: 'keeps a backup strategy that the source no longer has',
+    file: 'domain/follow-up/cluster-record.ts',
+    search: 'isUnread ? [strategy] : []',
+    replacement: '[strategy]',
+  },
+  {
+    title: 'waits for the record of an aborted takeover to become stable',
+    file: 'engine/observation/observer.ts',
+    search: 'isManaged && migration.knownLocations[key] !== role',
+    replacement: 'migration.knownLocations[key] !== role',
+  },
+  {
+    title: 'fails on an OCP that is no longer configured',
+    file: 'engine/ocp-lookup.ts',
+    search: '  return {\n    name,',
+    replacement: "  throw new OcpError({ message }, { outcome: 'unknown' });\n  return {\n    name,",
+  },
+  {
+    title: 'counts a start as missed once a freeze has begun',
+    file: 'domain/schedule/start-time.ts',
+    search: "if (isMissed) return 'never';",
+    replacement: "if (isMissed || isOver) return 'never';",
+  },
+];
+
+export const MUTATIONS: readonly Mutation[] = [
+  {
+    title: 'sends an operation again after a lost response',
+    file: 'engine/migration/steps/send-once.ts',
+    search: "if (error.outcome === 'not-sent') {",
+    replacement: "if (error.outcome !== 'rejected') {",
+  },
+  {
+    title: 'sends an operation without storing its intent first',
+    file: 'engine/migration/steps/send-once.ts',
+    search: 'if (!(await context.record(intent))) return requeueNow;',
+    replacement:
+      'const call = send();\n  call.catch(() => undefined);\n  send = () => call;\n  if (!(await context.record(intent))) return requeueNow;',
+  },
+  {
+    title: 'delivers no credentials',
+    file: 'engine/migration/steps/credential-delivery.ts',
+    search: 'clusterSpec === undefined || request.spec.exportedInConsole',
+    replacement: 'true',
+  },
+  {
+    title: 'takes a failed task for a successful one',
+    file: 'engine/observation/task-reader.ts',
+    search: "task.state === 'aborted' ? 'rolled-back' : task.state;",
+    replacement: "task.state === 'failed' ? 'succeeded' : task.state;",
+  },
+  {
+    title: 'keeps the secrets of an ended request',
+    file: 'engine/secrets/request-secrets.ts',
+    search: 'if (hasEnded(request)) return secretStore.delete(id);',
+    replacement: 'if (hasEnded(request)) return;',
+  },
+  {
+    title: 'forgets the open requests at startup',
+    file: 'app/app.ts',
+    search: 'for (const { request } of active) scheduler.enqueue(request.id);',
+    replacement: '',
+  },
+  {
+    title: 'starts a migration in a paused request',
+    file: 'domain/request/request.ts',
+    search: 'return { ...request, isPaused: true, paused: { by: actor, at, downSince: event.downSince } };',
+    replacement: 'return { ...request, paused: { by: actor, at, downSince: event.downSince } };',
+  },
+  {
+    title: 'starts a migration after downtime',
+    file: 'engine/request/downtime-guard.ts',
+    search: 'const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;',
+    replacement: 'const wasDown = false;',
+  },
+  {
+    title: 'starts a migration of a canceled request',
+    file: 'domain/request/sequencing.ts',
+    search: 'if (!isClosed) return migrations;',
+    replacement: 'return migrations;',
+  },
+  {
+    title: 'continues after a rollback or a hand-off',
+    file: 'domain/request/sequencing.ts',
+    search: "(after.outcome === 'rolled-back' || after.outcome === 'handed-off')",
+    replacement: 'false',
+  },
+  {
+    title: 'starts the next migration while one is stalled',
+    file: 'domain/request/sequencing.ts',
+    search:
+      "if (activeIndex >= 0) return migrations[activeIndex]?.stallReason === undefined ? activeIndex : 'operator';",
+    replacement:
+      'if (activeIndex >= 0 && migrations[activeIndex]?.stallReason === undefined) return activeIndex;',
+  },
+  {
+    title: 'starts migrations in the last half hour of the night',
+    file: 'domain/schedule/start-time.ts',
+    search: 'isNightly ? MIN_OFF_PEAK_REMAINING_MS : 0',
+    replacement: '0',
+  },
+  {
+    title: 'waits five minutes even while a cluster is unmanaged',
+    file: 'engine/migration/retry-policy.ts',
+    search: '? timeouts.unmanagedStallAfterMs',
+    replacement: '? timeouts.stallAfterMs',
+  },
+  {
+    title: 'ignores a third OCP before a takeover',
+    file: 'engine/observation/observer.ts',
+    search: 'specsToProbe.length === 0 ? []',
+    replacement: 'true ? []',
+  },
+  {
+    title: 'never retries a blocked migration',
+    file: 'engine/migration/blocked-retry.ts',
+    search: 'engine.timeouts.blockedRecheckMs)) return false;',
+    replacement: 'Number.POSITIVE_INFINITY)) return false;',
+  },
+  {
+    title: 'alerts without mentioning anyone',
+    file: 'slack/thread/alerts.ts',
+    search: "if (problem.state !== 'blocked') return 'mention';",
+    replacement: "if (problem.state !== 'blocked') return 'line';",
+  },
+  {
+    title: 'mentions users after each finished migration',
+    file: 'slack/thread/timeline.ts',
+    search: 'isSetback || causesPause ?',
+    replacement: 'true ?',
+  },
+  {
+    title: 'posts no all-clear',
+    file: 'slack/thread/alerts.ts',
+    search: "if (episode.notice !== 'none') recoveries.push({ ...episode, goneAt });",
+    replacement: '',
+  },
+  {
+    title: 'notes a reply as posted before posting it',
+    file: 'slack/thread/replies.ts',
+    search: 'for (const reply of replies) await postBelowProgress(thread, reply);',
+    replacement:
+      'await thread.save(cursor);\n    for (const reply of replies) await postBelowProgress(thread, reply);',
+  },
+  {
+    title: 'sends no direct message if the channel rejects a reply',
+    file: 'slack/thread/publisher.ts',
+    search: 'if (texts.length > 0 || isFirstNotice) {',
+    replacement: 'if (false) {',
+  },
+];

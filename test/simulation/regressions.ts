@@ -1,0 +1,70 @@
+/** Scenarios in which Moveout once went wrong. Each must run without any violation. */
+import type { Scenario } from './scenario.ts';
+
+/** By the behavior that each protects. */
+export const REGRESSIONS = {
+  'finishes a migration while someone moves a blocked one out in the console': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty'] }] },
+    steps: [
+      { on: 'approved', do: 'change', change: 'password', cluster: 'payments:1001' },
+      { on: 'move-out-sent', do: 'slow-subtask', seconds: 200 },
+      {
+        on: 'move-out-accepted',
+        after: 5,
+        do: 'console',
+        ocp: 'hz',
+        action: 'move-out',
+        cluster: 'payments:1001',
+      },
+      { on: 'stalled', do: 'wait', seconds: 1_300 },
+    ],
+  },
+  'prepares the move-out of a primary whose standby was moved out in the console': {
+    setup: { requests: [{ migrations: ['orders'], startsInMinutes: 3 }] },
+    steps: [
+      { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', after: 60, do: 'click', button: 'retry' },
+    ],
+  },
+  'waits with the move-out while a backup strategy cannot be read': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'backups', seconds: 400 }],
+  },
+  'does not recreate a backup strategy that was deleted after the approval': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [{ on: 'approved', after: 20, do: 'change', change: 'backup-deleted' }],
+  },
+  'ends a migration whose failed rollback has left a record in the source': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'stalled', do: 'fail-clock-check', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'repair', ocp: 'sh' },
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+      { on: 'stalled', nth: 2, after: 20, do: 'click', button: 'roll-forward' },
+    ],
+  },
+  'takes a cluster over after its source was removed from the settings': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', after: 5, do: 'remove-ocp', ocp: 'hz' },
+      { on: 'stalled', after: 45, do: 'click', button: 'retry' },
+    ],
+  },
+  'waits for the end of a freeze that begins during the preflight checks': {
+    setup: { requests: [{ migrations: ['payments', 'billing', 'loyalty'] }], calendar: 'freeze-begins' },
+    steps: [{ on: 'ended', do: 'ocp', ocp: 'sh', mode: 'slow', scope: 'precheck', seconds: 50 }],
+  },
+  'shows on the card that an OCP is unreachable before the migration has started': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 }],
+  },
+  'stops reporting a storage failure that ended while the request was paused': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }] },
+    steps: [
+      { on: 'approved', after: 10, do: 'set-clock', bySeconds: 7_200 },
+      { on: 'approved', after: 160, do: 'storage', mode: 'full', seconds: 400 },
+    ],
+  },
+} satisfies Record<string, Scenario>;

@@ -1,0 +1,176 @@
+/** A scenario is plain JSON: a setup, and steps that each start some seconds after a milestone. */
+import type { ActionKind } from '../../src/domain/actions/available-actions.ts';
+
+/** Everything that determines one run of the simulation. */
+export interface Scenario {
+  readonly setup: Setup;
+  readonly steps: readonly Step[];
+}
+
+/** The source, the target, and a third OCP that no request names. */
+export type OcpName = 'hz' | 'sh' | 'bj';
+
+/**
+ * The cluster keys of each migration that a request can have. `orders` is a standby with its primary, `loyalty`
+ * and `coupons` share a host, and `billing` has a backup strategy that cannot be recreated.
+ */
+export const MIGRATIONS = {
+  payments: ['payments:1001'],
+  orders: ['orders:1003', 'orders:1002'],
+  billing: ['billing:1010'],
+  loyalty: ['loyalty:1007'],
+  coupons: ['coupons:1008'],
+  logistics: ['logistics:1005'],
+} as const;
+
+/** Every scenario begins one minute before midnight, so that a freeze or off-peak hours can begin or end soon. */
+export const START_TIME = '2026-11-02T23:59:00.000Z';
+
+/** The calendar settings that a scenario can have. */
+export const CALENDARS = {
+  'freeze-ends': { MOVEOUT_FREEZE: '2026-11-02' },
+  'freeze-begins': { MOVEOUT_FREEZE: '2026-11-03' },
+  'off-peak-begins': { MOVEOUT_OFF_PEAK: 'Mon-Sun 00:05-06:00' },
+  'off-peak-ends': { MOVEOUT_OFF_PEAK: 'Mon-Sun 22:00-00:30' },
+} as const;
+
+/** What the requester enters in the form, and when the request is approved. */
+export interface RequestSetup {
+  readonly migrations: readonly (keyof typeof MIGRATIONS)[];
+  readonly hasNoTarget?: boolean;
+  readonly hasCanary?: boolean;
+  readonly hasWrongSshCredential?: boolean;
+  /** Without it, the request keeps to off-peak hours if there are any, and otherwise starts on approval. */
+  readonly startsInMinutes?: number;
+  readonly approvedAfterMinutes?: number;
+}
+
+/** The world before the first step. All requests migrate from hz to sh. */
+export interface Setup {
+  /** They are submitted together, and name different migrations. */
+  readonly requests: readonly RequestSetup[];
+  readonly calendar?: keyof typeof CALENDARS;
+  /** Before V4.3.5, hosts are deleted in a separate call. Before V4.3.2, tenants' strategies have no API. */
+  readonly sourceVersion?: '4.3.3' | '4.2.2';
+  readonly targetVersion?: '4.3.3' | '4.2.2';
+  readonly isExportedInConsole?: boolean;
+  /** The source has no other cluster or host, so its lists end up empty. */
+  readonly isSourceBare?: boolean;
+  readonly hasThirdOcp?: boolean;
+  /** No OCP notices that another one manages a cluster, which the specification assumes of real ones. */
+  readonly isPermissive?: boolean;
+}
+
+/** A kind of stored event. `moved-out` is the confirmation of a move-out, and `decided` a recovery action. */
+export type Milestone =
+  | 'approved'
+  | 'started'
+  | `${'move-out' | 'takeover'}-${'sent' | 'accepted' | 'succeeded'}`
+  | 'moved-out'
+  | 'stalled'
+  | 'decided'
+  | 'ended';
+
+/** The calls that an OCP fault can be limited to, as patterns for `<method> <path>`. */
+export const OCP_SCOPES = {
+  lists: /^GET .*(ob\/clusters|compute\/hosts)$/,
+  clusters: /^GET .*ob\/clusters$/,
+  hosts: /^GET .*compute\/hosts$/,
+  tasks: /^GET .*tasks\/instances/,
+  'task-list': /^GET .*tasks\/instances$/,
+  backups: /backup/,
+  precheck: /takeOverPreCheck$/,
+  writes: /^POST .*(moveOut|takeOver|batchDelete|retry|rollback|abort|skip)$/,
+  'delete-hosts': /batchDelete$/,
+} as const;
+
+/** The faults in which a call fails and OCP does nothing. */
+export const OCP_FAILURES = [
+  'refused',
+  'timeout',
+  'gateway',
+  'error-500',
+  'forbidden',
+  'login-rejected',
+  'throttled',
+] as const;
+
+/** A fault of an OCP. */
+export interface OcpFault {
+  readonly do: 'ocp';
+  readonly ocp: OcpName;
+  readonly mode:
+    | (typeof OCP_FAILURES)[number]
+    | 'slow'
+    /** Reads show no clusters, hosts or tasks (`empty`), or those from the start of the fault (`stale`). */
+    | 'empty'
+    | 'stale'
+    /** OCP executes the call but does not respond, or executes it after a gateway has given up (`late`). */
+    | 'lost-response'
+    | 'late'
+    /** OCP reports success and does nothing. */
+    | 'ignored';
+  /** Defaults to all calls. */
+  readonly scope?: keyof typeof OCP_SCOPES;
+  readonly seconds: number;
+  /** The share of calls that are affected. Defaults to 1. */
+  readonly rate?: number;
+}
+
+/** Something that is broken for some seconds. */
+export type Fault =
+  | OcpFault
+  | {
+      readonly do: 'slack';
+      readonly mode: 'down' | 'lost-response' | 'rate-limited' | 'channel-rejects';
+      readonly seconds: number;
+    }
+  | { readonly do: 'storage'; readonly mode: 'full' | 'down' | 'unacknowledged'; readonly seconds: number };
+
+/** What someone does in an OCP's console. Without `cluster`, it applies to the first one that allows it. */
+export interface ConsoleAction {
+  readonly do: 'console';
+  readonly ocp: OcpName;
+  readonly action: 'move-out' | 'takeover' | 'retry' | 'rollback' | 'abort';
+  readonly cluster?: string;
+}
+
+/** A change to a cluster, by default the first one, that Moveout is not told about. */
+export interface ClusterChange {
+  readonly do: 'change';
+  readonly change: 'host-down' | 'host-shared' | 'password' | 'backup-deleted' | 'backup-edited';
+  readonly cluster?: string;
+}
+
+/** Something that happens to Moveout or around it. */
+export type Action =
+  | Fault
+  | ConsoleAction
+  | ClusterChange
+  /** Kills the process, and starts it again `seconds` later. */
+  | { readonly do: 'restart'; readonly seconds: number }
+  /** Kills the process right before or after one of its next calls. `at` counts both moments of each call. */
+  | { readonly do: 'crash'; readonly at: number }
+  /** Removes an OCP from the settings, and restarts the process. */
+  | { readonly do: 'remove-ocp'; readonly ocp: OcpName }
+  /** The next task in the OCP loses a host, or all takeovers of new hosts fail their clock check. */
+  | { readonly do: 'fail-task' | 'fail-clock-check'; readonly ocp: OcpName }
+  /** Undoes `fail-clock-check` and brings the OCP's hosts back. */
+  | { readonly do: 'repair'; readonly ocp: OcpName }
+  | { readonly do: 'slow-subtask'; readonly seconds: number }
+  | { readonly do: 'delete-card' }
+  /** Sets the wall clock forward, or back if `bySeconds` is negative. */
+  | { readonly do: 'set-clock'; readonly bySeconds: number }
+  /** Clicks a button of the request that reached the milestone. A number selects among those that it has. */
+  | { readonly do: 'click'; readonly button: ActionKind | number }
+  /** Keeps the operator from repairing anything for this long. */
+  | { readonly do: 'wait'; readonly seconds: number };
+
+/** An action and its time. It never happens if the milestone is not reached before the faults end. */
+export type Step = Action & {
+  readonly on: Milestone;
+  /** Which occurrence of the milestone counts. Defaults to the first. */
+  readonly nth?: number;
+  /** In seconds. By default, the step happens before Moveout learns that the milestone's event is stored. */
+  readonly after?: number;
+};

@@ -1,0 +1,112 @@
+/** Runs one scenario against the real Moveout, in virtual time, and checks the invariants throughout. */
+import { getLastMorning } from '../../src/domain/schedule/calendar.ts';
+import { followAdvice, heal } from './actors/operator.ts';
+import { startScript } from './actors/script.ts';
+import { askForVerdict, click, getStatus, submitForm } from './actors/slack-user.ts';
+import { type Checker, startChecker, type Violation } from './checker.ts';
+import { isSelfHealing } from './invariants/progress.ts';
+import type { Scenario } from './scenario.ts';
+import { HOUR, MINUTE, now, runInVirtualTime, SECOND, sleep } from './virtual-time.ts';
+import { createWorld, type World } from './world/world.ts';
+
+const SAMPLE_INTERVAL_MS = 20 * SECOND;
+/** Steps whose milestone comes later than this are dropped. */
+const MAX_FAULT_PHASE_MS = 3 * HOUR;
+/** How long the operator waits for Moveout to continue without them. It outlasts the invariants' patience. */
+const PATIENCE_MS = 15 * MINUTE;
+const MAX_OPERATOR_ROUNDS = 30;
+
+/** The result of a run. The world has stopped, and can be inspected. */
+export interface Run {
+  readonly world: World;
+  /** The first violation of each invariant for each cluster, including known ones. */
+  readonly violations: readonly Violation[];
+}
+
+/** Runs a scenario. The same scenario always gives the same run. */
+export function simulate(scenario: Scenario): Promise<Run> {
+  return runInVirtualTime(async () => {
+    const world = await createWorld(scenario.setup);
+    const checker = startChecker(world);
+    await injectFaults(world, checker, scenario);
+    await heal(world);
+    await finishRequests(world, checker);
+    await awaitNextMorning(world, checker);
+    checker.checkEnd();
+    return { world, violations: checker.listViolations() };
+  });
+}
+
+/** Submits the requests, and plays the steps until nothing more happens without an operator. */
+async function injectFaults(world: World, checker: Checker, { setup, steps }: Scenario): Promise<void> {
+  const script = startScript(world, steps, checker.spawn);
+  await world.bot.start();
+  const ids = await Promise.all(setup.requests.map((form) => submitForm(world, form)));
+  const approvals = setup.requests.map(async ({ approvedAfterMinutes = 0 }, index) => {
+    await sleep(approvedAfterMinutes * MINUTE + SECOND);
+    await click(world, ids[index] ?? '', 'approve');
+  });
+  checker.spawn(Promise.all(approvals));
+  const approvedAt =
+    now() + Math.max(...setup.requests.map((form) => form.approvedAfterMinutes ?? 0)) * MINUTE;
+  await watch(checker, MAX_FAULT_PHASE_MS, () => now() > approvedAt && !script.isBusy() && !isWorking(world));
+  script.stop();
+}
+
+/** Lets the operator bring every request to its end. */
+async function finishRequests(world: World, checker: Checker): Promise<void> {
+  const listOpen = () => world.storage.listRequests().filter(({ endedAt }) => endedAt === undefined);
+  const hasSelfHealingProblem = () =>
+    listOpen().some((request) => getStatus(world, request)?.problems.some(isSelfHealing));
+  await watch(checker, PATIENCE_MS, () => !isWorking(world) && !hasSelfHealingProblem());
+  for (let round = 0; round < MAX_OPERATOR_ROUNDS && listOpen().length > 0; round += 1) {
+    for (const request of listOpen()) await followAdvice(world, request);
+    await watch(checker, 2 * SAMPLE_INTERVAL_MS);
+    await watch(checker, PATIENCE_MS, () => !isWorking(world));
+    await sleepUntilNextStart(world);
+  }
+}
+
+/** Skips the wait for the next night, if all open requests are scheduled. */
+async function sleepUntilNextStart(world: World): Promise<void> {
+  const { bot, storage } = world;
+  const waits = storage.listRequests().map((request) => {
+    const { phase, startsAt = '' } = getStatus(world, request) ?? {};
+    if (request.endedAt !== undefined) return Number.POSITIVE_INFINITY;
+    return phase === 'scheduled' ? Date.parse(startsAt) - bot.clock.now().getTime() : 0;
+  });
+  const waitMs = Math.min(...waits) - 2 * MINUTE;
+  if (waitMs <= 0 || waitMs === Number.POSITIVE_INFINITY) return;
+  bot.settings.tickMs = MINUTE;
+  await sleep(waitMs);
+  bot.settings.tickMs = SECOND;
+}
+
+/** Lets the last messages arrive, and then brings on the hourly check at 09:00. */
+async function awaitNextMorning(world: World, checker: Checker): Promise<void> {
+  const { bot, journal } = world;
+  await watch(checker, 3 * MINUTE);
+  await askForVerdict(world);
+  const morning = getLastMorning(new Date(bot.clock.now().getTime() + 24 * HOUR), 'UTC');
+  bot.settings.clockOffsetMs += morning.getTime() - bot.clock.now().getTime();
+  journal.add('phase', { name: 'morning' });
+  bot.runHourlyCheck();
+  // An OCP that lists no clusters is believed after five minutes.
+  await sleep(7 * MINUTE);
+  await askForVerdict(world);
+}
+
+/** Whether Moveout is down, or is expected to move a request on soon without an operator. */
+function isWorking(world: World): boolean {
+  const soon = new Date(world.bot.clock.now().getTime() + PATIENCE_MS).toISOString();
+  return world.storage.listRequests().some((request) => {
+    const { phase = 'running', startsAt = '' } = getStatus(world, request) ?? {};
+    return phase === 'running' || (phase === 'scheduled' && startsAt < soon);
+  });
+}
+
+/** Checks the invariants regularly, until `isDone` or for at most `limitMs`. */
+async function watch(checker: Checker, limitMs: number, isDone = () => false): Promise<void> {
+  for (const end = now() + limitMs; now() < end && !isDone() && !checker.isRunaway(); checker.sample())
+    await sleep(SAMPLE_INTERVAL_MS);
+}

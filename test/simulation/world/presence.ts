@@ -1,0 +1,53 @@
+/** The truth about where a cluster is, read from the simulators' states without any of Moveout's rules. */
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { isAbortedTakeover } from '../../../src/simulators/ocp/operations/clusters.ts';
+import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
+import type { OcpName } from '../scenario.ts';
+
+/** The states of all OCPs at one moment. */
+export type OcpStates = ReadonlyMap<OcpName, OcpSimulatorState>;
+
+/** `arriving`: a takeover is running or has failed. `aborted`: only the record of such a takeover is left. */
+export type Presence = 'managed' | 'arriving' | 'aborted' | 'absent';
+
+export function findRecord(state: OcpSimulatorState | undefined, key: string) {
+  return state?.clusters.find((cluster) => getClusterKey(cluster) === key && cluster.status !== 'MOVED_OUT');
+}
+
+export function getPresence(state: OcpSimulatorState | undefined, key: string): Presence {
+  const record = findRecord(state, key);
+  if (state === undefined || record === undefined) return 'absent';
+  if (isAbortedTakeover(state, record)) return 'aborted';
+  return record.status === 'TAKINGOVER' ? 'arriving' : 'managed';
+}
+
+/** Lists the OCPs in which the cluster has one of these presences. */
+export function listOcpsWith(states: OcpStates, key: string, ...presences: readonly Presence[]): OcpName[] {
+  return [...states.keys()].filter((ocp) => presences.includes(getPresence(states.get(ocp), key)));
+}
+
+/** Lists the tasks that all OCPs have for a cluster. */
+export function listTasks(states: OcpStates, key: string) {
+  return [...states].flatMap(([ocp, { tasks }]) =>
+    tasks
+      .filter(({ subject }) => getClusterKey(subject.cluster) === key)
+      .map(({ record }) => ({ ocp, ...record })),
+  );
+}
+
+/** A backup strategy, reduced to what tells it apart. `tenant` is empty for the cluster's own. */
+export interface Strategy {
+  readonly tenant: string;
+  readonly storageUrl: string;
+}
+
+/** Reads the storage path from a strategy in OCP's shape. */
+export function getStorageUrl(settings: unknown): string {
+  return /"storageUrl":"(.*?)"/.exec(JSON.stringify(settings))?.[1] ?? '';
+}
+
+export function listStrategies(state: OcpSimulatorState | undefined, key: string): Strategy[] {
+  return (state?.backups ?? [])
+    .filter(({ clusterName, obClusterId }) => `${clusterName}:${obClusterId}` === key)
+    .map((backup) => ({ tenant: backup.tenantName ?? '', storageUrl: getStorageUrl(backup) }));
+}

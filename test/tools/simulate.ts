@@ -1,0 +1,153 @@
+/** `npm run simulate`: runs the deterministic simulation on new seeds, or examines one. */
+import { randomInt } from 'node:crypto';
+import { Command, InvalidArgumentError } from 'commander';
+import { generateScenario, shrinkScenario } from '../simulation/generator.ts';
+import type { Scenario } from '../simulation/scenario.ts';
+import { simulate } from '../simulation/simulation.ts';
+import { isFailure, type Result, sweep } from '../simulation/sweep.ts';
+import { formatTrace, formatViolation } from '../simulation/trace.ts';
+
+const DEFAULT_SECONDS = 60;
+const PROGRESS_INTERVAL_MS = process.stderr.isTTY ? 500 : 30_000;
+const SEED_OR_SCENARIO = ['<seed>', 'a seed, or a scenario as JSON', parseScenario] as const;
+
+const program = new Command('npm run simulate --').description('Runs Moveout in a deterministic simulation.');
+program
+  .command('run', { isDefault: true })
+  .description('run consecutive seeds on all cores (the default command)')
+  .option(
+    '--seconds <number>',
+    `stop after this long (default: ${DEFAULT_SECONDS} without --count)`,
+    parseNumber,
+  )
+  .option('--count <number>', 'stop after this many seeds', parseNumber)
+  .option('--from <seed>', 'the first seed (default: a random one)', parseNumber)
+  .option('--bail', 'stop at the first failure')
+  .allowExcessArguments(false)
+  .action(runSeeds);
+program
+  .command('replay')
+  .description('run one seed, and print its scenario and violations')
+  .argument(...SEED_OR_SCENARIO)
+  .action((scenario: Scenario) => replay(scenario, { isTraced: false }));
+program
+  .command('trace')
+  .description('run one seed, and print everything that happens')
+  .argument(...SEED_OR_SCENARIO)
+  .action((scenario: Scenario) => replay(scenario, { isTraced: true }));
+program
+  .command('shrink')
+  .description("simplify a seed's scenario for as long as it violates the same invariant")
+  .argument('<seed>', 'a seed', parseNumber)
+  .argument('[invariant]', 'its name (default: the first that fails the seed)')
+  .action(shrink);
+await program.parseAsync();
+
+function parseNumber(text: string): number {
+  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Use a whole number from 1 to 999999999.');
+}
+
+function parseScenario(text: string): Scenario {
+  if (!text.startsWith('{')) return generateScenario(parseNumber(text));
+  try {
+    const scenario = JSON.parse(text);
+    if (Array.isArray(scenario.setup.requests) && Array.isArray(scenario.steps)) return scenario;
+  } catch {
+    // The error below covers this.
+  }
+  throw new InvalidArgumentError('Use valid JSON with "setup.requests" and "steps", as replay prints it.');
+}
+
+async function runSeeds(options: {
+  seconds?: number;
+  count?: number;
+  from?: number;
+  bail?: true;
+}): Promise<void> {
+  const { from = randomInt(1_000_000, 900_000_000), count = Number.POSITIVE_INFINITY } = options;
+  const { seconds = options.count === undefined ? DEFAULT_SECONDS : Number.POSITIVE_INFINITY } = options;
+  const startedAt = performance.now();
+  const getElapsedSeconds = () => (performance.now() - startedAt) / 1_000;
+  function* listSeeds() {
+    for (let seed = from; seed < from + count && getElapsedSeconds() < seconds; seed += 1) yield seed;
+  }
+
+  const totals = { done: 0, failed: 0 };
+  const progress = setInterval(() => {
+    const percent = 100 * Math.max(totals.done / count, getElapsedSeconds() / seconds);
+    const line = `${Math.min(percent, 100).toFixed(0)}%: ${totals.done} seeds, ${totals.failed} failed`;
+    process.stderr.write(process.stderr.isTTY ? `\u001B[2K${line}\r` : `${line}\n`);
+  }, PROGRESS_INTERVAL_MS);
+  console.log(`Starting at seed ${from}.`);
+  const results = await sweep(listSeeds(), {
+    onResult(result) {
+      totals.done += 1;
+      if (!isFailure(result)) return undefined;
+      totals.failed += 1;
+      console.log(`Seed ${result.input} failed: ${listCauses(result).join(', ')}`);
+      return options.bail && 'stop';
+    },
+  }).finally(() => clearInterval(progress));
+
+  printSummary(results, getElapsedSeconds());
+  const failure = results.find(isFailure);
+  if (failure === undefined) return;
+  process.exitCode = 1;
+  if (failure.error === undefined && !options.bail) await shrink(Number(failure.input));
+  console.log(`To see what happened, run: npm run simulate -- trace ${failure.input}`);
+}
+
+function listCauses({ violations, error }: Result): string[] {
+  const unknown = violations.filter(({ knownAs }) => knownAs === undefined).map(({ invariant }) => invariant);
+  return error === undefined ? [...new Set(unknown)] : [error];
+}
+
+function printSummary(results: readonly Result[], seconds: number): void {
+  const { user, system } = process.cpuUsage();
+  const rate = (results.length / ((user + system) / 1e6)).toFixed(1);
+  const failed = results.filter(isFailure).length;
+  console.log(
+    `${results.length} seeds in ${seconds.toFixed(0)} s (${rate} per CPU second), ${failed} failed.`,
+  );
+  for (const name of new Set(
+    results.flatMap(({ violations }) => violations.flatMap(({ knownAs }) => knownAs ?? [])),
+  )) {
+    const hits = results.filter(({ violations }) => violations.some(({ knownAs }) => knownAs === name));
+    console.log(`  Known defect in ${hits.length}, such as seed ${hits[0]?.input}: ${name}`);
+  }
+}
+
+async function replay(scenario: Scenario, { isTraced }: { isTraced: boolean }): Promise<void> {
+  console.log(formatScenario(scenario));
+  const run = await simulate(scenario);
+  console.log(
+    isTraced ? formatTrace(run) : run.violations.map(formatViolation).join('\n') || 'No violation.',
+  );
+  if (isFailure({ input: scenario, violations: run.violations })) process.exitCode = 1;
+}
+
+async function shrink(seed: number, invariant?: string): Promise<void> {
+  const { violations } = await simulate(generateScenario(seed));
+  // A known violation is shrunk only if the seed has no other.
+  const candidates = violations.filter(
+    (violation) => violation.invariant === (invariant ?? violation.invariant),
+  );
+  const wanted = candidates.find(({ knownAs }) => knownAs === undefined) ?? candidates[0];
+  if (wanted === undefined) program.error(`Seed ${seed} does not violate ${invariant ?? 'any invariant'}.`);
+  else {
+    console.log(`Shrinking seed ${seed}: ${formatViolation(wanted)}`);
+    const scenario = await shrinkScenario(seed, async (candidate) =>
+      (await simulate(candidate)).violations.some(
+        (violation) => violation.invariant === wanted.invariant && violation.knownAs === wanted.knownAs,
+      ),
+    );
+    console.log(formatScenario(scenario ?? generateScenario(seed)));
+  }
+}
+
+/** Formats a scenario as JSON with one line for each step. */
+function formatScenario({ setup, steps }: Scenario): string {
+  const lines = steps.map((step) => `\n    ${JSON.stringify(step)}`);
+  return `{\n  "setup": ${JSON.stringify(setup)},\n  "steps": [${lines.join(',')}\n  ]\n}`;
+}
