@@ -39,3 +39,18 @@ it('searches the whole group before it reports too few approvers', async () => {
 it('checks every user who is selected by name', async () => {
   expect((await validate(['U0', 'U1', 'U2'], (id) => id === 'U2')).error).toContain('U2');
 });
+
+it.each([
+  ['no one', [], false],
+  ['one user', ['U0'], false],
+  ['one user and the requester', ['U0', 'U0ADA'], false],
+  ['two users and the requester', ['U0', 'U1', 'U0ADA'], false],
+  ['two users', ['U0', 'U1'], true],
+  ['three users', ['U0', 'U1', 'U2'], true],
+])('validates %s as approvers when two approvals are required', async (_, approvers, isValid) => {
+  expect((await validate(approvers, () => false)).error === undefined).toBe(isValid);
+});
+
+it('counts a user once who is selected both by name and through a group', async () => {
+  expect((await validate(['U0', 'S0DBA'], (id) => id !== 'U0')).error).toContain('only 1');
+});

@@ -32,6 +32,36 @@ it.each([
 });
 
 it.each([
+  ['a second ago', '2026-12-01T11:59:59Z', false],
+  ['right now', '2026-12-01T12:00:00Z', true],
+  ['a second before 30 days have passed', '2026-12-31T11:59:59Z', true],
+  ['when 30 days have passed', '2026-12-31T12:00:00Z', false],
+  ['a second before off-peak hours', '2026-12-02T21:59:59Z', true],
+  ['when off-peak hours begin', '2026-12-02T22:00:00Z', true],
+  ['a second before the last 30 minutes of off-peak hours', '2026-12-03T04:29:59Z', true],
+  ['30 minutes before off-peak hours end', '2026-12-03T04:30:00Z', false],
+  ['a second before off-peak hours end', '2026-12-03T04:59:59Z', false],
+  ['when off-peak hours end', '2026-12-03T05:00:00Z', true],
+  ['31 minutes before a freeze cuts off-peak hours short', '2026-12-09T23:29:00Z', true],
+  ['30 minutes before a freeze cuts off-peak hours short', '2026-12-09T23:30:00Z', false],
+])('validates a start %s (%s, valid: %s)', (_, startTime, isValid) => {
+  expect(canStart(startTime)).toBe(isValid);
+});
+
+it.each([
+  ['2026-12-09T23:59:59Z', true],
+  ['2026-12-10T00:00:00Z', false],
+  ['2026-12-11T23:59:59Z', false],
+  ['2026-12-12T00:00:00Z', true],
+])(
+  'validates a start at %s, at the edge of a freeze on December 10 and 11 (valid: %s)',
+  (startTime, isValid) => {
+    const calendar = createTestCalendar('', '2026-12-10..2026-12-11');
+    expect(canStart(startTime, { ...form, schedulePolicy: { ...schedulePolicy, calendar } })).toBe(isValid);
+  },
+);
+
+it.each([
   // A Saturday, and the Sunday after it.
   ['2026-12-05T23:45:00Z', true],
   ['2026-12-06T23:45:00Z', false],
