@@ -13,20 +13,22 @@ import type { RawResponse } from './transport.ts';
 export const lenientStringSchema = z.union([z.string(), z.number()]).transform(String).catch('');
 
 /** The defaults only affect how a failure is described. `successful` alone decides whether there is one. */
-const apiErrorSchema = z.object({
-  /** A number up to V4.2.1, and a string in later versions. */
-  code: lenientStringSchema,
-  message: lenientStringSchema,
-  /** The underlying causes, which are usually more specific than `message`. */
-  subErrors: z.array(z.object({ message: lenientStringSchema }).catch({ message: '' })).catch([]),
-});
+const apiErrorSchema = z
+  .object({
+    /** A number up to V4.2.1, and a string in later versions. */
+    code: lenientStringSchema,
+    message: lenientStringSchema,
+    /** The underlying causes, which are usually more specific than `message`. */
+    subErrors: z.array(z.object({ message: lenientStringSchema }).catch({ message: '' })).catch([]),
+  })
+  .catch({ code: '', message: '', subErrors: [] });
 
 const envelopeSchema = z.object({
   successful: z.boolean(),
   /** OCP repeats the HTTP status here. If it sends an error with HTTP 200, only this field says so. */
   status: z.int().catch(0),
   data: z.unknown().optional(),
-  error: apiErrorSchema.catch({ code: '', message: '', subErrors: [] }),
+  error: z.unknown().optional(),
 });
 
 /** The version endpoint, which is the only one whose response has no envelope. */
@@ -51,9 +53,11 @@ export function createResponseParser(connection: OcpConnection) {
     if (envelope === undefined && request.path === INFO_PATH && status === 200 && json) return json;
     if (envelope !== undefined) {
       knownEndpoints.add(endpoint);
+      const worstStatus = Math.max(status, envelope.status);
+      if (worstStatus < 300 && envelope.successful) return envelope.data;
       const mask = createMasker([...loginSecrets, ...extractSecrets(request.body)]);
-      return unwrapEnvelope(
-        { ...envelope, status: Math.max(status, envelope.status) },
+      throw toOcpError(
+        { status: worstStatus, error: apiErrorSchema.parse(envelope.error) },
         connection,
         request,
         mask,
@@ -92,13 +96,12 @@ export function extractSecrets(requestBody: unknown): readonly string[] {
   return secrets;
 }
 
-function unwrapEnvelope(
-  { successful, data, error, status }: z.infer<typeof envelopeSchema>,
+function toOcpError(
+  { error, status }: { readonly error: z.infer<typeof apiErrorSchema>; readonly status: number },
   connection: OcpConnection,
   request: OcpHttpRequest,
   mask: (text: string) => string,
-): unknown {
-  if (status < 300 && successful) return data;
+): OcpError {
   const messages = [...error.subErrors, error].map(({ message }) => message);
   const classification = classifyError({ status, code: error.code, messages });
   const code = mask(error.code);
@@ -119,7 +122,7 @@ function unwrapEnvelope(
     request.method === 'GET'
       ? classification?.certainty === 'definite'
       : [error.code, ...messages].some(isReason);
-  throw new OcpError(failure, { outcome: status >= 500 && !isConclusive ? 'unknown' : 'rejected' });
+  return new OcpError(failure, { outcome: status >= 500 && !isConclusive ? 'unknown' : 'rejected' });
 }
 
 /** Whether a body has OCP's envelope, and so came from OCP rather than from a gateway. */
@@ -134,7 +137,9 @@ export function isOcpResponse(body: Buffer): boolean {
  */
 export function tryParseJson(body: Buffer): unknown {
   try {
-    return stripNulls(JSON.parse(body.toString())) ?? null;
+    const text = body.toString();
+    const json: unknown = JSON.parse(text);
+    return text.includes('null') ? (stripNulls(json) ?? null) : json;
   } catch {
     // The caller reports a body that is not JSON. The parser's error may quote a secret.
     return undefined;
