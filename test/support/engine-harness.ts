@@ -1,4 +1,5 @@
 /** Runs the engine without Slack, using the real stores, two OCP simulators and a manual clock. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Memory } from 'lowdb';
 import type { ActionKind } from '../../src/domain/actions/available-actions.ts';
 import { createVersionToken } from '../../src/domain/actions/decision.ts';
@@ -47,6 +48,7 @@ import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { openRecordStores } from '../../src/storage/record-store.ts';
 import { openRequestStore } from '../../src/storage/request-store.ts';
 import { alterResponse, createFaultInjector, SimulatedCrash } from './fault-injector.ts';
+import { memoizeOcpReads, memoizeSecretReads } from './memoized-reads.ts';
 import { createMemoryBackend } from './memory-backend.ts';
 
 export const ADA = 'U0ADA';
@@ -158,7 +160,10 @@ export async function createEngineHarness({
         scheduler: { enqueuePublish: () => undefined },
       }),
       requestStore: faults.wrap('store', await openRequestStore(backend), ['open', 'append', 'archive']),
-      secretStore: faults.wrap('secretStore', createSecretStore(backend, 'xoxb-test')),
+      secretStore: faults.wrap(
+        'secretStore',
+        memoizeSecretReads(createSecretStore(backend, 'xoxb-test'), backend),
+      ),
       heartbeatStore: {
         read: async () => downSince ?? now.toISOString(),
         write: async () => (downSince = undefined),
@@ -168,9 +173,9 @@ export async function createEngineHarness({
       followUpCache: createFollowUpCache(),
       durationHistory: createDurationHistory(),
       ocps: [
-        faults.wrap('ocp', wrapOcp({ ...hz.ocp, exportCredentials })),
-        faults.wrap('sh', wrapOcp({ ...sh.ocp, exportCredentials })),
-        ...(thirdOcp ? [faults.wrap(thirdOcp.ocp.name, wrapOcp(thirdOcp.ocp))] : []),
+        faults.wrap('ocp', wrapOcp({ ...memoizeOcpReads(hz), exportCredentials })),
+        faults.wrap('sh', wrapOcp({ ...memoizeOcpReads(sh), exportCredentials })),
+        ...(thirdOcp ? [faults.wrap(thirdOcp.ocp.name, wrapOcp(memoizeOcpReads(thirdOcp)))] : []),
       ],
       users: {
         checkRole: async (user: string, role: UserRole) => denials.get(`${user} as ${role}`),
@@ -224,7 +229,8 @@ export async function createEngineHarness({
       consecutiveFailures += 1;
       return new Date(now.getTime() + Math.min(500 * 2 ** consecutiveFailures, 60_000));
     } finally {
-      await new Promise((resolve) => setTimeout(resolve, 0));
+      // The simulators' subtasks take no time, so their tasks settle within one turn of the event loop.
+      await nextTurn();
     }
   }
 
