@@ -1,6 +1,5 @@
 /** Runs the whole bot in the test process: a real Bolt app against the Slack and OCP simulators. */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { runShutdownHooks, type ShutdownHook, startMoveout } from '../../src/app/app.ts';
 import { openOcps } from '../../src/app/ocp-factory.ts';
@@ -19,6 +18,8 @@ import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol
 import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { exampleWorkspace, type WorkspaceSeed } from '../../src/simulators/slack/workspace-seed.ts';
 import { createFaultInjector } from './fault-injector.ts';
+import { memoizeOcpReads } from './memoized-reads.ts';
+import { createScratchDirectory } from './scratch-directory.ts';
 import { saveBlockSamples } from './slack/block-samples.ts';
 import { getMessageText } from './slack/block-text.ts';
 import { getRequestId, waitForCardAction } from './slack/card-driver.ts';
@@ -78,7 +79,7 @@ export async function startAppHarness({
   const manifest = await readFile('manifest.yml', 'utf8');
   const slack = await startSlackSimulator({ manifest, seed, pageDir: 'dist/page' });
   const { botToken, appToken, apiUrl } = slack;
-  const dataDir = await mkdtemp(join(tmpdir(), 'moveout-test-'));
+  const dataDir = await createScratchDirectory();
   const logLines: string[] = [];
   const fatalErrors: string[] = [];
   const config = loadConfig(env);
@@ -130,7 +131,7 @@ export async function startAppHarness({
         hz.start();
         sh.start();
         return {
-          ocps: [...[hz.ocp, sh.ocp].map(wrapOcp), ...otherOcps].map((client) =>
+          ocps: [...[hz, sh].map(memoizeOcpReads).map(wrapOcp), ...otherOcps].map((client) =>
             faults.wrap(client.name, client),
           ),
           createPanel: createDemoPanelFactory({ hz, sh }, config.inventory),
@@ -216,10 +217,7 @@ export async function startAppHarness({
     },
     async stop() {
       await stop();
-      await saveBlockSamples([
-        ...(await controls.listCalls()).map(({ args }) => args),
-        ...(await controls.listAcks()),
-      ]);
+      await saveBlockSamples(controls);
       await slack.stop();
       await rm(dataDir, { recursive: true, force: true });
     },

@@ -1,7 +1,4 @@
 /** Opens the two OCP simulators with the example inventory, in process or over HTTP. */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createOcpClient } from '../../src/ocp/client.ts';
 import type { OcpConnection } from '../../src/ocp/http/connection.ts';
 import { DEFAULT_HTTP_LIMITS } from '../../src/ocp/http/http-client.ts';
@@ -17,11 +14,10 @@ const log = { debug: noop, info: noop, warn: noop, error: noop };
 const user = { username: 'admin', password: 'pass:word of the test server' };
 const accessKey = { id: 'AKTEST', secret: 'SK-of-the-test-server' };
 
-/** Opens the OCP simulators in this process, with their data in a temporary directory. `inventory` names a JSON file. */
+/** Opens the OCP simulators in this process, with their data in memory. `inventory` names a JSON file. */
 export async function openInProcessOcps(inventory?: string) {
-  const directory = await mkdtemp(join(tmpdir(), 'moveout-ocps-'));
   const simulators = await openOcpSimulators({
-    folder: directory,
+    folder: undefined,
     inventory,
     subtaskDurationMs: 0,
     clock,
@@ -32,7 +28,6 @@ export async function openInProcessOcps(inventory?: string) {
     async stop() {
       await simulators.hz.stop();
       await simulators.sh.stop();
-      await rm(directory, { recursive: true });
     },
   };
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Generous, so that a busy machine fails no test. */
 const DEFAULT_TIMEOUT_MS = 60_000;
+const FIRST_PAUSE_MS = 8;
 
 /** How long a test waits for a condition. */
 export interface WaitOptions {
@@ -16,10 +17,11 @@ export async function waitUntil<Result>(
   { timeoutMs = DEFAULT_TIMEOUT_MS, intervalMs = 50 }: WaitOptions = {},
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
-  for (;;) {
+  // Most conditions hold within a few milliseconds, so the pauses start short and grow up to `intervalMs`.
+  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs *= 2) {
     const result = await probe();
     if (result !== undefined) return result;
     if (performance.now() > deadline) throw new Error(await describeFailure());
-    await sleep(intervalMs);
+    await sleep(Math.min(pauseMs, intervalMs));
   }
 }

@@ -1,3 +1,5 @@
+import { request } from 'undici';
+
 /** An HTTP client for the control API that the Slack simulator's web page uses. */
 export class ControlApiClient {
   readonly #baseUrl: string;
@@ -9,13 +11,12 @@ export class ControlApiClient {
 
   /** Sends a GET request and parses the JSON response. Throws on an error status. */
   async get<Result>(path: string, query: { readonly [name: string]: string } = {}): Promise<Result> {
-    return (await this.#parseJson(await fetch(this.url(path, query)), path)) as Result;
+    return (await this.#send(this.url(path, query), { method: 'GET' })) as Result;
   }
 
   /** Sends a POST request and parses the JSON response. Throws on an error status. */
   async post<Result>(path: string, body: object): Promise<Result> {
-    const response = await fetch(this.url(path), { method: 'POST', body: JSON.stringify(body) });
-    return (await this.#parseJson(response, path)) as Result;
+    return (await this.#send(this.url(path), { method: 'POST', body: JSON.stringify(body) })) as Result;
   }
 
   /** Builds the URL of an endpoint under `/local`. */
@@ -25,10 +26,15 @@ export class ControlApiClient {
     return url;
   }
 
-  async #parseJson(response: Response, path: string): Promise<unknown> {
-    const text = await response.text();
-    if (!response.ok)
-      throw new Error(`The Slack simulator rejected ${path} with ${response.status}: ${text}`);
+  /** Tests poll the API, and `fetch` takes several times as much processor time as `request`. */
+  async #send(
+    url: URL,
+    options: { readonly method: 'GET' | 'POST'; readonly body?: string },
+  ): Promise<unknown> {
+    const { statusCode, body } = await request(url, options);
+    const text = await body.text();
+    if (statusCode >= 300)
+      throw new Error(`The Slack simulator rejected ${url.pathname} with ${statusCode}: ${text}`);
     return JSON.parse(text);
   }
 }

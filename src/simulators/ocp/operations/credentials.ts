@@ -15,7 +15,7 @@ export function formatDecryptionInstructions(fileName: string): string {
  * The base-2 logarithm of the scrypt cost. It is low because scrypt blocks the process and the data is not
  * real.
  */
-const SCRYPT_WORK_FACTOR = 12;
+const SCRYPT_WORK_FACTOR = 8;
 
 /** Encrypts a cluster's credentials with `key`. Throws `OcpError` if the cluster does not exist. */
 export async function createCredentialFile(
