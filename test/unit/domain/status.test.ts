@@ -92,13 +92,24 @@ function* takeWalk({ clusterSpecs, target, faults, choices, interruption }: Walk
   }
 }
 
+/** The tests share one random seed, so that each walk is taken only once. */
+const seed = Date.now();
+const snapshotsByWalk = new Map<string, readonly StatusSample[]>();
+
+function listSnapshots(walk: Walk): readonly StatusSample[] {
+  const key = JSON.stringify(walk);
+  const snapshots = snapshotsByWalk.get(key) ?? [...takeWalk(walk)];
+  snapshotsByWalk.set(key, snapshots);
+  return snapshots;
+}
+
 /** Checks every snapshot of many walks. `check` returns how many cases it covered, so that the test cannot pass vacuously. */
 function assertAlways(check: (snapshot: StatusSample) => number): void {
   let caseCount = 0;
   const property = fc.property(walks, (walk) => {
-    for (const snapshot of takeWalk(walk)) caseCount += check(snapshot);
+    for (const snapshot of listSnapshots(walk)) caseCount += check(snapshot);
   });
-  fc.assert(property, { numRuns: 60 });
+  fc.assert(property, { numRuns: 60, seed });
   expect(caseCount).toBeGreaterThan(0);
 }
 
