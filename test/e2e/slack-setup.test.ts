@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createSlackChecks } from '../../src/app/slack-checks.ts';
 import { loadConfig } from '../../src/config/config.ts';
 import { runChecks } from '../../src/lib/diagnostics.ts';
@@ -29,6 +29,7 @@ import { openInProcessOcps, serveOcp } from '../support/ocp-harness.ts';
 import { clickCardAction } from '../support/slack/card-driver.ts';
 import { SlackSimulatorControls } from '../support/slack/control-client.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
+import { createGate, watchTimeouts } from '../support/timeout-control.ts';
 
 const MANIFEST = await readFile('manifest.yml', 'utf8');
 const CHANNEL_ADVICE = 'Invite @Moveout, or check MOVEOUT_CHANNEL';
@@ -185,11 +186,23 @@ describe('a running bot', () => {
     const app = await startApp({});
     expect(app.log()).toMatch(/"ready".*"slack":"connected"/);
     expect(app.log()).not.toContain('connected to Slack');
-    await app.restart(CHANNEL, () =>
-      app.controls.injectFault({ kind: 'delay', method: 'apps.connections.open', ms: 4_500 }),
-    );
+    // Slack answers the first call for a connection only after startup has given up waiting for it.
+    const expireStartupWait = watchTimeouts(3_000);
+    const slackResponse = createGate();
+    const realFetch = fetch;
+    const slowFetch = vi.spyOn(globalThis, 'fetch').mockImplementation(async (url, init) => {
+      if (String(url).endsWith('apps.connections.open')) {
+        slowFetch.mockRestore();
+        await expireStartupWait();
+        await slackResponse.opened;
+      }
+      return realFetch(url, init);
+    });
+    onTestFinished(() => slowFetch.mockRestore());
+    await app.restart();
     expect(app.log()).toMatch(/"ready".*"slack":"connecting".*\n.*"not connected to Slack/);
-    await expect.poll(app.log, { timeout: 15_000 }).toContain('"connected to Slack"');
+    slackResponse.open();
+    await expect.poll(app.log).toContain('"connected to Slack"');
   });
 
   it('warns about another process on the same Slack app', async () => {

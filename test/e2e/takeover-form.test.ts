@@ -3,9 +3,9 @@
  * precheck.
  */
 
-import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
+import { ACK_DEADLINE_MS } from '../../src/slack/client/web-client.ts';
 import {
   captureEphemeralReply,
   ENCRYPTION_KEY,
@@ -15,11 +15,13 @@ import {
   selectNoTarget,
   startAppHarness,
   submitMigrationForm,
+  waitForForm,
 } from '../support/app-harness.ts';
 import { alterResponse, NO_RESPONSE, rejectWith } from '../support/fault-injector.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import { clickCardAction, waitForCardAction } from '../support/slack/card-driver.ts';
 import { FIELDS, NO_TARGET } from '../support/slack/ids.ts';
+import { createGate, watchTimeouts } from '../support/timeout-control.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -102,10 +104,24 @@ describe('a wrong password', () => {
     await waitForCardAction(ada, 'approve', 'loyalty');
   });
 
-  it('is reported in the restored form when the precheck is slow', async () => {
+  /** Submits a wrong password, whose precheck outlasts the deadline for the ack and ends at `finishPrecheck`. */
+  async function submitWithSlowPrecheck() {
     await ada.runCommand('/moveout payments');
-    faults.inject('sh.precheckTakeover', { kind: 'preceded', action: () => pause(2_700) }, 99);
+    await waitForForm(ada);
+    const expireAckDeadline = watchTimeouts(ACK_DEADLINE_MS);
+    const { opened, open } = createGate();
+    faults.inject('sh.precheckTakeover', {
+      kind: 'preceded',
+      action: () => expireAckDeadline().then(() => opened),
+    });
     const form = await submitMigrationForm(ada, { password: 'wrong' });
+    expect(form.listFieldIds()).toEqual([]);
+    return { form, finishPrecheck: open };
+  }
+
+  it('is reported in the restored form when the precheck is slow', async () => {
+    const { form, finishPrecheck } = await submitWithSlowPrecheck();
+    finishPrecheck();
     await form.waitForField(FIELDS.phrase);
     // The error is the last block, right above the submit button.
     expect(JSON.stringify(form.view.blocks.at(-1))).toContain('root@sys');
@@ -116,10 +132,8 @@ describe('a wrong password', () => {
   });
 
   it('is reported in an ephemeral message when the form was closed during the precheck', async () => {
-    await ada.runCommand('/moveout payments');
-    const form = await submitMigrationForm(ada, { password: 'wrong' });
-    expect(await captureEphemeralReply(ada, () => form.close())).toContain('root@sys');
-    faults.clear();
+    const { form, finishPrecheck } = await submitWithSlowPrecheck();
+    expect(await captureEphemeralReply(ada, () => form.close().then(finishPrecheck))).toContain('root@sys');
   });
 });
 

@@ -116,7 +116,7 @@ it.each([
 });
 
 it('keeps ticking every second when the system time is set back', async () => {
-  vi.useFakeTimers({ toFake: ['Date'] });
+  vi.useFakeTimers();
   let runs = 0;
   const realScheduler = createScheduler({
     async reconcile() {
@@ -128,12 +128,14 @@ it('keeps ticking every second when the system time is set back', async () => {
   });
   try {
     realScheduler.enqueuePublish('A');
-    await vi.waitFor(() => expect(runs).toBe(2), 10_000);
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(runs).toBe(2);
     vi.setSystemTime(Date.now() - DAY);
-    await vi.waitFor(() => expect(runs).toBe(4), 10_000);
+    await vi.advanceTimersByTimeAsync(2_000);
+    expect(runs).toBe(4);
   } finally {
-    vi.useRealTimers();
     await realScheduler.stop();
+    vi.useRealTimers();
   }
 });
 

@@ -3,7 +3,7 @@
  * access.
  */
 import { WebClient } from '@slack/web-api';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { createUserDirectory } from '../../../src/slack/users/user-directory.ts';
 
 const MEMBER = {
@@ -99,12 +99,15 @@ it.each<[string, string | undefined, object, string | undefined]>([
   expect(await users.checkRole('U0GRACE', 'approver')).toBe(expected);
 });
 
-it('denies approval to a user who has just left the channel', async () => {
+it('denies approval to a user who left the channel a second ago', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
   const responses: Record<string, object> = {};
   const users = createTestDirectory(responses);
   expect(await users.checkRole('U0GRACE', 'approver')).toBeUndefined();
   responses['conversations.members'] = { members: [] };
-  await expect.poll(() => users.checkRole('U0GRACE', 'approver'), { timeout: 3_000 }).toBe('not-in-channel');
+  vi.advanceTimersByTime(1_000);
+  expect(await users.checkRole('U0GRACE', 'approver')).toBe('not-in-channel');
 });
 
 it.each<[string, object]>([
