@@ -2,7 +2,14 @@ import { defineConfig } from 'vitest/config';
 
 const LONG = 'test/**/*.long.test.ts';
 // Test files in a worker share their imports, because reloading them takes as long as the tests themselves.
-const SHARED = { isolate: false, pool: 'threads', testTimeout: 180_000, hookTimeout: 180_000 } as const;
+const SHARED = {
+  isolate: false,
+  pool: 'threads',
+  testTimeout: 180_000,
+  hookTimeout: 180_000,
+  // The default of one second is too short for a busy machine.
+  expect: { poll: { timeout: 60_000, interval: 20 } },
+} as const;
 
 export default defineConfig({
   test: {

@@ -35,7 +35,7 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
   expect(form.getSelected(FIELDS.start)).toBe(START_WIRE_IDS['off-peak']);
   expect(hasWarning()).toBe(false);
   await form.select(FIELDS.start, START_WIRE_IDS['on-approval']);
-  await expect.poll(() => form.refresh().then(() => hasWarning()), { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => form.refresh().then(() => hasWarning())).toBe(true);
   await form.select(FIELDS.start, START_WIRE_IDS.at);
   await form.waitForField(FIELDS.startAt);
   expect(hasWarning()).toBe(true);
@@ -73,7 +73,7 @@ it('Only channel members approve, never their own request, and never twice', asy
   const submitAndListErrors = async () => Object.keys((await form.submit()).errors ?? {});
   expect(await submitAndListErrors()).toEqual([FIELDS.approvers]);
   await secondApp.controls.join(CHANNEL, olga.id);
-  await expect.poll(submitAndListErrors, { interval: 200, timeout: 20_000 }).toEqual([]);
+  await expect.poll(submitAndListErrors, { interval: 200 }).toEqual([]);
   const secondCard = await waitForCardAction(secondApp.ada, 'approve', 'payments');
   for (const user of [secondApp.grace, secondApp.linus, secondApp.grace, secondApp.olga])
     await clickCardAction(user, secondCard, 'approve');

@@ -26,8 +26,7 @@ afterAll(() => app.stop());
 const { ada, grace, guest } = app;
 
 const offersImport = ({ blocks }: MessageSnapshot) => listActionIds(blocks).includes(BUTTONS.markImportDone);
-const waitUntilArchived = () =>
-  expect.poll(() => readdir(join(app.dataDir, 'active')), { timeout: 10_000 }).toEqual([]);
+const waitUntilArchived = () => expect.poll(() => readdir(join(app.dataDir, 'active'))).toEqual([]);
 
 async function migratePayments(): Promise<MessageSnapshot> {
   await ada.runCommand('/moveout payments');
@@ -58,7 +57,7 @@ it('shows the import of an archived request after a restart, until an operator m
   expect(listActionIds((await ada.openHome()).view.blocks)).toContain(BUTTONS.markImportDone);
   expect(offersImport(await runSubcommand('status sh'))).toBe(false);
   await (await guest.openHome()).click(BUTTONS.markImportDone);
-  await expect.poll(app.log, { timeout: 10_000 }).toMatch(/denied.*U0GUEST.*credential-import-done/);
+  await expect.poll(app.log).toMatch(/denied.*U0GUEST.*credential-import-done/);
   expect((await app.getStatus(card)).credentialImports).toHaveLength(1);
 
   const checklist = await runSubcommand('status hz');

@@ -45,7 +45,7 @@ it('denies approval to the requester and to a guest', async () => {
 it('logs a command of a user outside the channel as denied', async () => {
   await app.olga.runCommand('/moveout list', 'C0GENERAL');
   const denial = { message: 'denied', user: app.olga.id, action: 'list', reason: 'not-in-channel' };
-  await expect.poll(() => readAuditLog().at(-1), { timeout: 10_000 }).toMatchObject(denial);
+  await expect.poll(() => readAuditLog().at(-1)).toMatchObject(denial);
 });
 
 it('shows the real confirmation when an attacker with the bot token disguises the Approve button', async () => {
@@ -125,7 +125,7 @@ it('moves nothing out after these attacks, and moves out once after a real appro
   expect(countMoveOuts()).toBe(0);
   expect(listCardActions(await ada.refetchMessage(card))).toContain('approve');
   await clickCardAction(grace, card, 'approve');
-  await expect.poll(countMoveOuts, { timeout: 10_000 }).toBe(1);
+  await expect.poll(countMoveOuts).toBe(1);
   const approved = { message: 'decision', request: id, user: grace.id, action: 'approved' };
   expect(readAuditLog().at(-1)).toMatchObject({ ...approved, clusters: 'payments:1001' });
 });

@@ -95,7 +95,7 @@ it('still reads the SSH credential of a Retry after a wrong password', async () 
   await form.submit();
   const card = await waitForCardAction(grace, 'approve', 'payments');
   await clickCardAction(grace, card, 'approve');
-  await clickCardAction(ada, await waitForCardAction(ada, 'retry', card, { timeoutMs: 20_000 }), 'retry');
+  await clickCardAction(ada, await waitForCardAction(ada, 'retry', card), 'retry');
   const retry = await waitForConfirmation(ada, 'retry');
   await retry.type(FIELDS.rootPassword, 'mistyped');
   await retry.submit();

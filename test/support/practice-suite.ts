@@ -110,7 +110,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     await clickCardAction(grace, card, 'approve');
     await clickCardAction(grace, await waitForCardAction(ada, 'resume', card), 'resume');
     await controls.runConsoleActions('fail-host/practice-hz');
-    const stalledCard = await waitForCardAction(ada, 'retry', card, { timeoutMs: 30_000 });
+    const stalledCard = await waitForCardAction(ada, 'retry', card);
     const actionIds = await controls.listConsoleActions();
     await controls.runConsoleActions(...actionIds.filter((id) => id.startsWith('bring-hosts-online/')));
     await clickCardAction(grace, stalledCard, 'retry');
@@ -121,7 +121,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
         () => 'No further move-out started.',
       );
       await controls.runConsoleActions('stop-ocp/practice-sh');
-      await harness.waitForStatus(card, 'needs-attention', { timeoutMs: 30_000 });
+      await harness.waitForStatus(card, 'needs-attention');
       expect((await harness.getStatus(card)).problems).toMatchObject([{ ocp: 'practice-sh' }]);
       // Moveout resumes automatically.
       await controls.runConsoleActions('undo-stop-ocp/practice-sh');
@@ -136,7 +136,7 @@ export function definePracticeRunTest(clusterCount: number, { hasTargetOutage = 
     await captureEphemeralReply(ada, () => ada.clickButton(finishedCard, BUTTONS.markImportDone));
     // Commands may show a list that is two seconds old.
     const fetchStatus = () => captureEphemeralReply(ada, () => ada.runCommand('/moveout status hz'));
-    await expect.poll(fetchStatus, { timeout: 10_000, interval: 500 }).toMatch(/^✅/);
+    await expect.poll(fetchStatus, { interval: 500 }).toMatch(/^✅/);
 
     expect(new Set(methods)).toEqual(new Set(['GET']));
     expect(realOcps.map(({ local }) => local.state())).toEqual(initialStates);

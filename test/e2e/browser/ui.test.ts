@@ -20,7 +20,7 @@ beforeAll(async () => {
   browser = launched.browser;
   harness = await startSlackHarness({ pageDir: 'dist/page' });
   page = await browser.newPage({ viewport: { width: 390, height: 800 } });
-  page.setDefaultTimeout(20_000);
+  page.setDefaultTimeout(60_000);
   page.on('console', (message) => message.type() === 'error' && browserErrors.push(message.text()));
   page.on('pageerror', (error) => browserErrors.push(error.message));
   await page.goto(harness.slack.url);

@@ -36,7 +36,7 @@ it('moves a cluster out using only the build, and removes its temporary files on
   const ada = new UserDriver(url, 'U0ADA');
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
-  await waitForCardAction(ada, 'mark-taken-over', card, { timeoutMs: 60_000 });
+  await waitForCardAction(ada, 'mark-taken-over', card);
   await ada.waitForDirectMessage(({ files = [] }) => files.length === 1);
 
   child.kill('SIGTERM');

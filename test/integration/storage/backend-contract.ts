@@ -145,6 +145,6 @@ async function spawnLeaseHolder(location: string) {
   // The child gets its own session, because an exiting shell kills its suspended jobs.
   const child = watchProcess(spawn(process.execPath, args, { detached: true }));
   onTestFinished(() => child.kill('SIGKILL'));
-  await child.waitForOutput(/held/, { timeoutMs: 60_000 });
+  await child.waitForOutput(/held/);
   return child;
 }

@@ -27,7 +27,7 @@ it('lists each cluster once, and starts a new message every 20 clusters', async 
   // The remaining clusters are migrated during a Slack outage.
   await thread.sync(story.migrateRest());
   expect(listResultCounts(thread)).toEqual([20, 20, 10]);
-}, 30_000);
+});
 
 it('starts a new message each night', async () => {
   const { story, thread } = startThread('batch');
