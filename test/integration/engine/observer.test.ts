@@ -70,7 +70,7 @@ it('waits for a slow source, and sends no takeover on retry while someone takes 
     wrapOcp: (ocp) => ({
       ...ocp,
       listClusters: async () => {
-        if (isSlow && ocp.name === 'hz') await new Promise((resolve) => setTimeout(resolve, 100));
+        if (isSlow && ocp.name === 'hz') await new Promise((resolve) => setTimeout(resolve, 40));
         return ocp.listClusters();
       },
     }),

@@ -1,5 +1,5 @@
 /** Reaching an OCP through an HTTP proxy, and attributing failures to the proxy. */
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findFreePort } from '../../support/free-port.ts';
 import { type ProxyMode, startHttpProxy } from '../../support/http-proxy.ts';
 import { captureOcpError, replyWithPage, startStubOcpServer } from '../../support/stub-server.ts';
@@ -47,7 +47,14 @@ describe('a call through a proxy', () => {
     const server = await startStubOcpServer(replyWithPage([]));
     const { url, tunnels, releasePendingTunnels } = await startProxy('wait');
     const { ocp } = server.createClient({ proxy: url }, { writeTimeoutMs: 2_000 });
-    const error = await captureOcpError(ocp.retryTask(7));
+    const deadline = new AbortController();
+    const startTimeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(deadline.signal);
+    onTestFinished(() => startTimeout.mockRestore());
+    const pendingError = captureOcpError(ocp.retryTask(7));
+    await expect.poll(() => tunnels).toHaveLength(1);
+    expect(startTimeout).toHaveBeenCalledWith(2_000);
+    deadline.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
+    const error = await pendingError;
     expect(error.retryAfterMs).toBeDefined();
     expect(tunnels).toHaveLength(1);
     releasePendingTunnels();

@@ -5,21 +5,24 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { getChildProcessEnv } from '../../../src/config/env.ts';
 import { createPasswordCommand } from '../../../src/secrets/password-command.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
+import { watchTimeouts } from '../../support/timeout-control.ts';
+import { waitUntil } from '../../support/wait-until.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
 const PAY = { name: 'pay', obClusterId: 7 };
+const TIMEOUT_MS = 60_000;
 
-async function createCommand(script: string, timeoutMs = 60_000) {
+async function createCommand(script: string) {
   const folder = await createTempDir();
   const program = join(folder, 'password');
   await writeFile(program, `#!/bin/sh\ncd "${folder}"\n${script}\n`);
   await chmod(program, 0o700);
-  return { folder, read: createPasswordCommand(program, getChildProcessEnv, timeoutMs) };
+  return { folder, read: createPasswordCommand(program, getChildProcessEnv, TIMEOUT_MS) };
 }
 
-async function runScript(script: string, timeoutMs?: number) {
-  const { folder, read } = await createCommand(script, timeoutMs);
+async function runScript(script: string) {
+  const { folder, read } = await createCommand(script);
   return { folder, result: await read('hz', PAY, 'root@sys').catch((error: Error) => error.message) };
 }
 
@@ -34,11 +37,17 @@ it("passes the environment to the command, without Moveout's settings", async ()
 });
 
 it('kills a command and its children on timeout, even if they ignore signals', async () => {
-  const { folder, result } = await runScript(
+  const { folder, read } = await createCommand(
     `trap '' TERM INT HUP\n(trap '' TERM INT HUP; while :; do sleep 1; done) & echo $! > child\necho $$ > self\nwait`,
-    1_000,
   );
-  expect(result).toContain('took longer');
+  const expireTimeout = watchTimeouts(TIMEOUT_MS);
+  const result = read('hz', PAY, 'root@sys').catch((error: Error) => error.message);
+  await waitUntil(
+    async () => (await readFile(join(folder, 'self'), 'utf8').catch(() => '')) || undefined,
+    () => 'The command did not start.',
+  );
+  await expireTimeout();
+  expect(await result).toContain('took longer');
   const isRunning = async (name: string) => {
     const pid = Number(await readFile(join(folder, name), 'utf8'));
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => ') X');
