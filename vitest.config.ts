@@ -1,4 +1,9 @@
+import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from 'vitest/config';
+
+// Node.js 20 optimizes code so eagerly that a tenth of a run is wasted on compiling what is hardly used again.
+// Later versions lack this flag.
+if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000');
 
 const LONG = 'test/**/*.long.test.ts';
 // Test files in a worker share their imports, because reloading them takes as long as the tests themselves.
