@@ -54,6 +54,28 @@ async function createExampleStorage() {
 }
 
 describe('the request store', () => {
+  it('notices when the file of a request that it has read is changed, damaged or removed', async () => {
+    const { backend, active } = await createExampleStorage();
+    const store = await openRequestStore(backend);
+    expect((await store.loadCursor(A)).postedSeq).toBe(0);
+    await writeFile(active, (await readFile(active, 'utf8')).replace('"postedSeq":0', '"postedSeq":1'));
+    expect((await store.loadCursor(A)).postedSeq).toBe(1);
+    await writeFile(active, 'torn');
+    await expect(store.read(A)).rejects.toThrow('not valid JSON');
+    await backend.remove(`active/${A}.json`);
+    expect(await store.read(A)).toBeUndefined();
+  });
+
+  it('writes no event or cursor that it could not read again', async () => {
+    const { backend, active } = await createExampleStorage();
+    const store = await openRequestStore(backend);
+    const before = await readFile(active, 'utf8');
+    await expect(appendToRequest(store, A, [{ ...buildCanceledEvent(), at: 'soon' }])).rejects.toThrow();
+    await expect(appendToRequest(store, A, [buildRequestedEvent()])).rejects.toThrow();
+    await expect(store.saveCursor(A, { postedSeq: Number.NaN })).rejects.toThrow();
+    expect(await readFile(active, 'utf8')).toBe(before);
+  });
+
   it('stores each request in its own file, and reads it after a restart', async () => {
     const { backend, active } = await createExampleStorage();
     expect(JSON.parse(await readFile(active, 'utf8'))).toMatchObject({ id: A, cursor: { postedSeq: 0 } });
