@@ -176,7 +176,7 @@ const isLatestTask = ({ tasks }: ModelState, { id, intent }: ModelTask) =>
   !tasks.some(
     (other) => other.id > id && other.intent.cluster === intent.cluster && other.intent.ocp === intent.ocp,
   );
-export const isTaskRunning = ({ kind }: ModelTask) => kind === 'running' || kind === 'rolling-back';
+const isTaskRunning = ({ kind }: ModelTask) => kind === 'running' || kind === 'rolling-back';
 const isTaskBlocking = (state: ModelState, task: ModelTask) =>
   isTaskRunning(task) || (task.kind === 'failed' && isLatestTask(state, task));
 const hasBlockingTask = (state: ModelState, { cluster, ocp }: Operation) =>
@@ -877,7 +877,7 @@ function toStateKey(value: unknown): string {
 }
 
 /** A transition system for {@link exploreStates}. Each transition has a label, which appears in traces. */
-export interface CheckedModel<S> {
+interface CheckedModel<S> {
   readonly initial: S;
   readonly getSuccessors: (state: S) => Iterable<readonly [label: string, next: S]>;
   /** Describes the invariant that a state or its incoming transition violates, if any. */
@@ -896,7 +896,7 @@ interface VisitedState<S> {
  * Explores the reachable states breadth-first, and checks that each can reach a terminal state. Returns the
  * visited states and, in `violations`, the first violation with its shortest trace.
  */
-export function exploreStates<S>({ initial, getSuccessors, findViolation, isTerminal }: CheckedModel<S>) {
+function exploreStates<S>({ initial, getSuccessors, findViolation, isTerminal }: CheckedModel<S>) {
   const visited = new Map<string, VisitedState<S>>([
     [toStateKey(initial), { state: initial, label: 'initial state', predecessorKeys: [] }],
   ]);

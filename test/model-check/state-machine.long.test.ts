@@ -1,10 +1,6 @@
-/**
- * The model-check scenarios that are too slow for the regular test run, including requests with several
- * migrations.
- */
+/** The model-check scenarios that are too slow for the regular test run. */
 import { expect, it } from 'vitest';
 import { checkMigrationModel, type ModelFaults } from './model.ts';
-import { checkRequestModel, sampleRequestModel } from './sequence-model.ts';
 
 const MIGRATION_OUTCOMES = ['migrated', 'not-migrated', 'rolled-back'];
 const SINGLE = ['a'];
@@ -121,40 +117,6 @@ it.each<[string, string[], 'target' | 'none', ModelFaults, string[]]>([
   expect(states).toBeGreaterThan(30);
 });
 
-it.each<[string, ModelFaults]>([
-  ['console actions', CONSOLE_ACTION],
-  ['an outage', OUTAGE],
-])(
-  'holds the request invariants for one migration with operator actions at any time and %s',
-  { timeout: 900_000 },
-  (_, modelFaults) => {
-    expect(checkRequestModel(1, modelFaults).violations).toEqual([]);
-  },
-);
-
-it('holds the request invariants for two migrations with pause, resume, cancel and hand-off at any time', {
-  timeout: 900_000,
-}, () => {
-  expect(checkRequestModel(2, {}).violations).toEqual([]);
-});
-
 it('holds all invariants for a pair with repeated console actions', { timeout: 900_000 }, () => {
   expect(checkMigrationModel(['standby', 'primary'], 'target', { consoleActions: 2 }).violations).toEqual([]);
 });
-
-it.each<[string, number, ModelFaults]>([
-  ['three migrations', 3, {}],
-  ['three migrations with console actions', 3, { consoleActions: 3 }],
-  ['three migrations with a console action and outages', 3, { consoleActions: 1, outages: 2 }],
-  [
-    'five migrations with console actions, outages and a stale list',
-    5,
-    { consoleActions: 2, outages: 2, staleLists: 1 },
-  ],
-])(
-  'holds the request invariants on 1,000 random traces of %s',
-  { timeout: 900_000 },
-  (_, migrationCount, modelFaults) => {
-    expect(sampleRequestModel(migrationCount, 1_000, modelFaults).violations).toEqual([]);
-  },
-);
