@@ -38,6 +38,7 @@ import type {
   Operation,
   RecoveryAction,
 } from '../../src/domain/request/events.ts';
+import { exploreStates } from './explorer.ts';
 import {
   createHostModel,
   generateHostTransitions,
@@ -110,7 +111,7 @@ export interface ModelState extends Required<Omit<ModelFaults, keyof HostFaults>
   readonly events?: readonly MigrationEvent[];
   readonly isBusy?: true | undefined;
   /** Whether someone has moved a cluster in a console. */
-  readonly wasMovedManually?: boolean;
+  readonly wasMovedManually: boolean;
   readonly hosts: HostModel;
   /** The clusters whose backup strategies have been recreated. */
   readonly backups: readonly string[];
@@ -787,7 +788,7 @@ function findMigrationViolation(
 
 /** Whether a cluster is unmanaged while its migration counts as not started, which lets the next one start. */
 const isUnmanagedButNotStarted = ({ migration, managedBy, wasMovedManually }: ModelState) =>
-  wasMovedManually !== true &&
+  !wasMovedManually &&
   migration.outcome === undefined &&
   !mayHaveLeftSource(migration) &&
   migration.stallReason !== undefined &&
@@ -824,10 +825,11 @@ const needsConsole = ({ migration, managedBy, hidingOcp, unreachableOcp, decommi
 /** Drops the details that no longer affect behavior, so that equivalent states are explored only once. */
 export function normalizeState(state: ModelState): ModelState {
   const { operation, clusters, approvedDestination, outcome } = state.migration;
-  const { lastListChange, isListStale, ...rest } = state;
   if (outcome !== undefined)
     return {
-      ...rest,
+      ...state,
+      lastListChange: undefined,
+      isListStale: undefined,
       tasks: [],
       acceptedCalls: [],
       hosts: createHostModel([], NO_HOST_FAULTS),
@@ -840,97 +842,22 @@ export function normalizeState(state: ModelState): ModelState {
       (operation.kind === 'task' && operation.id === task.id) ||
       (isLatestTask(state, task) && (isTaskRunning(task) || task.kind === 'failed')),
   );
-  const numbered = tasks.map((task, index) => ({ ...task, id: index + 1 }));
+  const numbered = tasks.map((task, index) => (task.id === index + 1 ? task : { ...task, id: index + 1 }));
   const id = operation.kind === 'task' ? tasks.findIndex((task) => task.id === operation.id) + 1 : 0;
-  const knownLocations = Object.fromEntries(Object.entries(state.migration.knownLocations).toSorted());
-  const canListBeStale = isListStale || state.staleLists > 0;
+  const isRenumbered = operation.kind === 'task' && operation.id !== id;
+  const canListBeStale = state.isListStale || state.staleLists > 0;
+  const isStillConfirmed =
+    state.confirmedObservation !== undefined &&
+    state.confirmedObservation === toObservationKey(observeOnce(state));
   return {
-    ...rest,
-    ...(canListBeStale ? { lastListChange, isListStale } : {}),
-    confirmedObservation:
-      state.confirmedObservation === toObservationKey(observeOnce(state))
-        ? state.confirmedObservation
-        : undefined,
+    ...state,
+    lastListChange: canListBeStale ? state.lastListChange : undefined,
+    confirmedObservation: isStillConfirmed ? state.confirmedObservation : undefined,
     tasks: numbered,
     acceptedCalls: state.acceptedCalls.toSorted(),
     passwords: needsPasswords(state.migration) ? state.passwords : [],
-    migration: {
-      ...state.migration,
-      knownLocations,
-      operation: operation.kind === 'task' ? { ...operation, id } : operation,
-    },
+    migration: isRenumbered ? { ...state.migration, operation: { ...operation, id } } : state.migration,
   };
-}
-const stateKeyCache = new WeakMap<object, string>();
-/** Serializes a state canonically, regardless of the order of its fields. */
-function toStateKey(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? '';
-  const cached = stateKeyCache.get(value);
-  if (cached !== undefined) return cached;
-  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  const sorted = Array.isArray(value)
-    ? fields
-    : fields.toSorted(([left], [right]) => (left < right ? -1 : 1));
-  const text = `{${sorted.map(([name, field]) => `${name}:${toStateKey(field)}`).join()}}`;
-  stateKeyCache.set(value, text);
-  return text;
-}
-
-/** A transition system for {@link exploreStates}. Each transition has a label, which appears in traces. */
-interface CheckedModel<S> {
-  readonly initial: S;
-  readonly getSuccessors: (state: S) => Iterable<readonly [label: string, next: S]>;
-  /** Describes the invariant that a state or its incoming transition violates, if any. */
-  readonly findViolation: (state: S, label: string, previous: S) => string | undefined;
-  readonly isTerminal: (state: S) => boolean;
-}
-interface VisitedState<S> {
-  readonly state: S;
-  readonly label: string;
-  readonly parentKey?: string;
-  /** The keys of all states with a transition to this one. */
-  readonly predecessorKeys: string[];
-}
-
-/**
- * Explores the reachable states breadth-first, and checks that each can reach a terminal state. Returns the
- * visited states and, in `violations`, the first violation with its shortest trace.
- */
-function exploreStates<S>({ initial, getSuccessors, findViolation, isTerminal }: CheckedModel<S>) {
-  const visited = new Map<string, VisitedState<S>>([
-    [toStateKey(initial), { state: initial, label: 'initial state', predecessorKeys: [] }],
-  ]);
-  const listStates = () => [...visited.values()].map(({ state }) => state);
-  const getTrace = (key: string | undefined): string[] => {
-    const node = key === undefined ? undefined : visited.get(key);
-    return node === undefined ? [] : [...getTrace(node.parentKey), node.label];
-  };
-  const reportViolation = (description: string, ...trace: string[]) => ({
-    states: listStates(),
-    violations: [[description, ...trace].join('\n  ')],
-  });
-  for (const [key, { state }] of visited) {
-    try {
-      for (const [label, successor] of getSuccessors(state)) {
-        const nextKey = toStateKey(successor);
-        const violation = findViolation(successor, label, state);
-        if (violation !== undefined) return reportViolation(violation, ...getTrace(key), label);
-        const existing = visited.get(nextKey);
-        if (existing === undefined)
-          visited.set(nextKey, { state: successor, label, parentKey: key, predecessorKeys: [key] });
-        else existing.predecessorKeys.push(key);
-      }
-    } catch (error) {
-      return reportViolation(String(error), ...getTrace(key));
-    }
-  }
-  const canTerminate = new Set([...visited].filter(([, { state }]) => isTerminal(state)).map(([key]) => key));
-  for (const key of canTerminate)
-    for (const predecessorKey of visited.get(key)?.predecessorKeys ?? []) canTerminate.add(predecessorKey);
-  const stuck = [...visited.keys()].find((key) => !canTerminate.has(key));
-  return stuck === undefined
-    ? { states: listStates(), violations: [] }
-    : reportViolation('no terminal state is reachable', ...getTrace(stuck));
 }
 
 /** Creates the state in which the source manages all clusters. The last cluster is the primary. */
@@ -965,6 +892,15 @@ export const createInitialState = (
   backups: [],
   passwords: approvedDestination === 'target' ? clusters.toSorted() : [],
   primary: clusters.at(-1) ?? '',
+  // States that all have the same fields are copied and compared much faster.
+  delayedOperation: undefined,
+  unreachableOcp: undefined,
+  isOutageUndisclosed: undefined,
+  lastListChange: undefined,
+  isListStale: undefined,
+  confirmedObservation: undefined,
+  isBusy: undefined,
+  wasMovedManually: false,
 });
 
 /** Yields everything that can happen independently of Moveout and its operators. */
@@ -994,13 +930,13 @@ export function checkMigrationModel(
       ])
         for (const [label, successor] of generate(state)) yield [label, normalizeState(successor)];
     },
-    findViolation(state, label) {
+    findStateViolation(state) {
       if (isUnmanagedButNotStarted(state))
         return 'a cluster is unmanaged, but its migration counts as not started';
       if (isStalledAfterOutage(state)) return 'the migration does not resume after the outage';
-      if (isSilentlyStuck(state)) return 'the migration is stuck without an alert';
-      return findMigrationViolation(state, label, modelFaults);
+      return isSilentlyStuck(state) ? 'the migration is stuck without an alert' : undefined;
     },
+    findTransitionViolation: (state, label) => findMigrationViolation(state, label, modelFaults),
     isTerminal: (state) => state.migration.outcome !== undefined || needsConsole(state),
   });
   const outcomes = new Set(states.flatMap(({ migration }) => migration.outcome ?? []));
