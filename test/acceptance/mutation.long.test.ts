@@ -1,98 +1,125 @@
-/** Applies each mutation to a copy of the project and checks that its acceptance test fails. */
+/**
+ * Checks that each acceptance test fails when its mutation is applied. Each mutant is a bundle of a test file and
+ * the mutated source, so that one Vitest process can run them all, and their waiting overlaps.
+ */
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { cp, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { basename, join, resolve } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
-import { MUTATIONS, type Mutation } from './mutations.js';
+import { watchProcess } from '../support/bot-process.ts';
+import { buildPatchedBot, bundlePatchedTest, type SourcePatch } from '../support/source-patch.ts';
+import { MUTATIONS, type Mutation } from './mutations.ts';
 
-const COPIED_PATHS = [
-  'src',
-  'test',
-  'dist',
-  'manifest.yml',
-  'package.json',
-  'tsconfig.json',
-  'vitest.config.ts',
-];
+const UNMUTATED = 'unmutated';
+const getMutantName = (mutation: Mutation) => `mutant-${MUTATIONS.indexOf(mutation) + 1}`;
 
-const projectCopy = await mkdtemp(join(tmpdir(), 'moveout-mutation-'));
-afterAll(() => rm(projectCopy, { recursive: true }));
-for (const path of COPIED_PATHS) await cp(path, join(projectCopy, path), { recursive: true });
-await symlink(resolve('node_modules'), join(projectCopy, 'node_modules'));
-
-/** Runs Node.js in the project copy and returns its standard output. */
-async function runNode(...args: readonly string[]): Promise<string> {
-  const child = spawn(process.execPath, args, { cwd: projectCopy, stdio: ['ignore', 'pipe', 'inherit'] });
-  let stdout = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
-  await once(child, 'close');
-  return stdout;
-}
-
-const testResultSchema = z.object({ title: z.string(), status: z.string() });
+const testResultSchema = z.object({
+  ancestorTitles: z.array(z.string()),
+  title: z.string(),
+  status: z.string(),
+  failureMessages: z.array(z.string()),
+});
 const reportSchema = z.object({
   testResults: z.array(z.object({ message: z.string(), assertionResults: z.array(testResultSchema) })),
 });
 
-/**
- * Runs Vitest in the project copy and returns the status of each test that ran, keyed by title.
- *
- * @throws If a test file cannot be loaded.
- */
-async function runTests(path: string, ...options: readonly string[]): Promise<Record<string, string>> {
-  const args = ['run', path, '--project=everyday', '--reporter=json', ...options];
-  const report = reportSchema.parse(JSON.parse(await runNode('node_modules/vitest/vitest.mjs', ...args)));
-  const results = report.testResults.flatMap(({ message, assertionResults }) => {
-    if (assertionResults.length === 0) throw new Error(message);
-    return assertionResults.filter(({ status }) => status !== 'skipped');
-  });
-  return Object.fromEntries(results.map(({ title, status }) => [title, status]));
-}
+const directory = await mkdtemp(join(tmpdir(), 'moveout-mutation-'));
+afterAll(() => rm(directory, { recursive: true }));
+await symlink(resolve('node_modules'), join(directory, 'node_modules'));
 
-/** Mutates the project copy and returns a function that restores the source file. */
-async function applyMutation({
-  file,
-  search,
-  replacement,
-  needsBuild,
-}: Mutation): Promise<() => Promise<void>> {
-  const path = join(projectCopy, 'src', file);
-  const original = await readFile(path, 'utf8');
-  const pieces = original.split(search);
-  if (pieces.length !== 2) throw new Error(`${file} must contain this exactly once: ${search}`);
-  await writeFile(path, pieces.join(replacement));
-  if (needsBuild) await runNode('src/tools/build.js');
-  return () => writeFile(path, original);
-}
+const testFiles = (await readdir('test/acceptance'))
+  .filter((name) => name.endsWith('.test.ts') && !name.startsWith('mutation'))
+  .map((name) => `test/acceptance/${name}`);
 
 async function findTestFile(title: string): Promise<string> {
-  // The mutation list contains every title too.
-  const names = (await readdir('test/acceptance')).filter((name) => !name.startsWith('mutation'));
-  for (const name of names) {
-    const path = `test/acceptance/${name}`;
-    if ((await readFile(path, 'utf8')).includes(title)) return path;
-  }
+  for (const path of testFiles) if ((await readFile(path, 'utf8')).includes(title)) return path;
   throw new Error(`No acceptance test has the title "${title}".`);
 }
 
-it('every acceptance test has a mutation and passes without it', async () => {
-  const expected = Object.fromEntries(MUTATIONS.map(({ title }) => [title, 'passed']));
-  expect(await runTests('test/acceptance')).toEqual(expected);
+/** Writes a copy of a test file whose tests are in a suite with the given name, and run the patched code. */
+async function writeVariant(suite: string, testFile: string, patches: readonly SourcePatch[]): Promise<void> {
+  const name = `${suite}-${basename(testFile, '.test.ts')}`;
+  await bundlePatchedTest(testFile, join(directory, `${name}.bundle.mjs`), patches);
+  await writeFile(
+    join(directory, `${name}.test.mjs`),
+    `import { describe } from 'vitest'; describe('${suite}', () => import('./${name}.bundle.mjs'));`,
+  );
+}
+
+/** Builds the mutated bot, and returns the patch that makes the tests start it. */
+async function buildMutatedBot(name: string, patch: SourcePatch): Promise<SourcePatch> {
+  await buildPatchedBot(join(directory, name), patch);
+  const replacement = JSON.stringify(join(directory, name, 'dist/main.js'));
+  return { file: 'test/support/bot-process.ts', search: "'dist/main.js'", replacement };
+}
+
+async function writeMutant(mutation: Mutation): Promise<void> {
+  const name = getMutantName(mutation);
+  const sourcePatch = { ...mutation, file: `src/${mutation.file}` };
+  const patch = mutation.needsBuild ? await buildMutatedBot(name, sourcePatch) : sourcePatch;
+  await writeVariant(name, await findTestFile(mutation.title), [patch]);
+}
+
+/**
+ * Runs all unmutated tests, and the one test of each mutant. Returns the results of those that ran.
+ *
+ * @throws If a test file cannot be loaded.
+ */
+async function runVariants() {
+  const mutantPatterns = MUTATIONS.map(
+    (mutation) => `${getMutantName(mutation)} ${mutation.title.replaceAll(/[()?.]/g, '\\$&')}`,
+  );
+  const outputFile = join(directory, 'report.json');
+  const test = {
+    dir: directory,
+    testNamePattern: `^(${UNMUTATED} .*|${mutantPatterns.join('|')})$`,
+    // Node.js loads the bundles itself, which is faster than through Vite.
+    server: { deps: { external: ['.bundle.mjs'] } },
+    isolate: false,
+    pool: 'threads',
+    // Two mutants omit something, so their tests wait for the same timeout as in a normal run.
+    maxWorkers: 4,
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
+    reporters: ['json'],
+    outputFile,
+  };
+  const configFile = join(directory, 'vitest.config.mjs');
+  await writeFile(configFile, `export default ${JSON.stringify({ test })};`);
+  const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', configFile];
+  await watchProcess(spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit'] })).exited;
+  const report = reportSchema.parse(JSON.parse(await readFile(outputFile, 'utf8')));
+  return report.testResults.flatMap(({ message, assertionResults }) => {
+    if (assertionResults.length === 0) throw new Error(message);
+    return assertionResults.filter(({ status }) => status !== 'skipped');
+  });
+}
+
+let results: readonly z.infer<typeof testResultSchema>[] = [];
+const listResults = (suite: string) => results.filter(({ ancestorTitles }) => ancestorTitles[0] === suite);
+
+beforeAll(async () => {
+  for (const testFile of testFiles) await writeVariant(UNMUTATED, testFile, []);
+  for (const mutation of MUTATIONS) await writeMutant(mutation);
+  results = await runVariants();
+}, 900_000);
+
+it('every acceptance test has a mutation and passes without it', () => {
+  const outcomes = listResults(UNMUTATED).map(({ title, status, failureMessages }) => [
+    title,
+    failureMessages[0] ?? status,
+  ]);
+  const expected = MUTATIONS.map(({ title }) => [title, 'passed']);
+  expect(Object.fromEntries(outcomes)).toEqual(Object.fromEntries(expected));
 });
 
 it.each(MUTATIONS.map((mutation) => [mutation.title, mutation] as const))(
   'the acceptance test detects its mutation: %s',
-  async (title, mutation) => {
-    const escapedTitle = title.replaceAll(/[()?.]/g, '\\$&');
-    const options = [`--testNamePattern=^${escapedTitle}$`, '--testTimeout=20000'];
-    const restore = await applyMutation(mutation);
-    try {
-      expect(await runTests(await findTestFile(title), ...options)).toEqual({ [title]: 'failed' });
-    } finally {
-      await restore();
-    }
+  (title, mutation) => {
+    expect(listResults(getMutantName(mutation))).toMatchObject([
+      { title, status: 'failed', failureMessages: [expect.stringMatching(mutation.failure)] },
+    ]);
   },
 );

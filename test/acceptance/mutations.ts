@@ -7,6 +7,8 @@ export interface Mutation {
   /** The text to replace. It must occur exactly once in the file. */
   readonly search: string;
   readonly replacement: string;
+  /** The error with which the test must fail. Any other error would not show that it noticed this bug. */
+  readonly failure: RegExp;
   /** Set when the test starts `dist/main.js`, so the mutated source has to be rebuilt. */
   readonly needsBuild?: true;
 }
@@ -18,12 +20,14 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'slack/form/loader.ts',
     search: "(cluster) => query === '' || matchesClusterName(query, cluster)",
     replacement: '(_, index, all) => index === all.length - 1',
+    failure: /to contain 'payments:1001'/,
   },
   {
     title: 'The form has a checked box for each host that OCP will delete (above ten hosts: their names)',
     file: 'slack/form/fields/hosts.ts',
     search: '(!isManualTakeover && form.migrations.flat().length > 1)',
     replacement: '!isManualTakeover',
+    failure: /No field matches hosts /,
   },
   {
     title:
@@ -31,12 +35,14 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'domain/hosts/approved-hosts.ts',
     search: 'return [...hostsToDelete, ',
     replacement: 'return [',
+    failure: /to deeply equal \[ 'billing-b1' \]/,
   },
   {
     title: 'A host that runs another service has no box and stays',
     file: 'domain/cluster/cluster.ts',
     search: 'return host.services.filter(',
     replacement: 'return [].filter(',
+    failure: /to have a length of 1 but got 3/,
   },
   {
     title:
@@ -44,6 +50,7 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'domain/migration/guards.ts',
     search: '(hosts === undefined || getRemainingHosts(input).some(isBlockingHost))',
     replacement: 'false',
+    failure: /expected \[ 3, 1 \] to deeply equal/,
   },
   {
     title:
@@ -51,6 +58,7 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'slack/form/fields/fields.ts',
     search: 'validateEncryptionKey(getTextValue(state, KEY_BLOCK_ID))',
     replacement: 'undefined',
+    failure: /expected \[\] to deeply equal \[ 'key' \]/,
   },
   {
     title:
@@ -58,18 +66,21 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'engine/migration/steps/credential-delivery.ts',
     search: 'if (clusterSpec === undefined || request.spec.exportedInConsole)',
     replacement: 'if (true)',
+    failure: /to match object \{ phase: 'needs-attention' \}/,
   },
   {
     title: 'No request is created until `move out` is typed',
     file: 'slack/form/fields/fields.ts',
     search: 'validateConfirmationPhrase(getTextValue(state, PHRASE_BLOCK_ID))',
     replacement: 'undefined',
+    failure: /expected \[\] to deeply equal \[ 'phrase' \]/,
   },
   {
     title: 'Only a STOPPED, RUNNING or UNAVAILABLE cluster can be migrated',
     file: 'domain/cluster/cluster.ts',
     search: "const STABLE_STATUSES = ['RUNNING',",
     replacement: "const STABLE_STATUSES = ['RUNNING', 'RESTARTING',",
+    failure: /expected true to be false/,
   },
   {
     title: 'A standby moves out before its primary, even if another OCP manages the standby',
@@ -77,6 +88,7 @@ export const MUTATIONS: readonly Mutation[] = [
     search: 'const managedStandbys = listManagedClusters(listings)',
     replacement:
       'const managedStandbys = listManagedClusters(listings.filter(({ ocp }) => ocp === cluster.ocp))',
+    failure: /expected 'Request Approval' to be undefined/,
   },
   {
     title:
@@ -84,6 +96,7 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'slack/form/fields/start-time.ts',
     search: "calendar.offPeak === undefined ? 'on-approval' : 'off-peak'",
     replacement: "'on-approval'",
+    failure: /to be 'off-peak'/,
   },
   {
     title:
@@ -91,30 +104,35 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'engine/takeover/precheck.ts',
     search: "return kind === 'still-managed' ||",
     replacement: "return kind === 'permission-denied' ||",
+    failure: /expected \[\] to deeply equal \[ StringContaining/,
   },
   {
     title: 'Only channel members approve, never their own request, and never twice',
     file: 'domain/actions/permissions.ts',
     search: "isOwn ? 'own-request' : notApprover",
     replacement: 'notApprover',
+    failure: /U0ADA was not denied/,
   },
   {
     title: "View Task shows OCP's task and its subtasks",
     file: 'slack/views/task.ts',
     search: '[task, ...task.subtasks]',
     replacement: '[]',
+    failure: /to match \/Move out primary OB cluster/,
   },
   {
     title: "The thread shows each step until the cluster has disappeared from OCP's list",
-    file: 'domain/migration/location.ts',
-    search: "return isListed === (kind === 'takeover');",
-    replacement: 'return true;',
+    file: 'domain/migration/state-machine.ts',
+    search: "hasTask('succeeded'), recordSuccess()",
+    replacement: "hasTask('succeeded'), endWithOutcome('moved-out')",
+    failure: /expected '\d{4}-.*Z' to be undefined/,
   },
   {
     title: '`/moveout status` shows where a request stands',
     file: 'slack/commands/status.ts',
     search: 'const openRequests = await loadOpenRequests(slack);',
     replacement: 'const openRequests = [];',
+    failure: /expected 'No requests or follow-ups are open/,
   },
   {
     title: 'After a kill at any of these steps and a restart, the migration continues and runs once',
@@ -122,6 +140,7 @@ export const MUTATIONS: readonly Mutation[] = [
     search: 'for (const { request } of active) scheduler.enqueue(request.id);',
     replacement: '',
     needsBuild: true,
+    failure: /Operation 1 was not accepted/,
   },
   {
     title:
@@ -129,6 +148,7 @@ export const MUTATIONS: readonly Mutation[] = [
     file: 'ocp/schemas.ts',
     search: 'const parsed = schema.safeParse(data);',
     replacement: 'const parsed = { success: true, data };',
+    failure: /expected 'Request Approval' to be undefined/,
   },
   {
     title: 'At 09:00 open follow-ups are reported (with the real node-cron and a controlled clock)',
@@ -136,5 +156,6 @@ export const MUTATIONS: readonly Mutation[] = [
     search:
       '(options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone)',
     replacement: '() => undefined',
+    failure: /timed out waiting for .*earlierReplies/,
   },
 ];
