@@ -2,13 +2,13 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { openOcpSimulators } from '../../src/simulators/ocp/factory.ts';
 import { startSlackSimulator } from '../../src/simulators/slack/simulator.ts';
 import { buildInventory } from '../fixtures/large-inventory.ts';
 import { spawnBot, type WatchedProcess } from '../support/bot-process.ts';
 import type { DatabaseServer } from '../support/database-server.ts';
 import { serveOcp } from '../support/ocp-harness.ts';
+import { buildPatchedBot } from '../support/source-patch.ts';
 
 const clock = { now: () => new Date() };
 const noop = () => undefined;
@@ -18,11 +18,31 @@ const user = { username: 'admin', password: 'password-of-the-ocps' };
 /** The running environment of a chaos test. */
 export type ChaosHarness = Awaited<ReturnType<typeof startChaosHarness>>;
 
-/**
- * Starts the environment with clusters `c1`, `c2`, ... in OCP `hz`. With a database, a standby bot runs too.
- */
-export async function startChaosHarness(clusterCount: number, database?: DatabaseServer) {
+/** How the bots of a chaos test run. */
+export interface ChaosHarnessOptions {
+  /** Runs a leader and a standby on this database, instead of one bot on a directory. */
+  readonly database?: DatabaseServer;
+  /** Runs the bot with the waits in `test/fixtures/fast-app.ts`, instead of the released build. */
+  readonly hasShortWaits?: boolean;
+}
+
+/** Builds the bot with short waits into `dist` in the given directory. */
+function buildFastBot(directory: string): Promise<void> {
+  const patch = {
+    file: 'src/cli/start.ts',
+    search: "'../app/app.ts'",
+    replacement: "'../../test/fixtures/fast-app.ts'",
+  };
+  return buildPatchedBot(directory, patch);
+}
+
+/** Starts the environment with clusters `c1`, `c2`, ... in OCP `hz`. */
+export async function startChaosHarness(
+  clusterCount: number,
+  { database, hasShortWaits = false }: ChaosHarnessOptions = {},
+) {
   const directory = await mkdtemp(join(tmpdir(), 'moveout-chaos-'));
+  if (hasShortWaits) await buildFastBot(directory);
   const inventory = join(directory, 'inventory.json');
   const names = Array.from({ length: clusterCount }, (_, index) => `c${index + 1}`);
   await writeFile(inventory, JSON.stringify(buildInventory(names)));
@@ -51,7 +71,7 @@ export async function startChaosHarness(clusterCount: number, database?: Databas
     ...shServer.settings,
   };
   const bots = new Set<WatchedProcess>();
-  const start = () => bots.add(spawnBot(env));
+  const start = () => bots.add(spawnBot(env, hasShortWaits ? { cwd: directory } : {}));
   const waitForLeader = () =>
     Promise.any(
       [...bots].map((candidate) =>
@@ -83,13 +103,11 @@ export async function startChaosHarness(clusterCount: number, database?: Databas
       await leader.exited;
       leader = await replaceLeader(leader);
     },
-    /** Suspends the leader, and checks that it exits when it resumes and finds a successor. */
-    async suspendLeader(durationMs: number) {
+    /** Suspends the leader until it has a successor, and checks that it exits when it resumes. */
+    async suspendLeader() {
       const suspended = leader;
-      const suspension = sleep(durationMs);
       suspended.kill('SIGSTOP');
       leader = await replaceLeader(suspended);
-      await suspension;
       suspended.kill('SIGCONT');
       await suspended.waitForOutput(/has taken over the leader lease/);
       await suspended.exited;

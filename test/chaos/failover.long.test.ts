@@ -8,6 +8,6 @@ it.skipIf(!OCEANBASE.isInstalled)(
   async () => {
     const database = await startDatabase(OCEANBASE);
     onTestFinished(database.stop);
-    expect(await runChaosTest(3, { database, report: console.log })).toEqual([]);
+    expect(await runChaosTest(3, { database, hasShortWaits: true, report: console.log })).toEqual([]);
   },
 );

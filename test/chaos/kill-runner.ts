@@ -8,11 +8,9 @@ import type { OcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import type { CardAction } from '../../src/slack/wire-ids.ts';
 import { ENCRYPTION_KEY, selectNoTarget, submitMigrationForm } from '../support/app-harness.ts';
-import type { DatabaseServer } from '../support/database-server.ts';
 import { createSeed, createSeededRandom } from '../support/random.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
-  clickCardAction,
   clickCardButton,
   listCardActions,
   waitForCard,
@@ -21,42 +19,41 @@ import {
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
 import { FIELDS } from '../support/slack/ids.ts';
 import { UserDriver } from '../support/slack/user-driver.ts';
-import { type ChaosHarness, startChaosHarness } from './environment.ts';
+import { waitUntil } from '../support/wait-until.ts';
+import { type ChaosHarness, type ChaosHarnessOptions, startChaosHarness } from './environment.ts';
 
 const CLUSTERS_PER_ROUND = 6;
-/** The minimum time that one round's migrations take. */
-const MIN_MIGRATION_MS = 17_500;
+/** About how long a migration takes. Each disruption comes at a random moment within this time of an approval. */
+const MIGRATION_MS = 2_500;
 /** Serializes the operator's clicks, because a user can work in only one modal at a time. */
 const operatorQueue = new PQueue({ concurrency: 1 });
 const LONG_WAIT = { timeoutMs: 120_000 };
 /** After a kill interrupts an operation, Moveout searches for its task for five minutes before it stalls. */
 const STALL_WAIT = { timeoutMs: 420_000 };
 
-interface ChaosOptions {
+interface ChaosOptions extends ChaosHarnessOptions {
   /** Reproduces the timing of an earlier run. Defaults to a random seed. */
   readonly seed?: number;
   readonly report?: (line: string) => void;
-  /** Runs two bots on this database, and rotates between a kill, a suspension and a database crash. */
-  readonly database?: DatabaseServer;
 }
 
-/** Runs the chaos test and returns a description of each violated guarantee. */
+/**
+ * Runs the chaos test and returns a description of each violated guarantee. With a database, it rotates between
+ * a kill, a suspension and a database crash.
+ */
 export async function runChaosTest(
   kills: number,
-  { seed = createSeed(), report = () => undefined, database }: ChaosOptions = {},
+  { seed = createSeed(), report = () => undefined, ...harnessOptions }: ChaosOptions = {},
 ): Promise<string[]> {
+  const { database } = harnessOptions;
   const perRound = database === undefined ? 5 : 1;
   const rounds = Math.ceil(kills / perRound);
   const random = createSeededRandom(seed);
   // One cluster stays, as an OCP's metadata cluster would. If a kill loses the response to the very last
   // move-out, an empty source looks like an outage, and Moveout rightly asks an operator.
-  const harness = await startChaosHarness(rounds * CLUSTERS_PER_ROUND + 1, database);
+  const harness = await startChaosHarness(rounds * CLUSTERS_PER_ROUND + 1, harnessOptions);
   const disruptions = [harness.killAndRestart];
-  if (database !== undefined)
-    disruptions.push(
-      () => harness.suspendLeader(40_000),
-      () => database.crashAndRestart(8_000),
-    );
+  if (database !== undefined) disruptions.push(harness.suspendLeader, () => database.crashAndRestart(8_000));
   const violations: string[] = [];
   try {
     for (let round = 0; round < rounds; round += 1) {
@@ -65,11 +62,9 @@ export async function runChaosTest(
         (_, index) => `c${round * CLUSTERS_PER_ROUND + index + 1}`,
       );
       const disrupt = disruptions[round % disruptions.length] ?? harness.killAndRestart;
-      const roundViolations = await runRound(harness, names, async () => {
-        for (let count = 0; count < perRound; count += 1) {
-          await sleep(200 + (random() * MIN_MIGRATION_MS) / perRound);
-          await disrupt();
-        }
+      const roundViolations = await runRound(harness, names, perRound, async () => {
+        await sleep(random() * MIGRATION_MS);
+        await disrupt();
       });
       violations.push(...roundViolations);
       report(
@@ -88,18 +83,20 @@ export async function runChaosTest(
 async function runRound(
   harness: ChaosHarness,
   names: readonly string[],
-  disturb: () => Promise<void>,
+  disruptionCount: number,
+  disrupt: () => Promise<void>,
 ): Promise<string[]> {
   const { url } = harness.slack;
   const [ada, grace] = [new UserDriver(url, 'U0ADA'), new UserDriver(url, 'U0GRACE')];
   const cards: MessageSnapshot[] = [];
   // Every second cluster is migrated to the target. The others are only moved out.
   for (const [index, name] of names.entries()) cards.push(await submitRequest(ada, name, index % 2 === 1));
-  for (const card of cards) await approve(grace, card);
-  await disturb();
-  // Approve again if the click was lost in a kill.
-  for (const card of cards)
-    if (listCardActions(await ada.refetchMessage(card)).includes('approve')) await approve(grace, card);
+  // A new migration starts before each disruption, so that none of them hits an idle bot.
+  for (const [index, card] of cards.entries()) {
+    await approve(grace, card);
+    if (index >= cards.length - disruptionCount) await disrupt();
+  }
+  for (const card of cards) await approveAgainIfLost(grace, card);
   const completionViolations = await Promise.all(names.map((name) => driveToCompletion(ada, grace, name)));
   const invariantViolations = await Promise.all(
     names.map((name, index) => checkInvariants(harness, ada, name, index % 2 === 1)),
@@ -109,8 +106,31 @@ async function runRound(
 }
 
 async function approve(grace: UserDriver, card: MessageSnapshot): Promise<void> {
-  // The request may have been approved since the card was fetched.
-  await clickCardAction(grace, card, 'approve').catch(() => undefined);
+  // No modal opens if the request is already approved, or if the bot has not reconnected to Slack yet.
+  const confirmation = await openConfirmation(grace, card, 'approve');
+  await confirmation?.submit().catch(() => undefined);
+}
+
+/** A disruption may lose an approval, so this repeats it until the card shows it. */
+async function approveAgainIfLost(grace: UserDriver, card: MessageSnapshot): Promise<void> {
+  await waitUntil(
+    async () => {
+      if (!listCardActions(await grace.refetchMessage(card)).includes('approve')) return true;
+      await approve(grace, card);
+      return undefined;
+    },
+    () => `The request was never approved: ${getMessageText(card)}`,
+    { ...LONG_WAIT, intervalMs: 500 },
+  );
+}
+
+/** Clicks a button of the card, and returns the confirmation modal if one opens soon. */
+async function openConfirmation(grace: UserDriver, card: MessageSnapshot, action: CardAction) {
+  // Close any modal that an earlier click left open.
+  await (await grace.fetchTopModal())?.close();
+  return clickCardButton(grace, card, action)
+    .then(() => grace.waitForView(({ view }) => view.submit !== undefined, { timeoutMs: 5_000 }))
+    .catch(() => undefined);
 }
 
 async function submitRequest(ada: UserDriver, name: string, hasTarget: boolean): Promise<MessageSnapshot> {
@@ -157,12 +177,8 @@ async function retryStalledMigration(
   card: MessageSnapshot,
   retry: CardAction,
 ): Promise<void> {
-  // Close any modal that an earlier click left open.
-  await (await grace.fetchTopModal())?.close();
   // The migration may have resumed automatically, and not every click opens a confirmation modal.
-  const view = await clickCardButton(grace, card, retry)
-    .then(() => grace.waitForView(({ view }) => view.submit !== undefined, { timeoutMs: 5_000 }))
-    .catch(() => undefined);
+  const view = await openConfirmation(grace, card, retry);
   // The modal asks for the password only if the OCP needs it.
   if (view?.hasField(FIELDS.rootPassword)) await view.type(FIELDS.rootPassword, 'example-sys');
   await view?.submit();

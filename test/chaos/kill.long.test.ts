@@ -4,5 +4,5 @@ import { runChaosTest } from './kill-runner.ts';
 it('migrates each cluster exactly once and loses nothing across 20 kills', {
   timeout: 1_200_000,
 }, async () => {
-  expect(await runChaosTest(20)).toEqual([]);
+  expect(await runChaosTest(20, { hasShortWaits: true })).toEqual([]);
 });
