@@ -7,6 +7,7 @@ import { applyHostAdditionResult } from '../../../src/domain/follow-up/ocp-recor
 import { listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
+import type { SimulatedCluster } from '../../../src/simulators/ocp/state/schemas.ts';
 import {
   createEngineHarness,
   type EngineHarness,
@@ -28,6 +29,17 @@ const listRequestableKeys = async (id: string) =>
 const loadClockCheckRisk = async (id: string) =>
   getRequestStatus(harness.engine(), await harness.loadRequest(id)).clockCheckRisk;
 
+/** Changes a cluster in OCP `hz`. */
+async function updateCluster(key: string, changes: Partial<SimulatedCluster>): Promise<void> {
+  expect(harness.hz.state().clusters.map(getClusterKey)).toContain(key);
+  await harness.hz.updateState((state) => ({
+    ...state,
+    clusters: state.clusters.map((cluster) =>
+      getClusterKey(cluster) === key ? { ...cluster, ...changes } : cluster,
+    ),
+  }));
+}
+
 it('blocks a metadata cluster once OCP has rejected its move-out, also after a restart', async () => {
   const requestId = await harness.submitMoveOut('ocp_meta');
   await harness.approve(requestId);
@@ -43,8 +55,7 @@ it('blocks a metadata cluster once OCP has rejected its move-out, also after a r
 });
 
 it('records a metadata cluster even if its standby was moved out before the rejection', async () => {
-  const primary = harness.hz.state().clusters.find(({ obClusterId }) => obClusterId === 1002);
-  Object.assign(primary ?? {}, { metaDb: true });
+  await updateCluster('orders:1002', { metaDb: true });
   const id = await harness.submitApprovedMigration(PAIR);
   expect(summarizeState(await harness.run(id))).toBe('rejected');
   await harness.click(id, GRACE, 'roll-back');
@@ -104,13 +115,11 @@ it('uses the current order when primary and standby switch roles between approva
     {},
     { start: { kind: 'at', at: new Date(harness.now().getTime() + 3_600_000).toISOString() } },
   );
-  const [standby, primary] = PAIR.map((key) => {
-    const cluster = harness.hz.state().clusters.find((candidate) => getClusterKey(candidate) === key);
-    if (cluster === undefined) throw new Error(`There is no ${key}.`);
-    return cluster;
+  await updateCluster('orders:1003', {
+    type: 'PRIMARY',
+    standbyClusters: [{ name: 'orders', obClusterId: 1002 }],
   });
-  Object.assign(standby ?? {}, { type: 'PRIMARY', standbyClusters: [{ name: 'orders', obClusterId: 1002 }] });
-  Object.assign(primary ?? {}, { type: 'STANDBY', standbyClusters: [] });
+  await updateCluster('orders:1002', { type: 'STANDBY', standbyClusters: [] });
   expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
 });
 
