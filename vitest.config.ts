@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from 'vitest/config';
-import { UnitTestsLastSequencer } from './test/tools/sequencer.ts';
+import { SlowestFirstSequencer } from './test/tools/sequencer.ts';
 
 // Node.js 20 optimizes code so eagerly that a tenth of a run is wasted on compiling what is hardly used again.
 // Later versions lack this flag.
@@ -22,7 +22,7 @@ export default defineConfig({
     reporters: ['default', './test/tools/reporter.ts'],
     // Many tests wait for a process, socket or timer, so it pays to run more workers than cores.
     maxWorkers: 3,
-    sequence: { sequencer: UnitTestsLastSequencer },
+    sequence: { sequencer: SlowestFirstSequencer },
     // Code that runs only in a child process or a browser is not measured, and is reported as uncovered.
     coverage: { provider: 'v8', include: ['src/**/*.ts'], reporter: ['text-summary', 'html'] },
     projects: [
