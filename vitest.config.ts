@@ -17,6 +17,9 @@ const SHARED = {
   expect: { poll: { timeout: 60_000, interval: 20 } },
 } as const;
 
+// The acceptance mutations run with these settings too.
+export { SHARED };
+
 export default defineConfig({
   test: {
     reporters: ['default', './test/tools/reporter.ts'],

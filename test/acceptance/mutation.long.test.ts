@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
+import { SHARED } from '../../vitest.config.ts';
 import { watchProcess } from '../support/bot-process.ts';
 import { buildPatchedBot, bundlePatchedTest, type SourcePatch } from '../support/source-patch.ts';
 import { MUTATIONS, type Mutation } from './mutations.ts';
@@ -62,32 +63,36 @@ async function writeMutant(mutation: Mutation): Promise<void> {
   await writeVariant(name, await findTestFile(mutation.title), [patch]);
 }
 
-/**
- * Runs all unmutated tests, and the one test of each mutant. Returns the results of those that ran.
- *
- * @throws If a test file cannot be loaded.
- */
-async function runVariants() {
+/** Writes a configuration that selects all unmutated tests and the one test of each mutant. Returns its path. */
+async function writeConfig(outputFile: string): Promise<string> {
   const mutantPatterns = MUTATIONS.map(
     (mutation) => `${getMutantName(mutation)} ${mutation.title.replaceAll(/[()?.]/g, '\\$&')}`,
   );
-  const outputFile = join(directory, 'report.json');
   const test = {
+    // The tests keep their usual timeouts, so a mutant never fails only because the machine is busy.
+    ...SHARED,
     dir: directory,
     testNamePattern: `^(${UNMUTATED} .*|${mutantPatterns.join('|')})$`,
     // Node.js loads the bundles itself, which is faster than through Vite.
     server: { deps: { external: ['.bundle.mjs'] } },
-    isolate: false,
-    pool: 'threads',
-    // Two mutants omit something, so their tests wait for the same timeout as in a normal run.
+    // Two mutants omit an action, so their tests each occupy a worker until a wait times out.
     maxWorkers: 4,
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
     reporters: ['json'],
     outputFile,
   };
   const configFile = join(directory, 'vitest.config.mjs');
   await writeFile(configFile, `export default ${JSON.stringify({ test })};`);
+  return configFile;
+}
+
+/**
+ * Runs the variants, and returns the results of the tests that ran.
+ *
+ * @throws If a test file cannot be loaded.
+ */
+async function runVariants() {
+  const outputFile = join(directory, 'report.json');
+  const configFile = await writeConfig(outputFile);
   const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', configFile];
   await watchProcess(spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'inherit'] })).exited;
   const report = reportSchema.parse(JSON.parse(await readFile(outputFile, 'utf8')));
