@@ -65,14 +65,15 @@ it('records a metadata cluster even if its standby was moved out before the reje
 });
 
 /** Removes hosts from the target, so that a takeover must add them and check their clocks. */
-function removeTargetHosts(name: string): void {
-  const { hosts } = harness.sh.state();
-  for (const host of hosts.filter((candidate) => candidate.name.startsWith(name)))
-    (hosts as unknown[]).splice(hosts.indexOf(host), 1);
+async function removeTargetHosts(name: string): Promise<void> {
+  await harness.sh.updateState((state) => ({
+    ...state,
+    hosts: state.hosts.filter((host) => !host.name.startsWith(name)),
+  }));
 }
 
 it('warns about a target whose clock check failed until it has added hosts successfully', async () => {
-  for (const name of ['payments', 'loyalty', 'billing']) removeTargetHosts(name);
+  for (const name of ['payments', 'loyalty', 'billing']) await removeTargetHosts(name);
   await harness.sh.setBehavior({ checksClocks: true });
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
   expect(summarizeState(await harness.run(id))).toBe('task-failed');
@@ -150,7 +151,7 @@ describe('the shared-host follow-up of a migrated cluster', () => {
   const sharedHost = { kind: 'shared-host', neighbor: 'coupons:1008' };
 
   it('remains until the neighboring cluster has migrated too', async () => {
-    removeTargetHosts('coupons');
+    await removeTargetHosts('coupons');
     await harness.run(await harness.submitApprovedMigration(['loyalty:1007']));
     expect(listFollowUps()).toContainEqual(sharedHost);
     await harness.run(await harness.submitApprovedMigration(['coupons:1008']));
