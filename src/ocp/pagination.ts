@@ -52,5 +52,5 @@ export function parseList<T>(
 /** Creates the error for a list that is incomplete or changed while it was read. */
 export function createIncompleteListError({ connection }: OcpHttpClient, path: string): OcpError {
   const message = `OCP ${connection.name} returned an incomplete list (${path}). Try again.`;
-  return new OcpError({ message }, { outcome: 'unknown' });
+  return new OcpError({ message, ocp: connection.name }, { outcome: 'unknown' });
 }

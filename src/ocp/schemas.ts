@@ -231,5 +231,5 @@ export function parseResponse<T>(
   if (parsed.success) return parsed.data;
   const field = toDotPath(parsed.error.issues[0]?.path ?? []);
   const message = `Moveout does not understand a response from OCP ${connection.name}: ${path}${field === '' ? '' : `, ${field}`}.`;
-  throw new OcpError({ message }, { outcome: 'unknown' });
+  throw new OcpError({ message, ocp: connection.name }, { outcome: 'unknown' });
 }

@@ -24,7 +24,7 @@ export function createCredentialApi(api: OcpHttpClient) {
     async exportCredentials(cluster: ClusterIdentity, key: string) {
       if (credentialExport === 'console') {
         const message = `Credentials must be exported manually in OCP ${ocp}'s console.`;
-        throw new OcpError({ message }, { outcome: 'rejected' });
+        throw new OcpError({ message, ocp }, { outcome: 'rejected' });
       }
       const request = {
         method: 'POST',
@@ -37,7 +37,7 @@ export function createCredentialApi(api: OcpHttpClient) {
       // OCP's response is not quoted, because it may echo the key.
       const message = `OCP ${ocp} did not return an encrypted credential file for ${getClusterKey(cluster)} (HTTP ${status}). Check ${getOcpSettingName(ocp, 'CREDENTIAL_EXPORT')} and the permissions of Moveout's OCP user.`;
       throw new OcpError(
-        { message },
+        { message, ocp },
         { outcome: status >= 500 && !isOcpResponse(bytes) ? 'unknown' : 'rejected' },
       );
     },

@@ -69,13 +69,13 @@ export function createResponseParser(connection: OcpConnection) {
     // request, so a POST may still have taken effect.
     if (isPage && status === 200 && isUnknownEndpoint) {
       const message = `OCP ${ocp} does not support ${request.method} ${request.path}.`;
-      throw new OcpError({ message }, { outcome: request.method !== 'GET' ? 'unknown' : 'rejected' });
+      throw new OcpError({ message, ocp }, { outcome: request.method !== 'GET' ? 'unknown' : 'rejected' });
     }
     const bodyDescription = isPage ? 'a web page' : 'an unexpected response';
     // A gateway's error page says nothing about the path.
     const pathAdvice = isPage && status < 500 ? ', which must not include the path of a console page' : '';
     const message = `OCP ${ocp} returned ${bodyDescription} instead of API data (HTTP ${status}). Check ${getOcpSettingName(ocp, 'URL')}${pathAdvice}.`;
-    throw new OcpError({ message }, { outcome: 'unknown' });
+    throw new OcpError({ message, ocp }, { outcome: 'unknown' });
   };
 }
 

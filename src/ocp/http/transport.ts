@@ -132,7 +132,7 @@ function withRequestStartHook(dispatcher: Dispatcher, onStart: () => void): Disp
 function assertMethodAllowed({ name, isReadOnly }: OcpConnection, method: 'GET' | 'POST'): void {
   if (isReadOnly && method !== 'GET')
     throw new OcpError(
-      { message: `OCP ${name} is read-only, so the request was not sent.` },
+      { message: `OCP ${name} is read-only, so the request was not sent.`, ocp: name },
       { outcome: 'rejected' },
     );
 }
