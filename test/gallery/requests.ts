@@ -50,7 +50,7 @@ const LAYOUTS: Readonly<Record<Size, { migrations: ClusterSpec[][]; leadCount: n
   large: { migrations: toMigrations(LONG_NAMES), leadCount: 13 },
 };
 
-interface Scenario {
+interface CardScenario {
   readonly tell: (story: Story) => Story;
   readonly spec?: Partial<RequestSpec>;
   /** The state needs a queued migration, so a request with only one gets a second. */
@@ -92,7 +92,7 @@ const stallOnHosts = (story: Story, stall: { isInventoryUnreadable?: true } = {}
     .begin()
     .moveOut({ deletesHosts: false })
     .stall({ reason: 'hosts-not-deleted', hosts: story.hosts.slice(0, 2), ...stall });
-const withFollowUp = (followUp: FollowUp): Scenario => ({
+const withFollowUp = (followUp: FollowUp): CardScenario => ({
   tell: (story) => migrated(story).track(() => [followUp]),
 });
 
@@ -130,7 +130,7 @@ export const PHASE_SCENARIOS = {
   },
   canceled: { tell: cancel },
   expired: { tell: (story) => story.wait(24 * 60).add({ type: 'closed', outcome: 'expired' }, 'moveout') },
-} as const satisfies Record<RequestPhase, Scenario>;
+} as const satisfies Record<RequestPhase, CardScenario>;
 
 /** Rolls back the very first migration, so that no cluster reaches the target. */
 function failedTakeoverFirst(story: Story): Story {
@@ -156,7 +156,7 @@ export const PAUSE_SCENARIOS = {
       return story.wait(12 * 60).add({ type: 'paused', downSince }, 'moveout');
     },
   },
-} as const satisfies Record<`pause-${Pause['reason']}`, Scenario>;
+} as const satisfies Record<`pause-${Pause['reason']}`, CardScenario>;
 
 /** One scenario per problem code. */
 export const PROBLEM_SCENARIOS = {
@@ -249,7 +249,7 @@ export const PROBLEM_SCENARIOS = {
     },
   },
   'problem-internal-error': { tell: (story) => movingOut(story).observeRequest({ hasInternalError: true }) },
-} as const satisfies Record<`problem-${ProblemCode}`, Scenario>;
+} as const satisfies Record<`problem-${ProblemCode}`, CardScenario>;
 
 /** One scenario per follow-up kind. */
 export const FOLLOW_UP_SCENARIOS = {
@@ -266,7 +266,7 @@ export const FOLLOW_UP_SCENARIOS = {
         handoff ? [{ kind: 'handoff-task-failed' }] : [],
       ),
   },
-} as const satisfies Record<`follow-up-${FollowUp['kind']}`, Scenario>;
+} as const satisfies Record<`follow-up-${FollowUp['kind']}`, CardScenario>;
 
 const OTHER_SCENARIOS = {
   'awaiting-second-approval': {
@@ -368,7 +368,7 @@ const OTHER_SCENARIOS = {
       });
     },
   },
-} as const satisfies Record<string, Scenario>;
+} as const satisfies Record<string, CardScenario>;
 
 const SCENARIOS = {
   ...PHASE_SCENARIOS,
@@ -399,7 +399,7 @@ export function buildFixture(
   size: Size = 'single',
   overrides: Partial<RequestSpec> = {},
 ): RequestFixture {
-  const scenario: Scenario = SCENARIOS[name];
+  const scenario: CardScenario = SCENARIOS[name];
   const layout = LAYOUTS[size];
   const queue = scenario.needsQueue && layout.migrations.length === 1 ? [[buildCluster('orders', 3)]] : [];
   const migrations = [...layout.migrations, ...queue];

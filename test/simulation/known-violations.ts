@@ -7,6 +7,8 @@
 import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { hadOcpFault, listEvents, wasConsoleUsed } from './invariants/history.ts';
+import { recoversWithoutOperator } from './invariants/progress.ts';
+import { deletesSecrets } from './invariants/secrets.ts';
 import { blamesOnlyFailingOcps, showsEveryManager, showsOnlyTrueManagers } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
 import { alertsAboutUnmanagedCluster } from './invariants/thread.ts';
@@ -65,6 +67,24 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       subject.migration.stallReason === undefined &&
       hadOcpFault(world, since, { modes: ['timeout', 'lost-response', 'slow'] }) &&
       now() - since < 9 * MINUTE,
+  },
+  'each stored event begins the two minutes until the alert again': {
+    invariants: [alertsAboutUnmanagedCluster],
+    seed: 0,
+    matches({ subject, world, since }) {
+      const last = listEvents(subject, world, 'hosts-deleted', 'operation-intended', 'operation-deferred').at(
+        -1,
+      );
+      return (
+        last !== undefined && last.at > since && now() - last.at < 3 * MINUTE && hadOcpFault(world, since)
+      );
+    },
+  },
+  'nothing follows up on an event whose write was not acknowledged': {
+    invariants: [deletesSecrets, recoversWithoutOperator],
+    seed: 0,
+    matches: ({ subject, world }) =>
+      listEvents(subject, world, 'ended', 'stalled', 'operation-rejected').at(-1)?.isAcknowledged === false,
   },
   'an event that cannot be stored delays the alert and the status': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],

@@ -1,7 +1,7 @@
 /** Deliberate bugs in the engine and the publisher. The simulation must catch each one. */
-import type { Mutation as SourceMutation } from '../acceptance/mutations.ts';
+import type { Mutation } from '../acceptance/mutations.ts';
 
-export interface Mutation extends Pick<SourceMutation, 'file' | 'search' | 'replacement'> {
+export interface PlantedBug extends Pick<Mutation, 'file' | 'search' | 'replacement'> {
   /** What Moveout does wrong. */
   readonly title: string;
   /** A seed that catches it, which is tried first to save time. */
@@ -11,7 +11,7 @@ export interface Mutation extends Pick<SourceMutation, 'file' | 'search' | 'repl
 const RECONCILER = 'engine/migration/migration-reconciler.ts';
 
 /** Each of these reverts the fix of a defect in `regressions.ts`. */
-export const REVERTED_FIXES: readonly Mutation[] = [
+export const REVERTED_FIXES: readonly PlantedBug[] = [
   {
     title: 'reconciles only the first migration in progress',
     file: RECONCILER,
@@ -62,7 +62,7 @@ export const REVERTED_FIXES: readonly Mutation[] = [
   },
 ];
 
-export const MUTATIONS: readonly Mutation[] = [
+export const MUTATIONS: readonly PlantedBug[] = [
   {
     title: 'sends an operation again after a lost response',
     file: 'engine/migration/steps/send-once.ts',
@@ -70,11 +70,10 @@ export const MUTATIONS: readonly Mutation[] = [
     replacement: "if (error.outcome !== 'rejected') {",
   },
   {
-    title: 'sends an operation without storing its intent first',
+    title: 'sends an operation whose intent was not stored',
     file: 'engine/migration/steps/send-once.ts',
     search: 'if (!(await context.record(intent))) return requeueNow;',
-    replacement:
-      'const call = send();\n  call.catch(() => undefined);\n  send = () => call;\n  if (!(await context.record(intent))) return requeueNow;',
+    replacement: 'await context.record(intent).catch(() => undefined);',
   },
   {
     title: 'delivers no credentials',

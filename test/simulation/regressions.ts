@@ -67,4 +67,8 @@ export const REGRESSIONS = {
       { on: 'approved', after: 160, do: 'storage', mode: 'full', seconds: 400 },
     ],
   },
+  'names the target when a gateway in front of it fails the precheck': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'gateway', scope: 'precheck', seconds: 200 }],
+  },
 } satisfies Record<string, Scenario>;

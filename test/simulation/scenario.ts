@@ -128,7 +128,7 @@ export type Fault =
   | { readonly do: 'storage'; readonly mode: 'full' | 'down' | 'unacknowledged'; readonly seconds: number };
 
 /** What someone does in an OCP's console. Without `cluster`, it applies to the first one that allows it. */
-export interface ConsoleAction {
+export interface ConsoleUse {
   readonly do: 'console';
   readonly ocp: OcpName;
   readonly action: 'move-out' | 'takeover' | 'retry' | 'rollback' | 'abort';
@@ -145,7 +145,7 @@ export interface ClusterChange {
 /** Something that happens to Moveout or around it. */
 export type Action =
   | Fault
-  | ConsoleAction
+  | ConsoleUse
   | ClusterChange
   /** Kills the process, and starts it again `seconds` later. */
   | { readonly do: 'restart'; readonly seconds: number }

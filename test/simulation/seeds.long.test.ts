@@ -1,7 +1,7 @@
 /** Runs fixed seeds against Moveout, and then against each mutation. `npm run simulate` runs new ones. */
 import { expect, it } from 'vitest';
 import { KNOWN_DEFECTS } from './known-violations.ts';
-import { MUTATIONS, type Mutation, REVERTED_FIXES } from './mutations.ts';
+import { MUTATIONS, type PlantedBug, REVERTED_FIXES } from './mutations.ts';
 import { REGRESSIONS } from './regressions.ts';
 import type { Scenario } from './scenario.ts';
 import { isFailure, type Result, sweep } from './sweep.ts';
@@ -10,7 +10,7 @@ const SEEDS = Array.from({ length: 1_000 }, (_, index) => index + 1);
 const TIMEOUT = { timeout: 3_600_000 };
 
 /** A mutant that merely crashes the simulation does not count as caught. */
-async function isCaught(mutation: Mutation, inputs: readonly (number | Scenario)[]): Promise<boolean> {
+async function isCaught(mutation: PlantedBug, inputs: readonly (number | Scenario)[]): Promise<boolean> {
   const onResult = (result: Result) => (isFailure(result) ? 'stop' : undefined);
   const results = await sweep(inputs, { mutation, threads: 1, onResult });
   return results.some((result) => isFailure(result) && result.error === undefined);

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { build, type Plugin } from 'esbuild';
 import type { Violation } from './checker.ts';
-import type { Mutation } from './mutations.ts';
+import type { PlantedBug } from './mutations.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The bundle must be where it can find the packages. */
@@ -27,7 +27,7 @@ export function isFailure({ violations, error }: Result): boolean {
 }
 
 interface SweepOptions {
-  readonly mutation?: Mutation;
+  readonly mutation?: PlantedBug;
   /** Defaults to one for each core. */
   readonly threads?: number;
   /** Gets each result as it arrives, and may end the sweep by returning `'stop'`. */
@@ -71,7 +71,7 @@ export async function sweep(
   }
 }
 
-async function buildWorker(directory: string, mutation: Mutation | undefined): Promise<string> {
+async function buildWorker(directory: string, mutation: PlantedBug | undefined): Promise<string> {
   const outfile = join(directory, 'worker.mjs');
   await build({
     entryPoints: ['test/simulation/worker.ts'],
@@ -86,7 +86,7 @@ async function buildWorker(directory: string, mutation: Mutation | undefined): P
   return outfile;
 }
 
-function createMutationPlugin({ file, search, replacement }: Mutation): Plugin {
+function createMutationPlugin({ file, search, replacement }: PlantedBug): Plugin {
   return {
     name: 'mutation',
     setup: ({ onLoad }) =>

@@ -1,7 +1,7 @@
 /** What people do in an OCP's console. It bypasses the faults of Moveout's network. */
 import { SSH_CREDENTIALS } from '../../../src/simulators/ocp/operations/takeover.ts';
 import { routeOcpRequest } from '../../../src/simulators/ocp/server/routes.ts';
-import type { ConsoleAction } from '../scenario.ts';
+import type { ConsoleUse } from '../scenario.ts';
 import { getEndpoint, listClusterKeys } from '../world/inventory.ts';
 import { findRecord, listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
@@ -10,7 +10,7 @@ import { getPassword } from './cluster-changes.ts';
 /** Performs the action, unless no cluster allows it. */
 export async function useConsole(
   world: World,
-  { ocp, action, cluster }: Omit<ConsoleAction, 'do'>,
+  { ocp, action, cluster }: Omit<ConsoleUse, 'do'>,
 ): Promise<void> {
   const backend = world.ocps.backends.get(ocp);
   for (const key of cluster === undefined ? listClusterKeys(world.setup) : [cluster]) {
@@ -25,7 +25,7 @@ export async function useConsole(
   }
 }
 
-function buildRequest(world: World, { ocp, action }: Pick<ConsoleAction, 'ocp' | 'action'>, key: string) {
+function buildRequest(world: World, { ocp, action }: Pick<ConsoleUse, 'ocp' | 'action'>, key: string) {
   const states = world.ocps.getStates();
   if (action === 'move-out') {
     const record = findRecord(states.get(ocp), key);

@@ -17,7 +17,7 @@ import { loadDecommissionReport } from '../../../src/slack/commands/ocp-status.t
 import { MIGRATIONS, type RequestSetup } from '../scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
 import { findRecord } from '../world/presence.ts';
-import { APPROVER, REQUESTER } from '../world/slack-api.ts';
+import { APPROVER, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import { getPassword } from './cluster-changes.ts';
 

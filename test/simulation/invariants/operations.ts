@@ -5,7 +5,7 @@ import { MINUTE, now } from '../virtual-time.ts';
 import { listAddresses } from '../world/inventory.ts';
 import type { Entry } from '../world/journal.ts';
 import { findRecord, getPresence, listOcpsWith } from '../world/presence.ts';
-import { REQUESTER } from '../world/slack-api.ts';
+import { REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   findLastPosition,

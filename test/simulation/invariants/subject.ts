@@ -25,7 +25,7 @@ export interface ShownSubject extends Subject {
   readonly shown: ClusterStatus;
 }
 
-export function listSubjects({ storage, ocps }: World): Subject[] {
+function listSubjects({ storage, ocps }: World): Subject[] {
   const states = ocps.getStates();
   return storage.listRequests().flatMap((request) =>
     request.migrations.flatMap((migration, index) =>

@@ -6,7 +6,7 @@ import { renderCard } from '../../../src/slack/views/card.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listTasks } from '../world/presence.ts';
-import { ADMIN, APPROVER, REQUESTER, readTopic } from '../world/slack-api.ts';
+import { ADMIN, APPROVER, REQUESTER, readTopic } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   findLastPosition,
@@ -25,9 +25,10 @@ const isAlertFor = ({ topic }: Post, index: number) =>
 const isAllClearFor = ({ topic }: Post, index: number) =>
   topic?.kind === 'all-clear' && topic.migrations.includes(index);
 
-/** Whether the channel rejected messages. They went to direct messages then, which have no topic. */
-function wasRedirected({ faults }: World): boolean {
-  return faults.list('slack', 0).some(({ mode }) => mode === 'channel-rejects');
+/** Whether Slack may have rejected a reply. It went to direct messages then, which have no topic. */
+function wasRedirected({ faults, journal }: World): boolean {
+  const wasCardDeleted = journal.list('step').some(({ action }) => action.do === 'delete-card');
+  return wasCardDeleted || faults.list('slack', 0).some(({ mode }) => mode === 'channel-rejects');
 }
 
 /** Finds the migration's latest alert, unless an all-clear or a decision has followed it. */

@@ -10,7 +10,7 @@ import { CALENDARS, type OcpName, type Setup, START_TIME } from '../scenario.ts'
 import { HOUR, now, SECOND, sleep } from '../virtual-time.ts';
 import type { Journal } from './journal.ts';
 import type { OcpNetwork } from './ocp-network.ts';
-import { ADMIN, CHANNEL, type SlackApi } from './slack-api.ts';
+import { ADMIN, CHANNEL, type FakeSlack } from './slack.ts';
 import { createSecretStore, type Storage } from './storage.ts';
 
 const LATENCY_MS = { storage: 5, ocp: 20, slack: 80 };
@@ -20,7 +20,7 @@ interface Surroundings {
   readonly setup: Setup;
   readonly journal: Journal;
   readonly network: OcpNetwork;
-  readonly slack: SlackApi;
+  readonly slack: FakeSlack;
   readonly storage: Storage;
 }
 
@@ -30,8 +30,6 @@ interface Process {
   context?: SlackContext;
   runHourlyCheck?: () => unknown;
 }
-
-export type Bot = ReturnType<typeof createBot>;
 
 export function createBot(world: Surroundings) {
   const { setup, journal, network, slack, storage } = world;

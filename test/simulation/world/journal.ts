@@ -3,7 +3,7 @@ import type { ActionKind } from '../../../src/domain/actions/available-actions.t
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { ReplyTopic } from '../../../src/slack/messages/timeline.ts';
-import type { Action, ConsoleAction, OcpName } from '../scenario.ts';
+import type { Action, ConsoleUse, OcpName } from '../scenario.ts';
 import { now } from '../virtual-time.ts';
 import type { OcpStates } from './presence.ts';
 
@@ -27,6 +27,8 @@ interface EntryFields {
     readonly event: RequestEvent;
     /** The request with this event as its last. */
     readonly request: MigrationRequest;
+    /** `false` if Moveout was told that the outcome of the write is unknown. */
+    readonly isAcknowledged: boolean;
   };
   /** Moveout has sent a POST to an OCP, and has no proof that it did not arrive. */
   write: {
@@ -63,7 +65,7 @@ interface EntryFields {
   verdict: { readonly canShutDown: boolean };
   step: { readonly action: Action };
   /** An OCP has accepted what someone did in its console. */
-  console: Required<Omit<ConsoleAction, 'do'>>;
+  console: Required<Omit<ConsoleUse, 'do'>>;
   process: { readonly state: 'killed' | 'ready' };
   log: { readonly level: string; readonly text: string };
   /** `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request. */

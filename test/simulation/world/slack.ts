@@ -31,9 +31,9 @@ export interface Message {
 type FetchResponse = Awaited<ReturnType<FetchFunction>>;
 type Arguments = Readonly<Record<string, string | undefined>>;
 
-export type SlackApi = ReturnType<typeof createSlackApi>;
+export type FakeSlack = ReturnType<typeof createFakeSlack>;
 
-export function createSlackApi({ faults, journal }: { faults: Faults; journal: Journal }) {
+export function createFakeSlack({ faults, journal }: { faults: Faults; journal: Journal }) {
   /** A message's index is its `ts`. */
   const messages: Message[] = [];
 

@@ -27,13 +27,13 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
     return memory;
   }
 
-  function recordEvents(content: string): void {
+  function recordEvents(content: string, isAcknowledged: boolean): void {
     const { id, events } = JSON.parse(content) as { id: string; events: RequestEvent[] };
     for (const event of events.slice(requests.get(id)?.seq)) {
       const before = requests.get(id);
       const request = before === undefined ? foldRequest(id, [event]) : applyEvent(before, event);
       requests.set(id, request);
-      journal.add('event', { requestId: id, event, request });
+      journal.add('event', { requestId: id, event, request, isAcknowledged });
     }
   }
 
@@ -50,9 +50,9 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
       if (findFault('full')) throw new StorageError('The disk is full.');
       await memory.write(path, content);
       files.set(path, typeof content === 'string' ? content : Buffer.from(content).toString());
-      if (path.startsWith('active/')) recordEvents(String(content));
-      if ((findFault('unacknowledged')?.random() ?? 1) < UNACKNOWLEDGED_SHARE)
-        throw new WriteOutcomeUnknownError(undefined);
+      const isAcknowledged = (findFault('unacknowledged')?.random() ?? 1) >= UNACKNOWLEDGED_SHARE;
+      if (path.startsWith('active/')) recordEvents(String(content), isAcknowledged);
+      if (!isAcknowledged) throw new WriteOutcomeUnknownError(undefined);
     },
   };
 

@@ -4,7 +4,7 @@ import { createFaults } from './faults.ts';
 import { createJournal } from './journal.ts';
 import { createOcpNetwork } from './ocp-network.ts';
 import { openOcps } from './ocps.ts';
-import { createSlackApi } from './slack-api.ts';
+import { createFakeSlack } from './slack.ts';
 import { createStorage } from './storage.ts';
 
 /** Moveout and everything around it. Only Bolt's listeners, the sockets and the lease record are missing. */
@@ -16,7 +16,7 @@ export async function createWorld(setup: Setup) {
   const surroundings = {
     ...base,
     network: createOcpNetwork(base),
-    slack: createSlackApi(base),
+    slack: createFakeSlack(base),
     storage: createStorage(base),
   };
   return { ...surroundings, bot: createBot(surroundings) };
