@@ -16,7 +16,7 @@ import {
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type Migration, needsPreparation } from '../../domain/migration/history.ts';
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
-import { isInProgress, mayHaveLeftSource } from '../../domain/migration/migration.ts';
+import { isInProgress, isReadyToStart, mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
 import type { MigrationEvent, RequestEvent } from '../../domain/request/events.ts';
@@ -68,6 +68,9 @@ export async function reconcileNextMigration(
   const next = selectNextMigration(ignoreDowntimePause(request));
   const dueTimes: number[] = [];
   for (const [index, migration] of request.migrations.entries()) {
+    // A migration that waits for its turn is not attempted, so an earlier error no longer delays it.
+    if (index !== next && isReadyToStart(migration))
+      engine.runtimeStates.get(requestId, index).transientError = undefined;
     if (index !== next && !isInProgress(migration)) continue;
     const due = await reconcileMigration(engine, requestId, index);
     if (due !== undefined) dueTimes.push(due.getTime());
