@@ -1,7 +1,6 @@
 /** Turns a seed into a scenario, and shrinks a scenario that fails. */
 import fc from 'fast-check';
 import {
-  type Action,
   CALENDARS,
   MIGRATIONS,
   type Milestone,
@@ -80,6 +79,7 @@ const kill = fc.oneof(
   fc.record({ do: pick('restart'), seconds: pick(1, 5, 30, 30, 1_000) }),
   fc.record({ do: pick('crash'), at: fc.integer({ min: 1, max: 40 }) }),
 );
+const downtime = fc.constant({ do: 'restart', seconds: 1_000 });
 const slackFault = fc.record({
   do: pick('slack'),
   mode: pick('down', 'lost-response', 'rate-limited', 'channel-rejects'),
@@ -96,7 +96,7 @@ const oddity = fc.oneof(
   fc.record({ do: pick('set-clock'), bySeconds: pick(45, -45, 600, -600, 7_200, -7_200) }),
   fc.record({ do: pick('remove-ocp'), ocp }),
   fc.record({ do: pick('slow-subtask'), seconds: pick(200, 200, 200, 2_200) }),
-  fc.record({ do: pick('wait'), seconds: pick(1_300, 1_300, 1_300, 5_000, 7_800) }),
+  fc.record({ do: pick('wait'), seconds: pick(1_300, 1_300, 5_000, 7_800) }),
 );
 
 const EARLY_MILESTONES: readonly Milestone[] = [
@@ -128,13 +128,28 @@ function at(timing: fc.Arbitrary<object>, ...actions: readonly fc.Arbitrary<obje
 const anyTime = fc.oneof(duringMigration, duringMigration, afterTrouble);
 const reaction = at(afterTrouble, click, click, click, consoleAction, taskFault);
 
-/** Most scenarios are made to stall, because the steps that react to a stall would otherwise never run. */
-const stall = pick<Action & Pick<Step, 'on'>>(
-  { on: 'approved', do: 'fail-task', ocp: 'hz' },
-  { on: 'approved', do: 'fail-task', ocp: 'sh' },
-  { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 },
-  { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 },
-  { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 },
+/** Most scenarios begin with one of these, because the steps that react to trouble would otherwise never run. */
+const opening = fc.oneof(
+  pick<Step[]>(
+    [{ on: 'approved', do: 'fail-task', ocp: 'hz' }],
+    [{ on: 'approved', do: 'fail-task', ocp: 'sh' }],
+    [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 }],
+    [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 }],
+    [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 }],
+  ),
+  fc.oneof(
+    at(fc.constant({ on: 'started' }), lostWrite).map((step) => [step]),
+    at(fc.constant({ on: 'started' }), undeletedHosts, change, storageFault).map((step) => [step]),
+    at(fc.constant({ on: 'move-out-accepted', after: 1 }), click, downtime).map((step) => [step]),
+    pick(1_300, 1_300, 1_300, 7_800).map((wait): Step[] => [
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', do: 'wait', seconds: wait },
+    ]),
+    ocp.map((name): Step[] => [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: name, action: 'takeover' },
+    ]),
+  ),
 );
 
 /** Each scenario has one theme, so that steps that matter only in combination meet often ("swarm testing"). */
@@ -175,7 +190,7 @@ const requestOptions = {
 const setup = fc
   .record({
     names: fc.uniqueArray(pick(...keysOf(MIGRATIONS)), { minLength: 6, maxLength: 6 }),
-    count: pick(1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 3, 5),
+    count: pick(1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 5),
     first: fc.record(requestOptions),
     second: sometimes(12, fc.record(requestOptions)),
     calendar: sometimes(12, pick(...keysOf(CALENDARS))),
@@ -183,7 +198,7 @@ const setup = fc
     targetVersion: sometimes(15, pick('4.3.3', '4.2.2')),
     isExportedInConsole: maybe(15),
     isSourceBare: maybe(20),
-    hasThirdOcp: maybe(30),
+    hasThirdOcp: maybe(40),
     isPermissive: maybe(65),
   })
   .map(({ names, count, first, second, ...options }) => {
@@ -195,11 +210,11 @@ const setup = fc
   });
 
 const scenarioArbitrary = fc
-  .tuple(setup, sometimes(65, stall), fc.oneof(...THEMES))
+  .tuple(setup, sometimes(80, opening), fc.oneof(...THEMES))
   // The round trip drops the absent fields.
   .map(
     ([chosen, first, steps]): Scenario =>
-      JSON.parse(JSON.stringify({ setup: chosen, steps: first ? [first, ...steps] : steps })),
+      JSON.parse(JSON.stringify({ setup: chosen, steps: [...(first ?? []), ...steps] })),
   )
   .map((scenario) => ({ setup: withValidStarts(scenario.setup), steps: resolveClusters(scenario) }));
 

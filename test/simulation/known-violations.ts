@@ -7,13 +7,21 @@
 import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { hadOcpFault, listEvents, wasConsoleUsed } from './invariants/history.ts';
+import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
 import { deletesSecrets } from './invariants/secrets.ts';
-import { blamesOnlyFailingOcps, showsEveryManager, showsOnlyTrueManagers } from './invariants/status.ts';
+import {
+  blamesOnlyFailingOcps,
+  showsEveryManager,
+  showsOnlyTrueManagers,
+  stallsOnlyForTrueReasons,
+} from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
 import { alertsAboutUnmanagedCluster } from './invariants/thread.ts';
 import { MINUTE, now } from './virtual-time.ts';
+import { listAddresses } from './world/inventory.ts';
 import type { Entry } from './world/journal.ts';
+import { findRecord, listOcpsWith } from './world/presence.ts';
 import type { World } from './world/world.ts';
 
 /** The circumstances of a violation. */
@@ -84,7 +92,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     invariants: [deletesSecrets, recoversWithoutOperator],
     seed: 0,
     matches: ({ subject, world }) =>
-      listEvents(subject, world, 'ended', 'stalled', 'operation-rejected').at(-1)?.isAcknowledged === false,
+      world.journal.list('event').findLast(({ requestId }) => requestId === subject.request.id)
+        ?.isAcknowledged === false,
   },
   'an event that cannot be stored delays the alert and the status': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
@@ -96,6 +105,59 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     seed: 0,
     matches: ({ subject: { migration, key }, world }) =>
       isPending(migration) && migration.stallReason === undefined && wasConsoleUsed([key], world),
+  },
+  'a source that an operator continued without is taken to have released the cluster': {
+    invariants: [showsEveryManager],
+    seed: 0,
+    matches: ({ subject: { migration, managers } }) =>
+      migration.history.isMoveOutUnconfirmed === true && managers.includes('hz'),
+  },
+  'the status stands still while a move-out waits for its response': {
+    invariants: [showsOnlyTrueManagers],
+    seed: 0,
+    matches: ({ subject, world, since }) =>
+      subject.migration.operation.kind === 'sent' &&
+      hadOcpFault(world, since, { ocp: 'hz', modes: ['lost-response'] }) &&
+      now() - since < 8 * MINUTE,
+  },
+  'a restart forgets which OCP was seen with the cluster': {
+    invariants: [neverCausesTwoManagers],
+    seed: 0,
+    matches: ({ subject: { key, states }, world }) =>
+      listOcpsWith(states, key, 'managed', 'arriving').every((ocp) => {
+        const listedAt = world.network.getListingTime(ocp, findRecord(states.get(ocp), key)?.id) ?? now();
+        const wasKilledSince = world.journal
+          .list('process')
+          .some(({ at, state }) => state === 'killed' && at > listedAt);
+        return wasKilledSince && hadOcpFault(world, now() - MINUTE, { ocp });
+      }),
+  },
+  'empty lists are taken for a takeover that was rolled back': {
+    invariants: [stallsOnlyForTrueReasons],
+    seed: 0,
+    matches: ({ subject, world }) =>
+      listEvents(subject, world, 'operation-rolled-back').some(({ at }) =>
+        world.faults.list('ocp', at).some(({ mode, from }) => mode === 'empty' && from < at),
+      ),
+  },
+  'a stall on an unreadable host list keeps its reason once the list shows the hosts': {
+    invariants: [recoversWithoutOperator],
+    seed: 0,
+    matches: ({ subject: { migration, states } }) =>
+      migration.history.stall?.isInventoryUnreadable === true &&
+      migration.clusters
+        .flatMap(listAddresses)
+        .some((address) =>
+          states
+            .get('hz')
+            ?.hosts.some((host) => host.innerIpAddress === address && host.services.length === 1),
+        ),
+  },
+  'a request without a target does not see a takeover until it has ended': {
+    invariants: [showsEveryManager],
+    seed: 0,
+    matches: ({ subject: { migration, managers } }) =>
+      migration.destination === 'none' && !managers.includes('hz'),
   },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],

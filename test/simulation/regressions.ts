@@ -71,4 +71,12 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['payments'] }] },
     steps: [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'gateway', scope: 'precheck', seconds: 200 }],
   },
+  'stops reporting an outage for a migration that now waits for another': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }] },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'stalled', after: 45, do: 'click', button: 'retry-blocked' },
+      { on: 'move-out-sent', do: 'fail-task', ocp: 'hz' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -6,7 +6,7 @@ import { formatTrace } from './trace.ts';
 
 it.each(Object.entries(REGRESSIONS))('%s', async (_, scenario) => {
   const run = await simulate(scenario);
-  expect(run.violations, formatTrace(run)).toEqual([]);
+  expect(run.violations, run.violations.length === 0 ? undefined : formatTrace(run)).toEqual([]);
 });
 
 it('gives the same run for the same seed', async () => {

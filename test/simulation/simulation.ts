@@ -82,7 +82,7 @@ async function sleepUntilNextStart(world: World): Promise<void> {
   bot.settings.tickMs = SECOND;
 }
 
-/** Lets the last messages arrive, and then brings on the hourly check at 09:00. */
+/** Lets the last messages arrive, and then brings on the hourly checks at 09:00 and an hour later. */
 async function awaitNextMorning(world: World, checker: Checker): Promise<void> {
   const { bot, journal } = world;
   await watch(checker, 3 * MINUTE);
@@ -93,6 +93,9 @@ async function awaitNextMorning(world: World, checker: Checker): Promise<void> {
   bot.runHourlyCheck();
   // An OCP that lists no clusters is believed after five minutes.
   await sleep(7 * MINUTE);
+  bot.settings.clockOffsetMs += HOUR;
+  bot.runHourlyCheck();
+  await sleep(SAMPLE_INTERVAL_MS);
   await askForVerdict(world);
 }
 

@@ -37,7 +37,8 @@ export type ReplyTopic =
       'migrationIndex' | 'state' | 'code'
     >)
   | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
-  | { readonly kind: 'progress'; readonly results: readonly number[] };
+  | { readonly kind: 'progress'; readonly results: readonly number[] }
+  | { readonly kind: 'checklist' };
 
 /** Mentions each of these users and groups once. */
 export function formatMentions(ids: readonly string[]): string {
@@ -174,10 +175,12 @@ export function formatFinalMessage(view: RequestView): Reply {
 /** Formats the checklist message, which is edited as its items are resolved. */
 export function formatChecklist(view: RequestView): Reply {
   const lines = formatChecklistLines(view);
-  if (lines.length === 0) return { text: `${PHASE_ICONS.completed} All follow-ups are resolved.` };
+  const topic = { kind: 'checklist' } as const;
+  if (lines.length === 0) return { text: `${PHASE_ICONS.completed} All follow-ups are resolved.`, topic };
   return {
     text: ['*Follow-ups*', ...lines.map((line) => `☐ ${line}`)].join('\n'),
     notification: `Follow-ups for ${view.status.id}`,
+    topic,
   };
 }
 

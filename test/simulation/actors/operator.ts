@@ -50,14 +50,16 @@ export async function followAdvice(world: World, request: MigrationRequest): Pro
 }
 
 function chooseButton({ actions, problems, recommendedAction }: RequestStatus): ActionKind | undefined {
-  const available = actions.map(({ kind }) => kind);
   const stall = problems.find(({ state }) => state === 'stalled');
-  // Retry cannot help with a source that shows nothing, and the old record has just been deleted.
-  if (stall?.code === 'ocp-unreachable' && available.includes('roll-forward')) return 'roll-forward';
-  if (stall?.code === 'task-failed' && stall.retriedAt !== undefined && available.includes('skip'))
-    return 'skip';
-  const recommended = stall?.code === 'record-exists' ? undefined : recommendedAction;
-  return recommended ?? FALLBACK_ACTIONS.find((kind) => available.includes(kind));
+  const isRetryFutile = stall?.retriedAt !== undefined || stall?.code === 'ocp-unreachable';
+  const preferences: readonly (ActionKind | undefined)[] = [
+    // The old record has just been deleted.
+    stall?.failure?.cause?.code === 'stale-record' ? 'retry' : undefined,
+    ...(isRetryFutile ? (['skip', 'roll-forward'] as const) : []),
+    recommendedAction,
+    ...FALLBACK_ACTIONS,
+  ];
+  return preferences.find((preferred) => actions.some(({ kind }) => kind === preferred));
 }
 
 async function fixInConsole(world: World, { code, failure }: Problem, cluster: string): Promise<unknown> {

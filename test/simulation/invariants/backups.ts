@@ -1,6 +1,6 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
 import { findChangeTime } from '../actors/cluster-changes.ts';
-import { now } from '../virtual-time.ts';
+import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import {
   findRecord,
@@ -130,4 +130,18 @@ export function keepsSourceWhileNeeded(
 ) {
   const isRace = world.journal.list('console').some(({ at }) => at > now() - 1_000);
   return !canShutDown || isRace || listOcpsWith(states, key, 'managed').length > 0;
+}
+
+/** Tenants' strategies are created before the cluster's, which the tenants would otherwise inherit. */
+export function restoresTenantsFirst(write: Entry<'write'>, { key }: Subject, world: World): boolean {
+  if (
+    write.call !== 'backupStrategy' ||
+    !write.path.includes('/tenants/') ||
+    hadOcpFault(world, now() - 5 * MINUTE)
+  )
+    return true;
+  const arrival = listWrites([key], world, 'takeOver').at(-1)?.position ?? -1;
+  return listWrites([key], world, 'backupStrategy').every(
+    ({ path, position }) => position < arrival || path.includes('/tenants/'),
+  );
 }

@@ -3,6 +3,7 @@ import { MINUTE } from '../virtual-time.ts';
 import type { Entry, EntryKind } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
 import * as backups from './backups.ts';
+import * as edits from './edits.ts';
 import * as operations from './operations.ts';
 import * as progress from './progress.ts';
 import * as scheduling from './scheduling.ts';
@@ -37,7 +38,10 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     operations.movesStandbysFirst,
     operations.deletesHostsBeforeTakeover,
     operations.deletesOnlyApprovedIdleHosts,
+    operations.requestsEachDeletionOnce,
+    operations.skipsOfflineHosts,
     backups.recreatesOnlyCurrentStrategies,
+    backups.restoresTenantsFirst,
   ],
   event: [
     operations.confirmsOnlyFinishedOperations,
@@ -48,7 +52,10 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     scheduling.pausesAfterDowntime,
     scheduling.runsOneMigrationAtATime,
     scheduling.givesUpOnlyAfterTwoHours,
+    scheduling.retriesBlockedSparingly,
+    scheduling.decidesEachStallOnce,
     secrets.keepsSecretsWhileNeeded,
+    status.stallsOnlyForTrueReasons,
     status.ridesOutBriefOutages,
   ],
   post: [
@@ -59,6 +66,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     thread.postsEachReplyOnce,
     thread.postsOneCard,
     thread.clearsOnlyEndedAlerts,
+    thread.waitsBeforeAllClear,
   ],
   click: [thread.storesAcceptedClicks],
   verdict: [backups.keepsSourceWhileNeeded],
@@ -74,14 +82,16 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [status.countsFinishedClusters, 0],
   [status.showsOnlyTrueManagers, 3 * MINUTE],
   [status.showsEveryManager, 3 * MINUTE],
+  [status.showsOutage, MINUTE],
   [thread.alertsAboutUnmanagedCluster, 3 * MINUTE],
   [thread.alertsAboutStall, 2 * MINUTE],
   [thread.alertsAboutSlowSubtask, 2 * MINUTE],
   [thread.answersEveryAlert, 3 * MINUTE],
   [thread.remindsAboutStall, 6 * MINUTE],
   [thread.remindsApproversOnce, 2 * MINUTE],
-  [thread.showsCurrentCard, 2 * MINUTE],
-  [thread.replacesDeletedCard, 7 * MINUTE],
+  [edits.showsCurrentCard, 2 * MINUTE],
+  [edits.showsCurrentProgress, 2 * MINUTE],
+  [edits.replacesDeletedCard, 7 * MINUTE],
   [progress.keepsWorking, 11 * MINUTE],
   [progress.recoversWithoutOperator, 12 * MINUTE],
   [progress.staysWithinLimits, 0],
@@ -101,8 +111,10 @@ export const FINAL_INVARIANTS: readonly StateInvariant[] = [
   secrets.revealsNoSecret,
   thread.announcesEvents,
   thread.answersEveryAlert,
-  thread.listsEveryResult,
-  thread.showsCurrentCard,
+  edits.listsEveryResult,
+  edits.showsCurrentCard,
+  edits.showsCurrentChecklist,
   thread.remindsAboutFollowUps,
-  thread.fillsInEveryValue,
+  scheduling.archivesFinishedRequests,
+  edits.fillsInEveryValue,
 ];

@@ -115,3 +115,14 @@ export function isEmptyListUnconfirmed({ migration, states }: Subject, world: Wo
   const wasRestarted = (world.journal.list('process').at(-1)?.at ?? 0) > now() - 5 * MINUTE;
   return hasEmptyList && wasConsoleUsed(migration.clusters, world, wasRestarted ? 0 : now() - 5 * MINUTE);
 }
+
+/** Whether Slack may have rejected a reply. It went to direct messages then, which have no topic. */
+export function wasRedirected({ faults, journal }: World): boolean {
+  const wasCardDeleted = journal.list('step').some(({ action }) => action.do === 'delete-card');
+  return wasCardDeleted || faults.list('slack', 0).some(({ mode }) => mode === 'channel-rejects');
+}
+
+/** Whether a step has set the wall clock, which shifts whatever Moveout times by it. */
+export function wasClockSet({ journal }: World): boolean {
+  return journal.list('step').some(({ action }) => action.do === 'set-clock');
+}

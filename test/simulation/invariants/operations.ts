@@ -1,4 +1,5 @@
 /** What Moveout may send to an OCP, and when it may call an operation done. */
+import { isDeepStrictEqual } from 'node:util';
 import { listManagedStandbys } from '../../../src/simulators/ocp/operations/clusters.ts';
 import { findChangeTime } from '../actors/cluster-changes.ts';
 import { MINUTE, now } from '../virtual-time.ts';
@@ -232,4 +233,28 @@ export function reportsTrueOutcome(
   const expected = MANAGER_BY_OUTCOME[event.outcome];
   const isTrue = expected === undefined ? !managers.includes('hz') : managers.some((ocp) => ocp === expected);
   return isTrue || wasConsoleUsed([key], world, now() - getRaceWindowMs(world) - MINUTE);
+}
+
+/** The deletion of a host is requested once, and once more if it has been offline. A crash may repeat the request. */
+export function requestsEachDeletionOnce(write: Write, subject: Subject, world: World): boolean {
+  if (write.call !== 'batchDelete' || findChangeTime(world, subject.key, 'host-down') !== undefined)
+    return true;
+  const startedAt = world.journal.list('process').at(-1)?.at ?? 0;
+  const since = Math.max(startedAt, listWrites([subject.key], world, 'moveOut').at(-1)?.at ?? now());
+  const isRepeat = (other: Write) =>
+    other !== write && other.at > since && isDeepStrictEqual(other.body, write.body);
+  return world.faults.list('storage', since).length > 0 || !world.journal.list('write').some(isRepeat);
+}
+
+/** From V4.3.5 on, the move-out skips the hosts that are offline. */
+export function skipsOfflineHosts({ call, body, before }: Write, { key }: Subject, world: World): boolean {
+  if (call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
+  const { skipOperationHostIds = [] } = (body ?? {}) as Record<string, number[] | undefined>;
+  const downAt = findChangeTime(world, key, 'host-down') ?? now();
+  const offline = (before.get('hz')?.hosts ?? []).filter(
+    ({ status, innerIpAddress }) => status === 'OFFLINE' && listAddresses(key).includes(innerIpAddress),
+  );
+  return (
+    downAt > now() - getRaceWindowMs(world) || offline.every(({ id }) => skipOperationHostIds.includes(id))
+  );
 }

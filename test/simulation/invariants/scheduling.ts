@@ -3,7 +3,7 @@ import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import { HOUR, MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
-import { getRaceWindowMs, hadOcpFault, isResending, listEvents, listWrites } from './history.ts';
+import { getRaceWindowMs, hadOcpFault, isResending, listEvents, listWrites, wasClockSet } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 type Stored = Entry<'event'>;
@@ -59,10 +59,6 @@ export function pausesAfterDowntime(entry: Stored, subject: Subject, world: Worl
   });
 }
 
-function wasClockSet({ journal }: World): boolean {
-  return journal.list('step').some(({ action }) => action.do === 'set-clock');
-}
-
 /** Moveout starts no migration while another one of the request has moved a cluster and not ended. */
 export function runsOneMigrationAtATime(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world)) return true;
@@ -113,4 +109,41 @@ export function givesUpAfterTwoHours(subject: ShownSubject, world: World): boole
     ({ position }) => position > restart,
   );
   return now() - (firstFailure?.at ?? now()) < 2 * HOUR;
+}
+
+/** A blocked migration is retried only every ten minutes, unless an operator asks. */
+export function retriesBlockedSparingly({ event }: Stored, subject: Subject, world: World): boolean {
+  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').at(-1);
+  if (
+    event.type !== 'stall-cleared' ||
+    stall === undefined ||
+    listWrites(subject.migration.clusters, world, 'moveOut').length > 0
+  )
+    return true;
+  const isBlocked = stall.event.type === 'operation-rejected' || stall.event.reason === 'blocked';
+  // After a Retry, the timer of the earlier failure keeps running.
+  return (
+    !isBlocked || now() - stall.at >= 10 * MINUTE || listEvents(subject, world, 'recovery-chosen').length > 0
+  );
+}
+
+/** Each stall takes one decision, so a second click on the same buttons is denied. */
+export function decidesEachStallOnce({ event }: Stored, subject: Subject, world: World): boolean {
+  if (event.type !== 'recovery-chosen') return true;
+  const types = [
+    'recovery-chosen',
+    'stalled',
+    'operation-rejected',
+    'operation-rolled-back',
+    'stall-cleared',
+  ] as const;
+  const previous = listEvents(subject, world, ...types).at(-2)?.event.type;
+  return previous !== 'recovery-chosen' && previous !== 'stall-cleared';
+}
+
+/** A request is archived once its reminders are over, and not while a follow-up is open. */
+export function archivesFinishedRequests({ request, status }: ShownSubject, { storage }: World): boolean {
+  const isArchived = !storage.files.has(`active/${request.id}.json`);
+  const isHandedOff = request.migrations.some(({ outcome }) => outcome === 'handed-off');
+  return request.endedAt === undefined || isHandedOff || isArchived === (status.followUps.length === 0);
 }

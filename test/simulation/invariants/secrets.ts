@@ -1,5 +1,7 @@
 /** Guarantee 4, and how long secrets are kept. */
+
 import { isCredentialFailure } from '../../../src/domain/migration/failure.ts';
+import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import { findChangeTime, PASSWORDS } from '../actors/cluster-changes.ts';
 import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
 import type { Entry } from '../world/journal.ts';
@@ -18,9 +20,15 @@ export function revealsNoSecret(_subject: Subject, { storage, slack, journal }: 
   return !texts.some((text) => SECRETS.some((secret) => text.includes(secret)));
 }
 
-/** An ended request has no secrets. */
-export function deletesSecrets({ request }: Subject, { storage }: World): boolean {
-  return request.endedAt === undefined || !storage.files.has(`sealed/${request.id}`);
+/** A password is deleted when its migration ends, and the key once all credential files are delivered. */
+export function deletesSecrets({ request, migration, key }: Subject, { storage }: World): boolean {
+  const file = storage.files.get(`sealed/${request.id}`);
+  if (file === undefined || request.endedAt !== undefined) return file === undefined;
+  const secrets: RequestSecrets = JSON.parse(Buffer.from(file, 'hex').toString());
+  const needsKey = request.migrations.some(
+    ({ outcome, history, clusters }) => !outcome && history.delivered.length < clusters.length,
+  );
+  return (needsKey || secrets.key === undefined) && !(migration.outcome && secrets.passwords?.[key]);
 }
 
 /** Moveout keeps a secret until its last use, so it asks again only for one that is really wrong. */

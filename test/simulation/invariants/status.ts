@@ -4,7 +4,7 @@ import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, isEmptyListUnconfirmed, listEvents } from './history.ts';
+import { hadOcpFault, isEmptyListUnconfirmed, listEvents, wasConsoleUsed } from './history.ts';
 import { hasReceivedFile } from './operations.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
@@ -96,4 +96,42 @@ export function ridesOutBriefOutages(
 /** Whatever goes wrong around it, Moveout has no internal error. */
 export function hasNoInternalError({ level }: Entry<'log'>): boolean {
   return level !== 'error';
+}
+
+/** A stall names what really happened: a failed task, a move in a console, or a call that left no trace. */
+export function stallsOnlyForTrueReasons({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
+  if (event.type !== 'stalled') return true;
+  const { clusters, history } = subject.migration;
+  const tasks = clusters.flatMap((key) => listTasks(subject.states, key));
+  const isWaived = world.journal.list('click').some(({ waivedOcps }) => waivedOcps.length > 0);
+  if (wasConsoleUsed(clusters, world) || isWaived) return true;
+  const mayBeHidden = hadOcpFault(world, now() - 5 * MINUTE, {
+    modes: ['stale', 'empty', 'forbidden', 'login-rejected', 'slow'],
+  });
+  if (event.reason === 'task-failed')
+    return mayBeHidden || tasks.some(({ id, status }) => id === history.task?.id && status === 'FAILED');
+  if (event.reason === 'outcome-unknown') return mayBeHidden || !hasNewTask(subject, world);
+  return event.reason !== 'moved-externally' && event.reason !== 'managed-twice';
+}
+
+/** Whether an OCP has started a task for the cluster since Moveout's last call about it. */
+function hasNewTask({ key, states }: Subject, world: World): boolean {
+  const write = world.journal.list('write').findLast(({ cluster }) => cluster === key);
+  return write?.outcome === 'unknown' && listTasks(states, key).length > listTasks(write.before, key).length;
+}
+
+/** While the OCP that runs the migration's task refuses every call, the status shows a problem. */
+export function showsOutage(
+  { migration: { operation, outcome }, status, index }: ShownSubject,
+  { faults }: World,
+): boolean {
+  if (operation.kind !== 'task' || outcome !== undefined) return true;
+  const ocp = operation.intent.ocp === 'source' ? 'hz' : 'sh';
+  const [fault] = faults.list('ocp').filter((candidate) => candidate.ocp === ocp);
+  const isDown = fault?.mode === 'refused' && fault.scope === undefined && fault.rate === undefined;
+  return (
+    !isDown ||
+    faults.list('storage').length > 0 ||
+    status.problems.some(({ migrationIndex }) => migrationIndex === index)
+  );
 }

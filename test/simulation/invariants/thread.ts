@@ -1,12 +1,10 @@
 /** Guarantees 5 and 6: what is stored reaches Slack, and whoever is needed is mentioned. */
 import { isDeepStrictEqual } from 'node:util';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
-import { createRequestView } from '../../../src/slack/request-view.ts';
-import { renderCard } from '../../../src/slack/views/card.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listTasks } from '../world/presence.ts';
-import { ADMIN, APPROVER, REQUESTER, readTopic } from '../world/slack.ts';
+import { ADMIN, APPROVER, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   findLastPosition,
@@ -15,6 +13,8 @@ import {
   listEvents,
   listPosts,
   mayRepeatMessages,
+  wasClockSet,
+  wasRedirected,
 } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
@@ -24,12 +24,6 @@ const isAlertFor = ({ topic }: Post, index: number) =>
   topic?.kind === 'alert' && topic.migrationIndex === index;
 const isAllClearFor = ({ topic }: Post, index: number) =>
   topic?.kind === 'all-clear' && topic.migrations.includes(index);
-
-/** Whether Slack may have rejected a reply. It went to direct messages then, which have no topic. */
-function wasRedirected({ faults, journal }: World): boolean {
-  const wasCardDeleted = journal.list('step').some(({ action }) => action.do === 'delete-card');
-  return wasCardDeleted || faults.list('slack', 0).some(({ mode }) => mode === 'channel-rejects');
-}
 
 /** Finds the migration's latest alert, unless an all-clear or a decision has followed it. */
 function findOpenAlert(subject: Subject, world: World): Post | undefined {
@@ -90,9 +84,8 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
     phase === 'needs-attention' ||
     (phase === 'paused' && ['downtime', 'after-failure'].includes(pause?.reason ?? ''));
   if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
-  const wasClockSet = world.journal.list('step').some(({ action }) => action.do === 'set-clock');
   return (
-    wasClockSet ||
+    wasClockSet(world) ||
     listPosts(subject, world).some(({ at, notified }) => notified.includes(ADMIN) && now() - at < HOUR)
   );
 }
@@ -122,11 +115,7 @@ export function mentionsOnlyWhenNeeded(
 
 /** An alert is repeated only if something has happened since, or as a reminder. */
 export function repeatsAlertsSparingly(post: Post, subject: Subject, world: World): boolean {
-  if (
-    post.topic?.kind !== 'alert' ||
-    world.journal.list('step').some(({ action }) => action.do === 'set-clock')
-  )
-    return true;
+  if (post.topic?.kind !== 'alert' || wasClockSet(world)) return true;
   const same = listPosts(subject, world).filter(
     (other) => other !== post && isDeepStrictEqual(other.topic, post.topic),
   );
@@ -234,40 +223,6 @@ export function storesAcceptedClicks(
   return result !== 'done' || isStored || button === 'approve';
 }
 
-/** The progress messages list the result of each migration that Moveout or an operator ended, once. */
-export function listsEveryResult(subject: Subject, world: World): boolean {
-  if (listEvents(subject, world, 'ended').length === 0 || wasRedirected(world)) return true;
-  const count = world.slack.messages
-    .filter(({ requestId, isCard, blocks }) => requestId === subject.request.id && !isCard && blocks !== '')
-    .map(readTopic)
-    .filter((topic) => topic?.kind === 'progress' && topic.results.includes(subject.index)).length;
-  return count === 1 || (count > 1 && mayRepeatMessages(world));
-}
-
-/** The card in Slack has the icon and the buttons that it would have if it were posted now. */
-export function showsCurrentCard({ request, key }: Subject, world: World): boolean {
-  // Rendering is slow, so it is done for only one cluster of the request.
-  if (key !== request.migrations[0]?.clusters[0]) return true;
-  const { bot, slack, faults } = world;
-  const engine = bot.getContext()?.engine;
-  const card = slack.findCard(request.id);
-  // Nothing notices the deletion of an ended request's card, and that of another may take five minutes.
-  if (engine === undefined || card?.isDeleted || faults.list('slack').length > 0) return true;
-  const { text, blocks } = renderCard(createRequestView(engine, request), {});
-  const listButtons = (json = '') => json.match(/"(action_id|value)":"[^"]*"/g)?.join();
-  return (
-    card?.text.split(' ')[0] === text.split(' ')[0] &&
-    listButtons(card?.blocks) === listButtons(JSON.stringify(blocks))
-  );
-}
-
-/** A deleted card of an open request is posted again. */
-export function replacesDeletedCard({ request }: Subject, { slack, faults }: World): boolean {
-  return (
-    request.endedAt !== undefined || !slack.findCard(request.id)?.isDeleted || faults.list('slack').length > 0
-  );
-}
-
 /** Requirement 19: open follow-ups are reported at 09:00, once. */
 export function remindsAboutFollowUps(subject: ShownSubject, world: World): boolean {
   const morning = world.journal.list('phase').at(-1)?.position ?? 0;
@@ -278,7 +233,17 @@ export function remindsAboutFollowUps(subject: ShownSubject, world: World): bool
   return endedAt === undefined || reminders.length === Math.min(followUps.length, 1);
 }
 
-/** No message shows a value that was not filled in. */
-export function fillsInEveryValue(_subject: Subject, { slack }: World): boolean {
-  return !slack.messages.some(({ text, blocks }) => /\b(NaN|undefined|Invalid Date)\b/.test(text + blocks));
+/** The all-clear for a stall waits until it has been gone for a minute, or the migration has ended. */
+export function waitsBeforeAllClear(post: Post, subject: Subject, world: World): boolean {
+  if (post.topic?.kind !== 'all-clear' || subject.migration.outcome !== undefined || wasClockSet(world))
+    return true;
+  const alert = listPosts(subject, world).findLast((other) => isAlertFor(other, subject.index));
+  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').findLast(
+    ({ at }) => at < (alert?.at ?? 0),
+  );
+  const recovery = listEvents(subject, world, 'stall-cleared').find(
+    ({ position }) => position > (stall?.position ?? 0),
+  );
+  const isStallAlert = alert?.topic?.kind === 'alert' && alert.topic.state !== 'delayed';
+  return !isStallAlert || mayRepeatMessages(world) || now() - (recovery?.at ?? 0) >= MINUTE;
 }

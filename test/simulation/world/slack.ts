@@ -46,7 +46,7 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
     messages.push(message);
     if (channel === CHANNEL) {
       const notified = [...text.matchAll(/<@(\w+)>/g)].map(([, user = '']) => user);
-      const topic = isCard ? undefined : readTopic(message);
+      const topic = readTopic(message);
       journal.add('post', { requestId, place: isCard ? 'card' : 'thread', topic, notified, text });
     } else
       journal.add('post', {
@@ -116,8 +116,8 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
 }
 
 /** Reads what a reply is about from the ID of its first block. */
-export function readTopic({ blocks }: Message): ReplyTopic | undefined {
-  const id = JSON.parse(blocks)[0]?.block_id;
+export function readTopic({ blocks, isCard }: Message): ReplyTopic | undefined {
+  const id = isCard || blocks === '' ? undefined : JSON.parse(blocks)[0]?.block_id;
   return id && JSON.parse(id);
 }
 
