@@ -5,10 +5,12 @@
  * whatever they match is no longer checked. Delete an entry together with its defect.
  */
 import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
+import { keepsSourceWhileNeeded } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { hadOcpFault, listEvents, wasConsoleUsed } from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
+import { archivesFinishedRequests } from './invariants/scheduling.ts';
 import { deletesSecrets } from './invariants/secrets.ts';
 import {
   blamesOnlyFailingOcps,
@@ -44,7 +46,7 @@ interface KnownDefect {
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   'the wait for host deletion delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 0,
+    seed: 117,
     matches: ({ subject: { migration }, since }) =>
       listClustersForHostCheck(migration).some(
         (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
@@ -54,7 +56,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a move-out that cannot be confirmed delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 0,
+    seed: 303,
     matches: ({
       subject: {
         migration: { operation, stallReason },
@@ -70,15 +72,15 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a call that waits for its timeout delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 0,
+    seed: 94,
     matches: ({ subject, world, since }) =>
       subject.migration.stallReason === undefined &&
-      hadOcpFault(world, since, { modes: ['timeout', 'lost-response', 'slow'] }) &&
+      hadOcpFault(world, since - 2 * MINUTE, { modes: ['timeout', 'lost-response', 'slow'] }) &&
       now() - since < 9 * MINUTE,
   },
   'each stored event begins the two minutes until the alert again': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 0,
+    seed: 1403,
     matches({ subject, world, since }) {
       const last = listEvents(subject, world, 'hosts-deleted', 'operation-intended', 'operation-deferred').at(
         -1,
@@ -89,32 +91,32 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
   },
   'nothing follows up on an event whose write was not acknowledged': {
-    invariants: [deletesSecrets, recoversWithoutOperator],
-    seed: 0,
+    invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests],
+    seed: 816,
     matches: ({ subject, world }) =>
       world.journal.list('event').findLast(({ requestId }) => requestId === subject.request.id)
         ?.isAcknowledged === false,
   },
   'an event that cannot be stored delays the alert and the status': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
-    seed: 0,
+    seed: 987,
     matches: ({ world }) => world.faults.list('storage', now() - MINUTE).some(({ mode }) => mode === 'full'),
   },
   'a waiting cluster is not observed': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
-    seed: 0,
+    seed: 638,
     matches: ({ subject: { migration, key }, world }) =>
       isPending(migration) && migration.stallReason === undefined && wasConsoleUsed([key], world),
   },
   'a source that an operator continued without is taken to have released the cluster': {
     invariants: [showsEveryManager],
-    seed: 0,
+    seed: 2184,
     matches: ({ subject: { migration, managers } }) =>
       migration.history.isMoveOutUnconfirmed === true && managers.includes('hz'),
   },
   'the status stands still while a move-out waits for its response': {
     invariants: [showsOnlyTrueManagers],
-    seed: 0,
+    seed: 303,
     matches: ({ subject, world, since }) =>
       subject.migration.operation.kind === 'sent' &&
       hadOcpFault(world, since, { ocp: 'hz', modes: ['lost-response'] }) &&
@@ -122,7 +124,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a restart forgets which OCP was seen with the cluster': {
     invariants: [neverCausesTwoManagers],
-    seed: 0,
+    seed: 391,
     matches: ({ subject: { key, states }, world }) =>
       listOcpsWith(states, key, 'managed', 'arriving').every((ocp) => {
         const listedAt = world.network.getListingTime(ocp, findRecord(states.get(ocp), key)?.id) ?? now();
@@ -134,7 +136,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'empty lists are taken for a takeover that was rolled back': {
     invariants: [stallsOnlyForTrueReasons],
-    seed: 0,
+    seed: 699,
     matches: ({ subject, world }) =>
       listEvents(subject, world, 'operation-rolled-back').some(({ at }) =>
         world.faults.list('ocp', at).some(({ mode, from }) => mode === 'empty' && from < at),
@@ -142,7 +144,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a stall on an unreadable host list keeps its reason once the list shows the hosts': {
     invariants: [recoversWithoutOperator],
-    seed: 0,
+    seed: 538,
     matches: ({ subject: { migration, states } }) =>
       migration.history.stall?.isInventoryUnreadable === true &&
       migration.clusters
@@ -155,13 +157,23 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a request without a target does not see a takeover until it has ended': {
     invariants: [showsEveryManager],
-    seed: 0,
+    seed: 477,
     matches: ({ subject: { migration, managers } }) =>
       migration.destination === 'none' && !managers.includes('hz'),
   },
+  'the decommissioning verdict relies on the last hourly check': {
+    invariants: [keepsSourceWhileNeeded],
+    seed: 947,
+    matches({ subject, world }) {
+      const hasBeenChecked = world.journal.list('phase').some(({ name }) => name === 'morning');
+      const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
+      // A move-out takes less than a minute.
+      return !hasBeenChecked && wasConsoleUsed([subject.key], world, endedAt - MINUTE);
+    },
+  },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],
-    seed: 0,
+    seed: 703,
     matches: ({ subject, world }) =>
       listEvents(subject, world, 'stalled').findLast(({ event }) => event.reason === 'unreachable')?.event
         .failure?.cause !== undefined,

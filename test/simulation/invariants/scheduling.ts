@@ -144,6 +144,9 @@ export function decidesEachStallOnce({ event }: Stored, subject: Subject, world:
 /** A request is archived once its reminders are over, and not while a follow-up is open. */
 export function archivesFinishedRequests({ request, status }: ShownSubject, { storage }: World): boolean {
   const isArchived = !storage.files.has(`active/${request.id}.json`);
-  const isHandedOff = request.migrations.some(({ outcome }) => outcome === 'handed-off');
-  return request.endedAt === undefined || isHandedOff || isArchived === (status.followUps.length === 0);
+  if (request.endedAt === undefined || request.migrations.some(({ outcome }) => outcome === 'handed-off'))
+    return true;
+  // A request that moved nothing is archived at once, and someone may move its cluster afterward.
+  const hasMoved = request.migrations.some(({ history }) => history.movedOutAt !== undefined);
+  return status.followUps.length === 0 ? isArchived : !(isArchived && hasMoved);
 }

@@ -115,7 +115,8 @@ export function stallsOnlyForTrueReasons({ event }: Entry<'event'>, subject: Sub
 }
 
 /** Whether an OCP has started a task for the cluster since Moveout's last call about it. */
-function hasNewTask({ key, states }: Subject, world: World): boolean {
+function hasNewTask({ key, states, migration: { operation } }: Subject, world: World): boolean {
+  if (operation.kind === 'none' || operation.intent.cluster !== key) return false;
   const write = world.journal.list('write').findLast(({ cluster }) => cluster === key);
   return write?.outcome === 'unknown' && listTasks(states, key).length > listTasks(write.before, key).length;
 }

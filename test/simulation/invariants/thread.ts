@@ -164,7 +164,8 @@ export function answersEveryAlert(subject: ShownSubject, world: World): boolean 
     subject.shown.phase === 'queued'
   )
     return true;
-  const alert = findOpenAlert(subject, world);
+  // The call that is under way may still fail in the same way.
+  const alert = migration.operation.kind === 'sent' ? undefined : findOpenAlert(subject, world);
   const decisionSeqs = listEvents(subject, world, 'recovery-chosen').map(({ request }) => request.seq);
   const isDecisionPost = ({ topic }: Post) => topic?.kind === 'event' && decisionSeqs.includes(topic.seq);
   return (
