@@ -135,7 +135,7 @@ const opening = fc.oneof(
     [{ on: 'approved', do: 'fail-task', ocp: 'sh' }],
     [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 }],
     [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 }],
-    [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 200 }],
+    [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 250 }],
   ),
   fc.oneof(
     at(fc.constant({ on: 'started' }), lostWrite).map((step) => [step]),
@@ -145,7 +145,7 @@ const opening = fc.oneof(
       { on: 'approved', do: 'change', change: 'password' },
       { on: 'stalled', do: 'wait', seconds: wait },
     ]),
-    ocp.map((name): Step[] => [
+    pick<OcpName>('hz', 'sh', 'bj', 'bj', 'bj').map((name): Step[] => [
       { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
       { on: 'moved-out', after: 5, do: 'console', ocp: name, action: 'takeover' },
     ]),

@@ -20,6 +20,7 @@ import {
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
 import { alertsAboutUnmanagedCluster } from './invariants/thread.ts';
+import type { Scenario } from './scenario.ts';
 import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
 import type { Entry } from './world/journal.ts';
@@ -38,15 +39,15 @@ export interface Breach {
 
 interface KnownDefect {
   readonly invariants: readonly Invariant[];
-  /** A seed that shows it. A test checks that it still does. */
-  readonly seed: number;
+  /** A seed that shows it, or a scenario if no current seed is known to. A test checks that it still does. */
+  readonly example: number | Scenario;
   matches(breach: Breach): boolean;
 }
 
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   'the wait for host deletion delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 117,
+    example: 117,
     matches: ({ subject: { migration }, since }) =>
       listClustersForHostCheck(migration).some(
         (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
@@ -56,7 +57,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a move-out that cannot be confirmed delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 303,
+    example: 303,
     matches: ({
       subject: {
         migration: { operation, stallReason },
@@ -72,7 +73,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a call that waits for its timeout delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 94,
+    example: 94,
     matches: ({ subject, world, since }) =>
       subject.migration.stallReason === undefined &&
       hadOcpFault(world, since - 2 * MINUTE, { modes: ['timeout', 'lost-response', 'slow'] }) &&
@@ -80,7 +81,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'each stored event begins the two minutes until the alert again': {
     invariants: [alertsAboutUnmanagedCluster],
-    seed: 1403,
+    example: 1403,
     matches({ subject, world, since }) {
       const last = listEvents(subject, world, 'hosts-deleted', 'operation-intended', 'operation-deferred').at(
         -1,
@@ -92,31 +93,39 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'nothing follows up on an event whose write was not acknowledged': {
     invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests],
-    seed: 816,
+    example: 816,
     matches: ({ subject, world }) =>
       world.journal.list('event').findLast(({ requestId }) => requestId === subject.request.id)
         ?.isAcknowledged === false,
   },
   'an event that cannot be stored delays the alert and the status': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
-    seed: 987,
+    example: 987,
     matches: ({ world }) => world.faults.list('storage', now() - MINUTE).some(({ mode }) => mode === 'full'),
   },
   'a waiting cluster is not observed': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
-    seed: 638,
+    example: 638,
     matches: ({ subject: { migration, key }, world }) =>
       isPending(migration) && migration.stallReason === undefined && wasConsoleUsed([key], world),
   },
   'a source that an operator continued without is taken to have released the cluster': {
     invariants: [showsEveryManager],
-    seed: 2184,
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
+      steps: [
+        { on: 'approved', do: 'fail-task', ocp: 'hz' },
+        { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+        { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 700 },
+        { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
+      ],
+    },
     matches: ({ subject: { migration, managers } }) =>
       migration.history.isMoveOutUnconfirmed === true && managers.includes('hz'),
   },
   'the status stands still while a move-out waits for its response': {
     invariants: [showsOnlyTrueManagers],
-    seed: 303,
+    example: 303,
     matches: ({ subject, world, since }) =>
       subject.migration.operation.kind === 'sent' &&
       hadOcpFault(world, since, { ocp: 'hz', modes: ['lost-response'] }) &&
@@ -124,7 +133,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a restart forgets which OCP was seen with the cluster': {
     invariants: [neverCausesTwoManagers],
-    seed: 391,
+    example: 391,
     matches: ({ subject: { key, states }, world }) =>
       listOcpsWith(states, key, 'managed', 'arriving').every((ocp) => {
         const listedAt = world.network.getListingTime(ocp, findRecord(states.get(ocp), key)?.id) ?? now();
@@ -136,7 +145,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'empty lists are taken for a takeover that was rolled back': {
     invariants: [stallsOnlyForTrueReasons],
-    seed: 699,
+    example: 699,
     matches: ({ subject, world }) =>
       listEvents(subject, world, 'operation-rolled-back').some(({ at }) =>
         world.faults.list('ocp', at).some(({ mode, from }) => mode === 'empty' && from < at),
@@ -144,7 +153,13 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a stall on an unreadable host list keeps its reason once the list shows the hosts': {
     invariants: [recoversWithoutOperator],
-    seed: 538,
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+      steps: [
+        { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
+        { on: 'moved-out', after: 5, do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 700 },
+      ],
+    },
     matches: ({ subject: { migration, states } }) =>
       migration.history.stall?.isInventoryUnreadable === true &&
       migration.clusters
@@ -157,13 +172,19 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a request without a target does not see a takeover until it has ended': {
     invariants: [showsEveryManager],
-    seed: 477,
+    example: {
+      setup: { requests: [{ migrations: ['payments'], hasNoTarget: true }], sourceVersion: '4.3.3' },
+      steps: [
+        { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
+        { on: 'moved-out', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+      ],
+    },
     matches: ({ subject: { migration, managers } }) =>
       migration.destination === 'none' && !managers.includes('hz'),
   },
   'the decommissioning verdict relies on the last hourly check': {
     invariants: [keepsSourceWhileNeeded],
-    seed: 947,
+    example: 947,
     matches({ subject, world }) {
       const hasBeenChecked = world.journal.list('phase').some(({ name }) => name === 'morning');
       const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
@@ -173,7 +194,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],
-    seed: 703,
+    example: 703,
     matches: ({ subject, world }) =>
       listEvents(subject, world, 'stalled').findLast(({ event }) => event.reason === 'unreachable')?.event
         .failure?.cause !== undefined,

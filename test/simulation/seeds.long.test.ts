@@ -21,10 +21,10 @@ it('finds only known violations in the fixed seeds', TIMEOUT, async () => {
   expect(failures, 'Examine a seed with: npm run simulate -- shrink <seed>').toEqual([]);
 });
 
-it('lists only defects that their seeds still show', TIMEOUT, async () => {
+it('lists only defects that their examples still show', TIMEOUT, async () => {
   const defects = Object.entries(KNOWN_DEFECTS);
   const results = await sweep(
-    defects.map(([, { seed }]) => seed),
+    defects.map(([, { example }]) => example),
     { threads: 1 },
   );
   const missing = defects.filter(
