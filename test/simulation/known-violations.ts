@@ -5,7 +5,7 @@
  * whatever they match is no longer checked. Delete an entry together with its defect.
  */
 import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
-import { keepsSourceWhileNeeded } from './invariants/backups.ts';
+import { keepsSourceWhileNeeded, opensCredentialImport } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { hadOcpFault, listEvents, wasConsoleUsed } from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
@@ -19,7 +19,7 @@ import {
   stallsOnlyForTrueReasons,
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
-import { alertsAboutUnmanagedCluster } from './invariants/thread.ts';
+import { alertsAboutUnmanagedCluster, remindsAboutFollowUps } from './invariants/thread.ts';
 import type { Scenario } from './scenario.ts';
 import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
@@ -116,7 +116,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       steps: [
         { on: 'approved', do: 'fail-task', ocp: 'hz' },
         { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
-        { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 700 },
+        { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+        { on: 'stalled', do: 'wait', seconds: 700 },
         { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
       ],
     },
@@ -192,9 +193,26 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       return !hasBeenChecked && wasConsoleUsed([subject.key], world, endedAt - MINUTE);
     },
   },
+  'a cluster that was moved in the consoles instead gets no credential import or reminder': {
+    invariants: [opensCredentialImport, remindsAboutFollowUps],
+    example: {
+      setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }] },
+      steps: [
+        { on: 'approved', after: 5, do: 'click', button: 'cancel' },
+        { on: 'approved', after: 20, do: 'console', ocp: 'hz', action: 'move-out' },
+        { on: 'approved', after: 60, do: 'console', ocp: 'sh', action: 'takeover' },
+      ],
+    },
+    matches: ({ subject: { migration, request }, world }) =>
+      migration.outcome === 'not-migrated' &&
+      wasConsoleUsed(
+        request.migrations.flatMap(({ clusters }) => clusters),
+        world,
+      ),
+  },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],
-    example: 703,
+    example: 116,
     matches: ({ subject, world }) =>
       listEvents(subject, world, 'stalled').findLast(({ event }) => event.reason === 'unreachable')?.event
         .failure?.cause !== undefined,

@@ -115,7 +115,18 @@ export function showsMissingManager(subject: ShownSubject): boolean {
 }
 
 /** The credentials of a cluster that was taken over await their import. */
-export function opensCredentialImport({ key, managers, states, status }: ShownSubject): boolean {
+export function opensCredentialImport(subject: ShownSubject, world: World): boolean {
+  const { key, managers, states, status, migration } = subject;
+  // Moving the cluster again after its migration has reached an OCP is not part of the request.
+  const arrivedAt = listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? 0;
+  const isSettled = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
+  if (
+    isSettled &&
+    world.journal
+      .list('console')
+      .some(({ at, cluster, action }) => at > arrivedAt && cluster === key && action === 'move-out')
+  )
+    return true;
   const [manager, ...others] = managers;
   if (manager === undefined || others.length > 0 || !findRecord(states.get(manager), key)?.isTakenOver)
     return true;
