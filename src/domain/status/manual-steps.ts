@@ -40,12 +40,18 @@ export function listManualSteps(
   const steps: ManualStep[] = [];
   if (strategies.length > 0) steps.push({ kind: 'verify-backup-storage', strategies });
   if (proxies.length > 0) steps.push({ kind: 'move-obproxies', proxies });
-  for (const { cause } of migrations.flatMap(
-    ({ outcome, history }) => (outcome !== 'not-migrated' && history.reason) || [],
-  ))
-    if (cause?.code === 'stale-record')
-      steps.push({ kind: 'delete-record', ocp: cause.ocp, cluster: cause.cluster });
-  return [...steps, ...listHostSteps(succeeded, spec.target !== undefined)];
+  return [
+    ...steps,
+    ...migrations.flatMap(listStaleRecordSteps),
+    ...listHostSteps(succeeded, spec.target !== undefined),
+  ];
+}
+
+/** For a migration that never started, such a record is the reason, which its result already names. */
+function listStaleRecordSteps({ outcome, history }: Migration): ManualStep[] {
+  const cause = history.reason?.cause;
+  if (outcome === 'not-migrated' || cause?.code !== 'stale-record') return [];
+  return [{ kind: 'delete-record', ocp: cause.ocp, cluster: cause.cluster }];
 }
 
 const toSortedSet = (names: readonly string[]) =>

@@ -29,19 +29,21 @@ import { sendOnce } from './send-once.ts';
  */
 export async function startMoveOut(context: StepContext, operation: Operation): Promise<StepResult> {
   const { engine, request, migration } = context;
-  const isFirst = needsPreparation(migration);
-  const event = isFirst ? await prepareMigration(context) : undefined;
+  const isPreparing = needsPreparation(migration);
+  const event = isPreparing ? await prepareMigration(context) : undefined;
   if (event !== undefined) return { events: [event] };
   const ocp = getOcpByRole(engine, request, 'source');
   const clusterSpec = getClusterSpec(migration, operation.cluster);
   // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
   const facts = await fetchClusterFacts(engine, ocp, (await requireListedCluster(ocp, clusterSpec)).id);
-  const listings = isFirst ? facts.listings : omitUnreadableThirdOcps(facts.listings, request.spec.target);
+  const listings = isPreparing
+    ? facts.listings
+    : omitUnreadableThirdOcps(facts.listings, request.spec.target);
   const hosts = listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, { ...facts, listings });
   const retention = retainHostsInUse(hosts);
   if (retention !== undefined) return { events: [retention] };
   // An OCP has become unreadable since the preflight checks, which decide what that means.
-  if (isFirst && hosts.some(({ disposition }) => disposition.kind === 'unknown'))
+  if (isPreparing && hosts.some(({ disposition }) => disposition.kind === 'unknown'))
     return { requeueAt: getTimeAfter(engine, engine.timeouts.retryDelayMs) };
   const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
   const params = {
@@ -52,7 +54,7 @@ export async function startMoveOut(context: StepContext, operation: Operation): 
   // All clusters are tracked now, because an operator may move the remaining ones manually.
   for (const member of listSpecsInSource(migration)) {
     const unread = await trackCluster(engine, request, ocp, member);
-    if (isFirst) requireBackupsRead(ocp.name, member, unread);
+    if (isPreparing) requireBackupsRead(ocp.name, member, unread);
   }
   const otherHostIds = (await listConcurrentMigrations(context))
     .flatMap(({ clusterSpecs }) => clusterSpecs.flatMap(listApprovedHosts))
