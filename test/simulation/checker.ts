@@ -7,7 +7,7 @@ import {
   LASTING_INVARIANTS,
 } from './invariants/catalog.ts';
 import { listShownSubjects, listSubjectsOf, type Subject } from './invariants/subject.ts';
-import { type Breach, findKnownDefect } from './known-violations.ts';
+import { findKnownDefect } from './known-violations.ts';
 import { now } from './virtual-time.ts';
 import type { Entry, EntryKind } from './world/journal.ts';
 import type { World } from './world/world.ts';
@@ -37,8 +37,11 @@ export function startChecker(world: World) {
   const brokenSince = new Map<string, number>();
   const errors: unknown[] = [];
 
-  function report(invariant: Invariant, subject: Subject, details: Partial<Breach> = {}): void {
-    const knownAs = findKnownDefect(invariant, { subject, world, since: now(), ...details });
+  const isRunaway = () =>
+    world.journal.list('event').length > RUNAWAY.events || world.network.countCalls() > RUNAWAY.ocpCalls;
+
+  function report(invariant: Invariant, subject: Subject, since = now()): void {
+    const knownAs = findKnownDefect(invariant, { subject, world, since });
     const id = `${invariant.name} ${subject.key} ${knownAs}`;
     const position = world.journal.entries.length;
     if (!violations.has(id))
@@ -48,11 +51,11 @@ export function startChecker(world: World) {
   function checkEntry(entry: Entry): void {
     const invariants = (ENTRY_INVARIANTS[entry.kind] ?? []) as readonly EntryInvariant<EntryKind>[];
     for (const subject of invariants.length === 0 ? [] : listSubjectsOf(entry, world))
-      for (const holds of invariants) if (!holds(entry, subject, world)) report(holds, subject, { entry });
+      for (const holds of invariants) if (!holds(entry, subject, world)) report(holds, subject);
   }
 
   function sample(): void {
-    if (canSpeak(world)) checkLastingInvariants();
+    if (canReachSlackAndStorage(world)) checkLastingInvariants();
     else brokenSince.clear();
   }
 
@@ -62,7 +65,7 @@ export function startChecker(world: World) {
         const id = `${holds.name} ${subject.key}`;
         const since = brokenSince.get(id) ?? now();
         if (holds(subject, world)) brokenSince.delete(id);
-        else if (now() - since >= graceMs) report(holds, subject, { since });
+        else if (now() - since >= graceMs) report(holds, subject, since);
         else brokenSince.set(id, since);
       }
   }
@@ -84,19 +87,20 @@ export function startChecker(world: World) {
     /** @throws The first error of an invariant, or of work that was spawned. */
     checkEnd(): void {
       if (errors.length > 0) throw errors[0];
+      if (isRunaway() && [...violations.values()].every(({ knownAs }) => knownAs))
+        throw new Error('Moveout is in a loop.');
       if (world.bot.getContext() === undefined) throw new Error('Moveout has not started again.');
       for (const subject of listShownSubjects(world))
         for (const holds of FINAL_INVARIANTS) if (!holds(subject, world)) report(holds, subject);
     },
     /** Lets work run in the background, without losing its error. */
     spawn: (work: Promise<unknown>) => void work.catch((error: unknown) => errors.push(error)),
-    isRunaway: () =>
-      world.journal.list('event').length > RUNAWAY.events || world.network.countCalls() > RUNAWAY.ocpCalls,
+    isRunaway,
     listViolations: () => [...violations.values()],
   };
 }
 
 /** If only the channel rejects messages, Moveout can still send direct ones. */
-function canSpeak({ faults, storage }: World): boolean {
+function canReachSlackAndStorage({ faults, storage }: World): boolean {
   return storage.isReachable() && faults.list('slack').every(({ mode }) => mode === 'channel-rejects');
 }

@@ -18,24 +18,24 @@ import { listClusterKeys } from './world/inventory.ts';
 const pick = <const T>(...values: readonly T[]) => fc.constantFrom(...values);
 const keysOf = <T extends object>(object: T) => Object.keys(object) as (keyof T)[];
 
-/** Is absent most of the time, and after shrinking. */
-function sometimes<T>(percent: number, arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> {
+/** Yields a value in `percent` of the scenarios, and shrinks to none. */
+function optional<T>(percent: number, arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> {
   const absent = { weight: 100 - percent, arbitrary: fc.constant(undefined) };
   return fc.oneof({ withCrossShrink: true }, absent, { weight: percent, arbitrary });
 }
-const maybe = (percent: number) => sometimes(percent, fc.constant(true));
+const flag = (percent: number) => optional(percent, fc.constant(true));
 
 const ocp = pick<OcpName>('hz', 'sh', 'hz', 'sh', 'bj');
 const seconds = pick(3, 3, 20, 20, 50, 50, 100, 100, 200, 200, 400, 400, 700, 1_100);
-const rate = sometimes(30, pick(0.9, 0.5));
+const rate = optional(30, pick(0.9, 0.5));
 /** An index into the scenario's clusters, which `resolveClusters` replaces with a key. */
-const cluster = sometimes(50, fc.nat(6).map(String));
+const cluster = optional(50, fc.nat(6).map(String));
 
 const ocpOutage = fc.record({
   do: pick('ocp'),
   ocp,
   mode: pick('refused', 'timeout', 'slow', ...OCP_FAILURES),
-  scope: sometimes(45, pick(...keysOf(OCP_SCOPES))),
+  scope: optional(45, pick(...keysOf(OCP_SCOPES))),
   seconds,
   rate,
 });
@@ -47,11 +47,18 @@ const lostWrite = fc.record({
   seconds,
   rate,
 });
-const lists = sometimes(60, pick('lists', 'clusters', 'hosts'));
+const listScope = optional(60, pick('lists', 'clusters', 'hosts'));
 // The specification promises nothing for a list that is stale for over a minute, or empty for over five.
 const wrongList = fc.oneof(
-  fc.record({ do: pick('ocp'), ocp, mode: pick('stale'), scope: lists, seconds: pick(20, 50), rate }),
-  fc.record({ do: pick('ocp'), ocp, mode: pick('empty'), scope: lists, seconds: pick(20, 100, 280), rate }),
+  fc.record({ do: pick('ocp'), ocp, mode: pick('stale'), scope: listScope, seconds: pick(20, 50), rate }),
+  fc.record({
+    do: pick('ocp'),
+    ocp,
+    mode: pick('empty'),
+    scope: listScope,
+    seconds: pick(20, 100, 280),
+    rate,
+  }),
 );
 const undeletedHosts = fc.record({
   do: pick('ocp'),
@@ -77,7 +84,7 @@ const change = fc.record({
 });
 const kill = fc.oneof(
   fc.record({ do: pick('restart'), seconds: pick(1, 5, 30, 30, 1_000) }),
-  fc.record({ do: pick('crash'), at: fc.integer({ min: 1, max: 40 }) }),
+  fc.record({ do: pick('crash'), crashPoint: fc.integer({ min: 1, max: 40 }) }),
 );
 const downtime = fc.constant({ do: 'restart', seconds: 1_000 });
 const slackFault = fc.record({
@@ -110,11 +117,11 @@ const EARLY_MILESTONES: readonly Milestone[] = [
   'takeover-accepted',
   'takeover-succeeded',
 ];
-const nth = sometimes(15, pick(2, 3));
+const nth = optional(15, pick(2, 3));
 const duringMigration = fc.record({
   on: pick(...EARLY_MILESTONES),
   nth,
-  after: sometimes(50, pick(1, 5, 20, 70)),
+  after: optional(50, pick(1, 5, 20, 70)),
 });
 const afterTrouble = fc.record({
   on: pick('stalled', 'stalled', 'stalled', 'decided', 'ended'),
@@ -122,11 +129,14 @@ const afterTrouble = fc.record({
   after: pick(5, 0, 20, 45, 70, 130, 320),
 });
 
-function at(timing: fc.Arbitrary<object>, ...actions: readonly fc.Arbitrary<object>[]): fc.Arbitrary<object> {
+function combineStep(
+  timing: fc.Arbitrary<object>,
+  ...actions: readonly fc.Arbitrary<object>[]
+): fc.Arbitrary<object> {
   return fc.tuple(timing, fc.oneof(...actions)).map(([time, action]) => ({ ...time, ...action }));
 }
 const anyTime = fc.oneof(duringMigration, duringMigration, afterTrouble);
-const reaction = at(afterTrouble, click, click, click, consoleAction, taskFault);
+const reaction = combineStep(afterTrouble, click, click, click, consoleAction, taskFault);
 
 /** Most scenarios begin with one of these, because the steps that react to trouble would otherwise never run. */
 const opening = fc.oneof(
@@ -138,9 +148,9 @@ const opening = fc.oneof(
     [{ on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 250 }],
   ),
   fc.oneof(
-    at(fc.constant({ on: 'started' }), lostWrite).map((step) => [step]),
-    at(fc.constant({ on: 'started' }), undeletedHosts, change, storageFault).map((step) => [step]),
-    at(fc.constant({ on: 'move-out-accepted', after: 1 }), click, downtime).map((step) => [step]),
+    combineStep(fc.constant({ on: 'started' }), lostWrite).map((step) => [step]),
+    combineStep(fc.constant({ on: 'started' }), undeletedHosts, change, storageFault).map((step) => [step]),
+    combineStep(fc.constant({ on: 'move-out-accepted', after: 1 }), click, downtime).map((step) => [step]),
     pick(1_300, 1_300, 1_300, 7_800).map((wait): Step[] => [
       { on: 'approved', do: 'change', change: 'password' },
       { on: 'stalled', do: 'wait', seconds: wait },
@@ -154,16 +164,19 @@ const opening = fc.oneof(
 
 /** Each scenario has one theme, so that steps that matter only in combination meet often ("swarm testing"). */
 const THEMES = [
-  [at(anyTime, ocpOutage, ocpOutage, lostWrite, wrongList, undeletedHosts, kill), reaction],
-  [at(anyTime, kill, kill, slackFault, slackFault, storageFault, oddity, ocpOutage), reaction],
+  [combineStep(anyTime, ocpOutage, ocpOutage, lostWrite, wrongList, undeletedHosts, kill), reaction],
+  [combineStep(anyTime, kill, kill, slackFault, slackFault, storageFault, oddity, ocpOutage), reaction],
   [
-    at(anyTime, consoleAction, consoleAction, ocpOutage, wrongList, kill),
-    at(afterTrouble, consoleAction),
+    combineStep(anyTime, consoleAction, consoleAction, ocpOutage, wrongList, kill),
+    combineStep(afterTrouble, consoleAction),
     reaction,
   ],
-  [at(duringMigration, change, change, click, taskFault, lostWrite, undeletedHosts, oddity), reaction],
   [
-    at(
+    combineStep(duringMigration, change, change, click, taskFault, lostWrite, undeletedHosts, oddity),
+    reaction,
+  ],
+  [
+    combineStep(
       anyTime,
       ocpOutage,
       lostWrite,
@@ -180,11 +193,11 @@ const THEMES = [
 ].map((steps) => fc.array(fc.oneof(...steps), { maxLength: 10, size: 'max' }));
 
 const requestOptions = {
-  hasNoTarget: maybe(12),
-  hasCanary: maybe(15),
-  hasWrongSshCredential: maybe(6),
-  startsInMinutes: sometimes(12, pick(3, 10)),
-  approvedAfterMinutes: sometimes(3, pick(20)),
+  hasNoTarget: flag(12),
+  hasCanary: flag(15),
+  hasWrongSshCredential: flag(6),
+  startsInMinutes: optional(12, pick(3, 10)),
+  approvedAfterMinutes: optional(3, pick(20)),
 };
 
 const setup = fc
@@ -192,14 +205,14 @@ const setup = fc
     names: fc.uniqueArray(pick(...keysOf(MIGRATIONS)), { minLength: 6, maxLength: 6 }),
     count: pick(1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 5),
     first: fc.record(requestOptions),
-    second: sometimes(12, fc.record(requestOptions)),
-    calendar: sometimes(12, pick(...keysOf(CALENDARS))),
-    sourceVersion: sometimes(40, pick('4.3.3', '4.3.3', '4.2.2')),
-    targetVersion: sometimes(15, pick('4.3.3', '4.2.2')),
-    isExportedInConsole: maybe(15),
-    isSourceBare: maybe(20),
-    hasThirdOcp: maybe(40),
-    isPermissive: maybe(65),
+    second: optional(12, fc.record(requestOptions)),
+    calendar: optional(12, pick(...keysOf(CALENDARS))),
+    sourceVersion: optional(40, pick('4.3.3', '4.3.3', '4.2.2')),
+    targetVersion: optional(15, pick('4.3.3', '4.2.2')),
+    isExportedInConsole: flag(15),
+    isSourceBare: flag(20),
+    hasThirdOcp: flag(40),
+    isPermissive: flag(65),
   })
   .map(({ names, count, first, second, ...options }) => {
     const requests = [{ migrations: names.slice(0, count), ...first }];
@@ -210,7 +223,7 @@ const setup = fc
   });
 
 const scenarioArbitrary = fc
-  .tuple(setup, sometimes(80, opening), fc.oneof(...THEMES))
+  .tuple(setup, optional(80, opening), fc.oneof(...THEMES))
   // The round trip drops the absent fields.
   .map(
     ([chosen, first, steps]): Scenario =>

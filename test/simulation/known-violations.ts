@@ -7,34 +7,27 @@
 import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
 import { keepsSourceWhileNeeded, opensCredentialImport } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
-import { hadOcpFault, listEvents, wasConsoleUsed } from './invariants/history.ts';
+import { hadOcpFault, listEvents, wasConsoleUsed, wasKilled } from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
 import { archivesFinishedRequests } from './invariants/scheduling.ts';
 import { deletesSecrets } from './invariants/secrets.ts';
-import {
-  blamesOnlyFailingOcps,
-  showsEveryManager,
-  showsOnlyTrueManagers,
-  stallsOnlyForTrueReasons,
-} from './invariants/status.ts';
+import { stallsOnlyForTrueReasons } from './invariants/stalls.ts';
+import { blamesOnlyFailingOcps, showsEveryManager, showsOnlyTrueManagers } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
 import { alertsAboutUnmanagedCluster, remindsAboutFollowUps } from './invariants/thread.ts';
-import type { Scenario } from './scenario.ts';
+import { OCP_BY_ROLE, type Scenario } from './scenario.ts';
 import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
-import type { Entry } from './world/journal.ts';
 import { findRecord, listOcpsWith } from './world/presence.ts';
 import type { World } from './world/world.ts';
 
 /** The circumstances of a violation. */
-export interface Breach {
+interface Breach {
   readonly subject: Subject;
   readonly world: World;
   /** Since when the invariant has been broken, in virtual milliseconds. */
   readonly since: number;
-  /** The entry that broke it, unless it is about the state. */
-  readonly entry?: Entry;
 }
 
 interface KnownDefect {
@@ -44,13 +37,21 @@ interface KnownDefect {
   matches(breach: Breach): boolean;
 }
 
+const INCONCLUSIVE_CAUSES = [
+  'empty-lists',
+  'unexpected-location',
+  'task-missing',
+  'hosts-unreachable',
+  'claim-unconfirmed',
+];
+
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   'the wait for host deletion delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
     example: 117,
     matches: ({ subject: { migration }, since }) =>
       listClustersForHostCheck(migration).some(
-        (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
+        (key) => (migration.hostDeletion.cleared[key] ?? 'provisional') === 'provisional',
       ) &&
       migration.stallReason === undefined &&
       now() - since < 17 * MINUTE,
@@ -76,7 +77,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     example: 94,
     matches: ({ subject, world, since }) =>
       subject.migration.stallReason === undefined &&
-      hadOcpFault(world, since - 2 * MINUTE, { modes: ['timeout', 'lost-response', 'slow'] }) &&
+      (world.network.hadTimeout(since) || hadOcpFault(world, since, { modes: ['slow'] })) &&
       now() - since < 9 * MINUTE,
   },
   'each stored event begins the two minutes until the alert again': {
@@ -129,7 +130,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     example: 303,
     matches: ({ subject, world, since }) =>
       subject.migration.operation.kind === 'sent' &&
-      hadOcpFault(world, since, { ocp: 'hz', modes: ['lost-response'] }) &&
+      world.network.hadTimeout(since) &&
       now() - since < 8 * MINUTE,
   },
   'a restart forgets which OCP was seen with the cluster': {
@@ -138,19 +139,20 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({ subject: { key, states }, world }) =>
       listOcpsWith(states, key, 'managed', 'arriving').every((ocp) => {
         const listedAt = world.network.getListingTime(ocp, findRecord(states.get(ocp), key)?.id) ?? now();
-        const wasKilledSince = world.journal
-          .list('process')
-          .some(({ at, state }) => state === 'killed' && at > listedAt);
-        return wasKilledSince && hadOcpFault(world, now() - MINUTE, { ocp });
+        return wasKilled(world, listedAt) && hadOcpFault(world, now() - MINUTE, { ocp });
       }),
   },
   'empty lists are taken for a takeover that was rolled back': {
     invariants: [stallsOnlyForTrueReasons],
     example: 699,
-    matches: ({ subject, world }) =>
-      listEvents(subject, world, 'operation-rolled-back').some(({ at }) =>
-        world.faults.list('ocp', at).some(({ mode, from }) => mode === 'empty' && from < at),
-      ),
+    matches({ subject, world }) {
+      const last = listEvents(subject, world, 'operation-rolled-back', 'recovery-chosen').at(-1);
+      const intent = subject.migration.history.task?.intent;
+      if (last?.event.type !== 'operation-rolled-back' || intent?.kind !== 'takeover') return false;
+      return world.faults
+        .list('ocp', last.at)
+        .some(({ ocp, mode }) => mode === 'empty' && ocp === OCP_BY_ROLE[intent.ocp]);
+    },
   },
   'a stall on an unreadable host list keeps its reason once the list shows the hosts': {
     invariants: [recoversWithoutOperator],
@@ -213,9 +215,13 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],
     example: 116,
-    matches: ({ subject, world }) =>
-      listEvents(subject, world, 'stalled').findLast(({ event }) => event.reason === 'unreachable')?.event
-        .failure?.cause !== undefined,
+    matches: ({
+      subject: {
+        migration: { history },
+      },
+    }) =>
+      history.stall?.reason === 'unreachable' &&
+      INCONCLUSIVE_CAUSES.includes(history.stall.failure?.cause?.code ?? ''),
   },
 };
 

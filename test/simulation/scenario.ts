@@ -10,6 +10,8 @@ export interface Scenario {
 /** The source, the target, and a third OCP that no request names. */
 export type OcpName = 'hz' | 'sh' | 'bj';
 
+export const OCP_BY_ROLE = { source: 'hz', target: 'sh' } as const;
+
 /**
  * The cluster keys of each migration that a request can have. `orders` is a standby with its primary, `loyalty`
  * and `coupons` share a host, and `billing` has a backup strategy that cannot be recreated.
@@ -61,7 +63,7 @@ export interface Setup {
   readonly isPermissive?: boolean;
 }
 
-/** A kind of stored event. `moved-out` is the confirmation of a move-out, and `decided` a recovery action. */
+/** A kind of stored event. `moved-out` confirms a move-out, `stalled` includes rejections, and `decided` is a recovery action. */
 export type Milestone =
   | 'approved'
   | 'started'
@@ -149,8 +151,8 @@ export type Action =
   | ClusterChange
   /** Kills the process, and starts it again `seconds` later. */
   | { readonly do: 'restart'; readonly seconds: number }
-  /** Kills the process right before or after one of its next calls. `at` counts both moments of each call. */
-  | { readonly do: 'crash'; readonly at: number }
+  /** Kills the process right before or after one of its next calls. `crashPoint` counts both moments of each call. */
+  | { readonly do: 'crash'; readonly crashPoint: number }
   /** Removes an OCP from the settings, and restarts the process. */
   | { readonly do: 'remove-ocp'; readonly ocp: OcpName }
   /** The next task in the OCP loses a host, or all takeovers of new hosts fail their clock check. */

@@ -1,4 +1,5 @@
 /** Changes to a cluster, its hosts and its backups that no one tells Moveout about. */
+
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import {
   createBackupStrategy,
@@ -12,6 +13,7 @@ import type {
 } from '../../../src/simulators/ocp/state/state.ts';
 import type { ClusterChange } from '../scenario.ts';
 import { getEndpoint, listClusterKeys } from '../world/inventory.ts';
+import { getOwnerKey } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
 
 /** The root@sys password of every cluster at the start, and the one that it is changed to. */
@@ -70,9 +72,6 @@ function changeLastHost(
   };
 }
 
-const getOwner = ({ clusterName, obClusterId }: Pick<StoredBackup, 'clusterName' | 'obClusterId'>) =>
-  `${clusterName}:${obClusterId}`;
-
 /** Changes a strategy only in the OCP that the cluster began in, and only until it moves out. */
 function changeFirstBackup(
   state: OcpSimulatorState,
@@ -80,7 +79,7 @@ function changeFirstBackup(
   change: (backup: StoredBackup) => StoredBackup[],
 ) {
   if (state.tasks.some(({ subject }) => getClusterKey(subject.cluster) === key)) return state;
-  const first = state.backups.find((backup) => getOwner(backup) === key);
+  const first = state.backups.find((backup) => getOwnerKey(backup) === key);
   return {
     ...state,
     backups: state.backups.flatMap((backup) => (backup === first ? change(backup) : backup)),
@@ -94,7 +93,7 @@ function changePassword(state: OcpSimulatorState, key: string): OcpSimulatorStat
   return {
     ...state,
     credentials: state.credentials.map((stored) =>
-      getOwner(stored) === key ? { ...stored, password } : stored,
+      getOwnerKey(stored) === key ? { ...stored, password } : stored,
     ),
     unmanaged: state.unmanaged.map(change),
     tasks: state.tasks.map((task) => ({ ...task, subject: change(task.subject) })),

@@ -75,7 +75,7 @@ async function performAction(world: World, action: Action, requestId: string): P
     case 'restart':
       return bot.kill(action.seconds * SECOND);
     case 'crash':
-      bot.settings.crashCountdown = action.at;
+      bot.settings.crashCountdown = action.crashPoint;
       return undefined;
     case 'remove-ocp':
       // Without any OCP, Moveout would start its demo.

@@ -1,5 +1,7 @@
 /** What people do in Slack. They call the same use cases as the listeners, with what a modal would collect. */
+
 import { type ActionKind, findTakeoverNeedingInput } from '../../../src/domain/actions/available-actions.ts';
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import type { ClusterSpec, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
@@ -14,7 +16,7 @@ import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { ignoreOperationalError } from '../../../src/ports/errors.ts';
 import { SSH_CREDENTIALS } from '../../../src/simulators/ocp/operations/takeover.ts';
 import { loadDecommissionReport } from '../../../src/slack/commands/ocp-status.ts';
-import { MIGRATIONS, type RequestSetup } from '../scenario.ts';
+import { MIGRATIONS, OCP_BY_ROLE, type RequestSetup } from '../scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
 import { findRecord } from '../world/presence.ts';
 import { APPROVER, REQUESTER } from '../world/slack.ts';
@@ -136,8 +138,8 @@ function reenterInputs(
 ): RequestSecrets | undefined {
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return undefined;
-  const keys = takeover.clusterSpecs.map(({ name, obClusterId }) => `${name}:${obClusterId}`);
-  return enterInputs(world, keys, takeover.role === 'source' ? 'hz' : 'sh', WORKING_CREDENTIAL.id);
+  const keys = takeover.clusterSpecs.map(getClusterKey);
+  return enterInputs(world, keys, OCP_BY_ROLE[takeover.role], WORKING_CREDENTIAL.id);
 }
 
 /** Runs `/moveout status hz`, unless hz has been removed from the settings. */

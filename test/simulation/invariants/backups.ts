@@ -1,4 +1,5 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { findChangeTime } from '../actors/cluster-changes.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
@@ -11,17 +12,14 @@ import {
   type Strategy,
 } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, listEvents, listWrites } from './history.ts';
+import { hadOcpFault, listEvents, listWrites, wasMovedOutInConsole } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-/** Finds Moveout's move-out that first removed the cluster. Its `before` has the strategies to recreate. */
+/** Finds Moveout's first move-out of a cluster that no one moved out in a console. Its `before` has the strategies. */
 function findMoveOut({ key, states }: Subject, world: World): Entry<'write'> | undefined {
   const hasTaskBefore = ({ before }: Entry<'write'>) => listTasks(before, key).length > 0;
   const moveOut = listWrites([key], world, 'moveOut').findLast((write) => !hasTaskBefore(write));
-  const wasConsoleFirst = world.journal
-    .list('console')
-    .some(({ cluster, action }) => cluster === key && action === 'move-out');
-  return listTasks(states, key).length > 0 && !wasConsoleFirst ? moveOut : undefined;
+  return listTasks(states, key).length > 0 && !wasMovedOutInConsole(key, world) ? moveOut : undefined;
 }
 
 /** Whether Moveout's last read before the move-out may have missed a change. */
@@ -69,14 +67,7 @@ export function restoresBackups(subject: Subject, world: World): boolean {
   const arrivedAt = listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? 0;
   const wasHindered =
     hadOcpFault(world, arrivedAt, { ocp: manager }) || world.faults.list('storage', arrivedAt).length > 0;
-  const wasMovedSince = world.journal
-    .list('console')
-    .some(({ cluster, action }) => cluster === key && action === 'move-out');
-  return (
-    wasHindered ||
-    wasMovedSince ||
-    !listLostStrategies(subject, world).some((lost) => canRecreate(lost, world))
-  );
+  return wasHindered || !listLostStrategies(subject, world).some((lost) => canRecreate(lost, world));
 }
 
 /** The example's S3 key is masked, and `/unmounted` is unreachable. */
@@ -105,7 +96,7 @@ export function showsOnlyLostBackups(subject: ShownSubject): boolean {
 
 function listFollowUps({ key, status }: ShownSubject) {
   return status.followUps
-    .filter(({ cluster }) => `${cluster.name}:${cluster.obClusterId}` === key)
+    .filter(({ cluster }) => getClusterKey(cluster) === key)
     .map(({ followUp }) => followUp);
 }
 
@@ -120,13 +111,7 @@ export function opensCredentialImport(subject: ShownSubject, world: World): bool
   // Moving the cluster again after its migration has reached an OCP is not part of the request.
   const arrivedAt = listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? 0;
   const isSettled = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
-  if (
-    isSettled &&
-    world.journal
-      .list('console')
-      .some(({ at, cluster, action }) => at > arrivedAt && cluster === key && action === 'move-out')
-  )
-    return true;
+  if (isSettled && wasMovedOutInConsole(key, world, arrivedAt)) return true;
   const [manager, ...others] = managers;
   if (manager === undefined || others.length > 0 || !findRecord(states.get(manager), key)?.isTakenOver)
     return true;

@@ -1,4 +1,5 @@
 /** All invariants, by when they are checked. Each returns whether it holds, and is named after what it requires. */
+
 import { MINUTE } from '../virtual-time.ts';
 import type { Entry, EntryKind } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
@@ -8,6 +9,7 @@ import * as operations from './operations.ts';
 import * as progress from './progress.ts';
 import * as scheduling from './scheduling.ts';
 import * as secrets from './secrets.ts';
+import * as stalls from './stalls.ts';
 import * as status from './status.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 import * as thread from './thread.ts';
@@ -36,6 +38,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     operations.prechecksBeforeMoveOut,
     operations.prechecksBeforeTakeover,
     operations.movesStandbysFirst,
+    operations.movesAllOutFirst,
     operations.deletesHostsBeforeTakeover,
     operations.deletesOnlyApprovedIdleHosts,
     operations.requestsEachDeletionOnce,
@@ -55,8 +58,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     scheduling.retriesBlockedSparingly,
     scheduling.decidesEachStallOnce,
     secrets.keepsSecretsWhileNeeded,
-    status.stallsOnlyForTrueReasons,
-    status.ridesOutBriefOutages,
+    stalls.stallsOnlyForTrueReasons,
   ],
   post: [
     status.blamesOnlyFailingOcps,

@@ -75,7 +75,7 @@ const LOGIN_BACKOFF_MS = 5 * MINUTE;
 
 /**
  * Returns how old the reads can be on which Moveout is acting now. What has changed since then is a race that it
- * cannot win. Timeouts, and lists that lag, make that much longer.
+ * cannot win. Timeouts, lists that lag and a slow delivery through Slack make that much longer.
  */
 export function getRaceWindowMs(world: World): number {
   const modes = ['timeout', 'slow', 'stale', 'empty'] as const;
@@ -89,13 +89,25 @@ export function wasConsoleUsed(keys: readonly string[], { journal }: World, sinc
   return journal.list('console').some(({ at, cluster }) => at >= since && keys.includes(cluster));
 }
 
-/** Whether anything has happened after which the specification allows a message to appear twice. */
-export function mayRepeatMessages({ journal, faults }: World): boolean {
+/** Whether someone has moved the cluster out in a console after `since`. */
+export function wasMovedOutInConsole(key: string, { journal }: World, since = 0): boolean {
+  return journal
+    .list('console')
+    .some(({ at, cluster, action }) => at >= since && cluster === key && action === 'move-out');
+}
+
+/** Whether Moveout may have lost track of a message from `since`, so that the specification allows it twice. */
+export function mayRepeatMessages({ journal, faults }: World, since = 0): boolean {
   return (
-    journal.list('process').some(({ state }) => state === 'killed') ||
+    wasKilled({ journal }, since) ||
     journal.list('step').some(({ action }) => action.do === 'delete-card') ||
-    faults.list('storage', 0).length + faults.list('slack', 0).length > 0
+    faults.list('storage', since).length + faults.list('slack', since).length > 0
   );
+}
+
+/** Whether the process was killed after `since`, or so shortly before that a call of it could still arrive. */
+export function wasKilled({ journal }: Pick<World, 'journal'>, since: number): boolean {
+  return journal.list('process').some(({ at, state }) => state === 'killed' && at > since - SECOND);
 }
 
 /** Whether an operator has asked to send an operation again, because its outcome was unknown. */

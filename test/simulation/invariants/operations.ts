@@ -1,7 +1,10 @@
 /** What Moveout may send to an OCP, and when it may call an operation done. */
+
 import { isDeepStrictEqual } from 'node:util';
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { listManagedStandbys } from '../../../src/simulators/ocp/operations/clusters.ts';
 import { findChangeTime } from '../actors/cluster-changes.ts';
+import { OCP_BY_ROLE } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import { listAddresses } from '../world/inventory.ts';
 import type { Entry } from '../world/journal.ts';
@@ -45,8 +48,9 @@ function wasSentSinceDecision(write: Write, subject: Subject, world: World): boo
 /** Guarantee 5: the intent is stored before the call, so that a crash cannot hide the call. */
 export function storesIntentFirst({ call, ocp }: Write, { key, migration: { operation } }: Subject): boolean {
   if (call !== 'moveOut' && call !== 'takeOver') return true;
-  const role = ocp === 'hz' ? 'source' : 'target';
-  return operation.kind === 'sent' && operation.intent.cluster === key && operation.intent.ocp === role;
+  return (
+    operation.kind === 'sent' && operation.intent.cluster === key && OCP_BY_ROLE[operation.intent.ocp] === ocp
+  );
 }
 
 /** A takeover goes to the approved target, or to the source after an operator chose to roll back. */
@@ -77,7 +81,7 @@ export function neverCausesTwoManagers(
   });
 }
 
-/** Guarantee 3. */
+/** Guarantee 3: no cluster moves out before the requester has its credentials. */
 export function deliversCredentialsFirst({ call }: Write, subject: Subject, world: World): boolean {
   return call !== 'moveOut' || subject.request.spec.exportedInConsole || hasReceivedFile(subject.key, world);
 }
@@ -89,7 +93,7 @@ export function hasReceivedFile(key: string, { journal }: World): boolean {
     .some(({ user, name }) => user === REQUESTER && name.startsWith(key.replace(':', '-')));
 }
 
-/** Before a migration's first move-out, the target's precheck has passed for its clusters in this attempt. */
+/** Before a migration's first move-out, the target's precheck has run for its clusters in this attempt. */
 export function prechecksBeforeMoveOut(write: Write, subject: Subject, world: World): boolean {
   const { clusters } = subject.migration;
   if (write.call !== 'moveOut' || subject.request.spec.target === undefined) return true;
@@ -103,7 +107,7 @@ export function prechecksBeforeMoveOut(write: Write, subject: Subject, world: Wo
     'stall-cleared',
   );
   const inSource = clusters.filter((key) => getPresence(write.before.get('hz'), key) === 'managed');
-  return inSource.every((key) => hasPassedPrecheck(key, 'sh', attemptStart, world));
+  return inSource.every((key) => listPrechecks(key, 'sh', attemptStart, world).length > 0);
 }
 
 /** The precheck has passed since the last move-out or takeover of the cluster. */
@@ -114,17 +118,28 @@ export function prechecksBeforeTakeover(write: Write, { key }: Subject, world: W
     .findLast(
       (other) => other !== write && other.cluster === key && ['moveOut', 'takeOver'].includes(other.call),
     );
-  return hasPassedPrecheck(key, write.ocp, previous?.position ?? -1, world);
+  return listPrechecks(key, write.ocp, previous?.position ?? -1, world).at(-1)?.outcome === 'accepted';
 }
 
-function hasPassedPrecheck(key: string, ocp: string, afterPosition: number, world: World): boolean {
-  return listWrites([key], world, 'takeOverPreCheck').some(
-    (precheck) =>
-      precheck.ocp === ocp && precheck.outcome === 'accepted' && precheck.position > afterPosition,
+/** Lists the prechecks that an OCP has run. A standby's objects until its primary has arrived. */
+function listPrechecks(key: string, ocp: string, afterPosition: number, world: World): Write[] {
+  return listWrites([key], world, 'takeOverPreCheck').filter(
+    (precheck) => precheck.ocp === ocp && precheck.outcome !== 'unknown' && precheck.position > afterPosition,
   );
 }
 
-/** Requirement 10. */
+/** The target takes no cluster of a migration over until all of them have left the source. */
+export function movesAllOutFirst(
+  { call, ocp, before }: Write,
+  { migration }: Subject,
+  world: World,
+): boolean {
+  if (call !== 'takeOver' || ocp !== 'sh' || migration.history.isMoveOutUnconfirmed) return true;
+  const isInSource = (key: string) => getPresence(before.get('hz'), key) === 'managed';
+  return !migration.clusters.some(isInSource) || wasConsoleUsed(migration.clusters, world);
+}
+
+/** Requirement 10: a primary moves out only after its standbys. */
 export function movesStandbysFirst(
   { call, before }: Write,
   { key, migration }: Subject,
@@ -136,7 +151,7 @@ export function movesStandbysFirst(
   return listManagedStandbys(source, record).length === 0 || wasConsoleUsed(migration.clusters, world);
 }
 
-/** Requirement 5. */
+/** Requirement 5: the target takes a cluster over only after its online hosts have left the source. */
 export function deletesHostsBeforeTakeover(
   { call, ocp, before }: Write,
   subject: Subject,
@@ -177,7 +192,7 @@ function wasHostRetainable({ key }: Subject, world: World): boolean {
 }
 
 function listApprovedAddresses({ key, migration }: Subject): string[] {
-  const spec = migration.clusterSpecs.find(({ name, obClusterId }) => `${name}:${obClusterId}` === key);
+  const spec = migration.clusterSpecs.find((candidate) => getClusterKey(candidate) === key);
   return spec?.hostsToDelete.map(({ address }) => address) ?? [];
 }
 
@@ -210,10 +225,11 @@ export function confirmsOnlyFinishedOperations(
   subject: Subject,
   world: World,
 ): boolean {
-  const intent = listEvents(subject, world, 'operation-intended').at(-1)?.event.intent;
+  const { at: intendedAt, event: { intent } = {} } =
+    listEvents(subject, world, 'operation-intended').at(-1) ?? {};
   if (event.type !== 'operation-confirmed' || intent?.cluster !== subject.key) return true;
-  const isManaged = subject.managers.includes(intent.ocp === 'source' ? 'hz' : 'sh');
-  return isManaged === (intent.kind === 'takeover') || wasConsoleUsed([subject.key], world);
+  const isManaged = subject.managers.includes(OCP_BY_ROLE[intent.ocp]);
+  return isManaged === (intent.kind === 'takeover') || wasConsoleUsed([subject.key], world, intendedAt);
 }
 
 const MANAGER_BY_OUTCOME = {

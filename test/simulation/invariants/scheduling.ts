@@ -1,4 +1,4 @@
-/** When a migration may start, and when Moveout may give it up. These rules read the raw events, not the fold. */
+/** When a migration may start, and when Moveout may give it up. */
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import { HOUR, MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';

@@ -4,18 +4,19 @@ import { isCredentialFailure } from '../../../src/domain/migration/failure.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import { findChangeTime, PASSWORDS } from '../actors/cluster-changes.ts';
 import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
+import { LOGINS } from '../world/bot.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
 import type { Subject } from './subject.ts';
 
-const SECRETS = [ENCRYPTION_KEY, PASSWORDS.initial, PASSWORDS.changed];
+const SECRETS = [ENCRYPTION_KEY, ...Object.values(PASSWORDS), ...Object.values(LOGINS)];
 
-/** No file, message or log line contains the encryption key or a password. */
+/** No file, message or log line contains the encryption key, a password or a token. */
 export function revealsNoSecret(_subject: Subject, { storage, slack, journal }: World): boolean {
   const texts = [
     ...storage.files.values(),
     ...slack.messages.flatMap(({ text, blocks }) => [text, blocks]),
-    ...journal.list('log').map(({ text }) => text),
+    ...[...journal.list('post'), ...journal.list('log')].map(({ text }) => text),
   ];
   return !texts.some((text) => SECRETS.some((secret) => text.includes(secret)));
 }

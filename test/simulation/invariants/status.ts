@@ -1,10 +1,12 @@
 /** Guarantee 8: Moveout never states what is not so. */
+
 import type { ProgressStep } from '../../../src/domain/status/progress-steps.ts';
+import { OCP_BY_ROLE } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, isEmptyListUnconfirmed, listEvents, wasConsoleUsed } from './history.ts';
+import { hadOcpFault, isEmptyListUnconfirmed, listEvents } from './history.ts';
 import { hasReceivedFile } from './operations.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
@@ -25,7 +27,7 @@ export function showsOnlyTrueManagers(subject: ShownSubject, world: World): bool
 export function showsEveryManager({ migration, shown, managers }: ShownSubject, world: World): boolean {
   if (migration.outcome !== undefined || hadOcpFault(world, now() - MINUTE)) return true;
   const { management } = shown;
-  if (management.kind === 'managed') return management.ocps.length >= managers.length;
+  if (management.kind === 'managed') return managers.every((ocp) => management.ocps.includes(ocp));
   return management.kind !== 'unmanaged' || managers.length === 0;
 }
 
@@ -51,13 +53,14 @@ function hasHappened(step: ProgressStep['kind'], subject: Subject, world: World)
       return listEvents(subject, world, 'started').length > 0;
     case 'credentials':
       return migration.clusters.some((cluster) => hasReceivedFile(cluster, world));
+    // `deletesHostsBeforeTakeover` checks the hosts themselves.
     case 'move-out':
     case 'host-deletion':
       return hasFinishedTask('hz');
     case 'takeover':
       return hasFinishedTask('sh');
     case 'rollback':
-      return true;
+      return subject.managers.includes('hz') || hasFinishedTask('hz');
   }
 }
 
@@ -79,46 +82,9 @@ export function blamesOnlyFailingOcps({ topic }: Entry<'post'>, subject: Subject
   return isRemoved || hadOcpFault(world, (stall?.at ?? now()) - 5 * MINUTE, { ocp: topic.ocp });
 }
 
-/** A migration stalls on an outage only after two minutes of it, or five while its clusters are managed. */
-export function ridesOutBriefOutages(
-  { event }: Entry<'event'>,
-  { migration }: Subject,
-  world: World,
-): boolean {
-  if (event.type !== 'stalled' || event.reason !== 'unreachable') return true;
-  const patienceMs = (Object.values(migration.knownLocations).includes('none') ? 2 : 5) * MINUTE;
-  const troubles = world.journal
-    .list('step')
-    .filter(({ action }) => action.do !== 'click' && action.do !== 'wait');
-  return troubles.some(({ at }) => at <= now() - patienceMs);
-}
-
 /** Whatever goes wrong around it, Moveout has no internal error. */
 export function hasNoInternalError({ level }: Entry<'log'>): boolean {
   return level !== 'error';
-}
-
-/** A stall names what really happened: a failed task, a move in a console, or a call that left no trace. */
-export function stallsOnlyForTrueReasons({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
-  if (event.type !== 'stalled') return true;
-  const { clusters, history } = subject.migration;
-  const tasks = clusters.flatMap((key) => listTasks(subject.states, key));
-  const isWaived = world.journal.list('click').some(({ waivedOcps }) => waivedOcps.length > 0);
-  if (wasConsoleUsed(clusters, world) || isWaived) return true;
-  const mayBeHidden = hadOcpFault(world, now() - 5 * MINUTE, {
-    modes: ['stale', 'empty', 'forbidden', 'login-rejected', 'slow'],
-  });
-  if (event.reason === 'task-failed')
-    return mayBeHidden || tasks.some(({ id, status }) => id === history.task?.id && status === 'FAILED');
-  if (event.reason === 'outcome-unknown') return mayBeHidden || !hasNewTask(subject, world);
-  return event.reason !== 'moved-externally' && event.reason !== 'managed-twice';
-}
-
-/** Whether an OCP has started a task for the cluster since Moveout's last call about it. */
-function hasNewTask({ key, states, migration: { operation } }: Subject, world: World): boolean {
-  if (operation.kind === 'none' || operation.intent.cluster !== key) return false;
-  const write = world.journal.list('write').findLast(({ cluster }) => cluster === key);
-  return write?.outcome === 'unknown' && listTasks(states, key).length > listTasks(write.before, key).length;
 }
 
 /** While the OCP that runs the migration's task refuses every call, the status shows a problem. */
@@ -127,7 +93,7 @@ export function showsOutage(
   { faults }: World,
 ): boolean {
   if (operation.kind !== 'task' || outcome !== undefined) return true;
-  const ocp = operation.intent.ocp === 'source' ? 'hz' : 'sh';
+  const ocp = OCP_BY_ROLE[operation.intent.ocp];
   const [fault] = faults.list('ocp').filter((candidate) => candidate.ocp === ocp);
   const isDown = fault?.mode === 'refused' && fault.scope === undefined && fault.rate === undefined;
   return (

@@ -44,8 +44,10 @@ export function listShownSubjects(world: World): ShownSubject[] {
   );
   return listSubjects(world).flatMap((subject) => {
     const status = statuses.get(subject.request.id);
-    const shown = status?.clusters.find(({ key }) => key === subject.key);
-    return status && shown ? [{ ...subject, status, shown }] : [];
+    if (status === undefined) return [];
+    const shown = status.clusters.find(({ key }) => key === subject.key);
+    if (shown === undefined) throw new Error(`The status of ${status.id} omits ${subject.key}.`);
+    return [{ ...subject, status, shown }];
   });
 }
 

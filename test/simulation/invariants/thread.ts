@@ -122,7 +122,7 @@ export function repeatsAlertsSparingly(post: Post, subject: Subject, world: Worl
   const previous = same.at(-1);
   if (
     previous === undefined ||
-    mayRepeatMessages(world) ||
+    mayRepeatMessages(world, previous.at) ||
     getIdleMs(subject, world) < post.at - previous.at + MINUTE
   )
     return true;
@@ -131,15 +131,16 @@ export function repeatsAlertsSparingly(post: Post, subject: Subject, world: Worl
 
 /** Each event is reported once, unless something made Moveout lose track. */
 export function postsEachReplyOnce(post: Post, subject: Subject, world: World): boolean {
-  if (post.topic?.kind !== 'event' || mayRepeatMessages(world)) return true;
-  return !listPosts(subject, world).some(
+  const previous = listPosts(subject, world).findLast(
     (other) => other !== post && other.text === post.text && isDeepStrictEqual(other.topic, post.topic),
   );
+  return post.topic?.kind !== 'event' || previous === undefined || mayRepeatMessages(world, previous.at);
 }
 
 /** A request has one card, unless that was deleted or Moveout lost track of it. */
 export function postsOneCard(post: Post, subject: Subject, world: World): boolean {
-  return post.place !== 'card' || mayRepeatMessages(world) || listPosts(subject, world)[0] === post;
+  const previous = listPosts(subject, world).findLast((other) => other !== post && other.place === 'card');
+  return post.place !== 'card' || previous === undefined || mayRepeatMessages(world, previous.at);
 }
 
 /** An all-clear answers an alert, and the migration has not been stalled all along. */
@@ -246,5 +247,5 @@ export function waitsBeforeAllClear(post: Post, subject: Subject, world: World):
     ({ position }) => position > (stall?.position ?? 0),
   );
   const isStallAlert = alert?.topic?.kind === 'alert' && alert.topic.state !== 'delayed';
-  return !isStallAlert || mayRepeatMessages(world) || now() - (recovery?.at ?? 0) >= MINUTE;
+  return !isStallAlert || mayRepeatMessages(world, stall?.at) || now() - (recovery?.at ?? 0) >= MINUTE;
 }

@@ -13,6 +13,12 @@ import type { OcpNetwork } from './ocp-network.ts';
 import { ADMIN, CHANNEL, type FakeSlack } from './slack.ts';
 import { createSecretStore, type Storage } from './storage.ts';
 
+/** The secrets in Moveout's settings. */
+export const LOGINS = {
+  botToken: 'xoxb-simulated',
+  appToken: 'xapp-simulated',
+  ocpPassword: 'ocp-login-password',
+};
 const LATENCY_MS = { storage: 5, ocp: 20, slack: 80 };
 const RESTART_DELAY_MS = 5 * SECOND;
 
@@ -77,8 +83,8 @@ export function createBot(world: Surroundings) {
     };
     return {
       slack: {
-        botToken: 'xoxb-simulated',
-        appToken: 'xapp-simulated',
+        botToken: LOGINS.botToken,
+        appToken: LOGINS.appToken,
         fetch(url, init) {
           const method = String(url).split('/').at(-1) ?? '';
           // Socket Mode never connects. Users call the engine directly.
@@ -180,13 +186,13 @@ function createEnvironment(setup: Setup, removedOcps: ReadonlySet<OcpName>): Rec
     Object.entries({
       URL: `https://${name}.invalid`,
       USERNAME: 'moveout',
-      PASSWORD: 'ocp-login-password',
+      PASSWORD: LOGINS.ocpPassword,
       CREDENTIAL_EXPORT: exportSetting,
     }).map(([suffix, value]) => [`OCP_${name.toUpperCase()}_${suffix}`, value]),
   );
   return {
-    SLACK_BOT_TOKEN: 'xoxb-simulated',
-    SLACK_APP_TOKEN: 'xapp-simulated',
+    SLACK_BOT_TOKEN: LOGINS.botToken,
+    SLACK_APP_TOKEN: LOGINS.appToken,
     MOVEOUT_CHANNEL: CHANNEL,
     MOVEOUT_ADMINS: ADMIN,
     OCP_NAMES: names.join(),

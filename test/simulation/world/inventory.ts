@@ -1,9 +1,11 @@
 /** The clusters, hosts and backup strategies with which a scenario's OCPs begin. */
+
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { toIdleHostInventory } from '../../../src/simulators/ocp/factory.ts';
 import { createExampleInventory } from '../../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../../src/simulators/ocp/state/inventory.ts';
 import { MIGRATIONS, type OcpName, type Setup } from '../scenario.ts';
+import { getOwnerKey } from './presence.ts';
 
 const EXAMPLE = createExampleInventory();
 
@@ -37,8 +39,6 @@ export function createInventories(setup: Setup): Map<OcpName, Inventory> {
 
 /** Selects clusters of the example, without the defects that the demo plants in their hosts. */
 function selectClusters(keys: readonly string[]): Inventory {
-  const isSelected = ({ clusterName, obClusterId }: { clusterName: string; obClusterId: number }) =>
-    keys.includes(`${clusterName}:${obClusterId}`);
   const hosts = EXAMPLE.hosts
     .filter(({ services }) => services.some(({ name }) => keys.includes(name)))
     .map(({ goesDown: _goesDown, idcName: _idcName, ...host }) => ({
@@ -48,7 +48,7 @@ function selectClusters(keys: readonly string[]): Inventory {
   return {
     clusters: EXAMPLE.clusters.filter((cluster) => keys.includes(getClusterKey(cluster))),
     hosts,
-    credentials: EXAMPLE.credentials.filter(isSelected),
-    backups: EXAMPLE.backups?.filter(isSelected),
+    credentials: EXAMPLE.credentials.filter((owned) => keys.includes(getOwnerKey(owned))),
+    backups: EXAMPLE.backups?.filter((owned) => keys.includes(getOwnerKey(owned))),
   };
 }

@@ -39,8 +39,8 @@ interface EntryFields {
     /** The key of the cluster that the call is about. */
     readonly cluster: string | undefined;
     readonly before: OcpStates;
-    /** Stays `unknown` unless OCP responds. */
-    outcome: 'accepted' | 'rejected' | 'unknown';
+    /** Stays `unknown` unless OCP responds. `objected` is a precheck that ran and did not pass. */
+    outcome: 'accepted' | 'objected' | 'rejected' | 'unknown';
   };
   /** Slack has accepted a new message. */
   post: {

@@ -40,6 +40,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
   /** When a cluster list first showed each record to Moveout, by `<OCP> <record ID>`. */
   const listingTimes = new Map<string, number>();
   let callCount = 0;
+  let waitingUntil = 0;
 
   async function execute(backend: OcpBackend, request: OcpHttpRequest): Promise<RawResponse> {
     const buildVersion = versions[backend.name];
@@ -84,7 +85,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
     const { path, body } = request;
     const call = path.split('/').at(-1) as WriteCall;
     const before = ocps.getStates();
-    const cluster = findSubject(setup, before.get(ocp), request);
+    const cluster = findClusterKey(setup, before.get(ocp), request);
     return journal.add('write', { ocp, call, path, body, cluster, before, outcome: 'unknown' });
   }
 
@@ -100,17 +101,24 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
       const write = request.method === 'POST' && fault?.mode !== 'throttled' && recordWrite(ocp, request);
       const response = await serve(backend, request, fault);
       if (response === undefined) {
+        waitingUntil = Math.max(waitingUntil, now() + timeoutMs);
         await sleep(timeoutMs);
         throw new DOMException('Timed out.', 'TimeoutError');
       }
-      if (write && response !== GATEWAY_ERROR)
-        write.outcome = response.status === 200 ? 'accepted' : 'rejected';
+      if (write && response !== GATEWAY_ERROR) write.outcome = toOutcome(response);
       return response;
     },
     /** Returns when Moveout first got a cluster list with this record, or `undefined` if it never did. */
     getListingTime: (ocp: OcpName, recordId: number | undefined) => listingTimes.get(`${ocp} ${recordId}`),
+    /** Whether a call has been waiting for its timeout at some time after `since`. */
+    hadTimeout: (since: number) => waitingUntil > since,
     countCalls: () => callCount,
   };
+}
+
+function toOutcome({ status, body }: RawResponse) {
+  if (status !== 200) return 'rejected';
+  return body.includes('"valid":false') ? 'objected' : 'accepted';
 }
 
 function isHit(
@@ -122,7 +130,7 @@ function isHit(
 }
 
 /** Finds the cluster that a POST is about, from its address, its task or the ID in its path. */
-function findSubject(setup: Setup, state: OcpSimulatorState | undefined, { path, body }: OcpHttpRequest) {
+function findClusterKey(setup: Setup, state: OcpSimulatorState | undefined, { path, body }: OcpHttpRequest) {
   const { address, port } = (body ?? {}) as { address?: string; port?: number };
   if (address !== undefined)
     return listClusterKeys(setup).find(

@@ -46,8 +46,19 @@ export function getStorageUrl(settings: unknown): string {
   return /"storageUrl":"(.*?)"/.exec(JSON.stringify(settings))?.[1] ?? '';
 }
 
+/** Returns the key of the cluster that a credential or a backup strategy belongs to. */
+export function getOwnerKey({
+  clusterName,
+  obClusterId,
+}: {
+  clusterName: string;
+  obClusterId: number;
+}): string {
+  return getClusterKey({ name: clusterName, obClusterId });
+}
+
 export function listStrategies(state: OcpSimulatorState | undefined, key: string): Strategy[] {
   return (state?.backups ?? [])
-    .filter(({ clusterName, obClusterId }) => `${clusterName}:${obClusterId}` === key)
+    .filter((backup) => getOwnerKey(backup) === key)
     .map((backup) => ({ tenant: backup.tenantName ?? '', storageUrl: getStorageUrl(backup) }));
 }

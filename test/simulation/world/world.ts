@@ -7,7 +7,7 @@ import { openOcps } from './ocps.ts';
 import { createFakeSlack } from './slack.ts';
 import { createStorage } from './storage.ts';
 
-/** Moveout and everything around it. Only Bolt's listeners, the sockets and the lease record are missing. */
+/** Moveout and everything around it. The architecture page lists what is left out. */
 export type World = Awaited<ReturnType<typeof createWorld>>;
 
 /** Creates a world in which Moveout has not started yet. */

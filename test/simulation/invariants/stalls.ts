@@ -1,0 +1,91 @@
+/** A migration stalls, and wakes someone, only for a reason that is true. */
+import type { StallReason } from '../../../src/domain/request/events.ts';
+import type { Action } from '../scenario.ts';
+import { MINUTE, now } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
+import { listTasks } from '../world/presence.ts';
+import type { World } from '../world/world.ts';
+import { hadOcpFault, listEvents, wasConsoleUsed, wasKilled } from './history.ts';
+import type { Subject } from './subject.ts';
+
+/** The stall has a cause that the scenario brought about. After a change in a console, any stall may be right. */
+export function stallsOnlyForTrueReasons({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
+  if (event.type !== 'stalled' && event.type !== 'operation-rejected') return true;
+  const isWaived = world.journal.list('click').some(({ waivedOcps }) => waivedOcps.length > 0);
+  if (isWaived || wasConsoleUsed(subject.migration.clusters, world)) return true;
+  return isTrue(event.type === 'stalled' ? event.reason : 'rejected', subject, world);
+}
+
+function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
+  const { clusters, history } = subject.migration;
+  const isMisled = hadOcpFault(world, now() - 5 * MINUTE, {
+    modes: ['stale', 'empty', 'forbidden', 'login-rejected', 'slow'],
+  });
+  switch (reason) {
+    case 'task-failed': {
+      const tasks = clusters.flatMap((key) => listTasks(subject.states, key));
+      return isMisled || tasks.some(({ id, status }) => id === history.task?.id && status === 'FAILED');
+    }
+    case 'outcome-unknown':
+      return isMisled || hasLeftNoTrace(subject, world);
+    case 'listing-mismatch':
+      return isMisled;
+    case 'unreachable':
+      return hasLastingOutage(subject, world);
+    case 'blocked':
+    case 'rejected':
+    case 'hosts-not-deleted':
+      return (
+        hadStep(
+          world,
+          now(),
+          'ocp',
+          'remove-ocp',
+          'console',
+          'change',
+          'fail-task',
+          'fail-clock-check',
+          'storage',
+        ) ||
+        world.setup.requests.some(({ hasWrongSshCredential }) => hasWrongSshCredential) ||
+        listEvents(subject, world, 'recovery-chosen').length > 0
+      );
+    case 'task-rolled-back':
+    case 'moved-externally':
+    case 'managed-twice':
+      return false;
+  }
+}
+
+function hadStep({ journal }: World, until: number, ...kinds: readonly Action['do'][]): boolean {
+  return journal.list('step').some(({ at, action }) => at <= until && kinds.includes(action.do));
+}
+
+/** An outage stalls a migration only after two minutes, or five while its clusters are managed. */
+function hasLastingOutage({ migration }: Subject, world: World): boolean {
+  const beganBy = now() - (Object.values(migration.knownLocations).includes('none') ? 2 : 5) * MINUTE;
+  // A source that lists nothing after a crash counts as unreachable too.
+  return hadStep(
+    world,
+    beganBy,
+    'ocp',
+    'remove-ocp',
+    'console',
+    'change',
+    'slack',
+    'storage',
+    'crash',
+    'restart',
+  );
+}
+
+/** Whether Moveout cannot know what became of its call, and the OCP has started no task for it. */
+function hasLeftNoTrace(subject: Subject, world: World): boolean {
+  const { at = 0, event } = listEvents(subject, world, 'operation-intended').at(-1) ?? {};
+  const key = event?.intent.cluster ?? '';
+  const write = world.journal.list('write').find((other) => other.cluster === key && other.at >= at);
+  if (write !== undefined && listTasks(subject.states, key).length > listTasks(write.before, key).length)
+    return false;
+  // Moveout may also have been unable to store that the call was rejected or not sent.
+  return write?.outcome === 'unknown' || wasKilled(world, at) || world.faults.list('storage', at).length > 0;
+}
