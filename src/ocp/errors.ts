@@ -1,7 +1,7 @@
 /** Builds the errors and messages for requests that OCP rejects or does not respond to. */
 import type { Failure, FailureKind } from '../domain/migration/failure.ts';
 import { findRootCause } from '../lib/errors.ts';
-import { OcpError, requireRejection } from '../ports/ocp-client.ts';
+import { OcpError } from '../ports/ocp-client.ts';
 import { getOcpSettingName, type OcpConnection, type OcpHttpRequest } from './http/connection.ts';
 
 const CERTIFICATE_ERROR_PATTERN = /^(ERR_TLS|CERT_|SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/;
@@ -108,21 +108,4 @@ export function wrapTransportError(connection: OcpConnection, error: unknown): O
     { message: formatUnreachableMessage(connection, cause), ocp: connection.name },
     isSent ? { outcome: 'unknown', cause } : { outcome: 'not-sent', retryAfterMs: RECONNECT_DELAY_MS, cause },
   );
-}
-
-/**
- * Returns a failure that OCP has reported itself, even with a 5xx status. It suits only a read whose result has a
- * value for "unreadable", and keeps a part of the API that always fails from hiding the rest.
- *
- * @throws The error itself if OCP did not respond, or gave no reason.
- */
-export function requireReportedFailure(error: unknown): Failure {
-  return error instanceof OcpError && error.failure.detail !== undefined
-    ? error.failure
-    : requireRejection(error);
-}
-
-/** Resolves to `undefined` if OCP reports a failure; see {@link requireReportedFailure}. */
-export function ignoreReportedFailure<T>(read: Promise<T>): Promise<T | undefined> {
-  return read.catch((error: unknown) => void requireReportedFailure(error));
 }

@@ -82,6 +82,23 @@ export function ignoreRejection<T>(read: Promise<T>): Promise<T | undefined> {
   return read.catch((error: unknown) => void requireRejection(error));
 }
 
+/**
+ * Returns a failure that OCP has reported itself, even with a 5xx status. It suits only a read whose result has a
+ * value for "unreadable", and keeps a part of the API that always fails from hiding the rest.
+ *
+ * @throws The error itself if OCP did not respond, or gave no reason.
+ */
+export function requireReportedFailure(error: unknown): Failure {
+  return error instanceof OcpError && error.failure.detail !== undefined
+    ? error.failure
+    : requireRejection(error);
+}
+
+/** Resolves to `undefined` if OCP reports a failure; see {@link requireReportedFailure}. */
+export function ignoreReportedFailure<T>(read: Promise<T>): Promise<T | undefined> {
+  return read.catch((error: unknown) => void requireReportedFailure(error));
+}
+
 /** An encrypted export of a cluster's credentials. */
 export interface CredentialFile {
   readonly name: string;

@@ -60,6 +60,30 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     search: "if (isMissed) return 'never';",
     replacement: "if (isMissed || isOver) return 'never';",
   },
+  {
+    title: 'takes a move-out for the resend of a takeover',
+    file: 'domain/migration/migration-fold.ts',
+    search: 'const isSameDestination = destination === migration.destination;',
+    replacement: 'const isSameDestination = true;',
+  },
+  {
+    title: 'forgets the hosts of a standby when the migration starts',
+    file: 'domain/migration/migration-fold.ts',
+    search: "event.type === 'started' && !mayHaveLeftSource(migration)",
+    replacement: "event.type === 'started'",
+  },
+  {
+    title: 'does not look at the clock after the last preflight checks',
+    file: 'engine/migration/steps/move-out.ts',
+    search: 'waitForStart(context) ??',
+    replacement: '',
+  },
+  {
+    title: 'takes an error from the task API for an outage',
+    file: 'engine/observation/observer.ts',
+    search: 'await ignoreReportedFailure(',
+    replacement: 'await (',
+  },
 ];
 
 export const MUTATIONS: readonly PlantedBug[] = [
@@ -181,8 +205,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'mentions users after each finished migration',
     seed: 1,
     file: 'slack/thread/timeline.ts',
-    search: 'isSetback || causesPause ?',
-    replacement: 'true ?',
+    search: 'isPaused ? format',
+    replacement: 'true ? format',
   },
   {
     title: 'posts no all-clear',
@@ -205,5 +229,17 @@ export const MUTATIONS: readonly PlantedBug[] = [
     file: 'slack/thread/publisher.ts',
     search: 'if (texts.length > 0 || isFirstNotice) {',
     replacement: 'if (false) {',
+  },
+  {
+    title: 'does not look for the task of a call whose response was lost',
+    file: 'domain/migration/state-machine.ts',
+    search: 'hasTask(), attachTask()',
+    replacement: "hasTask(), stall('outcome-unknown')",
+  },
+  {
+    title: 'never believes an empty host list',
+    file: 'engine/migration/steps/host-deletion.ts',
+    search: '(await isEmptyInventoryExpected(context))',
+    replacement: 'false',
   },
 ];

@@ -79,4 +79,32 @@ export const REGRESSIONS = {
       { on: 'move-out-sent', do: 'fail-task', ocp: 'hz' },
     ],
   },
+  'prepares the move-out after a rollback of the standby whose outcome was unknown': {
+    setup: { requests: [{ migrations: ['orders'], startsInMinutes: 3 }] },
+    steps: [
+      { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 60 },
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+      { on: 'stalled', nth: 2, after: 20, do: 'click', button: 'roll-forward' },
+    ],
+  },
+  'keeps Take Over Anyway for a standby that left before the migration started': {
+    setup: { requests: [{ migrations: ['orders'], startsInMinutes: 3 }] },
+    steps: [
+      { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'delete-hosts', seconds: 300 },
+      { on: 'stalled', after: 60, do: 'click', button: 'retry' },
+      { on: 'stalled', nth: 2, after: 30, do: 'click', button: 'retry' },
+    ],
+  },
+  'sends no move-out in a freeze that begins during the last preflight checks': {
+    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 0.4 }], calendar: 'freeze-begins' },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'slow', scope: 'precheck', seconds: 100 }],
+  },
+  'follows the cluster lists while the source reports an error for its tasks': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'tasks', seconds: 900 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

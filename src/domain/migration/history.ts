@@ -99,7 +99,8 @@ export const EMPTY_HISTORY: MigrationHistory = {
  */
 export function needsPreparation({ history, knownLocations, destination, operation }: Migration): boolean {
   if (operation.kind !== 'none' || operation.isResend || destination === 'source') return false;
-  const hasMovedOut = history.startedAt !== undefined && history.movedOutAt !== undefined;
+  const { startedAt, movedOutAt } = history;
+  const hasMovedOut = startedAt !== undefined && movedOutAt !== undefined && movedOutAt >= startedAt;
   return !hasMovedOut && Object.values(knownLocations).includes('source');
 }
 
@@ -191,7 +192,11 @@ function foldEventDetails(
         firstFailureAt: history.stall?.reason === 'rejected' ? history.firstFailureAt : undefined,
       };
     case 'started':
-      return { startedAt: at, remainingHosts: event.remainingHosts ?? [] };
+      // The hosts of a standby that was moved out in a console have already been dealt with.
+      return {
+        startedAt: at,
+        remainingHosts: mayHaveLeftSource(before) ? history.remainingHosts : (event.remainingHosts ?? []),
+      };
     case 'hosts-retained':
       return { remainingHosts: [...new Set([...history.remainingHosts, ...event.hosts])] };
     case 'credentials-delivered':

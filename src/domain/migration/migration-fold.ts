@@ -14,6 +14,7 @@ import {
   leadsToDestination,
   listClustersForHostCheck,
   type MigrationState,
+  mayHaveLeftSource,
   type OperationState,
 } from './migration.ts';
 
@@ -30,7 +31,8 @@ export function foldMigration(migration: MigrationState, event: MigrationEvent):
 
 function foldHostDeletion(migration: MigrationState, event: MigrationEvent): HostDeletion {
   const { hostDeletion } = migration;
-  if (event.type === 'started') return { ...NO_HOST_DELETION, retained: event.remainingHosts ?? [] };
+  if (event.type === 'started' && !mayHaveLeftSource(migration))
+    return { ...NO_HOST_DELETION, retained: event.remainingHosts ?? [] };
   if (event.type === 'hosts-retained')
     return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
   if (event.type === 'operation-intended' && event.intent.kind === 'move-out') {
@@ -193,7 +195,9 @@ function foldRecoveryDecision(
     ...movedOutLocation,
   };
   const next = { ...migration, clusters, destination, knownLocations };
-  if (operation.kind === 'none') return next;
+  // With a new destination, the next operation is a different one.
+  const isSameDestination = destination === migration.destination;
+  if (operation.kind === 'none') return isSameDestination ? next : { ...next, operation: NO_OPERATION };
   if (isOcpAbandoned && operation.intent.ocp !== destination)
     return {
       ...next,
@@ -210,5 +214,6 @@ function foldRecoveryDecision(
   }
   // An unreachable OCP may have accepted the operation, so Moveout keeps observing. In every other case the
   // operator has checked that it was not accepted.
-  return stallReason === 'unreachable' ? next : { ...next, operation: { kind: 'none', isResend: true } };
+  if (stallReason === 'unreachable') return next;
+  return { ...next, operation: isSameDestination ? { kind: 'none', isResend: true } : NO_OPERATION };
 }

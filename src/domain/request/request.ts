@@ -227,14 +227,16 @@ export function hasEnded({ endedAt }: Pick<MigrationRequest, 'endedAt'>): boolea
 }
 
 /**
- * Finds the index of the migration that the recovery actions apply to: the first one in progress. There are several
- * only if someone has moved a cluster in a console.
+ * Finds the index of the migration that the recovery actions apply to. Several are in progress only if someone has
+ * moved a cluster in a console. A stalled one then comes first, and among those the one that Moveout has started.
  */
 export function findActiveMigrationIndex({
   migrations,
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
-  const index = migrations.findIndex(isInProgress);
-  return index < 0 ? undefined : index;
+  const rank = ({ stallReason, history }: Migration) =>
+    2 * Number(stallReason === undefined) + Number(history.startedAt === undefined);
+  const [active] = migrations.filter(isInProgress).sort((a, b) => rank(a) - rank(b));
+  return active && migrations.indexOf(active);
 }
 
 /** Finds the migration at {@link findActiveMigrationIndex}. */

@@ -15,14 +15,12 @@ import {
 } from '../../domain/follow-up/ocp-record.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type Migration, needsPreparation } from '../../domain/migration/history.ts';
-import { canEndUnmigrated } from '../../domain/migration/location.ts';
 import { isInProgress, isReadyToStart, mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
 import type { MigrationEvent, RequestEvent } from '../../domain/request/events.ts';
 import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
 import { selectNextMigration, shouldReconcile } from '../../domain/request/sequencing.ts';
-import { getNextStartTime } from '../../domain/schedule/start-time.ts';
 import {
   createObservationContext,
   type EngineContext,
@@ -46,6 +44,7 @@ import {
   waitForHosts,
   waitToResend,
 } from './retry-policy.ts';
+import { waitForStart } from './start-gate.ts';
 import { restoreBackupStrategies } from './steps/backup-strategies.ts';
 import { observeHosts, requestHostDeletion } from './steps/host-deletion.ts';
 import { startMoveOut } from './steps/move-out.ts';
@@ -250,23 +249,6 @@ async function runStep(context: StepContext): Promise<StepResult> {
         ),
       };
   }
-}
-
-/** Waits for the start time, or ends a migration that has missed it. Returns `undefined` if it may proceed. */
-function waitForStart({ engine, request, migration, runtime }: StepContext): StepResult | undefined {
-  if (mayHaveLeftSource(migration) || migration.stallReason !== undefined) return undefined;
-  if (request.isPaused) return { requeueAt: getTimeAfter(engine, engine.timeouts.stalledPollMs) };
-  const now = engine.clock.now();
-  const startTime = getNextStartTime(request, now, engine.schedulePolicy);
-  if (startTime === 'never')
-    return canEndUnmigrated(migration, runtime)
-      ? { events: [{ type: 'ended', outcome: 'not-migrated', reason: { cause: { code: 'start-missed' } } }] }
-      : undefined;
-  if (startTime <= now) return undefined;
-  const until = startTime.toISOString();
-  return until === migration.history.scheduledFor
-    ? { requeueAt: startTime }
-    : { events: [{ type: 'scheduled', until }] };
 }
 
 /** Adds details from the OCPs to the state machine's events, and delays a stall whose cause may be transient. */

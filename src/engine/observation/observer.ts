@@ -14,7 +14,7 @@ import {
 import { mayHaveLeftSource, type OperationState } from '../../domain/migration/migration.ts';
 import type { ClusterLocation, ClusterLocations, ClusterSpec, OcpRole } from '../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
-import { ignoreRejection, OcpError } from '../../ports/ocp-client.ts';
+import { ignoreReportedFailure, OcpError } from '../../ports/ocp-client.ts';
 import type { ObservationContext } from '../context.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { trackCondition } from '../time.ts';
@@ -56,8 +56,8 @@ export async function observeMigration(context: ObservationContext): Promise<Det
   const { operation, stallReason } = context.migration;
   if (operation.kind !== 'task') return debounceObservation(context, await probeAllOcps(context));
   try {
-    // Moveout's OCP user may lack permission to read tasks. The cluster lists are sufficient then.
-    const task = await ignoreRejection(observeOperationTask(context, operation.intent, operation.id));
+    // If OCP responds but does not show the task, for example for lack of permission, the cluster lists stand in.
+    const task = await ignoreReportedFailure(observeOperationTask(context, operation.intent, operation.id));
     // Unless the task is progressing, someone may have taken the cluster over elsewhere, so all OCPs are probed.
     const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
     if (isProgressing && stallReason === undefined) return { ...EMPTY_OBSERVATION, task };

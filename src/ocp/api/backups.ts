@@ -10,10 +10,12 @@ import {
   type BackupOutcome,
   type BackupReport,
   type BackupStrategy,
+  ignoreReportedFailure,
   OcpError,
   requireRejection,
+  requireReportedFailure,
 } from '../../ports/ocp-client.ts';
-import { describeRejection, ignoreReportedFailure, requireReportedFailure } from '../errors.ts';
+import { describeRejection } from '../errors.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets, lenientStringSchema } from '../http/response.ts';
 import { fetchAllPages } from '../pagination.ts';

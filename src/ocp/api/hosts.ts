@@ -1,7 +1,7 @@
 /** Reads what runs on the hosts of an OCP, and deletes hosts. */
 import * as z from 'zod';
 import type { OcpResources } from '../../domain/follow-up/decommission.ts';
-import { ignoreReportedFailure } from '../errors.ts';
+import { ignoreReportedFailure } from '../../ports/ocp-client.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { fetchAllPages } from '../pagination.ts';
 import type { OcpListFetchers } from './clusters.ts';

@@ -137,13 +137,15 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
       return [formatRetainedHosts(view, hosts, reason.code === 'in-use' ? [] : reason.unreadableOcps)];
     }
     case 'ended': {
-      const { pause } = view.status;
+      const { pause, activeMigrationIndex } = view.status;
       const isSetback = event.outcome === 'rolled-back' || event.outcome === 'handed-off';
       const causesPause =
-        pause !== undefined && 'migrationIndex' in pause && pause.migrationIndex === event.migration;
+        pause !== undefined && 'migrationIndex' in pause && event.outcome !== 'not-migrated';
+      // A pause takes effect only once no other migration is in progress.
+      const isPaused = (isSetback || causesPause) && activeMigrationIndex === undefined;
       return [
         event.outcome === 'handed-off' ? formatLatestDecision(view) : undefined,
-        isSetback || causesPause ? formatPauseNotice(view) : undefined,
+        isPaused ? formatPauseNotice(view) : undefined,
       ];
     }
     // The card, the progress message and the alerts cover these.

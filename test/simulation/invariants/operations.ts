@@ -256,7 +256,8 @@ export function requestsEachDeletionOnce(write: Write, subject: Subject, world: 
   if (write.call !== 'batchDelete' || findChangeTime(world, subject.key, 'host-down') !== undefined)
     return true;
   const startedAt = world.journal.list('process').at(-1)?.at ?? 0;
-  const since = Math.max(startedAt, listWrites([subject.key], world, 'moveOut').at(-1)?.at ?? now());
+  const moveOuts = [...listWrites([subject.key], world, 'moveOut'), ...world.journal.list('console')];
+  const since = Math.max(startedAt, ...moveOuts.map(({ at }) => at));
   const isRepeat = (other: Write) =>
     other !== write && other.at > since && isDeepStrictEqual(other.body, write.body);
   return world.faults.list('storage', since).length > 0 || !world.journal.list('write').some(isRepeat);

@@ -1,6 +1,6 @@
 /** When a migration may start, and when Moveout may give it up. */
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
-import { HOUR, MINUTE, now } from '../virtual-time.ts';
+import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
 import { getRaceWindowMs, hadOcpFault, isResending, listEvents, listWrites, wasClockSet } from './history.ts';
@@ -72,7 +72,9 @@ export function runsOneMigrationAtATime(entry: Stored, subject: Subject, world: 
 export function startsOnlyAtPermittedTimes(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world) || wasClockSet(world)) return true;
   const startedAt = Date.parse(entry.event.at);
-  return [startedAt, startedAt - getRaceWindowMs(world)].some((time) => isPermitted(time, subject, world));
+  // Moveout reads the cluster's tasks in the source between its last look at the clock and the intent.
+  const raceMs = hadOcpFault(world, now() - MINUTE, { ocp: 'hz' }) ? getRaceWindowMs(world) : SECOND;
+  return [startedAt, startedAt - raceMs].some((time) => isPermitted(time, subject, world));
 }
 
 /** For each calendar, the times of day (UTC) at which off-peak migrations may start. */

@@ -3,7 +3,7 @@ import type { StallReason } from '../../../src/domain/request/events.ts';
 import type { Action } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
-import { listTasks } from '../world/presence.ts';
+import { findRecord, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
 import { hadOcpFault, listEvents, wasConsoleUsed, wasKilled } from './history.ts';
 import type { Subject } from './subject.ts';
@@ -31,7 +31,7 @@ function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
     case 'listing-mismatch':
       return isMisled;
     case 'unreachable':
-      return hasLastingOutage(subject, world);
+      return hasLastingOutage(subject, world) && !canListsStandIn(subject, world);
     case 'blocked':
     case 'rejected':
     case 'hosts-not-deleted':
@@ -77,6 +77,17 @@ function hasLastingOutage({ migration }: Subject, world: World): boolean {
     'crash',
     'restart',
   );
+}
+
+/** Whether only the task API has failed, so that the cluster lists show that Moveout's move-out is done. */
+function canListsStandIn({ migration: { operation }, states }: Subject, { journal }: World): boolean {
+  const isDone =
+    operation.kind === 'task' &&
+    operation.intent.kind === 'move-out' &&
+    findRecord(states.get('hz'), operation.intent.cluster) === undefined;
+  const isTaskError = (action: Action) =>
+    action.do === 'ocp' && action.mode === 'error-500' && action.scope === 'tasks';
+  return isDone && journal.list('step').every(({ action }) => isTaskError(action));
 }
 
 /** Whether Moveout cannot know what became of its call, and the OCP has started no task for it. */

@@ -2,10 +2,12 @@
 import { expect, it } from 'vitest';
 import {
   createClusterSpec,
+  isUnreadBackupApproved,
   listAddedHosts,
   listSpecHosts,
 } from '../../../src/domain/cluster/cluster-plan.ts';
 import { isSameCluster } from '../../../src/domain/cluster/identity.ts';
+import type { ClusterSpec } from '../../../src/domain/request/events.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const plan = { together: ['orders:1002'] };
@@ -58,3 +60,16 @@ it.each([
   const clusterSpec = createClusterSpec(buildClusterFacts(), [1], plan);
   expect(isSameCluster(clusterSpec, { name, obClusterId: 1002, addresses })).toBe(expected);
 });
+
+it.each([
+  ['no warning', [], false],
+  ['a warning about it', [{ code: 'backups-unread', ocp: 'hz', scopes: ['orders'] }], true],
+  ['a warning about another', [{ code: 'backups-unread', ocp: 'hz', scopes: ['sales'] }], false],
+  ['a warning of version 1.0.0', [{ code: 'legacy', detail: 'Any.' }], true],
+] satisfies [string, ClusterSpec['warnings'], boolean][])(
+  'decides whether an unreadable strategy was approved with %s',
+  (_, warnings, expected) => {
+    const clusterSpec = { ...createClusterSpec(buildClusterFacts(), [], plan), warnings };
+    expect(isUnreadBackupApproved(clusterSpec, ['orders'])).toBe(expected);
+  },
+);

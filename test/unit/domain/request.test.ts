@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type EventBody, eventSchema, type MigrationEvent } from '../../../src/domain/request/events.ts';
 import {
   applyEvent,
+  findActiveMigrationIndex,
   foldRequest,
   hasEnded,
   InvalidHistoryError,
@@ -15,6 +16,7 @@ import {
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
+  MOVE_OUT_OPERATION,
   PAYMENTS,
   TAKEOVER_EVENTS,
   TAKEOVER_OPERATION,
@@ -107,6 +109,37 @@ it.each<[string, readonly MigrationEvent[], { isPaused: boolean; since: Date }]>
 ])('sets the pause and the earliest next start when a migration %s', (_, events, { isPaused, since }) => {
   const request = buildRequest([approved, ...inFirstMigration(...events)], TWO_MIGRATIONS);
   expect(request).toMatchObject({ isPaused, since: since.toISOString() });
+});
+
+describe('a migration that someone has moved in a console', () => {
+  const movedInConsole: EventBody = {
+    migration: 0,
+    type: 'stalled',
+    reason: 'moved-externally',
+    locations: { [PAYMENTS]: 'none' },
+  };
+  const loyalty = 'loyalty:1001';
+  const ownMoveOut: readonly EventBody[] = [
+    { migration: 1, type: 'started', clusters: [loyalty] },
+    {
+      migration: 1,
+      type: 'operation-intended',
+      intent: { ...MOVE_OUT_OPERATION, cluster: loyalty },
+      lastTaskId: 0,
+    },
+  ];
+
+  it.each<[string, EventBody[], number]>([
+    ['has the buttons while another one runs', [], 0],
+    [
+      'leaves the buttons to one that Moveout has started',
+      [{ migration: 1, type: 'stalled', reason: 'unreachable' }],
+      1,
+    ],
+  ])('%s', (_, later, expected) => {
+    const request = buildRequest([approved, ...ownMoveOut, movedInConsole, ...later], TWO_MIGRATIONS);
+    expect(findActiveMigrationIndex(request)).toBe(expected);
+  });
 });
 
 describe('an invalid history', () => {

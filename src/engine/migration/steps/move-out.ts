@@ -19,6 +19,7 @@ import { fetchClusterFacts } from '../../observation/cluster-facts.ts';
 import { requireListedCluster } from '../../observation/cluster-lookup.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
 import { getTimeAfter } from '../../time.ts';
+import { waitForStart } from '../start-gate.ts';
 import { listConcurrentMigrations } from './host-deletion.ts';
 import { prepareMigration, requireBackupsRead } from './preflight.ts';
 import { sendOnce } from './send-once.ts';
@@ -63,8 +64,12 @@ export async function startMoveOut(context: StepContext, operation: Operation): 
     hostsToDelete: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
     hasOnlyTheseHosts: isWholeInventory([...params.deleteHostIds, ...otherHostIds], facts) || undefined,
   };
-  return sendOnce(context, operation, { record: facts.cluster, details }, () =>
-    ocp.moveOut(facts.cluster.id, params),
+  // The checks take time, in which a change freeze may have begun.
+  return (
+    waitForStart(context) ??
+    sendOnce(context, operation, { record: facts.cluster, details }, () =>
+      ocp.moveOut(facts.cluster.id, params),
+    )
   );
 }
 
