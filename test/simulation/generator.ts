@@ -192,6 +192,24 @@ const THEMES = [
   ],
 ].map((steps) => fc.array(fc.oneof(...steps), { maxLength: 10, size: 'max' }));
 
+/** These are added to some scenarios, because their steps would otherwise hardly ever meet. */
+const combination = fc.oneof(
+  // The follow-ups are checked while something is broken.
+  combineStep(
+    fc.constant({ on: 'ended', after: 5 }),
+    ocpOutage,
+    ocpOutage,
+    wrongList,
+    slackFault,
+    storageFault,
+  ).map((step) => [step, { on: 'ended', after: 20, do: 'hourly-check' }]),
+  // The source keeps the hosts, and then its list of them fails.
+  pick('empty', 'empty', 'error-500', 'forbidden').map((mode) => [
+    { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
+    { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode, scope: 'hosts', seconds: 100 },
+  ]),
+);
+
 const requestOptions = {
   hasNoTarget: flag(12),
   hasCanary: flag(15),
@@ -223,11 +241,11 @@ const setup = fc
   });
 
 const scenarioArbitrary = fc
-  .tuple(setup, optional(80, opening), fc.oneof(...THEMES))
+  .tuple(setup, optional(80, opening), fc.oneof(...THEMES), optional(20, combination))
   // The round trip drops the absent fields.
   .map(
-    ([chosen, first, steps]): Scenario =>
-      JSON.parse(JSON.stringify({ setup: chosen, steps: [...(first ?? []), ...steps] })),
+    ([chosen, first, steps, last]): Scenario =>
+      JSON.parse(JSON.stringify({ setup: chosen, steps: [...(first ?? []), ...steps, ...(last ?? [])] })),
   )
   .map((scenario) => ({ setup: withValidStarts(scenario.setup), steps: resolveClusters(scenario) }));
 

@@ -161,6 +161,8 @@ export type Action =
   | { readonly do: 'repair'; readonly ocp: OcpName }
   | { readonly do: 'slow-subtask'; readonly seconds: number }
   | { readonly do: 'delete-card' }
+  /** Runs the checks that are otherwise due on the hour. */
+  | { readonly do: 'hourly-check' }
   /** Sets the wall clock forward, or back if `bySeconds` is negative. */
   | { readonly do: 'set-clock'; readonly bySeconds: number }
   /** Clicks a button of the request that reached the milestone. A number selects among those that it has. */

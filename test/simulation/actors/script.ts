@@ -94,6 +94,8 @@ async function performAction(world: World, action: Action, requestId: string): P
       return ocps.delayNextSubtask(action.seconds * SECOND);
     case 'delete-card':
       return slack.deleteCard(requestId);
+    case 'hourly-check':
+      return world.bot.runHourlyCheck();
     case 'wait':
       return undefined;
   }

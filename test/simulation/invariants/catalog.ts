@@ -84,6 +84,7 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [status.countsFinishedClusters, 0],
   [status.showsOnlyTrueManagers, 3 * MINUTE],
   [status.showsEveryManager, 3 * MINUTE],
+  [status.raisesNoFalseAlarm, 0],
   [status.showsOutage, MINUTE],
   [thread.alertsAboutUnmanagedCluster, 3 * MINUTE],
   [thread.alertsAboutStall, 2 * MINUTE],

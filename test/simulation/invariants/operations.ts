@@ -178,7 +178,7 @@ function wasHostWaitOverridden(subject: Subject, world: World): boolean {
   });
 }
 
-/** Moveout does not wait for a host that was offline, and cannot see that a stale list omits one. */
+/** Moveout does not wait for a host that was offline, and believes an empty list after deleting the last hosts. */
 function wasHostRetainable({ key }: Subject, world: World): boolean {
   const wasOffline = world.journal.list('write').some(({ at, before }) => {
     const hosts = before.get('hz')?.hosts ?? [];
@@ -188,7 +188,10 @@ function wasHostRetainable({ key }: Subject, world: World): boolean {
       hosts.some((host) => host.status === 'OFFLINE' && listAddresses(key).includes(host.innerIpAddress))
     );
   });
-  return wasOffline || hadOcpFault(world, 0, { ocp: 'hz', modes: ['empty'] });
+  return (
+    wasOffline ||
+    (world.setup.isSourceBare === true && hadOcpFault(world, 0, { ocp: 'hz', modes: ['empty'] }))
+  );
 }
 
 function listApprovedAddresses({ key, migration }: Subject): string[] {

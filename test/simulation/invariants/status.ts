@@ -1,12 +1,13 @@
 /** Guarantee 8: Moveout never states what is not so. */
 
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { ProgressStep } from '../../../src/domain/status/progress-steps.ts';
 import { OCP_BY_ROLE } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, isEmptyListUnconfirmed, listEvents } from './history.ts';
+import { hadOcpFault, isEmptyListUnconfirmed, listEvents, wasConsoleUsed } from './history.ts';
 import { hasReceivedFile } from './operations.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
@@ -29,6 +30,19 @@ export function showsEveryManager({ migration, shown, managers }: ShownSubject, 
   const { management } = shown;
   if (management.kind === 'managed') return managers.every((ocp) => management.ocps.includes(ocp));
   return management.kind !== 'unmanaged' || managers.length === 0;
+}
+
+/** A cluster that has arrived in an OCP, and that no one has moved since, is not reported as unmanaged or managed twice. */
+export function raisesNoFalseAlarm(
+  { key, migration, managers, status }: ShownSubject,
+  world: World,
+): boolean {
+  const hasArrived = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
+  if (!hasArrived || managers.length !== 1 || wasConsoleUsed([key], world)) return true;
+  return !status.followUps.some(
+    ({ cluster, followUp }) =>
+      getClusterKey(cluster) === key && ['unmanaged', 'managed-twice'].includes(followUp.kind),
+  );
 }
 
 /** After the hourly check, the status says exactly where a cluster is. */
