@@ -101,7 +101,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'an event that cannot be stored delays the alert and the status': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
-    example: 987,
+    example: 556,
     matches: ({ world }) => world.faults.list('storage', now() - MINUTE).some(({ mode }) => mode === 'full'),
   },
   'a waiting cluster is not observed': {

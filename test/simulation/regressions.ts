@@ -107,4 +107,12 @@ export const REGRESSIONS = {
       { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'tasks', seconds: 900 },
     ],
   },
+  'forgets that a cluster was unmanaged once it has returned': {
+    setup: { requests: [{ migrations: ['orders'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+      { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode: 'empty', scope: 'hosts', seconds: 100 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

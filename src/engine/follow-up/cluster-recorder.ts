@@ -184,10 +184,10 @@ export async function syncTrackedClusters(
       tracked.id,
       (record) => record && applyMigrationProgress(record, migration, spec, now),
     );
-    const updated = findTrackedCluster(engine, clusterSpec);
-    // Observations from before the move-out are stale.
-    if (updated?.leftAt !== tracked.leftAt) engine.followUpCache.delete(tracked.id);
-    if (updated !== tracked) hasChanged = true;
+    if (findTrackedCluster(engine, clusterSpec) === tracked) continue;
+    // Observations from before the move-out, or from before the end, are stale.
+    engine.followUpCache.delete(tracked.id);
+    hasChanged = true;
   }
   return hasChanged;
 }
