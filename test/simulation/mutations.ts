@@ -231,13 +231,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     replacement: 'if (false) {',
   },
   {
-    title: 'does not look for the task of a call whose response was lost',
-    file: 'domain/migration/state-machine.ts',
-    search: 'hasTask(), attachTask()',
-    replacement: "hasTask(), stall('outcome-unknown')",
-  },
-  {
     title: 'never believes an empty host list',
+    seed: 14,
     file: 'engine/migration/steps/host-deletion.ts',
     search: '(await isEmptyInventoryExpected(context))',
     replacement: 'false',

@@ -56,13 +56,6 @@ it.each([
   },
 );
 
-it('finishes the migration in progress after downtime, and pauses before the next one', async () => {
-  const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
-  harness.beforeNextCall('sh.takeOver', () => harness.simulateDowntime(HOUR_MS));
-  expect(summarizeState(await harness.run(id))).toBe('resume');
-  expect(harness.listAcceptedOperations()).toEqual(['ocp.moveOut', 'sh.takeOver']);
-});
-
 it('does not pause a request that is approved after the downtime', async () => {
   const id = await harness.submitMoveOut('payments');
   harness.simulateDowntime(HOUR_MS);

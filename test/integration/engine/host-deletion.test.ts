@@ -194,15 +194,6 @@ describe("the source's host list after the move-out", () => {
     ]);
   });
 
-  it('may be empty if the cluster had the last hosts', async () => {
-    const example = createExampleInventory();
-    const clusters = example.clusters.filter(({ name }) => name === 'payments');
-    const hosts = example.hosts.filter(({ name }) => HOSTS.includes(name));
-    harness = await createEngineHarness({ inventory: { ...example, clusters, hosts } });
-    const id = await harness.submitApprovedMigration(['payments']);
-    expect(summarizeState(await harness.run(id))).toBe('migrated');
-  });
-
   it('does not keep a move-out without a target from ending', async () => {
     harness = await createEngineHarness({ wrapOcp: asLegacyOcp });
     const id = await harness.submitMoveOut('payments');

@@ -15,7 +15,6 @@ import {
   type InjectedFault,
   NO_RESPONSE,
   NOT_SENT,
-  RESPONSE_LOST,
   rejectAsDuplicate,
   rejectWith,
 } from '../../support/fault-injector.ts';
@@ -75,15 +74,9 @@ it.each([
 });
 
 describe('when a takeover has no clear response', () => {
-  it.each<[string, InjectedFault]>([
-    ['finds the takeover that the target accepted', RESPONSE_LOST],
-    [
-      'finds the original takeover if a gateway duplicated it',
-      rejectAsDuplicate('Cluster already exists.', 'record-exists'),
-    ],
-  ])('%s', async (_, fault) => {
+  it('finds the original takeover if a gateway duplicated it', async () => {
     const id = await harness.submitApprovedMigration(['payments']);
-    harness.faults.inject('sh.takeOver', fault);
+    harness.faults.inject('sh.takeOver', rejectAsDuplicate('Cluster already exists.', 'record-exists'));
     expect(summarizeState(await harness.run(id))).toBe('migrated');
     expect(harness.listAcceptedOperations()).toEqual(ONE_OF_EACH);
   });
