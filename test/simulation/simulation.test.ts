@@ -1,13 +1,25 @@
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { generateScenario } from './generator.ts';
 import { REGRESSIONS } from './regressions.ts';
 import { simulate } from './simulation.ts';
+import { type Result, sweep } from './sweep.ts';
 import { formatTrace } from './trace.ts';
 
-it.each(Object.entries(REGRESSIONS))('%s', async (_, scenario) => {
-  const run = await simulate(scenario);
-  expect(run.violations, run.violations.length === 0 ? undefined : formatTrace(run)).toEqual([]);
+let results: readonly Result[];
+
+// A sweep runs bundled code, which is three times as fast as code that Vitest has loaded.
+beforeAll(async () => {
+  results = await sweep(Object.values(REGRESSIONS), { threads: 1 });
 });
+
+it.each(Object.entries(REGRESSIONS).map(([name, scenario], index) => [name, scenario, index] as const))(
+  '%s',
+  async (_, scenario, index) => {
+    const { violations, error } = results[index] ?? {};
+    const trace = violations?.length || error ? formatTrace(await simulate(scenario)) : undefined;
+    expect({ violations, error }, trace).toEqual({ violations: [] });
+  },
+);
 
 it('gives the same run for the same seed', async () => {
   const trace = async () => formatTrace(await simulate(generateScenario(7)));
