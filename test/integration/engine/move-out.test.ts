@@ -33,6 +33,7 @@ async function submitApprovedMoveOut(cluster = 'payments'): Promise<string> {
 }
 
 it.each<[string, InjectedFault, Record<string, InjectedFault>]>([
+  ['OCP accepted it', RESPONSE_LOST, {}],
   [
     'OCP accepted it and is then unreachable for a while',
     RESPONSE_LOST,

@@ -15,6 +15,7 @@ import {
   type InjectedFault,
   NO_RESPONSE,
   NOT_SENT,
+  RESPONSE_LOST,
   rejectAsDuplicate,
   rejectWith,
 } from '../../support/fault-injector.ts';
@@ -74,9 +75,15 @@ it.each([
 });
 
 describe('when a takeover has no clear response', () => {
-  it('finds the original takeover if a gateway duplicated it', async () => {
+  it.each<[string, InjectedFault]>([
+    ['finds the takeover that the target accepted', RESPONSE_LOST],
+    [
+      'finds the original takeover if a gateway duplicated it',
+      rejectAsDuplicate('Cluster already exists.', 'record-exists'),
+    ],
+  ])('%s', async (_, fault) => {
     const id = await harness.submitApprovedMigration(['payments']);
-    harness.faults.inject('sh.takeOver', rejectAsDuplicate('Cluster already exists.', 'record-exists'));
+    harness.faults.inject('sh.takeOver', fault);
     expect(summarizeState(await harness.run(id))).toBe('migrated');
     expect(harness.listAcceptedOperations()).toEqual(ONE_OF_EACH);
   });
