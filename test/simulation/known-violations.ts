@@ -45,14 +45,24 @@ const INCONCLUSIVE_CAUSES = [
   'claim-unconfirmed',
 ];
 
+function hasOfflineHost({ journal }: World): boolean {
+  return journal
+    .list('step')
+    .some(
+      ({ action }) => action.do === 'fail-task' || (action.do === 'change' && action.change === 'host-down'),
+    );
+}
+
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   'the wait for host deletion delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
     example: 117,
-    matches: ({ subject: { migration }, since }) =>
+    matches: ({ subject: { migration }, world, since }) =>
       listClustersForHostCheck(migration).some(
         (key) => (migration.hostDeletion.cleared[key] ?? 'provisional') === 'provisional',
       ) &&
+      // The source has failed to delete a host or to list its hosts, or a host is offline.
+      (hadOcpFault(world, since - MINUTE) || hasOfflineHost(world)) &&
       migration.stallReason === undefined &&
       now() - since < 17 * MINUTE,
   },
@@ -182,8 +192,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         { on: 'moved-out', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
       ],
     },
-    matches: ({ subject: { migration, managers } }) =>
-      migration.destination === 'none' && !managers.includes('hz'),
+    matches: ({ subject: { migration, managers, key }, world }) =>
+      migration.destination === 'none' && !managers.includes('hz') && wasConsoleUsed([key], world),
   },
   'the decommissioning verdict relies on the last hourly check': {
     invariants: [keepsSourceWhileNeeded],
