@@ -45,24 +45,20 @@ const INCONCLUSIVE_CAUSES = [
   'claim-unconfirmed',
 ];
 
-function hasOfflineHost({ journal }: World): boolean {
-  return journal
-    .list('step')
-    .some(
-      ({ action }) => action.do === 'fail-task' || (action.do === 'change' && action.change === 'host-down'),
-    );
+function hasHostsInSource({ migration, states }: Subject): boolean {
+  const addresses = migration.clusters.flatMap(listAddresses);
+  return states.get('hz')?.hosts.some(({ innerIpAddress }) => addresses.includes(innerIpAddress)) === true;
 }
 
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   'the wait for host deletion delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
     example: 117,
-    matches: ({ subject: { migration }, world, since }) =>
+    matches: ({ subject, subject: { migration }, world, since }) =>
       listClustersForHostCheck(migration).some(
         (key) => (migration.hostDeletion.cleared[key] ?? 'provisional') === 'provisional',
       ) &&
-      // The source has failed to delete a host or to list its hosts, or a host is offline.
-      (hadOcpFault(world, since - MINUTE) || hasOfflineHost(world)) &&
+      (hasHostsInSource(subject) || hadOcpFault(world, since)) &&
       migration.stallReason === undefined &&
       now() - since < 17 * MINUTE,
   },
