@@ -208,6 +208,16 @@ const combination = fc.oneof(
     { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
     { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode, scope: 'hosts', seconds: 100 },
   ]),
+  pick<Step[]>(
+    [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 }],
+    [{ on: 'approved', after: 1, do: 'set-clock', bySeconds: -7_200 }],
+    // The source objects when the takeover in the target would have to be aborted.
+    [
+      { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
+      { on: 'stalled', after: 5, do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+    ],
+  ),
 );
 
 const requestOptions = {

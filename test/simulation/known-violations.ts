@@ -5,7 +5,7 @@
  * whatever they match is no longer checked. Delete an entry together with its defect.
  */
 import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
-import { keepsSourceWhileNeeded, opensCredentialImport } from './invariants/backups.ts';
+import { keepsSourceWhileNeeded, opensCredentialImport, showsMissingManager } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { hadOcpFault, listEvents, wasConsoleUsed, wasKilled } from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
@@ -13,9 +13,18 @@ import { recoversWithoutOperator } from './invariants/progress.ts';
 import { archivesFinishedRequests } from './invariants/scheduling.ts';
 import { deletesSecrets } from './invariants/secrets.ts';
 import { stallsOnlyForTrueReasons } from './invariants/stalls.ts';
-import { blamesOnlyFailingOcps, showsEveryManager, showsOnlyTrueManagers } from './invariants/status.ts';
+import {
+  blamesOnlyFailingOcps,
+  showsEveryManager,
+  showsFinalManagers,
+  showsOnlyTrueManagers,
+} from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
-import { alertsAboutUnmanagedCluster, remindsAboutFollowUps } from './invariants/thread.ts';
+import {
+  alertsAboutUnmanagedCluster,
+  remindsAboutFollowUps,
+  repeatsAlertsSparingly,
+} from './invariants/thread.ts';
 import { OCP_BY_ROLE, type Scenario } from './scenario.ts';
 import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
@@ -217,6 +226,53 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         request.migrations.flatMap(({ clusters }) => clusters),
         world,
       ),
+  },
+  'an empty host list is not believed after a move-out in the console': {
+    invariants: [alertsAboutUnmanagedCluster],
+    example: 755_800_137,
+    matches: ({ subject: { migration, states, key }, world, since }) =>
+      listClustersForHostCheck(migration).includes(key) &&
+      states.get('hz')?.hosts.length === 0 &&
+      wasConsoleUsed([key], world) &&
+      now() - since < 17 * MINUTE,
+  },
+  'an alert that is posted 15 minutes late is followed by its reminder at once': {
+    invariants: [repeatsAlertsSparingly],
+    example: 755_800_172,
+    matches({ subject, world }) {
+      const stalledAt = listEvents(subject, world, 'stalled', 'operation-rejected').at(-1)?.at ?? now();
+      const alerts = world.journal
+        .list('post')
+        .filter(
+          ({ requestId, topic, at }) =>
+            requestId === subject.request.id && topic?.kind === 'alert' && at > stalledAt,
+        );
+      return alerts.length === 2 && alerts.every(({ at }) => at >= stalledAt + 15 * MINUTE);
+    },
+  },
+  'a cluster is no longer checked once its migration was given up': {
+    invariants: [keepsSourceWhileNeeded, showsFinalManagers, showsMissingManager],
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }] },
+      steps: [
+        { on: 'approved', do: 'change', change: 'password' },
+        { on: 'stalled', do: 'wait', seconds: 7_800 },
+        { on: 'ended', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
+      ],
+    },
+    matches({ subject, world }) {
+      const end = listEvents(subject, world, 'ended').at(-1);
+      return end?.event.outcome === 'not-migrated' && wasConsoleUsed([subject.key], world, end.at);
+    },
+  },
+  'an ended migration keeps showing the last OCP while a takeover elsewhere has failed': {
+    invariants: [showsFinalManagers],
+    example: 755_801_287,
+    matches: ({ subject: { migration, key, states, managers }, world }) =>
+      migration.outcome !== undefined &&
+      managers.length === 0 &&
+      listOcpsWith(states, key, 'arriving').length > 0 &&
+      wasConsoleUsed([key], world),
   },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],

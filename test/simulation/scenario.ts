@@ -110,6 +110,8 @@ export interface OcpFault {
     /** OCP executes the call but does not respond, or executes it after a gateway has given up (`late`). */
     | 'lost-response'
     | 'late'
+    /** A gateway sends the call twice, and returns the second response. */
+    | 'duplicated'
     /** OCP reports success and does nothing. */
     | 'ignored';
   /** Defaults to all calls. */

@@ -39,11 +39,11 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
   );
 }
 
-/** Open follow-ups are in one checklist. */
+/** Open follow-ups are in one checklist, which is kept current until the last one is resolved. */
 export function showsCurrentChecklist(subject: ShownSubject, world: World): boolean {
-  if (subject.status.followUps.length === 0 || subject.status.endedAt === undefined || wasRedirected(world))
-    return true;
+  if (subject.status.endedAt === undefined || wasRedirected(world)) return true;
   const checklists = listReplies(subject, world, 'checklist');
+  if (subject.status.followUps.length === 0 && checklists.length === 0) return true;
   const isCurrent = shows(checklists.at(-1), renderReply(formatChecklist(toView(subject, world))));
   return isCurrent && (checklists.length === 1 || mayRepeatMessages(world));
 }

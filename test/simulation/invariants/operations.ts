@@ -121,6 +121,13 @@ export function prechecksBeforeTakeover(write: Write, { key }: Subject, world: W
   return listPrechecks(key, write.ocp, previous?.position ?? -1, world).at(-1)?.outcome === 'accepted';
 }
 
+/** An abort is irreversible, so a takeover in the target is aborted only after the source has run its precheck. */
+export function prechecksBeforeAbort(write: Write, subject: Subject, world: World): boolean {
+  if (write.call !== 'abort' || write.ocp !== 'sh') return true;
+  const decision = findLastPosition(subject, world, 'recovery-chosen');
+  return listPrechecks(subject.key, 'hz', decision, world).at(-1)?.outcome === 'accepted';
+}
+
 /** Lists the prechecks that an OCP has run. A standby's objects until its primary has arrived. */
 function listPrechecks(key: string, ocp: string, afterPosition: number, world: World): Write[] {
   return listWrites([key], world, 'takeOverPreCheck').filter(

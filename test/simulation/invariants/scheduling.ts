@@ -59,6 +59,19 @@ export function pausesAfterDowntime(entry: Stored, subject: Subject, world: Worl
   });
 }
 
+/** A clock that has jumped by more than 15 minutes, in either direction, counts as downtime. */
+export function pausesAfterClockJump(entry: Stored, subject: Subject, world: World): boolean {
+  if (!isStart(entry, subject, world)) return true;
+  const allowedAt = listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
+  const jumps = world.journal
+    .list('step')
+    .flatMap(({ at, action }) => (action.do === 'set-clock' ? [{ at, action }] : []));
+  // Several jumps may cancel each other out before Moveout looks at the clock.
+  const [jump, ...others] = jumps;
+  if (jump === undefined || others.length > 0 || Math.abs(jump.action.bySeconds) * SECOND < HOUR) return true;
+  return jump.at < allowedAt || jump.at > now() - getRaceWindowMs(world);
+}
+
 /** Moveout starts no migration while another one of the request has moved a cluster and not ended. */
 export function runsOneMigrationAtATime(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world)) return true;

@@ -68,6 +68,8 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
       case 'late':
         setTimeout(() => void execute(backend, request), LATE_EXECUTION_MS);
         return GATEWAY_ERROR;
+      case 'duplicated':
+        return execute(backend, request).then(() => execute(backend, request));
       case 'refused':
       case 'timeout':
         return undefined;
