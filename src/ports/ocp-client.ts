@@ -83,8 +83,8 @@ export function ignoreRejection<T>(read: Promise<T>): Promise<T | undefined> {
 }
 
 /**
- * Returns a failure that OCP has reported itself, even with a 5xx status. It suits only a read whose result has a
- * value for "unreadable", and keeps a part of the API that always fails from hiding the rest.
+ * Like {@link requireRejection}, but also accepts a 5xx response in which OCP gives a reason. Use it only for a read
+ * whose caller treats the result as unknown, and can continue without it.
  *
  * @throws The error itself if OCP did not respond, or gave no reason.
  */

@@ -205,7 +205,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'mentions users after each finished migration',
     seed: 1,
     file: 'slack/thread/timeline.ts',
-    search: 'isPaused ? format',
+    search: 'announcesPause ? format',
     replacement: 'true ? format',
   },
   {

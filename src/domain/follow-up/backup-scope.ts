@@ -53,7 +53,7 @@ export function isClusterScope(key: string): boolean {
   return parseBackupScope(key).kind === 'cluster';
 }
 
-/** Whether the strategy with the key `inner` is unreadable too if the one with the key `outer` is. */
+/** Whether the scope `outer` includes `inner`: all tenants include each tenant, and a strategy its second copy. */
 export function coversBackupScope(outer: string, inner: string): boolean {
   if (normalizeBackupScope(outer) === normalizeBackupScope(inner)) return true;
   const scope = parseBackupScope(inner);

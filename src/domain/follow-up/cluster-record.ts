@@ -23,7 +23,7 @@ const trackedStrategySchema = z.object({
   obstacle: backupObstacleSchema.optional(),
   /** Set if the last source did not report the strategy, so it dates from an earlier migration. */
   isFromEarlierMigration: z.literal(true).optional(),
-  /** Set from its read until the cluster leaves. Until then, it is gone for good if the source no longer has it. */
+  /** Set until the cluster leaves the source. Until then, a strategy that someone deletes there is not recreated. */
   isStillInSource: z.literal(true).optional(),
 });
 
@@ -95,7 +95,7 @@ export function mergeTrackedCluster(
   return { ...before, ...latest, strategies: [...known, ...current.filter(isNew)] };
 }
 
-/** From the time at which a cluster leaves, it is owed the strategies that it had. */
+/** Records when a cluster left. From then on, a later read no longer drops the strategies that it had. */
 function markLeft(tracked: TrackedCluster, leftAt: string): TrackedCluster {
   const strategies = tracked.strategies.map(({ isStillInSource: _, ...strategy }) => strategy);
   return { ...tracked, leftAt, strategies };

@@ -100,6 +100,7 @@ export const EMPTY_HISTORY: MigrationHistory = {
 export function needsPreparation({ history, knownLocations, destination, operation }: Migration): boolean {
   if (operation.kind !== 'none' || operation.isResend || destination === 'source') return false;
   const { startedAt, movedOutAt } = history;
+  // A move-out that was confirmed before the start was someone else's, in a console.
   const hasMovedOut = startedAt !== undefined && movedOutAt !== undefined && movedOutAt >= startedAt;
   return !hasMovedOut && Object.values(knownLocations).includes('source');
 }

@@ -72,12 +72,12 @@ function listPreparationResults(
   migration: Migration,
 ): ProgressStepState[] {
   const { startedAt, delivered } = migration.history;
-  const isAhead = migration.outcome === undefined && needsPreparation(migration);
+  const isPreparing = migration.outcome === undefined && needsPreparation(migration);
   const lacksFile =
-    isAhead && listSpecsInSource(migration).some((spec) => !delivered.includes(getClusterKey(spec)));
+    isPreparing && listSpecsInSource(migration).some((spec) => !delivered.includes(getClusterKey(spec)));
   const results: ProgressStepState[] = [{ kind: 'preflight', isDone: startedAt !== undefined }];
   if (!exportedInConsole) results.push({ kind: 'credentials', isDone: delivered.length > 0 && !lacksFile });
-  return results.filter(({ isDone }) => isDone || isAhead);
+  return results.filter(({ isDone }) => isDone || isPreparing);
 }
 
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */

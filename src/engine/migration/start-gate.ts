@@ -1,3 +1,5 @@
+/** Keeps a migration from starting while its request is paused, or outside the permitted times. */
+
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
 import { mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { getNextStartTime } from '../../domain/schedule/start-time.ts';

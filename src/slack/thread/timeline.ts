@@ -142,10 +142,10 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
       const causesPause =
         pause !== undefined && 'migrationIndex' in pause && event.outcome !== 'not-migrated';
       // A pause takes effect only once no other migration is in progress.
-      const isPaused = (isSetback || causesPause) && activeMigrationIndex === undefined;
+      const announcesPause = (isSetback || causesPause) && activeMigrationIndex === undefined;
       return [
         event.outcome === 'handed-off' ? formatLatestDecision(view) : undefined,
-        isPaused ? formatPauseNotice(view) : undefined,
+        announcesPause ? formatPauseNotice(view) : undefined,
       ];
     }
     // The card, the progress message and the alerts cover these.
