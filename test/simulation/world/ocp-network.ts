@@ -107,7 +107,8 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         await sleep(timeoutMs);
         throw new DOMException('Timed out.', 'TimeoutError');
       }
-      if (write && response !== GATEWAY_ERROR) write.outcome = toOutcome(response);
+      // The response to a duplicate says nothing about the first call.
+      if (write && response !== GATEWAY_ERROR && fault?.mode !== 'duplicated') write.outcome = toOutcome(response);
       return response;
     },
     /** Returns when Moveout first got a cluster list with this record, or `undefined` if it never did. */

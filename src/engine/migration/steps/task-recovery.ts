@@ -97,11 +97,17 @@ export async function recoverTask(context: StepContext): Promise<StepResult> {
     failure = requireRejection(error);
   }
   context.runtime.unsentWrite = undefined;
-  if (failure === undefined) return pollAgain;
+  if (failure === undefined || (await hasRecovered(context, operation))) return pollAgain;
   context.runtime.recoverySentAt = undefined;
   return {
     events: [{ type: 'stalled', reason: 'task-failed', failure, task: migration.history.stall?.task }],
   };
+}
+
+/** A gateway may have sent the call twice, in which case OCP rejects only the duplicate. */
+async function hasRecovered(context: StepContext, operation: TaskOperationState): Promise<boolean> {
+  const task = await fetchOperationTask(context, operation).catch(ignoreOperationalError);
+  return task !== undefined && task.state !== 'failed';
 }
 
 /** Aborting a takeover is irreversible, so the source must first confirm that it can take the cluster back. */
