@@ -191,8 +191,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'never retries a blocked migration',
     seed: 4,
     file: 'engine/migration/blocked-retry.ts',
-    search: 'engine.timeouts.blockedRecheckMs)) return false;',
-    replacement: 'Number.POSITIVE_INFINITY)) return false;',
+    search: 'engine.timeouts.blockedRecheckMs)) return undefined;',
+    replacement: 'Number.POSITIVE_INFINITY)) return undefined;',
   },
   {
     title: 'alerts without mentioning anyone',

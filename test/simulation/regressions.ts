@@ -115,4 +115,20 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
     ],
   },
+  'follows a rollback whose duplicate OCP has rejected': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+    ],
+  },
+  'gives the current reason once a migration is blocked by something else': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 },
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', do: 'wait', seconds: 1_300 },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -3,24 +3,38 @@
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
 import { mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { isPastStartDeadline } from '../../domain/request/deadlines.ts';
-import { ignoreOperationalError } from '../../ports/errors.ts';
+import type { MigrationEvent } from '../../domain/request/events.ts';
+import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts';
 import type { StepContext, StepResult } from '../context.ts';
 import { hasElapsed } from '../time.ts';
 import { recheckPreflight } from './steps/preflight.ts';
 
-/** Whether a blocked or rejected migration can start now. Repeats the preflight checks every ten minutes. */
-export async function isUnblocked(context: StepContext): Promise<boolean> {
+/**
+ * Repeats the preflight checks of a blocked or rejected migration every ten minutes.
+ *
+ * @returns The event to record if it can start now, or is blocked for another reason.
+ */
+export async function recheckBlocker(context: StepContext): Promise<MigrationEvent | undefined> {
   const { engine, migration, runtime } = context;
   if (
     mayHaveLeftSource(migration) ||
     (migration.stallReason !== 'blocked' && migration.stallReason !== 'rejected')
   )
-    return false;
+    return undefined;
   runtime.recheckTimerStartedAt ??= engine.monotonicClock.now();
-  if (!hasElapsed(engine, runtime.recheckTimerStartedAt, engine.timeouts.blockedRecheckMs)) return false;
+  if (!hasElapsed(engine, runtime.recheckTimerStartedAt, engine.timeouts.blockedRecheckMs)) return undefined;
   runtime.recheckTimerStartedAt = undefined;
-  // After an operational error the migration stays blocked, for the reason that is already on its card.
-  return (await recheckPreflight(context).catch(ignoreOperationalError)) !== undefined;
+  try {
+    await recheckPreflight(context);
+    return { type: 'stall-cleared' };
+  } catch (error) {
+    // After a failed read the migration stays blocked, for the reason that is already on its card.
+    if (!(error instanceof PreconditionError)) return ignoreOperationalError(error);
+    const { failure } = error;
+    const { cause, kind } = migration.history.stall?.failure ?? {};
+    const isSame = failure.cause?.code === cause?.code && failure.kind === kind;
+    return isSame ? undefined : { type: 'stalled', reason: 'blocked', failure };
+  }
 }
 
 /** Replaces a wait or a retry with the outcome `not-migrated` once the start deadline has passed. */

@@ -35,7 +35,7 @@ import { pauseAfterDowntime } from '../request/downtime-guard.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { runPrecheck } from '../takeover/precheck.ts';
 import { getTimeAfter, trackCondition } from '../time.ts';
-import { endIfPastDeadline, isUnblocked } from './blocked-retry.ts';
+import { endIfPastDeadline, recheckBlocker } from './blocked-retry.ts';
 import {
   handleStepError,
   mayBeTransient,
@@ -237,17 +237,19 @@ async function runStep(context: StepContext): Promise<StepResult> {
         context,
         Object.values(observation.locations).includes('target') ? 'target' : 'source',
       );
-    case 'wait':
+    case 'wait': {
       if (hosts !== undefined && migration.stallReason === undefined)
         return waitForHosts(context, hosts.failure);
       runtime.transientError = undefined;
-      if (await isUnblocked(context)) return { events: [{ type: 'stall-cleared' }] };
+      const event = await recheckBlocker(context);
+      if (event !== undefined) return { events: [event] };
       return {
         requeueAt: getTimeAfter(
           engine,
           migration.stallReason === undefined ? engine.timeouts.taskPollMs : engine.timeouts.stalledPollMs,
         ),
       };
+    }
   }
 }
 
