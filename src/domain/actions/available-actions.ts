@@ -7,6 +7,7 @@ import { isTakenOverByOther } from '../migration/location.ts';
 import {
   isPending,
   isStalledOnHosts,
+  leadsToDestination,
   type MigrationState,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
@@ -121,9 +122,14 @@ export function listBlockedIndexes({ migrations }: Pick<MigrationRequest, 'migra
   );
 }
 
-/** Lists the failed subtasks that OCP allows to be skipped. Empty unless the migration stalled on a task. */
-export function listSkippableSubtasks({ stallReason, history }: Migration): readonly FailedSubtask[] {
-  const subtasks = stallReason === 'task-failed' ? (history.stall?.task?.subtasks ?? []) : [];
+/**
+ * Lists the failed subtasks that OCP allows to be skipped. Empty unless the migration stalled on a task that it
+ * still wants to finish: any other task is rolled back or aborted.
+ */
+export function listSkippableSubtasks(migration: Migration): readonly FailedSubtask[] {
+  const { stallReason, history, operation, destination } = migration;
+  const isWanted = operation.kind !== 'none' && leadsToDestination(destination, operation.intent);
+  const subtasks = stallReason === 'task-failed' && isWanted ? (history.stall?.task?.subtasks ?? []) : [];
   return subtasks.filter(({ prohibitSkip }) => prohibitSkip !== true);
 }
 
