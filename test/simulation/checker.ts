@@ -2,9 +2,9 @@
 import {
   ENTRY_INVARIANTS,
   type EntryInvariant,
-  FINAL_INVARIANTS,
   type Invariant,
   LASTING_INVARIANTS,
+  type StateInvariant,
 } from './invariants/catalog.ts';
 import { listShownSubjects, listSubjectsOf, type Subject } from './invariants/subject.ts';
 import { findKnownDefect } from './known-violations.ts';
@@ -55,7 +55,7 @@ export function startChecker(world: World) {
   }
 
   function sample(): void {
-    if (canReachSlackAndStorage(world)) checkLastingInvariants();
+    if (canWork(world)) checkLastingInvariants();
     else brokenSince.clear();
   }
 
@@ -84,14 +84,18 @@ export function startChecker(world: World) {
 
   return {
     sample,
-    /** @throws The first error of an invariant, or of work that was spawned. */
-    checkEnd(): void {
+    /**
+     * Checks invariants that have no grace period, once all requests should have ended.
+     *
+     * @throws The first error of an invariant, or of work that was spawned.
+     */
+    check(invariants: readonly StateInvariant[]): void {
       if (errors.length > 0) throw errors[0];
       if (isRunaway() && [...violations.values()].every(({ knownAs }) => knownAs))
         throw new Error('Moveout is in a loop.');
       if (world.bot.getContext() === undefined) throw new Error('Moveout has not started again.');
       for (const subject of listShownSubjects(world))
-        for (const holds of FINAL_INVARIANTS) if (!holds(subject, world)) report(holds, subject);
+        for (const holds of invariants) if (!holds(subject, world)) report(holds, subject);
     },
     /** Lets work run in the background, without losing its error. */
     spawn: (work: Promise<unknown>) => void work.catch((error: unknown) => errors.push(error)),
@@ -100,7 +104,10 @@ export function startChecker(world: World) {
   };
 }
 
-/** If only the channel rejects messages, Moveout can still send direct ones. */
-function canReachSlackAndStorage({ faults, storage }: World): boolean {
-  return storage.isReachable() && faults.list('slack').every(({ mode }) => mode === 'channel-rejects');
+/** If Slack only rejects some calls, Moveout can still send direct messages. */
+function canWork({ faults, storage }: World): boolean {
+  const isSlackDown = faults
+    .list('slack')
+    .some(({ mode }) => ['down', 'lost-response', 'rate-limited'].includes(mode));
+  return storage.isReachable() && !isSlackDown && faults.list('bug').length === 0;
 }

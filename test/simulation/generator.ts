@@ -1,5 +1,6 @@
 /** Turns a seed into a scenario, and shrinks a scenario that fails. */
 import fc from 'fast-check';
+import { REGRESSIONS } from './regressions.ts';
 import {
   CALENDARS,
   MIGRATIONS,
@@ -12,7 +13,11 @@ import {
   type Setup,
   type Step,
 } from './scenario.ts';
+import { SITUATIONS, type Situation } from './situations.ts';
 import { listClusterKeys } from './world/inventory.ts';
+
+/** The seeds that `.ci/run` runs. */
+export const FIXED_SEEDS = Array.from({ length: 1_200 }, (_, index) => index + 1);
 
 /** Shrinking moves toward the first value, so each list begins with the simplest. */
 const pick = <const T>(...values: readonly T[]) => fc.constantFrom(...values);
@@ -192,46 +197,22 @@ const THEMES = [
   ],
 ].map((steps) => fc.array(fc.oneof(...steps), { maxLength: 10, size: 'max' }));
 
-/** These are added to some scenarios, because their steps would otherwise hardly ever meet. */
-const combination = fc.oneof(
-  // The follow-ups are checked while something is broken.
-  combineStep(
-    fc.constant({ on: 'ended', after: 5 }),
-    ocpOutage,
-    ocpOutage,
-    wrongList,
-    slackFault,
-    storageFault,
-  ).map((step) => [step, { on: 'ended', after: 20, do: 'hourly-check' }]),
-  // The source keeps the hosts, and then its list of them fails.
-  pick('empty', 'empty', 'error-500', 'forbidden').map((mode) => [
-    { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
-    { on: 'moved-out', after: 20, do: 'ocp', ocp: 'hz', mode, scope: 'hosts', seconds: 100 },
-  ]),
-  pick<Step[]>(
-    [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'duplicated', scope: 'writes', seconds: 20 }],
-    [{ on: 'approved', after: 1, do: 'set-clock', bySeconds: -7_200 }],
-    // The source objects when the takeover in the target would have to be aborted.
-    [
-      { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
-      { on: 'stalled', after: 5, do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'precheck', seconds: 50 },
-      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
-    ],
-  ),
-);
-
 const requestOptions = {
   hasNoTarget: flag(12),
   hasCanary: flag(15),
   hasWrongSshCredential: flag(6),
+  isProxied: flag(8),
   startsInMinutes: optional(12, pick(3, 10)),
   approvedAfterMinutes: optional(3, pick(20)),
 };
 
 const setup = fc
   .record({
-    names: fc.uniqueArray(pick(...keysOf(MIGRATIONS)), { minLength: 6, maxLength: 6 }),
-    count: pick(1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 5),
+    names: fc.uniqueArray(pick(...keysOf(MIGRATIONS).filter((name) => name !== 'ocp_meta')), {
+      minLength: 6,
+      maxLength: 6,
+    }),
+    count: pick(1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5),
     first: fc.record(requestOptions),
     second: optional(12, fc.record(requestOptions)),
     calendar: optional(12, pick(...keysOf(CALENDARS))),
@@ -241,6 +222,7 @@ const setup = fc
     isSourceBare: flag(20),
     hasThirdOcp: flag(40),
     isPermissive: flag(65),
+    hasPasswordCommand: flag(8),
   })
   .map(({ names, count, first, second, ...options }) => {
     const requests = [{ migrations: names.slice(0, count), ...first }];
@@ -250,14 +232,47 @@ const setup = fc
     };
   });
 
-const scenarioArbitrary = fc
-  .tuple(setup, optional(80, opening), fc.oneof(...THEMES), optional(20, combination))
+const randomScenario = fc
+  .tuple(setup, optional(80, opening), fc.oneof(...THEMES))
+  .map(([chosen, first = [], steps]) => toScenario(chosen, first, steps));
+
+const SITUATION_SCENARIOS = [...SITUATIONS, ...Object.values(REGRESSIONS)].map((situation: Situation) =>
+  fc
+    .tuple(setup, optional(35, fc.oneof(...THEMES)))
+    .map(([chosen, steps = []]) => toScenario(adaptSetup(chosen, situation), situation.steps, steps)),
+);
+
+/** Odd seeds are entirely random. Even ones go through the situations in turn, so that a short run has them all. */
+function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
+  const situation = SITUATION_SCENARIOS[Math.floor(seed / 2) % SITUATION_SCENARIOS.length];
+  return seed % 2 === 0 && situation !== undefined ? situation : randomScenario;
+}
+
+/** Keeps the random versions and OCPs, but nothing that could keep the situation from coming about. */
+function adaptSetup(
+  { requests, ...chosen }: { readonly requests: readonly Pick<RequestSetup, 'migrations'>[] },
+  situation: Situation,
+) {
+  const request = { migrations: requests[0]?.migrations.slice(0, 1), ...situation.request };
+  return {
+    ...chosen,
+    calendar: undefined,
+    hasPasswordCommand: undefined,
+    requests: [request],
+    ...situation.setup,
+  };
+}
+
+function toScenario(chosen: object, fixedSteps: readonly object[], randomSteps: readonly object[]): Scenario {
   // The round trip drops the absent fields.
-  .map(
-    ([chosen, first, steps, last]): Scenario =>
-      JSON.parse(JSON.stringify({ setup: chosen, steps: [...(first ?? []), ...steps, ...(last ?? [])] })),
-  )
-  .map((scenario) => ({ setup: withValidStarts(scenario.setup), steps: resolveClusters(scenario) }));
+  const [plain, fixed, random]: [Setup, Step[], Step[]] = JSON.parse(
+    JSON.stringify([chosen, fixedSteps, randomSteps]),
+  );
+  return {
+    setup: withValidStarts(plain),
+    steps: resolveClusters({ setup: plain, steps: [...fixed, ...random] }),
+  };
+}
 
 /** The form rejects a start time in a freeze or near the end of off-peak hours, so calendars get none. */
 function withValidStarts(chosen: Setup): Setup {
@@ -268,14 +283,14 @@ function withValidStarts(chosen: Setup): Setup {
 function resolveClusters({ setup: chosen, steps }: Scenario): Step[] {
   const keys = listClusterKeys(chosen);
   return steps.map((step) =>
-    'cluster' in step ? { ...step, cluster: keys[Number(step.cluster) % keys.length] ?? '' } : step,
+    'cluster' in step ? { ...step, cluster: keys[Number(step.cluster) % keys.length] ?? step.cluster } : step,
   );
 }
 
 const toParameters = (seed: number) => ({ seed, numRuns: 1, unbiased: true });
 
 export function generateScenario(seed: number): Scenario {
-  return fc.sample(scenarioArbitrary, toParameters(seed))[0] as Scenario;
+  return fc.sample(selectArbitrary(seed), toParameters(seed))[0] as Scenario;
 }
 
 /** Simplifies a seed's scenario for as long as it `fails`. Returns `undefined` if it does not fail at all. */
@@ -283,6 +298,6 @@ export async function shrinkScenario(
   seed: number,
   fails: (scenario: Scenario) => Promise<boolean>,
 ): Promise<Scenario | undefined> {
-  const property = fc.asyncProperty(scenarioArbitrary, async (scenario) => !(await fails(scenario)));
+  const property = fc.asyncProperty(selectArbitrary(seed), async (scenario) => !(await fails(scenario)));
   return (await fc.check(property, toParameters(seed))).counterexample?.[0];
 }

@@ -4,10 +4,14 @@
  * Each entry names the invariants that its defect breaks, and the circumstances in which it does. Keep those narrow:
  * whatever they match is no longer checked. Delete an entry together with its defect.
  */
-import { isPending, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
+
+import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
+import { isReadyToStart, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
+import { selectNextMigration } from '../../src/domain/request/sequencing.ts';
 import { keepsSourceWhileNeeded, opensCredentialImport, showsMissingManager } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
-import { hadOcpFault, listEvents, wasConsoleUsed, wasKilled } from './invariants/history.ts';
+import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
+import { hadOcpFault, hadOnly, listEvents, wasConsoleUsed, wasKilled } from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
 import { archivesFinishedRequests } from './invariants/scheduling.ts';
@@ -20,11 +24,7 @@ import {
   showsOnlyTrueManagers,
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
-import {
-  alertsAboutUnmanagedCluster,
-  remindsAboutFollowUps,
-  repeatsAlertsSparingly,
-} from './invariants/thread.ts';
+import { alertsAboutUnmanagedCluster, repeatsAlertsSparingly } from './invariants/thread.ts';
 import { OCP_BY_ROLE, type Scenario } from './scenario.ts';
 import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
@@ -41,8 +41,8 @@ interface Breach {
 
 interface KnownDefect {
   readonly invariants: readonly Invariant[];
-  /** A seed that shows it, or a scenario if no current seed is known to. A test checks that it still does. */
-  readonly example: number | Scenario;
+  /** The shrunk scenario of a seed that showed it. A test checks that it still does. */
+  readonly example: Scenario;
   matches(breach: Breach): boolean;
 }
 
@@ -59,10 +59,17 @@ function hasHostsInSource({ migration, states }: Subject): boolean {
   return states.get('hz')?.hosts.some(({ innerIpAddress }) => addresses.includes(innerIpAddress)) === true;
 }
 
+function isDiskFull({ faults }: World): boolean {
+  return faults.list('storage', now() - MINUTE).some(({ mode }) => mode === 'full');
+}
+
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   'the wait for host deletion delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    example: 117,
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+      steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 }],
+    },
     matches: ({ subject, subject: { migration }, world, since }) =>
       listClustersForHostCheck(migration).some(
         (key) => (migration.hostDeletion.cleared[key] ?? 'provisional') === 'provisional',
@@ -73,7 +80,10 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a move-out that cannot be confirmed delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    example: 303,
+    example: {
+      setup: { requests: [{ migrations: ['orders'] }], isSourceBare: true },
+      steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
+    },
     matches: ({
       subject: {
         migration: { operation, stallReason },
@@ -89,7 +99,13 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a call that waits for its timeout delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
-    example: 94,
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }] },
+      steps: [
+        { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'gateway', scope: 'writes', seconds: 400 },
+        { on: 'approved', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
+      ],
+    },
     matches: ({ subject, world, since }) =>
       subject.migration.stallReason === undefined &&
       (world.network.hadTimeout(since) || hadOcpFault(world, since, { modes: ['slow'] })) &&
@@ -97,33 +113,70 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'each stored event begins the two minutes until the alert again': {
     invariants: [alertsAboutUnmanagedCluster],
-    example: 1403,
+    example: {
+      setup: { requests: [{ migrations: ['coupons'] }] },
+      steps: [
+        { on: 'approved', do: 'fail-task', ocp: 'sh' },
+        { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 1100, rate: 0.9 },
+      ],
+    },
     matches({ subject, world, since }) {
       const last = listEvents(subject, world, 'hosts-deleted', 'operation-intended', 'operation-deferred').at(
         -1,
       );
       return (
-        last !== undefined && last.at > since && now() - last.at < 3 * MINUTE && hadOcpFault(world, since)
+        last !== undefined &&
+        last.at > since &&
+        now() - last.at < 3 * MINUTE &&
+        (hadOcpFault(world, since) || world.faults.list('storage', since).length > 0)
       );
     },
   },
   'nothing follows up on an event whose write was not acknowledged': {
     invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests],
-    example: 816,
+    example: {
+      setup: { requests: [{ migrations: ['loyalty'] }] },
+      steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],
+    },
     matches: ({ subject, world }) =>
       world.journal.list('event').findLast(({ requestId }) => requestId === subject.request.id)
         ?.isAcknowledged === false,
   },
-  'an event that cannot be stored delays the alert and the status': {
-    invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
-    example: 556,
-    matches: ({ world }) => world.faults.list('storage', now() - MINUTE).some(({ mode }) => mode === 'full'),
+  'an event that cannot be stored delays the alert': {
+    invariants: [alertsAboutUnmanagedCluster],
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }] },
+      steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
+    },
+    // The alert about the storage comes after five minutes, unless something else goes wrong too.
+    matches: ({ world, since }) =>
+      isDiskFull(world) && (now() - since < 6 * MINUTE || !hadOnly(world, 'storage')),
+  },
+  'an event that cannot be stored delays the status': {
+    invariants: [showsEveryManager, showsOnlyTrueManagers],
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }] },
+      steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
+    },
+    matches: ({ subject: { migration, key }, world }) =>
+      isDiskFull(world) && (migration.operation.kind !== 'none' || wasConsoleUsed([key], world)),
   },
   'a waiting cluster is not observed': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
-    example: 638,
-    matches: ({ subject: { migration, key }, world }) =>
-      isPending(migration) && migration.stallReason === undefined && wasConsoleUsed([key], world),
+    example: {
+      setup: { requests: [{ migrations: ['logistics', 'loyalty', 'payments'] }], calendar: 'freeze-ends' },
+      steps: [
+        { on: 'moved-out', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 200 },
+        { on: 'move-out-accepted', do: 'console', ocp: 'hz', action: 'move-out' },
+      ],
+    },
+    // The migration whose turn it is gets observed.
+    matches: ({ subject: { migration, key, request, index }, world }) =>
+      isReadyToStart(migration) &&
+      wasConsoleUsed([key], world) &&
+      (selectNextMigration(request) !== index ||
+        migration.history.scheduledFor !== undefined ||
+        !hadOnly(world, 'console')),
   },
   'a source that an operator continued without is taken to have released the cluster': {
     invariants: [showsEveryManager],
@@ -142,7 +195,10 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'the status stands still while a move-out waits for its response': {
     invariants: [showsOnlyTrueManagers],
-    example: 303,
+    example: {
+      setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
+      steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
+    },
     matches: ({ subject, world, since }) =>
       subject.migration.operation.kind === 'sent' &&
       world.network.hadTimeout(since) &&
@@ -150,7 +206,14 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'a restart forgets which OCP was seen with the cluster': {
     invariants: [neverCausesTwoManagers],
-    example: 391,
+    example: {
+      setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true },
+      steps: [
+        { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+        { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+        { on: 'approved', after: 70, do: 'remove-ocp', ocp: 'bj' },
+      ],
+    },
     matches: ({ subject: { key, states }, world }) =>
       listOcpsWith(states, key, 'managed', 'arriving').every((ocp) => {
         const listedAt = world.network.getListingTime(ocp, findRecord(states.get(ocp), key)?.id) ?? now();
@@ -159,7 +222,10 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'empty lists are taken for a takeover that was rolled back': {
     invariants: [stallsOnlyForTrueReasons],
-    example: 699,
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }, { migrations: ['orders'] }] },
+      steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'empty', seconds: 280 }],
+    },
     matches({ subject, world }) {
       const last = listEvents(subject, world, 'operation-rolled-back', 'recovery-chosen').at(-1);
       const intent = subject.migration.history.task?.intent;
@@ -202,12 +268,23 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'the decommissioning verdict relies on the last hourly check': {
     invariants: [keepsSourceWhileNeeded],
-    example: 947,
+    example: {
+      setup: { requests: [{ migrations: ['logistics'] }] },
+      steps: [
+        { on: 'approved', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 3 },
+        { on: 'stalled', after: 5, do: 'click', button: 'hand-off' },
+        { on: 'stalled', after: 320, do: 'console', ocp: 'hz', action: 'move-out' },
+      ],
+    },
     matches({ subject, world }) {
       const hasBeenChecked = world.journal.list('phase').some(({ name }) => name === 'morning');
       const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
       // A move-out takes less than a minute.
-      return !hasBeenChecked && wasConsoleUsed([subject.key], world, endedAt - MINUTE);
+      const hasLeftUnseen =
+        wasConsoleUsed([subject.key], world, endedAt - MINUTE) ||
+        (subject.migration.outcome === 'handed-off' &&
+          subject.migration.knownLocations[subject.key] === 'source');
+      return !hasBeenChecked && hasLeftUnseen;
     },
   },
   'a cluster that was moved in the consoles instead gets no credential import or reminder': {
@@ -227,18 +304,47 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         world,
       ),
   },
-  'an empty host list is not believed after a move-out in the console': {
-    invariants: [alertsAboutUnmanagedCluster],
-    example: 755_800_137,
-    matches: ({ subject: { migration, states, key }, world, since }) =>
+  'a cluster that has left and returned unseen gets no credential import': {
+    invariants: [opensCredentialImport],
+    example: {
+      setup: { requests: [{ migrations: ['coupons'] }], isSourceBare: true },
+      steps: [
+        { on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
+        { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+        { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
+      ],
+    },
+    matches: ({ subject: { migration, key }, world }) =>
+      migration.outcome === 'rolled-back' &&
+      !migration.history.departed.includes(key) &&
+      wasConsoleUsed([key], world),
+  },
+  'an empty host list is believed only if the last move-out was for all hosts': {
+    invariants: [alertsAboutUnmanagedCluster, recoversWithoutOperator],
+    example: {
+      setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
+      steps: [
+        { on: 'move-out-succeeded', do: 'change', change: 'host-down' },
+        { on: 'moved-out', do: 'ocp', ocp: 'hz', mode: 'partial', scope: 'delete-hosts', seconds: 3 },
+        { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 50 },
+        { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'hz' },
+      ],
+    },
+    matches: ({ subject: { migration, states, key }, world }) =>
       listClustersForHostCheck(migration).includes(key) &&
       states.get('hz')?.hosts.length === 0 &&
-      wasConsoleUsed([key], world) &&
-      now() - since < 17 * MINUTE,
+      (wasConsoleUsed([key], world) ||
+        (migration.hostDeletion.mayInventoryBeEmpty === undefined && hadOcpFault(world, 0))),
   },
   'an alert that is posted 15 minutes late is followed by its reminder at once': {
     invariants: [repeatsAlertsSparingly],
-    example: 755_800_172,
+    example: {
+      setup: { requests: [{ migrations: ['coupons'] }] },
+      steps: [
+        { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+        { on: 'moved-out', after: 1, do: 'restart', seconds: 1000 },
+      ],
+    },
     matches({ subject, world }) {
       const stalledAt = listEvents(subject, world, 'stalled', 'operation-rejected').at(-1)?.at ?? now();
       const alerts = world.journal
@@ -250,7 +356,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       return alerts.length === 2 && alerts.every(({ at }) => at >= stalledAt + 15 * MINUTE);
     },
   },
-  'a cluster is no longer checked once its migration was given up': {
+  'a cluster is no longer checked once its migration was given up or canceled': {
     invariants: [keepsSourceWhileNeeded, showsFinalManagers, showsMissingManager],
     example: {
       setup: { requests: [{ migrations: ['payments'] }] },
@@ -261,13 +367,27 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     matches({ subject, world }) {
-      const end = listEvents(subject, world, 'ended').at(-1);
-      return end?.event.outcome === 'not-migrated' && wasConsoleUsed([subject.key], world, end.at);
+      const tracked = world.bot.getContext()?.engine.trackedClusters.list() ?? [];
+      const end = listEvents(subject, world, 'ended', 'closed').at(-1);
+      return (
+        subject.migration.outcome === 'not-migrated' &&
+        !tracked.some((cluster) => getClusterKey(cluster) === subject.key) &&
+        wasConsoleUsed([subject.key], world, end?.at)
+      );
     },
   },
   'an ended migration keeps showing the last OCP while a takeover elsewhere has failed': {
     invariants: [showsFinalManagers],
-    example: 755_801_287,
+    example: {
+      setup: { requests: [{ migrations: ['loyalty'] }] },
+      steps: [
+        { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 },
+        { on: 'stalled', after: 320, do: 'console', ocp: 'hz', action: 'takeover' },
+        { on: 'stalled', after: 70, do: 'console', ocp: 'sh', action: 'move-out' },
+        { on: 'stalled', after: 5, do: 'fail-clock-check', ocp: 'hz' },
+        { on: 'stalled', after: 5, do: 'click', button: 0 },
+      ],
+    },
     matches: ({ subject: { migration, key, states, managers }, world }) =>
       migration.outcome !== undefined &&
       managers.length === 0 &&
@@ -276,7 +396,10 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
   },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],
-    example: 116,
+    example: {
+      setup: { requests: [{ migrations: ['orders', 'billing'] }], isSourceBare: true },
+      steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
+    },
     matches: ({
       subject: {
         migration: { history },

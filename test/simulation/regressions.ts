@@ -131,4 +131,13 @@ export const REGRESSIONS = {
       { on: 'stalled', do: 'wait', seconds: 1_300 },
     ],
   },
+  'aborts no takeover when an operator asks to skip its failed step': {
+    setup: { requests: [{ migrations: ['logistics'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+      { on: 'stalled', nth: 2, after: 30, do: 'click', button: 'skip' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -14,7 +14,7 @@ export const OCP_BY_ROLE = { source: 'hz', target: 'sh' } as const;
 
 /**
  * The cluster keys of each migration that a request can have. `orders` is a standby with its primary, `loyalty`
- * and `coupons` share a host, and `billing` has a backup strategy that cannot be recreated.
+ * and `coupons` share a host, `billing` has a backup strategy that cannot be recreated, and `ocp_meta` cannot move.
  */
 export const MIGRATIONS = {
   payments: ['payments:1001'],
@@ -23,6 +23,7 @@ export const MIGRATIONS = {
   loyalty: ['loyalty:1007'],
   coupons: ['coupons:1008'],
   logistics: ['logistics:1005'],
+  ocp_meta: ['ocp_meta:1'],
 } as const;
 
 /** Every scenario begins one minute before midnight, so that a freeze or off-peak hours can begin or end soon. */
@@ -42,8 +43,13 @@ export interface RequestSetup {
   readonly hasNoTarget?: boolean;
   readonly hasCanary?: boolean;
   readonly hasWrongSshCredential?: boolean;
+  /** An OBProxy is linked to each cluster, and the source is asked to keep their addresses. */
+  readonly isProxied?: boolean;
+  /** The requester unchecks the last host of each cluster, which is allowed only without a target. */
+  readonly keepsHost?: boolean;
   /** Without it, the request keeps to off-peak hours if there are any, and otherwise starts on approval. */
   readonly startsInMinutes?: number;
+  /** Approval closes after an hour. */
   readonly approvedAfterMinutes?: number;
 }
 
@@ -59,16 +65,23 @@ export interface Setup {
   /** The source has no other cluster or host, so its lists end up empty. */
   readonly isSourceBare?: boolean;
   readonly hasThirdOcp?: boolean;
+  /** The third OCP has unrelated clusters with the same names and IDs. */
+  readonly hasNamesakes?: boolean;
+  readonly hasPasswordCommand?: boolean;
+  /** After this many mornings, the operator resolves the follow-ups. By default, the run ends on the first. */
+  readonly morningsUntilResolved?: number;
   /** No OCP notices that another one manages a cluster, which the specification assumes of real ones. */
   readonly isPermissive?: boolean;
 }
 
 /** A kind of stored event. `moved-out` confirms a move-out, `stalled` includes rejections, and `decided` is a recovery action. */
 export type Milestone =
+  | 'requested'
   | 'approved'
   | 'started'
   | `${'move-out' | 'takeover'}-${'sent' | 'accepted' | 'succeeded'}`
   | 'moved-out'
+  | 'hosts-deleted'
   | 'stalled'
   | 'decided'
   | 'ended';
@@ -81,6 +94,8 @@ export const OCP_SCOPES = {
   tasks: /^GET .*tasks\/instances/,
   'task-list': /^GET .*tasks\/instances$/,
   backups: /backup/,
+  'tenant-strategies': /^POST .*tenants.*backupStrategy$/,
+  export: /export$/,
   precheck: /takeOverPreCheck$/,
   writes: /^POST .*(moveOut|takeOver|batchDelete|retry|rollback|abort|skip)$/,
   'delete-hosts': /batchDelete$/,
@@ -97,23 +112,30 @@ export const OCP_FAILURES = [
   'throttled',
 ] as const;
 
+/** What the source can report about the clusters that have not begun to move, so that they must not start. */
+export const BLOCKERS = ['busy', 'hosts-offline', 'host-added', 'proxy-linked'] as const;
+
 /** A fault of an OCP. */
 export interface OcpFault {
   readonly do: 'ocp';
   readonly ocp: OcpName;
   readonly mode:
     | (typeof OCP_FAILURES)[number]
+    | (typeof BLOCKERS)[number]
     | 'slow'
     /** Reads show no clusters, hosts or tasks (`empty`), or those from the start of the fault (`stale`). */
     | 'empty'
     | 'stale'
+    /** Reads show what the OCP had at the start, with all hosts offline, as if it was restored from a backup. */
+    | 'restored'
     /** OCP executes the call but does not respond, or executes it after a gateway has given up (`late`). */
     | 'lost-response'
     | 'late'
     /** A gateway sends the call twice, and returns the second response. */
     | 'duplicated'
-    /** OCP reports success and does nothing. */
-    | 'ignored';
+    /** OCP reports success and does nothing, or deletes only the hosts that are online (`partial`). */
+    | 'ignored'
+    | 'partial';
   /** Defaults to all calls. */
   readonly scope?: keyof typeof OCP_SCOPES;
   readonly seconds: number;
@@ -126,25 +148,44 @@ export type Fault =
   | OcpFault
   | {
       readonly do: 'slack';
-      readonly mode: 'down' | 'lost-response' | 'rate-limited' | 'channel-rejects';
+      readonly mode:
+        | 'down'
+        | 'lost-response'
+        | 'rate-limited'
+        | 'channel-rejects'
+        | 'upload-rejected'
+        | 'requester-deactivated';
       readonly seconds: number;
     }
+  /** Each read of a task, or the next write of a thread's cursor, throws an error that Moveout does not expect. */
+  | { readonly do: 'bug'; readonly mode: 'engine' | 'publisher'; readonly seconds: number }
   | { readonly do: 'storage'; readonly mode: 'full' | 'down' | 'unacknowledged'; readonly seconds: number };
 
 /** What someone does in an OCP's console. Without `cluster`, it applies to the first one that allows it. */
 export interface ConsoleUse {
   readonly do: 'console';
   readonly ocp: OcpName;
-  readonly action: 'move-out' | 'takeover' | 'retry' | 'rollback' | 'abort';
+  /** Only a `second-takeover` ignores that another OCP has the cluster. */
+  readonly action: 'move-out' | 'takeover' | 'second-takeover' | 'retry' | 'rollback' | 'abort';
   readonly cluster?: string;
 }
 
 /** A change to a cluster, by default the first one, that Moveout is not told about. */
 export interface ClusterChange {
   readonly do: 'change';
-  readonly change: 'host-down' | 'host-shared' | 'password' | 'backup-deleted' | 'backup-edited';
+  readonly change:
+    | 'host-down'
+    | 'first-host-down'
+    | 'host-shared'
+    | 'host-shared-in-target'
+    | 'password'
+    | 'backup-deleted'
+    | 'backup-edited';
   readonly cluster?: string;
 }
+
+/** The approver clicks by default. The administrator and the stranger are not in the channel. */
+export type UserName = 'requester' | 'approver' | 'admin' | 'stranger';
 
 /** Something that happens to Moveout or around it. */
 export type Action =
@@ -152,7 +193,7 @@ export type Action =
   | ConsoleUse
   | ClusterChange
   /** Kills the process, and starts it again `seconds` later. */
-  | { readonly do: 'restart'; readonly seconds: number }
+  | { readonly do: 'restart'; readonly seconds: number; readonly losesHeartbeat?: boolean }
   /** Kills the process right before or after one of its next calls. `crashPoint` counts both moments of each call. */
   | { readonly do: 'crash'; readonly crashPoint: number }
   /** Removes an OCP from the settings, and restarts the process. */
@@ -163,12 +204,14 @@ export type Action =
   | { readonly do: 'repair'; readonly ocp: OcpName }
   | { readonly do: 'slow-subtask'; readonly seconds: number }
   | { readonly do: 'delete-card' }
+  /** Deletes the newest progress message, or makes Slack reject its edits. */
+  | { readonly do: 'delete-progress' | 'lock-progress' }
   /** Runs the checks that are otherwise due on the hour. */
   | { readonly do: 'hourly-check' }
   /** Sets the wall clock forward, or back if `bySeconds` is negative. */
   | { readonly do: 'set-clock'; readonly bySeconds: number }
   /** Clicks a button of the request that reached the milestone. A number selects among those that it has. */
-  | { readonly do: 'click'; readonly button: ActionKind | number }
+  | { readonly do: 'click'; readonly button: ActionKind | number; readonly user?: UserName }
   /** Keeps the operator from repairing anything for this long. */
   | { readonly do: 'wait'; readonly seconds: number };
 

@@ -1,12 +1,21 @@
 /** Runs one scenario against the real Moveout, in virtual time, and checks the invariants throughout. */
 import { getLastMorning } from '../../src/domain/schedule/calendar.ts';
-import { followAdvice, heal } from './actors/operator.ts';
+import { followAdvice, heal, resolveFollowUps } from './actors/operator.ts';
 import { startScript } from './actors/script.ts';
-import { askForVerdict, click, getStatus, submitForm } from './actors/slack-user.ts';
+import {
+  askForStatus,
+  askForVerdict,
+  click,
+  getStatus,
+  markImportsAsDone,
+  submitForm,
+} from './actors/slack-user.ts';
 import { type Checker, startChecker, type Violation } from './checker.ts';
+import { MORNING_INVARIANTS, RECHECK_INVARIANTS, RESOLVED_INVARIANTS } from './invariants/catalog.ts';
 import { isSelfHealing } from './invariants/progress.ts';
 import type { Scenario } from './scenario.ts';
 import { HOUR, MINUTE, now, runInVirtualTime, SECOND, sleep } from './virtual-time.ts';
+import { createSecretStore } from './world/storage.ts';
 import { createWorld, type World } from './world/world.ts';
 
 const SAMPLE_INTERVAL_MS = 20 * SECOND;
@@ -31,8 +40,9 @@ export function simulate(scenario: Scenario): Promise<Run> {
     await injectFaults(world, checker, scenario);
     await heal(world);
     await finishRequests(world, checker);
-    await awaitNextMorning(world, checker);
-    checker.checkEnd();
+    await watch(checker, 3 * MINUTE);
+    await askForVerdict(world);
+    await followUp(world, checker);
     return { world, violations: checker.listViolations() };
   });
 }
@@ -40,6 +50,8 @@ export function simulate(scenario: Scenario): Promise<Run> {
 /** Submits the requests, and plays the steps until nothing more happens without an operator. */
 async function injectFaults(world: World, checker: Checker, { setup, steps }: Scenario): Promise<void> {
   const script = startScript(world, steps, checker.spawn);
+  // A crash during an earlier submission has left its secrets behind.
+  await createSecretStore(world.storage.backend).put('MO-ORPHAN', '{}');
   await world.bot.start();
   const ids = await Promise.all(setup.requests.map((form) => submitForm(world, form)));
   const approvals = setup.requests.map(async ({ approvedAfterMinutes = 0 }, index) => {
@@ -82,12 +94,30 @@ async function sleepUntilNextStart(world: World): Promise<void> {
   bot.settings.tickMs = SECOND;
 }
 
-/** Lets the last messages arrive, and then brings on the hourly checks at 09:00 and an hour later. */
-async function awaitNextMorning(world: World, checker: Checker): Promise<void> {
+/** Passes the mornings after the last request, and those after the operator has resolved its follow-ups. */
+async function followUp(world: World, checker: Checker): Promise<void> {
+  const { morningsUntilResolved } = world.setup;
+  for (let count = 0; count < (morningsUntilResolved ?? 1); count += 1) {
+    await awaitMorning(world);
+    checker.check(MORNING_INVARIANTS);
+  }
+  if (morningsUntilResolved === undefined) return;
+  await resolveFollowUps(world);
+  await askForStatus(world);
+  await sleep(3 * MINUTE);
+  checker.check(RECHECK_INVARIANTS);
+  await awaitMorning(world);
+  for (const request of world.storage.listRequests()) await markImportsAsDone(world, request);
+  for (const days of [1, 30]) {
+    await awaitMorning(world, days);
+    checker.check(RESOLVED_INVARIANTS);
+  }
+}
+
+/** Brings on the hourly checks at 09:00 and an hour later. */
+async function awaitMorning(world: World, days = 1): Promise<void> {
   const { bot, journal } = world;
-  await watch(checker, 3 * MINUTE);
-  await askForVerdict(world);
-  const morning = getLastMorning(new Date(bot.clock.now().getTime() + 24 * HOUR), 'UTC');
+  const morning = getLastMorning(new Date(bot.clock.now().getTime() + days * 24 * HOUR), 'UTC');
   bot.settings.clockOffsetMs += morning.getTime() - bot.clock.now().getTime();
   journal.add('phase', { name: 'morning' });
   bot.runHourlyCheck();

@@ -37,6 +37,7 @@ function describe(entry: Entry): string {
     return `${entry.requestId} ${type} ${type === 'requested' ? '' : JSON.stringify(details)}`;
   }
   if (entry.kind === 'write') return `${entry.ocp} ${entry.call} ${entry.cluster ?? ''}: ${entry.outcome}`;
+  if (entry.kind === 'console') return `${entry.ocp} ${entry.action} ${entry.cluster}`;
   if (entry.kind === 'post') return `${entry.place} ${JSON.stringify(entry.topic) ?? ''} ${entry.text}`;
   if (entry.kind === 'log') return `${entry.level} ${entry.text}`;
   const { kind: _kind, at: _at, position: _position, ...fields } = entry;

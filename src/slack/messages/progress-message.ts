@@ -32,7 +32,7 @@ export function formatProgressMessage(view: RequestView, { results, active }: Pr
       active !== undefined && `${icon} ${formatClusters(listMigrationClusters(status, active))}`,
       ...(showsSteps ? steps.map((step) => `${INDENT}${formatStep(step, icon, view)}`) : []),
     ]).join('\n'),
-    topic: { kind: 'progress', results },
+    topic: { kind: 'progress', results, active },
   };
 }
 

@@ -37,8 +37,8 @@ export type ReplyTopic =
       'migrationIndex' | 'state' | 'code'
     >)
   | { readonly kind: 'all-clear'; readonly migrations: readonly number[] }
-  | { readonly kind: 'progress'; readonly results: readonly number[] }
-  | { readonly kind: 'checklist' };
+  | { readonly kind: 'progress'; readonly results: readonly number[]; readonly active?: number | undefined }
+  | { readonly kind: 'checklist' | 'daily-reminder' };
 
 /** Mentions each of these users and groups once. */
 export function formatMentions(ids: readonly string[]): string {

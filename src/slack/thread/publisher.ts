@@ -213,7 +213,8 @@ export function createPublisher(
       admins: engine.admins,
     });
     if (reminder === undefined) return;
-    if (reminder.text !== undefined) await thread.post({ text: reminder.text });
+    if (reminder.text !== undefined)
+      await thread.post({ text: reminder.text, topic: { kind: 'daily-reminder' } });
     await thread.save({ reminderCheckedAt: view.now.toISOString(), areRemindersDone: reminder.isLast });
   }
 

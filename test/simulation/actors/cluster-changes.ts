@@ -12,22 +12,22 @@ import type {
   StoredBackup,
 } from '../../../src/simulators/ocp/state/state.ts';
 import type { ClusterChange } from '../scenario.ts';
-import { getEndpoint, listClusterKeys } from '../world/inventory.ts';
+import { getChangedCluster, PASSWORDS } from '../world/changes.ts';
+import { getEndpoint, listAddresses } from '../world/inventory.ts';
 import { getOwnerKey } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-
-/** The root@sys password of every cluster at the start, and the one that it is changed to. */
-export const PASSWORDS = { initial: 'example-sys', changed: 'changed-sys' };
 
 type Change = (state: OcpSimulatorState, key: string) => OcpSimulatorState;
 
 const CHANGES: Readonly<Record<ClusterChange['change'], Change>> = {
-  'host-down': (state, key) => changeLastHost(state, key, (host) => ({ ...host, status: 'OFFLINE' })),
+  'host-down': (state, key) => changeHost(state, getEndpoint(key).address, takeDown),
+  'first-host-down': (state, key) => changeHost(state, listAddresses(key)[0], takeDown),
   'host-shared': (state, key) =>
-    changeLastHost(state, key, (host) => ({
-      ...host,
-      services: [...host.services, { type: 'OMS', name: 'oms_nightly' }],
-    })),
+    changeHost(state, getEndpoint(key).address, (host) => addService(host, 'OMS', 'oms_nightly')),
+  'host-shared-in-target': (state, key) =>
+    changeHost(state, getEndpoint(key).address, (host) =>
+      host.status === 'AVAILABLE' ? addService(host, 'OB_CLUSTER', 'wallet:2001') : host,
+    ),
   password: changePassword,
   'backup-deleted': (state, key) => changeFirstBackup(state, key, () => []),
   'backup-edited': (state, key) =>
@@ -41,31 +41,19 @@ export function changeCluster(world: World, action: ClusterChange): Promise<void
   return world.ocps.update((state) => CHANGES[action.change](state, getChangedCluster(world, action)));
 }
 
-function getChangedCluster({ setup }: World, { cluster }: ClusterChange): string {
-  return cluster ?? listClusterKeys(setup)[0] ?? '';
+function takeDown(host: SimulatedHost): SimulatedHost {
+  return { ...host, status: 'OFFLINE' };
 }
 
-/** Finds when a cluster last had one of these changes, in virtual milliseconds. */
-export function findChangeTime(world: World, key: string, ...changes: readonly ClusterChange['change'][]) {
-  return world.journal
-    .list('step')
-    .findLast(
-      ({ action }) =>
-        action.do === 'change' && changes.includes(action.change) && getChangedCluster(world, action) === key,
-    )?.at;
+function addService(host: SimulatedHost, type: string, name: string): SimulatedHost {
+  return { ...host, services: [...host.services, { type, name }] };
 }
 
-/** Returns the root@sys password that a cluster has now. */
-export function getPassword(world: World, key: string): string {
-  return findChangeTime(world, key, 'password') === undefined ? PASSWORDS.initial : PASSWORDS.changed;
-}
-
-function changeLastHost(
+function changeHost(
   state: OcpSimulatorState,
-  key: string,
+  address: string | undefined,
   change: (host: SimulatedHost) => SimulatedHost,
 ) {
-  const { address } = getEndpoint(key);
   return {
     ...state,
     hosts: state.hosts.map((host) => (host.innerIpAddress === address ? change(host) : host)),

@@ -2,10 +2,10 @@
 import { SSH_CREDENTIALS } from '../../../src/simulators/ocp/operations/takeover.ts';
 import { routeOcpRequest } from '../../../src/simulators/ocp/server/routes.ts';
 import type { ConsoleUse } from '../scenario.ts';
+import { getPassword } from '../world/changes.ts';
 import { getEndpoint, listClusterKeys } from '../world/inventory.ts';
 import { findRecord, listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { getPassword } from './cluster-changes.ts';
 
 /** Performs the action, unless no cluster allows it. */
 export async function useConsole(
@@ -16,12 +16,13 @@ export async function useConsole(
   for (const key of cluster === undefined ? listClusterKeys(world.setup) : [cluster]) {
     const { path, body = {} } = buildRequest(world, { ocp, action }, key) ?? {};
     if (backend === undefined || path === undefined) continue;
+    const before = world.ocps.getStates();
     const { status } = await routeOcpRequest('POST', `/api/v2/${path}`, {
       backend,
       query: new URLSearchParams(),
       body,
     });
-    if (status === 200) return void world.journal.add('console', { ocp, action, cluster: key });
+    if (status === 200) return void world.journal.add('console', { ocp, action, cluster: key, before });
   }
 }
 
@@ -31,9 +32,10 @@ function buildRequest(world: World, { ocp, action }: Pick<ConsoleUse, 'ocp' | 'a
     const record = findRecord(states.get(ocp), key);
     return record && { path: `ob/clusters/${record.id}/moveOut` };
   }
-  if (action === 'takeover') {
+  if (action === 'takeover' || action === 'second-takeover') {
     // People do not take over a cluster that they can see in another OCP.
-    if (listOcpsWith(states, key, 'managed', 'arriving').length > 0) return undefined;
+    if (action === 'takeover' && listOcpsWith(states, key, 'managed', 'arriving').length > 0)
+      return undefined;
     const hostInfo = { hostTypeId: 1, credentialId: SSH_CREDENTIALS[0].id, sshPort: 22 };
     return {
       path: 'ob/clusters/takeOver',

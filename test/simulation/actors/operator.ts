@@ -4,6 +4,7 @@ import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { Problem } from '../../../src/domain/status/problem.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import type { OcpName } from '../scenario.ts';
+import { MINUTE, sleep } from '../virtual-time.ts';
 import { listAddresses, listClusterKeys } from '../world/inventory.ts';
 import { findRecord, listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
@@ -65,10 +66,13 @@ function chooseButton({ actions, problems, recommendedAction }: RequestStatus): 
 async function fixInConsole(world: World, { code, failure }: Problem, cluster: string): Promise<unknown> {
   const { backends, getStates } = world.ocps;
   const states = getStates();
-  const managers = listOcpsWith(states, cluster, 'managed');
+  const hasRunningTask = () => listTasks(getStates(), cluster).some(({ status }) => status === 'RUNNING');
   if (code === 'managed-twice' || code === 'managed-by-other-ocp') {
-    const ocp = managers.includes('bj') ? 'bj' : managers.length > 1 && 'hz';
-    return ocp && useConsole(world, { ocp, action: 'move-out', cluster });
+    // The source refuses to move a primary out before its standby.
+    for (const ocp of ['bj', 'hz', 'sh'] as const)
+      if (ocp === 'bj' || (listOcpsWith(getStates(), cluster, 'managed').length > 1 && !hasRunningTask()))
+        await useConsole(world, { ocp, action: 'move-out', cluster });
+    return undefined;
   }
   if (code === 'hosts-not-deleted')
     return backends.get('hz')?.updateState((state) => ({
@@ -87,4 +91,24 @@ async function fixInConsole(world: World, { code, failure }: Problem, cluster: s
       status === 'FAILED' && (ocp === 'bj' || failure?.cause?.code === 'other-task-failed'),
   );
   return foreignTask && useConsole(world, { ocp: foreignTask.ocp, action: 'retry', cluster });
+}
+
+/** Brings each cluster that has left hz, or shares a host with one, into one OCP, and sets up its backups there. */
+export async function resolveFollowUps(world: World): Promise<void> {
+  const { setup, ocps, journal } = world;
+  const keys = listClusterKeys(setup);
+  const listManagers = (key: string) => listOcpsWith(ocps.getStates(), key, 'managed');
+  const isBesideTarget = (key: string) =>
+    keys.some(
+      (other) => listManagers(other).includes('sh') && listAddresses(other)[0] === listAddresses(key)[0],
+    );
+  for (const cluster of keys.filter(isBesideTarget))
+    await useConsole(world, { ocp: 'hz', action: 'move-out', cluster });
+  await sleep(MINUTE);
+  for (const cluster of keys.toReversed()) {
+    await useConsole(world, { ocp: 'sh', action: 'takeover', cluster });
+    await sleep(MINUTE);
+  }
+  for (const backend of ocps.backends.values()) await backend.setUpBackups();
+  journal.add('phase', { name: 'resolved' });
 }

@@ -40,7 +40,8 @@ export function startScript(world: World, steps: readonly Step[], spawn: (work: 
 }
 
 function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined {
-  if (!('migration' in event)) return event.type === 'approved' ? 'approved' : undefined;
+  if (!('migration' in event))
+    return event.type === 'approved' || event.type === 'requested' ? event.type : undefined;
   const { operation, knownLocations = {} } = request.migrations[event.migration] ?? {};
   const kind = operation !== undefined && operation.kind !== 'none' ? operation.intent.kind : 'move-out';
   const hasUnmanaged = Object.values(knownLocations).includes('none');
@@ -50,6 +51,7 @@ function toMilestone({ event, request }: Entry<'event'>): Milestone | undefined 
     'operation-accepted': `${kind}-accepted`,
     'operation-succeeded': `${kind}-succeeded`,
     'operation-confirmed': hasUnmanaged ? 'moved-out' : undefined,
+    'hosts-deleted': 'hosts-deleted',
     'operation-rejected': 'stalled',
     stalled: 'stalled',
     'recovery-chosen': 'decided',
@@ -65,15 +67,17 @@ async function performAction(world: World, action: Action, requestId: string): P
     case 'ocp':
     case 'slack':
     case 'storage':
+    case 'bug':
       return faults.start(action, ocps.getStates());
     case 'console':
       return useConsole(world, action);
     case 'change':
       return changeCluster(world, action);
     case 'click':
-      return click(world, requestId, action.button);
+      return click(world, requestId, action.button, action.user);
     case 'restart':
-      return bot.kill(action.seconds * SECOND);
+      bot.kill(action.seconds * SECOND);
+      return action.losesHeartbeat && world.storage.erase('alive.json');
     case 'crash':
       bot.settings.crashCountdown = action.crashPoint;
       return undefined;
@@ -94,6 +98,10 @@ async function performAction(world: World, action: Action, requestId: string): P
       return ocps.delayNextSubtask(action.seconds * SECOND);
     case 'delete-card':
       return slack.deleteCard(requestId);
+    case 'delete-progress':
+      return slack.spoilProgress(requestId, { isDeleted: true });
+    case 'lock-progress':
+      return slack.spoilProgress(requestId, { isLocked: true });
     case 'hourly-check':
       return world.bot.runHourlyCheck();
     case 'wait':

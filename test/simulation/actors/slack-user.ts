@@ -8,6 +8,8 @@ import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import type { EngineContext } from '../../../src/engine/context.ts';
+import { checkOpenFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
+import { handleImportAction } from '../../../src/engine/follow-up/import-handler.ts';
 import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
 import { getOcpByName } from '../../../src/engine/ocp-lookup.ts';
 import { findUnreachableOcps, handleAction } from '../../../src/engine/request/action-handler.ts';
@@ -16,12 +18,14 @@ import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { ignoreOperationalError } from '../../../src/ports/errors.ts';
 import { SSH_CREDENTIALS } from '../../../src/simulators/ocp/operations/takeover.ts';
 import { loadDecommissionReport } from '../../../src/slack/commands/ocp-status.ts';
-import { MIGRATIONS, OCP_BY_ROLE, type RequestSetup } from '../scenario.ts';
+import { MIGRATIONS, OCP_BY_ROLE, type RequestSetup, type UserName } from '../scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
+import { getPassword } from '../world/changes.ts';
+import { PlantedError } from '../world/faults.ts';
+import { getEndpoint } from '../world/inventory.ts';
 import { findRecord } from '../world/presence.ts';
-import { APPROVER, REQUESTER } from '../world/slack.ts';
+import { APPROVER, REQUESTER, USER_IDS } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
-import { getPassword } from './cluster-changes.ts';
 
 export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
 const READING_MS = 2.5 * SECOND;
@@ -38,6 +42,7 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
   const engine = world.bot.getContext()?.engine;
   if (engine === undefined) throw new Error('Moveout has not started.');
   const target = form.hasNoTarget ? undefined : 'sh';
+  const keys = form.migrations.flatMap((name) => MIGRATIONS[name]);
   const { timezone, offPeak = [] } = engine.schedulePolicy.calendar;
   const spec: RequestSpec = {
     requester: REQUESTER,
@@ -49,16 +54,21 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
     source: 'hz',
     target,
     migrations: await Promise.all(
-      form.migrations.map((name) => planMigration(world, engine, MIGRATIONS[name], target)),
+      form.migrations.map((name) => planMigration(world, engine, MIGRATIONS[name], form)),
     ),
     excluded: [],
     exportedInConsole: world.setup.isExportedInConsole || undefined,
     pauseAfterFirst: form.hasCanary || undefined,
+    ...(form.isProxied && { proxied: keys, keepClusterInfo: true }),
   };
-  const keys = form.migrations.flatMap((name) => MIGRATIONS[name]);
   const credential = form.hasWrongSshCredential ? WRONG_CREDENTIAL : WORKING_CREDENTIAL;
-  const secrets = { key: ENCRYPTION_KEY, ...(target && enterInputs(world, keys, target, credential.id)) };
-  const result = await submitRequest(engine, { viewId: form.migrations.join(), spec, secrets });
+  const secrets = {
+    key: ENCRYPTION_KEY,
+    ...(target && enterInputs(world, spec, keys, target, credential.id)),
+  };
+  const submit = () => submitRequest(engine, { viewId: form.migrations.join(), spec, secrets });
+  // Slack may deliver a submission twice.
+  const result = await submit().then(submit);
   if ('busy' in result) throw new Error('The requests of a scenario must name different migrations.');
   return result.opened.request.id;
 }
@@ -76,12 +86,15 @@ function planMigration(
   { ocps }: World,
   engine: EngineContext,
   together: readonly string[],
-  target: string | undefined,
+  { hasNoTarget, keepsHost }: RequestSetup,
 ): Promise<ClusterSpec[]> {
+  const target = hasNoTarget ? undefined : 'sh';
   const planCluster = async (key: string) => {
     const id = findRecord(ocps.getStates().get('hz'), key)?.id ?? 0;
     const facts = await fetchClusterFacts(engine, getOcpByName(engine, 'hz'), id);
-    const hostIds = facts.cluster.hosts.map((host) => host.id);
+    const hostIds = facts.cluster.hosts
+      .filter(({ address }) => !keepsHost || address !== getEndpoint(key).address)
+      .map((host) => host.id);
     return createClusterSpec(facts, hostIds, { together, target });
   };
   return Promise.all(together.map(planCluster));
@@ -89,18 +102,22 @@ function planMigration(
 
 function enterInputs(
   world: World,
+  { proxied }: RequestSpec,
   keys: readonly string[],
   ocp: string,
   credentialId: number,
 ): RequestSecrets {
-  return {
-    passwords: Object.fromEntries(keys.map((key) => [key, getPassword(world, key)])),
-    hosts: { [ocp]: { credentialId, hostTypeId: 1 } },
-  };
+  const passwords = Object.fromEntries(keys.map((key) => [key, getPassword(world, key)]));
+  return { passwords, proxyro: proxied && passwords, hosts: { [ocp]: { credentialId, hostTypeId: 1 } } };
 }
 
 /** Clicks a button and confirms it. Does nothing if the request has no such button, or Moveout is down. */
-export async function click(world: World, requestId: string, button: ActionKind | number): Promise<void> {
+export async function click(
+  world: World,
+  requestId: string,
+  button: ActionKind | number,
+  user: UserName = 'approver',
+): Promise<void> {
   const engine = world.bot.getContext()?.engine;
   const request = world.storage.listRequests().find(({ id }) => id === requestId);
   const action = request && findAction(getStatus(world, request)?.actions ?? [], button);
@@ -110,18 +127,27 @@ export async function click(world: World, requestId: string, button: ActionKind 
     const unreachableOcps = await findUnreachableOcps(engine, request, action.kind);
     await sleep(READING_MS);
     const input = { ...action, reason: 'Not tonight', unreachableOcps };
-    const result = await handleAction(
-      engine,
-      requestId,
-      APPROVER,
-      input,
-      reenterInputs(world, request, action.kind),
-    );
-    const fields = { requestId, button: action.kind, waivedOcps: unreachableOcps, clickedAt };
+    const secrets =
+      user === 'stranger' ? guessPasswords(request) : reenterInputs(world, request, action.kind);
+    const result = await handleAction(engine, requestId, USER_IDS[user], input, secrets);
+    const fields = { requestId, button: action.kind, user, waivedOcps: unreachableOcps, clickedAt };
     world.journal.add('click', { ...fields, result: 'denial' in result ? result.denial : 'done' });
   } catch (error) {
-    ignoreOperationalError(error);
+    if (!(error instanceof PlantedError)) ignoreOperationalError(error);
   }
+}
+
+function guessPasswords({ migrations }: MigrationRequest): RequestSecrets {
+  const keys = migrations.flatMap(({ clusters }) => clusters);
+  return { passwords: Object.fromEntries(keys.map((key) => [key, 'a guess'])) };
+}
+
+/** Clicks Mark as Done for each credential import of a request. */
+export async function markImportsAsDone(world: World, request: MigrationRequest): Promise<void> {
+  const engine = world.bot.getContext()?.engine;
+  if (engine === undefined) return;
+  for (const item of getRequestStatus(engine, request).credentialImports)
+    await handleImportAction(engine, APPROVER, { ...item, resolution: 'done' });
 }
 
 function findAction(actions: RequestStatus['actions'], button: ActionKind | number) {
@@ -139,7 +165,13 @@ function reenterInputs(
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return undefined;
   const keys = takeover.clusterSpecs.map(getClusterKey);
-  return enterInputs(world, keys, OCP_BY_ROLE[takeover.role], WORKING_CREDENTIAL.id);
+  return enterInputs(world, request.spec, keys, OCP_BY_ROLE[takeover.role], WORKING_CREDENTIAL.id);
+}
+
+/** Runs `/moveout status`, which checks the open follow-ups again. */
+export async function askForStatus({ bot }: World): Promise<void> {
+  const engine = bot.getContext()?.engine;
+  if (engine !== undefined) await checkOpenFollowUps(engine);
 }
 
 /** Runs `/moveout status hz`, unless hz has been removed from the settings. */

@@ -1,7 +1,8 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
-import { findChangeTime } from '../actors/cluster-changes.ts';
+import type { Action } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
+import { findChangeTime } from '../world/changes.ts';
 import type { Entry } from '../world/journal.ts';
 import {
   findRecord,
@@ -12,18 +13,32 @@ import {
   type Strategy,
 } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, listEvents, listWrites, wasMovedOutInConsole } from './history.ts';
+import { hadOcpFault, hadOnly, isRefusal, listEvents, listWrites, wasMovedOutInConsole } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-/** Finds Moveout's first move-out of a cluster that no one moved out in a console. Its `before` has the strategies. */
-function findMoveOut({ key, states }: Subject, world: World): Entry<'write'> | undefined {
+type MoveOut = Entry<'write' | 'console'>;
+
+/** Finds the first move-out of a cluster, if Moveout had a chance to read the strategies that its `before` has. */
+function findMoveOut(subject: Subject, world: World): MoveOut | undefined {
+  const { key, states } = subject;
+  const [inConsole, ...others] = world.journal
+    .list('console')
+    .filter(({ cluster, action }) => cluster === key && action === 'move-out');
+  const approvedAt = listEvents(subject, world, 'approved')[0]?.at ?? now();
+  if (
+    inConsole !== undefined &&
+    others.length === 0 &&
+    inConsole.at > approvedAt + 4_000 &&
+    hadOnly(world, 'console')
+  )
+    return inConsole;
   const hasTaskBefore = ({ before }: Entry<'write'>) => listTasks(before, key).length > 0;
   const moveOut = listWrites([key], world, 'moveOut').findLast((write) => !hasTaskBefore(write));
   return listTasks(states, key).length > 0 && !wasMovedOutInConsole(key, world) ? moveOut : undefined;
 }
 
 /** Whether Moveout's last read before the move-out may have missed a change. */
-function mayHaveMissedChange(subject: Subject, moveOut: Entry<'write'>, world: World): boolean {
+function mayHaveMissedChange(subject: Subject, moveOut: MoveOut, world: World): boolean {
   const changedAt = findChangeTime(world, subject.key, 'backup-deleted', 'backup-edited');
   if (changedAt === undefined) return false;
   const intentAt =
@@ -65,8 +80,10 @@ export function restoresBackups(subject: Subject, world: World): boolean {
   const isTakenOver = manager !== undefined && findRecord(states.get(manager), key)?.isTakenOver === true;
   if (!isTakenOver || (migration.outcome !== 'migrated' && migration.outcome !== 'rolled-back')) return true;
   const arrivedAt = listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? 0;
+  // Moveout retries for five minutes.
+  const hinderedSince = arrivedAt + (hadOnly(world, isRefusal) ? 4 * MINUTE : 0);
   const wasHindered =
-    hadOcpFault(world, arrivedAt, { ocp: manager }) || world.faults.list('storage', arrivedAt).length > 0;
+    hadOcpFault(world, hinderedSince, { ocp: manager }) || world.faults.list('storage', arrivedAt).length > 0;
   return wasHindered || !listLostStrategies(subject, world).some((lost) => canRecreate(lost, world));
 }
 
@@ -94,15 +111,26 @@ export function showsOnlyLostBackups(subject: ShownSubject): boolean {
   );
 }
 
-function listFollowUps({ key, status }: ShownSubject) {
+/** A strategy that an OCP does not report is unknown, and not off. */
+export function showsUnreadBackupsAsUnknown(subject: ShownSubject, world: World): boolean {
+  const isReadError = (action: Action) => action.do === 'ocp' && action.mode === 'error-500';
+  return !hadOnly(world, isReadError) || showsOnlyLostBackups(subject);
+}
+
+/** Lists the follow-ups that the status shows for the cluster. */
+export function listFollowUps({ key, status }: ShownSubject) {
   return status.followUps
     .filter(({ cluster }) => getClusterKey(cluster) === key)
     .map(({ followUp }) => followUp);
 }
 
-/** A cluster that no OCP manages, or that two do, has a follow-up. */
+/** A cluster that no OCP manages, or that two do, has a follow-up that says so. */
 export function showsMissingManager(subject: ShownSubject): boolean {
-  return subject.managers.length === 1 || listFollowUps(subject).length > 0;
+  const kinds = listFollowUps(subject).map(({ kind }) => kind);
+  if (subject.managers.length > 1) return kinds.includes('managed-twice');
+  return subject.managers.length === 1
+    ? !kinds.includes('unmanaged') && !kinds.includes('managed-twice')
+    : kinds.length > 0;
 }
 
 /** The credentials of a cluster that was taken over await their import. */
@@ -133,11 +161,23 @@ export function restoresTenantsFirst(write: Entry<'write'>, { key }: Subject, wo
   if (
     write.call !== 'backupStrategy' ||
     !write.path.includes('/tenants/') ||
-    hadOcpFault(world, now() - 5 * MINUTE)
+    (hadOcpFault(world, now() - 5 * MINUTE) &&
+      !hadOnly(world, (action) => isRefusal(action) && action.seconds < 200))
   )
     return true;
   const arrival = listWrites([key], world, 'takeOver').at(-1)?.position ?? -1;
   return listWrites([key], world, 'backupStrategy').every(
     ({ path, position }) => position < arrival || path.includes('/tenants/'),
+  );
+}
+
+/** A strategy that an OCP has created or rejected is not sent again. */
+export function sendsEachStrategyOnce(write: Entry<'write'>, _subject: Subject, world: World): boolean {
+  const isRepeat = (other: Entry<'write'>) =>
+    other !== write && other.ocp === write.ocp && other.path === write.path;
+  return (
+    write.call !== 'backupStrategy' ||
+    !hadOnly(world, 'fail-task', 'change') ||
+    !world.journal.list('write').some(isRepeat)
   );
 }

@@ -4,7 +4,9 @@ import { MINUTE } from '../virtual-time.ts';
 import type { Entry, EntryKind } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
 import * as backups from './backups.ts';
+import * as decisions from './decisions.ts';
 import * as edits from './edits.ts';
+import * as followUps from './follow-ups.ts';
 import * as operations from './operations.ts';
 import * as progress from './progress.ts';
 import * as scheduling from './scheduling.ts';
@@ -13,6 +15,7 @@ import * as stalls from './stalls.ts';
 import * as status from './status.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 import * as thread from './thread.ts';
+import * as timing from './timing.ts';
 
 /** Judges a new journal entry, for each cluster that the entry is about. */
 export type EntryInvariant<Kind extends EntryKind> = (
@@ -44,13 +47,26 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     operations.deletesOnlyApprovedIdleHosts,
     operations.requestsEachDeletionOnce,
     operations.skipsOfflineHosts,
+    operations.exportsCredentialsOnce,
+    operations.startsOnlyWithoutBlocker,
+    operations.keepsProxiesWorking,
+    operations.recoversTasksAsChosen,
+    backups.sendsEachStrategyOnce,
     backups.recreatesOnlyCurrentStrategies,
     backups.restoresTenantsFirst,
   ],
   event: [
     operations.confirmsOnlyFinishedOperations,
     operations.reportsTrueOutcome,
+    operations.deletesApprovedHosts,
+    decisions.respectsDeadlines,
+    timing.reactsPromptly,
+    timing.waitsTenMinutesForHosts,
+    timing.givesBackupsFiveMinutes,
+    timing.confirmsConsoleChanges,
     scheduling.startsOnlyWhenAllowed,
+    scheduling.pausesWithoutHeartbeat,
+    scheduling.pausesOnlyAfterDowntime,
     scheduling.startsOnlyAtPermittedTimes,
     scheduling.pausesAfterCanaryOrSetback,
     scheduling.pausesAfterDowntime,
@@ -71,8 +87,15 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     thread.postsOneCard,
     thread.clearsOnlyEndedAlerts,
     thread.waitsBeforeAllClear,
+    thread.mentionsEveryoneInAllClears,
+    thread.sparesAdministrators,
+    thread.sparesBriefOutages,
+    thread.alertsOncePerEpisode,
+    edits.keepsThreadInOrder,
+    edits.keepsAlertsInSight,
+    followUps.remindsOnlyInTheMorning,
   ],
-  click: [thread.storesAcceptedClicks],
+  click: [decisions.storesAcceptedClicks, decisions.enforcesPermissions, decisions.namesUnreachableOcps],
   verdict: [backups.keepsSourceWhileNeeded],
   log: [status.hasNoInternalError],
 };
@@ -87,13 +110,23 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [status.showsOnlyTrueManagers, 3 * MINUTE],
   [status.showsEveryManager, 3 * MINUTE],
   [status.raisesNoFalseAlarm, 0],
+  [backups.showsUnreadBackupsAsUnknown, 0],
   [status.showsOutage, MINUTE],
   [thread.alertsAboutUnmanagedCluster, 3 * MINUTE],
   [thread.alertsAboutStall, 2 * MINUTE],
   [thread.alertsAboutSlowSubtask, 2 * MINUTE],
   [thread.answersEveryAlert, 3 * MINUTE],
   [thread.remindsAboutStall, 6 * MINUTE],
-  [thread.remindsApproversOnce, 2 * MINUTE],
+  [decisions.remindsApproversOnce, 2 * MINUTE],
+  [decisions.expiresOnTime, 2 * MINUTE],
+  [timing.pollsAtSpecifiedRates, MINUTE],
+  [timing.stallsAfterFiveMinutes, 5.5 * MINUTE],
+  [timing.followsConsoleChanges, 3 * MINUTE],
+  [status.showsOnlyLastingDelays, 0],
+  [followUps.showsTrueFollowUps, MINUTE],
+  [followUps.remembersRecurringProblems, MINUTE],
+  [edits.showsCurrentChecklist, 2 * MINUTE],
+  [secrets.deletesOnlyWrongSecrets, MINUTE],
   [edits.showsCurrentCard, 2 * MINUTE],
   [edits.showsCurrentProgress, 2 * MINUTE],
   [edits.replacesDeletedCard, 7 * MINUTE],
@@ -104,8 +137,8 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [secrets.deletesSecrets, 2 * MINUTE],
 ];
 
-/** Checked once, on the morning after the last request. */
-export const FINAL_INVARIANTS: readonly StateInvariant[] = [
+/** Checked on each morning after the last request, until the follow-ups are resolved. */
+export const MORNING_INVARIANTS: readonly StateInvariant[] = [
   progress.endsEveryMigration,
   status.showsFinalManagers,
   backups.restoresBackups,
@@ -119,7 +152,30 @@ export const FINAL_INVARIANTS: readonly StateInvariant[] = [
   edits.listsEveryResult,
   edits.showsCurrentCard,
   edits.showsCurrentChecklist,
-  thread.remindsAboutFollowUps,
+  edits.retiresOldProgress,
+  thread.mentionsWhoeverIsNeeded,
+  thread.reportsInternalErrors,
+  thread.redirectsToEveryone,
+  followUps.remindsAboutFollowUps,
+  followUps.remembersDurations,
+  scheduling.givesUpOnMetadataCluster,
+  secrets.deletesOrphanedSecrets,
   scheduling.archivesFinishedRequests,
   edits.fillsInEveryValue,
+];
+
+/** Checked after the operator has resolved the follow-ups, and has run `/moveout status`. */
+export const RECHECK_INVARIANTS: readonly StateInvariant[] = [
+  followUps.dropsResolvedFollowUps,
+  edits.showsCurrentChecklist,
+];
+
+/** Checked a day and a month after the operator has resolved the follow-ups. */
+export const RESOLVED_INVARIANTS: readonly StateInvariant[] = [
+  followUps.closesResolvedFollowUps,
+  followUps.tracksClustersForThirtyDays,
+  thread.announcesEvents,
+  edits.showsCurrentCard,
+  edits.showsCurrentChecklist,
+  scheduling.archivesFinishedRequests,
 ];

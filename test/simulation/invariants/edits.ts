@@ -1,21 +1,25 @@
 /** The messages that are edited in place are current. They are compared with a fresh rendering, whatever its words. */
+
 import { formatProgressMessage } from '../../../src/slack/messages/progress-message.ts';
 import { formatChecklist, type ReplyTopic } from '../../../src/slack/messages/timeline.ts';
 import type { RequestView } from '../../../src/slack/messages/view-context.ts';
 import { renderCard } from '../../../src/slack/views/card.ts';
 import { renderReply } from '../../../src/slack/views/reply.ts';
+import { MINUTE, now } from '../virtual-time.ts';
+import type { Entry } from '../world/journal.ts';
 import { type Message, readTopic } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
-import { listEvents, mayRepeatMessages, wasRedirected } from './history.ts';
+import { hadOnly, hadStep, listEvents, listPosts, mayRepeatMessages, wasRedirected } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-function toView({ request, status }: ShownSubject, { bot }: World): RequestView {
+/** Returns what a message about the request would be rendered from now. */
+export function toView({ request, status }: ShownSubject, { bot }: World): RequestView {
   return { spec: request.spec, status, now: bot.clock.now(), timezone: 'UTC' };
 }
 
 function listReplies({ request }: Subject, { slack }: World, kind: ReplyTopic['kind']): Message[] {
   return slack.messages.filter(
-    (message) => message.requestId === request.id && readTopic(message)?.kind === kind,
+    (message) => message.requestId === request.id && !message.isDeleted && readTopic(message)?.kind === kind,
   );
 }
 
@@ -32,6 +36,13 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
   if (open[0]?.migrationIndex !== index || status.endedAt !== undefined || wasRedirected(world)) return true;
   const message = listReplies(subject, world, 'progress').at(-1);
   const topic = message && readTopic(message);
+  const last = listPosts(subject, world).findLast(({ place }) => place === 'thread')?.topic;
+  // An open alert stays the last reply. Otherwise a new message follows any other reply.
+  const hasAlert =
+    status.problems.length > 0 ||
+    listPosts(subject, world).some((post) => post.topic?.kind === 'alert' && post.at > now() - 30 * MINUTE);
+  if (hasAlert && hadStep(world, now(), 'delete-progress', 'lock-progress')) return true;
+  if (!hasAlert && last?.kind !== 'progress' && !mayRepeatMessages(world)) return false;
   const results = topic?.kind === 'progress' ? topic.results : [];
   return shows(
     message,
@@ -41,7 +52,8 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
 
 /** Open follow-ups are in one checklist, which is kept current until the last one is resolved. */
 export function showsCurrentChecklist(subject: ShownSubject, world: World): boolean {
-  if (subject.status.endedAt === undefined || wasRedirected(world)) return true;
+  const isDue = subject.status.endedAt !== undefined || subject.request.migrations.length > 1;
+  if (!isDue || subject.shown !== subject.status.clusters[0] || wasRedirected(world)) return true;
   const checklists = listReplies(subject, world, 'checklist');
   if (subject.status.followUps.length === 0 && checklists.length === 0) return true;
   const isCurrent = shows(checklists.at(-1), renderReply(formatChecklist(toView(subject, world))));
@@ -54,7 +66,49 @@ export function listsEveryResult(subject: Subject, world: World): boolean {
   const count = listReplies(subject, world, 'progress')
     .map(readTopic)
     .filter((topic) => topic?.kind === 'progress' && topic.results.includes(subject.index)).length;
-  return count === 1 || (count > 1 && mayRepeatMessages(world));
+  const mayBeDeleted =
+    hadStep(world, now(), 'delete-progress') && !hadOnly(world, 'delete-progress', 'slow-subtask');
+  return count === 1 || (count > 1 && mayRepeatMessages(world)) || mayBeDeleted;
+}
+
+/** The thread is a timeline: events are reported in their order, and the final message follows all results. */
+export function keepsThreadInOrder(post: Entry<'post'>, subject: Subject, world: World): boolean {
+  const { topic } = post;
+  if (topic?.kind !== 'event' || mayRepeatMessages(world)) return true;
+  const isLate = listPosts(subject, world).some(
+    (other) => other.topic?.kind === 'event' && other.topic.seq > topic.seq,
+  );
+  const isFinal = subject.request.endedAt !== undefined && topic.seq === subject.request.seq;
+  return !isLate && (!isFinal || listsEveryResult(subject, world));
+}
+
+/** No new progress message pushes the alert of a migration that is still stalled out of sight. */
+export function keepsAlertsInSight(post: Entry<'post'>, subject: Subject, world: World): boolean {
+  const { topic } = post;
+  if (
+    topic?.kind !== 'progress' ||
+    topic.active !== subject.index ||
+    topic.results.length > 0 ||
+    mayRepeatMessages(world)
+  )
+    return true;
+  const previous = listPosts(subject, world).findLast(
+    (other) => other !== post && other.place === 'thread',
+  )?.topic;
+  return (
+    previous?.kind !== 'alert' ||
+    previous.migrationIndex !== subject.index ||
+    (previous.state !== 'stalled' && previous.code !== 'slow-subtask')
+  );
+}
+
+/** Once a request has ended, no message shows a migration as under way, unless Slack no longer allows editing it. */
+export function retiresOldProgress(subject: ShownSubject, world: World): boolean {
+  const topics = listReplies(subject, world, 'progress').map(readTopic);
+  return (
+    mayRepeatMessages(world) ||
+    topics.every((topic) => topic?.kind === 'progress' && topic.active === undefined)
+  );
 }
 
 /** The card in Slack has the icon and the buttons that it would have if it were posted now. */

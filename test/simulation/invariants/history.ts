@@ -1,6 +1,6 @@
 /** Questions about the past that several invariants ask. Times are in virtual milliseconds. */
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
-import type { OcpFault } from '../scenario.ts';
+import type { Action, OcpFault } from '../scenario.ts';
 import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry, WriteCall } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
@@ -53,6 +53,42 @@ export function listPosts({ request }: Subject, { journal }: World): Entry<'post
   return journal.list('post').filter(({ requestId }) => requestId === request.id);
 }
 
+type StepFilter = Action['do'] | ((action: Action, at: number) => boolean);
+
+/**
+ * Whether every step so far, other than clicks and waits, is of an allowed kind or passes an allowed test.
+ * Exact times and counts can be required only then, because any other step may shift them.
+ */
+export function hadOnly({ journal }: World, ...allowed: readonly StepFilter[]): boolean {
+  const filters: readonly StepFilter[] = ['click', 'wait', 'hourly-check', ...allowed];
+  return journal
+    .list('step')
+    .every(({ action, at }) =>
+      filters.some((filter) => (typeof filter === 'string' ? filter === action.do : filter(action, at))),
+    );
+}
+
+/** Whether a step makes an OCP refuse every call, or every call of its scope. */
+export function isRefusal(action: Action): action is OcpFault {
+  return action.do === 'ocp' && action.mode === 'refused' && action.rate === undefined;
+}
+
+/** Lists the OCPs that have refused every call since `since`. */
+export function listDownOcps({ faults }: World, since = now()): string[] {
+  const all = faults.list('ocp', since);
+  return all
+    .filter(
+      (fault) => isRefusal(fault) && fault.scope === undefined && fault.from <= since && fault.until > now(),
+    )
+    .filter((fault) => all.every((other) => other.ocp !== fault.ocp || other.mode === 'refused'))
+    .map(({ ocp }) => ocp);
+}
+
+/** Whether a step of one of these kinds has happened by `until`. */
+export function hadStep({ journal }: World, until: number, ...kinds: readonly Action['do'][]): boolean {
+  return journal.list('step').some(({ at, action }) => at <= until && kinds.includes(action.do));
+}
+
 /** Whether an OCP, by default any, has had a fault or been removed from the settings at some time after `since`. */
 export function hadOcpFault(
   { faults, journal }: World,
@@ -97,16 +133,19 @@ export function wasMovedOutInConsole(key: string, { journal }: World, since = 0)
 }
 
 /** Whether Moveout may have lost track of a message from `since`, so that the specification allows it twice. */
-export function mayRepeatMessages({ journal, faults }: World, since = 0): boolean {
+export function mayRepeatMessages(world: World, since = 0): boolean {
+  const { faults } = world;
   return (
-    wasKilled({ journal }, since) ||
-    journal.list('step').some(({ action }) => action.do === 'delete-card') ||
-    faults.list('storage', since).length + faults.list('slack', since).length > 0
+    wasKilled(world, since) ||
+    hadStep(world, now(), 'delete-card', 'lock-progress', 'bug') ||
+    // On a full disk, Moveout remembers in memory what it has posted.
+    faults.list('storage', since).some(({ mode }) => mode !== 'full') ||
+    faults.list('slack', since).length > 0
   );
 }
 
 /** Whether the process was killed after `since`, or so shortly before that a call of it could still arrive. */
-export function wasKilled({ journal }: Pick<World, 'journal'>, since: number): boolean {
+export function wasKilled({ journal }: World, since: number): boolean {
   return journal.list('process').some(({ at, state }) => state === 'killed' && at > since - SECOND);
 }
 

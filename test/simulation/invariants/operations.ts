@@ -3,19 +3,22 @@
 import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { listManagedStandbys } from '../../../src/simulators/ocp/operations/clusters.ts';
-import { findChangeTime } from '../actors/cluster-changes.ts';
-import { OCP_BY_ROLE } from '../scenario.ts';
+import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
+import { BLOCKERS, OCP_BY_ROLE, type OcpName } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
+import { findChangeTime } from '../world/changes.ts';
 import { listAddresses } from '../world/inventory.ts';
 import type { Entry } from '../world/journal.ts';
-import { findRecord, getPresence, listOcpsWith } from '../world/presence.ts';
+import { findRecord, getPresence, listOcpsWith, listTasks } from '../world/presence.ts';
 import { REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   findLastPosition,
   getRaceWindowMs,
   hadOcpFault,
+  hadOnly,
   isResending,
+  listDownOcps,
   listEvents,
   listWrites,
   wasConsoleUsed,
@@ -23,6 +26,18 @@ import {
 import type { Subject } from './subject.ts';
 
 type Write = Entry<'write'>;
+
+/** The fields of OCP's request bodies that the invariants look at. */
+interface Body {
+  readonly address?: string;
+  readonly proxyroPassword?: string;
+  readonly deleteHostIds?: readonly number[];
+  readonly hostIdList?: readonly number[];
+  readonly skipOperationHostIds?: readonly number[];
+  readonly retainClusterInfo?: boolean;
+}
+
+const getBody = ({ body }: Write): Body => body ?? {};
 
 /** Guarantee 1: a call that OCP may have executed is repeated only after an operator's decision. */
 export function sendsEachOperationOnce(write: Write, subject: Subject, world: World): boolean {
@@ -81,9 +96,28 @@ export function neverCausesTwoManagers(
   });
 }
 
-/** Guarantee 3: no cluster moves out before the requester has its credentials. */
-export function deliversCredentialsFirst({ call }: Write, subject: Subject, world: World): boolean {
-  return call !== 'moveOut' || subject.request.spec.exportedInConsole || hasReceivedFile(subject.key, world);
+/** Guarantee 3: no cluster moves out before the requester has the credentials of its whole migration. */
+export function deliversCredentialsFirst(
+  { call }: Write,
+  { key, request, migration }: Subject,
+  world: World,
+): boolean {
+  if (call !== 'moveOut' || request.spec.exportedInConsole) return true;
+  return migration.clusters.every(
+    (other) => hasReceivedFile(other, world) || (other !== key && wasConsoleUsed([other], world)),
+  );
+}
+
+/** Requirement 7: the credentials are exported with the requester's key, and only once. */
+export function exportsCredentialsOnce(write: Write, { key }: Subject, world: World): boolean {
+  if (write.call !== 'export') return true;
+  const isRepeat = listWrites([key], world, 'export').some(
+    (other) => other !== write && other.cluster === write.cluster,
+  );
+  return (
+    isDeepStrictEqual(write.body, { secret: ENCRYPTION_KEY }) &&
+    !(isRepeat && hadOnly(world, 'fail-task', 'change'))
+  );
 }
 
 /** Whether the requester has the credential file of a cluster. */
@@ -110,7 +144,7 @@ export function prechecksBeforeMoveOut(write: Write, subject: Subject, world: Wo
   return inSource.every((key) => listPrechecks(key, 'sh', attemptStart, world).length > 0);
 }
 
-/** The precheck has passed since the last move-out or takeover of the cluster. */
+/** The precheck has passed through the same host since the last move-out or takeover of the cluster. */
 export function prechecksBeforeTakeover(write: Write, { key }: Subject, world: World): boolean {
   if (write.call !== 'takeOver') return true;
   const previous = world.journal
@@ -118,7 +152,8 @@ export function prechecksBeforeTakeover(write: Write, { key }: Subject, world: W
     .findLast(
       (other) => other !== write && other.cluster === key && ['moveOut', 'takeOver'].includes(other.call),
     );
-  return listPrechecks(key, write.ocp, previous?.position ?? -1, world).at(-1)?.outcome === 'accepted';
+  const precheck = listPrechecks(key, write.ocp, previous?.position ?? -1, world).at(-1);
+  return precheck?.outcome === 'accepted' && getBody(precheck).address === getBody(write).address;
 }
 
 /** An abort is irreversible, so a takeover in the target is aborted only after the source has run its precheck. */
@@ -166,12 +201,16 @@ export function deletesHostsBeforeTakeover(
 ): boolean {
   if (call !== 'takeOver' || ocp !== 'sh' || getPresence(before.get('hz'), subject.key) !== 'absent')
     return true;
+  const target = before.get('sh');
   const approved = listApprovedAddresses(subject);
   const remaining = (before.get('hz')?.hosts ?? []).filter(
     ({ innerIpAddress, status, services }) =>
       approved.includes(innerIpAddress) &&
       status !== 'OFFLINE' &&
-      services.every(({ type }) => type === 'OCP_AGENT'),
+      services.every(({ type }) => type === 'OCP_AGENT') &&
+      !target?.hosts
+        .find((host) => host.innerIpAddress === innerIpAddress)
+        ?.services.some(({ type, name }) => type === 'OB_CLUSTER' && name !== subject.key),
   );
   return remaining.length === 0 || wasHostWaitOverridden(subject, world) || wasHostRetainable(subject, world);
 }
@@ -207,24 +246,20 @@ function listApprovedAddresses({ key, migration }: Subject): string[] {
 }
 
 /** Requirements 3 and 4: a host is deleted only if that was approved, and nothing else runs on it. */
-export function deletesOnlyApprovedIdleHosts(
-  { body, before }: Write,
-  subject: Subject,
-  world: World,
-): boolean {
-  const { deleteHostIds = [], hostIdList = deleteHostIds } = (body ?? {}) as Record<
-    string,
-    number[] | undefined
-  >;
+export function deletesOnlyApprovedIdleHosts(write: Write, subject: Subject, world: World): boolean {
+  const { deleteHostIds = [], hostIdList = deleteHostIds } = getBody(write);
   const { key } = subject;
-  const sharedAt = findChangeTime(world, key, 'host-shared') ?? Number.NEGATIVE_INFINITY;
+  const sharedAt =
+    findChangeTime(world, key, 'host-shared', 'host-shared-in-target') ?? Number.NEGATIVE_INFINITY;
   const isRace = sharedAt > now() - getRaceWindowMs(world);
-  return (before.get('hz')?.hosts ?? [])
+  const inTarget = hadOcpFault(world, sharedAt) ? [] : (write.before.get('sh')?.hosts ?? []);
+  return (write.before.get('hz')?.hosts ?? [])
     .filter(
       ({ id, innerIpAddress }) => hostIdList.includes(id) && listAddresses(key).includes(innerIpAddress),
     )
     .every(({ innerIpAddress, services }) => {
-      const isIdle = services.every(({ type, name }) => type === 'OCP_AGENT' || name === key);
+      const others = inTarget.find((host) => host.innerIpAddress === innerIpAddress)?.services ?? [];
+      const isIdle = [...services, ...others].every(({ type, name }) => type === 'OCP_AGENT' || name === key);
       return listApprovedAddresses(subject).includes(innerIpAddress) && (isIdle || isRace);
     });
 }
@@ -263,7 +298,10 @@ export function reportsTrueOutcome(
 
 /** The deletion of a host is requested once, and once more if it has been offline. A crash may repeat the request. */
 export function requestsEachDeletionOnce(write: Write, subject: Subject, world: World): boolean {
-  if (write.call !== 'batchDelete' || findChangeTime(world, subject.key, 'host-down') !== undefined)
+  if (
+    write.call !== 'batchDelete' ||
+    findChangeTime(world, subject.key, 'host-down', 'first-host-down') !== undefined
+  )
     return true;
   const startedAt = world.journal.list('process').at(-1)?.at ?? 0;
   const moveOuts = [...listWrites([subject.key], world, 'moveOut'), ...world.journal.list('console')];
@@ -274,14 +312,91 @@ export function requestsEachDeletionOnce(write: Write, subject: Subject, world: 
 }
 
 /** From V4.3.5 on, the move-out skips the hosts that are offline. */
-export function skipsOfflineHosts({ call, body, before }: Write, { key }: Subject, world: World): boolean {
+export function skipsOfflineHosts(write: Write, { key }: Subject, world: World): boolean {
+  const { call, before } = write;
   if (call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
-  const { skipOperationHostIds = [] } = (body ?? {}) as Record<string, number[] | undefined>;
-  const downAt = findChangeTime(world, key, 'host-down') ?? now();
+  const { skipOperationHostIds = [] } = getBody(write);
+  const downAt = findChangeTime(world, key, 'host-down', 'first-host-down') ?? now();
   const offline = (before.get('hz')?.hosts ?? []).filter(
     ({ status, innerIpAddress }) => status === 'OFFLINE' && listAddresses(key).includes(innerIpAddress),
   );
   return (
     downAt > now() - getRaceWindowMs(world) || offline.every(({ id }) => skipOperationHostIds.includes(id))
   );
+}
+
+/** Moveout never does more than was approved: no migration starts while a preflight check or the precheck blocks. */
+export function startsOnlyWithoutBlocker(write: Write, subject: Subject, world: World): boolean {
+  const {
+    migration: { clusters },
+    request: { spec },
+  } = subject;
+  const isFirst =
+    write.call === 'moveOut' && clusters.every((key) => listTasks(write.before, key).length === 0);
+  if (!isFirst || isResending(subject, world)) return true;
+  const checkedAt = now() - getRaceWindowMs(world);
+  const blockers: readonly string[] =
+    spec.target === undefined
+      ? ['busy', 'hosts-offline']
+      : BLOCKERS.filter((name) => name !== 'proxy-linked' || !spec.proxied);
+  const [fault] = world.faults.list('ocp', checkedAt).filter(({ ocp }) => ocp === 'hz');
+  if (fault !== undefined && blockers.includes(fault.mode) && fault.from < checkedAt && fault.until > now())
+    return false;
+  // Another OCP may have a cluster on the hosts. Without a target they are retained, and with one the migration waits.
+  const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => world.ocps.backends.has(ocp as OcpName));
+  if (spec.target === undefined) return !isUseUnknown || !getBody(write).deleteHostIds?.length;
+  const wasRejected = (key: string) =>
+    world.journal
+      .list('write')
+      .findLast((other) => other.call === 'takeOverPreCheck' && other.cluster === key)?.outcome ===
+    'rejected';
+  return !isUseUnknown && !clusters.some(wasRejected);
+}
+
+/** The source keeps the address of a primary for its OBProxies if that was approved, and the takeover gets their password. */
+export function keepsProxiesWorking(
+  write: Write,
+  { key, request: { spec } }: Subject,
+  world: World,
+): boolean {
+  const { proxyroPassword, retainClusterInfo = false } = getBody(write);
+  const isProxied = spec.proxied !== undefined;
+  if (write.call === 'takeOver') return (proxyroPassword !== undefined) === isProxied;
+  if (write.call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
+  return (
+    retainClusterInfo === (isProxied && findRecord(write.before.get('hz'), key)?.type !== 'STANDBY') ||
+    findRecord(write.before.get('hz'), key) === undefined
+  );
+}
+
+/** A failed task gets the call that the operator chose. Only a takeover that cannot be rolled back is aborted. */
+export function recoversTasksAsChosen(
+  { call, path, ocp, before }: Write,
+  subject: Subject,
+  world: World,
+): boolean {
+  const decision = listEvents(subject, world, 'recovery-chosen').at(-1)?.event;
+  const task = listTasks(before, subject.key).find(
+    (other) => other.ocp === ocp && path.includes(`/instances/${other.id}/`),
+  );
+  if (
+    decision === undefined ||
+    task?.status !== 'FAILED' ||
+    hadOcpFault(world, now() - MINUTE, { modes: ['stale'] })
+  )
+    return true;
+  if (decision.skip !== undefined) return call === 'skip';
+  const { operation, destination } = subject.migration;
+  const isTakeover = operation.kind !== 'none' && operation.intent.kind === 'takeover';
+  const isWanted = isTakeover ? ocp === (destination === 'source' ? 'hz' : 'sh') : destination !== 'source';
+  if (isWanted || task.operation === 'ROLLBACK') return call === 'retry';
+  return call === (isTakeover && task.prohibitRollback ? 'abort' : 'rollback');
+}
+
+/** Requirement 3: without a target, the migration ends only once the checked hosts are gone. */
+export function deletesApprovedHosts({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
+  if (event.type !== 'ended' || event.outcome !== 'moved-out' || !hadOnly(world, 'restart', 'crash'))
+    return true;
+  const approved = listApprovedAddresses(subject);
+  return !subject.states.get('hz')?.hosts.some(({ innerIpAddress }) => approved.includes(innerIpAddress));
 }

@@ -1,9 +1,20 @@
 /** When a migration may start, and when Moveout may give it up. */
+import { isPending } from '../../../src/domain/migration/migration.ts';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import type { Action } from '../scenario.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
-import { getRaceWindowMs, hadOcpFault, isResending, listEvents, listWrites, wasClockSet } from './history.ts';
+import {
+  getRaceWindowMs,
+  hadOcpFault,
+  hadOnly,
+  isResending,
+  listDownOcps,
+  listEvents,
+  listWrites,
+  wasClockSet,
+} from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 type Stored = Entry<'event'>;
@@ -59,6 +70,38 @@ export function pausesAfterDowntime(entry: Stored, subject: Subject, world: Worl
   });
 }
 
+/** After a restart without a heartbeat, the data may be a restored backup, so an approved request waits for an operator. */
+export function pausesWithoutHeartbeat(entry: Stored, subject: Subject, world: World): boolean {
+  if (!isStart(entry, subject, world) || world.faults.list('storage', 0).length > 0) return true;
+  const allowedAt = listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
+  return !world.journal
+    .list('step')
+    .some(
+      ({ at, action }) =>
+        at >= allowedAt && at < now() - SECOND && action.do === 'restart' && action.losesHeartbeat,
+    );
+}
+
+/** Moveout pauses a request for downtime only if there was some, and only if migrations are waiting. */
+export function pausesOnlyAfterDowntime(
+  { event, request }: Stored,
+  _subject: Subject,
+  world: World,
+): boolean {
+  if (event.type !== 'paused' || event.actor !== 'moveout') return true;
+  const steps = world.journal.list('step').map(({ action }) => action);
+  const getShiftSeconds = (action: Action) => {
+    if (action.do === 'set-clock') return Math.abs(action.bySeconds);
+    if (action.do === 'restart' && action.losesHeartbeat) return Number.POSITIVE_INFINITY;
+    return action.do === 'restart' || action.do === 'storage' ? action.seconds : 0;
+  };
+  const downMs = steps.reduce((sum, action) => sum + getShiftSeconds(action), 0) * SECOND;
+  const hasAgedOvernight = world.journal.list('phase').some(({ name }) => name === 'morning');
+  return (
+    (downMs > 13 * MINUTE || hasAgedOvernight) && request.isApproved && request.migrations.some(isPending)
+  );
+}
+
 /** A clock that has jumped by more than 15 minutes, in either direction, counts as downtime. */
 export function pausesAfterClockJump(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world)) return true;
@@ -108,9 +151,11 @@ function isPermitted(time: number, { request: { spec } }: Subject, { setup: { ca
   return timeOfDay >= from && timeOfDay < to;
 }
 
-/** Moveout gives a migration up only after two hours in which it was allowed to start. */
+/** Moveout gives a migration up only after two hours in which it was allowed to start, and only if the source responds. */
 export function givesUpOnlyAfterTwoHours({ event }: Stored, subject: Subject, world: World): boolean {
   if (event.type !== 'ended' || event.outcome !== 'not-migrated' || wasClockSet(world)) return true;
+  if (event.reason?.cause?.code === 'metadata-cluster') return subject.key === 'ocp_meta:1';
+  if (listDownOcps(world, now() - MINUTE).includes('hz')) return false;
   const readyAt = listEvents(subject, world, 'approved', 'recovery-chosen').at(-1)?.at ?? 0;
   return now() - readyAt >= 2 * HOUR;
 }
@@ -164,4 +209,14 @@ export function archivesFinishedRequests({ request, status }: ShownSubject, { st
   // A request that moved nothing is archived at once, and someone may move its cluster afterward.
   const hasMoved = request.migrations.some(({ history }) => history.movedOutAt !== undefined);
   return status.followUps.length === 0 ? isArchived : !(isArchived && hasMoved);
+}
+
+/** A cluster that the source has rejected as its metadata cluster is not tried again, and is blocked from then on. */
+export function givesUpOnMetadataCluster({ key }: ShownSubject, world: World): boolean {
+  const attempts = world.journal
+    .list('write')
+    .filter(({ call, cluster }) => call === 'moveOut' && cluster === key);
+  if (key !== 'ocp_meta:1' || attempts.length === 0 || !hadOnly(world)) return true;
+  const tracked = world.bot.getContext()?.engine.trackedClusters.list() ?? [];
+  return attempts.length === 1 && tracked.some(({ isMetadataCluster }) => isMetadataCluster);
 }

@@ -1,12 +1,17 @@
 /** Guarantee 4, and how long secrets are kept. */
 
-import { isCredentialFailure } from '../../../src/domain/migration/failure.ts';
+import {
+  type Failure,
+  type FailureKind,
+  isCredentialFailure,
+} from '../../../src/domain/migration/failure.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
-import { findChangeTime, PASSWORDS } from '../actors/cluster-changes.ts';
 import { ENCRYPTION_KEY } from '../actors/slack-user.ts';
 import { LOGINS } from '../world/bot.ts';
+import { findChangeTime, PASSWORDS } from '../world/changes.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
+import { hadOnly, listEvents } from './history.ts';
 import type { Subject } from './subject.ts';
 
 const SECRETS = [ENCRYPTION_KEY, ...Object.values(PASSWORDS), ...Object.values(LOGINS)];
@@ -22,14 +27,48 @@ export function revealsNoSecret(_subject: Subject, { storage, slack, journal }: 
 }
 
 /** A password is deleted when its migration ends, and the key once all credential files are delivered. */
-export function deletesSecrets({ request, migration, key }: Subject, { storage }: World): boolean {
-  const file = storage.files.get(`sealed/${request.id}`);
-  if (file === undefined || request.endedAt !== undefined) return file === undefined;
-  const secrets: RequestSecrets = JSON.parse(Buffer.from(file, 'hex').toString());
+export function deletesSecrets({ request, migration, key }: Subject, world: World): boolean {
+  const secrets = readSecrets(request.id, world);
+  if (secrets === undefined || request.endedAt !== undefined) return secrets === undefined;
   const needsKey = request.migrations.some(
     ({ outcome, history, clusters }) => !outcome && history.delivered.length < clusters.length,
   );
-  return (needsKey || secrets.key === undefined) && !(migration.outcome && secrets.passwords?.[key]);
+  const hasPassword = secrets.passwords?.[key] !== undefined || secrets.proxyro?.[key] !== undefined;
+  return (needsKey || secrets.key === undefined) && !(migration.outcome && hasPassword);
+}
+
+/** After a rejection, a password or an SSH credential is deleted if it was definitely wrong, and only then. */
+export function deletesOnlyWrongSecrets(subject: Subject, world: World): boolean {
+  const { request, migration, key } = subject;
+  const { stallReason, history, destination, clusters } = migration;
+  if (
+    stallReason === undefined ||
+    migration.outcome !== undefined ||
+    destination !== 'target' ||
+    clusters.length > 1 ||
+    !hadOnly(world, 'change', 'ocp', 'fail-task')
+  )
+    return true;
+  const { passwords, hosts } = readSecrets(request.id, world) ?? {};
+  const failures = listEvents(subject, world, 'stalled', 'operation-rejected').map(
+    ({ event }) => event.failure,
+  );
+  const isWrong = (failure: Failure | undefined, kind: FailureKind) =>
+    failure?.kind === kind && failure.certainty === 'definite';
+  if (isWrong(history.stall?.failure, 'wrong-ssh-credential') && request.migrations.length === 1)
+    return hosts?.sh?.credentialId === undefined;
+  if (isWrong(history.stall?.failure, 'wrong-password')) return passwords?.[key] === undefined;
+  return passwords?.[key] !== undefined || failures.some((failure) => isWrong(failure, 'wrong-password'));
+}
+
+/** The secrets that a crash has left behind without a request are deleted at startup. */
+export function deletesOrphanedSecrets(_subject: Subject, { storage }: World): boolean {
+  return !storage.files.has('sealed/MO-ORPHAN');
+}
+
+function readSecrets(requestId: string, { storage }: World): RequestSecrets | undefined {
+  const file = storage.files.get(`sealed/${requestId}`);
+  return file && JSON.parse(Buffer.from(file, 'hex').toString());
 }
 
 /** Moveout keeps a secret until its last use, so it asks again only for one that is really wrong. */
@@ -41,6 +80,9 @@ export function keepsSecretsWhileNeeded(
   const failure = event.type === 'stalled' || event.type === 'operation-rejected' ? event.failure : undefined;
   if (failure?.cause?.code === 'encryption-key-lost') return false;
   if (!isCredentialFailure(failure)) return true;
+  // The password command knows the new password.
+  if (world.setup.hasPasswordCommand && event.type === 'stalled' && failure?.kind === 'wrong-password')
+    return false;
   const hasChangedPassword = migration.clusters.some(
     (key) => findChangeTime(world, key, 'password') !== undefined,
   );

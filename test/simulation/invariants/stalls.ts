@@ -5,7 +5,15 @@ import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { findRecord, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, listEvents, wasConsoleUsed, wasKilled } from './history.ts';
+import {
+  hadOcpFault,
+  hadOnly,
+  hadStep,
+  listEvents,
+  listWrites,
+  wasConsoleUsed,
+  wasKilled,
+} from './history.ts';
 import type { Subject } from './subject.ts';
 
 /** The stall has a cause that the scenario brought about. After a change in a console, any stall may be right. */
@@ -24,7 +32,17 @@ function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
   switch (reason) {
     case 'task-failed': {
       const tasks = clusters.flatMap((key) => listTasks(subject.states, key));
-      return isMisled || tasks.some(({ id, status }) => id === history.task?.id && status === 'FAILED');
+      // Right after a recovery action, OCP may still report the task as failed.
+      const isRecent = (listEvents(subject, world, 'task-recovery-sent').at(-1)?.at ?? 0) > now() - 9_000;
+      const isLagging = hadOnly(
+        world,
+        'fail-task',
+        (action) => action.do === 'ocp' && action.mode === 'stale',
+      );
+      return (
+        (isMisled && !(isRecent && isLagging)) ||
+        tasks.some(({ id, status }) => id === history.task?.id && status === 'FAILED')
+      );
     }
     case 'outcome-unknown':
       return isMisled || hasLeftNoTrace(subject, world);
@@ -32,24 +50,19 @@ function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
       return isMisled;
     case 'unreachable':
       return hasLastingOutage(subject, world) && !canListsStandIn(subject, world);
+    // Once an OCP has accepted Moveout's move-out, no preflight check stops the migration.
     case 'blocked':
+      return (
+        hasObstacle(subject, world) &&
+        !(
+          hadOnly(world, 'ocp', 'change') &&
+          history.decisions.length === 0 &&
+          listWrites(clusters, world, 'moveOut').some(({ outcome }) => outcome === 'accepted')
+        )
+      );
     case 'rejected':
     case 'hosts-not-deleted':
-      return (
-        hadStep(
-          world,
-          now(),
-          'ocp',
-          'remove-ocp',
-          'console',
-          'change',
-          'fail-task',
-          'fail-clock-check',
-          'storage',
-        ) ||
-        world.setup.requests.some(({ hasWrongSshCredential }) => hasWrongSshCredential) ||
-        listEvents(subject, world, 'recovery-chosen').length > 0
-      );
+      return hasObstacle(subject, world);
     case 'task-rolled-back':
     case 'moved-externally':
     case 'managed-twice':
@@ -57,8 +70,25 @@ function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
   }
 }
 
-function hadStep({ journal }: World, until: number, ...kinds: readonly Action['do'][]): boolean {
-  return journal.list('step').some(({ at, action }) => at <= until && kinds.includes(action.do));
+/** Whether anything can make an OCP object. One host that is down or has another service cannot. */
+function hasObstacle(subject: Subject, world: World): boolean {
+  const isHarmless = (action: Action) => action.do === 'change' && action.change !== 'password';
+  const isUndisturbed = hadOnly(
+    world,
+    isHarmless,
+    'restart',
+    'crash',
+    'slow-subtask',
+    'set-clock',
+    'delete-card',
+    'bug',
+  );
+  return (
+    !isUndisturbed ||
+    subject.key === 'ocp_meta:1' ||
+    world.setup.requests.some(({ hasWrongSshCredential }) => hasWrongSshCredential) ||
+    listEvents(subject, world, 'recovery-chosen').length > 0
+  );
 }
 
 /** An outage stalls a migration only after two minutes, or five while its clusters are managed. */
@@ -80,14 +110,15 @@ function hasLastingOutage({ migration }: Subject, world: World): boolean {
 }
 
 /** Whether only the task API has failed, so that the cluster lists show that Moveout's move-out is done. */
-function canListsStandIn({ migration: { operation }, states }: Subject, { journal }: World): boolean {
+function canListsStandIn({ migration: { operation }, states }: Subject, { journal, setup }: World): boolean {
   const isDone =
     operation.kind === 'task' &&
     operation.intent.kind === 'move-out' &&
     findRecord(states.get('hz'), operation.intent.cluster) === undefined;
   const isTaskError = (action: Action) =>
     action.do === 'ocp' && action.mode === 'error-500' && action.scope === 'tasks';
-  return isDone && journal.list('step').every(({ action }) => isTaskError(action));
+  // Lists that are empty show nothing.
+  return isDone && !setup.isSourceBare && journal.list('step').every(({ action }) => isTaskError(action));
 }
 
 /** Whether Moveout cannot know what became of its call, and the OCP has started no task for it. */

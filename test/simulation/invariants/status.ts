@@ -7,7 +7,16 @@ import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, isEmptyListUnconfirmed, listEvents, wasConsoleUsed } from './history.ts';
+import {
+  hadOcpFault,
+  hadOnly,
+  hadStep,
+  isEmptyListUnconfirmed,
+  isRefusal,
+  listDownOcps,
+  listEvents,
+  wasConsoleUsed,
+} from './history.ts';
 import { hasReceivedFile } from './operations.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
@@ -97,22 +106,40 @@ export function blamesOnlyFailingOcps({ topic }: Entry<'post'>, subject: Subject
 }
 
 /** Whatever goes wrong around it, Moveout has no internal error. */
-export function hasNoInternalError({ level }: Entry<'log'>): boolean {
-  return level !== 'error';
+export function hasNoInternalError({ level }: Entry<'log'>, _subject: Subject, world: World): boolean {
+  return level !== 'error' || hadStep(world, now(), 'bug');
 }
 
-/** While the OCP that runs the migration's task refuses every call, the status shows a problem. */
-export function showsOutage(
-  { migration: { operation, outcome }, status, index }: ShownSubject,
-  { faults }: World,
-): boolean {
-  if (operation.kind !== 'task' || outcome !== undefined) return true;
-  const ocp = OCP_BY_ROLE[operation.intent.ocp];
-  const [fault] = faults.list('ocp').filter((candidate) => candidate.ocp === ocp);
-  const isDown = fault?.mode === 'refused' && fault.scope === undefined && fault.rate === undefined;
-  return (
-    !isDown ||
-    faults.list('storage').length > 0 ||
-    status.problems.some(({ migrationIndex }) => migrationIndex === index)
-  );
+/** While an OCP that the migration is waiting for refuses every call, the status shows a problem. */
+export function showsOutage({ migration, status, index, shown }: ShownSubject, world: World): boolean {
+  const { operation, outcome, history } = migration;
+  const down = listDownOcps(world);
+  const isStarting =
+    shown.phase === 'queued' &&
+    status.phase === 'running' &&
+    history.startedAt !== undefined &&
+    status.activeMigrationIndex === undefined &&
+    hadOnly(world, isRefusal) &&
+    status.problems.length === 0;
+  const isWaiting =
+    operation.kind === 'task'
+      ? down.includes(OCP_BY_ROLE[operation.intent.ocp])
+      : isStarting && down.includes('hz');
+  if (!isWaiting || outcome !== undefined || world.faults.list('storage').length > 0) return true;
+  return status.problems.some(({ migrationIndex }) => migrationIndex === index);
+}
+
+/** A delay is shown only once it has lasted: 30 seconds for an outage, five minutes for storage, and 30 for a subtask. */
+export function showsOnlyLastingDelays({ status }: ShownSubject, world: World): boolean {
+  return status.problems.every(({ state, code }) => {
+    if (state !== 'delayed') return true;
+    if (code === 'internal-error') return hadStep(world, now(), 'bug');
+    if (code === 'slow-subtask') return hadStep(world, now() - 30 * MINUTE, 'slow-subtask', 'ocp');
+    if (code === 'storage-failed')
+      return (
+        hadStep(world, now(), 'storage') &&
+        !(hadOnly(world, 'storage') && !hadStep(world, now() - 5 * MINUTE, 'storage'))
+      );
+    return !hadOnly(world, isRefusal, 'bug') || hadStep(world, now() - 30_000, 'ocp');
+  });
 }

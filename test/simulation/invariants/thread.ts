@@ -1,5 +1,7 @@
 /** Guarantees 5 and 6: what is stored reaches Slack, and whoever is needed is mentioned. */
+
 import { isDeepStrictEqual } from 'node:util';
+import { hasSucceeded, isInProgress } from '../../../src/domain/migration/migration.ts';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
@@ -9,7 +11,10 @@ import type { World } from '../world/world.ts';
 import {
   findLastPosition,
   getIdleMs,
+  hadOnly,
+  hadStep,
   isEmptyListUnconfirmed,
+  isRefusal,
   listEvents,
   listPosts,
   mayRepeatMessages,
@@ -54,12 +59,16 @@ export function alertsAboutStall(subject: ShownSubject, world: World): boolean {
   const { phase } = subject.shown;
   if ((phase !== 'stalled' && phase !== 'blocked') || findOpenAlert(subject, world) !== undefined)
     return true;
-  const isOthersAlert = ({ topic }: Post) =>
-    topic?.kind === 'alert' && topic.state === 'blocked' && topic.migrationIndex !== subject.index;
+  const blockedAt = listEvents(subject, world, 'stalled', 'operation-rejected')[0]?.at ?? 0;
+  const isOthersAlert = ({ topic, at }: Post) =>
+    topic?.kind === 'alert' &&
+    topic.state === 'blocked' &&
+    topic.migrationIndex !== subject.index &&
+    at > blockedAt - 6 * MINUTE;
   return phase === 'blocked' && listPosts(subject, world).some(isOthersAlert);
 }
 
-/** A subtask that has run for over 30 minutes has an alert. */
+/** A subtask that has run for over 30 minutes has an alert, which is repeated hourly. */
 export function alertsAboutSlowSubtask(subject: Subject, world: World): boolean {
   const { operation, outcome } = subject.migration;
   const task =
@@ -73,7 +82,7 @@ export function alertsAboutSlowSubtask(subject: Subject, world: World): boolean 
   return (
     watchedMs < 32 * MINUTE ||
     world.faults.list('ocp', 0).length > 0 ||
-    findOpenAlert(subject, world) !== undefined
+    (findOpenAlert(subject, world)?.at ?? Number.NEGATIVE_INFINITY) > now() - HOUR
   );
 }
 
@@ -90,10 +99,152 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
   );
 }
 
-/** Guarantee 6: no alert about a stall goes to one person alone. */
-export function mentionsEveryoneInAlerts({ topic, notified }: Post): boolean {
-  if (topic?.kind !== 'alert' || topic.state === 'blocked') return true;
-  return notified.includes(REQUESTER) && notified.includes(APPROVER);
+/** Guarantee 6: no alert goes to one person alone. Migrations that are blocked alike within five minutes share a mention. */
+export function mentionsEveryoneInAlerts(post: Post, subject: Subject, world: World): boolean {
+  const { topic, notified } = post;
+  if (topic?.kind !== 'alert') return true;
+  const similar = listPosts(subject, world).filter(
+    (other) =>
+      other.topic?.kind === 'alert' &&
+      other.topic.state === 'blocked' &&
+      other.topic.code === topic.code &&
+      other.topic.migrationIndex !== subject.index,
+  );
+  if (topic.state !== 'blocked' || similar.length === 0 || notified.includes(ADMIN))
+    return mentionsOperators(post, subject);
+  if (
+    !hadOnly(world, 'change', 'slow-subtask') ||
+    hadStep(world, now(), 'click') ||
+    world.journal.list('phase').length > 0
+  )
+    return true;
+  return mentionsOperators(post, subject) !== similar.some(({ at }) => at > now() - 5 * MINUTE);
+}
+
+function mentionsOperators({ notified }: Post, { request }: Subject): boolean {
+  return notified.includes(REQUESTER) && (notified.includes(APPROVER) || !request.isApproved);
+}
+
+/** The administrators are mentioned only in a reminder: after 15 minutes of waiting, or an hour of a delay. */
+export function sparesAdministrators(post: Post, subject: Subject, world: World): boolean {
+  const { topic, notified, place } = post;
+  if (
+    place !== 'thread' ||
+    topic?.kind === 'daily-reminder' ||
+    wasClockSet(world) ||
+    hadStep(world, now(), 'bug')
+  )
+    return true;
+  if (topic?.kind === 'alert' && topic.state === 'delayed') {
+    const isRepeat = listPosts(subject, world).some(
+      (other) => isDeepStrictEqual(other.topic, topic) && other.at < now() - 59 * MINUTE,
+    );
+    return !hadOnly(world, 'slow-subtask') || notified.includes(ADMIN) === isRepeat;
+  }
+  const hasWaited = world.journal
+    .list('event')
+    .some(
+      ({ requestId, event, at }) =>
+        requestId === post.requestId && at < now() - 14.9 * MINUTE && WAITING_EVENTS.includes(event.type),
+    );
+  const hasDecided = world.journal.list('event').some(({ event }) => event.actor === ADMIN);
+  return hasWaited || hasDecided || !notified.includes(ADMIN);
+}
+
+const WAITING_EVENTS: readonly RequestEvent['type'][] = [
+  'stalled',
+  'operation-rejected',
+  'operation-rolled-back',
+  'paused',
+  'ended',
+];
+
+/** Whoever was mentioned in an alert is mentioned in its all-clear. */
+export function mentionsEveryoneInAllClears(post: Post, subject: Subject, world: World): boolean {
+  if (post.topic?.kind !== 'all-clear' || mayRepeatMessages(world)) return true;
+  const alert = listPosts(subject, world).findLast((other) => isAlertFor(other, subject.index));
+  return !alert?.notified.includes(REQUESTER) || mentionsOperators(post, subject);
+}
+
+/** The approvers are asked to approve. The operators are mentioned for a pause, the end of a night and the end of the request. */
+export function mentionsWhoeverIsNeeded(subject: ShownSubject, world: World): boolean {
+  if (wasRedirected(world)) return true;
+  const posts = listPosts(subject, world);
+  const entries = world.journal.list('event').filter(({ requestId }) => requestId === subject.request.id);
+  return entries.every(({ event, request }, position) => {
+    const before = entries[position - 1]?.request;
+    const replies = posts.filter(({ topic }) => topic?.kind === 'event' && topic.seq === request.seq);
+    if (event.type === 'requested' || event.type === 'reminded')
+      return replies.some(({ notified }) => notified.includes(APPROVER));
+    const isIdle = !request.migrations.some(isInProgress);
+    const pauses =
+      request.isPaused &&
+      !before?.isPaused &&
+      isIdle &&
+      (event.type === 'ended' || event.actor === 'moveout');
+    const endsNight = event.type === 'scheduled' && request.migrations.some(hasSucceeded);
+    const ends = request.endedAt !== undefined && before?.endedAt === undefined;
+    return (
+      !(pauses || endsNight || ends) ||
+      replies.some((reply) => mentionsOperators(reply, { ...subject, request }))
+    );
+  });
+}
+
+/** A problem that recurs before its all-clear mentions no one again, until the reminder is due. */
+export function alertsOncePerEpisode(post: Post, subject: Subject, world: World): boolean {
+  if (post.topic?.kind !== 'alert' || post.notified.includes(ADMIN) || !hadOnly(world, isRefusal, 'change'))
+    return true;
+  const previous = listPosts(subject, world).findLast(
+    (other) => other !== post && (isAlertFor(other, subject.index) || isAllClearFor(other, subject.index)),
+  );
+  const since = previous?.at ?? 0;
+  const hasChanged = listEvents(
+    subject,
+    world,
+    'recovery-chosen',
+    'operation-accepted',
+    'operation-confirmed',
+  ).some(({ at }) => at > since - 5 * SECOND);
+  return hasChanged || !isDeepStrictEqual(previous?.topic, post.topic);
+}
+
+/** Only a lasting problem gets an alert: an outage that has not stalled the migration yet mentions no one. */
+export function sparesBriefOutages({ topic }: Post): boolean {
+  return (
+    topic?.kind !== 'alert' ||
+    topic.state !== 'delayed' ||
+    !['ocp-unreachable', 'non-ocp-failure'].includes(topic.code)
+  );
+}
+
+/** An internal error gets an alert and an all-clear. */
+export function reportsInternalErrors(subject: ShownSubject, world: World): boolean {
+  const failure = world.journal
+    .list('log')
+    .find(({ level, text }) => level === 'error' && text.includes(subject.request.id));
+  if (failure === undefined || !hadOnly(world, 'bug', 'slow-subtask')) return true;
+  const isAboutIt = ({ topic }: Post) =>
+    topic === undefined || topic.kind === 'alert' || topic.kind === 'all-clear';
+  const notices = listPosts(subject, world).filter(
+    (post) => post.at > failure.at - SECOND && post.place === 'thread' && isAboutIt(post),
+  );
+  return notices.length === 2 && notices.every((notice) => mentionsOperators(notice, subject));
+}
+
+/** If the channel rejects messages, the requester, the approvers and the administrators get each of them once. */
+export function redirectsToEveryone(subject: ShownSubject, world: World): boolean {
+  if (!hadOnly(world, (action) => action.do === 'slack' && action.mode === 'channel-rejects', 'fail-task'))
+    return true;
+  const direct = listPosts(subject, world).filter(({ place }) => place === 'direct');
+  return direct.every(({ text, at }) => {
+    const copies = direct.filter((other) => other.text === text && Math.abs(other.at - at) < 2 * MINUTE);
+    const recipients = copies.flatMap(({ notified }) => notified);
+    return (
+      hadStep(world, now(), 'click') ||
+      isDeepStrictEqual(recipients.toSorted(), [REQUESTER, APPROVER, ADMIN].toSorted())
+    );
+  });
 }
 
 /** The thread mentions no one for a migration that simply succeeded, or for a routine step. */
@@ -106,7 +257,14 @@ export function mentionsOnlyWhenNeeded(
   const entry = world.journal
     .list('event')
     .find(({ request }) => request.id === requestId && request.seq === topic.seq);
-  if (entry === undefined || entry.request.endedAt !== undefined || entry.request.isPaused) return true;
+  // A decision names its user.
+  if (
+    entry === undefined ||
+    entry.event.actor === REQUESTER ||
+    entry.request.endedAt !== undefined ||
+    entry.request.isPaused
+  )
+    return true;
   // The end of a night is announced with the next start.
   return (
     entry.event.type === 'scheduled' || (entry.event.type === 'ended' && entry.event.outcome !== 'migrated')
@@ -184,6 +342,7 @@ const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
   'paused',
   'resumed',
   'recovery-chosen',
+  'credential-import-resolved',
 ];
 
 /** Guarantee 5: each decision, each new start time and the end of the request is in the thread or a direct message. */
@@ -192,47 +351,16 @@ export function announcesEvents(subject: Subject, world: World): boolean {
   const end = world.journal
     .list('event')
     .find(({ request }) => request.id === subject.request.id && request.endedAt);
-  return [...listEvents(subject, world, ...ANNOUNCED_EVENTS), ...(end ? [end] : [])].every(
+  const decisions = listEvents(subject, world, 'closed', 'ended').filter(
+    ({ event }) => event.actor !== 'moveout',
+  );
+  return [...listEvents(subject, world, ...ANNOUNCED_EVENTS), ...decisions, ...(end ? [end] : [])].every(
     ({ request, position }) =>
       posts.some((post) => {
         if (post.place === 'direct') return post.position > position && wasRedirected(world);
         return post.topic?.kind === 'event' && post.topic.seq === request.seq;
       }),
   );
-}
-
-/** If approval is still missing after 15 minutes, the approvers are reminded, once. */
-export function remindsApproversOnce(subject: ShownSubject, world: World): boolean {
-  const count = listEvents(subject, world, 'reminded').length;
-  const isDue =
-    subject.status.phase === 'awaiting-approval' &&
-    world.bot.clock.now().getTime() - Date.parse(subject.request.requestedAt) > 15 * MINUTE;
-  return count === 1 || (count === 0 && (!isDue || world.faults.list('storage').length > 0));
-}
-
-/** Guarantee 5: a click that Moveout has confirmed is stored. */
-export function storesAcceptedClicks(
-  { result, button, clickedAt, requestId }: Entry<'click'>,
-  _subject: Subject,
-  world: World,
-) {
-  const isStored = world.journal
-    .list('event')
-    .some(
-      (entry) => entry.requestId === requestId && entry.at >= clickedAt && entry.event.actor === APPROVER,
-    );
-  // A second approval by the same user changes nothing.
-  return result !== 'done' || isStored || button === 'approve';
-}
-
-/** Requirement 19: open follow-ups are reported at 09:00, once. */
-export function remindsAboutFollowUps(subject: ShownSubject, world: World): boolean {
-  const morning = world.journal.list('phase').at(-1)?.position ?? 0;
-  const { followUps, endedAt } = subject.status;
-  const reminders = listPosts(subject, world).filter(
-    ({ position, notified }) => position > morning && notified.includes(ADMIN),
-  );
-  return endedAt === undefined || reminders.length === Math.min(followUps.length, 1);
 }
 
 /** The all-clear for a stall waits until it has been gone for a minute, or the migration has ended. */

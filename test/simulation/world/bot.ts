@@ -1,13 +1,18 @@
 /** The Moveout process: the real composition root, connected to the simulated world. It can be killed at any call. */
 import { type AppOptions, type ShutdownHook, startMoveout } from '../../../src/app/app.ts';
+import { openOcps } from '../../../src/app/ocp-factory.ts';
 import { loadConfig } from '../../../src/config/config.ts';
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { OperationalError } from '../../../src/ports/errors.ts';
-import type { LogFields, Logger } from '../../../src/ports/runtime.ts';
+import type { OcpClient } from '../../../src/ports/ocp-client.ts';
+import type { LogFields, Logger, PasswordProvider } from '../../../src/ports/runtime.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../../../src/simulators/ocp/operations/credentials.ts';
 import type { SlackContext } from '../../../src/slack/context.ts';
 import { CALENDARS, type OcpName, type Setup, START_TIME } from '../scenario.ts';
 import { HOUR, now, SECOND, sleep } from '../virtual-time.ts';
+import { getPassword } from './changes.ts';
+import { type Faults, PlantedError } from './faults.ts';
 import type { Journal } from './journal.ts';
 import type { OcpNetwork } from './ocp-network.ts';
 import { ADMIN, CHANNEL, type FakeSlack } from './slack.ts';
@@ -25,6 +30,7 @@ const RESTART_DELAY_MS = 5 * SECOND;
 interface Surroundings {
   readonly setup: Setup;
   readonly journal: Journal;
+  readonly faults: Faults;
   readonly network: OcpNetwork;
   readonly slack: FakeSlack;
   readonly storage: Storage;
@@ -38,7 +44,7 @@ interface Process {
 }
 
 export function createBot(world: Surroundings) {
-  const { setup, journal, network, slack, storage } = world;
+  const { setup, journal, faults, network, slack, storage } = world;
   const settings = {
     removedOcps: new Set<OcpName>(),
     clockOffsetMs: 0,
@@ -112,6 +118,21 @@ export function createBot(world: Surroundings) {
     };
   }
 
+  /** Adds a password command that runs no program, and a place for a bug, to the real clients. */
+  const openOcpsWithExtras: typeof openOcps = async (...args) => {
+    const pool = await openOcps(...args);
+    const withBug = (ocp: OcpClient): OcpClient => ({
+      ...ocp,
+      fetchTask: (id) =>
+        faults.list('bug').some(({ mode }) => mode === 'engine')
+          ? Promise.reject(new PlantedError())
+          : ocp.fetchTask(id),
+    });
+    const readPassword: PasswordProvider = async (_ocp, cluster) =>
+      getPassword(world, getClusterKey(cluster));
+    return { ...pool, ocps: pool.ocps.map(withBug), ...(setup.hasPasswordCommand && { readPassword }) };
+  };
+
   function createTimers(process: Process): Pick<AppOptions, 'startTicker' | 'scheduleHourly'> {
     return {
       startTicker: (tick) => repeat(tick, () => settings.tickMs),
@@ -141,6 +162,7 @@ export function createBot(world: Surroundings) {
         log: createLog(process),
         shutdownHooks: process.shutdownHooks,
         clock,
+        openOcps: openOcpsWithExtras,
         ...connect(process),
         ...createTimers(process),
       });
@@ -195,6 +217,7 @@ function createEnvironment(setup: Setup, removedOcps: ReadonlySet<OcpName>): Rec
     SLACK_APP_TOKEN: LOGINS.appToken,
     MOVEOUT_CHANNEL: CHANNEL,
     MOVEOUT_ADMINS: ADMIN,
+    MOVEOUT_APPROVAL_TTL: '1h',
     OCP_NAMES: names.join(),
     ...Object.fromEntries(ocpSettings),
     ...(setup.calendar && CALENDARS[setup.calendar]),

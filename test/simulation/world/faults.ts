@@ -13,6 +13,9 @@ export type StartedFault<Kind extends Fault['do'] = Fault['do']> = Extract<Fault
   readonly states: OcpStates;
 };
 
+/** Stands for a bug in Moveout. */
+export class PlantedError extends Error {}
+
 export type Faults = ReturnType<typeof createFaults>;
 
 /** Creates the list of a run's faults, past and present. */

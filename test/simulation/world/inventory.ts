@@ -4,6 +4,7 @@ import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { toIdleHostInventory } from '../../../src/simulators/ocp/factory.ts';
 import { createExampleInventory } from '../../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../../src/simulators/ocp/state/inventory.ts';
+import type { SimulatedCluster } from '../../../src/simulators/ocp/state/schemas.ts';
 import { MIGRATIONS, type OcpName, type Setup } from '../scenario.ts';
 import { getOwnerKey } from './presence.ts';
 
@@ -29,12 +30,29 @@ export function getEndpoint(key: string) {
 
 /** Creates the inventory of each OCP that the scenario has. */
 export function createInventories(setup: Setup): Map<OcpName, Inventory> {
-  const source = selectClusters([...listClusterKeys(setup), ...(setup.isSourceBare ? [] : ['ocp_meta:1'])]);
+  const keys = listClusterKeys(setup);
+  const source = selectClusters([...keys, ...(setup.isSourceBare ? [] : ['ocp_meta:1'])]);
+  const proxied = listClusterKeys({ requests: setup.requests.filter(({ isProxied }) => isProxied) });
+  const clusters = source.clusters.map((cluster) =>
+    proxied.includes(getClusterKey(cluster)) ? withProxy(cluster) : cluster,
+  );
   const inventories = new Map<OcpName, Inventory>([
-    ['hz', source],
+    ['hz', { ...source, clusters }],
     ['sh', toIdleHostInventory(source)],
   ]);
-  return setup.hasThirdOcp ? inventories.set('bj', selectClusters(['search:1006'])) : inventories;
+  const third = setup.hasNamesakes ? toNamesakes(selectClusters(keys)) : selectClusters(['search:1006']);
+  return setup.hasThirdOcp ? inventories.set('bj', third) : inventories;
+}
+
+/** Links an OBProxy to a cluster. */
+export function withProxy(cluster: SimulatedCluster): SimulatedCluster {
+  return { ...cluster, obproxyClusters: [{ name: 'obproxy_shop' }] };
+}
+
+/** Moves the clusters to other servers, which makes them other clusters. */
+function toNamesakes(inventory: Inventory): Inventory {
+  const moved: Inventory = JSON.parse(JSON.stringify(inventory).replaceAll('"10.20.', '"10.99.'));
+  return { ...moved, clusters: moved.clusters.map((cluster) => ({ ...cluster, isNamesake: true })) };
 }
 
 /** Selects clusters of the example, without the defects that the demo plants in their hosts. */

@@ -3,7 +3,7 @@ import type { ActionKind } from '../../../src/domain/actions/available-actions.t
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { ReplyTopic } from '../../../src/slack/messages/timeline.ts';
-import type { Action, ConsoleUse, OcpName } from '../scenario.ts';
+import type { Action, ConsoleUse, OcpName, UserName } from '../scenario.ts';
 import { now } from '../virtual-time.ts';
 import type { OcpStates } from './presence.ts';
 
@@ -57,6 +57,7 @@ interface EntryFields {
   click: {
     readonly requestId: string;
     readonly button: ActionKind;
+    readonly user: UserName;
     readonly result: string;
     readonly waivedOcps: readonly string[];
     readonly clickedAt: number;
@@ -65,11 +66,11 @@ interface EntryFields {
   verdict: { readonly canShutDown: boolean };
   step: { readonly action: Action };
   /** An OCP has accepted what someone did in its console. */
-  console: Required<Omit<ConsoleUse, 'do'>>;
+  console: Required<Omit<ConsoleUse, 'do'>> & { readonly before: OcpStates };
   process: { readonly state: 'killed' | 'ready' };
   log: { readonly level: string; readonly text: string };
   /** `healed`: the faults have ended. `morning`: the clock was set to 09:00 after the last request. */
-  phase: { readonly name: 'healed' | 'morning' };
+  phase: { readonly name: 'healed' | 'morning' | 'resolved' };
 }
 
 export type EntryKind = keyof EntryFields;

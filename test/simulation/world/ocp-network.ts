@@ -7,8 +7,9 @@ import type { RawResponse } from '../../../src/ocp/http/transport.ts';
 import type { OcpBackend } from '../../../src/simulators/ocp/backend.ts';
 import { createInProcessTransport } from '../../../src/simulators/ocp/simulator.ts';
 import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
-import { OCP_SCOPES, type OcpName, type Setup } from '../scenario.ts';
+import { BLOCKERS, OCP_SCOPES, type OcpName, type Setup } from '../scenario.ts';
 import { now, SECOND, sleep } from '../virtual-time.ts';
+import { applyBlocker } from './blockers.ts';
 import type { Faults, StartedFault } from './faults.ts';
 import { getEndpoint, listAddresses, listClusterKeys } from './inventory.ts';
 import type { Journal, WriteCall } from './journal.ts';
@@ -16,6 +17,8 @@ import type { Ocps } from './ocps.ts';
 
 const SLOW_RESPONSE_MS = 12 * SECOND;
 const LATE_EXECUTION_MS = 45 * SECOND;
+/** The faults that only change what reads show. */
+const READ_MODES: readonly string[] = ['empty', 'stale', 'restored', ...BLOCKERS];
 
 const toResponse = (status: number, body: string): RawResponse => ({ status, body: Buffer.from(body) });
 const toRejection = (status: number, code: string, message: string) =>
@@ -39,7 +42,8 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
   const versions: Record<string, string | undefined> = { hz: setup.sourceVersion, sh: setup.targetVersion };
   /** When a cluster list first showed each record to Moveout, by `<OCP> <record ID>`. */
   const listingTimes = new Map<string, number>();
-  let callCount = 0;
+  const calls: { readonly at: number; readonly ocp: OcpName; readonly request: OcpHttpRequest }[] = [];
+  const initialStates = ocps.getStates();
   let waitingUntil = 0;
 
   async function execute(backend: OcpBackend, request: OcpHttpRequest): Promise<RawResponse> {
@@ -63,6 +67,13 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         return executeOn({ ...backend.state(), clusters: [], hosts: [], tasks: [] });
       case 'stale':
         return executeOn(fault.states.get(fault.ocp) ?? backend.state());
+      case 'restored':
+        return executeOn(applyBlocker(initialStates.get(fault.ocp) ?? backend.state(), 'hosts-offline'));
+      case 'busy':
+      case 'hosts-offline':
+      case 'host-added':
+      case 'proxy-linked':
+        return executeOn(applyBlocker(backend.state(), fault.mode));
       case 'lost-response':
         return void (await execute(backend, request));
       case 'late':
@@ -70,6 +81,8 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         return GATEWAY_ERROR;
       case 'duplicated':
         return execute(backend, request).then(() => execute(backend, request));
+      case 'partial':
+        return execute(backend, withoutOfflineHosts(request, backend.state()));
       case 'refused':
       case 'timeout':
         return undefined;
@@ -94,7 +107,7 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
   return {
     /** Sends a request to an OCP, and fails as the real transport does. */
     async send(ocp: OcpName, request: OcpHttpRequest, timeoutMs: number): Promise<RawResponse> {
-      callCount += 1;
+      calls.push({ at: now(), ocp, request });
       const backend = ocps.backends.get(ocp);
       const fault = faults
         .list('ocp')
@@ -108,15 +121,29 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         throw new DOMException('Timed out.', 'TimeoutError');
       }
       // The response to a duplicate says nothing about the first call.
-      if (write && response !== GATEWAY_ERROR && fault?.mode !== 'duplicated') write.outcome = toOutcome(response);
+      if (write && response !== GATEWAY_ERROR && fault?.mode !== 'duplicated')
+        write.outcome = toOutcome(response);
       return response;
     },
     /** Returns when Moveout first got a cluster list with this record, or `undefined` if it never did. */
     getListingTime: (ocp: OcpName, recordId: number | undefined) => listingTimes.get(`${ocp} ${recordId}`),
     /** Whether a call has been waiting for its timeout at some time after `since`. */
     hadTimeout: (since: number) => waitingUntil > since,
-    countCalls: () => callCount,
+    countCalls: () => calls.length,
+    /** Counts the calls of one scope that an OCP has received after `since`. */
+    countRecentCalls: (name: OcpName, scope: keyof typeof OCP_SCOPES, since: number) =>
+      calls
+        .slice(calls.findLastIndex(({ at }) => at <= since) + 1)
+        .filter(
+          ({ ocp, request: { method, path } }) => ocp === name && OCP_SCOPES[scope].test(`${method} ${path}`),
+        ).length,
   };
+}
+
+function withoutOfflineHosts(request: OcpHttpRequest, { hosts }: OcpSimulatorState): OcpHttpRequest {
+  const { hostIdList } = request.body as { hostIdList: readonly number[] };
+  const isOnline = (id: number) => hosts.some((host) => host.id === id && host.status !== 'OFFLINE');
+  return { ...request, body: { hostIdList: hostIdList.filter(isOnline) } };
 }
 
 function toOutcome({ status, body }: RawResponse) {
@@ -128,7 +155,7 @@ function isHit(
   { mode, scope, rate = 1, random }: StartedFault<'ocp'>,
   { method, path }: OcpHttpRequest,
 ): boolean {
-  if (method === 'POST' && (mode === 'empty' || mode === 'stale')) return false;
+  if (method === 'POST' && READ_MODES.includes(mode)) return false;
   return (scope === undefined || OCP_SCOPES[scope].test(`${method} ${path}`)) && random() < rate;
 }
 

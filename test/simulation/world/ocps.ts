@@ -15,6 +15,7 @@ export type Ocps = Awaited<ReturnType<typeof openOcps>>;
 export async function openOcps(setup: Setup) {
   const backends = new Map<OcpName, OcpBackend>();
   let extraSubtaskMs = 0;
+  let changedAt = 0;
   function takeSubtaskDuration(): number {
     const durationMs = SUBTASK_MS + extraSubtaskMs;
     extraSubtaskMs = 0;
@@ -36,6 +37,9 @@ export async function openOcps(setup: Setup) {
         throw error;
       },
     });
+    backend.subscribe(() => {
+      changedAt = now();
+    });
     // Encrypting the file would take longer than the rest of a scenario.
     backends.set(name, { ...backend, exportCredentials: async () => Buffer.from('encrypted') });
   }
@@ -43,6 +47,8 @@ export async function openOcps(setup: Setup) {
   return {
     backends: backends as ReadonlyMap<OcpName, OcpBackend>,
     getStates: (): OcpStates => new Map([...backends].map(([name, backend]) => [name, backend.state()])),
+    /** Returns when any OCP last changed, in virtual milliseconds. */
+    getChangeTime: () => changedAt,
     /** Applies a change to every OCP. */
     async update(change: (state: OcpSimulatorState) => OcpSimulatorState): Promise<void> {
       for (const backend of backends.values()) await backend.updateState(change);

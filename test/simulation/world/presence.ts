@@ -11,7 +11,9 @@ export type OcpStates = ReadonlyMap<OcpName, OcpSimulatorState>;
 export type Presence = 'managed' | 'arriving' | 'aborted' | 'absent';
 
 export function findRecord(state: OcpSimulatorState | undefined, key: string) {
-  return state?.clusters.find((cluster) => getClusterKey(cluster) === key && cluster.status !== 'MOVED_OUT');
+  return state?.clusters.find(
+    (cluster) => getClusterKey(cluster) === key && cluster.status !== 'MOVED_OUT' && !cluster.isNamesake,
+  );
 }
 
 export function getPresence(state: OcpSimulatorState | undefined, key: string): Presence {

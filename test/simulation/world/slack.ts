@@ -1,13 +1,14 @@
 /** The part of Slack's Web API that the engine and the publisher call. Faults appear as HTTP responses. */
 import type { FetchFunction } from '@slack/web-api';
 import type { ReplyTopic } from '../../../src/slack/messages/timeline.ts';
-import type { Faults } from './faults.ts';
+import type { Faults, StartedFault } from './faults.ts';
 import type { Journal } from './journal.ts';
 
 export const CHANNEL = 'C0ONCALL';
 export const REQUESTER = 'U0ADA';
 export const APPROVER = 'U0GRACE';
 export const ADMIN = 'U0LINUS';
+export const USER_IDS = { requester: REQUESTER, approver: APPROVER, admin: ADMIN, stranger: 'U0EVE' };
 
 const TEAM = 'T0SHOP';
 const FULL_MEMBER = {
@@ -26,6 +27,7 @@ export interface Message {
   /** As JSON. */
   blocks: string;
   isDeleted: boolean;
+  isLocked?: boolean;
 }
 
 type FetchResponse = Awaited<ReturnType<FetchFunction>>;
@@ -36,6 +38,8 @@ export type FakeSlack = ReturnType<typeof createFakeSlack>;
 export function createFakeSlack({ faults, journal }: { faults: Faults; journal: Journal }) {
   /** A message's index is its `ts`. */
   const messages: Message[] = [];
+  const hasFault = (mode: StartedFault<'slack'>['mode']) =>
+    faults.list('slack').some((fault) => fault.mode === mode);
 
   function post({ channel = '', thread_ts, text = '', blocks = '' }: Arguments) {
     const isCard = channel === CHANNEL && thread_ts === undefined;
@@ -62,11 +66,13 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
   function update({ ts, text = '', blocks = '' }: Arguments) {
     const message = messages[Number(ts)];
     if (message === undefined || message.isDeleted) return { error: 'message_not_found' };
+    if (message.isLocked) return { error: 'edit_window_closed' };
     Object.assign(message, { text, blocks });
     return {};
   }
 
   function shareFiles({ channel_id = '', files = '[]' }: Arguments) {
+    if (hasFault('upload-rejected')) return { error: 'file_uploads_disabled' };
     for (const { title } of JSON.parse(files))
       journal.add('file', { user: channel_id.slice(1), name: title });
     return {};
@@ -79,9 +85,11 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
 
   const methods: Readonly<Record<string, (args: Arguments) => object>> = {
     'auth.test': () => ({ team_id: TEAM, bot_id: 'B0BOT', user_id: 'U0BOT' }),
-    'users.info': () => ({ user: FULL_MEMBER }),
+    'users.info': ({ user }) => ({
+      user: { ...FULL_MEMBER, deleted: user === REQUESTER && hasFault('requester-deactivated') },
+    }),
     'conversations.info': () => ({ channel: { is_member: true, is_private: true } }),
-    'conversations.members': () => ({ members: [REQUESTER, APPROVER, ADMIN] }),
+    'conversations.members': () => ({ members: [REQUESTER, APPROVER] }),
     'conversations.open': ({ users }) => ({ channel: { id: `D${users}` } }),
     'chat.postMessage': post,
     'chat.update': update,
@@ -98,18 +106,22 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
       const card = findCard(requestId);
       if (card !== undefined) card.isDeleted = true;
     },
+    spoilProgress(requestId: string, how: Pick<Partial<Message>, 'isDeleted' | 'isLocked'>): void {
+      const isProgress = (message: Message) =>
+        message.requestId === requestId && readTopic(message)?.kind === 'progress';
+      Object.assign(messages.findLast(isProgress) ?? {}, how);
+    },
     /** Calls a method, and fails as `fetch` does. */
     call(method: string, body: unknown): FetchResponse {
       const args: Arguments = Object.fromEntries(new URLSearchParams(typeof body === 'string' ? body : ''));
-      const modes = faults.list('slack').map(({ mode }) => mode);
-      if (modes.includes('down')) throw createFetchError('ECONNREFUSED');
-      if (modes.includes('rate-limited')) return toResponse(429, {});
+      if (hasFault('down')) throw createFetchError('ECONNREFUSED');
+      if (hasFault('rate-limited')) return toResponse(429, {});
       const isRejected =
-        modes.includes('channel-rejects') && method.startsWith('chat.') && args.channel === CHANNEL;
+        hasFault('channel-rejects') && method.startsWith('chat.') && args.channel === CHANNEL;
       const result = isRejected
         ? { error: 'not_in_channel' }
         : (methods[method]?.(args) ?? { error: 'unknown_method' });
-      if (modes.includes('lost-response')) throw createFetchError('ECONNRESET');
+      if (hasFault('lost-response')) throw createFetchError('ECONNRESET');
       return toResponse(200, { ok: !('error' in result), ...result });
     },
   };

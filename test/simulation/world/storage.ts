@@ -6,12 +6,14 @@ import type { SecretStore, StorageBackend } from '../../../src/ports/storage.ts'
 import { StorageUnavailableError } from '../../../src/storage/backends/backend.ts';
 import { createMemoryBackend } from '../../support/memory-backend.ts';
 import { now, SECOND } from '../virtual-time.ts';
-import type { Faults } from './faults.ts';
+import { type Faults, PlantedError } from './faults.ts';
 import type { Journal } from './journal.ts';
 
 /** A leader that cannot renew its lease stops relying on it after this long. */
 const LEASE_MS = 18 * SECOND;
 const UNACKNOWLEDGED_SHARE = 0.3;
+
+type RequestFile = { readonly id: string; readonly events: readonly RequestEvent[] };
 
 export type Storage = ReturnType<typeof createStorage>;
 
@@ -28,13 +30,20 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
   }
 
   function recordEvents(content: string, isAcknowledged: boolean): void {
-    const { id, events } = JSON.parse(content) as { id: string; events: RequestEvent[] };
+    const { id, events } = JSON.parse(content) as RequestFile;
     for (const event of events.slice(requests.get(id)?.seq)) {
       const before = requests.get(id);
       const request = before === undefined ? foldRequest(id, [event]) : applyEvent(before, event);
       requests.set(id, request);
       journal.add('event', { requestId: id, event, request, isAcknowledged });
     }
+  }
+
+  /** The cursor is stored with the events. */
+  function isCursorWrite(path: string, content: string): boolean {
+    if (!path.startsWith('active/')) return false;
+    const { id, events } = JSON.parse(content) as RequestFile;
+    return events.length === requests.get(id)?.seq;
   }
 
   const backend: StorageBackend = {
@@ -47,6 +56,13 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
     },
     async write(path, content) {
       requireConnection();
+      const bug = faults
+        .list('bug')
+        .find(({ mode }) => mode === 'publisher' && isCursorWrite(path, String(content)));
+      if (bug !== undefined) {
+        bug.until = now();
+        throw new PlantedError();
+      }
       if (findFault('full')) throw new StorageError('The disk is full.');
       await memory.write(path, content);
       files.set(path, typeof content === 'string' ? content : Buffer.from(content).toString());
@@ -59,6 +75,8 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
   return {
     backend,
     files: files as ReadonlyMap<string, string>,
+    /** Deletes a file behind Moveout's back. */
+    erase: (path: string) => memory.remove(path),
     /** Lists the requests as they are stored, in the order of their submission. */
     listRequests: () => [...requests.values()],
     isReachable: () => findFault('down') === undefined,

@@ -1,0 +1,158 @@
+/** Follow-ups are exactly those that are true, and are reported each morning until they are resolved. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { findOcpRecord } from '../../../src/domain/follow-up/ocp-record.ts';
+import { hasSucceeded } from '../../../src/domain/migration/migration.ts';
+import { formatDailyReminder } from '../../../src/slack/messages/follow-ups.ts';
+import { formatMentions } from '../../../src/slack/messages/timeline.ts';
+import { HOUR } from '../virtual-time.ts';
+import { listAddresses } from '../world/inventory.ts';
+import type { Entry } from '../world/journal.ts';
+import { getOwnerKey, listOcpsWith } from '../world/presence.ts';
+import { ADMIN, APPROVER, REQUESTER } from '../world/slack.ts';
+import type { World } from '../world/world.ts';
+import { listFollowUps, showsLostBackups } from './backups.ts';
+import { toView } from './edits.ts';
+import { hadOnly, listPosts, wasClockSet } from './history.ts';
+import type { ShownSubject, Subject } from './subject.ts';
+
+const DAY = 24 * HOUR;
+
+/** Counts the times that the clock has shown 09:00 up to this time. */
+const countMornings = (time: Date | string) => Math.floor((new Date(time).getTime() - 9 * HOUR) / DAY);
+
+/** As soon as a migration has ended, its follow-ups are those that are true. */
+export function showsTrueFollowUps(subject: ShownSubject, world: World): boolean {
+  const { migration, key, states, managers, request } = subject;
+  if (
+    !hasSucceeded(migration) ||
+    !hadOnly(world, 'fail-task', 'restart') ||
+    world.journal.list('console').length > 0
+  )
+    return true;
+  const kinds = listFollowUps(subject).map(({ kind }) => kind);
+  if (managers.length === 0) return isDeepStrictEqual(kinds, ['unmanaged']);
+  const isLeftBehind = (other: string) =>
+    listAddresses(other)[0] === listAddresses(key)[0] &&
+    listOcpsWith(states, other, 'managed').includes('hz');
+  const sharesHost = request.migrations.some(
+    ({ outcome, clusters }) => outcome !== undefined && clusters.some(isLeftBehind),
+  );
+  const awaitsFirstBackup =
+    world.setup.targetVersion === undefined &&
+    states
+      .get('sh')
+      ?.backups.some((backup) => getOwnerKey(backup) === key && backup.tenantName && !backup.newestBackup) ===
+      true;
+  const isReported = (kind: (typeof kinds)[number], isTrue: boolean) => kinds.includes(kind) === isTrue;
+  const isOnlyRequest = world.setup.requests.length === 1;
+  const areAllReported = world.setup.sourceVersion !== '4.2.2' && world.setup.targetVersion !== '4.2.2';
+  return (
+    showsLostBackups(subject, world) &&
+    isReported('first-backup', awaitsFirstBackup) &&
+    (!isOnlyRequest || isReported('shared-host', sharesHost)) &&
+    (!areAllReported || isReported('backups-unknown', false))
+  );
+}
+
+/** Lists the daily reminders since the clock was last set to 09:00. */
+function listReminders(subject: Subject, world: World): Entry<'post'>[] {
+  const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
+  return listPosts(subject, world).filter(
+    ({ position, topic }) => position > morning && topic?.kind === 'daily-reminder',
+  );
+}
+
+/** Requirement 19: for a week, open follow-ups are reported at 09:00, once. A credential import only on the first morning. */
+export function remindsAboutFollowUps(subject: ShownSubject, world: World): boolean {
+  const { followUps, credentialImports, endedAt } = subject.status;
+  if (endedAt === undefined) return true;
+  const reminders = listReminders(subject, world);
+  const age = countMornings(world.bot.clock.now()) - countMornings(endedAt);
+  const imports = age === 1 ? credentialImports : [];
+  if (followUps.length === 0) {
+    const isQuiet = reminders.length <= 1 && reminders.every(({ notified }) => !notified.includes(ADMIN));
+    const mentionsRequester = reminders.some(({ notified }) => notified.includes(REQUESTER));
+    return isQuiet && (!hadOnly(world, 'fail-task') || mentionsRequester === imports.length > 0);
+  }
+  if (age > 7) return reminders.length === 0;
+  const mentions = formatMentions([REQUESTER, ...(subject.request.isApproved ? [APPROVER] : []), ADMIN]);
+  const expected = formatDailyReminder(toView(subject, world), mentions, imports);
+  return reminders.length === 1 && (reminders[0]?.text === expected || !hadOnly(world, 'fail-task'));
+}
+
+/** No daily reminder comes before the first 09:00 after the request has ended. */
+export function remindsOnlyInTheMorning(
+  { topic }: Entry<'post'>,
+  { request }: Subject,
+  world: World,
+): boolean {
+  if (topic?.kind !== 'daily-reminder' || wasClockSet(world)) return true;
+  return countMornings(world.bot.clock.now()) > countMornings(request.endedAt ?? world.bot.clock.now());
+}
+
+/** `/moveout status` notices that follow-ups have been resolved. */
+export function dropsResolvedFollowUps({ status }: ShownSubject, world: World): boolean {
+  return status.followUps.length === 0 || !isResolvable(world);
+}
+
+/** An OCP before V4.3.2 does not report tenants' strategies, so those follow-ups can only be dismissed. */
+function isResolvable(world: World): boolean {
+  return (
+    hadOnly(world, 'fail-task') &&
+    world.setup.targetVersion !== '4.2.2' &&
+    world.setup.sourceVersion !== '4.2.2'
+  );
+}
+
+/** Once everything is resolved, the thread says so, once, if it has reminded anyone. */
+export function closesResolvedFollowUps(subject: ShownSubject, world: World): boolean {
+  if (!isResolvable(world)) return true;
+  const { followUps, credentialImports } = subject.status;
+  const resolvedAt = world.journal.list('phase').find(({ name }) => name === 'resolved')?.position ?? 0;
+  const reminders = listPosts(subject, world).filter(({ topic }) => topic?.kind === 'daily-reminder');
+  const wasOpen = reminders.some(({ notified }) => notified.includes(ADMIN));
+  const isAnswered = reminders.filter(({ position }) => position > resolvedAt).length === Number(wasOpen);
+  return followUps.length === 0 && credentialImports.length === 0 && isAnswered;
+}
+
+/** A cluster that has left is tracked for 30 days. Its strategies, which may contain keys, are deleted once it is resolved. */
+export function tracksClustersForThirtyDays(subject: ShownSubject, world: World): boolean {
+  const { key, migration, request } = subject;
+  if (!isResolvable(world) || !hasSucceeded(migration)) return true;
+  const tracked = world.bot
+    .getContext()
+    ?.engine.trackedClusters.list()
+    .find((cluster) => getClusterKey(cluster) === key);
+  const isOld = world.bot.clock.now().getTime() - Date.parse(request.endedAt ?? '') > 31 * DAY;
+  const hasSecrets = [...world.storage.files.keys()].some((path) => path.startsWith('sealed/'));
+  return !hasSecrets && isOld === (tracked === undefined);
+}
+
+/** Moveout remembers a failed clock check or SSH credential of the target, until a takeover there has added hosts. */
+export function remembersRecurringProblems(_subject: ShownSubject, world: World): boolean {
+  if (!hadOnly(world, 'fail-clock-check', 'repair', 'restart')) return true;
+  const attempts = world.journal.list('event').flatMap(({ event, request }) => {
+    const { history, destination } = ('migration' in event && request.migrations[event.migration]) || {};
+    if (history?.credentialId === undefined || destination !== 'target') return [];
+    if (event.type === 'operation-succeeded') return ['added'];
+    return event.type === 'stalled' || event.type === 'operation-rejected' ? (event.failure?.kind ?? []) : [];
+  });
+  const record = findOcpRecord(world.bot.getContext()?.engine.ocpRecords.list() ?? [], 'sh');
+  return (
+    (record?.clockCheckFailedFor !== undefined) ===
+      attempts.lastIndexOf('clock-skew') > attempts.lastIndexOf('added') &&
+    Object.keys(record?.rejectedCredentials ?? {}).length > 0 === attempts.includes('wrong-ssh-credential')
+  );
+}
+
+/** Later estimates rest on every migration that has succeeded, even after a restart. */
+export function remembersDurations(_subject: ShownSubject, world: World): boolean {
+  const migrations = world.storage.listRequests().flatMap((request) => request.migrations);
+  const timed = migrations.filter((migration) => hasSucceeded(migration) && migration.history.startedAt);
+  return (
+    !hadOnly(world, 'fail-task', 'restart') ||
+    world.bot.getContext()?.engine.durationHistory.list().length === timed.length
+  );
+}

@@ -1,0 +1,414 @@
+/**
+ * Situations that the specification has a rule for, and that random steps would hardly ever bring about.
+ * The generator runs each of them alone, and with other steps around it.
+ */
+import {
+  BLOCKERS,
+  type OcpFault,
+  type OcpName,
+  type RequestSetup,
+  type Setup,
+  type Step,
+} from './scenario.ts';
+
+/** `request` defaults to one random migration, and the rest of the setup is random too. */
+export interface Situation {
+  readonly request?: Partial<RequestSetup>;
+  readonly setup?: Partial<Setup>;
+  readonly steps: readonly Step[];
+}
+
+type Timing = Pick<Step, 'on' | 'after' | 'nth'>;
+
+const fail = (
+  timing: Timing,
+  ocp: OcpName,
+  mode: OcpFault['mode'],
+  seconds: number,
+  scope?: OcpFault['scope'],
+): Step => ({ ...timing, do: 'ocp', ocp, mode, seconds, ...(scope && { scope }) });
+const wait = (seconds: number): Step => ({ on: 'stalled', do: 'wait', seconds });
+
+const CHANGE_PASSWORD: Step = { on: 'approved', do: 'change', change: 'password' };
+/** Leaves the cluster unmanaged, and the migration stalled. */
+const REJECT_TAKEOVER = fail({ on: 'moved-out' }, 'sh', 'forbidden', 3, 'precheck');
+const FAIL_MOVE_OUT: Step = { on: 'approved', do: 'fail-task', ocp: 'hz' };
+const DAY_SECONDS = 86_400;
+
+const APPROVAL: readonly Situation[] = [
+  { request: { approvedAfterMinutes: 20 }, steps: [] },
+  { request: { approvedAfterMinutes: 70 }, steps: [] },
+  { request: { approvedAfterMinutes: 59.95 }, steps: [] },
+  {
+    request: { approvedAfterMinutes: 1 },
+    steps: [{ on: 'requested', do: 'slack', mode: 'requester-deactivated', seconds: 100 }],
+  },
+  {
+    request: { approvedAfterMinutes: 1 },
+    steps: (['requester', 'stranger', 'admin'] as const).map((user) => ({
+      on: 'requested',
+      after: 5,
+      do: 'click',
+      button: 'approve',
+      user,
+    })),
+  },
+  {
+    steps: [
+      REJECT_TAKEOVER,
+      { on: 'stalled', after: 5, do: 'click', button: 'retry', user: 'stranger' },
+      { on: 'stalled', after: 20, do: 'click', button: 'retry', user: 'admin' },
+    ],
+  },
+  {
+    request: { migrations: ['payments', 'billing'] },
+    steps: [
+      FAIL_MOVE_OUT,
+      { on: 'stalled', after: 5, do: 'click', button: 'pause', user: 'stranger' },
+      { on: 'stalled', after: 20, do: 'click', button: 'cancel', user: 'requester' },
+    ],
+  },
+];
+
+const STARTS: readonly Situation[] = [
+  // The request is canceled during the last checks before the move-out.
+  {
+    setup: { isExportedInConsole: true },
+    steps: [
+      fail({ on: 'started' }, 'sh', 'slow', 3, 'precheck'),
+      { on: 'started', after: 1, do: 'click', button: 'cancel' },
+    ],
+  },
+  {
+    setup: { isExportedInConsole: false },
+    steps: [fail({ on: 'approved' }, 'hz', 'forbidden', 20, 'export')],
+  },
+  ...BLOCKERS.map((mode) => ({
+    request: { startsInMinutes: 3 },
+    steps: [fail({ on: 'approved', after: 20 }, 'hz', mode, 700)],
+  })),
+  {
+    request: { migrations: ['orders'] },
+    steps: [fail({ on: 'move-out-accepted' }, 'hz', 'host-added', 100)],
+  },
+  { request: { migrations: ['payments', 'ocp_meta'] }, steps: [] },
+  {
+    request: { startsInMinutes: 3 },
+    setup: { hasThirdOcp: true },
+    steps: [fail({ on: 'approved' }, 'bj', 'refused', 700)],
+  },
+  {
+    request: { startsInMinutes: 3, hasNoTarget: true },
+    setup: { hasThirdOcp: true },
+    steps: [fail({ on: 'approved' }, 'bj', 'refused', 700)],
+  },
+  { steps: [fail({ on: 'started' }, 'hz', 'refused', 700)] },
+  { steps: [fail({ on: 'move-out-accepted' }, 'hz', 'refused', 700)] },
+  {
+    setup: { isExportedInConsole: false },
+    steps: [{ on: 'approved', do: 'slack', mode: 'upload-rejected', seconds: 100 }],
+  },
+  { steps: [CHANGE_PASSWORD, wait(7_800), fail({ on: 'stalled', after: 7_000 }, 'hz', 'refused', 400)] },
+  { request: { isProxied: true }, setup: { hasPasswordCommand: true }, steps: [CHANGE_PASSWORD] },
+  {
+    request: { startsInMinutes: 3 },
+    steps: [{ on: 'approved', after: 20, do: 'restart', seconds: 5, losesHeartbeat: true }],
+  },
+  { request: { startsInMinutes: 10 }, steps: [{ on: 'approved', after: 20, do: 'restart', seconds: 700 }] },
+  {
+    request: { migrations: ['payments', 'billing'] },
+    steps: [{ on: 'move-out-accepted', do: 'restart', seconds: 1_000 }],
+  },
+  {
+    request: { startsInMinutes: 3 },
+    steps: [{ on: 'approved', after: 1, do: 'set-clock', bySeconds: -7_200 }],
+  },
+  {
+    request: { startsInMinutes: 3 },
+    steps: [
+      { on: 'approved', after: 1, do: 'set-clock', bySeconds: 31 * DAY_SECONDS },
+      { on: 'approved', do: 'wait', seconds: 400 },
+    ],
+  },
+  {
+    request: { migrations: ['payments', 'billing', 'logistics'] },
+    setup: { calendar: 'off-peak-ends' },
+    steps: [],
+  },
+];
+
+const HOSTS: readonly Situation[] = [
+  ...[20, 400].map(
+    (seconds): Situation => ({
+      setup: { sourceVersion: '4.3.3' },
+      steps: [fail({ on: 'started' }, 'hz', 'refused', seconds, 'delete-hosts')],
+    }),
+  ),
+  { request: { hasNoTarget: true, keepsHost: true }, steps: [] },
+  {
+    request: { migrations: ['payments'] },
+    steps: [{ on: 'approved', do: 'change', change: 'first-host-down' }],
+  },
+  {
+    request: { migrations: ['payments'], startsInMinutes: 3 },
+    steps: [{ on: 'approved', do: 'change', change: 'host-shared-in-target' }],
+  },
+  ...(['host-shared', 'host-shared-in-target'] as const).map(
+    (change): Situation => ({
+      request: { migrations: ['payments'] },
+      setup: { sourceVersion: '4.3.3' },
+      steps: [{ on: 'move-out-accepted', after: 1, do: 'change', change }],
+    }),
+  ),
+  ...[false, true].flatMap((hasNoTarget) =>
+    (['ignored', 'forbidden'] as const).map(
+      (mode): Situation => ({
+        request: { hasNoTarget },
+        setup: { sourceVersion: '4.3.3' },
+        steps: [fail({ on: 'started' }, 'hz', mode, 100, 'delete-hosts')],
+      }),
+    ),
+  ),
+  // The source keeps the hosts, and then its list of them fails.
+  ...(['empty', 'error-500'] as const).map(
+    (mode): Situation => ({
+      setup: { sourceVersion: '4.3.3' },
+      steps: [
+        fail({ on: 'started' }, 'hz', 'ignored', 100, 'delete-hosts'),
+        fail({ on: 'moved-out', after: 20 }, 'hz', mode, 100, 'hosts'),
+      ],
+    }),
+  ),
+  // An offline host comes back before the takeover.
+  {
+    setup: { sourceVersion: '4.3.3' },
+    steps: [
+      { on: 'move-out-succeeded', do: 'change', change: 'host-down' },
+      fail({ on: 'moved-out' }, 'hz', 'partial', 3, 'delete-hosts'),
+      fail({ on: 'moved-out' }, 'sh', 'refused', 50, 'precheck'),
+      { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'hz' },
+      { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'sh' },
+    ],
+  },
+];
+
+const TAKEOVERS: readonly Situation[] = [
+  {
+    request: { migrations: ['billing'] },
+    setup: { sourceVersion: '4.3.3', targetVersion: '4.3.3' },
+    steps: [fail({ on: 'takeover-succeeded' }, 'sh', 'refused', 100, 'tenant-strategies')],
+  },
+  { request: { migrations: ['orders', 'payments'], isProxied: true }, steps: [] },
+  { request: { migrations: ['logistics'], hasWrongSshCredential: true }, steps: [wait(100)] },
+  {
+    request: { migrations: ['logistics'] },
+    steps: [{ on: 'approved', do: 'fail-clock-check', ocp: 'sh' }, wait(100)],
+  },
+  { setup: { hasThirdOcp: true, hasNamesakes: true }, steps: [] },
+  {
+    setup: { hasThirdOcp: true, sourceVersion: '4.3.3' },
+    request: { migrations: ['orders'] },
+    steps: [fail({ on: 'move-out-accepted' }, 'bj', 'refused', 400)],
+  },
+  { steps: [fail({ on: 'hosts-deleted' }, 'hz', 'refused', 400)] },
+  { steps: [{ on: 'move-out-accepted', do: 'slack', mode: 'down', seconds: 400 }] },
+  { steps: [fail({ on: 'moved-out' }, 'sh', 'refused', 1_100, 'writes')] },
+  { steps: [fail({ on: 'started' }, 'hz', 'duplicated', 20, 'writes')] },
+  ...[200, 700].map(
+    (seconds): Situation => ({
+      request: { migrations: ['billing'] },
+      steps: [fail({ on: 'takeover-succeeded' }, 'sh', 'refused', seconds, 'backups')],
+    }),
+  ),
+];
+
+const RECOVERIES: readonly Situation[] = [
+  {
+    steps: [
+      FAIL_MOVE_OUT,
+      fail({ on: 'decided' }, 'hz', 'refused', 20, 'writes'),
+      { on: 'stalled', after: 20, do: 'click', button: 'skip' },
+    ],
+  },
+  ...(['retry', 'skip', 'roll-back', 'hand-off'] as const).flatMap((button) =>
+    (['hz', 'sh'] as const).map(
+      (ocp): Situation => ({
+        request: { migrations: ['payments', 'billing'] },
+        steps: [
+          { on: 'approved', do: 'fail-task', ocp },
+          { on: 'stalled', after: 20, do: 'click', button },
+        ],
+      }),
+    ),
+  ),
+  { steps: [FAIL_MOVE_OUT, wait(5_000)] },
+  {
+    steps: [
+      FAIL_MOVE_OUT,
+      fail({ on: 'decided' }, 'hz', 'stale', 6, 'tasks'),
+      { on: 'stalled', after: 20, do: 'click', button: 'skip' },
+    ],
+  },
+  // The source objects when the takeover in the target would have to be aborted.
+  ...[3, 50].map(
+    (seconds): Situation => ({
+      request: { migrations: ['logistics'] },
+      steps: [
+        { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
+        fail({ on: 'stalled', after: 5 }, 'hz', 'forbidden', seconds, 'precheck'),
+        { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+      ],
+    }),
+  ),
+  {
+    steps: [
+      fail({ on: 'moved-out' }, 'sh', 'refused', 400),
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+    ],
+  },
+  ...(['hz', 'sh', 'bj'] as const).map(
+    (ocp): Situation => ({
+      setup: { hasThirdOcp: true },
+      steps: [
+        REJECT_TAKEOVER,
+        { on: 'stalled', after: 5, do: 'console', ocp, action: 'takeover' },
+        wait(400),
+      ],
+    }),
+  ),
+  // A third OCP is seen with the cluster, and then stops responding.
+  ...(['refused', 'empty'] as const).map(
+    (mode): Situation => ({
+      request: { migrations: ['payments'] },
+      setup: { hasThirdOcp: true, isPermissive: true },
+      steps: [
+        fail({ on: 'moved-out' }, 'sh', 'refused', 50, 'precheck'),
+        { on: 'moved-out', after: 1, do: 'console', ocp: 'bj', action: 'takeover' },
+        fail({ on: 'moved-out', after: 30 }, 'bj', mode, 200, mode === 'empty' ? 'clusters' : undefined),
+      ],
+    }),
+  ),
+  {
+    request: { migrations: ['payments'], startsInMinutes: 3 },
+    steps: [{ on: 'approved', after: 160, do: 'console', ocp: 'hz', action: 'move-out' }],
+  },
+  {
+    setup: { isPermissive: true },
+    steps: [
+      CHANGE_PASSWORD,
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
+      wait(400),
+    ],
+  },
+];
+
+const THREADS: readonly Situation[] = [
+  { steps: [{ on: 'started', do: 'slow-subtask', seconds: 5_800 }] },
+  { steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }] },
+  { steps: [FAIL_MOVE_OUT, { on: 'stalled', do: 'storage', mode: 'full', seconds: 400 }] },
+  {
+    steps: [FAIL_MOVE_OUT, { on: 'move-out-accepted', do: 'slack', mode: 'channel-rejects', seconds: 1_100 }],
+  },
+  ...(['engine', 'publisher'] as const).map(
+    (mode): Situation => ({
+      steps: [
+        { on: 'started', do: 'slow-subtask', seconds: 400 },
+        { on: 'move-out-accepted', do: 'bug', mode, seconds: 100 },
+      ],
+    }),
+  ),
+  ...(['delete-progress', 'lock-progress'] as const).map(
+    (action): Situation => ({
+      request: { migrations: ['payments', 'logistics'] },
+      steps: [
+        { on: 'move-out-accepted', nth: 2, after: 5, do: action },
+        { on: 'moved-out', nth: 2, do: 'slow-subtask', seconds: 200 },
+      ],
+    }),
+  ),
+  {
+    request: { migrations: ['payments', 'billing'] },
+    steps: [
+      { on: 'started', do: 'slow-subtask', seconds: 400 },
+      { on: 'move-out-accepted', after: 20, do: 'click', button: 'pause' },
+    ],
+  },
+  // Two migrations are blocked alike, at once or minutes apart.
+  ...[1, 400].map(
+    (seconds): Situation => ({
+      request: { migrations: ['payments', 'billing', 'logistics'] },
+      steps: [
+        CHANGE_PASSWORD,
+        { ...CHANGE_PASSWORD, cluster: 'logistics:1005' } as Step,
+        { on: 'started', do: 'slow-subtask', seconds },
+        wait(1_300),
+      ],
+    }),
+  ),
+];
+
+const FOLLOW_UPS: readonly Situation[] = [
+  {
+    steps: [
+      fail({ on: 'ended', after: 5 }, 'hz', 'restored', 200),
+      { on: 'ended', after: 20, do: 'hourly-check' },
+    ],
+  },
+  {
+    request: { migrations: ['billing'] },
+    steps: [
+      fail({ on: 'ended', after: 5 }, 'sh', 'error-500', 50, 'backups'),
+      { on: 'ended', after: 20, do: 'hourly-check' },
+    ],
+  },
+  // The cluster leaves before its request is approved.
+  {
+    request: { migrations: ['payments'], approvedAfterMinutes: 5 },
+    steps: [
+      { on: 'requested', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'requested', after: 70, do: 'click', button: 'cancel' },
+    ],
+  },
+  ...[1, 2, 9].map(
+    (morningsUntilResolved): Situation => ({
+      request: { migrations: ['billing', 'payments'] },
+      setup: { morningsUntilResolved },
+      steps: [],
+    }),
+  ),
+  { request: { hasNoTarget: true }, setup: { morningsUntilResolved: 2 }, steps: [] },
+  { request: { migrations: ['payments'] }, setup: { morningsUntilResolved: 2 }, steps: [] },
+  {
+    request: { migrations: ['billing', 'payments'], hasCanary: true },
+    steps: [{ on: 'ended', do: 'wait', seconds: 1_300 }],
+  },
+  {
+    request: { migrations: ['coupons', 'loyalty'], hasCanary: true },
+    steps: [{ on: 'ended', after: 20, do: 'click', button: 'cancel' }],
+  },
+  { request: { migrations: ['billing'] }, steps: [{ on: 'ended', after: 70, do: 'restart', seconds: 5 }] },
+  {
+    setup: { isPermissive: true },
+    steps: [{ on: 'ended', after: 20, do: 'console', ocp: 'hz', action: 'second-takeover' }],
+  },
+  // The follow-ups are checked while an OCP shows nothing.
+  ...(['refused', 'empty'] as const).map(
+    (mode): Situation => ({
+      steps: [
+        fail({ on: 'ended', after: 5 }, 'sh', mode, 200),
+        { on: 'ended', after: 20, do: 'hourly-check' },
+      ],
+    }),
+  ),
+];
+
+/** All situations, in the order of the specification. */
+export const SITUATIONS: readonly Situation[] = [
+  ...APPROVAL,
+  ...STARTS,
+  ...HOSTS,
+  ...TAKEOVERS,
+  ...RECOVERIES,
+  ...THREADS,
+  ...FOLLOW_UPS,
+];
