@@ -1,10 +1,11 @@
-/** The arguments of the built `moveout` command. */
+/** The arguments of the `moveout` command. Cases that involve files run the build as a child process. */
 import { execFileSync, spawn } from 'node:child_process';
 import { readdir, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import moveout from '../../../package.json' with { type: 'json' };
 import { type WatchedProcess, watchProcess } from '../../support/bot-process.ts';
+import { runInProcess } from '../../support/run-program.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const PROGRAM = resolve(moveout.bin.moveout);
@@ -41,12 +42,17 @@ it.each([
   ['verify --help', /--sign.*--env <file>.*MOVEOUT_KEY_FILE.*Exit codes/s],
   ['help simulate-ocp', /OCP_PORT.*Exit codes/s],
 ])('prints help for "%s"', async (line, expected) => {
-  const result = await runCommand(line.split(' '));
+  const result = await runInProcess(line.split(' '));
   expect(result).toMatchObject({ code: 0, stdout: expect.stringMatching(expected), stderr: '' });
 });
 
+it('rejects a mistyped command with usage, and starts nothing', async () => {
+  const { stderr, ...result } = await runCommand(['strat']);
+  expect(result).toEqual({ code: 2, stdout: '', files: ['.env'] });
+  expect(stderr).toMatch(/Did you mean start\?.*Usage: moveout/s);
+});
+
 it.each([
-  ['strat', 'Did you mean start?'],
   ['--env .env strat', 'Did you mean start?'],
   ['start foo', 'too many arguments'],
   ['-x', "unknown option '-x'"],
@@ -55,9 +61,9 @@ it.each([
   ['--evn .env', 'Did you mean --env?'],
   ['--env', 'argument missing'],
   ['--env .env start --env .env', 'only once'],
-])('rejects "%s" with usage, and starts nothing', async (line, reason) => {
-  const { stderr, ...result } = await runCommand(line.split(' '));
-  expect(result).toEqual({ code: 2, stdout: '', files: ['.env'] });
+])('rejects "%s" with usage', async (line, reason) => {
+  const { stderr, ...result } = await runInProcess(line.split(' '));
+  expect(result).toEqual({ code: 2, stdout: '' });
   expect(stderr).toContain(reason);
   expect(stderr).toContain('Usage: moveout');
 });
@@ -74,7 +80,7 @@ it.each([
   ['verify user:hunter@db/moveout', 'The database URL must look like'],
   ['verify mysql://user:1/hunter@127.0.0.1:1/moveout', 'The database URL must look like'],
 ])('does not repeat the secret in "%s"', async (line, reason) => {
-  const { code, stdout, stderr } = await runCommand(line.split(' '));
+  const { code, stdout, stderr } = await runInProcess(line.split(' '));
   expect(stdout + stderr).not.toContain('hunter');
   expect(stderr).toContain(reason);
   expect(code).toBe(2);

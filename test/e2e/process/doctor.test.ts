@@ -1,4 +1,4 @@
-/** `moveout doctor`, run as the built program. */
+/** `moveout doctor`, run as the built program where the process matters, and otherwise in the test process. */
 import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -7,7 +7,7 @@ import { type SlackSimulator, startSlackSimulator } from '../../../src/simulator
 import { CHANNEL } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
 import { openInProcessOcps, serveOcp } from '../../support/ocp-harness.ts';
-import { runDoctor } from '../../support/run-doctor.ts';
+import { runDoctor, runDoctorInProcess } from '../../support/run-doctor.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
 
 const LOGIN = { username: 'mover', password: 'Sesame-Open-42' };
@@ -50,7 +50,7 @@ async function snapshotDirectory(directory: string) {
 
 it('passes for a new installation, and creates nothing', async () => {
   const { env, parent } = await createSetup();
-  const report = await runDoctor(env);
+  const report = await runDoctorInProcess(env);
   expect(report).toMatchObject({ code: 0, failed: [], skipped: ['Slack connection', 'Storage write test'] });
   expect(report.passed).toEqual([
     'Configuration',
@@ -131,7 +131,7 @@ it('names a damaged record, and leaves the version of older data alone', async (
   await writeFile(join(directory, 'version'), '1');
   await writeFile(join(directory, 'active', 'MO-DAMAGE.json'), 'torn');
   const before = await snapshotDirectory(directory);
-  const report = await runDoctor(env);
+  const report = await runDoctorInProcess(env);
   expect(report).toMatchObject({ code: 1, failed: [`Storage (${directory})`] });
   expect(report.output).toContain('MO-DAMAGE.json');
   expect(await snapshotDirectory(directory)).toEqual(before);
@@ -157,7 +157,7 @@ it('reports several mistakes at once, each with its setting and without secrets'
 });
 
 it('lists every issue of an invalid configuration', async () => {
-  const report = await runDoctor({ MOVEOUT_APPROVALS: 'two', MOVEOUT_TIMEZONE: 'Mars' });
+  const report = await runDoctorInProcess({ MOVEOUT_APPROVALS: 'two', MOVEOUT_TIMEZONE: 'Mars' });
   expect(report).toMatchObject({ code: 1, failed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
   for (const setting of ['MOVEOUT_APPROVALS', 'MOVEOUT_TIMEZONE']) expect(report.output).toContain(setting);
 });
@@ -168,18 +168,21 @@ it.each([
   ['MOVEOUT_DATA_DIR', 'xoxb-1-hunter', 0],
   ['MOVEOUT_DATABASE_URL', 'mysql://user@tenant:1/hunter@127.0.0.1:1/moveout', 1],
 ])('does not print the secret in %s=%s', async (setting, value, failures) => {
-  const { output, stderr, failed } = await runDoctor({ ...(await createSetup()).env, [setting]: value });
+  const { output, stderr, failed } = await runDoctorInProcess({
+    ...(await createSetup()).env,
+    [setting]: value,
+  });
   expect(output + stderr).not.toContain('hunter');
   expect(failed).toEqual(Array(failures).fill('Configuration'));
 });
 
 it('skips what the demo simulates', async () => {
-  const report = await runDoctor({});
+  const report = await runDoctorInProcess({});
   expect(report).toMatchObject({ code: 0, passed: ['Configuration'], skipped: ['Slack', 'Storage', 'OCPs'] });
 });
 
 it('checks the real OCPs in practice mode, and names a setting that it ignores', async () => {
-  const report = await runDoctor({
+  const report = await runDoctorInProcess({
     ...(await serveOcps()),
     MOVEOUT_PRACTICE: 'yes',
     MOVEOUT_DATA_DIR: '/data',
@@ -195,13 +198,13 @@ it('checks the real OCPs in practice mode, and names a setting that it ignores',
 
 it('warns about a public channel, and still exits with 0', async () => {
   const { MOVEOUT_APPROVERS: _, ...env } = (await createSetup()).env;
-  expect(await runDoctor(env)).toMatchObject({ code: 0, warnings: ['Slack channel'] });
+  expect(await runDoctorInProcess(env)).toMatchObject({ code: 0, warnings: ['Slack channel'] });
 });
 
 it('names the users that do not exist', async () => {
   const settings = ['MOVEOUT_APPROVERS', 'MOVEOUT_REQUESTERS', 'MOVEOUT_ADMINS'];
   const lists = Object.fromEntries(settings.map((setting) => [setting, 'U0ADA,U0GRACE,U0TYPO']));
-  const report = await runDoctor({ ...(await createSetup()).env, ...lists });
+  const report = await runDoctorInProcess({ ...(await createSetup()).env, ...lists });
   expect(report).toMatchObject({ code: 1, failed: settings.map((setting) => `Users in ${setting}`) });
   expect(report.output).toContain('U0TYPO');
   expect(report.output).not.toContain('U0ADA');
