@@ -2,6 +2,7 @@
  * Runs simulated tasks in the background. Each subtask waits for its duration, and then its effect and its
  * status are saved in a single write.
  */
+import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Clock } from '../../../ports/runtime.ts';
 import { formatOcpTime } from '../errors.ts';
@@ -20,6 +21,8 @@ export function createTaskRunner(options: {
 }) {
   const { store, clock, subtaskDurationMs, onWriteError } = options;
   const stopController = new AbortController();
+  // Every running subtask listens to the signal, and Node.js would mistake more than ten for a leak.
+  setMaxListeners(0, stopController.signal);
   const pendingWork = new Set<Promise<void>>();
   let interruptedTasks = listRunningTasks(store.state());
 
