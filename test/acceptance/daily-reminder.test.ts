@@ -1,5 +1,4 @@
 /** Acceptance test for the daily reminder about open follow-ups. */
-import { setTimeout as pause } from 'node:timers/promises';
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startAppHarness, submitMoveOutForm } from '../support/app-harness.ts';
@@ -25,13 +24,13 @@ it('At 09:00 open follow-ups are reported (with the real node-cron and a control
   const todayAtNine = DateTime.fromObject({ hour: 9 }, { zone });
   const reminderTime = todayAtNine.plus({ days: todayAtNine > DateTime.now() ? 0 : 1 }).toJSDate();
   // Let the thread settle, so that any later reply is the reminder.
-  await pause(1_500);
+  await app.reconcile(card);
   const earlierReplies = await fetchReplies();
   // The clock is frozen just before 09:00, so node-cron does not fire yet.
   vi.useFakeTimers({ toFake: ['Date'], now: reminderTime.getTime() - 100 });
   await app.restart();
-  // Give the restarted app time to post anything that is pending.
-  await pause(700);
+  // The work at startup must be over, so that only node-cron can cause the reminder.
+  await app.reconcile(card);
   expect(await fetchReplies()).toHaveLength(earlierReplies.length);
   vi.setSystemTime(reminderTime);
   const reminder = await ada.waitForReply(card, ({ ts }) => earlierReplies.every((reply) => reply.ts !== ts));

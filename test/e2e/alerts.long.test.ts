@@ -42,7 +42,7 @@ it('sends the requester and the approver one direct message when the channel is 
   await clickCardAction(grace, card, 'approve');
   for (const user of [ada, grace]) await user.waitForDirectMessage(/A backup runs/);
   expect(await linus.fetchDirectMessages()).toEqual([]);
-  await new Promise((resolve) => setTimeout(resolve, 1_500));
+  await app.reconcile(card);
   const alerts = (await grace.fetchDirectMessages()).filter((message) =>
     /A backup runs/.test(getMessageText(message)),
   );

@@ -1,6 +1,5 @@
 /** Slack rejects messages, uploads or connections: Moveout reports the failure and recovers. */
 
-import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, expect, it } from 'vitest';
 import {
   CHANNEL,
@@ -64,8 +63,8 @@ it('posts at most three cards for a migration when Slack rejects all edits', asy
   await controls.injectFault({ method: 'chat.postMessage', kind: 'fail', error: 'internal_error', times: 1 });
   await clickCardAction(grace, card, 'approve');
   await waitForCardAction(ada, 'mark-taken-over', 'payments');
-  // The harness refreshes cards every second, so this covers two refreshes.
-  await pause(2_500);
+  // Each refresh is a chance to replace the card once more.
+  for (let refresh = 0; refresh < 3; refresh += 1) await app.reconcile(card);
   const cards = (await ada.fetchMessages()).filter(
     ({ text, thread_ts, ephemeral }) => !thread_ts && !ephemeral && text.includes('payments'),
   );

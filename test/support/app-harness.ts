@@ -19,6 +19,7 @@ import { type SlackSimulator, startSlackSimulator } from '../../src/simulators/s
 import { exampleWorkspace, type WorkspaceSeed } from '../../src/simulators/slack/workspace-seed.ts';
 import { createFaultInjector } from './fault-injector.ts';
 import { memoizeOcpReads } from './memoized-reads.ts';
+import { reconcileUntilIdle } from './reconciliation.ts';
 import { createScratchDirectory } from './scratch-directory.ts';
 import { saveBlockSamples } from './slack/block-samples.ts';
 import { getMessageText } from './slack/block-text.ts';
@@ -188,6 +189,11 @@ export async function startAppHarness({
           `The status never matched ${expected}:\n${JSON.stringify(await getStatus(request), null, 2)}`,
         waitOptions,
       );
+    },
+    /** Makes the bot reconcile and publish a request again, and waits until it has nothing left to do for it. */
+    async reconcile(card: MessageSnapshot): Promise<void> {
+      if (engine === undefined) throw new Error('The bot is not running.');
+      await reconcileUntilIdle(engine, getRequestId(card));
     },
     /** Returns the log output so far. */
     log: () => logLines.join(''),
