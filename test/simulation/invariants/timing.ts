@@ -7,8 +7,6 @@ import type { World } from '../world/world.ts';
 import { getIdleMs, hadOnly, isEmptyListUnconfirmed, isRefusal, listEvents } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-type Stored = Entry<'event'>;
-
 /** The longest polling interval, with time for the calls. */
 const REACTION_MS = 20 * SECOND;
 
@@ -26,7 +24,7 @@ function isIrrelevant(action: Action, at: number, subject: Subject, world: World
 }
 
 /** Moveout takes each step as soon as the one before it, a click or a change in an OCP makes it possible. */
-export function reactsPromptly(entry: Stored, subject: Subject, world: World): boolean {
+export function reactsPromptly(entry: Entry<'event'>, subject: Subject, world: World): boolean {
   const { event, requestId } = entry;
   const previous = world.journal
     .list('event')
@@ -87,13 +85,13 @@ export function stallsAfterFiveMinutes({ status, index, migration }: ShownSubjec
 
 const isDeletionFault = (action: Action) => action.do === 'ocp' && action.scope === 'delete-hosts';
 
-function givesUpOnHosts({ event }: Stored): boolean {
+function givesUpOnHosts({ event }: Entry<'event'>): boolean {
   if (event.type === 'stalled') return event.reason === 'hosts-not-deleted';
   return event.type === 'hosts-deleted' && event.remainingHosts.length > 0 && !event.isProvisional;
 }
 
 /** Moveout stops waiting for the hosts as soon as their deletion is rejected, and otherwise after ten minutes. */
-export function waitsTenMinutesForHosts(entry: Stored, subject: Subject, world: World): boolean {
+export function waitsTenMinutesForHosts(entry: Entry<'event'>, subject: Subject, world: World): boolean {
   const request = listEvents(subject, world, 'host-deletion-requested').at(-1);
   if (!givesUpOnHosts(entry) || request === undefined || !hadOnly(world, isDeletionFault)) return true;
   const deletion = world.journal
@@ -107,7 +105,7 @@ export function waitsTenMinutesForHosts(entry: Stored, subject: Subject, world: 
 }
 
 /** Moveout keeps trying to recreate the backup strategies for five minutes, and no longer. */
-export function givesBackupsFiveMinutes({ event }: Stored, subject: Subject, world: World): boolean {
+export function givesBackupsFiveMinutes({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
   const isBackupFault = (action: Action) => isRefusal(action) && action.scope === 'backups';
   if (event.type !== 'backups-recreated' || !hadOnly(world, isBackupFault)) return true;
   const waitedMs = now() - (listEvents(subject, world, 'operation-confirmed').at(-1)?.at ?? now());
@@ -118,7 +116,7 @@ export function givesBackupsFiveMinutes({ event }: Stored, subject: Subject, wor
 }
 
 /** A change that Moveout did not cause counts only if it is still there a minute later. */
-export function confirmsConsoleChanges({ event }: Stored, subject: Subject, world: World): boolean {
+export function confirmsConsoleChanges({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
   const isReported = event.type === 'stalled' && ['moved-externally', 'managed-twice'].includes(event.reason);
   const isOwn = listEvents(subject, world, 'operation-intended').at(-1)?.event.intent.kind === 'takeover';
   const hasArrived = event.type === 'ended' && event.outcome === 'migrated' && !isOwn;

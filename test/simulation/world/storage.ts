@@ -13,7 +13,7 @@ import type { Journal } from './journal.ts';
 const LEASE_MS = 18 * SECOND;
 const UNACKNOWLEDGED_SHARE = 0.3;
 
-type RequestFile = { readonly id: string; readonly events: readonly RequestEvent[] };
+type StoredEvents = { readonly id: string; readonly events: readonly RequestEvent[] };
 
 export type Storage = ReturnType<typeof createStorage>;
 
@@ -30,7 +30,7 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
   }
 
   function recordEvents(content: string, isAcknowledged: boolean): void {
-    const { id, events } = JSON.parse(content) as RequestFile;
+    const { id, events } = JSON.parse(content) as StoredEvents;
     for (const event of events.slice(requests.get(id)?.seq)) {
       const before = requests.get(id);
       const request = before === undefined ? foldRequest(id, [event]) : applyEvent(before, event);
@@ -42,7 +42,7 @@ export function createStorage({ faults, journal }: { faults: Faults; journal: Jo
   /** The cursor is stored with the events. */
   function isCursorWrite(path: string, content: string): boolean {
     if (!path.startsWith('active/')) return false;
-    const { id, events } = JSON.parse(content) as RequestFile;
+    const { id, events } = JSON.parse(content) as StoredEvents;
     return events.length === requests.get(id)?.seq;
   }
 
