@@ -42,6 +42,7 @@ const FAST_TIMEOUTS = {
   unmanagedStallAfterMs: 2_000,
   warnAfterMs: 500,
   recoveryGraceMs: 200,
+  progressIntervalMs: 300,
   cardRefreshMs: 1_000,
   healthCacheMs: 50,
 };

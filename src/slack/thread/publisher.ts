@@ -36,9 +36,6 @@ import { postBelowProgress, syncReplies } from './replies.ts';
 import type { EditResult, Thread } from './thread.ts';
 import { planTimeline } from './timeline.ts';
 
-/** Slack allows about 50 edits per minute per workspace, which all cards and requests share. */
-const PROGRESS_INTERVAL_MS = 3_000;
-
 /** After this long, the closing message is posted even if a location is still unconfirmed. */
 const MAX_CONFIRMATION_MS = 10 * 60_000;
 
@@ -106,7 +103,7 @@ export function createPublisher(
       throw error;
     }
     const { episodes = [], publishAlertedAt } = await loadCursor(id);
-    const { cardRefreshMs, stalledPollMs } = engine.timeouts;
+    const { cardRefreshMs, progressIntervalMs, stalledPollMs } = engine.timeouts;
     // A failing read becomes a warning without an event, even before the migration has started.
     const active = request.migrations.filter(
       (migration, index) =>
@@ -114,7 +111,8 @@ export function createPublisher(
         (isPending(migration) && engine.runtimeStates.get(id, index).transientError !== undefined),
     );
     if (active.length > 0) {
-      const intervalMs = PROGRESS_INTERVAL_MS * Math.max(1, engine.runtimeStates.countRequests());
+      // All requests share Slack's limit.
+      const intervalMs = progressIntervalMs * Math.max(1, engine.runtimeStates.countRequests());
       // What is known about a stalled migration changes only as often as it is observed.
       const isStalled = active.every(({ stallReason }) => stallReason !== undefined);
       return getTimeAfter(engine, isStalled ? Math.max(intervalMs, stalledPollMs) : intervalMs);
