@@ -1,10 +1,9 @@
-/** After downtime, no migration starts automatically. A migration that is in progress continues. */
+/** What Moveout still does while a request is paused after downtime. The simulation checks the pause itself. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { pauseAfterDowntime } from '../../../src/engine/request/downtime-guard.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
 import {
-  ADA,
   createEngineHarness,
   type EngineHarness,
   GRACE,
@@ -22,22 +21,6 @@ beforeEach(async () => {
 afterEach(() => harness.close());
 
 const OFF_PEAK_START = { start: { kind: 'off-peak' } } as const;
-
-it.each([
-  ['pauses a scheduled request after 13 hours of downtime', 13 * HOUR_MS, 'resume'],
-  ['pauses a scheduled request when the clock jumps eight hours ahead', 8 * HOUR_MS, 'resume'],
-  ['pauses a scheduled request when the clock is set back', -8 * HOUR_MS, 'resume'],
-  ['does not pause a scheduled request after a short restart', 14 * MINUTE_MS, 'migrated'],
-])('%s', async (_, downtimeMs, expected) => {
-  const id = await harness.submitApprovedMigration(['payments'], {}, OFF_PEAK_START);
-  await harness.tick(id);
-  harness.simulateDowntime(downtimeMs);
-  expect(summarizeState(await harness.run(id))).toBe(expected);
-  if (expected === 'migrated') return;
-  expect(harness.listAcceptedOperations()).toEqual([]);
-  await harness.click(id, ADA, 'resume');
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
-});
 
 it.each([
   ['has left the source', 'moved-externally', []],

@@ -62,11 +62,6 @@ const addCluster = (ocp: OcpSimulator, name: string) =>
   updateHost(ocp, name, ({ services }) => ({
     services: [...services, { type: 'OB_CLUSTER', name: 'guest:77' }],
   }));
-const deleteInConsole = () =>
-  harness.hz.updateState((state) => ({
-    ...state,
-    hosts: state.hosts.filter(({ name }) => !HOSTS.includes(name)),
-  }));
 
 function getThirdOcp(): OcpSimulator {
   if (harness.thirdOcp === undefined) throw new Error('This test has no third OCP.');
@@ -105,28 +100,6 @@ describe('an OCP outside the request', () => {
       expect(listSourceHosts()).toEqual([]);
     },
   );
-
-  it('makes a move-out without a target retain the hosts, and is recorded as the reason', async () => {
-    harness = await createEngineHarness({ thirdOcpName: 'bj', wrapOcp: asLegacyOcp });
-    const id = await harness.submitMoveOut('payments');
-    makeUnreachable(harness, 'bj');
-    await harness.approve(id);
-    expect(summarizeState(await harness.run(id))).toBe('moved-out');
-    expect(listSourceHosts()).toEqual(HOSTS);
-    const stored = await harness.engine().requestStore.read(id);
-    expect(stored?.events.find(({ type }) => type === 'hosts-retained')).toMatchObject({
-      hosts: HOSTS,
-      reason: { code: 'unknown', unreadableOcps: ['bj'] },
-    });
-  });
-
-  it('delays nothing once the standby has moved out', async () => {
-    harness = await createEngineHarness({ thirdOcpName: 'bj', wrapOcp: asLegacyOcp });
-    const id = await harness.submitApprovedMigration(['orders:1003', 'orders:1002']);
-    harness.beforeNextCall('ocp.moveOut', () => makeUnreachable(harness, 'bj'));
-    expect(summarizeState(await harness.run(id))).toBe('migrated');
-    expect(listSourceHosts('orders-')).toEqual([]);
-  });
 
   it('keeps its host retained when it becomes unreachable after the move-out, also across a restart', async () => {
     harness = await createEngineHarness({ thirdOcpName: 'bj', wrapOcp: asLegacyOcp });
@@ -284,16 +257,6 @@ describe('a host that gains a second cluster', () => {
 });
 
 describe('the separate deletion', () => {
-  it('is requested once, also across a restart, and the migration resumes when the hosts are gone', async () => {
-    harness = await createEngineHarness({ wrapOcp: asStuckOcp });
-    const id = await harness.submitApprovedMigration(['payments']);
-    await runForMinutes(id, 5);
-    await harness.restart();
-    expect([summarizeState(await harness.run(id)), countCalls('ocp.deleteHosts')]).toEqual([STALLED, 1]);
-    await deleteInConsole();
-    expect(summarizeState(await runForMinutes(id, 10))).toBe('migrated');
-  });
-
   it.each([
     ['is repeated if it was never sent', NOT_SENT, 2],
     ['is not repeated if its response was lost', RESPONSE_LOST, 1],

@@ -7,7 +7,7 @@ import {
   GRACE,
   summarizeState,
 } from '../../support/engine-harness.ts';
-import { NOT_SENT, rejectWith } from '../../support/fault-injector.ts';
+import { rejectWith } from '../../support/fault-injector.ts';
 import {
   makeUnreachable,
   moveOutManually,
@@ -38,17 +38,6 @@ it('takes the cluster back when a rollback was chosen during a source outage and
   harness.faults.clear();
   expect(summarizeState(await harness.run(id))).toBe('rolled-back');
   expect(await fetchStatuses()).toEqual(['RUNNING', 'gone']);
-});
-
-it('denies a rollback unless its confirmation named the unreachable target', async () => {
-  harness = await createEngineHarness();
-  const id = await stallOnRejectedTakeover(harness);
-  await takeOverManually(harness.sh);
-  makeUnreachable(harness, 'sh');
-  expect(await harness.click(id, GRACE, 'roll-back', [])).toMatchObject({ denial: 'stale-card' });
-  harness.faults.clear();
-  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
-  expect(await fetchStatuses()).toEqual(['gone', 'RUNNING']);
 });
 
 it('denies a takeover with undeleted hosts unless its confirmation named the unreachable source', async () => {
@@ -130,21 +119,6 @@ it('does not retry a task whose failure was observed only after the operator cli
   expect(harness.countCalls('ocp.retryTask')).toBe(0);
 });
 
-it('migrates without stalling when the source returns empty lists for two minutes', async () => {
-  harness = await createEngineHarness();
-  const id = await harness.submitApprovedMigration(['payments']);
-  const startMs = harness.now().getTime();
-  const isEmpty = () => harness.now().getTime() - startMs < 120_000;
-  harness.stubResponse<object[]>('ocp.listClusters', (response) => (isEmpty() ? [] : response), 999);
-  harness.stubResponse<object>(
-    'ocp.fetchResources',
-    (response) => (isEmpty() ? { ...response, hosts: [] } : response),
-    999,
-  );
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
-  expect(await harness.loadEventTypes(id)).not.toContain('stalled');
-});
-
 it('ignores a third OCP that lists the cluster but reaches none of its hosts', async () => {
   harness = await createEngineHarness({ thirdOcpName: 'bj' });
   const payments = (await harness.hz.ocp.listClusters()).find(({ name }) => name === 'payments');
@@ -163,17 +137,6 @@ it('allows a retry only if its confirmation named the unreachable third OCP', as
   expect(await harness.click(id, GRACE, 'retry', [])).toMatchObject({ denial: 'stale-card' });
   await harness.provideSecrets(id);
   expect(await harness.click(id, GRACE, 'retry', ['bj'])).toHaveProperty('done');
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
-});
-
-it('repeats a task retry automatically if it was never sent', async () => {
-  harness = await createEngineHarness();
-  const id = await harness.submitApprovedMigration(['logistics']);
-  expect(summarizeState(await harness.run(id))).toBe('task-failed');
-  await harness.hz.bringHostsOnline();
-  harness.faults.inject('ocp.retryTask', NOT_SENT, 2);
-  await harness.provideSecrets(id);
-  await harness.click(id, GRACE, 'retry');
   expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 

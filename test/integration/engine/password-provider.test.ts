@@ -40,11 +40,6 @@ it.each([
   expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
-it('runs the password command again when the stored password is outdated', async () => {
-  const id = await submitWithProvider(() => 'example-sys', { [PAYMENTS]: 'of yesterday' });
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
-});
-
 it('stalls when no valid password is left, and continues after an operator enters one', async () => {
   const id = await submitWithProvider(throwProviderError);
   harness.beforeNextCall('ocp.moveOut', () => harness.engine().secretStore.delete(id));

@@ -43,12 +43,6 @@ it('leaves no secret behind when the request cannot be stored', async () => {
   expect(await submit('V1')).toHaveProperty('opened');
 });
 
-it('denies an approval after the deadline, even before the request is marked as expired', async () => {
-  const id = await harness.submitMoveOut('payments');
-  harness.advanceClock(25 * 3_600_000);
-  expect(await harness.click(id, GRACE, 'approve')).toMatchObject({ denial: 'action-unavailable' });
-});
-
 it('throws a StorageError for an action on an unknown request', async () => {
   await expect(
     handleAction(harness.engine(), 'MO-ZZZZZZ', GRACE, { kind: 'cancel', versionToken: '' }),

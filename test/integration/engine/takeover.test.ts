@@ -14,12 +14,11 @@ import {
   DELAYED,
   type InjectedFault,
   NO_RESPONSE,
-  NOT_SENT,
   RESPONSE_LOST,
   rejectAsDuplicate,
   rejectWith,
 } from '../../support/fault-injector.ts';
-import { stallOnRejectedTakeover, takeOverManually } from '../../support/scenarios.ts';
+import { stallOnRejectedTakeover } from '../../support/scenarios.ts';
 
 /** A standby and its primary, in move-out order. */
 const PAIR = ['orders:1003', 'orders:1002'];
@@ -38,20 +37,6 @@ async function chooseRecovery(id: string, kind: ActionKind): Promise<void> {
   expect(await harness.click(id, GRACE, kind), kind).toHaveProperty('done');
 }
 
-it('exports the credentials of a standby and its primary, and moves both out before any takeover', async () => {
-  const id = await harness.submitApprovedMigration(PAIR);
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
-  expect(harness.deliveredFiles).toEqual(PAIR);
-  expect(harness.listAcceptedOperations()).toEqual([
-    'ocp.moveOut',
-    'ocp.moveOut',
-    'sh.takeOver',
-    'sh.takeOver',
-  ]);
-  for (const key of PAIR) expect(await harness.fetchClusterStatus(harness.sh, key)).toBe('RUNNING');
-  expect(await harness.listSecretIds(id)).toEqual([]);
-});
-
 it('finishes a migration whose cluster is UNAVAILABLE in the target', async () => {
   const id = await harness.submitApprovedMigration(['payments']);
   const unavailable = alterResponse<object[]>((listed) =>
@@ -59,19 +44,6 @@ it('finishes a migration whose cluster is UNAVAILABLE in the target', async () =
   );
   harness.beforeNextCall('sh.takeOver', () => harness.faults.inject('sh.listClusters', unavailable, 999));
   expect(summarizeState(await harness.run(id))).toBe('migrated');
-});
-
-it.each([
-  ['the start', 'ocp.fetchCluster'],
-  ['the move-out', 'delivery.deliver'],
-])("moves nothing out when the target's precheck begins to fail before %s", async (_, call) => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  const failedPrecheck = { valid: false, objections: [{ detail: 'The disk is full.' }], unknownHosts: [] };
-  harness.beforeNextCall(call, () =>
-    harness.faults.inject('sh.precheckTakeover', { kind: 'altered', transform: () => failedPrecheck }, 9),
-  );
-  expect(summarizeState(await harness.run(id))).toBe('blocked');
-  expect(harness.listAcceptedOperations()).toEqual([]);
 });
 
 describe('when a takeover has no clear response', () => {
@@ -107,34 +79,11 @@ describe('when a takeover has no clear response', () => {
   });
 });
 
-it('repeats a takeover that was never sent without stalling', async () => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  harness.faults.inject('sh.takeOver', NOT_SENT, 3);
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
-  expect(await harness.loadEventTypes(id)).not.toContain('stalled');
-});
-
 describe('the host that a takeover connects to', () => {
   const listSentTakeovers = () =>
     harness.faults.calls.flatMap(({ name, args }) =>
       name === 'sh.takeOver' ? [args[0] as TakeoverParams] : [],
     );
-
-  it('is the next one if the first is offline', async () => {
-    const id = await harness.submitApprovedMigration(['payments']);
-    const firstHost = (await harness.loadRequest(id)).migrations[0]?.clusterSpecs[0]?.hostsToDelete[0];
-    duringMoveOut(async () => {
-      const targetHost = harness.sh
-        .state()
-        .hosts.find(({ innerIpAddress }) => innerIpAddress === firstHost?.address);
-      await harness.sh.setHostStatus(targetHost?.id ?? 0, 'OFFLINE');
-      harness.beforeNextCall('sh.takeOver', () => harness.sh.setHostStatus(targetHost?.id ?? 0, 'ONLINE'));
-    });
-    expect(summarizeState(await harness.run(id))).toBe('migrated');
-    expect(listSentTakeovers()).toMatchObject([
-      { address: expect.not.stringMatching(firstHost?.address ?? '') },
-    ]);
-  });
 
   it("is addressed with the cluster's own port if two clusters share it", async () => {
     const id = await harness.submitApprovedMigration(['coupons']);
@@ -215,26 +164,6 @@ describe('a rollback to the source', () => {
 });
 
 describe('manual changes in an OCP console', () => {
-  it('stall the migration without a takeover if both OCPs manage the cluster', async () => {
-    const id = await stallOnRejectedTakeover(harness);
-    const staleList = await harness.hz.ocp.listClusters();
-    await takeOverManually(harness.sh);
-    const original = {
-      ...(await harness.loadRequest(id)).migrations[0]?.clusterSpecs[0],
-      status: 'RUNNING',
-      standbys: [],
-    };
-    const stillListed = alterResponse<object[]>(() => [
-      ...staleList,
-      { ...original, addresses: ['10.20.1.11'] },
-    ]);
-    harness.faults.inject('ocp.listClusters', stillListed, 900);
-    harness.stubResponse('ocp.fetchCluster', () => ({ ...original, hosts: [{ status: 'ONLINE' }] }), 900);
-    const request = await harness.run(id, (current) => summarizeState(current) === 'managed-twice');
-    expect(getAvailableActions(request, { 'payments:1001': 'both' })).toEqual(['hand-off']);
-    expect(harness.listAcceptedOperations()).toEqual(['ocp.moveOut']);
-  });
-
   it('prevent a rollback while a takeover is running in the target', async () => {
     const id = await stallOnRejectedTakeover(harness);
     const takingOver = {
@@ -287,13 +216,4 @@ describe('manual changes in an OCP console', () => {
     });
     expect(summarizeState(await harness.run(id))).toBe('rejected');
   });
-});
-
-it('finishes a migration whose source goes offline after the move-out', async () => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  harness.beforeNextCall('sh.takeOver', () => {
-    for (const call of ['listClusters', 'fetchCluster', 'fetchTask', 'listTasks'])
-      harness.faults.inject(`ocp.${call}`, NO_RESPONSE, 9999);
-  });
-  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
 });

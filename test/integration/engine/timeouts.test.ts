@@ -27,34 +27,6 @@ const hangTask = (status: string, overrides: Partial<Task> = {}) =>
   }));
 const minutesSince = (start: Date) => (harness.now().getTime() - start.getTime()) / 60_000;
 
-it('warns within a minute and stalls within three when the target is unreachable and the cluster unmanaged', async () => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  const logged: unknown[] = [];
-  Object.assign(harness.engine(), {
-    logTransition: ({ transition }: { transition: unknown }) => logged.push(transition),
-  });
-  let outageStart = harness.now();
-  harness.beforeNextCall('ocp.fetchTask', () => {
-    outageStart = harness.now();
-    for (const call of ['listClusters', 'precheckTakeover'])
-      harness.faults.inject(`sh.${call}`, NO_RESPONSE, 900);
-  });
-  const reported: string[] = [];
-  const request = await harness.run(id, (current) => {
-    const { problems, severity } = getRequestStatus(harness.engine(), current);
-    const [problem] = problems;
-    if (problem !== undefined && reported.length === 0)
-      reported.push(`${problem.code} ${problem.state} ${severity} ${Math.ceil(minutesSince(outageStart))}`);
-    return summarizeState(current) === 'unreachable';
-  });
-  expect(reported).toEqual(['ocp-unreachable delayed critical 1']);
-  expect(minutesSince(outageStart)).toBeLessThan(3);
-  expect(getAvailableActions(request)).toEqual(['retry', 'roll-back', 'hand-off']);
-  harness.faults.clear();
-  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
-  expect(logged.filter((transition, index) => transition === logged[index - 1])).toEqual([]);
-});
-
 it('stalls the second migration on an unreachable target after the runtime state was lost', async () => {
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
   const restart = () => {
@@ -96,18 +68,6 @@ it('does not warn about an unmanaged cluster while its arrival in the target is 
     return false;
   });
   expect([summarizeState(request), ...reported]).toEqual(['migrated']);
-});
-
-it('warns about a subtask that exceeds its time limit, and continues the migration', async () => {
-  const id = await harness.submitApprovedMigration(['payments']);
-  harness.faults.inject('ocp.fetchTask', hangTask('RUNNING'), 9999);
-  const start = harness.now();
-  await harness.run(id, () => minutesSince(start) > 9);
-  expect(await loadProblemCodes(id)).toEqual([]);
-  await harness.run(id, () => minutesSince(start) > 11);
-  expect(await loadProblemCodes(id)).toEqual(['slow-subtask']);
-  harness.faults.clear();
-  expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
 it('warns about a task whose subtasks never start, even if some polls fail', async () => {

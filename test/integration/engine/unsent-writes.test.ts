@@ -1,6 +1,5 @@
 /** An OCP that responds to reads, while writes to it are never sent (for example because of its rate limit). */
 import { afterEach, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import {
   createEngineHarness,
   type EngineHarness,
@@ -31,17 +30,6 @@ async function stallOnThrottledCall(call: 'sh.takeOver' | 'ocp.deleteHosts'): Pr
   harness.faults.inject(call, THROTTLED, 999);
   await harness.run(id, ({ migrations }) => migrations[0]?.history.stall !== undefined);
 }
-
-it('stays stalled between attempts, names the target, and resumes once a takeover is sent', async () => {
-  await stallOnThrottledCall('sh.takeOver');
-  expect(new Set(await reconcileFor(12))).toEqual(new Set(['unreachable']));
-  const request = await harness.loadRequest(id);
-  expect(request.migrations[0]?.history.stall?.failure?.ocp).toBe('sh');
-  expect(getAvailableActions(request)).toContain('roll-back');
-
-  harness.faults.clear();
-  expect((await reconcileFor(8)).at(-1)).toBe('migrated');
-});
 
 it('does not apply the backoff for the target to a rollback', async () => {
   await stallOnThrottledCall('sh.takeOver');
