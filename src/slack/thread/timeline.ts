@@ -36,6 +36,29 @@ export interface TimelineContext {
   readonly admins: readonly string[];
 }
 
+/** The events that only the card and the progress message show. */
+const ROUTINE_TYPES = [
+  'takeover-observed',
+  'credentials-delivered',
+  'operation-intended',
+  'operation-accepted',
+  'operation-deferred',
+  'operation-succeeded',
+  'operation-confirmed',
+  'host-deletion-requested',
+  'hosts-deleted',
+  'hosts-reappeared',
+  'backups-recreated',
+  'task-recovery-sent',
+  'stall-cleared',
+] as const;
+
+function isRoutine(
+  event: RequestEvent,
+): event is Extract<RequestEvent, { type: (typeof ROUTINE_TYPES)[number] }> {
+  return ROUTINE_TYPES.some((type) => type === event.type);
+}
+
 /** Plans the replies for all events after the cursor, and then the alerts and all-clears that are due. */
 export function planTimeline(
   { request, events }: StoredRequest,
@@ -65,13 +88,18 @@ export function planTimeline(
       ? applyEvent(before, event)
       : foldRequest(request.id, events.slice(0, index + 1));
     before = after;
+    const seq = index + 1;
+    // Most events need no reply, and so no view, which is expensive.
+    if (isRoutine(event) && episodes.length === 0 && after.endedAt === undefined) {
+      add({ replies: [], episodes }, { postedSeq: seq });
+      continue;
+    }
     const view = createView(after);
     if (event.type === 'recovery-chosen') episodes = closeDecidedEpisode(episodes, event.migration);
     add(planAllClears(view, episodes, time));
     const plan = planEvent(event, after, view, episodes);
     const followsProgress =
       isStall(event) || ['ended', 'scheduled'].includes(event.type) || endsRequest(event, view);
-    const seq = index + 1;
     const replies = plan.replies.map((reply): Reply => ({ topic: { kind: 'event', seq }, ...reply }));
     add({ ...plan, replies }, { postedSeq: seq }, followsProgress && replies.length > 0 ? view : undefined);
   }
@@ -113,8 +141,9 @@ function planEvent(
   );
 }
 
-/** Lists the replies for an event that is neither a stall nor the end. The progress message shows all other events. */
+/** Lists the replies for an event that is neither a stall nor the end. */
 function listEventReplies(event: RequestEvent, view: RequestView): (Reply | undefined)[] {
+  if (isRoutine(event)) return [];
   switch (event.type) {
     case 'requested':
     case 'reminded':
@@ -148,23 +177,10 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
         announcesPause ? formatPauseNotice(view) : undefined,
       ];
     }
-    // The card, the progress message and the alerts cover these.
-    case 'takeover-observed':
-    case 'credentials-delivered':
-    case 'operation-intended':
-    case 'operation-accepted':
-    case 'operation-deferred':
+    // The alerts cover these.
     case 'operation-rejected':
-    case 'operation-succeeded':
-    case 'operation-confirmed':
     case 'operation-rolled-back':
-    case 'host-deletion-requested':
-    case 'hosts-deleted':
-    case 'hosts-reappeared':
-    case 'backups-recreated':
-    case 'task-recovery-sent':
     case 'stalled':
-    case 'stall-cleared':
       return [];
   }
 }
