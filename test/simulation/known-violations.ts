@@ -11,7 +11,15 @@ import { selectNextMigration } from '../../src/domain/request/sequencing.ts';
 import { keepsSourceWhileNeeded, opensCredentialImport, showsMissingManager } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
-import { hadOcpFault, hadOnly, listEvents, wasConsoleUsed, wasKilled } from './invariants/history.ts';
+import {
+  hadOcpFault,
+  hadOnly,
+  listEvents,
+  listPosts,
+  mayRepeatMessages,
+  wasConsoleUsed,
+  wasKilled,
+} from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
 import { archivesFinishedRequests } from './invariants/scheduling.ts';
@@ -29,6 +37,7 @@ import { OCP_BY_ROLE, type Scenario } from './scenario.ts';
 import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
 import { findRecord, listOcpsWith } from './world/presence.ts';
+import { ADMIN } from './world/slack.ts';
 import type { World } from './world/world.ts';
 
 /** The circumstances of a violation. */
@@ -346,14 +355,15 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     matches({ subject, world }) {
-      const stalledAt = listEvents(subject, world, 'stalled', 'operation-rejected').at(-1)?.at ?? now();
-      const alerts = world.journal
-        .list('post')
-        .filter(
-          ({ requestId, topic, at }) =>
-            requestId === subject.request.id && topic?.kind === 'alert' && at > stalledAt,
-        );
-      return alerts.length === 2 && alerts.every(({ at }) => at >= stalledAt + 15 * MINUTE);
+      const stalledAt = listEvents(subject, world, 'stalled', 'operation-rejected')[0]?.at ?? now();
+      const alerts = listPosts(subject, world).filter(({ topic }) => topic?.kind === 'alert');
+      const [previous, reminder] = alerts.slice(-2);
+      return (
+        reminder?.notified.includes(ADMIN) === true &&
+        previous?.notified.includes(ADMIN) === false &&
+        now() - stalledAt >= 15 * MINUTE &&
+        mayRepeatMessages(world, previous.at - 2 * MINUTE)
+      );
     },
   },
   'a cluster is no longer checked once its migration was given up or canceled': {

@@ -157,14 +157,17 @@ export function isResending(subject: Subject, world: World): boolean {
   return isUnknown && decision !== undefined && decision.position > stall.position;
 }
 
-/** Whether a change in a console has emptied an OCP's list too recently to be believed, which takes five minutes. */
+/** Whether a move-out whose task Moveout did not see has emptied an OCP's list too recently to be believed, which takes five minutes. */
 export function isEmptyListUnconfirmed({ migration, states }: Subject, world: World): boolean {
   const hasEmptyList = [...states.values()].some(
     ({ clusters, tasks }) => clusters.length === 0 && tasks.length > 0,
   );
   // A restart begins the five minutes again.
   const wasRestarted = (world.journal.list('process').at(-1)?.at ?? 0) > now() - 5 * MINUTE;
-  return hasEmptyList && wasConsoleUsed(migration.clusters, world, wasRestarted ? 0 : now() - 5 * MINUTE);
+  const since = wasRestarted ? 0 : now() - 5 * MINUTE;
+  const wasTaskHidden =
+    world.ocps.getChangeTime() > since && world.faults.list('ocp').some(({ scope }) => scope === 'tasks');
+  return hasEmptyList && (wasTaskHidden || wasConsoleUsed(migration.clusters, world, since));
 }
 
 /** Whether Slack may have rejected a reply. It went to direct messages then, which have no topic. */
