@@ -200,6 +200,8 @@ const THEMES = [
 const requestOptions = {
   hasNoTarget: flag(12),
   hasCanary: flag(15),
+  needsTwoApprovals: flag(15),
+  hasOfflineHost: flag(6),
   hasWrongSshCredential: flag(6),
   isProxied: flag(8),
   startsInMinutes: optional(12, pick(3, 10)),

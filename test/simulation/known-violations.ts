@@ -10,6 +10,7 @@ import { isReadyToStart, listClustersForHostCheck } from '../../src/domain/migra
 import { selectNextMigration } from '../../src/domain/request/sequencing.ts';
 import { keepsSourceWhileNeeded, opensCredentialImport, showsMissingManager } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
+import { showsCurrentChecklist } from './invariants/edits.ts';
 import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
 import {
   hadOcpFault,
@@ -19,6 +20,7 @@ import {
   mayRepeatMessages,
   wasConsoleUsed,
   wasKilled,
+  wasMovedOutInConsole,
 } from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
@@ -29,6 +31,7 @@ import {
   blamesOnlyFailingOcps,
   showsEveryManager,
   showsFinalManagers,
+  showsOnlyFinishedSteps,
   showsOnlyTrueManagers,
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
@@ -96,12 +99,13 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({
       subject: {
         migration: { operation, stallReason },
+        key,
       },
       world,
       since,
     }) =>
-      operation.kind !== 'none' &&
-      operation.intent.kind === 'move-out' &&
+      ((operation.kind !== 'none' && operation.intent.kind === 'move-out') ||
+        wasMovedOutInConsole(key, world, since - MINUTE)) &&
       stallReason === undefined &&
       hadOcpFault(world, since, { ocp: 'hz' }) &&
       now() - since < 8 * MINUTE,
@@ -142,7 +146,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
   },
   'nothing follows up on an event whose write was not acknowledged': {
-    invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests],
+    invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests, showsCurrentChecklist],
     example: {
       setup: { requests: [{ migrations: ['loyalty'] }] },
       steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],
@@ -362,7 +366,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         reminder?.notified.includes(ADMIN) === true &&
         previous?.notified.includes(ADMIN) === false &&
         now() - stalledAt >= 15 * MINUTE &&
-        mayRepeatMessages(world, previous.at - 2 * MINUTE)
+        mayRepeatMessages(world, stalledAt)
       );
     },
   },
@@ -403,6 +407,35 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       managers.length === 0 &&
       listOcpsWith(states, key, 'arriving').length > 0 &&
       wasConsoleUsed([key], world),
+  },
+  'a move-out is shown as done if the target has the cluster and the source does not respond': {
+    invariants: [showsOnlyFinishedSteps],
+    example: {
+      setup: { requests: [{ migrations: ['billing'] }], isPermissive: true },
+      steps: [
+        { on: 'approved', do: 'change', change: 'password' },
+        { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
+        { on: 'stalled', after: 5, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 100 },
+      ],
+    },
+    matches: ({ subject: { migration }, world }) =>
+      migration.outcome === 'migrated' &&
+      migration.history.movedOutAt === undefined &&
+      world.journal.list('console').some(({ action }) => action === 'second-takeover'),
+  },
+  'Retry forgets a takeover that has succeeded, and then takes its result for a move in a console': {
+    invariants: [stallsOnlyForTrueReasons],
+    example: {
+      setup: { requests: [{ migrations: ['orders'] }] },
+      steps: [
+        { on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'operating', seconds: 200 },
+        { on: 'stalled', after: 5, do: 'click', button: 'retry' },
+      ],
+    },
+    matches({ subject, world }) {
+      const [previous, last] = listEvents(subject, world, 'stalled').slice(-2);
+      return previous?.event.reason === 'listing-mismatch' && last?.event.reason === 'moved-externally';
+    },
   },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],

@@ -42,6 +42,9 @@ export interface RequestSetup {
   readonly migrations: readonly (keyof typeof MIGRATIONS)[];
   readonly hasNoTarget?: boolean;
   readonly hasCanary?: boolean;
+  readonly needsTwoApprovals?: boolean;
+  /** The source reports the last host of each cluster as offline, so the form leaves it unchecked. */
+  readonly hasOfflineHost?: boolean;
   readonly hasWrongSshCredential?: boolean;
   /** An OBProxy is linked to each cluster, and the source is asked to keep their addresses. */
   readonly isProxied?: boolean;
@@ -96,6 +99,7 @@ export const OCP_SCOPES = {
   backups: /backup/,
   'tenant-strategies': /^POST .*tenants.*backupStrategy$/,
   export: /export$/,
+  proxies: /obproxy/,
   precheck: /takeOverPreCheck$/,
   writes: /^POST .*(moveOut|takeOver|batchDelete|retry|rollback|abort|skip)$/,
   'delete-hosts': /batchDelete$/,
@@ -128,6 +132,9 @@ export interface OcpFault {
     | 'stale'
     /** Reads show what the OCP had at the start, with all hosts offline, as if it was restored from a backup. */
     | 'restored'
+    /** Reads show each running cluster as OPERATING, or the precheck objects to the IDC of its hosts. */
+    | 'operating'
+    | 'wrong-idc'
     /** OCP executes the call but does not respond, or executes it after a gateway has given up (`late`). */
     | 'lost-response'
     | 'late'
@@ -185,7 +192,7 @@ export interface ClusterChange {
 }
 
 /** The approver clicks by default. The administrator and the stranger are not in the channel. */
-export type UserName = 'requester' | 'approver' | 'admin' | 'stranger';
+export type UserName = 'requester' | 'approver' | 'nominee' | 'admin' | 'stranger';
 
 /** Something that happens to Moveout or around it. */
 export type Action =

@@ -54,9 +54,12 @@ async function injectFaults(world: World, checker: Checker, { setup, steps }: Sc
   await createSecretStore(world.storage.backend).put('MO-ORPHAN', '{}');
   await world.bot.start();
   const ids = await Promise.all(setup.requests.map((form) => submitForm(world, form)));
-  const approvals = setup.requests.map(async ({ approvedAfterMinutes = 0 }, index) => {
+  const approvals = setup.requests.map(async ({ approvedAfterMinutes = 0, needsTwoApprovals }, index) => {
     await sleep(approvedAfterMinutes * MINUTE + SECOND);
-    await click(world, ids[index] ?? '', 'approve');
+    const approvers = needsTwoApprovals
+      ? (['approver', 'approver', 'nominee'] as const)
+      : (['approver'] as const);
+    for (const user of approvers) await click(world, ids[index] ?? '', 'approve', user);
   });
   checker.spawn(Promise.all(approvals));
   const approvedAt =

@@ -68,6 +68,15 @@ const APPROVAL: readonly Situation[] = [
       { on: 'stalled', after: 20, do: 'click', button: 'cancel', user: 'requester' },
     ],
   },
+  { request: { needsTwoApprovals: true }, steps: [FAIL_MOVE_OUT, wait(1_300)] },
+  {
+    request: { approvedAfterMinutes: 20 },
+    steps: [{ on: 'requested', after: 20, do: 'restart', seconds: 1_000 }],
+  },
+  {
+    request: { approvedAfterMinutes: 1 },
+    steps: [{ on: 'requested', after: 5, do: 'click', button: 'reject' }],
+  },
 ];
 
 const STARTS: readonly Situation[] = [
@@ -135,6 +144,18 @@ const STARTS: readonly Situation[] = [
     setup: { calendar: 'off-peak-ends' },
     steps: [],
   },
+  { request: { startsInMinutes: 3 }, steps: [fail({ on: 'approved' }, 'hz', 'error-500', 400, 'proxies')] },
+  {
+    request: { migrations: ['payments'] },
+    steps: [fail({ on: 'approved' }, 'sh', 'wrong-idc', 100, 'precheck')],
+  },
+  {
+    request: { startsInMinutes: 3 },
+    steps: [
+      { on: 'approved', after: 20, do: 'restart', seconds: 1_000 },
+      { on: 'approved', do: 'wait', seconds: 6_500 },
+    ],
+  },
 ];
 
 const HOSTS: readonly Situation[] = [
@@ -190,6 +211,17 @@ const HOSTS: readonly Situation[] = [
       { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'sh' },
     ],
   },
+  ...[false, true].map(
+    (hasNoTarget): Situation => ({ request: { hasOfflineHost: true, hasNoTarget }, steps: [] }),
+  ),
+  ...(['approved', 'move-out-succeeded'] as const).map(
+    (on): Situation => ({ request: { hasOfflineHost: true }, steps: [{ on, do: 'repair', ocp: 'hz' }] }),
+  ),
+  // The source lists no clusters, although its hosts still run one.
+  {
+    setup: { sourceVersion: '4.3.3' },
+    steps: [fail({ on: 'move-out-accepted' }, 'hz', 'empty', 100, 'clusters')],
+  },
 ];
 
 const TAKEOVERS: readonly Situation[] = [
@@ -220,6 +252,18 @@ const TAKEOVERS: readonly Situation[] = [
       steps: [fail({ on: 'takeover-succeeded' }, 'sh', 'refused', seconds, 'backups')],
     }),
   ),
+  // A cluster list lags behind its task.
+  { steps: [fail({ on: 'move-out-accepted' }, 'hz', 'stale', 50, 'clusters')] },
+  { steps: [fail({ on: 'takeover-sent' }, 'sh', 'stale', 50, 'clusters')] },
+  { steps: [fail({ on: 'takeover-accepted' }, 'sh', 'operating', 200)] },
+  {
+    request: { migrations: ['payments'] },
+    steps: [fail({ on: 'moved-out' }, 'sh', 'wrong-idc', 20, 'precheck')],
+  },
+  ...(['lost-response', 'late', 'gateway'] as const).flatMap((mode): Situation[] => [
+    { steps: [fail({ on: 'move-out-sent' }, 'hz', mode, 3, 'writes')] },
+    { steps: [fail({ on: 'takeover-sent' }, 'sh', mode, 3, 'writes')] },
+  ]),
 ];
 
 const RECOVERIES: readonly Situation[] = [
@@ -300,6 +344,21 @@ const RECOVERIES: readonly Situation[] = [
       wait(400),
     ],
   },
+  {
+    request: { migrations: ['logistics'] },
+    steps: [
+      { on: 'approved', do: 'fail-clock-check', ocp: 'sh' },
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+    ],
+  },
+  {
+    request: { migrations: ['payments', 'billing'] },
+    steps: [
+      REJECT_TAKEOVER,
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+      { on: 'ended', do: 'wait', seconds: 5_000 },
+    ],
+  },
 ];
 
 const THREADS: readonly Situation[] = [
@@ -345,6 +404,43 @@ const THREADS: readonly Situation[] = [
       ],
     }),
   ),
+  // A second stall follows the reminder for the first.
+  {
+    steps: [
+      FAIL_MOVE_OUT,
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'stalled', after: 1_000, do: 'repair', ocp: 'hz' },
+      { on: 'stalled', after: 1_020, do: 'click', button: 'retry' },
+      { on: 'stalled', nth: 2, do: 'wait', seconds: 1_500 },
+    ],
+  },
+  {
+    steps: [
+      { on: 'started', do: 'slow-subtask', seconds: 2_400 },
+      { on: 'started', after: 1_950, do: 'restart', seconds: 5 },
+    ],
+  },
+  {
+    steps: [
+      { on: 'started', do: 'slow-subtask', seconds: 1_000 },
+      { on: 'move-out-accepted', after: 5, do: 'slow-subtask', seconds: 1_000 },
+    ],
+  },
+  {
+    request: { migrations: ['billing'] },
+    steps: [{ on: 'move-out-accepted', do: 'slack', mode: 'channel-rejects', seconds: 200 }],
+  },
+  { steps: [FAIL_MOVE_OUT, { on: 'stalled', after: 20, do: 'delete-card' }, wait(700)] },
+  // Moveout restarts between the end of a problem and its all-clear.
+  {
+    steps: [
+      fail({ on: 'moved-out' }, 'sh', 'refused', 200),
+      wait(400),
+      { on: 'takeover-sent', do: 'slow-subtask', seconds: 400 },
+      { on: 'takeover-accepted', after: 20, do: 'restart', seconds: 5 },
+    ],
+  },
+  { steps: [FAIL_MOVE_OUT, { on: 'stalled', do: 'slack', mode: 'down', seconds: 100 }] },
 ];
 
 const FOLLOW_UPS: readonly Situation[] = [
@@ -400,6 +496,14 @@ const FOLLOW_UPS: readonly Situation[] = [
       ],
     }),
   ),
+  {
+    request: { migrations: ['payments'], startsInMinutes: 10 },
+    steps: [
+      { on: 'approved', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'approved', after: 130, do: 'click', button: 'cancel' },
+    ],
+  },
+  { steps: [{ on: 'ended', after: 5, do: 'remove-ocp', ocp: 'hz' }] },
 ];
 
 /** All situations, in the order of the specification. */

@@ -1,4 +1,5 @@
 /** The engineer on call. After the faults, they repair the world and do what each card advises. */
+
 import type { ActionKind } from '../../../src/domain/actions/available-actions.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { Problem } from '../../../src/domain/status/problem.ts';
@@ -7,6 +8,7 @@ import type { OcpName } from '../scenario.ts';
 import { MINUTE, sleep } from '../virtual-time.ts';
 import { listAddresses, listClusterKeys } from '../world/inventory.ts';
 import { findRecord, listOcpsWith, listTasks } from '../world/presence.ts';
+import { APPROVER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import { useConsole } from './console-user.ts';
 import { repairOcp } from './script.ts';
@@ -47,7 +49,8 @@ export async function followAdvice(world: World, request: MigrationRequest): Pro
     for (const key of request.migrations[problem.migrationIndex]?.clusters ?? [])
       await fixInConsole(world, problem, key);
   const button = chooseButton(status);
-  if (button !== undefined) await click(world, request.id, button);
+  const hasApproved = button === 'approve' && status.approvedBy.includes(APPROVER);
+  if (button !== undefined) await click(world, request.id, button, hasApproved ? 'nominee' : 'approver');
 }
 
 function chooseButton({ actions, problems, recommendedAction }: RequestStatus): ActionKind | undefined {

@@ -1,7 +1,7 @@
 /** What people do in Slack. They call the same use cases as the listeners, with what a modal would collect. */
 
 import { type ActionKind, findTakeoverNeedingInput } from '../../../src/domain/actions/available-actions.ts';
-import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { getClusterKey, isOffline } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import type { ClusterSpec, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
@@ -24,7 +24,7 @@ import { getPassword } from '../world/changes.ts';
 import { PlantedError } from '../world/faults.ts';
 import { getEndpoint } from '../world/inventory.ts';
 import { findRecord } from '../world/presence.ts';
-import { APPROVER, REQUESTER, USER_IDS } from '../world/slack.ts';
+import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 
 export const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
@@ -47,8 +47,8 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
   const spec: RequestSpec = {
     requester: REQUESTER,
     reason: 'OCP hz is being retired',
-    approvers: [APPROVER],
-    requiredApprovals: 1,
+    approvers: [NOMINEE],
+    requiredApprovals: form.needsTwoApprovals ? 2 : 1,
     start: chooseStart(engine, form),
     hours: { timezone, offPeak },
     source: 'hz',
@@ -93,7 +93,7 @@ function planMigration(
     const id = findRecord(ocps.getStates().get('hz'), key)?.id ?? 0;
     const facts = await fetchClusterFacts(engine, getOcpByName(engine, 'hz'), id);
     const hostIds = facts.cluster.hosts
-      .filter(({ address }) => !keepsHost || address !== getEndpoint(key).address)
+      .filter((host) => !isOffline(host) && (!keepsHost || host.address !== getEndpoint(key).address))
       .map((host) => host.id);
     return createClusterSpec(facts, hostIds, { together, target });
   };
@@ -142,12 +142,13 @@ function guessPasswords({ migrations }: MigrationRequest): RequestSecrets {
   return { passwords: Object.fromEntries(keys.map((key) => [key, 'a guess'])) };
 }
 
-/** Clicks Mark as Done for each credential import of a request. */
+/** Clicks Mark as Done for each credential import of a request, after a stranger has tried to. */
 export async function markImportsAsDone(world: World, request: MigrationRequest): Promise<void> {
   const engine = world.bot.getContext()?.engine;
   if (engine === undefined) return;
   for (const item of getRequestStatus(engine, request).credentialImports)
-    await handleImportAction(engine, APPROVER, { ...item, resolution: 'done' });
+    for (const user of [USER_IDS.stranger, APPROVER])
+      await handleImportAction(engine, user, { ...item, resolution: 'done' });
 }
 
 function findAction(actions: RequestStatus['actions'], button: ActionKind | number) {

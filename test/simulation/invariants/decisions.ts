@@ -17,14 +17,15 @@ export function enforcesPermissions(
   { faults }: World,
 ): boolean {
   const isReview = button === 'approve' || button === 'reject';
-  if (user === 'stranger' || (isReview && user !== 'approver')) return result !== 'done';
+  if (user === 'stranger' || (isReview && user !== 'approver' && user !== 'nominee'))
+    return result !== 'done';
   const isRequesterGone = faults
     .list('slack')
     .some(({ mode, from }) => mode === 'requester-deactivated' && from < clickedAt);
   return isRequesterGone && button === 'approve' ? result !== 'done' : !ROLE_DENIALS.includes(result);
 }
 
-/** Guarantee 5: a click that Moveout has confirmed is stored, and one that it has denied is not. */
+/** Guarantee 5: a click that Moveout has confirmed is stored. */
 export function storesAcceptedClicks(
   { result, button, user, clickedAt, requestId }: Click,
   _subject: Subject,
@@ -37,8 +38,13 @@ export function storesAcceptedClicks(
         entry.requestId === requestId && entry.at >= clickedAt && entry.event.actor === USER_IDS[user],
     );
   // A second approval by the same user changes nothing.
-  if (result === 'done') return isStored || button === 'approve';
-  return user !== 'stranger' || !isStored;
+  return result !== 'done' || isStored || button === 'approve';
+}
+
+/** Nothing that a stranger does is stored, and no one approves twice. */
+export function storesOnlyPermittedDecisions({ event, request }: Entry<'event'>): boolean {
+  const approvers = request.approvals.map(({ user }) => user);
+  return event.actor !== USER_IDS.stranger && new Set(approvers).size === approvers.length;
 }
 
 /** The confirmation names the OCP that may have an unmanaged cluster by now if it is down, and none that responds. */
@@ -71,7 +77,7 @@ function getOverdueMs({ request }: Subject, { bot }: World, wasApproved: boolean
   const { spec, approvals, requestedAt } = request;
   const closesAt =
     spec.start.kind === 'at' ? Date.parse(spec.start.at) + 2 * HOUR : Date.parse(requestedAt) + HOUR;
-  const expiresAt = Date.parse(approvals[0]?.at ?? '') + 30 * 24 * HOUR;
+  const expiresAt = Date.parse(approvals.at(-1)?.at ?? '') + 30 * 24 * HOUR;
   return bot.clock.now().getTime() - (wasApproved ? expiresAt : closesAt);
 }
 

@@ -1,15 +1,28 @@
 /** The messages that are edited in place are current. They are compared with a fresh rendering, whatever its words. */
 
 import { formatProgressMessage } from '../../../src/slack/messages/progress-message.ts';
-import { formatChecklist, type ReplyTopic } from '../../../src/slack/messages/timeline.ts';
+import {
+  formatChecklist,
+  formatFinalMessage,
+  type ReplyTopic,
+} from '../../../src/slack/messages/timeline.ts';
 import type { RequestView } from '../../../src/slack/messages/view-context.ts';
 import { renderCard } from '../../../src/slack/views/card.ts';
 import { renderReply } from '../../../src/slack/views/reply.ts';
+import { getStatus } from '../actors/slack-user.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { type Message, readTopic } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
-import { hadOnly, hadStep, listEvents, listPosts, mayRepeatMessages, wasRedirected } from './history.ts';
+import {
+  getIdleMs,
+  hadOnly,
+  hadStep,
+  listEvents,
+  listPosts,
+  mayRepeatMessages,
+  wasRedirected,
+} from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 /** Returns what a message about the request would be rendered from now. */
@@ -53,7 +66,13 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
 /** Open follow-ups are in one checklist, which is kept current until the last one is resolved. */
 export function showsCurrentChecklist(subject: ShownSubject, world: World): boolean {
   const isDue = subject.status.endedAt !== undefined || subject.request.migrations.length > 1;
-  if (!isDue || subject.shown !== subject.status.clusters[0] || wasRedirected(world)) return true;
+  // The closing message of a canceled request waits up to ten minutes for a change in a console to be confirmed.
+  const isHeldBack =
+    subject.request.isClosed &&
+    world.journal.list('console').length > 0 &&
+    getIdleMs(subject, world) < 11 * MINUTE;
+  if (!isDue || isHeldBack || subject.shown !== subject.status.clusters[0] || wasRedirected(world))
+    return true;
   const checklists = listReplies(subject, world, 'checklist');
   if (subject.status.followUps.length === 0 && checklists.length === 0) return true;
   const isCurrent = shows(checklists.at(-1), renderReply(formatChecklist(toView(subject, world))));
@@ -139,4 +158,48 @@ export function replacesDeletedCard({ request }: Subject, { slack, faults }: Wor
 /** No message shows a value that was not filled in. */
 export function fillsInEveryValue(_subject: Subject, { slack }: World): boolean {
   return !slack.messages.some(({ text, blocks }) => /\b(NaN|undefined|Invalid Date)\b/.test(text + blocks));
+}
+
+/** The progress message is edited in place for as long as it is the last reply. */
+export function editsProgressInPlace(post: Entry<'post'>, subject: Subject, world: World): boolean {
+  // The message of a migration that could not start is closed.
+  const wasClosed = subject.request.migrations.some(({ history }) => history.stall !== undefined);
+  if (
+    post.topic?.kind !== 'progress' ||
+    wasClosed ||
+    mayRepeatMessages(world) ||
+    hadStep(world, now(), 'delete-progress')
+  )
+    return true;
+  return (
+    listPosts(subject, world).findLast((other) => other !== post && other.place === 'thread')?.topic?.kind !==
+    'progress'
+  );
+}
+
+/** A credential import alone gets no checklist. */
+export function postsNoEmptyChecklist({ topic }: Entry<'post'>, { request }: Subject, world: World): boolean {
+  const status =
+    topic?.kind === 'checklist' && hadOnly(world, 'fail-task') ? getStatus(world, request) : undefined;
+  return status === undefined || status.followUps.length + status.manualSteps.length > 0;
+}
+
+/** If the channel rejects the final message and the checklist, they arrive as a direct message. */
+export function redirectsFinalMessage(subject: ShownSubject, world: World): boolean {
+  const endedAt = listEvents(subject, world, 'ended').at(-1)?.at ?? 0;
+  const isRejected = world.faults
+    .list('slack', endedAt + MINUTE)
+    .some(({ mode, from }) => mode === 'channel-rejects' && from < endedAt);
+  const isSimple =
+    subject.request.migrations.length === 1 &&
+    subject.migration.outcome === 'migrated' &&
+    world.faults.list('slack', 0).length === 1;
+  if (!isRejected || !isSimple || !hadOnly(world, 'slack')) return true;
+  const view = toView(subject, world);
+  const expected = [
+    formatFinalMessage(view),
+    ...(view.status.followUps.length > 0 ? [formatChecklist(view)] : []),
+  ];
+  const direct = listPosts(subject, world).filter(({ place }) => place === 'direct');
+  return expected.every(({ text }) => direct.some((post) => post.text.includes(text.split('\n')[0] ?? '')));
 }

@@ -9,12 +9,12 @@ import { formatMentions } from '../../../src/slack/messages/timeline.ts';
 import { HOUR } from '../virtual-time.ts';
 import { listAddresses } from '../world/inventory.ts';
 import type { Entry } from '../world/journal.ts';
-import { getOwnerKey, listOcpsWith } from '../world/presence.ts';
-import { ADMIN, APPROVER, REQUESTER } from '../world/slack.ts';
+import { getOwnerKey, listOcpsWith, listTasks } from '../world/presence.ts';
+import { ADMIN, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import { listFollowUps, showsLostBackups } from './backups.ts';
 import { toView } from './edits.ts';
-import { hadOnly, listPosts, wasClockSet } from './history.ts';
+import { hadOnly, listOperators, listPosts, wasClockSet } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 const DAY = 24 * HOUR;
@@ -56,6 +56,15 @@ export function showsTrueFollowUps(subject: ShownSubject, world: World): boolean
   );
 }
 
+/** A cluster that was handed off with a failed task is a follow-up until that task has ended. */
+export function showsHandedOffTasks(subject: ShownSubject, world: World): boolean {
+  const { migration, key, states, managers } = subject;
+  if (migration.outcome !== 'handed-off' || !hadOnly(world, 'fail-task') || !managers.includes('hz'))
+    return true;
+  const hasFailedTask = listTasks(states, key).some(({ ocp, status }) => ocp === 'hz' && status === 'FAILED');
+  return !hasFailedTask || listFollowUps(subject).some(({ kind }) => kind === 'handoff-task-failed');
+}
+
 /** Lists the daily reminders since the clock was last set to 09:00. */
 function listReminders(subject: Subject, world: World): Entry<'post'>[] {
   const morning = world.journal.list('phase').findLast(({ name }) => name === 'morning')?.position ?? 0;
@@ -77,7 +86,7 @@ export function remindsAboutFollowUps(subject: ShownSubject, world: World): bool
     return isQuiet && (!hadOnly(world, 'fail-task') || mentionsRequester === imports.length > 0);
   }
   if (age > 7) return reminders.length === 0;
-  const mentions = formatMentions([REQUESTER, ...(subject.request.isApproved ? [APPROVER] : []), ADMIN]);
+  const mentions = formatMentions([...listOperators(subject), ADMIN]);
   const expected = formatDailyReminder(toView(subject, world), mentions, imports);
   return reminders.length === 1 && (reminders[0]?.text === expected || !hadOnly(world, 'fail-task'));
 }

@@ -1,8 +1,10 @@
 /** Questions about the past that several invariants ask. Times are in virtual milliseconds. */
+
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import type { Action, OcpFault } from '../scenario.ts';
 import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry, WriteCall } from '../world/journal.ts';
+import { REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import type { Subject } from './subject.ts';
 
@@ -89,6 +91,21 @@ export function hadStep({ journal }: World, until: number, ...kinds: readonly Ac
   return journal.list('step').some(({ at, action }) => at <= until && kinds.includes(action.do));
 }
 
+/** Lists the requester and everyone who has approved. */
+export function listOperators({ request }: Pick<Subject, 'request'>): string[] {
+  return [REQUESTER, ...request.approvals.map(({ user }) => user)];
+}
+
+/** Whether a fault of this mode has affected every read of an OCP's cluster list since `since`. */
+export function hasListFault({ faults }: World, ocp: string, mode: OcpFault['mode'], since: number): boolean {
+  const [fault, ...others] = faults.list('ocp', since).filter((candidate) => candidate.ocp === ocp);
+  const isComplete =
+    fault?.mode === mode &&
+    fault.rate === undefined &&
+    [undefined, 'lists', 'clusters'].includes(fault.scope);
+  return isComplete && others.length === 0 && fault.from <= since && fault.until > now();
+}
+
 /** Whether an OCP, by default any, has had a fault or been removed from the settings at some time after `since`. */
 export function hadOcpFault(
   { faults, journal }: World,
@@ -152,9 +169,11 @@ export function wasKilled({ journal }: World, since: number): boolean {
 /** Whether an operator has asked to send an operation again, because its outcome was unknown. */
 export function isResending(subject: Subject, world: World): boolean {
   const decision = listEvents(subject, world, 'recovery-chosen').at(-1);
-  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').at(-1);
-  const isUnknown = stall?.event.type === 'stalled' && stall.event.reason === 'outcome-unknown';
-  return isUnknown && decision !== undefined && decision.position > stall.position;
+  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').findLast(
+    ({ position }) => position < (decision?.position ?? 0),
+  );
+  const wasRejected = findLastPosition(subject, world, 'operation-rejected') > (decision?.position ?? 0);
+  return stall?.event.type === 'stalled' && stall.event.reason === 'outcome-unknown' && !wasRejected;
 }
 
 /** Whether a move-out whose task Moveout did not see has emptied an OCP's list too recently to be believed, which takes five minutes. */

@@ -17,6 +17,7 @@ import {
   getRaceWindowMs,
   hadOcpFault,
   hadOnly,
+  hasListFault,
   isResending,
   listDownOcps,
   listEvents,
@@ -242,7 +243,14 @@ function wasHostRetainable({ key }: Subject, world: World): boolean {
 
 function listApprovedAddresses({ key, migration }: Subject): string[] {
   const spec = migration.clusterSpecs.find((candidate) => getClusterKey(candidate) === key);
-  return spec?.hostsToDelete.map(({ address }) => address) ?? [];
+  const ifOnline = spec?.retainedHosts.filter(({ deleteIfOnline }) => deleteIfOnline) ?? [];
+  return [...(spec?.hostsToDelete ?? []), ...ifOnline].map(({ address }) => address);
+}
+
+function wasOfflineInForm({ migration }: Subject, address: string): boolean {
+  return migration.clusterSpecs.some(({ retainedHosts }) =>
+    retainedHosts.some((host) => host.address === address && host.isOffline),
+  );
 }
 
 /** Requirements 3 and 4: a host is deleted only if that was approved, and nothing else runs on it. */
@@ -257,7 +265,10 @@ export function deletesOnlyApprovedIdleHosts(write: Write, subject: Subject, wor
     .filter(
       ({ id, innerIpAddress }) => hostIdList.includes(id) && listAddresses(key).includes(innerIpAddress),
     )
-    .every(({ innerIpAddress, services }) => {
+    .every(({ innerIpAddress, services, status }) => {
+      // A host that was offline in the form is deleted only if it is back online.
+      if (status === 'OFFLINE' && wasOfflineInForm(subject, innerIpAddress) && hadOnly(world, 'repair'))
+        return false;
       const others = inTarget.find((host) => host.innerIpAddress === innerIpAddress)?.services ?? [];
       const isIdle = [...services, ...others].every(({ type, name }) => type === 'OCP_AGENT' || name === key);
       return listApprovedAddresses(subject).includes(innerIpAddress) && (isIdle || isRace);
@@ -273,7 +284,13 @@ export function confirmsOnlyFinishedOperations(
   const { at: intendedAt, event: { intent } = {} } =
     listEvents(subject, world, 'operation-intended').at(-1) ?? {};
   if (event.type !== 'operation-confirmed' || intent?.cluster !== subject.key) return true;
-  const isManaged = subject.managers.includes(OCP_BY_ROLE[intent.ocp]);
+  const ocp = OCP_BY_ROLE[intent.ocp];
+  // The cluster list must show the result too.
+  const isHidden =
+    hasListFault(world, ocp, 'stale', (intendedAt ?? 0) + 1_000) ||
+    (intent.kind === 'takeover' && hasListFault(world, ocp, 'operating', now() - 1_000));
+  if (isHidden && hadOnly(world, 'ocp')) return false;
+  const isManaged = subject.managers.includes(ocp);
   return isManaged === (intent.kind === 'takeover') || wasConsoleUsed([subject.key], world, intendedAt);
 }
 
@@ -311,18 +328,26 @@ export function requestsEachDeletionOnce(write: Write, subject: Subject, world: 
   return world.faults.list('storage', since).length > 0 || !world.journal.list('write').some(isRepeat);
 }
 
-/** From V4.3.5 on, the move-out skips the hosts that are offline. */
-export function skipsOfflineHosts(write: Write, { key }: Subject, world: World): boolean {
-  const { call, before } = write;
-  if (call !== 'moveOut' || world.setup.sourceVersion !== undefined) return true;
+/** From V4.3.5 on, the move-out skips exactly the hosts that are offline. */
+export function skipsOfflineHosts(write: Write, subject: Subject, world: World): boolean {
+  const { key } = subject;
+  if (
+    write.call !== 'moveOut' ||
+    world.setup.sourceVersion !== undefined ||
+    hadOcpFault(world, now() - MINUTE, { ocp: 'hz' })
+  )
+    return true;
   const { skipOperationHostIds = [] } = getBody(write);
-  const downAt = findChangeTime(world, key, 'host-down', 'first-host-down') ?? now();
-  const offline = (before.get('hz')?.hosts ?? []).filter(
+  const downAt = findChangeTime(world, key, 'host-down', 'first-host-down') ?? Number.NEGATIVE_INFINITY;
+  if (
+    downAt > now() - getRaceWindowMs(world) ||
+    !hadOnly(world, 'change', 'restart', 'crash', 'slack', 'storage')
+  )
+    return true;
+  const offline = (write.before.get('hz')?.hosts ?? []).filter(
     ({ status, innerIpAddress }) => status === 'OFFLINE' && listAddresses(key).includes(innerIpAddress),
   );
-  return (
-    downAt > now() - getRaceWindowMs(world) || offline.every(({ id }) => skipOperationHostIds.includes(id))
-  );
+  return isDeepStrictEqual(skipOperationHostIds.toSorted(), offline.map(({ id }) => id).toSorted());
 }
 
 /** Moveout never does more than was approved: no migration starts while a preflight check or the precheck blocks. */
@@ -345,12 +370,21 @@ export function startsOnlyWithoutBlocker(write: Write, subject: Subject, world: 
   // Another OCP may have a cluster on the hosts. Without a target they are retained, and with one the migration waits.
   const isUseUnknown = listDownOcps(world, checkedAt).some((ocp) => world.ocps.backends.has(ocp as OcpName));
   if (spec.target === undefined) return !isUseUnknown || !getBody(write).deleteHostIds?.length;
-  const wasRejected = (key: string) =>
-    world.journal
-      .list('write')
-      .findLast((other) => other.call === 'takeOverPreCheck' && other.cluster === key)?.outcome ===
-    'rejected';
-  return !isUseUnknown && !clusters.some(wasRejected);
+  const areProxiesUnread =
+    fault?.scope === 'proxies' &&
+    fault.rate === undefined &&
+    fault.from < checkedAt &&
+    fault.until > now() &&
+    !spec.proxied;
+  // Only a standby's objection, that its primary must come first, is resolved by the migration itself.
+  const hasFailedPrecheck = (key: string) => {
+    const { outcome } =
+      world.journal
+        .list('write')
+        .findLast((other) => other.call === 'takeOverPreCheck' && other.cluster === key) ?? {};
+    return outcome === 'rejected' || (outcome === 'objected' && key === clusters.at(-1));
+  };
+  return !isUseUnknown && !areProxiesUnread && !clusters.some(hasFailedPrecheck);
 }
 
 /** The source keeps the address of a primary for its OBProxies if that was approved, and the takeover gets their password. */

@@ -40,7 +40,7 @@ export function startsOnlyWhenAllowed(entry: Stored, subject: Subject, world: Wo
   if (!isStart(entry, subject, world)) return true;
   const types = listRequestEvents(subject, world).map(({ type }) => type);
   return (
-    types.includes('approved') &&
+    types.filter((type) => type === 'approved').length === subject.request.spec.requiredApprovals &&
     !types.includes('closed') &&
     types.lastIndexOf('paused') <= types.lastIndexOf('resumed')
   );

@@ -27,7 +27,7 @@ export function stallsOnlyForTrueReasons({ event }: Entry<'event'>, subject: Sub
 function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
   const { clusters, history } = subject.migration;
   const isMisled = hadOcpFault(world, now() - 5 * MINUTE, {
-    modes: ['stale', 'empty', 'forbidden', 'login-rejected', 'slow'],
+    modes: ['stale', 'empty', 'forbidden', 'login-rejected', 'slow', 'operating'],
   });
   switch (reason) {
     case 'task-failed': {

@@ -2,6 +2,7 @@
 
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { ProgressStep } from '../../../src/domain/status/progress-steps.ts';
+import { getStatus } from '../actors/slack-user.ts';
 import { OCP_BY_ROLE } from '../scenario.ts';
 import { MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
@@ -34,8 +35,14 @@ export function showsOnlyTrueManagers(subject: ShownSubject, world: World): bool
 }
 
 /** While a migration is open and the OCPs respond, the status names every OCP that manages its cluster. */
-export function showsEveryManager({ migration, shown, managers }: ShownSubject, world: World): boolean {
-  if (migration.outcome !== undefined || hadOcpFault(world, now() - MINUTE)) return true;
+export function showsEveryManager(subject: ShownSubject, world: World): boolean {
+  const { migration, shown, managers } = subject;
+  if (
+    migration.outcome !== undefined ||
+    hadOcpFault(world, now() - MINUTE) ||
+    isEmptyListUnconfirmed(subject, world)
+  )
+    return true;
   const { management } = shown;
   if (management.kind === 'managed') return managers.every((ocp) => management.ocps.includes(ocp));
   return management.kind !== 'unmanaged' || managers.length === 0;
@@ -134,7 +141,14 @@ export function showsOnlyLastingDelays({ status }: ShownSubject, world: World): 
   return status.problems.every(({ state, code }) => {
     if (state !== 'delayed') return true;
     if (code === 'internal-error') return hadStep(world, now(), 'bug');
-    if (code === 'slow-subtask') return hadStep(world, now() - 30 * MINUTE, 'slow-subtask', 'ocp');
+    if (code === 'slow-subtask') {
+      const hasMovedOn =
+        world.ocps.getChangeTime() > now() - 30 * MINUTE && world.ocps.getChangeTime() < now() - 10_000;
+      return (
+        hadStep(world, now() - 30 * MINUTE, 'slow-subtask', 'ocp') &&
+        !(hasMovedOn && world.setup.requests.length === 1 && hadOnly(world, 'slow-subtask'))
+      );
+    }
     if (code === 'storage-failed')
       return (
         hadStep(world, now(), 'storage') &&
@@ -142,4 +156,62 @@ export function showsOnlyLastingDelays({ status }: ShownSubject, world: World): 
       );
     return !hadOnly(world, isRefusal, 'bug') || hadStep(world, now() - 30_000, 'ocp');
   });
+}
+
+/** A stall on a failed task records what OCP says about it, because the buttons depend on that. */
+export function recordsFailedTaskTruly({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
+  const { history } = subject.migration;
+  if (
+    event.type !== 'stalled' ||
+    event.reason !== 'task-failed' ||
+    history.task?.intent.cluster !== subject.key
+  )
+    return true;
+  if (history.decisions.length > 0 || !hadOnly(world, 'fail-task', 'fail-clock-check')) return true;
+  const ocp = OCP_BY_ROLE[history.task.intent.ocp];
+  const task = listTasks(subject.states, subject.key).find(
+    (other) => other.ocp === ocp && other.id === history.task?.id,
+  );
+  const failed = task?.subtasks.filter(({ status }) => status === 'FAILED') ?? [];
+  const isClockCheck =
+    world.ocps.backends.get(ocp)?.state().habits.checksClocks &&
+    failed.some(({ name }) => name.startsWith('Pre check'));
+  const summarize = (subtasks: readonly { id: number; prohibitSkip?: boolean | undefined }[] = []) =>
+    subtasks.map(({ id, prohibitSkip = false }) => [id, prohibitSkip]).join();
+  return (
+    event.task?.prohibitRollback === task?.prohibitRollback &&
+    summarize(event.task?.subtasks) === summarize(failed) &&
+    (isClockCheck
+      ? event.failure?.kind === 'clock-skew'
+      : event.task?.subtasks.some(({ isOffline }) => isOffline) === true)
+  );
+}
+
+/** The record that an aborted takeover has left behind is named. */
+export function namesLeftoverRecords(
+  { key, states, migration, status }: ShownSubject,
+  world: World,
+): boolean {
+  const hasArrived = migration.outcome === 'migrated' || migration.outcome === 'rolled-back';
+  if (
+    !hasArrived ||
+    migration.clusters.length > 1 ||
+    !hadOnly(world, 'fail-task', 'fail-clock-check', 'repair')
+  )
+    return true;
+  const named = status.manualSteps.flatMap((step) =>
+    step.kind === 'delete-record' && step.cluster === key ? step.ocp : [],
+  );
+  return named.join() === listOcpsWith(states, key, 'aborted').join();
+}
+
+/** The final message of a canceled or expired request does not claim that the source has a cluster that has left. */
+export function checksClosedRequests({ topic }: Entry<'post'>, subject: Subject, world: World): boolean {
+  const { request, key, managers } = subject;
+  const end = listEvents(subject, world, 'closed').find((closed) => closed.request.endedAt !== undefined);
+  if (topic?.kind !== 'event' || topic.seq !== end?.request.seq || managers.length > 0) return true;
+  if (!hadOnly(world, 'console') || wasConsoleUsed([key], world, end.at - 30_000)) return true;
+  return (
+    getStatus(world, request)?.clusters.find((cluster) => cluster.key === key)?.management.kind !== 'managed'
+  );
 }

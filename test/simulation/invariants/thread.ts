@@ -6,7 +6,7 @@ import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listTasks } from '../world/presence.ts';
-import { ADMIN, APPROVER, REQUESTER } from '../world/slack.ts';
+import { ADMIN, NOMINEE, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   findLastPosition,
@@ -16,6 +16,7 @@ import {
   isEmptyListUnconfirmed,
   isRefusal,
   listEvents,
+  listOperators,
   listPosts,
   mayRepeatMessages,
   wasClockSet,
@@ -93,9 +94,20 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
     phase === 'needs-attention' ||
     (phase === 'paused' && ['downtime', 'after-failure'].includes(pause?.reason ?? ''));
   if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
+  // A decision ends a wait, so the reminders for it do not count for the next one.
+  const decidedAt =
+    world.journal
+      .list('event')
+      .findLast(
+        ({ requestId, event }) =>
+          requestId === subject.request.id &&
+          ['recovery-chosen', 'resumed'].includes(event.type) &&
+          hadOnly(world, 'fail-task', 'repair'),
+      )?.at ?? 0;
+  const since = Math.max(decidedAt, now() - HOUR);
   return (
     wasClockSet(world) ||
-    listPosts(subject, world).some(({ at, notified }) => notified.includes(ADMIN) && now() - at < HOUR)
+    listPosts(subject, world).some(({ at, notified }) => notified.includes(ADMIN) && at > since)
   );
 }
 
@@ -121,8 +133,13 @@ export function mentionsEveryoneInAlerts(post: Post, subject: Subject, world: Wo
   return mentionsOperators(post, subject) !== similar.some(({ at }) => at > now() - 5 * MINUTE);
 }
 
-function mentionsOperators({ notified }: Post, { request }: Subject): boolean {
-  return notified.includes(REQUESTER) && (notified.includes(APPROVER) || !request.isApproved);
+/** Whether a post mentions the requester and everyone who approved, and no one who was only asked to. */
+function mentionsOperators({ notified }: Post, subject: Subject): boolean {
+  const operators = listOperators(subject);
+  return (
+    operators.every((user) => notified.includes(user)) &&
+    (operators.includes(NOMINEE) || !notified.includes(NOMINEE))
+  );
 }
 
 /** The administrators are mentioned only in a reminder: after 15 minutes of waiting, or an hour of a delay. */
@@ -151,6 +168,21 @@ export function sparesAdministrators(post: Post, subject: Subject, world: World)
   return hasWaited || hasDecided || !notified.includes(ADMIN);
 }
 
+/** While nothing happens, the reminders are an hour apart. */
+export function remindsHourly(post: Post, subject: Subject, world: World): boolean {
+  const isReminder = ({ place, notified, topic }: Post) =>
+    place === 'thread' && topic === undefined && notified.includes(ADMIN);
+  const previous = listPosts(subject, world).findLast((other) => other !== post && isReminder(other));
+  if (
+    !isReminder(post) ||
+    previous === undefined ||
+    wasClockSet(world) ||
+    mayRepeatMessages(world, previous.at)
+  )
+    return true;
+  return now() - previous.at >= Math.min(59 * MINUTE, getIdleMs(subject, world));
+}
+
 const WAITING_EVENTS: readonly RequestEvent['type'][] = [
   'stalled',
   'operation-rejected',
@@ -175,7 +207,7 @@ export function mentionsWhoeverIsNeeded(subject: ShownSubject, world: World): bo
     const before = entries[position - 1]?.request;
     const replies = posts.filter(({ topic }) => topic?.kind === 'event' && topic.seq === request.seq);
     if (event.type === 'requested' || event.type === 'reminded')
-      return replies.some(({ notified }) => notified.includes(APPROVER));
+      return replies.some(({ notified }) => notified.includes(NOMINEE));
     const isIdle = !request.migrations.some(isInProgress);
     const pauses =
       request.isPaused &&
@@ -236,14 +268,15 @@ export function reportsInternalErrors(subject: ShownSubject, world: World): bool
 export function redirectsToEveryone(subject: ShownSubject, world: World): boolean {
   if (!hadOnly(world, (action) => action.do === 'slack' && action.mode === 'channel-rejects', 'fail-task'))
     return true;
-  const direct = listPosts(subject, world).filter(({ place }) => place === 'direct');
+  const approvedAt = listEvents(subject, world, 'approved').at(-1)?.at ?? now();
+  const direct = listPosts(subject, world).filter(
+    ({ place, at }) => place === 'direct' && at > approvedAt + SECOND,
+  );
+  const expected = [...new Set([...listOperators(subject), NOMINEE, ADMIN])].toSorted();
   return direct.every(({ text, at }) => {
     const copies = direct.filter((other) => other.text === text && Math.abs(other.at - at) < 2 * MINUTE);
     const recipients = copies.flatMap(({ notified }) => notified);
-    return (
-      hadStep(world, now(), 'click') ||
-      isDeepStrictEqual(recipients.toSorted(), [REQUESTER, APPROVER, ADMIN].toSorted())
-    );
+    return hadStep(world, now(), 'click') || isDeepStrictEqual(recipients.toSorted(), expected);
   });
 }
 
@@ -301,6 +334,13 @@ export function postsOneCard(post: Post, subject: Subject, world: World): boolea
   return post.place !== 'card' || previous === undefined || mayRepeatMessages(world, previous.at);
 }
 
+/** Whether the subtask that an alert called slow is still running. A restart makes the status forget that. */
+function isStillSlow(alert: Post | undefined, { ocps }: World): boolean {
+  return (
+    alert?.topic?.kind === 'alert' && alert.topic.code === 'slow-subtask' && ocps.getChangeTime() < alert.at
+  );
+}
+
 /** An all-clear answers an alert, and the migration has not been stalled all along. */
 export function clearsOnlyEndedAlerts(post: Post, subject: Subject, world: World): boolean {
   if (post.topic?.kind !== 'all-clear') return true;
@@ -309,6 +349,8 @@ export function clearsOnlyEndedAlerts(post: Post, subject: Subject, world: World
   const hasAlert =
     posts.filter((other) => isAlertFor(other, index)).length >=
     posts.filter((other) => isAllClearFor(other, index)).length;
+  const alert = posts.findLast((other) => isAlertFor(other, index));
+  if (isStillSlow(alert, world) && migration.outcome === undefined) return false;
   const isStillStalled = migration.stallReason !== undefined && getIdleMs(subject, world) > MINUTE;
   return (hasAlert && !isStillStalled) || mayRepeatMessages(world);
 }
@@ -329,6 +371,7 @@ export function answersEveryAlert(subject: ShownSubject, world: World): boolean 
   const isDecisionPost = ({ topic }: Post) => topic?.kind === 'event' && decisionSeqs.includes(topic.seq);
   return (
     alert === undefined ||
+    isStillSlow(alert, world) ||
     listPosts(subject, world).some((post) => post.position > alert.position && isDecisionPost(post))
   );
 }

@@ -1,4 +1,4 @@
-/** What the source reports while one of the scenario's blockers lasts. */
+/** What an OCP reports while something keeps a migration from starting or ending. */
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { SimulatedCluster } from '../../../src/simulators/ocp/state/schemas.ts';
 import { type OcpSimulatorState, withCluster } from '../../../src/simulators/ocp/state/state.ts';
@@ -38,4 +38,13 @@ export function applyBlocker(state: OcpSimulatorState, blocker: BlockerMode): Oc
   return state.clusters
     .filter(({ id }) => !state.tasks.some(({ record }) => record.clusterId === id))
     .reduce(BLOCK[blocker], state);
+}
+
+export function withOperatingClusters(state: OcpSimulatorState): OcpSimulatorState {
+  const running = state.clusters.filter(({ status }) => status === 'RUNNING');
+  return running.reduce(BLOCK.busy, state);
+}
+
+export function withWrongIdc(state: OcpSimulatorState): OcpSimulatorState {
+  return { ...state, hosts: state.hosts.map((host) => ({ ...host, idcName: 'fra9' })) };
 }

@@ -36,8 +36,14 @@ export function createInventories(setup: Setup): Map<OcpName, Inventory> {
   const clusters = source.clusters.map((cluster) =>
     proxied.includes(getClusterKey(cluster)) ? withProxy(cluster) : cluster,
   );
+  const offline = listClusterKeys({
+    requests: setup.requests.filter(({ hasOfflineHost }) => hasOfflineHost),
+  }).map((key) => getEndpoint(key).address);
+  const hosts = source.hosts.map((host) =>
+    offline.includes(host.innerIpAddress) ? { ...host, status: 'OFFLINE' } : host,
+  );
   const inventories = new Map<OcpName, Inventory>([
-    ['hz', { ...source, clusters }],
+    ['hz', { ...source, clusters, hosts }],
     ['sh', toIdleHostInventory(source)],
   ]);
   const third = setup.hasNamesakes ? toNamesakes(selectClusters(keys)) : selectClusters(['search:1006']);

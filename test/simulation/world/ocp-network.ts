@@ -9,7 +9,7 @@ import { createInProcessTransport } from '../../../src/simulators/ocp/simulator.
 import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
 import { BLOCKERS, OCP_SCOPES, type OcpName, type Setup } from '../scenario.ts';
 import { now, SECOND, sleep } from '../virtual-time.ts';
-import { applyBlocker } from './blockers.ts';
+import { applyBlocker, withOperatingClusters, withWrongIdc } from './blockers.ts';
 import type { Faults, StartedFault } from './faults.ts';
 import { getEndpoint, listAddresses, listClusterKeys } from './inventory.ts';
 import type { Journal, WriteCall } from './journal.ts';
@@ -18,7 +18,7 @@ import type { Ocps } from './ocps.ts';
 const SLOW_RESPONSE_MS = 12 * SECOND;
 const LATE_EXECUTION_MS = 45 * SECOND;
 /** The faults that only change what reads show. */
-const READ_MODES: readonly string[] = ['empty', 'stale', 'restored', ...BLOCKERS];
+const READ_MODES: readonly string[] = ['empty', 'stale', 'restored', 'operating', ...BLOCKERS];
 
 const toResponse = (status: number, body: string): RawResponse => ({ status, body: Buffer.from(body) });
 const toRejection = (status: number, code: string, message: string) =>
@@ -69,6 +69,19 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
         return executeOn(fault.states.get(fault.ocp) ?? backend.state());
       case 'restored':
         return executeOn(applyBlocker(initialStates.get(fault.ocp) ?? backend.state(), 'hosts-offline'));
+      case 'operating':
+        return executeOn(withOperatingClusters(backend.state()));
+      case 'wrong-idc':
+        return execute(
+          {
+            ...backend,
+            getTakeoverContext: () => ({
+              ...backend.getTakeoverContext(),
+              state: withWrongIdc(backend.state()),
+            }),
+          },
+          request,
+        );
       case 'busy':
       case 'hosts-offline':
       case 'host-added':

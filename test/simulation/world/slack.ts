@@ -7,8 +7,16 @@ import type { Journal } from './journal.ts';
 export const CHANNEL = 'C0ONCALL';
 export const REQUESTER = 'U0ADA';
 export const APPROVER = 'U0GRACE';
+/** The approver whom the requester has selected. They approve only a request that needs two approvals. */
+export const NOMINEE = 'U0EDSGER';
 export const ADMIN = 'U0LINUS';
-export const USER_IDS = { requester: REQUESTER, approver: APPROVER, admin: ADMIN, stranger: 'U0EVE' };
+export const USER_IDS = {
+  requester: REQUESTER,
+  approver: APPROVER,
+  nominee: NOMINEE,
+  admin: ADMIN,
+  stranger: 'U0EVE',
+};
 
 const TEAM = 'T0SHOP';
 const FULL_MEMBER = {
@@ -89,7 +97,7 @@ export function createFakeSlack({ faults, journal }: { faults: Faults; journal: 
       user: { ...FULL_MEMBER, deleted: user === REQUESTER && hasFault('requester-deactivated') },
     }),
     'conversations.info': () => ({ channel: { is_member: true, is_private: true } }),
-    'conversations.members': () => ({ members: [REQUESTER, APPROVER] }),
+    'conversations.members': () => ({ members: [REQUESTER, APPROVER, NOMINEE] }),
     'conversations.open': ({ users }) => ({ channel: { id: `D${users}` } }),
     'chat.postMessage': post,
     'chat.update': update,
