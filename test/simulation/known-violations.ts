@@ -10,11 +10,11 @@ import { isReadyToStart, listClustersForHostCheck } from '../../src/domain/migra
 import { selectNextMigration } from '../../src/domain/request/sequencing.ts';
 import { keepsSourceWhileNeeded, opensCredentialImport, showsMissingManager } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
-import { showsCurrentChecklist } from './invariants/edits.ts';
 import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
 import {
   hadOcpFault,
   hadOnly,
+  isRefusal,
   listEvents,
   listPosts,
   mayRepeatMessages,
@@ -141,12 +141,13 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         last !== undefined &&
         last.at > since &&
         now() - last.at < 3 * MINUTE &&
+        !hadOnly(world, (action) => isRefusal(action) && action.scope === 'writes') &&
         (hadOcpFault(world, since) || world.faults.list('storage', since).length > 0)
       );
     },
   },
   'nothing follows up on an event whose write was not acknowledged': {
-    invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests, showsCurrentChecklist],
+    invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests],
     example: {
       setup: { requests: [{ migrations: ['loyalty'] }] },
       steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],

@@ -253,7 +253,7 @@ const TAKEOVERS: readonly Situation[] = [
     }),
   ),
   // A cluster list lags behind its task.
-  { steps: [fail({ on: 'move-out-accepted' }, 'hz', 'stale', 50, 'clusters')] },
+  { steps: [fail({ on: 'move-out-sent' }, 'hz', 'stale', 50, 'clusters')] },
   { steps: [fail({ on: 'takeover-sent' }, 'sh', 'stale', 50, 'clusters')] },
   { steps: [fail({ on: 'takeover-accepted' }, 'sh', 'operating', 200)] },
   {
@@ -264,6 +264,21 @@ const TAKEOVERS: readonly Situation[] = [
     { steps: [fail({ on: 'move-out-sent' }, 'hz', mode, 3, 'writes')] },
     { steps: [fail({ on: 'takeover-sent' }, 'sh', mode, 3, 'writes')] },
   ]),
+  // A source that hides its clusters, or everything, proves nothing, however long it does so.
+  { steps: [CHANGE_PASSWORD, fail({ on: 'stalled' }, 'hz', 'empty', 700, 'clusters')] },
+  {
+    steps: [
+      fail({ on: 'move-out-sent' }, 'hz', 'gateway', 3, 'writes'),
+      fail({ on: 'move-out-sent' }, 'hz', 'empty', 700),
+    ],
+  },
+  { steps: [fail({ on: 'moved-out' }, 'sh', 'refused', 400, 'precheck')] },
+  {
+    steps: [
+      { on: 'takeover-sent', do: 'slow-subtask', seconds: 200 },
+      { on: 'takeover-accepted', after: 150, do: 'set-clock', bySeconds: -7_200 },
+    ],
+  },
 ];
 
 const RECOVERIES: readonly Situation[] = [
@@ -441,6 +456,9 @@ const THREADS: readonly Situation[] = [
     ],
   },
   { steps: [FAIL_MOVE_OUT, { on: 'stalled', do: 'slack', mode: 'down', seconds: 100 }] },
+  // A stall recurs after Retry, or gets another cause.
+  { steps: [FAIL_MOVE_OUT, { on: 'stalled', after: 20, do: 'click', button: 'retry' }, wait(400)] },
+  { steps: [FAIL_MOVE_OUT, fail({ on: 'stalled', after: 20 }, 'hz', 'refused', 700)] },
 ];
 
 const FOLLOW_UPS: readonly Situation[] = [
@@ -503,7 +521,14 @@ const FOLLOW_UPS: readonly Situation[] = [
       { on: 'approved', after: 130, do: 'click', button: 'cancel' },
     ],
   },
-  { steps: [{ on: 'ended', after: 5, do: 'remove-ocp', ocp: 'hz' }] },
+  ...(['hz', 'sh'] as const).map(
+    (ocp): Situation => ({
+      steps: [
+        { on: 'ended', after: 5, do: 'remove-ocp', ocp },
+        { on: 'ended', do: 'wait', seconds: 400 },
+      ],
+    }),
+  ),
 ];
 
 /** All situations, in the order of the specification. */

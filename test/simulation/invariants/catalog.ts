@@ -79,6 +79,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     scheduling.decidesEachStallOnce,
     secrets.keepsSecretsWhileNeeded,
     stalls.stallsOnlyForTrueReasons,
+    stalls.clearsOnlyEndedOutages,
   ],
   post: [
     status.blamesOnlyFailingOcps,
@@ -120,6 +121,7 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [status.showsOutage, MINUTE],
   [thread.alertsAboutUnmanagedCluster, 3 * MINUTE],
   [thread.alertsAboutStall, 2 * MINUTE],
+  [thread.alertsAboutCurrentProblem, 2 * MINUTE],
   [thread.alertsAboutSlowSubtask, 2 * MINUTE],
   [thread.answersEveryAlert, 3 * MINUTE],
   [thread.remindsAboutStall, 6 * MINUTE],
@@ -176,6 +178,7 @@ export const MORNING_INVARIANTS: readonly StateInvariant[] = [
 /** Checked after the operator has resolved the follow-ups, and has run `/moveout status`. */
 export const RECHECK_INVARIANTS: readonly StateInvariant[] = [
   followUps.dropsResolvedFollowUps,
+  backups.opensCredentialImport,
   edits.showsCurrentChecklist,
 ];
 

@@ -1,5 +1,6 @@
 /** The messages that are edited in place are current. They are compared with a fresh rendering, whatever its words. */
 
+import { isInProgress } from '../../../src/domain/migration/migration.ts';
 import { formatProgressMessage } from '../../../src/slack/messages/progress-message.ts';
 import {
   formatChecklist,
@@ -71,7 +72,15 @@ export function showsCurrentChecklist(subject: ShownSubject, world: World): bool
     subject.request.isClosed &&
     world.journal.list('console').length > 0 &&
     getIdleMs(subject, world) < 11 * MINUTE;
-  if (!isDue || isHeldBack || subject.shown !== subject.status.clusters[0] || wasRedirected(world))
+  // Its times gain a weekday at midnight, and only an hourly check that succeeds brings that about.
+  const mayHaveAged = hadStep(world, now(), 'storage', 'set-clock') && world.journal.list('phase').length < 2;
+  if (
+    !isDue ||
+    isHeldBack ||
+    mayHaveAged ||
+    subject.shown !== subject.status.clusters[0] ||
+    wasRedirected(world)
+  )
     return true;
   const checklists = listReplies(subject, world, 'checklist');
   if (subject.status.followUps.length === 0 && checklists.length === 0) return true;
@@ -148,10 +157,17 @@ export function showsCurrentCard(subject: ShownSubject, world: World): boolean {
   );
 }
 
-/** A deleted card of an open request is posted again. */
-export function replacesDeletedCard({ request }: Subject, { slack, faults }: World): boolean {
+/** A deleted card of an open request is posted again, and its new thread shows the progress. */
+export function replacesDeletedCard({ request, migration }: Subject, world: World): boolean {
+  const { slack, faults } = world;
+  const card = slack.findCard(request.id);
+  if (request.endedAt !== undefined || card === undefined || faults.list('slack').length > 0) return true;
+  const hasProgress = slack.messages
+    .slice(slack.messages.indexOf(card))
+    .some((message) => readTopic(message)?.kind === 'progress');
   return (
-    request.endedAt !== undefined || !slack.findCard(request.id)?.isDeleted || faults.list('slack').length > 0
+    !card.isDeleted &&
+    (hasProgress || !isInProgress(migration) || !hadOnly(world, 'delete-card', 'fail-task'))
   );
 }
 

@@ -9,6 +9,7 @@ import {
   hadOcpFault,
   hadOnly,
   hadStep,
+  isRefusal,
   listEvents,
   listWrites,
   wasConsoleUsed,
@@ -130,4 +131,14 @@ function hasLeftNoTrace(subject: Subject, world: World): boolean {
     return false;
   // Moveout may also have been unable to store that the call was rejected or not sent.
   return write?.outcome === 'unknown' || wasKilled(world, at) || world.faults.list('storage', at).length > 0;
+}
+
+/** A migration that has stalled on an outage stays stalled for as long as that outage lasts. */
+export function clearsOnlyEndedOutages({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
+  const stall = listEvents(subject, world, 'stalled').at(-1);
+  if (event.type !== 'stall-cleared' || stall?.event.reason !== 'unreachable' || !hadOnly(world, isRefusal))
+    return true;
+  const [fault, ...others] = world.faults.list('ocp', 0);
+  const isOngoing = fault !== undefined && fault.until > now() && fault.ocp === stall.event.failure?.ocp;
+  return others.length > 0 || !isOngoing || (fault.scope !== undefined && fault.scope !== 'precheck');
 }

@@ -420,3 +420,17 @@ export function waitsBeforeAllClear(post: Post, subject: Subject, world: World):
   const isStallAlert = alert?.topic?.kind === 'alert' && alert.topic.state !== 'delayed';
   return !isStallAlert || mayRepeatMessages(world, stall?.at) || now() - (recovery?.at ?? 0) >= MINUTE;
 }
+
+/** The open alert of a stalled migration is about its current problem. */
+export function alertsAboutCurrentProblem(subject: ShownSubject, world: World): boolean {
+  const problem = subject.status.problems.find(
+    ({ migrationIndex, state }) => migrationIndex === subject.index && state === 'stalled',
+  );
+  const { topic } = findOpenAlert(subject, world) ?? {};
+  return (
+    problem === undefined ||
+    topic?.kind !== 'alert' ||
+    topic.code === problem.code ||
+    !hadOnly(world, 'fail-task', isRefusal)
+  );
+}
