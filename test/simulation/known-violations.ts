@@ -8,7 +8,13 @@
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
 import { isReadyToStart, listClustersForHostCheck } from '../../src/domain/migration/migration.ts';
 import { selectNextMigration } from '../../src/domain/request/sequencing.ts';
-import { keepsSourceWhileNeeded, opensCredentialImport, showsMissingManager } from './invariants/backups.ts';
+import {
+  keepsSourceWhileNeeded,
+  opensCredentialImport,
+  restoresBackups,
+  showsLostBackups,
+  showsMissingManager,
+} from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
 import {
@@ -318,8 +324,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         world,
       ),
   },
-  'a cluster that has left and returned unseen gets no credential import': {
-    invariants: [opensCredentialImport],
+  'a cluster that has left and returned unseen gets neither its backups nor a credential import': {
+    invariants: [opensCredentialImport, restoresBackups, showsLostBackups],
     example: {
       setup: { requests: [{ migrations: ['coupons'] }], isSourceBare: true },
       steps: [
@@ -328,10 +334,18 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
       ],
     },
-    matches: ({ subject: { migration, key }, world }) =>
-      migration.outcome === 'rolled-back' &&
-      !migration.history.departed.includes(key) &&
-      wasConsoleUsed([key], world),
+    matches({ subject, world }) {
+      const back = world.journal
+        .list('console')
+        .find(({ ocp, action, cluster }) => ocp === 'hz' && action === 'takeover' && cluster === subject.key);
+      const before = world.journal
+        .list('event')
+        .findLast(({ requestId, at }) => requestId === subject.request.id && at < (back?.at ?? 0) + MINUTE);
+      return (
+        back !== undefined &&
+        before?.request.migrations[subject.index]?.history.departed.includes(subject.key) === false
+      );
+    },
   },
   'an empty host list is believed only if the last move-out was for all hosts': {
     invariants: [alertsAboutUnmanagedCluster, recoversWithoutOperator],
@@ -348,7 +362,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       listClustersForHostCheck(migration).includes(key) &&
       states.get('hz')?.hosts.length === 0 &&
       (wasConsoleUsed([key], world) ||
-        (migration.hostDeletion.mayInventoryBeEmpty === undefined && hadOcpFault(world, 0))),
+        (migration.hostDeletion.mayInventoryBeEmpty === undefined &&
+          (hadOcpFault(world, 0) || world.setup.requests.some(({ hasOfflineHost }) => hasOfflineHost)))),
   },
   'an alert that is posted 15 minutes late is followed by its reminder at once': {
     invariants: [repeatsAlertsSparingly],

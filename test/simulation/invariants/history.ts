@@ -178,9 +178,9 @@ export function isResending(subject: Subject, world: World): boolean {
 
 /** Whether a move-out whose task Moveout did not see has emptied an OCP's list too recently to be believed, which takes five minutes. */
 export function isEmptyListUnconfirmed({ migration, states }: Subject, world: World): boolean {
-  const hasEmptyList = [...states.values()].some(
-    ({ clusters, tasks }) => clusters.length === 0 && tasks.length > 0,
-  );
+  const hasEmptyList =
+    [...states.values()].some(({ clusters, tasks }) => clusters.length === 0 && tasks.length > 0) ||
+    hadOcpFault(world, now(), { modes: ['empty'] });
   // A restart begins the five minutes again.
   const wasRestarted = (world.journal.list('process').at(-1)?.at ?? 0) > now() - 5 * MINUTE;
   const since = wasRestarted ? 0 : now() - 5 * MINUTE;
