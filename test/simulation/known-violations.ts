@@ -16,6 +16,7 @@ import {
   showsMissingManager,
 } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
+import { showsCurrentCard } from './invariants/edits.ts';
 import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
 import {
   hadOcpFault,
@@ -30,14 +31,13 @@ import {
 } from './invariants/history.ts';
 import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
-import { archivesFinishedRequests } from './invariants/scheduling.ts';
-import { deletesSecrets } from './invariants/secrets.ts';
 import { stallsOnlyForTrueReasons } from './invariants/stalls.ts';
 import {
   blamesOnlyFailingOcps,
   showsEveryManager,
   showsFinalManagers,
   showsOnlyFinishedSteps,
+  showsOnlyLastingDelays,
   showsOnlyTrueManagers,
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
@@ -151,16 +151,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         (hadOcpFault(world, since) || world.faults.list('storage', since).length > 0)
       );
     },
-  },
-  'nothing follows up on an event whose write was not acknowledged': {
-    invariants: [deletesSecrets, recoversWithoutOperator, archivesFinishedRequests],
-    example: {
-      setup: { requests: [{ migrations: ['loyalty'] }] },
-      steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],
-    },
-    matches: ({ subject, world }) =>
-      world.journal.list('event').findLast(({ requestId }) => requestId === subject.request.id)
-        ?.isAcknowledged === false,
   },
   'an event that cannot be stored delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
@@ -299,9 +289,10 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches({ subject, world }) {
       const hasBeenChecked = world.journal.list('phase').some(({ name }) => name === 'morning');
       const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
-      // A move-out takes less than a minute.
+      // A move-out takes less than a minute, but an empty list is believed only after five.
+      const delayMs = world.setup.isSourceBare ? 6 * MINUTE : MINUTE;
       const hasLeftUnseen =
-        wasConsoleUsed([subject.key], world, endedAt - MINUTE) ||
+        wasConsoleUsed([subject.key], world, endedAt - delayMs) ||
         (subject.migration.outcome === 'handed-off' &&
           subject.migration.knownLocations[subject.key] === 'source');
       return !hasBeenChecked && hasLeftUnseen;
@@ -348,7 +339,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
   },
   'an empty host list is believed only if the last move-out was for all hosts': {
-    invariants: [alertsAboutUnmanagedCluster, recoversWithoutOperator],
+    invariants: [alertsAboutUnmanagedCluster, recoversWithoutOperator, showsOnlyLastingDelays],
     example: {
       setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
       steps: [
@@ -451,6 +442,26 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches({ subject, world }) {
       const [previous, last] = listEvents(subject, world, 'stalled').slice(-2);
       return previous?.event.reason === 'listing-mismatch' && last?.event.reason === 'moved-externally';
+    },
+  },
+  'a request that is archived while the channel rejects its card keeps the old one after a restart': {
+    invariants: [showsCurrentCard],
+    example: {
+      setup: { requests: [{ migrations: ['payments'] }] },
+      steps: [
+        { on: 'approved', do: 'fail-task', ocp: 'hz' },
+        { on: 'stalled', after: 5, do: 'slack', mode: 'channel-rejects', seconds: 200 },
+        { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+        { on: 'ended', after: 45, do: 'restart', seconds: 1 },
+      ],
+    },
+    matches({ subject, world }) {
+      const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
+      return (
+        !world.storage.files.has(`active/${subject.request.id}.json`) &&
+        world.faults.list('slack', endedAt).some(({ mode }) => mode === 'channel-rejects') &&
+        wasKilled(world, endedAt)
+      );
     },
   },
   'an OCP that responds inconclusively is called unreachable': {

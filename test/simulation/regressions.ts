@@ -140,4 +140,8 @@ export const REGRESSIONS = {
       { on: 'stalled', nth: 2, after: 30, do: 'click', button: 'skip' },
     ],
   },
+  'follows up on an event whose write was not acknowledged': {
+    setup: { requests: [{ migrations: ['loyalty'] }] },
+    steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],
+  },
 } satisfies Record<string, Scenario>;

@@ -21,6 +21,7 @@ import { decideNextStep } from '../../domain/migration/state-machine.ts';
 import type { MigrationEvent, RequestEvent } from '../../domain/request/events.ts';
 import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
 import { selectNextMigration, shouldReconcile } from '../../domain/request/sequencing.ts';
+import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import {
   createObservationContext,
   type EngineContext,
@@ -142,7 +143,11 @@ function createEventRecorder(
       (event): RequestEvent => ({ ...event, migration: index, at: now, actor: 'moveout' }),
     );
     for (let request = initialRequest; ; ) {
-      const result = await engine.requestStore.append(request, requestEvents);
+      const result = await engine.requestStore.append(request, requestEvents).catch((error: unknown) => {
+        // The events may have been stored, and the other queues must then act on them.
+        if (error instanceof WriteOutcomeUnknownError) engine.scheduler.enqueue(initialRequest.id);
+        throw error;
+      });
       if ('appended' in result) {
         migration = result.appended.request.migrations[index];
         engine.runtimeStates.get(initialRequest.id, index).stallReason = migration?.stallReason;

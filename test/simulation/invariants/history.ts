@@ -181,9 +181,9 @@ export function isEmptyListUnconfirmed({ migration, states }: Subject, world: Wo
   const hasEmptyList =
     [...states.values()].some(({ clusters, tasks }) => clusters.length === 0 && tasks.length > 0) ||
     hadOcpFault(world, now(), { modes: ['empty'] });
-  // A restart begins the five minutes again.
+  // A restart or an outage begins the five minutes again.
   const wasRestarted = (world.journal.list('process').at(-1)?.at ?? 0) > now() - 5 * MINUTE;
-  const since = wasRestarted ? 0 : now() - 5 * MINUTE;
+  const since = wasRestarted || hadOcpFault(world, now() - 5 * MINUTE) ? 0 : now() - 5 * MINUTE;
   const wasTaskHidden =
     world.ocps.getChangeTime() > since && world.faults.list('ocp').some(({ scope }) => scope === 'tasks');
   return hasEmptyList && (wasTaskHidden || wasConsoleUsed(migration.clusters, world, since));

@@ -210,6 +210,8 @@ export function checksClosedRequests({ topic }: Entry<'post'>, subject: Subject,
   const { request, key, managers } = subject;
   const end = listEvents(subject, world, 'closed').find((closed) => closed.request.endedAt !== undefined);
   if (topic?.kind !== 'event' || topic.seq !== end?.request.seq || managers.length > 0) return true;
+  // The message waits for a confirmation for at most ten minutes, and the morning may come before that.
+  if (world.journal.list('phase').length > 1) return true;
   if (!hadOnly(world, 'console') || wasConsoleUsed([key], world, end.at - 30_000)) return true;
   return (
     getStatus(world, request)?.clusters.find((cluster) => cluster.key === key)?.management.kind !== 'managed'
