@@ -24,11 +24,9 @@ export const TAKEOVER_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
 };
 
 export const TAKEOVER_ROLLBACK_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
-  'Prepare take over cluster': ({ state, task }) =>
-    succeedSubtask(
-      { ...state, clusters: state.clusters.filter(({ id }) => id !== task.record.clusterId) },
-      'OCP no longer knows the cluster',
-    ),
+  // The record exists from the start of the task, so undoing its first subtask removes it, whichever that is.
+  'Pre check for create host': removeRecord,
+  'Prepare take over cluster': removeRecord,
   'Refresh ocp agent config': releaseHost,
 };
 
@@ -57,6 +55,11 @@ function takeOverHost(context: SubtaskContext): SubtaskResult {
     { ...state, hosts: [...state.hosts, ...added], lastAddedId: id },
     `host ${address} is added`,
   );
+}
+
+function removeRecord({ state, task }: SubtaskContext): SubtaskResult {
+  const clusters = state.clusters.filter(({ id }) => id !== task.record.clusterId);
+  return succeedSubtask({ ...state, clusters }, 'OCP no longer knows the cluster');
 }
 
 function releaseHost(context: SubtaskContext): SubtaskResult {
