@@ -19,6 +19,7 @@ import type { Invariant } from './invariants/catalog.ts';
 import { showsCurrentCard } from './invariants/edits.ts';
 import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
 import {
+  getIdleMs,
   hadOcpFault,
   hadOnly,
   isRefusal,
@@ -78,7 +79,7 @@ function hasHostsInSource({ migration, states }: Subject): boolean {
 }
 
 function isDiskFull({ faults }: World): boolean {
-  return faults.list('storage', now() - MINUTE).some(({ mode }) => mode === 'full');
+  return faults.list('storage', now() - 2 * MINUTE).some(({ mode }) => mode === 'full');
 }
 
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
@@ -180,13 +181,17 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         { on: 'move-out-accepted', do: 'console', ocp: 'hz', action: 'move-out' },
       ],
     },
-    // The migration whose turn it is gets observed.
-    matches: ({ subject: { migration, key, request, index }, world }) =>
-      isReadyToStart(migration) &&
-      wasConsoleUsed([key], world) &&
-      (selectNextMigration(request) !== index ||
-        migration.history.scheduledFor !== undefined ||
-        !hadOnly(world, 'console')),
+    matches({ subject, world }) {
+      const { migration, key, request, index } = subject;
+      // Its turn begins with an event, and the change must then be confirmed.
+      const hasTurn =
+        selectNextMigration(request) === index &&
+        migration.history.scheduledFor === undefined &&
+        getIdleMs(subject, world) > 2 * MINUTE;
+      return (
+        isReadyToStart(migration) && wasConsoleUsed([key], world) && !(hasTurn && hadOnly(world, 'console'))
+      );
+    },
   },
   'a source that an operator continued without is taken to have released the cluster': {
     invariants: [showsEveryManager],
@@ -440,8 +445,18 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     matches({ subject, world }) {
-      const [previous, last] = listEvents(subject, world, 'stalled').slice(-2);
-      return previous?.event.reason === 'listing-mismatch' && last?.event.reason === 'moved-externally';
+      const [succeeded, decision] = listEvents(
+        subject,
+        world,
+        'operation-succeeded',
+        'operation-confirmed',
+        'recovery-chosen',
+      ).slice(-2);
+      return (
+        subject.migration.stallReason === 'moved-externally' &&
+        succeeded?.event.type === 'operation-succeeded' &&
+        decision?.event.type === 'recovery-chosen'
+      );
     },
   },
   'a request that is archived while the channel rejects its card keeps the old one after a restart': {

@@ -156,6 +156,16 @@ const STARTS: readonly Situation[] = [
       { on: 'approved', do: 'wait', seconds: 6_500 },
     ],
   },
+  // The start is missed during an outage, in jumps that are each too short to count as downtime.
+  {
+    steps: [
+      fail({ on: 'approved' }, 'hz', 'refused', 200),
+      ...Array.from(
+        { length: 9 },
+        (_, index): Step => ({ on: 'approved', after: 40 + 10 * index, do: 'set-clock', bySeconds: 840 }),
+      ),
+    ],
+  },
 ];
 
 const HOSTS: readonly Situation[] = [
@@ -374,6 +384,24 @@ const RECOVERIES: readonly Situation[] = [
       { on: 'ended', do: 'wait', seconds: 5_000 },
     ],
   },
+  // A rollback fails too.
+  {
+    steps: [
+      FAIL_MOVE_OUT,
+      { on: 'stalled', after: 20, do: 'click', button: 'roll-back' },
+      { on: 'decided', do: 'fail-task', ocp: 'hz' },
+    ],
+  },
+  ...(['hz', 'bj'] as const).map(
+    (ocp): Situation => ({
+      setup: { hasThirdOcp: true },
+      steps: [
+        fail({ on: 'moved-out' }, 'sh', 'refused', 150, 'precheck'),
+        fail({ on: 'stalled' }, ocp, 'refused', 100),
+        { on: 'stalled', after: 5, do: 'click', button: 'retry' },
+      ],
+    }),
+  ),
 ];
 
 const THREADS: readonly Situation[] = [
@@ -459,6 +487,15 @@ const THREADS: readonly Situation[] = [
   // A stall recurs after Retry, or gets another cause.
   { steps: [FAIL_MOVE_OUT, { on: 'stalled', after: 20, do: 'click', button: 'retry' }, wait(400)] },
   { steps: [FAIL_MOVE_OUT, fail({ on: 'stalled', after: 20 }, 'hz', 'refused', 700)] },
+  // An outage recurs within a minute.
+  {
+    steps: [
+      fail({ on: 'moved-out' }, 'sh', 'refused', 200),
+      { on: 'takeover-sent', do: 'slow-subtask', seconds: 600 },
+      fail({ on: 'takeover-accepted', after: 5 }, 'sh', 'refused', 200),
+      wait(1_100),
+    ],
+  },
 ];
 
 const FOLLOW_UPS: readonly Situation[] = [

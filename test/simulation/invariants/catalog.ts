@@ -75,6 +75,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     scheduling.pausesAfterClockJump,
     scheduling.runsOneMigrationAtATime,
     scheduling.givesUpOnlyAfterTwoHours,
+    scheduling.endsMissedStarts,
     scheduling.retriesBlockedSparingly,
     scheduling.decidesEachStallOnce,
     secrets.keepsSecretsWhileNeeded,

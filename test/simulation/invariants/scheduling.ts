@@ -9,6 +9,7 @@ import {
   getRaceWindowMs,
   hadOcpFault,
   hadOnly,
+  isRefusal,
   isResending,
   listDownOcps,
   listEvents,
@@ -153,9 +154,10 @@ function isPermitted(time: number, { request: { spec } }: Subject, { setup: { ca
 
 /** Moveout gives a migration up only after two hours in which it was allowed to start, and only if the source responds. */
 export function givesUpOnlyAfterTwoHours({ event }: Stored, subject: Subject, world: World): boolean {
-  if (event.type !== 'ended' || event.outcome !== 'not-migrated' || wasClockSet(world)) return true;
+  if (event.type !== 'ended' || event.outcome !== 'not-migrated') return true;
   if (event.reason?.cause?.code === 'metadata-cluster') return subject.key === 'ocp_meta:1';
-  if (listDownOcps(world, now() - MINUTE).includes('hz')) return false;
+  if (listDownOcps(world, now() - 30 * SECOND).includes('hz')) return false;
+  if (wasClockSet(world)) return true;
   const readyAt = listEvents(subject, world, 'approved', 'recovery-chosen').at(-1)?.at ?? 0;
   return now() - readyAt >= 2 * HOUR;
 }
@@ -219,4 +221,24 @@ export function givesUpOnMetadataCluster({ key }: ShownSubject, world: World): b
   if (key !== 'ocp_meta:1' || attempts.length === 0 || !hadOnly(world)) return true;
   const tracked = world.bot.getContext()?.engine.trackedClusters.list() ?? [];
   return attempts.length === 1 && tracked.some(({ isMetadataCluster }) => isMetadataCluster);
+}
+
+/** A migration that has missed its start by more than two hours does not start. */
+export function endsMissedStarts(entry: Entry<'event'>, subject: Subject, world: World): boolean {
+  const { spec, migrations, decisions, approvals } = subject.request;
+  const isSimple =
+    spec.start.kind === 'on-approval' && migrations.length === 1 && decisions.length === approvals.length;
+  if (
+    !isStart(entry, subject, world) ||
+    !isSimple ||
+    world.setup.calendar !== undefined ||
+    !hadOnly(world, 'set-clock', isRefusal)
+  )
+    return true;
+  const hasJustJumped = world.journal
+    .list('step')
+    .some(({ at, action }) => action.do === 'set-clock' && at > now() - 2 * SECOND);
+  return (
+    hasJustJumped || Date.parse(entry.event.at) - Date.parse(approvals.at(-1)?.at ?? '') <= 2 * HOUR + MINUTE
+  );
 }

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hasSucceeded, isInProgress } from '../../../src/domain/migration/migration.ts';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import { OCP_BY_ROLE } from '../scenario.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listTasks } from '../world/presence.ts';
@@ -15,6 +16,7 @@ import {
   hadStep,
   isEmptyListUnconfirmed,
   isRefusal,
+  listDownOcps,
   listEvents,
   listOperators,
   listPosts,
@@ -351,7 +353,13 @@ export function clearsOnlyEndedAlerts(post: Post, subject: Subject, world: World
     posts.filter((other) => isAllClearFor(other, index)).length;
   const alert = posts.findLast((other) => isAlertFor(other, index));
   if (isStillSlow(alert, world) && migration.outcome === undefined) return false;
-  const isStillStalled = migration.stallReason !== undefined && getIdleMs(subject, world) > MINUTE;
+  const { operation, stallReason } = migration;
+  const isDownAgain =
+    operation.kind === 'task' &&
+    listDownOcps(world, now() - 45 * SECOND).includes(OCP_BY_ROLE[operation.intent.ocp]);
+  const isStillStalled =
+    (isDownAgain && hadOnly(world, isRefusal, 'slow-subtask')) ||
+    (stallReason !== undefined && getIdleMs(subject, world) > MINUTE);
   return (hasAlert && !isStillStalled) || mayRepeatMessages(world);
 }
 
@@ -414,11 +422,17 @@ export function waitsBeforeAllClear(post: Post, subject: Subject, world: World):
   const stall = listEvents(subject, world, 'stalled', 'operation-rejected').findLast(
     ({ at }) => at < (alert?.at ?? 0),
   );
-  const recovery = listEvents(subject, world, 'stall-cleared').find(
+  const recoveries = listEvents(subject, world, 'stall-cleared').filter(
     ({ position }) => position > (stall?.position ?? 0),
   );
+  // A stall that recurs begins the minute again, unless the all-clear was already on its way.
+  const recovery = recoveries.findLast(({ at }) => at < now() - 5 * SECOND) ?? recoveries[0];
+  const recurrence = listEvents(subject, world, 'stalled').find(
+    ({ position }) => position > (recovery?.position ?? Number.POSITIVE_INFINITY),
+  );
+  const goneMs = (recurrence?.at ?? now()) - (recovery?.at ?? 0);
   const isStallAlert = alert?.topic?.kind === 'alert' && alert.topic.state !== 'delayed';
-  return !isStallAlert || mayRepeatMessages(world, stall?.at) || now() - (recovery?.at ?? 0) >= MINUTE;
+  return !isStallAlert || mayRepeatMessages(world, stall?.at) || goneMs >= MINUTE;
 }
 
 /** The open alert of a stalled migration is about its current problem. */

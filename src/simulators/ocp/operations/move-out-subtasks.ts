@@ -22,7 +22,7 @@ import {
 /** Handlers by subtask name. */
 export const MOVE_OUT_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Prepare move out cluster': ({ state }) => succeedSubtask(state, 'the cluster is MOVINGOUT'),
-  'Inactive agent modules': stopMonitoring,
+  'Inactive agent modules': contactSubtaskHost,
   'Delete cluster related info': ({ state }) => succeedSubtask(state, 'the backup strategies are deleted'),
   'Unreserve host': deleteHosts,
   'Mc unlock ob clusters': removeRecords,
@@ -36,9 +36,14 @@ export const MOVE_OUT_ROLLBACK_HANDLERS: Readonly<Record<string, SubtaskHandler>
       `the cluster is ${status} again`,
     );
   },
+  // A host that is already down has nothing to undo, but one can go down now.
+  'Inactive agent modules': (context) =>
+    context.state.habits.losesHost
+      ? contactSubtaskHost(context)
+      : succeedSubtask(context.state, 'the host is monitored again'),
 };
 
-function stopMonitoring({ state, task, subtask }: SubtaskContext): SubtaskResult {
+function contactSubtaskHost({ state, task, subtask }: SubtaskContext): SubtaskResult {
   const host = state.hosts.find(({ id }) => id === subtask.tags?.[0]?.hostId);
   if (host === undefined || task.skipHostIds.includes(host.id))
     return succeedSubtask(state, 'the host is skipped');
