@@ -25,6 +25,7 @@ import {
   isRefusal,
   listEvents,
   listPosts,
+  listWrites,
   mayRepeatMessages,
   wasConsoleUsed,
   wasKilled,
@@ -435,7 +436,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       migration.history.movedOutAt === undefined &&
       world.journal.list('console').some(({ action }) => action === 'second-takeover'),
   },
-  'Retry forgets a takeover that has succeeded, and then takes its result for a move in a console': {
+  'Retry forgets a takeover that OCP has executed, and then takes its result for a move in a console': {
     invariants: [stallsOnlyForTrueReasons],
     example: {
       setup: { requests: [{ migrations: ['orders'] }] },
@@ -445,18 +446,12 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     matches({ subject, world }) {
-      const [succeeded, decision] = listEvents(
-        subject,
-        world,
-        'operation-succeeded',
-        'operation-confirmed',
-        'recovery-chosen',
-      ).slice(-2);
-      return (
-        subject.migration.stallReason === 'moved-externally' &&
-        succeeded?.event.type === 'operation-succeeded' &&
-        decision?.event.type === 'recovery-chosen'
+      const { stallReason, clusters } = subject.migration;
+      const takeover = listWrites(clusters, world, 'takeOver').at(-1);
+      const next = listEvents(subject, world, 'operation-confirmed', 'recovery-chosen').find(
+        ({ position }) => position > (takeover?.position ?? Number.POSITIVE_INFINITY),
       );
+      return stallReason === 'moved-externally' && next?.event.type === 'recovery-chosen';
     },
   },
   'a request that is archived while the channel rejects its card keeps the old one after a restart': {

@@ -30,6 +30,12 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['payments'] }] },
     steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'backups', seconds: 400 }],
   },
+  'repeats a read that fails with a server error, instead of taking it for a rejection': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'clusters', seconds: 100, rate: 0.5 },
+    ],
+  },
   'does not recreate a backup strategy that was deleted after the approval': {
     setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
     steps: [{ on: 'approved', after: 20, do: 'change', change: 'backup-deleted' }],

@@ -71,9 +71,14 @@ function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
   }
 }
 
-/** Whether anything can make an OCP object. One host that is down or has another service cannot. */
+/** Whether anything can make an OCP object. A host that is down or has another service cannot, nor can a failed read. */
 function hasObstacle(subject: Subject, world: World): boolean {
-  const isHarmless = (action: Action) => action.do === 'change' && action.change !== 'password';
+  const isHarmless = (action: Action) =>
+    (action.do === 'change' && action.change !== 'password') ||
+    (action.do === 'ocp' &&
+      action.mode === 'error-500' &&
+      action.scope === 'clusters' &&
+      action.seconds < 200);
   const isUndisturbed = hadOnly(
     world,
     isHarmless,
