@@ -32,7 +32,8 @@ export async function recheckBlocker(context: StepContext): Promise<MigrationEve
     if (!(error instanceof PreconditionError)) return ignoreOperationalError(error);
     const { failure } = error;
     const { cause, kind } = migration.history.stall?.failure ?? {};
-    const isSame = failure.cause?.code === cause?.code && failure.kind === kind;
+    // A password that was rejected and deleted is now reported as missing, with the same kind.
+    const isSame = failure.kind === kind && (kind !== undefined || failure.cause?.code === cause?.code);
     return isSame ? undefined : { type: 'stalled', reason: 'blocked', failure };
   }
 }

@@ -94,10 +94,11 @@ export async function recoverTask(context: StepContext): Promise<StepResult> {
       await context.record({ type: 'operation-deferred', pendingAction, skip: skip && [...skip] });
       return deferUnsentWrite(context, ocp.name, error);
     }
-    failure = requireRejection(error);
+    const rejection = requireRejection(error);
+    failure = (await hasRecovered(context, operation)) ? undefined : rejection;
   }
   context.runtime.unsentWrite = undefined;
-  if (failure === undefined || (await hasRecovered(context, operation))) return pollAgain;
+  if (failure === undefined) return pollAgain;
   context.runtime.recoverySentAt = undefined;
   return {
     events: [{ type: 'stalled', reason: 'task-failed', failure, task: migration.history.stall?.task }],
@@ -107,7 +108,7 @@ export async function recoverTask(context: StepContext): Promise<StepResult> {
 /** A gateway may have sent the call twice, in which case OCP rejects only the duplicate. */
 async function hasRecovered(context: StepContext, operation: TaskOperationState): Promise<boolean> {
   const task = await fetchOperationTask(context, operation).catch(ignoreOperationalError);
-  return task !== undefined && task.state !== 'failed';
+  return task !== undefined && task.state !== 'failed' && task.state !== 'unknown';
 }
 
 /** Aborting a takeover is irreversible, so the source must first confirm that it can take the cluster back. */

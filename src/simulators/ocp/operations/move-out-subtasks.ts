@@ -36,7 +36,7 @@ export const MOVE_OUT_ROLLBACK_HANDLERS: Readonly<Record<string, SubtaskHandler>
       `the cluster is ${status} again`,
     );
   },
-  // A host that is already down has nothing to undo, but one can go down now.
+  // Only a simulated host failure makes this fail, so that a move-out can be rolled back while a host is offline.
   'Inactive agent modules': (context) =>
     context.state.habits.losesHost
       ? contactSubtaskHost(context)
