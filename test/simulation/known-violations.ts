@@ -25,6 +25,7 @@ import {
   isRefusal,
   listEvents,
   listPosts,
+  listStalls,
   listWrites,
   mayRepeatMessages,
   wasConsoleUsed,
@@ -360,7 +361,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       states.get('hz')?.hosts.length === 0 &&
       (wasConsoleUsed([key], world) ||
         (migration.hostDeletion.mayInventoryBeEmpty === undefined &&
-          (hadOcpFault(world, 0) || world.setup.requests.some(({ hasOfflineHost }) => hasOfflineHost)))),
+          (hadOcpFault(world, 0, { ocp: 'hz' }) ||
+            world.setup.requests.some(({ hasOfflineHost }) => hasOfflineHost)))),
   },
   'an alert that is posted 15 minutes late is followed by its reminder at once': {
     invariants: [repeatsAlertsSparingly],
@@ -372,7 +374,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     matches({ subject, world }) {
-      const stalledAt = listEvents(subject, world, 'stalled', 'operation-rejected')[0]?.at ?? now();
+      const stalledAt = listStalls(subject, world)[0]?.at ?? now();
       const alerts = listPosts(subject, world).filter(({ topic }) => topic?.kind === 'alert');
       const [previous, reminder] = alerts.slice(-2);
       return (
@@ -434,7 +436,10 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({ subject: { migration }, world }) =>
       migration.outcome === 'migrated' &&
       migration.history.movedOutAt === undefined &&
-      world.journal.list('console').some(({ action }) => action === 'second-takeover'),
+      hadOcpFault(world, 0, { ocp: 'hz' }) &&
+      world.journal
+        .list('console')
+        .some(({ action, cluster }) => action === 'second-takeover' && migration.clusters.includes(cluster)),
   },
   'Retry forgets a takeover that OCP has executed, and then takes its result for a move in a console': {
     invariants: [stallsOnlyForTrueReasons],
@@ -451,7 +456,11 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       const next = listEvents(subject, world, 'operation-confirmed', 'recovery-chosen').find(
         ({ position }) => position > (takeover?.position ?? Number.POSITIVE_INFINITY),
       );
-      return stallReason === 'moved-externally' && next?.event.type === 'recovery-chosen';
+      return (
+        stallReason === 'moved-externally' &&
+        next?.event.type === 'recovery-chosen' &&
+        next.event.action === 'retry'
+      );
     },
   },
   'a request that is archived while the channel rejects its card keeps the old one after a restart': {

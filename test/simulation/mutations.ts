@@ -96,6 +96,12 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     search: 'await ignoreReportedFailure(',
     replacement: 'await (',
   },
+  {
+    title: 'offers to skip a step of a task that is to be rolled back',
+    file: 'domain/actions/available-actions.ts',
+    search: ' && isWanted',
+    replacement: '',
+  },
 ];
 
 export const MUTATIONS: readonly PlantedBug[] = [

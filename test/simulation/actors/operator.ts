@@ -86,7 +86,13 @@ async function fixInConsole(world: World, { code, failure }: Problem, cluster: s
     }));
   if (code === 'record-exists') {
     const [ocp] = listOcpsWith(states, cluster, 'aborted');
-    return ocp && backends.get(ocp)?.deleteClusterRecord(findRecord(states.get(ocp), cluster)?.id ?? 0);
+    // Someone's takeover has failed while the source still has the cluster.
+    if (ocp === undefined)
+      return (
+        listOcpsWith(states, cluster, 'managed').includes('hz') &&
+        useConsole(world, { ocp: 'sh', action: 'abort', cluster })
+      );
+    return backends.get(ocp)?.deleteClusterRecord(findRecord(states.get(ocp), cluster)?.id ?? 0);
   }
   // Moveout cannot retry a task that someone started in a third OCP, or before its own move-out.
   const foreignTask = listTasks(states, cluster).find(

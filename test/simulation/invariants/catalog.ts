@@ -33,7 +33,7 @@ export type Invariant = (...args: never[]) => boolean;
 export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryInvariant<Kind>[] } = {
   write: [
     operations.sendsEachOperationOnce,
-    operations.recoversTasksOnlyAsDecided,
+    operations.sendsEachRecoveryOnce,
     operations.storesIntentFirst,
     operations.takesOverOnlyWhereChosen,
     operations.neverCausesTwoManagers,
@@ -100,7 +100,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     edits.editsProgressInPlace,
     edits.postsNoEmptyChecklist,
     thread.remindsHourly,
-    status.checksClosedRequests,
+    status.locatesClustersOfClosedRequests,
     followUps.remindsOnlyInTheMorning,
   ],
   click: [decisions.storesAcceptedClicks, decisions.enforcesPermissions, decisions.namesUnreachableOcps],

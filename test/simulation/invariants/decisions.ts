@@ -3,7 +3,7 @@ import { HOUR, MINUTE } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { USER_IDS } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
-import { hadOcpFault, hadOnly, isRefusal, listDownOcps, listEvents } from './history.ts';
+import { hadOcpFault, hadOnly, isRefusal, listDownOcps, listEvents, listRequestEntries } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 type Click = Entry<'click'>;
@@ -27,18 +27,16 @@ export function enforcesPermissions(
 
 /** Guarantee 5: a click that Moveout has confirmed is stored. */
 export function storesAcceptedClicks(
-  { result, button, user, clickedAt, requestId }: Click,
-  _subject: Subject,
+  { result, button, user, clickedAt }: Click,
+  subject: Subject,
   world: World,
 ) {
-  const isStored = world.journal
-    .list('event')
-    .some(
-      (entry) =>
-        entry.requestId === requestId && entry.at >= clickedAt && entry.event.actor === USER_IDS[user],
-    );
   // A second approval by the same user changes nothing.
-  return result !== 'done' || isStored || button === 'approve';
+  const since = button === 'approve' ? 0 : clickedAt;
+  const isStored = listRequestEntries(subject, world).some(
+    ({ at, event }) => at >= since && event.actor === USER_IDS[user],
+  );
+  return result !== 'done' || isStored;
 }
 
 /** Nothing that a stranger does is stored, and no one approves twice. */

@@ -19,6 +19,7 @@ import {
   getIdleMs,
   hadOnly,
   hadStep,
+  hasReached,
   listEvents,
   listPosts,
   mayRepeatMessages,
@@ -55,7 +56,7 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
   const hasAlert =
     status.problems.length > 0 ||
     listPosts(subject, world).some((post) => post.topic?.kind === 'alert' && post.at > now() - 30 * MINUTE);
-  if (hasAlert && hadStep(world, now(), 'delete-progress', 'lock-progress')) return true;
+  if (hasAlert && hadStep(world, 'delete-progress', 'lock-progress')) return true;
   if (!hasAlert && last?.kind !== 'progress' && !mayRepeatMessages(world)) return false;
   const results = topic?.kind === 'progress' ? topic.results : [];
   return shows(
@@ -73,7 +74,7 @@ export function showsCurrentChecklist(subject: ShownSubject, world: World): bool
     world.journal.list('console').length > 0 &&
     getIdleMs(subject, world) < 11 * MINUTE;
   // Its times gain a weekday at midnight, and only an hourly check that succeeds brings that about.
-  const mayHaveAged = hadStep(world, now(), 'storage', 'set-clock') && world.journal.list('phase').length < 2;
+  const mayHaveAged = hadStep(world, 'storage', 'set-clock') && !hasReached(world, 'morning');
   if (
     !isDue ||
     isHeldBack ||
@@ -95,7 +96,7 @@ export function listsEveryResult(subject: Subject, world: World): boolean {
     .map(readTopic)
     .filter((topic) => topic?.kind === 'progress' && topic.results.includes(subject.index)).length;
   const mayBeDeleted =
-    hadStep(world, now(), 'delete-progress') && !hadOnly(world, 'delete-progress', 'slow-subtask');
+    hadStep(world, 'delete-progress') && !hadOnly(world, 'delete-progress', 'slow-subtask');
   return count === 1 || (count > 1 && mayRepeatMessages(world)) || mayBeDeleted;
 }
 
@@ -184,7 +185,7 @@ export function editsProgressInPlace(post: Entry<'post'>, subject: Subject, worl
     post.topic?.kind !== 'progress' ||
     wasClosed ||
     mayRepeatMessages(world) ||
-    hadStep(world, now(), 'delete-progress')
+    hadStep(world, 'delete-progress')
   )
     return true;
   return (

@@ -83,7 +83,8 @@ export function remindsAboutFollowUps(subject: ShownSubject, world: World): bool
   if (followUps.length === 0) {
     const isQuiet = reminders.length <= 1 && reminders.every(({ notified }) => !notified.includes(ADMIN));
     const mentionsRequester = reminders.some(({ notified }) => notified.includes(REQUESTER));
-    return isQuiet && (!hadOnly(world, 'fail-task') || mentionsRequester === imports.length > 0);
+    const isImportDue = imports.length > 0;
+    return isQuiet && (!hadOnly(world, 'fail-task') || mentionsRequester === isImportDue);
   }
   if (age > 7) return reminders.length === 0;
   const mentions = formatMentions([...listOperators(subject), ADMIN]);
@@ -149,10 +150,11 @@ export function remembersRecurringProblems(_subject: ShownSubject, world: World)
     return event.type === 'stalled' || event.type === 'operation-rejected' ? (event.failure?.kind ?? []) : [];
   });
   const record = findOcpRecord(world.bot.getContext()?.engine.ocpRecords.list() ?? [], 'sh');
+  const isClockCheckFailing = attempts.lastIndexOf('clock-skew') > attempts.lastIndexOf('added');
+  const hasRejectedCredential = Object.keys(record?.rejectedCredentials ?? {}).length > 0;
   return (
-    (record?.clockCheckFailedFor !== undefined) ===
-      attempts.lastIndexOf('clock-skew') > attempts.lastIndexOf('added') &&
-    Object.keys(record?.rejectedCredentials ?? {}).length > 0 === attempts.includes('wrong-ssh-credential')
+    (record?.clockCheckFailedFor !== undefined) === isClockCheckFailing &&
+    hasRejectedCredential === attempts.includes('wrong-ssh-credential')
   );
 }
 

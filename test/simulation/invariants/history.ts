@@ -14,17 +14,28 @@ type EventEntry<Type extends RequestEvent['type']> = Entry<'event'> & {
 
 /** Lists the events of these types that concern the subject's migration or its whole request. */
 export function listEvents<Type extends RequestEvent['type']>(
-  { request, index }: Subject,
-  { journal }: World,
+  subject: Subject,
+  world: World,
   ...types: readonly Type[]
 ): EventEntry<Type>[] {
-  return journal
-    .list('event')
-    .filter(
-      ({ requestId, event }) =>
-        requestId === request.id && (!('migration' in event) || event.migration === index),
-    )
+  return listRequestEntries(subject, world)
+    .filter(({ event }) => !('migration' in event) || event.migration === subject.index)
     .filter((entry): entry is EventEntry<Type> => types.some((type) => type === entry.event.type));
+}
+
+/** Lists the events of all migrations of the subject's request. */
+export function listRequestEntries({ request }: Subject, { journal }: World): Entry<'event'>[] {
+  return journal.list('event').filter(({ requestId }) => requestId === request.id);
+}
+
+/** Lists the events with which the subject's migration has stalled or was blocked. */
+export function listStalls(subject: Subject, world: World) {
+  return listEvents(subject, world, 'stalled', 'operation-rejected');
+}
+
+/** Whether the run has reached this phase. */
+export function hasReached({ journal }: World, phase: Entry<'phase'>['name']): boolean {
+  return journal.list('phase').some(({ name }) => name === phase);
 }
 
 /** Returns the journal position of the latest such event, or -1 if there is none. */
@@ -37,8 +48,8 @@ export function findLastPosition(
 }
 
 /** Returns how long ago the subject's request stored its latest event. */
-export function getIdleMs({ request }: Subject, { journal }: World): number {
-  return now() - (journal.list('event').findLast(({ requestId }) => requestId === request.id)?.at ?? 0);
+export function getIdleMs(subject: Subject, world: World): number {
+  return now() - (listRequestEntries(subject, world).at(-1)?.at ?? 0);
 }
 
 /** Lists Moveout's calls about these clusters that an OCP may have executed. */
@@ -58,7 +69,7 @@ export function listPosts({ request }: Subject, { journal }: World): Entry<'post
 type StepFilter = Action['do'] | ((action: Action, at: number) => boolean);
 
 /**
- * Whether every step so far, other than clicks and waits, is of an allowed kind or passes an allowed test.
+ * Whether every step so far, other than a click, a wait or an hourly check, is of an allowed kind or passes an allowed test.
  * Exact times and counts can be required only then, because any other step may shift them.
  */
 export function hadOnly({ journal }: World, ...allowed: readonly StepFilter[]): boolean {
@@ -86,9 +97,14 @@ export function listDownOcps({ faults }: World, since = now()): string[] {
     .map(({ ocp }) => ocp);
 }
 
-/** Whether a step of one of these kinds has happened by `until`. */
-export function hadStep({ journal }: World, until: number, ...kinds: readonly Action['do'][]): boolean {
-  return journal.list('step').some(({ at, action }) => at <= until && kinds.includes(action.do));
+/** Whether a step of one of these kinds has happened. */
+export function hadStep(world: World, ...kinds: readonly Action['do'][]): boolean {
+  return hadStepBy(world, now(), ...kinds);
+}
+
+/** Whether a step of one of these kinds had happened by `time`. */
+export function hadStepBy({ journal }: World, time: number, ...kinds: readonly Action['do'][]): boolean {
+  return journal.list('step').some(({ at, action }) => at <= time && kinds.includes(action.do));
 }
 
 /** Lists the requester and everyone who has approved. */
@@ -154,7 +170,7 @@ export function mayRepeatMessages(world: World, since = 0): boolean {
   const { faults } = world;
   return (
     wasKilled(world, since) ||
-    hadStep(world, now(), 'delete-card', 'lock-progress', 'bug') ||
+    hadStep(world, 'delete-card', 'lock-progress', 'bug') ||
     // On a full disk, Moveout remembers in memory what it has posted.
     faults.list('storage', since).some(({ mode }) => mode !== 'full') ||
     faults.list('slack', since).length > 0
@@ -169,9 +185,7 @@ export function wasKilled({ journal }: World, since: number): boolean {
 /** Whether an operator has asked to send an operation again, because its outcome was unknown. */
 export function isResending(subject: Subject, world: World): boolean {
   const decision = listEvents(subject, world, 'recovery-chosen').at(-1);
-  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').findLast(
-    ({ position }) => position < (decision?.position ?? 0),
-  );
+  const stall = listStalls(subject, world).findLast(({ position }) => position < (decision?.position ?? 0));
   const wasRejected = findLastPosition(subject, world, 'operation-rejected') > (decision?.position ?? 0);
   return stall?.event.type === 'stalled' && stall.event.reason === 'outcome-unknown' && !wasRejected;
 }
@@ -190,12 +204,14 @@ export function isEmptyListUnconfirmed({ migration, states }: Subject, world: Wo
 }
 
 /** Whether Slack may have rejected a reply. It went to direct messages then, which have no topic. */
-export function wasRedirected({ faults, journal }: World): boolean {
-  const wasCardDeleted = journal.list('step').some(({ action }) => action.do === 'delete-card');
-  return wasCardDeleted || faults.list('slack', 0).some(({ mode }) => mode === 'channel-rejects');
+export function wasRedirected(world: World): boolean {
+  return (
+    hadStep(world, 'delete-card') ||
+    world.faults.list('slack', 0).some(({ mode }) => mode === 'channel-rejects')
+  );
 }
 
 /** Whether a step has set the wall clock, which shifts whatever Moveout times by it. */
-export function wasClockSet({ journal }: World): boolean {
-  return journal.list('step').some(({ action }) => action.do === 'set-clock');
+export function wasClockSet(world: World): boolean {
+  return hadStep(world, 'set-clock');
 }

@@ -47,7 +47,7 @@ export function sendsEachOperationOnce(write: Write, subject: Subject, world: Wo
 }
 
 /** Each decision retries, skips, rolls back or aborts a task at most once, and nothing else does. */
-export function recoversTasksOnlyAsDecided(write: Write, subject: Subject, world: World): boolean {
+export function sendsEachRecoveryOnce(write: Write, subject: Subject, world: World): boolean {
   if (!write.path.includes('/tasks/')) return true;
   return (
     findLastPosition(subject, world, 'recovery-chosen') >= 0 && !wasSentSinceDecision(write, subject, world)
@@ -164,7 +164,7 @@ export function prechecksBeforeAbort(write: Write, subject: Subject, world: Worl
   return listPrechecks(subject.key, 'hz', decision, world).at(-1)?.outcome === 'accepted';
 }
 
-/** Lists the prechecks that an OCP has run. A standby's objects until its primary has arrived. */
+/** Lists the prechecks that an OCP has run, including those that objected, as a standby's does before its primary arrives. */
 function listPrechecks(key: string, ocp: string, afterPosition: number, world: World): Write[] {
   return listWrites([key], world, 'takeOverPreCheck').filter(
     (precheck) => precheck.ocp === ocp && precheck.outcome !== 'unknown' && precheck.position > afterPosition,

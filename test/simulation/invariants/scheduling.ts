@@ -9,10 +9,13 @@ import {
   getRaceWindowMs,
   hadOcpFault,
   hadOnly,
+  hasReached,
   isRefusal,
   isResending,
   listDownOcps,
   listEvents,
+  listRequestEntries,
+  listStalls,
   listWrites,
   wasClockSet,
 } from './history.ts';
@@ -32,8 +35,13 @@ function isStart({ event }: Stored, subject: Subject, world: World): boolean {
   );
 }
 
-function listRequestEvents({ request }: Subject, { journal }: World): RequestEvent[] {
-  return journal.list('event').flatMap(({ requestId, event }) => (requestId === request.id ? [event] : []));
+function listRequestEvents(subject: Subject, world: World): RequestEvent[] {
+  return listRequestEntries(subject, world).map(({ event }) => event);
+}
+
+/** Returns when an approval or a resume last allowed the request to run. */
+function getAllowedTime(subject: Subject, world: World): number {
+  return listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
 }
 
 /** A migration starts only in a request that is approved, and neither closed nor paused. */
@@ -63,7 +71,7 @@ export function pausesAfterCanaryOrSetback(entry: Stored, subject: Subject, worl
 /** After more than 15 minutes of downtime, an approved request waits for an operator. */
 export function pausesAfterDowntime(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world)) return true;
-  const allowedAt = listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
+  const allowedAt = getAllowedTime(subject, world);
   const changes = world.journal.list('process');
   return changes.every(({ state, at }, index) => {
     const downMs = (changes[index + 1]?.at ?? at) - at;
@@ -74,7 +82,7 @@ export function pausesAfterDowntime(entry: Stored, subject: Subject, world: Worl
 /** After a restart without a heartbeat, the data may be a restored backup, so an approved request waits for an operator. */
 export function pausesWithoutHeartbeat(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world) || world.faults.list('storage', 0).length > 0) return true;
-  const allowedAt = listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
+  const allowedAt = getAllowedTime(subject, world);
   return !world.journal
     .list('step')
     .some(
@@ -97,7 +105,7 @@ export function pausesOnlyAfterDowntime(
     return action.do === 'restart' || action.do === 'storage' ? action.seconds : 0;
   };
   const downMs = steps.reduce((sum, action) => sum + getShiftSeconds(action), 0) * SECOND;
-  const hasAgedOvernight = world.journal.list('phase').some(({ name }) => name === 'morning');
+  const hasAgedOvernight = hasReached(world, 'morning');
   return (
     (downMs > 13 * MINUTE || hasAgedOvernight) && request.isApproved && request.migrations.some(isPending)
   );
@@ -106,7 +114,7 @@ export function pausesOnlyAfterDowntime(
 /** A clock that has jumped by more than 15 minutes, in either direction, counts as downtime. */
 export function pausesAfterClockJump(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world)) return true;
-  const allowedAt = listEvents(subject, world, 'approved', 'resumed').at(-1)?.at ?? 0;
+  const allowedAt = getAllowedTime(subject, world);
   const jumps = world.journal
     .list('step')
     .flatMap(({ at, action }) => (action.do === 'set-clock' ? [{ at, action }] : []));
@@ -167,15 +175,13 @@ export function givesUpAfterTwoHours(subject: ShownSubject, world: World): boole
   if (subject.shown.phase !== 'blocked' || wasClockSet(world) || hadOcpFault(world, now())) return true;
   const restart =
     listEvents(subject, world, 'recovery-chosen', 'resumed', 'scheduled').at(-1)?.position ?? -1;
-  const firstFailure = listEvents(subject, world, 'stalled', 'operation-rejected').find(
-    ({ position }) => position > restart,
-  );
+  const firstFailure = listStalls(subject, world).find(({ position }) => position > restart);
   return now() - (firstFailure?.at ?? now()) < 2 * HOUR;
 }
 
 /** A blocked migration is retried only every ten minutes, unless an operator asks. */
 export function retriesBlockedSparingly({ event }: Stored, subject: Subject, world: World): boolean {
-  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').at(-1);
+  const stall = listStalls(subject, world).at(-1);
   if (
     event.type !== 'stall-cleared' ||
     stall === undefined ||

@@ -11,7 +11,7 @@ import { LOGINS } from '../world/bot.ts';
 import { findChangeTime, PASSWORDS } from '../world/changes.ts';
 import type { Entry } from '../world/journal.ts';
 import type { World } from '../world/world.ts';
-import { hadOnly, listEvents } from './history.ts';
+import { hadOnly, listStalls } from './history.ts';
 import type { Subject } from './subject.ts';
 
 const SECRETS = [ENCRYPTION_KEY, ...Object.values(PASSWORDS), ...Object.values(LOGINS)];
@@ -50,9 +50,7 @@ export function deletesOnlyWrongSecrets(subject: Subject, world: World): boolean
   )
     return true;
   const { passwords, hosts } = readSecrets(request.id, world) ?? {};
-  const failures = listEvents(subject, world, 'stalled', 'operation-rejected').map(
-    ({ event }) => event.failure,
-  );
+  const failures = listStalls(subject, world).map(({ event }) => event.failure);
   const isWrong = (failure: Failure | undefined, kind: FailureKind) =>
     failure?.kind === kind && failure.certainty === 'definite';
   if (isWrong(history.stall?.failure, 'wrong-ssh-credential') && request.migrations.length === 1)

@@ -8,7 +8,7 @@ import type { World } from '../world/world.ts';
 import {
   hadOcpFault,
   hadOnly,
-  hadStep,
+  hadStepBy,
   isRefusal,
   listEvents,
   listWrites,
@@ -22,10 +22,10 @@ export function stallsOnlyForTrueReasons({ event }: Entry<'event'>, subject: Sub
   if (event.type !== 'stalled' && event.type !== 'operation-rejected') return true;
   const isWaived = world.journal.list('click').some(({ waivedOcps }) => waivedOcps.length > 0);
   if (isWaived || wasConsoleUsed(subject.migration.clusters, world)) return true;
-  return isTrue(event.type === 'stalled' ? event.reason : 'rejected', subject, world);
+  return hasTrueCause(event.type === 'stalled' ? event.reason : 'rejected', subject, world);
 }
 
-function isTrue(reason: StallReason, subject: Subject, world: World): boolean {
+function hasTrueCause(reason: StallReason, subject: Subject, world: World): boolean {
   const { clusters, history } = subject.migration;
   const isMisled = hadOcpFault(world, now() - 5 * MINUTE, {
     modes: ['stale', 'empty', 'forbidden', 'login-rejected', 'slow', 'operating'],
@@ -101,7 +101,7 @@ function hasObstacle(subject: Subject, world: World): boolean {
 function hasLastingOutage({ migration }: Subject, world: World): boolean {
   const beganBy = now() - (Object.values(migration.knownLocations).includes('none') ? 2 : 5) * MINUTE;
   // A source that lists nothing after a crash counts as unreachable too.
-  return hadStep(
+  return hadStepBy(
     world,
     beganBy,
     'ocp',

@@ -12,6 +12,8 @@ import {
   hadOcpFault,
   hadOnly,
   hadStep,
+  hadStepBy,
+  hasReached,
   isEmptyListUnconfirmed,
   isRefusal,
   listDownOcps,
@@ -114,7 +116,7 @@ export function blamesOnlyFailingOcps({ topic }: Entry<'post'>, subject: Subject
 
 /** Whatever goes wrong around it, Moveout has no internal error. */
 export function hasNoInternalError({ level }: Entry<'log'>, _subject: Subject, world: World): boolean {
-  return level !== 'error' || hadStep(world, now(), 'bug');
+  return level !== 'error' || hadStep(world, 'bug');
 }
 
 /** While an OCP that the migration is waiting for refuses every call, the status shows a problem. */
@@ -140,21 +142,21 @@ export function showsOutage({ migration, status, index, shown }: ShownSubject, w
 export function showsOnlyLastingDelays({ status }: ShownSubject, world: World): boolean {
   return status.problems.every(({ state, code }) => {
     if (state !== 'delayed') return true;
-    if (code === 'internal-error') return hadStep(world, now(), 'bug');
+    if (code === 'internal-error') return hadStep(world, 'bug');
     if (code === 'slow-subtask') {
       const hasMovedOn =
         world.ocps.getChangeTime() > now() - 30 * MINUTE && world.ocps.getChangeTime() < now() - 10_000;
       return (
-        hadStep(world, now() - 30 * MINUTE, 'slow-subtask', 'ocp') &&
+        hadStepBy(world, now() - 30 * MINUTE, 'slow-subtask', 'ocp') &&
         !(hasMovedOn && world.setup.requests.length === 1 && hadOnly(world, 'slow-subtask'))
       );
     }
     if (code === 'storage-failed')
       return (
-        hadStep(world, now(), 'storage') &&
-        !(hadOnly(world, 'storage') && !hadStep(world, now() - 5 * MINUTE, 'storage'))
+        hadStep(world, 'storage') &&
+        !(hadOnly(world, 'storage') && !hadStepBy(world, now() - 5 * MINUTE, 'storage'))
       );
-    return !hadOnly(world, isRefusal, 'bug') || hadStep(world, now() - 30_000, 'ocp');
+    return !hadOnly(world, isRefusal, 'bug') || hadStepBy(world, now() - 30_000, 'ocp');
   });
 }
 
@@ -206,12 +208,16 @@ export function namesLeftoverRecords(
 }
 
 /** The final message of a canceled or expired request does not claim that the source has a cluster that has left. */
-export function checksClosedRequests({ topic }: Entry<'post'>, subject: Subject, world: World): boolean {
+export function locatesClustersOfClosedRequests(
+  { topic }: Entry<'post'>,
+  subject: Subject,
+  world: World,
+): boolean {
   const { request, key, managers } = subject;
   const end = listEvents(subject, world, 'closed').find((closed) => closed.request.endedAt !== undefined);
   if (topic?.kind !== 'event' || topic.seq !== end?.request.seq || managers.length > 0) return true;
   // The message waits for a confirmation for at most ten minutes, and the morning may come before that.
-  if (world.journal.list('phase').length > 1) return true;
+  if (hasReached(world, 'morning')) return true;
   if (!hadOnly(world, 'console') || wasConsoleUsed([key], world, end.at - 30_000)) return true;
   return (
     getStatus(world, request)?.clusters.find((cluster) => cluster.key === key)?.management.kind !== 'managed'

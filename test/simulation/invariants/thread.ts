@@ -14,12 +14,15 @@ import {
   getIdleMs,
   hadOnly,
   hadStep,
+  hasReached,
   isEmptyListUnconfirmed,
   isRefusal,
   listDownOcps,
   listEvents,
   listOperators,
   listPosts,
+  listRequestEntries,
+  listStalls,
   mayRepeatMessages,
   wasClockSet,
   wasRedirected,
@@ -62,7 +65,7 @@ export function alertsAboutStall(subject: ShownSubject, world: World): boolean {
   const { phase } = subject.shown;
   if ((phase !== 'stalled' && phase !== 'blocked') || findOpenAlert(subject, world) !== undefined)
     return true;
-  const blockedAt = listEvents(subject, world, 'stalled', 'operation-rejected')[0]?.at ?? 0;
+  const blockedAt = listStalls(subject, world)[0]?.at ?? 0;
   const isOthersAlert = ({ topic, at }: Post) =>
     topic?.kind === 'alert' &&
     topic.state === 'blocked' &&
@@ -98,14 +101,10 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
   if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
   // A decision ends a wait, so the reminders for it do not count for the next one.
   const decidedAt =
-    world.journal
-      .list('event')
-      .findLast(
-        ({ requestId, event }) =>
-          requestId === subject.request.id &&
-          ['recovery-chosen', 'resumed'].includes(event.type) &&
-          hadOnly(world, 'fail-task', 'repair'),
-      )?.at ?? 0;
+    listRequestEntries(subject, world).findLast(
+      ({ event }) =>
+        ['recovery-chosen', 'resumed'].includes(event.type) && hadOnly(world, 'fail-task', 'repair'),
+    )?.at ?? 0;
   const since = Math.max(decidedAt, now() - HOUR);
   return (
     wasClockSet(world) ||
@@ -126,13 +125,10 @@ export function mentionsEveryoneInAlerts(post: Post, subject: Subject, world: Wo
   );
   if (topic.state !== 'blocked' || similar.length === 0 || notified.includes(ADMIN))
     return mentionsOperators(post, subject);
-  if (
-    !hadOnly(world, 'change', 'slow-subtask') ||
-    hadStep(world, now(), 'click') ||
-    world.journal.list('phase').length > 0
-  )
+  if (!hadOnly(world, 'change', 'slow-subtask') || hadStep(world, 'click') || hasReached(world, 'healed'))
     return true;
-  return mentionsOperators(post, subject) !== similar.some(({ at }) => at > now() - 5 * MINUTE);
+  const sharesMention = similar.some(({ at }) => at > now() - 5 * MINUTE);
+  return sharesMention ? !mentionsOperators(post, subject) : mentionsOperators(post, subject);
 }
 
 /** Whether a post mentions the requester and everyone who approved, and no one who was only asked to. */
@@ -147,12 +143,7 @@ function mentionsOperators({ notified }: Post, subject: Subject): boolean {
 /** The administrators are mentioned only in a reminder: after 15 minutes of waiting, or an hour of a delay. */
 export function sparesAdministrators(post: Post, subject: Subject, world: World): boolean {
   const { topic, notified, place } = post;
-  if (
-    place !== 'thread' ||
-    topic?.kind === 'daily-reminder' ||
-    wasClockSet(world) ||
-    hadStep(world, now(), 'bug')
-  )
+  if (place !== 'thread' || topic?.kind === 'daily-reminder' || wasClockSet(world) || hadStep(world, 'bug'))
     return true;
   if (topic?.kind === 'alert' && topic.state === 'delayed') {
     const isRepeat = listPosts(subject, world).some(
@@ -160,13 +151,10 @@ export function sparesAdministrators(post: Post, subject: Subject, world: World)
     );
     return !hadOnly(world, 'slow-subtask') || notified.includes(ADMIN) === isRepeat;
   }
-  const hasWaited = world.journal
-    .list('event')
-    .some(
-      ({ requestId, event, at }) =>
-        requestId === post.requestId && at < now() - 14.9 * MINUTE && WAITING_EVENTS.includes(event.type),
-    );
-  const hasDecided = world.journal.list('event').some(({ event }) => event.actor === ADMIN);
+  const hasWaited = listRequestEntries(subject, world).some(
+    ({ event, at }) => at < now() - 14.9 * MINUTE && WAITING_EVENTS.includes(event.type),
+  );
+  const hasDecided = listRequestEntries(subject, world).some(({ event }) => event.actor === ADMIN);
   return hasWaited || hasDecided || !notified.includes(ADMIN);
 }
 
@@ -204,7 +192,7 @@ export function mentionsEveryoneInAllClears(post: Post, subject: Subject, world:
 export function mentionsWhoeverIsNeeded(subject: ShownSubject, world: World): boolean {
   if (wasRedirected(world)) return true;
   const posts = listPosts(subject, world);
-  const entries = world.journal.list('event').filter(({ requestId }) => requestId === subject.request.id);
+  const entries = listRequestEntries(subject, world);
   return entries.every(({ event, request }, position) => {
     const before = entries[position - 1]?.request;
     const replies = posts.filter(({ topic }) => topic?.kind === 'event' && topic.seq === request.seq);
@@ -278,20 +266,14 @@ export function redirectsToEveryone(subject: ShownSubject, world: World): boolea
   return direct.every(({ text, at }) => {
     const copies = direct.filter((other) => other.text === text && Math.abs(other.at - at) < 2 * MINUTE);
     const recipients = copies.flatMap(({ notified }) => notified);
-    return hadStep(world, now(), 'click') || isDeepStrictEqual(recipients.toSorted(), expected);
+    return hadStep(world, 'click') || isDeepStrictEqual(recipients.toSorted(), expected);
   });
 }
 
 /** The thread mentions no one for a migration that simply succeeded, or for a routine step. */
-export function mentionsOnlyWhenNeeded(
-  { topic, notified, requestId }: Post,
-  _subject: Subject,
-  world: World,
-): boolean {
+export function mentionsOnlyWhenNeeded({ topic, notified }: Post, subject: Subject, world: World): boolean {
   if (topic?.kind !== 'event' || !notified.includes(REQUESTER)) return true;
-  const entry = world.journal
-    .list('event')
-    .find(({ request }) => request.id === requestId && request.seq === topic.seq);
+  const entry = listRequestEntries(subject, world).find(({ request }) => request.seq === topic.seq);
   // A decision names its user.
   if (
     entry === undefined ||
@@ -399,9 +381,7 @@ const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
 /** Guarantee 5: each decision, each new start time and the end of the request is in the thread or a direct message. */
 export function announcesEvents(subject: Subject, world: World): boolean {
   const posts = listPosts(subject, world);
-  const end = world.journal
-    .list('event')
-    .find(({ request }) => request.id === subject.request.id && request.endedAt);
+  const end = listRequestEntries(subject, world).find(({ request }) => request.endedAt);
   const decisions = listEvents(subject, world, 'closed', 'ended').filter(
     ({ event }) => event.actor !== 'moveout',
   );
@@ -419,9 +399,7 @@ export function waitsBeforeAllClear(post: Post, subject: Subject, world: World):
   if (post.topic?.kind !== 'all-clear' || subject.migration.outcome !== undefined || wasClockSet(world))
     return true;
   const alert = listPosts(subject, world).findLast((other) => isAlertFor(other, subject.index));
-  const stall = listEvents(subject, world, 'stalled', 'operation-rejected').findLast(
-    ({ at }) => at < (alert?.at ?? 0),
-  );
+  const stall = listStalls(subject, world).findLast(({ at }) => at < (alert?.at ?? 0));
   const recoveries = listEvents(subject, world, 'stall-cleared').filter(
     ({ position }) => position > (stall?.position ?? 0),
   );

@@ -4,7 +4,14 @@ import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { findRecord, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
-import { getIdleMs, hadOnly, isEmptyListUnconfirmed, isRefusal, listEvents } from './history.ts';
+import {
+  getIdleMs,
+  hadOnly,
+  isEmptyListUnconfirmed,
+  isRefusal,
+  listEvents,
+  listRequestEntries,
+} from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 /** The longest polling interval, with time for the calls. */
@@ -25,10 +32,8 @@ function isIrrelevant(action: Action, at: number, subject: Subject, world: World
 
 /** Moveout takes each step as soon as the one before it, a click or a change in an OCP makes it possible. */
 export function reactsPromptly(entry: Entry<'event'>, subject: Subject, world: World): boolean {
-  const { event, requestId } = entry;
-  const previous = world.journal
-    .list('event')
-    .findLast((other) => other !== entry && other.requestId === requestId);
+  const { event } = entry;
+  const previous = listRequestEntries(subject, world).at(-2);
   // These wait for a timer.
   const isTimed =
     event.type === 'stall-cleared' ||
@@ -76,11 +81,11 @@ export function pollsAtSpecifiedRates(subject: ShownSubject, world: World): bool
 
 /** An OCP that has been unreachable for five minutes stalls the migration. */
 export function stallsAfterFiveMinutes({ status, index, migration }: ShownSubject, world: World): boolean {
-  const isMovingOut = Object.values(migration.knownLocations).every((location) => location === 'source');
+  const areAllInSource = Object.values(migration.knownLocations).every((location) => location === 'source');
   const isDelayed = status.problems.some(
     ({ migrationIndex, state }) => migrationIndex === index && state === 'delayed',
   );
-  return !isMovingOut || !isDelayed || !hadOnly(world, isRefusal);
+  return !areAllInSource || !isDelayed || !hadOnly(world, isRefusal);
 }
 
 const isDeletionFault = (action: Action) => action.do === 'ocp' && action.scope === 'delete-hosts';
@@ -130,12 +135,13 @@ export function confirmsConsoleChanges({ event }: Entry<'event'>, subject: Subje
 /** A stalled migration ends once someone has taken all of its clusters over in the source, or all in the target. */
 export function followsConsoleChanges(subject: ShownSubject, world: World): boolean {
   const { migration, states, managers } = subject;
-  const [manager = 'bj', ...others] = managers;
+  const [manager, ...others] = managers;
   const isPrecheckFault = (action: Action) =>
     action.do === 'ocp' && action.scope === 'precheck' && action.mode === 'forbidden';
   if (
     migration.outcome !== undefined ||
     migration.stallReason === undefined ||
+    manager === undefined ||
     manager === 'bj' ||
     others.length > 0
   )
