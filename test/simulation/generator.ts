@@ -238,16 +238,20 @@ const randomScenario = fc
   .tuple(setup, optional(80, opening), fc.oneof(...THEMES))
   .map(([chosen, first = [], steps]) => toScenario(chosen, first, steps));
 
-const SITUATION_SCENARIOS = [...SITUATIONS, ...Object.values(REGRESSIONS)].map((situation: Situation) =>
-  fc
-    .tuple(setup, optional(35, fc.oneof(...THEMES)))
-    .map(([chosen, steps = []]) => toScenario(adaptSetup(chosen, situation), situation.steps, steps)),
-);
+const ALL_SITUATIONS: readonly Situation[] = [...SITUATIONS, ...Object.values(REGRESSIONS)];
 
-/** Odd seeds are entirely random. Even ones go through the situations in turn, so that a short run has them all. */
+/**
+ * Odd seeds are entirely random. Even ones go through the situations in rounds, so that a short run has them all.
+ * Every second round adds random steps.
+ */
 function selectArbitrary(seed: number): fc.Arbitrary<Scenario> {
-  const situation = SITUATION_SCENARIOS[Math.floor(seed / 2) % SITUATION_SCENARIOS.length];
-  return seed % 2 === 0 && situation !== undefined ? situation : randomScenario;
+  const turn = Math.floor(seed / 2);
+  const situation = ALL_SITUATIONS[turn % ALL_SITUATIONS.length];
+  if (seed % 2 !== 0 || situation === undefined) return randomScenario;
+  const isAlone = Math.floor(turn / ALL_SITUATIONS.length) % 2 === 0;
+  return fc
+    .tuple(setup, isAlone ? fc.constant([]) : fc.oneof(...THEMES))
+    .map(([chosen, steps]) => toScenario(adaptSetup(chosen, situation), situation.steps, steps));
 }
 
 /** Keeps the random versions and OCPs, but nothing that could keep the situation from coming about. */

@@ -114,7 +114,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'sends an operation whose intent was not stored',
-    seed: 53,
+    seed: 20,
     file: 'engine/migration/steps/send-once.ts',
     search: 'if (!(await context.record(intent))) return requeueNow;',
     replacement: 'await context.record(intent).catch(() => undefined);',
@@ -376,7 +376,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'believes that a task has failed right after its retry',
-    seed: 510,
+    seed: 180,
     file: 'engine/observation/task-reader.ts',
     search: 'engine.timeouts.recoveryGraceMs',
     replacement: '0',
@@ -488,7 +488,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'overlooks a host that is shared with the source',
-    seed: 602,
+    seed: 272,
     file: 'engine/follow-up/follow-up-checker.ts',
     search: 'ocp.name === tracked.source ? []',
     replacement: 'true ? []',
@@ -538,7 +538,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'lets blocked migrations share a mention at any distance',
-    seed: 408,
+    seed: 232,
     file: 'slack/thread/alerts.ts',
     search: '<= SHARED_ALERT_MS',
     replacement: '<= HOUR_MS',
@@ -623,7 +623,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: "lets a stall inherit an earlier one's reminder",
-    seed: 520,
+    seed: 234,
     file: 'slack/thread/alerts.ts',
     search: 'lastReminder?.since === since',
     replacement: 'lastReminder !== undefined',
@@ -714,7 +714,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'keeps quiet when a stall gets another cause',
-    seed: 580,
+    seed: 250,
     file: 'slack/thread/alerts.ts',
     search: 'episode.code === problem.code && episode.ocp === ocp &&',
     replacement: '',
@@ -735,7 +735,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'does not begin the minute again when a stall recurs',
-    seed: 582,
+    seed: 252,
     file: 'slack/thread/alerts.ts',
     search: 'return [{ ...episode, goneAt: undefined }];',
     replacement: 'return [episode];',

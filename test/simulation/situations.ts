@@ -1,6 +1,6 @@
 /**
  * Situations that the specification has a rule for, and that random steps would hardly ever bring about.
- * The generator takes them in turn, and adds random steps to about a third of their runs.
+ * The generator takes them in turn, alone and then with random steps around them.
  */
 import {
   BLOCKERS,

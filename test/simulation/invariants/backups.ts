@@ -26,7 +26,7 @@ function findMoveOut(subject: Subject, world: World): MoveOut | undefined {
     .filter(({ cluster, action }) => cluster === key && action === 'move-out');
   const approvedAt = listEvents(subject, world, 'approved')[0]?.at ?? now();
   if (
-    inConsole !== undefined &&
+    inConsole?.ocp === 'hz' &&
     others.length === 0 &&
     inConsole.at > approvedAt + 4_000 &&
     hadOnly(world, 'console')
