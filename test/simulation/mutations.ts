@@ -235,7 +235,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'notes a reply as posted before posting it',
-    seed: 318,
+    seed: 45,
     file: 'slack/thread/replies.ts',
     search: 'for (const reply of replies) await postBelowProgress(thread, reply);',
     replacement:

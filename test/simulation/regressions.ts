@@ -150,4 +150,8 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['loyalty'] }] },
     steps: [{ on: 'approved', do: 'storage', mode: 'unacknowledged', seconds: 400 }],
   },
+  'gives up on a metadata cluster whose move-out was sent again': {
+    setup: { requests: [{ migrations: ['ocp_meta'] }] },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 20 }],
+  },
 } satisfies Record<string, Scenario>;

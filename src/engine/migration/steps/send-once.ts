@@ -2,7 +2,6 @@ import type { ClusterSummary } from '../../../domain/cluster/cluster.ts';
 import type { Task } from '../../../domain/cluster/task.ts';
 import type { Failure } from '../../../domain/migration/failure.ts';
 import { isOperationDone } from '../../../domain/migration/location.ts';
-import { mayHaveLeftSource } from '../../../domain/migration/migration.ts';
 import { foldMigration } from '../../../domain/migration/migration-fold.ts';
 import type { MigrationEvent, Operation } from '../../../domain/request/events.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
@@ -97,7 +96,7 @@ async function handleRejection(
     );
   const cause = { code: 'metadata-cluster', ocp: ocp.name, cluster: operation.cluster } as const;
   // If its standby has already moved out, an operator must decide how to continue.
-  return mayHaveLeftSource(migration)
+  return Object.values(migration.knownLocations).some((location) => location !== 'source')
     ? [rejected]
     : [rejected, { type: 'ended', outcome: 'not-migrated', reason: { cause } }];
 }
