@@ -200,7 +200,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'ignores a third OCP before a takeover',
-    seed: 852,
+    seed: 856,
     file: 'engine/observation/observer.ts',
     search: 'specsToProbe.length === 0 ? []',
     replacement: 'true ? []',
@@ -271,7 +271,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'ignores a clock that was set back',
-    seed: 386,
+    seed: 56,
     file: 'engine/request/downtime-guard.ts',
     search: 'Math.abs(now.getTime() - Date.parse(lastHeartbeat))',
     replacement: 'now.getTime() - Date.parse(lastHeartbeat)',
@@ -446,7 +446,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'pauses after five minutes of downtime',
-    seed: 382,
+    seed: 52,
     file: 'engine/request/downtime-guard.ts',
     search: '15 * 60_000',
     replacement: '5 * 60_000',
@@ -545,7 +545,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'alerts again about a stall that recurs at once',
-    seed: 784,
+    seed: 124,
     file: 'slack/thread/alerts.ts',
     search: 'isRepeat || isSameStall(episode, problem, view.status)',
     replacement: 'isRepeat',
@@ -573,7 +573,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'keeps editing a progress message that is out of sight',
-    seed: 558,
+    seed: 228,
     file: 'slack/thread/progress.ts',
     search: '(!record.isBuried || isAlerted) &&',
     replacement: '',
@@ -651,7 +651,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'overlooks the failed task of a cluster that was handed off',
-    seed: 834,
+    seed: 174,
     file: 'engine/follow-up/follow-up-checker.ts',
     search: '!hasStableStatus(record)',
     replacement: 'false',
