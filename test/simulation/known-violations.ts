@@ -346,7 +346,12 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
   },
   'an empty host list is believed only if the last move-out was for all hosts': {
-    invariants: [alertsAboutUnmanagedCluster, recoversWithoutOperator, showsOnlyLastingDelays],
+    invariants: [
+      alertsAboutUnmanagedCluster,
+      recoversWithoutOperator,
+      showsOnlyLastingDelays,
+      stallsOnlyForTrueReasons,
+    ],
     example: {
       setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
       steps: [

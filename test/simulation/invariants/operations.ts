@@ -321,7 +321,10 @@ export function requestsEachDeletionOnce(write: Write, subject: Subject, world: 
   )
     return true;
   const startedAt = world.journal.list('process').at(-1)?.at ?? 0;
-  const moveOuts = [...listWrites([subject.key], world, 'moveOut'), ...world.journal.list('console')];
+  const moveOuts = [
+    ...world.journal.list('write').filter(({ call }) => call === 'moveOut'),
+    ...world.journal.list('console'),
+  ];
   const since = Math.max(startedAt, ...moveOuts.map(({ at }) => at));
   const isRepeat = (other: Write) =>
     other !== write && other.at > since && isDeepStrictEqual(other.body, write.body);

@@ -145,7 +145,7 @@ export function showsOnlyLastingDelays({ status }: ShownSubject, world: World): 
     if (code === 'internal-error') return hadStep(world, 'bug');
     if (code === 'slow-subtask') {
       const hasMovedOn =
-        world.ocps.getChangeTime() > now() - 30 * MINUTE && world.ocps.getChangeTime() < now() - 10_000;
+        world.ocps.getChangeTime() > now() - 29 * MINUTE && world.ocps.getChangeTime() < now() - 10_000;
       return (
         hadStepBy(world, now() - 30 * MINUTE, 'slow-subtask', 'ocp') &&
         !(hasMovedOn && world.setup.requests.length === 1 && hadOnly(world, 'slow-subtask'))
