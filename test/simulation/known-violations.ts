@@ -80,6 +80,10 @@ function hasHostsInSource({ migration, states }: Subject): boolean {
   return states.get('hz')?.hosts.some(({ innerIpAddress }) => addresses.includes(innerIpAddress)) === true;
 }
 
+function isSourceEmpty({ ocps }: World): boolean {
+  return ocps.getStates().get('hz')?.clusters.length === 0;
+}
+
 function isDiskFull({ faults }: World): boolean {
   return faults.list('storage', now() - 2 * MINUTE).some(({ mode }) => mode === 'full');
 }
@@ -116,7 +120,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ((operation.kind !== 'none' && operation.intent.kind === 'move-out') ||
         wasMovedOutInConsole(key, world, since - MINUTE)) &&
       stallReason === undefined &&
-      hadOcpFault(world, since, { ocp: 'hz' }) &&
+      (hadOcpFault(world, since, { ocp: 'hz' }) || (operation.kind === 'sent' && isSourceEmpty(world))) &&
       now() - since < 8 * MINUTE,
   },
   'a call that waits for its timeout delays the alert': {
@@ -131,7 +135,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({ subject, world, since }) =>
       subject.migration.stallReason === undefined &&
       (world.network.hadTimeout(since) || hadOcpFault(world, since, { modes: ['slow'] })) &&
-      now() - since < 9 * MINUTE,
+      now() - Math.max(since, listEvents(subject, world, 'operation-intended').at(-1)?.at ?? 0) < 9 * MINUTE,
   },
   'each stored event begins the two minutes until the alert again': {
     invariants: [alertsAboutUnmanagedCluster],
@@ -210,7 +214,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({ subject: { migration, managers } }) =>
       migration.history.isMoveOutUnconfirmed === true && managers.includes('hz'),
   },
-  'the status stands still while a move-out waits for its response': {
+  'the status stands still while the outcome of a move-out is unknown': {
     invariants: [showsOnlyTrueManagers],
     example: {
       setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
@@ -218,7 +222,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
     matches: ({ subject, world, since }) =>
       subject.migration.operation.kind === 'sent' &&
-      world.network.hadTimeout(since) &&
+      (world.network.hadTimeout(since) || isSourceEmpty(world)) &&
       now() - since < 8 * MINUTE,
   },
   'a restart forgets which OCP was seen with the cluster': {

@@ -59,8 +59,8 @@ function chooseButton({ actions, problems, recommendedAction }: RequestStatus): 
   const preferences: readonly (ActionKind | undefined)[] = [
     // The old record has just been deleted.
     stall?.failure?.cause?.code === 'stale-record' ? 'retry' : undefined,
-    // After an abort, the source rejects every further move-out.
-    isRetryFutile && stall?.code === 'rejected' && stall.operation === 'move-out' ? 'roll-back' : undefined,
+    // After an abort, the source rejects every further move-out, and a standby cannot return without its primary.
+    isRetryFutile && stall?.code === 'rejected' && stall.operation === 'move-out' ? 'hand-off' : undefined,
     ...(isRetryFutile ? (['skip', 'roll-forward'] as const) : []),
     recommendedAction,
     ...FALLBACK_ACTIONS,
