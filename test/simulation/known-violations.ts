@@ -368,7 +368,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({ subject: { migration, states, key }, world }) =>
       listClustersForHostCheck(migration).includes(key) &&
       states.get('hz')?.hosts.length === 0 &&
-      (wasConsoleUsed([key], world) ||
+      (wasConsoleUsed(migration.clusters, world) ||
         (migration.hostDeletion.mayInventoryBeEmpty === undefined &&
           (hadOcpFault(world, 0, { ocp: 'hz' }) ||
             world.setup.requests.some(({ hasOfflineHost }) => hasOfflineHost)))),

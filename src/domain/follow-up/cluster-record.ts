@@ -155,7 +155,9 @@ export function applyMigrationProgress(
     ...toPresenceByOcp(location, source, 'source'),
     ...toPresenceByOcp(location, target, 'target'),
   };
-  if (outcome !== 'handed-off' || location !== 'source') return { ...settled, locations };
+  // A cluster that has left and returned has lost its backup strategies like any other.
+  const hasStayed = location === 'source' && !history.departed.includes(getClusterKey(tracked));
+  if (outcome !== 'handed-off' || !hasStayed) return { ...settled, locations };
   const task =
     operation.kind === 'task' && history.stall?.reason === 'task-failed' ? operation.id : undefined;
   return { ...markLeft(settled, now), locations, handoff: { by: history.by ?? '', task } };

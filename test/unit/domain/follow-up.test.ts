@@ -1,6 +1,7 @@
 /** Deriving follow-ups from tracked clusters, and merging and pruning those records. */
 import { expect, it } from 'vitest';
 import {
+  applyMigrationProgress,
   dismissBackupStrategy,
   markMovedOut,
   mergeTrackedCluster,
@@ -13,7 +14,13 @@ import {
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../../src/domain/follow-up/follow-up.ts';
-import { TRACKED_CLUSTER } from '../../fixtures/requests.ts';
+import {
+  buildRequest,
+  inFirstMigration,
+  MOVE_OUT_EVENTS,
+  PAYMENTS,
+  TRACKED_CLUSTER,
+} from '../../fixtures/requests.ts';
 
 const atMinute = (minute: number) => new Date(Date.UTC(2026, 10, 2, 10, minute));
 const WEEKLY: TrackedStrategy = { tenant: 'pay', summary: 'weekly' };
@@ -147,4 +154,19 @@ it.each<[string, TrackedCluster, ObservedCluster]>([
   ['the cluster needs backups', MOVED_OUT, observeIn(['sh'])],
 ])('leaves a record unchanged while %s', (_, tracked, observed) => {
   expect(pruneTrackedCluster(tracked, observed, afterDays(1))).toBe(tracked);
+});
+
+it('reports the lost backups of a cluster that returned to its source before the hand-off', () => {
+  const { migrations, spec } = buildRequest(
+    inFirstMigration(
+      ...MOVE_OUT_EVENTS,
+      { type: 'stalled', reason: 'moved-externally', locations: { [PAYMENTS]: 'source' } },
+      { type: 'ended', outcome: 'handed-off' },
+    ),
+  );
+  const kinds = migrations
+    .map((migration) => applyMigrationProgress(MOVED_OUT, migration, spec, atMinute(5).toISOString()))
+    .flatMap((tracked) => deriveFollowUps(tracked, observeIn([tracked.source])))
+    .map(({ kind }) => kind);
+  expect(kinds).toEqual(['backups-off']);
 });
