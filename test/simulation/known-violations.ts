@@ -84,6 +84,15 @@ function isSourceEmpty({ ocps }: World): boolean {
   return ocps.getStates().get('hz')?.clusters.length === 0;
 }
 
+function isTracked({ key }: Subject, { bot }: World): boolean {
+  return (
+    bot
+      .getContext()
+      ?.engine.trackedClusters.list()
+      .some((cluster) => getClusterKey(cluster) === key) === true
+  );
+}
+
 function isDiskFull({ faults }: World): boolean {
   return faults.list('storage', now() - 2 * MINUTE).some(({ mode }) => mode === 'full');
 }
@@ -405,11 +414,10 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     matches({ subject, world }) {
-      const tracked = world.bot.getContext()?.engine.trackedClusters.list() ?? [];
       const end = listEvents(subject, world, 'ended', 'closed').at(-1);
       return (
         subject.migration.outcome === 'not-migrated' &&
-        !tracked.some((cluster) => getClusterKey(cluster) === subject.key) &&
+        !isTracked(subject, world) &&
         wasConsoleUsed([subject.key], world, end?.at)
       );
     },
@@ -490,6 +498,22 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         world.faults.list('slack', endedAt).some(({ mode }) => mode === 'channel-rejects') &&
         wasKilled(world, endedAt)
       );
+    },
+  },
+  'a cluster that left its source before the approval gets no follow-ups': {
+    invariants: [showsMissingManager, keepsSourceWhileNeeded, opensCredentialImport, showsFinalManagers],
+    example: {
+      setup: { requests: [{ migrations: ['coupons'], hasNoTarget: true, approvedAfterMinutes: 1 }] },
+      steps: [{ on: 'requested', after: 5, do: 'console', ocp: 'hz', action: 'move-out' }],
+    },
+    matches({ subject, world }) {
+      const approvedAt = listEvents(subject, world, 'approved').at(-1)?.at ?? 0;
+      const hadLeft = world.journal
+        .list('console')
+        .some(
+          ({ at, action, cluster }) => at <= approvedAt && action === 'move-out' && cluster === subject.key,
+        );
+      return hadLeft && !isTracked(subject, world);
     },
   },
   'an OCP that responds inconclusively is called unreachable': {

@@ -11,7 +11,7 @@ import type { RequestView } from '../../../src/slack/messages/view-context.ts';
 import { renderCard } from '../../../src/slack/views/card.ts';
 import { renderReply } from '../../../src/slack/views/reply.ts';
 import { getStatus } from '../actors/slack-user.ts';
-import { MINUTE, now } from '../virtual-time.ts';
+import { HOUR, MINUTE, now } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { type Message, readTopic } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
@@ -143,6 +143,9 @@ export function retiresOldProgress(subject: ShownSubject, world: World): boolean
 /** The card in Slack has the icon and the buttons that it would have if it were posted now. */
 export function showsCurrentCard(subject: ShownSubject, world: World): boolean {
   const card = world.slack.findCard(subject.request.id);
+  // After 30 days its clusters are no longer tracked, and the card rightly keeps what was last known.
+  if (world.bot.clock.now().getTime() - Date.parse(subject.request.endedAt ?? '') > 30 * 24 * HOUR)
+    return true;
   // Rendering is slow, so it is done for only one cluster of the request.
   if (
     subject.shown !== subject.status.clusters[0] ||

@@ -291,12 +291,12 @@ export function mentionsOnlyWhenNeeded({ topic, notified }: Post, subject: Subje
 /** An alert is repeated only if something has happened since, or as a reminder. */
 export function repeatsAlertsSparingly(post: Post, subject: Subject, world: World): boolean {
   if (post.topic?.kind !== 'alert' || wasClockSet(world)) return true;
-  const same = listPosts(subject, world).filter(
-    (other) => other !== post && isDeepStrictEqual(other.topic, post.topic),
+  const previous = listPosts(subject, world).findLast(
+    (other) => other !== post && isAlertFor(other, subject.index),
   );
-  const previous = same.at(-1);
   if (
     previous === undefined ||
+    !isDeepStrictEqual(previous.topic, post.topic) ||
     mayRepeatMessages(world, previous.at) ||
     getIdleMs(subject, world) < post.at - previous.at + MINUTE
   )
