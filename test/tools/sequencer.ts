@@ -1,7 +1,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The long tests that take about a minute or more. */
-const SLOWEST_FILES = /(\/(chaos|model-check)\/[^/]+|\/seeds|\/mutation|\/practice|\/mysql)\.long\.test\.ts$/;
+const SLOWEST_FILES =
+  /(\/(chaos|model-check)\/[^/]+|\/seeds|\/mutations?|\/practice|\/mysql)\.long\.test\.ts$/;
 
 function getRank({ moduleId }: TestSpecification): number {
   if (SLOWEST_FILES.test(moduleId)) return 0;
