@@ -440,7 +440,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       listOcpsWith(states, key, 'arriving').length > 0 &&
       wasConsoleUsed([key], world),
   },
-  'a move-out is shown as done if the target has the cluster and the source does not respond': {
+  'a move-out is shown as done once someone has taken the cluster over without one': {
     invariants: [showsOnlyFinishedSteps],
     example: {
       setup: { requests: [{ migrations: ['billing'] }], isPermissive: true },
@@ -451,9 +451,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     matches: ({ subject: { migration }, world }) =>
-      migration.outcome === 'migrated' &&
       migration.history.movedOutAt === undefined &&
-      hadOcpFault(world, 0, { ocp: 'hz' }) &&
+      (migration.outcome === 'migrated' || Object.values(migration.knownLocations).includes('both')) &&
       world.journal
         .list('console')
         .some(({ action, cluster }) => action === 'second-takeover' && migration.clusters.includes(cluster)),

@@ -185,7 +185,7 @@ export function recordsFailedTaskTruly({ event }: Entry<'event'>, subject: Subje
     summarize(event.task?.subtasks) === summarize(failed) &&
     (isClockCheck
       ? event.failure?.kind === 'clock-skew'
-      : event.task?.subtasks.some(({ isOffline }) => isOffline) === true)
+      : event.task?.subtasks.every(({ host, isOffline }) => host === undefined || isOffline) === true)
   );
 }
 
