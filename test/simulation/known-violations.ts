@@ -45,8 +45,8 @@ import {
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
 import { alertsAboutUnmanagedCluster, repeatsAlertsSparingly } from './invariants/thread.ts';
-import { OCP_BY_ROLE, type Scenario } from './scenario.ts';
-import { MINUTE, now } from './virtual-time.ts';
+import { type Action, OCP_BY_ROLE, type Scenario } from './scenario.ts';
+import { MINUTE, now, SECOND } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
 import { findRecord, listOcpsWith } from './world/presence.ts';
 import { ADMIN } from './world/slack.ts';
@@ -175,8 +175,11 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
     },
     // The alert about the storage comes after five minutes, unless something else goes wrong too.
-    matches: ({ world, since }) =>
-      isDiskFull(world) && (now() - since < 6 * MINUTE || !hadOnly(world, 'storage')),
+    matches({ world, since }) {
+      const hasEndedBefore = (action: Action, at: number) =>
+        'seconds' in action && action.do !== 'wait' && at + action.seconds * SECOND < since - MINUTE;
+      return isDiskFull(world) && (now() - since < 6 * MINUTE || !hadOnly(world, 'storage', hasEndedBefore));
+    },
   },
   'an event that cannot be stored delays the status': {
     invariants: [showsEveryManager, showsOnlyTrueManagers],
@@ -328,6 +331,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         { on: 'approved', after: 60, do: 'console', ocp: 'sh', action: 'takeover' },
       ],
     },
+    // A request has one reminder, so its other clusters miss it too.
     matches: ({ subject: { migration, request }, world }) =>
       migration.outcome === 'not-migrated' &&
       wasConsoleUsed(
@@ -374,12 +378,13 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'hz' },
       ],
     },
-    matches: ({ subject: { migration, states, key }, world }) =>
+    matches: ({ subject, subject: { migration, states, key }, world, since }) =>
       listClustersForHostCheck(migration).includes(key) &&
+      (migration.stallReason !== undefined || now() - since < 17 * MINUTE) &&
       states.get('hz')?.hosts.length === 0 &&
       (wasConsoleUsed(migration.clusters, world) ||
         (migration.hostDeletion.mayInventoryBeEmpty === undefined &&
-          (hadOcpFault(world, 0, { ocp: 'hz' }) ||
+          (hadOcpFault(world, listEvents(subject, world, 'started')[0]?.at ?? 0, { ocp: 'hz' }) ||
             world.setup.requests.some(({ hasOfflineHost }) => hasOfflineHost)))),
   },
   'an alert that is posted 15 minutes late is followed by its reminder at once': {

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hasSucceeded, isInProgress } from '../../../src/domain/migration/migration.ts';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
-import { OCP_BY_ROLE } from '../scenario.ts';
+import { OCP_BY_ROLE, START_TIME } from '../scenario.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listTasks } from '../world/presence.ts';
@@ -80,8 +80,10 @@ export function alertsAboutSlowSubtask(subject: Subject, world: World): boolean 
   const task =
     operation.kind === 'task' && listTasks(subject.states, subject.key).find(({ id }) => id === operation.id);
   if (outcome !== undefined || !task || task.status !== 'RUNNING') return true;
+  const starts = task.subtasks.flatMap(({ startTime }) => (startTime ? Date.parse(startTime) : []));
   // A restart resets the subtask's timer.
   const watchedMs = Math.min(
+    Date.parse(START_TIME) + now() - Math.max(...starts),
     getIdleMs(subject, world),
     now() - (world.journal.list('process').at(-1)?.at ?? 0),
   );
