@@ -84,6 +84,11 @@ function isSourceEmpty({ ocps }: World): boolean {
   return ocps.getStates().get('hz')?.clusters.length === 0;
 }
 
+/** A move-out takes less than a minute, but an empty list is believed only after five. */
+function getMoveOutDelayMs({ setup }: World): number {
+  return setup.isSourceBare ? 6 * MINUTE : MINUTE;
+}
+
 function isTracked({ key }: Subject, { bot }: World): boolean {
   return (
     bot
@@ -312,10 +317,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches({ subject, world }) {
       const hasBeenChecked = world.journal.list('phase').some(({ name }) => name === 'morning');
       const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
-      // A move-out takes less than a minute, but an empty list is believed only after five.
-      const delayMs = world.setup.isSourceBare ? 6 * MINUTE : MINUTE;
       const hasLeftUnseen =
-        wasConsoleUsed([subject.key], world, endedAt - delayMs) ||
+        wasConsoleUsed([subject.key], world, endedAt - getMoveOutDelayMs(world)) ||
         (subject.migration.outcome === 'handed-off' &&
           subject.migration.knownLocations[subject.key] === 'source');
       return !hasBeenChecked && hasLeftUnseen;
@@ -332,12 +335,14 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ],
     },
     // A request has one reminder, so its other clusters miss it too.
-    matches: ({ subject: { migration, request }, world }) =>
-      migration.outcome === 'not-migrated' &&
-      wasConsoleUsed(
-        request.migrations.flatMap(({ clusters }) => clusters),
-        world,
-      ),
+    matches({ subject, world }) {
+      const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
+      const keys = subject.request.migrations.flatMap(({ clusters }) => clusters);
+      return (
+        subject.migration.outcome === 'not-migrated' &&
+        wasConsoleUsed(keys, world, endedAt - getMoveOutDelayMs(world))
+      );
+    },
   },
   'a cluster that has left and returned unseen gets neither its backups nor a credential import': {
     invariants: [opensCredentialImport, restoresBackups, showsLostBackups],

@@ -476,8 +476,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'reads no backup strategy after the approval',
     seed: 198,
     file: 'engine/request/request-reconciler.ts',
-    search: 'await trackApprovedClusters(engine, request);',
-    replacement: '',
+    search: '!(await trackApprovedClusters(engine, request))',
+    replacement: 'false',
   },
   {
     title: 'forgets how long a migration took',

@@ -154,4 +154,15 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['ocp_meta'] }] },
     steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 20 }],
   },
+  'ignores a slow hourly check that began before the takeover': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }, { migrations: ['coupons'] }] },
+    steps: [{ on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'slow', seconds: 50 }],
+  },
+  'reads the backup strategies of a waiting cluster again if that failed at the approval': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }] },
+    steps: [
+      { on: 'approved', do: 'ocp', ocp: 'hz', mode: 'error-500', scope: 'backups', seconds: 3 },
+      { on: 'approved', after: 500, do: 'console', ocp: 'hz', action: 'move-out' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -1,7 +1,9 @@
 /** Maintains tracked clusters: their location, and the backup strategies that an OCP discards at a move-out. */
+
 import { createHash } from 'node:crypto';
 import * as z from 'zod';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import { isUnreadBackupApproved } from '../../domain/cluster/cluster-plan.ts';
 import { isSameCluster, listServerAddresses } from '../../domain/cluster/identity.ts';
 import { encodeBackupScope, normalizeBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import {
@@ -94,30 +96,57 @@ export async function trackCluster(
   // The earlier request's card must stop showing this cluster's follow-ups.
   if (existing !== undefined && existing.request !== request.id)
     engine.scheduler.enqueuePublish(existing.request);
-  return strategies.filter(({ summary }) => summary === undefined).map(({ tenant }) => tenant);
+  return listUnreadScopes(strategies);
 }
 
 /**
  * Tracks the pending clusters of an approved request ahead of their move-out. Otherwise a cluster's backup
  * strategies would be lost if someone moved it manually before its turn.
+ *
+ * @returns `false` if a read has failed and must be repeated.
  */
-export async function trackApprovedClusters(engine: EngineContext, request: MigrationRequest): Promise<void> {
+export async function trackApprovedClusters(
+  engine: EngineContext,
+  request: MigrationRequest,
+): Promise<boolean> {
+  let isComplete = true;
   const pendingMigrations = request.isApproved ? request.migrations.filter(isPending) : [];
   for (const clusterSpec of pendingMigrations.flatMap(({ clusterSpecs }) => clusterSpecs)) {
-    const tracked = findTrackedCluster(engine, clusterSpec);
-    // An earlier request keeps the record only while its follow-ups may be open.
-    const isReleased =
-      tracked?.isResolved || (tracked?.request !== request.id && tracked?.leftAt === undefined);
-    if (!isReleased) continue;
+    if (!needsTracking(request, clusterSpec, findTrackedCluster(engine, clusterSpec))) continue;
     try {
-      await trackCluster(engine, request, getOcpByName(engine, request.spec.source), clusterSpec);
+      const unread = await trackCluster(
+        engine,
+        request,
+        getOcpByName(engine, request.spec.source),
+        clusterSpec,
+      );
+      isComplete &&= isUnreadBackupApproved(clusterSpec, unread);
     } catch (error) {
       if (error instanceof StorageError) throw error;
       engine.internalErrors.report('cluster tracking', error, { request: request.id });
       // A skipped cluster is tracked at its move-out. An unreachable OCP would fail for the other clusters too.
-      if (!(error instanceof PreconditionError)) return;
+      if (!(error instanceof PreconditionError)) return false;
     }
   }
+  return isComplete;
+}
+
+function needsTracking(
+  { id }: MigrationRequest,
+  clusterSpec: ClusterSpec,
+  tracked?: TrackedCluster,
+): boolean {
+  if (tracked === undefined || tracked.isResolved) return true;
+  // An earlier request keeps the record only while its follow-ups may be open.
+  if (tracked.request !== id) return tracked.leftAt === undefined;
+  return !isUnreadBackupApproved(
+    clusterSpec,
+    listUnreadScopes(tracked.strategies.filter(({ isStillInSource }) => isStillInSource)),
+  );
+}
+
+function listUnreadScopes(strategies: readonly TrackedStrategy[]): string[] {
+  return strategies.filter(({ summary }) => summary === undefined).map(({ tenant }) => tenant);
 }
 
 /**

@@ -97,7 +97,8 @@ async function checkClusters(engine: EngineContext, clusters = engine.trackedClu
     const result = await observeTrackedCluster(engine, tracked, listings).catch((error: unknown) =>
       engine.internalErrors.report('follow-up check', error),
     );
-    if (result === undefined) return;
+    // If the record has changed while the OCPs were read, the result may predate a takeover.
+    if (result === undefined || !engine.trackedClusters.list().includes(tracked)) return;
     const { locations, ...probe } = result;
     const cached = engine.followUpCache.get(tracked.id);
     const isUnexpected = Object.entries(locations).some(

@@ -21,12 +21,11 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
     const { request } = stored;
     // These are idempotent and run every time, so that no caller has to report a change.
     await deleteUnneededSecrets(engine.secretStore, request);
-    await trackApprovedClusters(engine, request);
+    let needsRecheck = !(await trackApprovedClusters(engine, request));
     await trackMissingClusters(engine, request);
-    let hasUnconfirmed = false;
     for (const migration of request.migrations)
-      hasUnconfirmed = (await checkFollowUps(engine, request, migration)) || hasUnconfirmed;
-    const recheckAt = hasUnconfirmed ? getTimeAfter(engine, engine.timeouts.debounceMs) : undefined;
+      needsRecheck = (await checkFollowUps(engine, request, migration)) || needsRecheck;
+    const recheckAt = needsRecheck ? getTimeAfter(engine, engine.timeouts.debounceMs) : undefined;
     if (hasEnded(request)) return recheckAt ?? archiveWhenDone(engine, request);
     const due = getDueAction(request, engine.clock.now(), engine.schedulePolicy.approvalTtlMs);
     if (due instanceof Date || due === undefined) return recheckAt ?? due;

@@ -191,8 +191,8 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
       const canReturn = problem.ocp !== source && clusters.some(isUnmanaged) && rollBackButton;
       return [
         [
-          // A classified failure, such as a rejected login, means that OCP did respond.
-          problem.failure?.kind === undefined
+          // With a rejected login or a missing answer, for example, OCP may well have responded.
+          problem.failure?.kind === undefined && problem.failure?.cause === undefined
             ? `OCP ${problem.ocp} is unreachable, so the migration of ${names} is waiting.`
             : `Moveout cannot read OCP ${problem.ocp}, so the migration of ${names} is waiting.`,
           detail,

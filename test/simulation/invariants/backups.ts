@@ -1,7 +1,7 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { Action } from '../scenario.ts';
-import { MINUTE, now } from '../virtual-time.ts';
+import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';
 import type { Entry } from '../world/journal.ts';
 import {
@@ -25,11 +25,17 @@ function findMoveOut(subject: Subject, world: World): MoveOut | undefined {
     .list('console')
     .filter(({ cluster, action }) => cluster === key && action === 'move-out');
   const approvedAt = listEvents(subject, world, 'approved')[0]?.at ?? now();
+  // A failed read is repeated after a minute.
+  const hasEndedBefore = (action: Action, at: number) =>
+    action.do === 'ocp' &&
+    action.scope === 'backups' &&
+    action.mode === 'error-500' &&
+    at + action.seconds * SECOND < (inConsole?.at ?? 0) - 2 * MINUTE;
   if (
     inConsole?.ocp === 'hz' &&
     others.length === 0 &&
     inConsole.at > approvedAt + 4_000 &&
-    hadOnly(world, 'console')
+    hadOnly(world, 'console', hasEndedBefore)
   )
     return inConsole;
   const hasTaskBefore = ({ before }: Entry<'write'>) => listTasks(before, key).length > 0;

@@ -11,7 +11,7 @@ import type { RequestView } from '../../../src/slack/messages/view-context.ts';
 import { renderCard } from '../../../src/slack/views/card.ts';
 import { renderReply } from '../../../src/slack/views/reply.ts';
 import { getStatus } from '../actors/slack-user.ts';
-import { HOUR, MINUTE, now } from '../virtual-time.ts';
+import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { type Message, readTopic } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
@@ -84,7 +84,12 @@ export function showsCurrentChecklist(subject: ShownSubject, world: World): bool
   )
     return true;
   const checklists = listReplies(subject, world, 'checklist');
-  if (subject.status.followUps.length === 0 && checklists.length === 0) return true;
+  const postedAt = listPosts(subject, world).findLast(({ topic }) => topic?.kind === 'checklist')?.at ?? 0;
+  // Moveout cannot edit a message if it was killed before it could store the message's timestamp.
+  const isLost = world.journal
+    .list('process')
+    .some(({ at, state }) => state === 'killed' && Math.abs(at - postedAt) < SECOND / 10);
+  if (subject.status.followUps.length === 0 && (checklists.length === 0 || isLost)) return true;
   const isCurrent = shows(checklists.at(-1), renderReply(formatChecklist(toView(subject, world))));
   return isCurrent && (checklists.length === 1 || mayRepeatMessages(world));
 }
