@@ -1,5 +1,9 @@
 /** `npm run simulate`: runs the deterministic simulation on new seeds, or examines one. */
+import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { generateScenario, shrinkScenario } from '../simulation/generator.ts';
 import type { Scenario } from '../simulation/scenario.ts';
@@ -50,13 +54,28 @@ function parseNumber(text: string): number {
 
 function parseScenario(text: string): Scenario {
   if (!text.startsWith('{')) return generateScenario(parseNumber(text));
+  const errors = typeCheckScenario(text);
+  if (errors !== '') throw new InvalidArgumentError(`It is not a Scenario.\n${errors}`);
   try {
-    const scenario = JSON.parse(text);
-    if (Array.isArray(scenario.setup.requests) && Array.isArray(scenario.steps)) return scenario;
+    return JSON.parse(text);
   } catch {
-    // The error below covers this.
+    throw new InvalidArgumentError('Use valid JSON, as replay prints it.');
   }
-  throw new InvalidArgumentError('Use valid JSON with "setup.requests" and "steps", as replay prints it.');
+}
+
+/** Returns the compiler's errors. A mistyped name would otherwise pass for a run without violations. */
+function typeCheckScenario(text: string): string {
+  const file = join(mkdtempSync(join(tmpdir(), 'moveout-scenario-')), 'scenario.mts');
+  const type = `import(${JSON.stringify(resolve('test/simulation/scenario.ts'))}).Scenario`;
+  writeFileSync(file, `export const scenario: ${type} = ${text};`);
+  const options = ['--ignoreConfig', '--noEmit', '--allowImportingTsExtensions', '--skipLibCheck'];
+  const { stdout } = spawnSync('npx', ['tsc', ...options, '--module', 'nodenext', file], {
+    encoding: 'utf8',
+  });
+  rmSync(dirname(file), { recursive: true });
+  return [...stdout.matchAll(/scenario\.mts\(.*?: error \w+: (.*)/g)]
+    .map(([, message]) => message)
+    .join('\n');
 }
 
 async function runSeeds(options: {
@@ -69,8 +88,13 @@ async function runSeeds(options: {
   const { seconds = options.count === undefined ? DEFAULT_SECONDS : Number.POSITIVE_INFINITY } = options;
   const startedAt = performance.now();
   const getElapsedSeconds = () => (performance.now() - startedAt) / 1_000;
+  let isInterrupted = false;
+  // npm and tsx pass the signal on, so it may arrive more than once.
+  const interrupt = () => (isInterrupted = true);
+  process.on('SIGINT', interrupt);
   function* listSeeds() {
-    for (let seed = from; seed < from + count && getElapsedSeconds() < seconds; seed += 1) yield seed;
+    for (let seed = from; seed < from + count && getElapsedSeconds() < seconds && !isInterrupted; seed += 1)
+      yield seed;
   }
 
   const totals = { done: 0, failed: 0 };
@@ -90,11 +114,13 @@ async function runSeeds(options: {
     },
   }).finally(() => clearInterval(progress));
 
+  process.off('SIGINT', interrupt);
   printSummary(results, getElapsedSeconds());
+  if (isInterrupted) process.exitCode = 130;
   const failure = results.find(isFailure);
   if (failure === undefined) return;
   process.exitCode = 1;
-  if (failure.error === undefined && !options.bail) await shrink(Number(failure.input));
+  if (failure.error === undefined && !isInterrupted) await shrink(Number(failure.input));
   console.log(`To see what happened, run: npm run simulate -- trace ${failure.input}`);
 }
 
@@ -124,6 +150,11 @@ async function replay(scenario: Scenario, { isTraced }: { isTraced: boolean }): 
   console.log(
     isTraced ? formatTrace(run) : run.violations.map(formatViolation).join('\n') || 'No violation.',
   );
+  const played = run.world.journal.list('step').length;
+  if (played < scenario.steps.length)
+    console.log(
+      `Only ${played} of ${scenario.steps.length} steps happened. The others name a milestone that was not reached in time.`,
+    );
   if (isFailure({ input: scenario, violations: run.violations })) process.exitCode = 1;
 }
 
