@@ -19,6 +19,7 @@ import type { Invariant } from './invariants/catalog.ts';
 import { showsCurrentCard } from './invariants/edits.ts';
 import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
 import {
+  findLastPosition,
   getIdleMs,
   hadOcpFault,
   hadOnly,
@@ -89,6 +90,17 @@ function getMoveOutDelayMs({ setup }: World): number {
   return setup.isSourceBare ? 6 * MINUTE : MINUTE;
 }
 
+/** Returns how long a breach has lasted within the migration's current step, because each step has its own timer. */
+function getStepDelayMs(subject: Subject, world: World, since: number): number {
+  const types = [
+    'operation-intended',
+    'operation-succeeded',
+    'operation-confirmed',
+    'host-deletion-requested',
+  ] as const;
+  return now() - Math.max(since, listEvents(subject, world, ...types).at(-1)?.at ?? 0);
+}
+
 function isTracked({ key }: Subject, { bot }: World): boolean {
   return (
     bot
@@ -115,7 +127,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       ) &&
       (hasHostsInSource(subject) || hadOcpFault(world, since)) &&
       migration.stallReason === undefined &&
-      now() - since < 17 * MINUTE,
+      getStepDelayMs(subject, world, since) < 17 * MINUTE,
   },
   'a move-out that cannot be confirmed delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
@@ -124,6 +136,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
     },
     matches: ({
+      subject,
       subject: {
         migration: { operation, stallReason },
         key,
@@ -135,7 +148,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         wasMovedOutInConsole(key, world, since - MINUTE)) &&
       stallReason === undefined &&
       (hadOcpFault(world, since, { ocp: 'hz' }) || (operation.kind === 'sent' && isSourceEmpty(world))) &&
-      now() - since < 8 * MINUTE,
+      getStepDelayMs(subject, world, since) < 8 * MINUTE,
   },
   'a call that waits for its timeout delays the alert': {
     invariants: [alertsAboutUnmanagedCluster],
@@ -149,7 +162,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({ subject, world, since }) =>
       subject.migration.stallReason === undefined &&
       (world.network.hadTimeout(since) || hadOcpFault(world, since, { modes: ['slow'] })) &&
-      now() - Math.max(since, listEvents(subject, world, 'operation-intended').at(-1)?.at ?? 0) < 9 * MINUTE,
+      getStepDelayMs(subject, world, since) < 9 * MINUTE,
   },
   'each stored event begins the two minutes until the alert again': {
     invariants: [alertsAboutUnmanagedCluster],
@@ -385,12 +398,33 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
     matches: ({ subject, subject: { migration, states, key }, world, since }) =>
       listClustersForHostCheck(migration).includes(key) &&
-      (migration.stallReason !== undefined || now() - since < 17 * MINUTE) &&
+      (migration.stallReason !== undefined || getStepDelayMs(subject, world, since) < 17 * MINUTE) &&
       states.get('hz')?.hosts.length === 0 &&
       (wasConsoleUsed(migration.clusters, world) ||
         (migration.hostDeletion.mayInventoryBeEmpty === undefined &&
           (hadOcpFault(world, listEvents(subject, world, 'started')[0]?.at ?? 0, { ocp: 'hz' }) ||
             world.setup.requests.some(({ hasOfflineHost }) => hasOfflineHost)))),
+  },
+  'an empty host list is not believed if the request that emptied it was not recorded': {
+    invariants: [alertsAboutUnmanagedCluster, recoversWithoutOperator, stallsOnlyForTrueReasons],
+    example: {
+      setup: {
+        requests: [{ migrations: ['billing'] }],
+        sourceVersion: '4.3.3',
+        isSourceBare: true,
+        hasThirdOcp: true,
+      },
+      steps: [{ on: 'move-out-succeeded', do: 'crash', crashPoint: 33 }],
+    },
+    matches({ subject, subject: { migration, states, key }, world, since }) {
+      const deletion = world.journal.list('write').findLast(({ call }) => call === 'batchDelete');
+      return (
+        listClustersForHostCheck(migration).includes(key) &&
+        (migration.stallReason !== undefined || getStepDelayMs(subject, world, since) < 17 * MINUTE) &&
+        states.get('hz')?.hosts.length === 0 &&
+        (deletion?.position ?? -1) > findLastPosition(subject, world, 'host-deletion-requested')
+      );
+    },
   },
   'an alert that is posted 15 minutes late is followed by its reminder at once': {
     invariants: [repeatsAlertsSparingly],
