@@ -165,4 +165,12 @@ export const REGRESSIONS = {
       { on: 'approved', after: 500, do: 'console', ocp: 'hz', action: 'move-out' },
     ],
   },
+  'reminds the operators of a canceled request that two OCPs manage its cluster': {
+    setup: { requests: [{ migrations: ['coupons'] }], isPermissive: true },
+    steps: [
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
+      { on: 'stalled', after: 70, do: 'click', button: 'cancel' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -149,14 +149,17 @@ function scheduleSecondObservations(engine: EngineContext): void {
     if (isUnconfirmed) engine.scheduler.enqueue(tracked.request);
 }
 
-/** Whether a request can have follow-ups: one of its clusters has left its source, or was handed off. */
+/** Whether a request has follow-ups or can get some: one of its clusters has left its source, or was handed off. */
 export function canHaveFollowUps(
-  { trackedClusters }: Pick<EngineContext, 'trackedClusters'>,
+  engine: Pick<EngineContext, 'trackedClusters' | 'followUpCache'>,
   request: MigrationRequest,
 ): boolean {
   return (
     request.migrations.some(mayNeedFollowUp) ||
-    trackedClusters.list().some((tracked) => hasLeftDuring(request, tracked))
+    listClusterFollowUps(engine).some(
+      ({ cluster, followUps }) =>
+        hasLeftDuring(request, cluster) || (cluster.request === request.id && followUps.length > 0),
+    )
   );
 }
 
