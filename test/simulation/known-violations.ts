@@ -447,7 +447,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       );
     },
   },
-  'a cluster is no longer checked once its migration was given up or canceled': {
+  'a cluster is no longer checked once its migration has ended without moving it': {
     invariants: [keepsSourceWhileNeeded, showsFinalManagers, showsMissingManager],
     example: {
       setup: { requests: [{ migrations: ['payments'] }] },
@@ -459,15 +459,16 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
     matches({ subject, world }) {
       const end = listEvents(subject, world, 'ended', 'closed').at(-1);
+      const { outcome, history } = subject.migration;
       return (
-        subject.migration.outcome === 'not-migrated' &&
+        (outcome === 'not-migrated' || (outcome === 'rolled-back' && history.departed.length === 0)) &&
         !isTracked(subject, world) &&
         wasConsoleUsed([subject.key], world, end?.at)
       );
     },
   },
   'an ended migration keeps showing the last OCP while a takeover elsewhere has failed': {
-    invariants: [showsFinalManagers],
+    invariants: [keepsSourceWhileNeeded, showsFinalManagers, showsMissingManager],
     example: {
       setup: { requests: [{ migrations: ['loyalty'] }] },
       steps: [
@@ -558,6 +559,21 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         );
       return hadLeft && !isTracked(subject, world);
     },
+  },
+  'a cluster counts as unmanaged while it is moved out of an OCP in which Moveout has not confirmed it': {
+    invariants: [showsEveryManager],
+    example: {
+      setup: { requests: [{ migrations: ['orders'] }] },
+      steps: [
+        { on: 'approved', do: 'fail-task', ocp: 'sh' },
+        { on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'lists', seconds: 1100 },
+        { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'move-out' },
+      ],
+    },
+    matches: ({ subject: { migration, key, states, managers }, world }) =>
+      migration.knownLocations[key] === 'none' &&
+      managers.every((ocp) => findRecord(states.get(ocp), key)?.status === 'MOVINGOUT') &&
+      wasMovedOutInConsole(key, world),
   },
   'an OCP that responds inconclusively is called unreachable': {
     invariants: [blamesOnlyFailingOcps],

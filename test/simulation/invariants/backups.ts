@@ -25,6 +25,7 @@ function findMoveOut(subject: Subject, world: World): MoveOut | undefined {
     .list('console')
     .filter(({ cluster, action }) => cluster === key && action === 'move-out');
   const approvedAt = listEvents(subject, world, 'approved')[0]?.at ?? now();
+  const hasTaskBefore = ({ before }: MoveOut) => listTasks(before, key).length > 0;
   // A failed read is repeated after a minute.
   const hasEndedBefore = (action: Action, at: number) =>
     action.do === 'ocp' &&
@@ -34,11 +35,11 @@ function findMoveOut(subject: Subject, world: World): MoveOut | undefined {
   if (
     inConsole?.ocp === 'hz' &&
     others.length === 0 &&
+    !hasTaskBefore(inConsole) &&
     inConsole.at > approvedAt + 4_000 &&
     hadOnly(world, 'console', hasEndedBefore)
   )
     return inConsole;
-  const hasTaskBefore = ({ before }: Entry<'write'>) => listTasks(before, key).length > 0;
   const moveOut = listWrites([key], world, 'moveOut').findLast((write) => !hasTaskBefore(write));
   return listTasks(states, key).length > 0 && !wasMovedOutInConsole(key, world) ? moveOut : undefined;
 }

@@ -17,6 +17,7 @@ import { type Message, readTopic } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import {
   getIdleMs,
+  hadOcpFault,
   hadOnly,
   hadStep,
   hasReached,
@@ -68,10 +69,11 @@ export function showsCurrentProgress(subject: ShownSubject, world: World): boole
 /** Open follow-ups are in one checklist, which is kept current until the last one is resolved. */
 export function showsCurrentChecklist(subject: ShownSubject, world: World): boolean {
   const isDue = subject.status.endedAt !== undefined || subject.request.migrations.length > 1;
-  // The closing message of a canceled request waits up to ten minutes for a change in a console to be confirmed.
+  // The closing message of a canceled request waits up to ten minutes for an unexpected location to be confirmed.
   const isHeldBack =
     subject.request.isClosed &&
-    world.journal.list('console').length > 0 &&
+    (world.journal.list('console').length > 0 ||
+      hadOcpFault(world, now() - MINUTE, { modes: ['empty', 'stale', 'restored'] })) &&
     getIdleMs(subject, world) < 11 * MINUTE;
   // Its times gain a weekday at midnight, and only an hourly check that succeeds brings that about.
   const mayHaveAged = hadStep(world, 'storage', 'set-clock') && !hasReached(world, 'morning');

@@ -30,6 +30,8 @@ export function revealsNoSecret(_subject: Subject, { storage, slack, journal }: 
 export function deletesSecrets({ request, migration, key }: Subject, world: World): boolean {
   const secrets = readSecrets(request.id, world);
   if (secrets === undefined || request.endedAt !== undefined) return secrets === undefined;
+  // Deleting only some of the secrets takes a write.
+  if (world.faults.list('storage').some(({ mode }) => mode === 'full')) return true;
   const needsKey = request.migrations.some(
     ({ outcome, history, clusters }) => !outcome && history.delivered.length < clusters.length,
   );
