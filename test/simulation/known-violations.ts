@@ -332,6 +332,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
       const hasLeftUnseen =
         wasConsoleUsed([subject.key], world, endedAt - getMoveOutDelayMs(world)) ||
+        (wasMovedOutInConsole(subject.key, world) && hadOcpFault(world, endedAt - MINUTE, { ocp: 'hz' })) ||
         (subject.migration.outcome === 'handed-off' &&
           subject.migration.knownLocations[subject.key] === 'source');
       return !hasBeenChecked && hasLeftUnseen;
@@ -544,7 +545,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       );
     },
   },
-  'a cluster that left its source before the approval gets no follow-ups': {
+  'a cluster that left its source before Moveout could read it there gets no follow-ups': {
     invariants: [showsMissingManager, keepsSourceWhileNeeded, opensCredentialImport, showsFinalManagers],
     example: {
       setup: { requests: [{ migrations: ['coupons'], hasNoTarget: true, approvedAfterMinutes: 1 }] },
@@ -557,7 +558,11 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         .some(
           ({ at, action, cluster }) => at <= approvedAt && action === 'move-out' && cluster === subject.key,
         );
-      return hadLeft && !isTracked(subject, world);
+      const wasUnreadable =
+        subject.request.isClosed &&
+        wasMovedOutInConsole(subject.key, world) &&
+        hadOcpFault(world, listEvents(subject, world, 'closed').at(-1)?.at ?? now(), { ocp: 'hz' });
+      return (hadLeft || wasUnreadable) && !isTracked(subject, world);
     },
   },
   'a cluster counts as unmanaged while it is moved out of an OCP in which Moveout has not confirmed it': {

@@ -172,12 +172,13 @@ function listPrechecks(key: string, ocp: string, afterPosition: number, world: W
 }
 
 /** The target takes no cluster of a migration over until all of them have left the source. */
-export function movesAllOutFirst(
-  { call, ocp, before }: Write,
-  { migration }: Subject,
-  world: World,
-): boolean {
-  if (call !== 'takeOver' || ocp !== 'sh' || migration.history.isMoveOutUnconfirmed) return true;
+export function movesAllOutFirst({ call, ocp, before }: Write, subject: Subject, world: World): boolean {
+  const { migration } = subject;
+  // An operator may continue without a source that became unreachable during a move-out or a rollback.
+  const isWaived = listEvents(subject, world, 'recovery-chosen').some(
+    ({ event }) => event.isOcpAbandoned && event.action === 'roll-forward',
+  );
+  if (call !== 'takeOver' || ocp !== 'sh' || isWaived) return true;
   const isInSource = (key: string) => getPresence(before.get('hz'), key) === 'managed';
   return !migration.clusters.some(isInSource) || wasConsoleUsed(migration.clusters, world);
 }

@@ -74,7 +74,7 @@ export function pollsAtSpecifiedRates(subject: ShownSubject, world: World): bool
   const count = world.network.countRecentCalls('sh', 'clusters', since);
   return (
     (shown.phase !== 'stalled' && shown.phase !== 'blocked') ||
-    migration.destination === 'none' ||
+    migration.approvedDestination === 'none' ||
     (count >= 3 && count <= 20)
   );
 }
