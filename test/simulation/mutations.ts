@@ -200,7 +200,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'ignores a third OCP before a takeover',
-    seed: 856,
+    seed: 868,
     file: 'engine/observation/observer.ts',
     search: 'specsToProbe.length === 0 ? []',
     replacement: 'true ? []',
