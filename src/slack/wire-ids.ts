@@ -4,7 +4,7 @@
  * Cards that were posted before an upgrade still carry these IDs, so they must never change.
  */
 
-import { ACTION_KINDS, type ActionKind } from '../domain/actions/available-actions.ts';
+import { ACTION_KINDS, type ActionKind } from '../domain/actions/recovery.ts';
 import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
 import { type ImportResolution, REQUEST_ID_PATTERN, type StartPolicy } from '../domain/request/events.ts';
 

@@ -1,6 +1,6 @@
 /** After a crash at any call, the engine resumes correctly and sends each operation exactly once. */
 import { expect, it } from 'vitest';
-import { type ActionKind, getAvailableActions } from '../../src/domain/actions/available-actions.ts';
+import { type ActionKind, getAvailableActions } from '../../src/domain/actions/recovery.ts';
 import { hasEnded, type MigrationRequest } from '../../src/domain/request/request.ts';
 import { createEngineHarness, type EngineHarness, GRACE } from '../support/engine-harness.ts';
 

@@ -1,6 +1,7 @@
 /** Confirmations, Details, the Summary, View Task, and the messages for denied and failed actions. */
-import type { ActionKind } from '../../src/domain/actions/available-actions.ts';
+
 import type { Denial } from '../../src/domain/actions/decision.ts';
+import type { ActionKind } from '../../src/domain/actions/recovery.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
 import { buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
 import {

@@ -7,7 +7,7 @@
  * The model's transitions also check invariants, and throw when one is violated.
  */
 
-import { listRecoveryActions } from '../../src/domain/actions/available-actions.ts';
+import { listRecoveryActions } from '../../src/domain/actions/recovery.ts';
 import { retainHostsInUse } from '../../src/domain/hosts/approved-hosts.ts';
 import { isBlockingHost, type RemainingHost, toDeletionRequests } from '../../src/domain/hosts/deletion.ts';
 import {

@@ -98,7 +98,7 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
   },
   {
     title: 'offers to skip a step of a task that is to be rolled back',
-    file: 'domain/actions/available-actions.ts',
+    file: 'domain/actions/recovery.ts',
     search: ' && isWanted',
     replacement: '',
   },

@@ -1,5 +1,5 @@
 /** A scenario is plain JSON: a setup, and steps that each start some seconds after a milestone. */
-import type { ActionKind } from '../../src/domain/actions/available-actions.ts';
+import type { ActionKind } from '../../src/domain/actions/recovery.ts';
 
 /** Everything that determines one run of the simulation. */
 export interface Scenario {

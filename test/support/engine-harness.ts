@@ -1,9 +1,9 @@
 /** Runs the engine without Slack, using the real stores, two OCP simulators and a manual clock. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Memory } from 'lowdb';
-import type { ActionKind } from '../../src/domain/actions/available-actions.ts';
 import { createVersionToken } from '../../src/domain/actions/decision.ts';
 import type { AccountStatus, RoleDenial, UserRole } from '../../src/domain/actions/permissions.ts';
+import type { ActionKind } from '../../src/domain/actions/recovery.ts';
 import { getClusterKey, isOffline } from '../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../src/domain/cluster/cluster-plan.ts';
 import type { RequestSpec } from '../../src/domain/request/events.ts';

@@ -3,13 +3,13 @@
 import { isPending } from '../migration/migration.ts';
 import type { ClusterLocations, EventBody, RecoveryAction, RequestSpec } from '../request/events.ts';
 import { findActiveMigrationIndex, hasApproved, type MigrationRequest } from '../request/request.ts';
+import { type Actor, checkPermission } from './permissions.ts';
 import {
   type ActionKind,
   getAvailableActions,
   listBlockedIndexes,
   listSkippableSubtasks,
-} from './available-actions.ts';
-import { type Actor, checkPermission } from './permissions.ts';
+} from './recovery.ts';
 
 /** An action that a user submitted, with what they had been shown at the time. */
 export interface ActionInput {

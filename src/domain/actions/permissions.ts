@@ -1,5 +1,5 @@
 /** The rules for who may do what. `slack/users/user-directory.ts` fetches the facts from Slack. */
-import type { ActionKind } from './available-actions.ts';
+import type { ActionKind } from './recovery.ts';
 
 /**
  * A role that a user can be checked for. A `member` belongs to the workspace, but not necessarily the

@@ -1,5 +1,5 @@
 /** The facts that an operator needs before choosing a recovery action. */
-import { listSkippableSubtasks } from '../actions/available-actions.ts';
+import { listSkippableSubtasks } from '../actions/recovery.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { FailedSubtask } from '../migration/failure.ts';
 import type { Operation } from '../request/events.ts';

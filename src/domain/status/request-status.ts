@@ -1,5 +1,5 @@
-import { type ActionKind, getAvailableActions } from '../actions/available-actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
+import { type ActionKind, getAvailableActions } from '../actions/recovery.ts';
 import { listCredentialImports } from '../follow-up/credential-import.ts';
 import { findOcpRecord } from '../follow-up/ocp-record.ts';
 import { hasSucceeded, isPending } from '../migration/migration.ts';

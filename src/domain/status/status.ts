@@ -1,5 +1,5 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
-import type { ActionKind } from '../actions/available-actions.ts';
+import type { ActionKind } from '../actions/recovery.ts';
 import type { CredentialImport } from '../follow-up/credential-import.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';

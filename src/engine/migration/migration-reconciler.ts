@@ -5,7 +5,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { listBlockedIndexes } from '../../domain/actions/available-actions.ts';
+import { listBlockedIndexes } from '../../domain/actions/recovery.ts';
 import { hasStableStatus } from '../../domain/cluster/cluster.ts';
 import { findCurrentSubtask } from '../../domain/cluster/task.ts';
 import {

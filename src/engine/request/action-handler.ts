@@ -1,6 +1,5 @@
 /** Handles a user's action on a request: observes the OCPs if the action requires it, and stores the decision. */
 
-import { type ActionKind, listBlockedIndexes } from '../../domain/actions/available-actions.ts';
 import {
   type ActionInput,
   type CurrentLocations,
@@ -8,6 +7,7 @@ import {
   decideAction,
 } from '../../domain/actions/decision.ts';
 import type { Actor } from '../../domain/actions/permissions.ts';
+import { type ActionKind, listBlockedIndexes } from '../../domain/actions/recovery.ts';
 import { findCompetingOcp, isInProgress } from '../../domain/migration/migration.ts';
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
 import type { RecoveryAction, RequestEvent } from '../../domain/request/events.ts';

@@ -1,7 +1,7 @@
 import type { KnownBlock } from '@slack/types';
-import { findTakeoverNeedingInput } from '../../domain/actions/available-actions.ts';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { checkPermission } from '../../domain/actions/permissions.ts';
+import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';

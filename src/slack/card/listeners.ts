@@ -1,7 +1,7 @@
 /** Handles clicks on a card, and the submissions of the modals that they open. */
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
-import type { ActionKind } from '../../domain/actions/available-actions.ts';
-import { findTakeoverNeedingInput } from '../../domain/actions/available-actions.ts';
+import type { ActionKind } from '../../domain/actions/recovery.ts';
+import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
 import { isReadyToStart } from '../../domain/migration/migration.ts';
 import {
   findActiveMigration,

@@ -1,7 +1,7 @@
 /** Routes the `/moveout` slash command to its subcommands. */
 
 import type { App } from '@slack/bolt';
-import { ACTION_KINDS } from '../../domain/actions/available-actions.ts';
+import { ACTION_KINDS } from '../../domain/actions/recovery.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { SlackError } from '../../ports/errors.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';

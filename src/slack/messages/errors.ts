@@ -1,8 +1,8 @@
 /** The messages for denied and failed actions. */
 
-import type { ActionKind } from '../../domain/actions/available-actions.ts';
 import type { Denial } from '../../domain/actions/decision.ts';
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
+import type { ActionKind } from '../../domain/actions/recovery.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { formatMention } from '../blocks/mrkdwn.ts';
 import { joinItems } from './lists.ts';

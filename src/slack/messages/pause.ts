@@ -1,7 +1,7 @@
 /** Why a request is paused or will pause, and what to do about it. */
 import { listClustersInPhase, listMigrationClusters, type Pause } from '../../domain/status/status.ts';
 import { compact, formatMention } from '../blocks/mrkdwn.ts';
-import { formatButtonReference } from './action-labels.ts';
+import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
 import { formatClusters, selectPlural } from './lists.ts';
 import { formatProblem } from './problems.ts';

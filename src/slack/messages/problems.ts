@@ -1,5 +1,5 @@
 /** The catalog of problems: what is wrong and what to do next, for each code. */
-import type { ActionKind } from '../../domain/actions/available-actions.ts';
+import type { ActionKind } from '../../domain/actions/recovery.ts';
 import type { FailedSubtask } from '../../domain/migration/failure.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import {
@@ -9,7 +9,7 @@ import {
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
-import { formatButtonReference } from './action-labels.ts';
+import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';

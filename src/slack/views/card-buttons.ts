@@ -4,7 +4,7 @@ import type { ProblemCode } from '../../domain/status/problem.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { buildButton, buildOption } from '../blocks/builders.ts';
 import { compact } from '../blocks/mrkdwn.ts';
-import { formatCardActionLabel } from '../messages/action-labels.ts';
+import { formatCardActionLabel } from '../messages/actions.ts';
 import { type CardAction, encodeButtonValue, toCardActionId } from '../wire-ids.ts';
 
 /** The order of the buttons after the green one, and of the menu. */

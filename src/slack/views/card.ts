@@ -14,7 +14,7 @@ import {
 } from '../../domain/status/status.ts';
 import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { buildMrkdwn, compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
-import { formatCardActionLabel } from '../messages/action-labels.ts';
+import { formatCardActionLabel } from '../messages/actions.ts';
 import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
 import { formatTime } from '../messages/dates.ts';
 import { formatDatabases, formatImpact, formatManagement, formatPerCluster } from '../messages/facts.ts';

@@ -1,6 +1,6 @@
 /** The confirmation modals behind a card's buttons. Each says what happens to this cluster and to the queued ones. */
 import type { KnownBlock } from '@slack/types';
-import type { ActionKind } from '../../domain/actions/available-actions.ts';
+import type { ActionKind } from '../../domain/actions/recovery.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
@@ -11,7 +11,7 @@ import {
 } from '../../domain/status/status.ts';
 import { buildSections, buildTextInput } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention, getTextLength, SLACK_LIMITS } from '../blocks/mrkdwn.ts';
-import { formatActionLabel } from '../messages/action-labels.ts';
+import { formatActionLabel } from '../messages/actions.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
 import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';

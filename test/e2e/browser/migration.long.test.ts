@@ -1,7 +1,7 @@
 /** A complete migration in the Slack simulator's web UI, at the width of a phone. */
 import { afterAll, expect, it } from 'vitest';
 import { isObject } from '../../../src/simulators/slack/shared/json.ts';
-import { formatActionLabel } from '../../../src/slack/messages/action-labels.ts';
+import { formatActionLabel } from '../../../src/slack/messages/actions.ts';
 import { ENCRYPTION_KEY, startAppHarness, waitForForm } from '../../support/app-harness.ts';
 import { launchBrowser } from '../../support/browser.ts';
 import { getMessageText } from '../../support/slack/block-text.ts';

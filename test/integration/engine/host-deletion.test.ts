@@ -1,7 +1,7 @@
 /** Requirement 5: the target takes a cluster over only after its online hosts were deleted from the source. */
 
 import { afterEach, describe, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
+import { getAvailableActions } from '../../../src/domain/actions/recovery.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';

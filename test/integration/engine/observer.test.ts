@@ -1,6 +1,6 @@
 /** Every configured OCP is observed before a takeover, so that no cluster ends up unmanaged or managed twice. */
 import { afterEach, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
+import { getAvailableActions } from '../../../src/domain/actions/recovery.ts';
 import {
   createEngineHarness,
   type EngineHarness,

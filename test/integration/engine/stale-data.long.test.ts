@@ -1,6 +1,6 @@
 /** No cluster is lost to misleading OCP data: stale lists, a reinstalled OCP, or missing permissions. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
+import { getAvailableActions } from '../../../src/domain/actions/recovery.ts';
 import { type ClusterSummary, getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
 import {

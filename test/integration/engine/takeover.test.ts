@@ -1,6 +1,6 @@
 /** Whatever fails, a cluster is moved out once and taken over once, and is not left unmanaged. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type ActionKind, getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
+import { type ActionKind, getAvailableActions } from '../../../src/domain/actions/recovery.ts';
 import type { PrecheckResult, TakeoverParams } from '../../../src/ports/ocp-client.ts';
 import {
   ADA,

@@ -1,6 +1,6 @@
 /** The engineer on call. After the faults, they repair the world and do what each card advises. */
 
-import type { ActionKind } from '../../../src/domain/actions/available-actions.ts';
+import type { ActionKind } from '../../../src/domain/actions/recovery.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { Problem } from '../../../src/domain/status/problem.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';

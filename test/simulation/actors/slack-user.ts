@@ -1,6 +1,6 @@
 /** What people do in Slack. They call the same use cases as the listeners, with what a modal would collect. */
 
-import { type ActionKind, findTakeoverNeedingInput } from '../../../src/domain/actions/available-actions.ts';
+import { type ActionKind, findTakeoverNeedingInput } from '../../../src/domain/actions/recovery.ts';
 import { getClusterKey, isOffline } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
 import type { ClusterSpec, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';

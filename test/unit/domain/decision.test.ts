@@ -1,6 +1,5 @@
 /** When each action is available, who may use it, and when it is denied. */
 import { describe, expect, it } from 'vitest';
-import { type ActionKind, getAvailableActions } from '../../../src/domain/actions/available-actions.ts';
 import {
   type ActionInput,
   createVersionToken,
@@ -8,6 +7,7 @@ import {
   decideAction,
 } from '../../../src/domain/actions/decision.ts';
 import type { Actor, RoleDenial } from '../../../src/domain/actions/permissions.ts';
+import { type ActionKind, getAvailableActions } from '../../../src/domain/actions/recovery.ts';
 import type {
   ClusterLocations,
   EventBody,

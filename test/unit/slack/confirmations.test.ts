@@ -3,13 +3,13 @@
  * OCP manages it, and the modal names the OCPs that are unreachable.
  */
 import { expect, it } from 'vitest';
-import type { ActionKind } from '../../../src/domain/actions/available-actions.ts';
+import type { ActionKind } from '../../../src/domain/actions/recovery.ts';
 import type { EventBody, MigrationEvent, RequestEvent } from '../../../src/domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
 import { needsOcpCheck } from '../../../src/engine/request/action-handler.ts';
-import { formatActionLabel } from '../../../src/slack/messages/action-labels.ts';
+import { formatActionLabel } from '../../../src/slack/messages/actions.ts';
 import { formatDenial } from '../../../src/slack/messages/errors.ts';
 import { formatSubmitLabel, renderConfirmation } from '../../../src/slack/views/confirmation.ts';
 import {

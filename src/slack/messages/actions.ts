@@ -1,5 +1,5 @@
 /** The labels of a request's buttons. Each names its action and its scope. */
-import type { ActionKind } from '../../domain/actions/available-actions.ts';
+import type { ActionKind } from '../../domain/actions/recovery.ts';
 import {
   type ClusterStatus,
   isUnmanaged,
