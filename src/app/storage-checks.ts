@@ -2,8 +2,7 @@
 import { access, constants, readdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type CheckOutcome, createSkippedCheck, type DiagnosticCheck } from '../lib/diagnostics.ts';
-import { findRootCause } from '../lib/errors.ts';
-import { CheckFailedError, getErrorCode, isSystemError, StorageError } from '../ports/errors.ts';
+import { CheckFailedError, isSystemError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
 import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
@@ -40,18 +39,11 @@ export function createStorageChecks(backend: StorageBackend, hasLease: boolean):
 }
 
 async function checkRecords(backend: StorageBackend): Promise<CheckOutcome> {
-  if (!(await hasData(backend).catch(ignoreMissingTable)))
+  if (!(await hasData(backend)))
     return { kind: 'passed', message: 'There is no data yet, so this is a new installation.' };
   const { problems } = await verifyRequests(backend);
   if (problems.length > 0) throw new CheckFailedError(problems.join(' '));
   return { kind: 'passed' };
-}
-
-/** The tables are created when Moveout first starts. */
-function ignoreMissingTable(error: unknown): false {
-  if (error instanceof StorageError && getErrorCode(findRootCause(error)) === 'ER_NO_SUCH_TABLE')
-    return false;
-  throw error;
 }
 
 const FULL_ACCESS = constants.R_OK | constants.W_OK | constants.X_OK;

@@ -6,6 +6,7 @@ import type { Logger } from '../ports/runtime.ts';
 import type { SecretStore, StorageBackend } from '../ports/storage.ts';
 import { createSecretStore } from '../secrets/secret-store.ts';
 import { withSignatures } from '../storage/backends/signing.ts';
+import { assertReadableFormat } from '../storage/format-version.ts';
 import { createHeartbeatStore } from '../storage/heartbeat-store.ts';
 import { openRecordStores } from '../storage/record-store.ts';
 import { openRequestStore } from '../storage/request-store.ts';
@@ -81,6 +82,7 @@ async function loadStoresAsLeader(
   onLeaseLost: (error: SetupError) => void,
 ): Promise<LoadedStorage> {
   await lease.acquire({
+    beforeAttempt: () => assertReadableFormat(backend),
     onWaiting: (reason, isOutage) => {
       const fields = { reason, data: backend.location };
       if (isOutage) log.warn('waiting for the database', fields);

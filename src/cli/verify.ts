@@ -9,7 +9,7 @@ import { SetupError } from '../ports/errors.ts';
 import { loadAge, reencryptSecrets } from '../secrets/secret-store.ts';
 import { ignoreErrorCode } from '../storage/backends/filesystem-errors.ts';
 import { signAllRecords, withSignatures } from '../storage/backends/signing.ts';
-import { hasData } from '../storage/format-version.ts';
+import { assertReadableFormat, hasData } from '../storage/format-version.ts';
 import { verifyRequests } from '../storage/request-store.ts';
 import { openStorage } from '../storage/storage.ts';
 
@@ -56,7 +56,13 @@ async function verify({ key, slack }: Config, location: string, isSigning: boole
     if (!(await hasData(backend)))
       throw new SetupError(`${backend.location} contains no Moveout data. ${LOCATION_FIX}`);
     if (isSigning && key !== undefined) {
-      await lease.acquire({ onWaiting: reportWaiting, onLost: exitWithoutLease });
+      await lease.acquire({
+        beforeAttempt: () => assertReadableFormat(backend),
+        onWaiting: reportWaiting,
+        onLost: exitWithoutLease,
+      });
+      // The previous leader may have replaced the data after the last check.
+      await assertReadableFormat(backend);
       printLine(`Files signed: ${await signAllRecords(unsignedBackend, key)}`);
       await reencryptSecrets(backend, key, slack?.botToken ?? '');
     }

@@ -12,8 +12,13 @@ const RENEWALS_PER_TTL = 4;
 const LEASE_HELD_REASON =
   'Another Moveout process is the leader, or was until it stopped uncleanly. This one takes over when the lease is released or expires.';
 
-/** Notifications from {@link createLease}. */
+/** The callbacks of a process that asks for the lease. */
 export interface LeaseCallbacks {
+  /**
+   * Called before each attempt to acquire the lease, which writes to the storage. If it throws, `acquire` fails
+   * with that error, unless the storage is only unavailable.
+   */
+  beforeAttempt?(): Promise<void>;
   /**
    * Called when this process has to wait for the lease, and whenever the reason changes.
    *
@@ -67,7 +72,8 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
    * Tries once to acquire the lease, and returns the reason if it cannot. Expiry is measured locally, from
    * the last observed renewal, so the clocks of two machines are never compared.
    */
-  async function attemptAcquire(): Promise<string | undefined> {
+  async function attemptAcquire({ beforeAttempt }: LeaseCallbacks): Promise<string | undefined> {
+    await beforeAttempt?.();
     const startedAt = uptime();
     const holder = await store.readHolder();
     if (holder?.renewal !== lastHolder?.renewal) {
@@ -88,7 +94,7 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
   async function acquire(callbacks: LeaseCallbacks): Promise<void> {
     for (let lastReason = ''; ; await sleep(POLL_INTERVAL_MS, undefined, { signal })) {
       let isOutage = false;
-      const reason = await attemptAcquire().catch((error: unknown) => {
+      const reason = await attemptAcquire(callbacks).catch((error: unknown) => {
         if (!(error instanceof StorageUnavailableError)) throw error;
         // The holder could not renew during the outage either, so the expiry timer restarts.
         lastHolder = undefined;

@@ -10,8 +10,7 @@ import { DamagedRecordError, StorageError, WriteOutcomeUnknownError } from '../p
 import type { RecordStore, StorageBackend } from '../ports/storage.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
 import { INVALID_SIGNATURE_MESSAGE, listRecordPaths } from './backends/signing.ts';
-import { FORMAT_VERSION, withUpcast } from './format-version.ts';
-import { upcastClusterRecord, upcastOcpRecord } from './upcast/v1.ts';
+import { FORMAT_VERSION, withFormatCheck } from './format-version.ts';
 
 /** An unsigned record should not be removed, because its cluster may be in the middle of a migration. */
 const UNSIGNED_REMEDY =
@@ -22,10 +21,10 @@ const DAMAGED_REMEDY = 'Restore it from a backup, or move it out of the storage.
 export type DamagedRecordHandler = (error: Error) => void;
 type RecordSchema<T> = z.ZodType<T & { readonly id: string }>;
 
-/** Parses a tracked cluster in any readable format. */
-export const storedClusterSchema = withUpcast(trackedClusterSchema, upcastClusterRecord);
-/** Parses an OCP record in any readable format. */
-export const storedOcpSchema = withUpcast(ocpRecordSchema, upcastOcpRecord);
+/** Parses the file of a tracked cluster. */
+export const storedClusterSchema = withFormatCheck(trackedClusterSchema);
+/** Parses the file of an OCP record. */
+export const storedOcpSchema = withFormatCheck(ocpRecordSchema);
 
 /** A record, and the text of its file. */
 export interface ParsedFile<T> {

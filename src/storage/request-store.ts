@@ -16,7 +16,7 @@ import { applyEvent, foldRequest, hasEnded, type MigrationRequest } from '../dom
 import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
-import { hasData, upgradeDataVersion, withUpcast } from './format-version.ts';
+import { ensureVersionFile, hasData, withFormatCheck } from './format-version.ts';
 import {
   type DamagedRecordHandler,
   type ParsedFile,
@@ -26,12 +26,11 @@ import {
   storedOcpSchema,
   writeRecord,
 } from './record-store.ts';
-import { upcastRequestRecord } from './upcast/v1.ts';
 
 type AppendListener = (request: MigrationRequest, events: readonly RequestEvent[]) => void;
 
 /**
- * Opens the request store and upgrades the data version. Requires the leader lease.
+ * Opens the request store, and refuses data in another format. Requires the leader lease.
  *
  * @param onDamaged Called for each active request that is skipped because it cannot be read.
  * @param onEvents Called with new events just before they are written.
@@ -41,7 +40,7 @@ export async function openRequestStore(
   onDamaged?: DamagedRecordHandler,
   onEvents?: AppendListener,
 ): Promise<RequestStore> {
-  await upgradeDataVersion(backend);
+  await ensureVersionFile(backend);
   for (const name of await backend.list('active')) {
     // A crash or a restored backup may have left the active file of an archived request.
     // If the archived file cannot be read, the active one is kept.
@@ -207,7 +206,7 @@ function throwUnreadableRequest(): never {
  * Validates all request, cluster and OCP records. It never writes, and needs no lease.
  *
  * @returns The number of valid requests, and a message for each damaged record.
- * @throws If the location has no data, or a newer release wrote it.
+ * @throws If the location has no data, or data in another format.
  */
 export async function verifyRequests(backend: StorageBackend) {
   if (!(await hasData(backend)))
@@ -243,13 +242,5 @@ const requestSchema = z
   })
   // Folding throws if the sequence of events is invalid.
   .transform((content) => ({ ...content, request: foldRequest(content.id, content.events) }));
-const storedRequestSchema = withUpcast(requestSchema, (record) => markIfEnded(upcastRequestRecord(record)));
+const storedRequestSchema = withFormatCheck(requestSchema);
 type RequestFile = Readonly<z.infer<typeof requestSchema>>;
-
-/** Marks a converted record if version 1.0.0 had ended its request, which only folding its events reveals. */
-function markIfEnded(record: unknown): unknown {
-  const { data } = requestSchema.safeParse(record);
-  if (data === undefined || !hasEnded(data.request)) return record;
-  const [requested, ...rest] = data.events;
-  return { ...data, events: [{ ...requested, hasEndedInVersion1: true }, ...rest] };
-}

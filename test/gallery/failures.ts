@@ -14,10 +14,10 @@ const cluster = 'payments:1001';
 const hosts = ['payments-a1', 'payments-b1'];
 const inSource = { ocp, cluster };
 const inTarget = { ocp: 'sh', cluster };
-const legacy = { detail: 'A sentence that version 1.0.0 stored.' };
+const unrecognized = { storedCode: 'added-later' };
 
 const CAUSES: ParametersByCode<FailureCause> = {
-  legacy,
+  unrecognized,
   'metadata-cluster': inSource,
   'move-out-aborted': inSource,
   'other-task-failed': { ...inSource, taskId: 4711 },
@@ -60,7 +60,7 @@ const CAUSES: ParametersByCode<FailureCause> = {
 };
 
 const WARNINGS: ParametersByCode<ClusterWarning> = {
-  legacy,
+  unrecognized,
   'shared-host': { neighbor: 'coupons:1008' },
   'unknown-hosts-retained': { ocp, hosts, unreadableOcps: ['bj'] },
   'hosts-offline': { ocp, hosts, canSkip: false },

@@ -482,11 +482,11 @@ function checkHostEvents(
     if (event.type === 'stalled' && event.reason === 'hosts-not-deleted' && !isRejected)
       throw new Error('the migration stalls for hosts before the timeout');
     if (event.type !== 'hosts-deleted' || (isRejected && migration.approvedDestination === 'none')) continue;
-    if (event.clusters?.some((cluster) => mustBeDeleted(hosts, cluster, unreachableOcp)))
+    if (event.clusters.some((cluster) => mustBeDeleted(hosts, cluster, unreachableOcp)))
       throw new Error('the hosts count as deleted, but the source still has one');
     if (
       event.remainingHosts.length > 0 &&
-      event.clusters?.some((cluster) => hosts.listed[cluster]?.isReported)
+      event.clusters.some((cluster) => hosts.listed[cluster]?.isReported)
     )
       throw new Error('a host is known to be in use, but was not recorded as retained');
   }

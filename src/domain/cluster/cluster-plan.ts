@@ -66,8 +66,6 @@ export function listAddedHosts(clusterSpec: ClusterSpec, { hosts }: Cluster): re
  * @param unread Scope keys; see `backup-scope.ts`.
  */
 export function isUnreadBackupApproved({ warnings }: ClusterSpec, unread: readonly string[]): boolean {
-  // Version 1.0.0 stored its warnings as text, so any of them may be the one.
-  if (warnings.some(({ code }) => code === 'legacy')) return true;
   const warned = warnings.flatMap((warning) => (warning.code === 'backups-unread' ? warning.scopes : []));
   return unread.every((key) => warned.some((scope) => coversBackupScope(scope, key)));
 }

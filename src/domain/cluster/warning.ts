@@ -2,13 +2,17 @@
 import * as z from 'zod';
 import { permanentObstacleSchema } from '../follow-up/backup-obstacle.ts';
 import { failureSchema } from '../migration/failure.ts';
-import { defineCode, legacyCodeSchema, namesSchema } from '../migration/failure-cause.ts';
+import {
+  defineCode,
+  namesSchema,
+  unrecognizedCodeSchema,
+  withUnrecognizedCodes,
+} from '../migration/failure-cause.ts';
 
 const ocp = z.string();
 
-/** Validates a stored {@link ClusterWarning}. */
-export const clusterWarningSchema = z.discriminatedUnion('code', [
-  legacyCodeSchema,
+const knownWarningSchema = z.discriminatedUnion('code', [
+  unrecognizedCodeSchema,
   /** Without `tenant`, the cluster's own name suggests that it is the metadata cluster. */
   defineCode('suspected-metadata', { ocp, tenant: z.string().optional() }),
   /** Without the tenants, a metadata cluster cannot be ruled out. */
@@ -29,5 +33,8 @@ export const clusterWarningSchema = z.discriminatedUnion('code', [
   /** An earlier takeover failed with the chosen SSH credential. */
   defineCode('ssh-credential-failed', { ocp, failure: failureSchema }),
 ]);
+
+/** Validates a stored {@link ClusterWarning}. */
+export const clusterWarningSchema = withUnrecognizedCodes(knownWarningSchema);
 /** Something that the requester and the approvers should know about a cluster. It does not block the migration. */
 export type ClusterWarning = Readonly<z.infer<typeof clusterWarningSchema>>;

@@ -27,8 +27,7 @@ export interface CredentialImport {
 
 /** Lists the open credential imports of a request, the target's first. */
 export function listCredentialImports(request: MigrationRequest): CredentialImport[] {
-  const { id: requestId, spec, migrations, resolvedImports, hasEndedInVersion1 } = request;
-  if (hasEndedInVersion1) return [];
+  const { id: requestId, spec, migrations, resolvedImports } = request;
   const ocps = new Set([spec.target, spec.source, ...request.observedTakeovers.map(({ ocp }) => ocp)]);
   return [...ocps].flatMap((ocp) => {
     if (ocp === undefined) return [];
@@ -75,7 +74,7 @@ function findReceivingRole(
 /** Whether seeing a cluster in an OCP reveals a takeover that its request left to a user, and has not recorded yet. */
 export function isNewManualTakeover(request: MigrationRequest, key: string, ocp: string): boolean {
   const { outcome } = request.migrations.find(({ clusters }) => clusters.includes(key)) ?? {};
-  if (request.hasEndedInVersion1 || (outcome !== 'moved-out' && outcome !== 'handed-off')) return false;
+  if (outcome !== 'moved-out' && outcome !== 'handed-off') return false;
   return !listArrivedClusters(request, ocp).map(getClusterKey).includes(key);
 }
 

@@ -8,8 +8,26 @@ export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(cod
 /** Validates a list of cluster, host, tenant or OCP names. */
 export const namesSchema = z.array(z.string()).readonly();
 
-/** A sentence that version 1.0.0 stored instead of a code. */
-export const legacyCodeSchema = defineCode('legacy', { detail: z.string() });
+/** Stands in for a code that a later release has added. Its parameters are dropped. */
+export const unrecognizedCodeSchema = defineCode('unrecognized', { storedCode: z.string() });
+
+const anyCodeSchema = z.object({ code: z.string() });
+
+/**
+ * Makes a union of codes read any other code as `unrecognized`, so that adding a code does not break a downgrade.
+ * A known code with invalid parameters is still rejected.
+ *
+ * @param union Must include {@link unrecognizedCodeSchema}.
+ */
+export function withUnrecognizedCodes<Member extends z.ZodObject<{ code: z.ZodLiteral<string> }>>(
+  union: z.ZodDiscriminatedUnion<readonly Member[]>,
+) {
+  const knownCodes = new Set(union.options.map(({ shape }) => shape.code.value));
+  return z.preprocess((value) => {
+    const code = anyCodeSchema.safeParse(value).data?.code;
+    return code === undefined || knownCodes.has(code) ? value : { code: 'unrecognized', storedCode: code };
+  }, union);
+}
 
 const ocp = z.string();
 /** A cluster key, `name:obClusterId`. */
@@ -79,13 +97,15 @@ const observationCauseSchemas = [
   defineCode('unexpected-location', {}),
 ] as const;
 
-/** Validates a stored {@link FailureCause}. */
-export const failureCauseSchema = z.discriminatedUnion('code', [
-  legacyCodeSchema,
+const knownCauseSchema = z.discriminatedUnion('code', [
+  unrecognizedCodeSchema,
   ...preflightCauseSchemas,
   ...selectionCauseSchemas,
   ...precheckCauseSchemas,
   ...observationCauseSchemas,
 ]);
+
+/** Validates a stored {@link FailureCause}. */
+export const failureCauseSchema = withUnrecognizedCodes(knownCauseSchema);
 /** What Moveout found to be wrong, as a code with parameters. */
 export type FailureCause = Readonly<z.infer<typeof failureCauseSchema>>;

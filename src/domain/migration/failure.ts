@@ -54,7 +54,7 @@ export const failureSchema = z.object({
   /** OCP's own words, with secrets masked. They are shown as a quotation. */
   detail: z.string().optional(),
   kind: failureKindSchema.optional(),
-  /** Absent in data of 1.0.0, and if Moveout chose the kind itself, as for a missing secret. */
+  /** Absent if Moveout chose the kind itself, as for a missing secret. */
   certainty: certaintySchema.optional(),
   /** The name of the OCP that the failure concerns. */
   ocp: z.string().optional(),

@@ -12,7 +12,6 @@ import type {
 } from '../request/events.ts';
 import type { Failure } from './failure.ts';
 import { isStalledOnHosts, type MigrationState, mayHaveLeftSource } from './migration.ts';
-import { getClearedClusters } from './migration-fold.ts';
 
 type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & {
   /** The event's sequence number. Buttons carry it, so a click is denied if a newer failure has occurred. */
@@ -196,7 +195,7 @@ function foldEventDetails(
       // The hosts of a standby that was moved out in a console have already been dealt with.
       return {
         startedAt: at,
-        remainingHosts: mayHaveLeftSource(before) ? history.remainingHosts : (event.remainingHosts ?? []),
+        remainingHosts: mayHaveLeftSource(before) ? history.remainingHosts : [],
       };
     case 'hosts-retained':
       return { remainingHosts: [...new Set([...history.remainingHosts, ...event.hosts])] };
@@ -238,7 +237,7 @@ function foldEventDetails(
     case 'operation-confirmed':
       return { movedOutAt: history.movedOutAt ?? at };
     case 'hosts-deleted':
-      return foldDeletedHosts(before, getClearedClusters(before, event), event.remainingHosts);
+      return foldDeletedHosts(before, event.clusters, event.remainingHosts);
     case 'recovery-chosen': {
       const isOverride = isStalledOnHosts(before) && event.action === 'retry';
       const chosenAction = event.skip === undefined ? event.action : 'skip';

@@ -31,8 +31,7 @@ export function foldMigration(migration: MigrationState, event: MigrationEvent):
 
 function foldHostDeletion(migration: MigrationState, event: MigrationEvent): HostDeletion {
   const { hostDeletion } = migration;
-  if (event.type === 'started' && !mayHaveLeftSource(migration))
-    return { ...NO_HOST_DELETION, retained: event.remainingHosts ?? [] };
+  if (event.type === 'started' && !mayHaveLeftSource(migration)) return NO_HOST_DELETION;
   if (event.type === 'hosts-retained')
     return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
   if (event.type === 'operation-intended' && event.intent.kind === 'move-out') {
@@ -42,29 +41,11 @@ function foldHostDeletion(migration: MigrationState, event: MigrationEvent): Hos
   }
   if (event.type === 'host-deletion-requested') return addDeletionRequests(hostDeletion, event);
   if (event.type === 'hosts-deleted')
-    return clearClusters(
-      hostDeletion,
-      getClearedClusters(migration, event),
-      event.isProvisional ? 'provisional' : 'confirmed',
-    );
+    return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
   if (event.type === 'hosts-reappeared') return revokeClearance(hostDeletion, event.clusters);
   if (event.type === 'recovery-chosen')
     return clearClusters(hostDeletion, listOverriddenClusters(migration, event), 'overridden');
   return hostDeletion;
-}
-
-/**
- * Returns the clusters that a `hosts-deleted` event applies to, given the state before the event.
- *
- * @throws If the event names no clusters and no move-out has succeeded.
- */
-export function getClearedClusters(
-  { operation }: MigrationState,
-  event: { readonly clusters?: string[] | undefined },
-): string[] {
-  if (event.clusters !== undefined) return event.clusters;
-  if (operation.kind !== 'succeeded') throw new Error('no move-out has succeeded');
-  return [operation.intent.cluster];
 }
 
 /** An operator overrides the wait with Take Over Anyway, or by continuing without a source that is unreachable. */
@@ -80,10 +61,7 @@ function listOverriddenClusters(
           (key) => migration.hostDeletion.cleared[key] !== 'confirmed',
         )
       : [];
-  // Version 1.0.0 stalled for hosts while the move-out was still open.
-  return isOverride || (isOcpAbandoned && operation.intent.ocp === 'source')
-    ? [operation.intent.cluster]
-    : [];
+  return isOcpAbandoned && operation.intent.ocp === 'source' ? [operation.intent.cluster] : [];
 }
 
 function foldOperation(migration: MigrationState, event: MigrationEvent): MigrationState {
@@ -186,13 +164,9 @@ function foldRecoveryDecision(
   // While an operation is open, only its result decides where its cluster is.
   const isReliable = ([cluster, location]: [string, ClusterLocation]) =>
     location !== 'unknown' && !(operation.kind !== 'none' && operation.intent.cluster === cluster);
-  // Version 1.0.0 stalled for hosts before it confirmed the move-out.
-  const hasMovedOut = stallReason === 'hosts-not-deleted' && operation.kind === 'succeeded';
-  const movedOutLocation = hasMovedOut ? { [operation.intent.cluster]: 'none' as const } : {};
   const knownLocations = {
     ...migration.knownLocations,
     ...Object.fromEntries(Object.entries(locations).filter(isReliable)),
-    ...movedOutLocation,
   };
   const next = { ...migration, clusters, destination, knownLocations };
   // With a new destination, the next operation is a different one.

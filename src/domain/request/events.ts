@@ -158,14 +158,8 @@ const defineEvent = <Type extends string, Shape extends z.ZodRawShape>(type: Typ
 const migrationEventSchemas = [
   /** The migration has a new start time, which is announced in the thread. */
   defineEvent('scheduled', { until: timestampSchema }),
-  /**
-   * The preflight checks passed and the start time has come. `clusters` is in the current move-out order.
-   * Only version 1.0.0 wrote `remainingHosts`.
-   */
-  defineEvent('started', {
-    clusters: z.array(clusterKeySchema),
-    remainingHosts: z.array(z.string()).optional(),
-  }),
+  /** The preflight checks passed and the start time has come. `clusters` is in the current move-out order. */
+  defineEvent('started', { clusters: z.array(clusterKeySchema) }),
   /** These hosts were approved for deletion, but stay in the source. */
   defineEvent('hosts-retained', { hosts: z.array(z.string()), reason: retentionReasonSchema }),
   /** The requester received the credential file named `file` in a direct message. */
@@ -207,8 +201,7 @@ const migrationEventSchemas = [
   }),
   /** The hosts of these clusters no longer delay the migration. */
   defineEvent('hosts-deleted', {
-    /** Absent in version 1.0.0, where the event is about the cluster of the open move-out. */
-    clusters: z.array(clusterKeySchema).optional(),
+    clusters: z.array(clusterKeySchema),
     /** The hosts that the source still lists, such as offline ones. */
     remainingHosts: z.array(z.string()),
     /** They are deleted if they come back online before the takeover. */
@@ -262,8 +255,7 @@ const migrationEventSchemas = [
 export type MigrationEvent = Readonly<z.infer<(typeof migrationEventSchemas)[number]>>;
 
 const lifecycleEventSchemas = [
-  /** `hasEndedInVersion1` is added on reading a request that ended before credential imports were tracked. */
-  defineEvent('requested', { spec: requestSpecSchema, hasEndedInVersion1: z.literal(true).optional() }),
+  defineEvent('requested', { spec: requestSpecSchema }),
   defineEvent('approved', {}),
   defineEvent('reminded', {}),
   /** No further migration starts. One that is in progress continues. */

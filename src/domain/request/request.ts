@@ -52,8 +52,6 @@ export interface MigrationRequest extends MigrationSequence {
   readonly observedTakeovers: readonly Readonly<{ ocp: string; cluster: string }>[];
   /** The keys of the clusters whose credential import into `ocp` was marked as done or dismissed. */
   readonly resolvedImports: readonly Readonly<{ ocp: string; clusters: readonly string[] }>[];
-  /** Such a request has no credential import. */
-  readonly hasEndedInVersion1?: true;
 }
 
 /** Thrown for a sequence of events that Moveout never writes. The data is corrupt or from another version. */
@@ -69,7 +67,7 @@ export class InvalidHistoryError extends Error {
 export function foldRequest(id: string, events: readonly RequestEvent[]): MigrationRequest {
   const [first, ...rest] = events;
   if (first?.type !== 'requested') throw new InvalidHistoryError(`${id}: the first event is not "requested"`);
-  const { at, spec, hasEndedInVersion1 } = first;
+  const { at, spec } = first;
   const destination = spec.target === undefined ? 'none' : 'target';
   const migrations = spec.migrations.map((clusterSpecs) => ({
     ...createMigrationState(clusterSpecs.map(getClusterKey), destination),
@@ -85,7 +83,6 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     decisions: [],
     observedTakeovers: [],
     resolvedImports: [],
-    ...(hasEndedInVersion1 && { hasEndedInVersion1 }),
   };
   return rest.reduce(applyEvent, {
     id,

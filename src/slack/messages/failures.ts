@@ -72,8 +72,8 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
   const ocp = 'ocp' in cause ? `OCP ${cause.ocp}` : 'OCP';
   const cluster = 'cluster' in cause && cause.cluster !== undefined ? name(cause.cluster) : 'the cluster';
   switch (cause.code) {
-    case 'legacy':
-      return text(cause.detail);
+    case 'unrecognized':
+      return `A newer version of Moveout found a problem that this version cannot describe (${name(cause.storedCode)}).`;
     case 'metadata-cluster':
       return `${cluster} stores ${ocp}'s own data, so it cannot be moved out.`;
     case 'move-out-aborted':

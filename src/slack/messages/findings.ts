@@ -9,7 +9,7 @@ import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backu
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
-import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
 import { formatNames, formatOcps, joinItems, selectPlural } from './lists.ts';
@@ -55,8 +55,8 @@ export function formatFinding(finding: Finding): string {
 /** Formats a warning as whole sentences in mrkdwn, without an icon or the name of its cluster. */
 export function formatClusterWarning(warning: ClusterWarning): string {
   switch (warning.code) {
-    case 'legacy':
-      return escapeText(warning.detail, 1_000);
+    case 'unrecognized':
+      return `A newer version of Moveout added a warning that this version cannot describe (${formatCode(warning.storedCode)}).`;
     case 'suspected-metadata':
       return `This may be OCP ${warning.ocp}'s metadata cluster, judging by ${warning.tenant === undefined ? 'its name' : `its tenant ${formatCode(warning.tenant)}`}. If it stores OCP ${warning.ocp}'s own data, leave it out: it must stay until that OCP is shut down.`;
     case 'tenants-unread':

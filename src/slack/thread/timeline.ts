@@ -39,6 +39,7 @@ export interface TimelineContext {
 /** The events that only the card and the progress message show. */
 const ROUTINE_TYPES = [
   'takeover-observed',
+  'started',
   'credentials-delivered',
   'operation-intended',
   'operation-accepted',
@@ -159,8 +160,6 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
       return [event.actor === 'moveout' ? formatPauseNotice(view) : formatLatestDecision(view)];
     case 'scheduled':
       return [formatScheduledStart(view, event.migration, event.until)];
-    case 'started':
-      return event.remainingHosts?.length ? [formatRetainedHosts(view, event.remainingHosts)] : [];
     case 'hosts-retained': {
       const { hosts, reason } = event;
       return [formatRetainedHosts(view, hosts, reason.code === 'in-use' ? [] : reason.unreadableOcps)];

@@ -1,11 +1,12 @@
 /** `moveout doctor`, run as the built program where the process matters, and otherwise in the test process. */
-import { mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { formatEnvLine } from '../../../src/config/env-file.ts';
 import { type SlackSimulator, startSlackSimulator } from '../../../src/simulators/slack/simulator.ts';
 import { CHANNEL } from '../../support/app-harness.ts';
 import { spawnBot } from '../../support/bot-process.ts';
+import { snapshotDirectory } from '../../support/directory-snapshot.ts';
 import { openInProcessOcps, serveOcp } from '../../support/ocp-harness.ts';
 import { runDoctor, runDoctorInProcess } from '../../support/run-doctor.ts';
 import { createTempDir } from '../../support/temp-directory.ts';
@@ -43,11 +44,6 @@ async function createSetup() {
 }
 
 /** Lists every entry of a directory with the time of its last change. */
-async function snapshotDirectory(directory: string) {
-  const names = ['.', ...(await readdir(directory, { recursive: true })).sort()];
-  return Promise.all(names.map(async (name) => [name, (await stat(join(directory, name))).ctimeMs]));
-}
-
 it('passes for a new installation, and creates nothing', async () => {
   const { env, parent } = await createSetup();
   const report = await runDoctorInProcess(env);
@@ -124,11 +120,11 @@ it('opens no socket and changes no file next to a running bot', async () => {
   expect(await snapshotDirectory(env.MOVEOUT_DATA_DIR)).toEqual(before);
 });
 
-it('names a damaged record, and leaves the version of older data alone', async () => {
+it('names a damaged record, and leaves it alone', async () => {
   const { env } = await createSetup();
   const directory = env.MOVEOUT_DATA_DIR;
   await mkdir(join(directory, 'active'), { recursive: true });
-  await writeFile(join(directory, 'version'), '1');
+  await writeFile(join(directory, 'version'), '3');
   await writeFile(join(directory, 'active', 'MO-DAMAGE.json'), 'torn');
   const before = await snapshotDirectory(directory);
   const report = await runDoctorInProcess(env);

@@ -81,6 +81,17 @@ describe.skipIf(!MARIADB.isInstalled)('with MariaDB', () => {
     await expectStartupError(await createEnv({ privileges: 'select' }), /grant its user CREATE/);
   });
 
+  it('refuses the data of an earlier version before it touches the lease', async () => {
+    const env = await createEnv({});
+    const table = `${new URL(env.MOVEOUT_DATABASE_URL).pathname.slice(1)}.moveout_`;
+    // The server does not commit automatically, but it does commit the rows of a new table.
+    await server.query(`create table ${table}file select 'version' as path, binary '2' as content`);
+
+    await expectStartupError(env, /an earlier version.*empty storage/);
+
+    await expect(server.query(`select * from ${table}lease`)).rejects.toThrow("doesn't exist");
+  });
+
   it('stops if the server requires TLS', async () => {
     // This server has no certificate, so the setting could not be undone over TCP.
     const strictServer = await startDatabase(MARIADB);

@@ -46,7 +46,7 @@ async function occupyPort(): Promise<number> {
 it.each<[string, RegExp, (directory: string) => Promise<Environment>]>([
   [
     'the data directory is a file',
-    /EEXIST.*set MOVEOUT_DATA_DIR/,
+    /ENOTDIR.*no part of .* is a file.*set MOVEOUT_DATA_DIR/,
     (directory) => writeFile(directory, '').then(() => ({})),
   ],
   [

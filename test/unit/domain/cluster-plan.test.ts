@@ -65,7 +65,7 @@ it.each([
   ['no warning', [], false],
   ['a warning about it', [{ code: 'backups-unread', ocp: 'hz', scopes: ['orders'] }], true],
   ['a warning about another', [{ code: 'backups-unread', ocp: 'hz', scopes: ['sales'] }], false],
-  ['a warning of version 1.0.0', [{ code: 'legacy', detail: 'Any.' }], true],
+  ['an unrecognized warning', [{ code: 'unrecognized', storedCode: 'added-later' }], false],
 ] satisfies [string, ClusterSpec['warnings'], boolean][])(
   'decides whether an unreadable strategy was approved with %s',
   (_, warnings, expected) => {

@@ -16,7 +16,7 @@ import {
 } from '../../fixtures/requests.ts';
 
 const MINUTE_MS = 60_000;
-const STARTED: MigrationEvent = { type: 'started', clusters: ['payments:1001'], remainingHosts: [] };
+const STARTED: MigrationEvent = { type: 'started', clusters: ['payments:1001'] };
 const NIGHTS = 'Mon-Sun 22:00-02:00';
 const parseTime = (time: string) => new Date(`2026-11-${time}Z`);
 const buildMigrations = (count: number) =>

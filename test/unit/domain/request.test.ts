@@ -25,7 +25,7 @@ import {
 
 const failure = { message: 'No.' };
 const movedOut: readonly MigrationEvent[] = [
-  { type: 'started', clusters: [PAYMENTS], remainingHosts: [] },
+  { type: 'started', clusters: [PAYMENTS] },
   { type: 'credentials-delivered', cluster: PAYMENTS, file: 'payments.age' },
   ...MOVE_OUT_EVENTS,
 ];
@@ -151,10 +151,7 @@ describe('an invalid history', () => {
     ['a rollback without an operation', { migration: 0, type: 'operation-rolled-back', location: 'source' }],
     ['a task recovery that no operator chose', { migration: 0, type: 'task-recovery-sent' }],
     ['an unknown migration', { migration: 7, type: 'stall-cleared' }],
-    [
-      'a cluster outside the request',
-      { migration: 0, type: 'started', clusters: ['cards:1'], remainingHosts: [] },
-    ],
+    ['a cluster outside the request', { migration: 0, type: 'started', clusters: ['cards:1'] }],
     ['a second request', { type: 'requested', spec: buildRequest([]).spec }],
   ])('throws for %s', (_, body) => {
     expect(() => applyEvent(buildRequest([approved]), { ...body, ...metadata })).toThrow(InvalidHistoryError);

@@ -28,7 +28,7 @@ const buildMigrationEvents = (migration: number): EventBody[] => {
     { type: 'operation-confirmed' },
   ];
   const events: readonly MigrationEvent[] = [
-    { type: 'started', clusters: [cluster], remainingHosts: [] },
+    { type: 'started', clusters: [cluster] },
     { type: 'operation-intended', intent: { ...MOVE_OUT_OPERATION, cluster }, lastTaskId: 0 },
     ...completionEvents,
     { type: 'operation-intended', intent: { ...TAKEOVER_OPERATION, cluster }, lastTaskId: 0 },

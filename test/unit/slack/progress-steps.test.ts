@@ -13,7 +13,7 @@ import {
   TAKEOVER_EVENTS,
 } from '../../fixtures/requests.ts';
 
-const started: MigrationEvent = { type: 'started', clusters: [PAYMENTS], remainingHosts: [] };
+const started: MigrationEvent = { type: 'started', clusters: [PAYMENTS] };
 const acceptedEvents = MOVE_OUT_EVENTS.slice(0, 2);
 const succeededEvents = MOVE_OUT_EVENTS.slice(0, 3);
 const hostStall: MigrationEvent = { type: 'stalled', reason: 'hosts-not-deleted', hosts: ['payments-a1'] };
@@ -42,11 +42,6 @@ it.each<[string, readonly MigrationEvent[], string]>([
   [
     'the hosts were deleted',
     [...MOVE_OUT_EVENTS, { type: 'hosts-deleted', clusters: [PAYMENTS], remainingHosts: [] }],
-    'done done',
-  ],
-  [
-    'version 1.0.0 recorded that the hosts were deleted',
-    [...succeededEvents, { type: 'hosts-deleted', remainingHosts: [] }, { type: 'operation-confirmed' }],
     'done done',
   ],
   [
