@@ -1,50 +1,17 @@
-/**
- * Maps domain codes to the IDs that Slack sends back in clicks and submissions.
- *
- * Cards that were posted before an upgrade still carry these IDs, so they must never change.
- */
+/** Encodes and parses the IDs and values that Slack sends back in clicks. Actions keep their domain names. */
 
 import { ACTION_KINDS, type ActionKind } from '../domain/actions/recovery.ts';
 import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
-import { type ImportResolution, REQUEST_ID_PATTERN, type StartPolicy } from '../domain/request/events.ts';
+import { type ImportResolution, REQUEST_ID_PATTERN } from '../domain/request/events.ts';
+
+const MODAL_ACTIONS = ['task', 'details', 'summary', 'request-again', 'mark-taken-over'] as const;
 
 /** What a card offers: an action that changes the request, or one that only opens a modal. */
-export type CardAction = ActionKind | 'task' | 'details' | 'summary' | 'request-again' | 'mark-taken-over';
+export type CardAction = ActionKind | (typeof MODAL_ACTIONS)[number];
 
-const CARD_ACTION_WIRE_IDS: Readonly<Record<CardAction, string>> = {
-  approve: 'approve',
-  reject: 'reject',
-  retry: 'retry',
-  'roll-back': 'back',
-  'roll-forward': 'on',
-  skip: 'skip',
-  'retry-blocked': 'retry others',
-  resume: 'continue',
-  pause: 'pause',
-  cancel: 'cancel',
-  'hand-off': 'finish',
-  task: 'task',
-  details: 'details',
-  summary: 'summary',
-  'request-again': 'again',
-  'mark-taken-over': 'elsewhere',
-};
-
-/** The option values of the form's Start select. */
-export const START_WIRE_IDS: Readonly<Record<StartPolicy['kind'], string>> = {
-  'on-approval': 'when approved',
-  'off-peak': 'off-peak',
-  at: 'at',
-};
-
-/** Returns the name of an action in button values and action IDs. */
-export function encodeCardAction(action: CardAction): string {
-  return CARD_ACTION_WIRE_IDS[action];
-}
-
-/** Reverses {@link encodeCardAction}. Returns `undefined` for a name that no card carries. */
-export function parseCardAction(wireId: string): CardAction | undefined {
-  return findCode(CARD_ACTION_WIRE_IDS, wireId);
+/** Parses the name of an action. Returns `undefined` for a name that no card carries. */
+export function parseCardAction(name: string): CardAction | undefined {
+  return [...ACTION_KINDS, ...MODAL_ACTIONS].find((action) => action === name);
 }
 
 /** Matches the action IDs of a card's buttons and menu, and the callback IDs of the modals that they open. */
@@ -52,7 +19,7 @@ export const CARD_ACTION_PATTERN = /^card\./;
 
 /** Returns the action ID of a card button, which is also the callback ID of its modal. */
 export function toCardActionId(action: CardAction): string {
-  return `card.${encodeCardAction(action).replaceAll(' ', '-')}`;
+  return `card.${action}`;
 }
 
 /** Whether an action changes the request, as opposed to only opening a modal. */
@@ -71,13 +38,13 @@ export interface CardButtonValue {
 
 /** Encodes a button value as `action|requestId|versionToken`. */
 export function encodeButtonValue({ action, id, versionToken }: CardButtonValue): string {
-  return `${encodeCardAction(action)}|${id}|${versionToken}`;
+  return `${action}|${id}|${versionToken}`;
 }
 
 /** Reverses {@link encodeButtonValue}. Returns `undefined` for a value that no card carries. */
 export function parseButtonValue(value = ''): CardButtonValue | undefined {
-  const [wireId = '', id = '', versionToken = ''] = value.split('|');
-  const action = parseCardAction(wireId);
+  const [name = '', id = '', versionToken = ''] = value.split('|');
+  const action = parseCardAction(name);
   return action !== undefined && REQUEST_ID_PATTERN.test(id) ? { action, id, versionToken } : undefined;
 }
 
@@ -101,16 +68,4 @@ export function encodeImportValue({ requestId, ocp, versionToken }: ImportButton
 export function parseImportValue(value = ''): ImportButtonValue | undefined {
   const [requestId = '', ocp = '', versionToken = ''] = value.split('|');
   return REQUEST_ID_PATTERN.test(requestId) ? { requestId, ocp, versionToken } : undefined;
-}
-
-/** Parses the selected option of the Start select. Returns `undefined` if it is missing or unknown. */
-export function parseStartKind(wireId: string | undefined): StartPolicy['kind'] | undefined {
-  return findCode(START_WIRE_IDS, wireId);
-}
-
-function findCode<Code extends string>(
-  wireIds: Readonly<Record<Code, string>>,
-  wireId: string | undefined,
-): Code | undefined {
-  return (Object.keys(wireIds) as Code[]).find((code) => wireIds[code] === wireId);
 }

@@ -3,7 +3,6 @@
 import { DateTime } from 'luxon';
 import { expect, it, onTestFinished } from 'vitest';
 import { OFF_PEAK_WARNING } from '../../src/slack/messages/findings.ts';
-import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import {
   CHANNEL,
   fillRequestForm,
@@ -32,11 +31,11 @@ it('With `MOVEOUT_OFF_PEAK` set, off-peak hours are preselected, and any other s
   const { ada } = await startApp({ MOVEOUT_OFF_PEAK: `${day} 01:00-05:00` });
   const form = await openMoveOutForm(ada, 'payments');
   const hasWarning = (text = form.text()) => text.includes(OFF_PEAK_WARNING);
-  expect(form.getSelected(FIELDS.start)).toBe(START_WIRE_IDS['off-peak']);
+  expect(form.getSelected(FIELDS.start)).toBe('off-peak');
   expect(hasWarning()).toBe(false);
-  await form.select(FIELDS.start, START_WIRE_IDS['on-approval']);
+  await form.select(FIELDS.start, 'on-approval');
   await expect.poll(() => form.refresh().then(() => hasWarning())).toBe(true);
-  await form.select(FIELDS.start, START_WIRE_IDS.at);
+  await form.select(FIELDS.start, 'at');
   await form.waitForField(FIELDS.startAt);
   expect(hasWarning()).toBe(true);
   // Approvers see the warning on the card, too.

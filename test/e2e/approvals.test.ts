@@ -2,7 +2,6 @@
 
 import { afterAll, expect, it } from 'vitest';
 import { PHASE_ICONS } from '../../src/slack/messages/icons.ts';
-import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import { fillRequestForm, openForm, openMoveOutForm, startAppHarness } from '../support/app-harness.ts';
 import { getMessageText } from '../support/slack/block-text.ts';
 import {
@@ -64,7 +63,7 @@ it('shows the same off-peak start time in the form, the card, the confirmation a
 
 it('requires the date field when a specific start time is selected', async () => {
   const form = await openMoveOutForm(ada, 'loyalty');
-  await form.select(FIELDS.start, START_WIRE_IDS.at);
+  await form.select(FIELDS.start, 'at');
   await form.waitForField(FIELDS.startAt);
   await fillRequestForm(form, { approvers: [] });
   await form.submit();

@@ -11,7 +11,6 @@ import { openOcpSimulator } from '../../src/simulators/ocp/simulator.ts';
 import { createExampleInventory } from '../../src/simulators/ocp/state/example-inventory.ts';
 import type { Inventory } from '../../src/simulators/ocp/state/inventory.ts';
 import { SESSION_EXPIRED_MESSAGE } from '../../src/slack/messages/errors.ts';
-import { START_WIRE_IDS } from '../../src/slack/wire-ids.ts';
 import {
   fillRequestForm,
   openForm,
@@ -145,7 +144,7 @@ it('reports a restart when a form that was opened before it is submitted or chan
   await form.submit();
   // The error appears at the last field, right above the submit button.
   expect(form.errors).toEqual({ [FIELDS.phrase]: SESSION_EXPIRED_MESSAGE });
-  await form.select(FIELDS.start, START_WIRE_IDS.at);
+  await form.select(FIELDS.start, 'at');
   await form.waitFor(() => form.text().includes(SESSION_EXPIRED_MESSAGE));
   await form.close();
 });
@@ -166,7 +165,7 @@ it('asks which hosts to retain when a cluster has 300', async () => {
 it('preserves the input when the start option changes and in a new request from the card, even if the cluster is busy', async () => {
   const form = await openMoveOutForm(ada, 'archive_2024');
   await fillRequestForm(form, { reason: 'Change 4812' });
-  await form.select(FIELDS.start, START_WIRE_IDS.at);
+  await form.select(FIELDS.start, 'at');
   await form.waitForField(FIELDS.startAt);
   await form.selectTime(FIELDS.startAt, new Date(Date.now() + 86_400_000));
   await form.submit();
@@ -181,10 +180,10 @@ it('preserves the input when the start option changes and in a new request from 
   await reopenedForm.click(BUTTONS.checkAgain);
   await reopenedForm.waitForText(/Change 4812/);
   expect(reopenedForm.values).toMatchObject({
-    ask: { ask: { selected_users: ['U0GRACE'] } },
+    approvers: { approvers: { selected_users: ['U0GRACE'] } },
     key: { key: { value: null } },
   });
-  expect(reopenedForm.getSelected(FIELDS.start)).toBe(START_WIRE_IDS.at);
+  expect(reopenedForm.getSelected(FIELDS.start)).toBe('at');
   expect(reopenedForm.getSelected(FIELDS.target)).toBe(NO_TARGET);
   await reopenedForm.close();
 });
@@ -199,7 +198,7 @@ it('shows the date field when the start option changes during an OCP request', a
   });
   faults.inject('hz.listClusters', { kind: 'preceded', action: () => gateOpened }, 99);
   await form.select(FIELDS.target, 'sh');
-  await form.select(FIELDS.start, START_WIRE_IDS.at);
+  await form.select(FIELDS.start, 'at');
   gate.open();
   await form.waitForField(FIELDS.rootPassword);
   await submitMigrationForm(ada);

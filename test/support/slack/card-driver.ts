@@ -1,7 +1,7 @@
 /** Drives request cards by their actions and icons, so that tests do not depend on the wording. */
 import { REQUEST_ID_PATTERN } from '../../../src/domain/request/events.ts';
 import type { MessageSnapshot, UserActionResult } from '../../../src/simulators/slack/shared/protocol.ts';
-import { type CardAction, encodeCardAction, parseCardAction } from '../../../src/slack/wire-ids.ts';
+import { type CardAction, parseCardAction, toCardActionId } from '../../../src/slack/wire-ids.ts';
 import type { WaitOptions } from '../wait-until.ts';
 import { getMessageText } from './block-text.ts';
 import { type Button, listButtons } from './button-finder.ts';
@@ -12,8 +12,8 @@ import type { UserDriver } from './user-driver.ts';
 export type CardReference = MessageSnapshot | string;
 
 function parseCardButton({ value }: Button) {
-  const [wireId = '', id = ''] = value.split('|');
-  return REQUEST_ID_PATTERN.test(id) ? { action: parseCardAction(wireId), id } : undefined;
+  const [name = '', id = ''] = value.split('|');
+  return REQUEST_ID_PATTERN.test(id) ? { action: parseCardAction(name), id } : undefined;
 }
 
 function listCardButtons({ blocks }: Pick<MessageSnapshot, 'blocks'>) {
@@ -108,15 +108,10 @@ export async function clickCardAction(
   return confirmation?.listFieldIds().length === 0 ? confirmation.submit() : result;
 }
 
-/** Returns the action ID of a card button, which is also the callback ID of its modal. */
-function getCardCallbackId(action: CardAction): string {
-  return `card.${encodeCardAction(action).replaceAll(' ', '-')}`;
-}
-
 /** Waits for the action's confirmation modal. */
 export function waitForConfirmation(user: UserDriver, action: CardAction): Promise<ModalDriver> {
   return user.waitForView(
-    ({ view }) => view.submit !== undefined && view.callback_id === getCardCallbackId(action),
+    ({ view }) => view.submit !== undefined && view.callback_id === toCardActionId(action),
   );
 }
 
@@ -126,7 +121,7 @@ export async function openCardModal(
   card: MessageSnapshot,
   action: CardAction,
 ): Promise<ModalDriver> {
-  return user.openModal(getCardCallbackId(action), () => clickCardButton(user, card, action));
+  return user.openModal(toCardActionId(action), () => clickCardButton(user, card, action));
 }
 
 /** Clicks an action that the user may not perform, and returns the text of the denial. */

@@ -88,7 +88,7 @@ describe('hosts to keep', () => {
       value,
     }));
     const submitted = applyViewState(form, {
-      [FIELDS.hosts]: { keep: { type: 'multi_static_select', selected_options: options } },
+      [FIELDS.hosts]: { 'retained-hosts': { type: 'multi_static_select', selected_options: options } },
     });
     expect(submitted.values.retainedHosts).toEqual([offered]);
     expect(toRequestSpec(submitted).migrations).toMatchObject([[{ retainedHosts: [{ address: offered }] }]]);

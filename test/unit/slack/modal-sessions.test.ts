@@ -62,7 +62,7 @@ it('shows a progress message and then "Saved" for a slow submission', async () =
     id: 'V1',
     hash: 'submitted',
     title: { text: 'Back to OCP hz' },
-    callback_id: 'card.back',
+    callback_id: 'card.roll-back',
     state: { values: {} },
   };
   const submission = {

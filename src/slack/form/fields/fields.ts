@@ -29,7 +29,7 @@ import { TARGET_OCP_BLOCK_ID, TARGET_OCP_FIELD } from './target-ocp.ts';
 const EXPORTED_BLOCK_ID = 'exported';
 const KEY_BLOCK_ID = 'key';
 const REASON_BLOCK_ID = 'reason';
-const CANARY_BLOCK_ID = 'first';
+const CANARY_BLOCK_ID = 'canary';
 /** The block ID of the confirmation phrase, which is the form's last field. */
 export const PHRASE_BLOCK_ID = 'phrase';
 

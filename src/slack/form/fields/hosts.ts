@@ -136,7 +136,7 @@ function renderRetainedHostsSelect(
   const initial = selected.length === 0 ? {} : { initial_options: selected };
   const select = {
     type: 'multi_static_select' as const,
-    action_id: 'keep',
+    action_id: 'retained-hosts',
     ...buildSelectOptions(options),
     ...initial,
   };

@@ -5,7 +5,6 @@ import { formatTime } from '../../messages/dates.ts';
 import { OFF_PEAK_WARNING } from '../../messages/findings.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
-import { parseStartKind, START_WIRE_IDS } from '../../wire-ids.ts';
 import { type FormField, type FormModel, isStartComplete, type StartChoice } from '../model.ts';
 
 /** The block ID of the Start select. */
@@ -34,18 +33,16 @@ export const START_TIME_FIELD: FormField = {
     const formatFrom = (time: Date) => (time > now ? formatTime(time, { now, timezone }) : 'now');
     const fromText = nextOffPeak === 'never' ? '' : `, from ${formatFrom(nextOffPeak)}`;
     const options = [
-      buildOption('As soon as approved', START_WIRE_IDS['on-approval']),
-      ...(offPeak === undefined
-        ? []
-        : [buildOption(`During off-peak hours${fromText}`, START_WIRE_IDS['off-peak'])]),
-      buildOption('At a specific time', START_WIRE_IDS.at),
+      buildOption('As soon as approved', 'on-approval'),
+      ...(offPeak === undefined ? [] : [buildOption(`During off-peak hours${fromText}`, 'off-peak')]),
+      buildOption('At a specific time', 'at'),
     ];
     const startAtMs = start.kind === 'at' && start.at !== undefined ? Date.parse(start.at) : undefined;
     const initial = startAtMs === undefined ? {} : { initial_date_time: Math.floor(startAtMs / 1_000) };
     const picker = { type: 'datetimepicker' as const, action_id: START_AT_BLOCK_ID, ...initial };
     return [
       {
-        ...buildSelect({ id: START_BLOCK_ID, label: 'Start' }, options, START_WIRE_IDS[start.kind]),
+        ...buildSelect({ id: START_BLOCK_ID, label: 'Start' }, options, start.kind),
         dispatch_action: true,
       },
       ...(start.kind === 'at' ? [buildInput({ id: START_AT_BLOCK_ID, label: 'Date and time' }, picker)] : []),
@@ -70,7 +67,7 @@ export const START_TIME_FIELD: FormField = {
 };
 
 function parseStart(state: ViewState): { readonly start?: StartChoice } {
-  const kind = parseStartKind(getSelectedValue(state, START_BLOCK_ID));
+  const kind = getSelectedValue(state, START_BLOCK_ID);
   if (kind === 'on-approval' || kind === 'off-peak') return { start: { kind } };
   if (kind !== 'at') return {};
   const seconds = getElementState(state, START_AT_BLOCK_ID)?.selected_date_time;

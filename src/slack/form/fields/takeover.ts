@@ -17,7 +17,7 @@ import { formatCount, joinItems, selectPlural } from '../../messages/lists.ts';
 import { getTextValue, type ViewState } from '../../modals/view-state.ts';
 
 /** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
-export const CONNECTION_MODE_BLOCK_ID = 'reached';
+export const CONNECTION_MODE_BLOCK_ID = 'connection-mode';
 /** The block ID of the SSH credential field. */
 export const CREDENTIAL_BLOCK_ID = 'credential';
 /** The block ID of the host type field. */
