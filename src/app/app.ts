@@ -2,6 +2,7 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
+import { enqueueUnpostedDecisions } from '../engine/follow-up/follow-up-resolver.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
 import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
@@ -142,6 +143,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   );
   const active = await engine.requestStore.listActive();
   for (const { request } of active) scheduler.enqueue(request.id);
+  enqueueUnpostedDecisions(engine).catch((error: unknown) => internalErrors.report('startup', error));
   monitor.serveStatus(engine);
   // The Slack app's OCP clients cache each response for two seconds, so health checks add few calls.
   monitor.checks.push(...createHealthChecks(slackApp.context, damagedFiles, slackApp.socketMonitor));

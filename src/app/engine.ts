@@ -1,3 +1,4 @@
+import PQueue from 'p-queue';
 import type { Config } from '../config/config.ts';
 import { getChildProcessEnv } from '../config/env.ts';
 import type { EngineContext, EngineServices, EngineStorage } from '../engine/context.ts';
@@ -77,6 +78,7 @@ export function createEngine(options: EngineOptions): { engine: EngineContext; s
     logTransition: (fields) => log.info('next step', fields),
     runtimeStates: createRuntimeStateStore(),
     followUpCache: createFollowUpCache(),
+    followUpQueue: new PQueue({ concurrency: 1 }),
     durationHistory: createDurationHistory(),
   };
   return { engine, scheduler };

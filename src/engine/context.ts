@@ -1,5 +1,6 @@
 /** The dependencies of the engine, and the contexts that it passes to observers and steps. */
 
+import type PQueue from 'p-queue';
 import type { TrackedCluster } from '../domain/follow-up/cluster-record.ts';
 import type { OcpRecord } from '../domain/follow-up/ocp-record.ts';
 import type { Migration } from '../domain/migration/history.ts';
@@ -38,6 +39,8 @@ export interface EngineStorage {
 interface EngineCaches {
   readonly runtimeStates: RuntimeStateStore;
   readonly followUpCache: FollowUpCache;
+  /** Takes the actions on follow-ups one at a time, so that a click that arrives twice is logged once. */
+  readonly followUpQueue: PQueue;
   readonly durationHistory: DurationHistory;
 }
 

@@ -1,6 +1,7 @@
 /** Collects the engine's cached observations and derives a request's status from them. It calls no OCP. */
 
 import { findCurrentSubtask } from '../domain/cluster/task.ts';
+import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { listFollowUpsByUrgency } from '../domain/status/follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from '../domain/status/observations.ts';
@@ -41,7 +42,7 @@ export async function loadStatusReport(
   const statuses = (await engine.requestStore.listActive()).map(({ request }) =>
     getRequestStatus(engine, request),
   );
-  const credentialImports = await engine.requestStore.listOpenImports();
+  const credentialImports = listCredentialImports(engine.trackedClusters.list());
   return createStatusReport(
     statuses,
     listFollowUpsByUrgency(listClusterFollowUps(engine)),

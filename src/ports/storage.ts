@@ -1,7 +1,6 @@
 /** The ports through which the engine persists requests, records, heartbeats and secrets. */
 
 import * as z from 'zod';
-import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
 import type { RequestEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { StorageError } from './errors.ts';
@@ -72,7 +71,7 @@ export interface RequestStore {
   open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
   /**
    * Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`.
-   * An archived request accepts only events about a credential import, which make it active again.
+   * An archived request stays archived.
    */
   append(
     expected: MigrationRequest,
@@ -84,14 +83,12 @@ export interface RequestStore {
   listActive(): Promise<readonly StoredRequest[]>;
   /** Lists ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
   listEnded(limit: number, cluster?: string): Promise<readonly StoredRequest[]>;
-  /** Lists the open credential imports of all requests, including archived ones, oldest request first. */
-  listOpenImports(): Promise<readonly CredentialImport[]>;
-  /** Whether `listActive` or `listOpenImports` has skipped a file that it could not read. */
+  /** Whether `listActive` has skipped a file that it could not read. */
   hasSkippedRecords(): boolean;
   loadCursor(id: string): Promise<Cursor>;
   saveCursor(id: string, cursor: Cursor): Promise<void>;
-  /** Moves an ended request to the archive, unless it has events after `lastSeq`. Idempotent. */
-  archive(id: string, lastSeq?: number): Promise<void>;
+  /** Moves an ended request to the archive. Idempotent. */
+  archive(id: string): Promise<void>;
 }
 
 /** Stores records about clusters or OCPs. They are also held in memory, so that cards can read them synchronously. */

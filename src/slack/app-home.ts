@@ -1,6 +1,7 @@
 /** Publishes the App Home tab. */
 import type { App } from '@slack/bolt';
 import type { HomeView } from '@slack/types';
+import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
 import { hasApproved, type MigrationRequest } from '../domain/request/request.ts';
 import { listClusterFollowUps } from '../engine/follow-up/follow-up-checker.ts';
 import { buildButton } from './blocks/builders.ts';
@@ -42,7 +43,7 @@ async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> 
     loadListedRequests(slack, ended.filter(isRequester).slice(0, MAX_RECENT_REQUESTS)),
   ]);
   const trackedClusters = listClusterFollowUps(engine);
-  const credentialImports = await engine.requestStore.listOpenImports();
+  const credentialImports = listCredentialImports(engine.trackedClusters.list());
   return renderHome(
     {
       ...createViewContext(engine),

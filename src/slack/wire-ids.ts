@@ -1,8 +1,8 @@
 /** Encodes and parses the IDs and values that Slack sends back in clicks. Actions keep their domain names. */
 
-import { ACTION_KINDS, type ActionKind } from '../domain/actions/recovery.ts';
-import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
-import { type ImportResolution, REQUEST_ID_PATTERN } from '../domain/request/events.ts';
+import type { FollowUpAction } from '../domain/follow-up/follow-up-action.ts';
+import type { ActionKind, FollowUpActionKind } from '../domain/request/events.ts';
+import { ACTION_KINDS, FOLLOW_UP_ACTION_KINDS, REQUEST_ID_PATTERN } from '../domain/request/events.ts';
 
 const MODAL_ACTIONS = ['task', 'details', 'summary', 'request-again', 'mark-taken-over'] as const;
 
@@ -20,11 +20,6 @@ export const CARD_ACTION_PATTERN = /^card\./;
 /** Returns the action ID of a card button, which is also the callback ID of its modal. */
 export function toCardActionId(action: CardAction): string {
   return `card.${action}`;
-}
-
-/** Whether an action changes the request, as opposed to only opening a modal. */
-export function isDecision(action: CardAction): action is ActionKind {
-  return ACTION_KINDS.some((kind) => kind === action);
 }
 
 /** The decoded value of a card button or menu item. */
@@ -48,24 +43,26 @@ export function parseButtonValue(value = ''): CardButtonValue | undefined {
   return action !== undefined && REQUEST_ID_PATTERN.test(id) ? { action, id, versionToken } : undefined;
 }
 
-/** The action IDs of a credential import's buttons. */
-export const IMPORT_ACTION_IDS: Readonly<Record<ImportResolution, string>> = {
-  done: 'import.done',
-  dismissed: 'import.dismiss',
-};
+/** Matches the action IDs of the buttons of follow-ups. */
+export const FOLLOW_UP_ACTION_PATTERN = /^follow-up\./;
 
-/** The callback ID of the modal that dismisses a credential import. It matches {@link CARD_ACTION_PATTERN}. */
-export const IMPORT_DISMISSAL_CALLBACK_ID = 'card.dismiss-import';
+/** The callback ID of their confirmations. It matches {@link CARD_ACTION_PATTERN}. */
+export const FOLLOW_UP_CALLBACK_ID = 'card.follow-up';
 
-type ImportButtonValue = Pick<CredentialImport, 'requestId' | 'ocp' | 'versionToken'>;
-
-/** Encodes the value of a credential import's buttons as `requestId|ocp|versionToken`. */
-export function encodeImportValue({ requestId, ocp, versionToken }: ImportButtonValue): string {
-  return `${requestId}|${ocp}|${versionToken}`;
+/** Returns the action ID of a follow-up's button. */
+export function toFollowUpActionId(kind: FollowUpActionKind): string {
+  return `follow-up.${kind}`;
 }
 
-/** Reverses {@link encodeImportValue}. Returns `undefined` for a value that no button carries. */
-export function parseImportValue(value = ''): ImportButtonValue | undefined {
-  const [requestId = '', ocp = '', versionToken = ''] = value.split('|');
-  return REQUEST_ID_PATTERN.test(requestId) ? { requestId, ocp, versionToken } : undefined;
+/** Encodes a button value as `kind|requestId|clusterIds|detail`. With 50 clusters, it has about 900 of Slack's 2,000 characters. */
+export function encodeFollowUpValue({ kind, requestId, clusterIds, detail }: FollowUpAction): string {
+  return [kind, requestId, clusterIds.join(), detail].join('|');
+}
+
+/** Reverses {@link encodeFollowUpValue}. Returns `undefined` for a value that no button carries. */
+export function parseFollowUpValue(value = ''): FollowUpAction | undefined {
+  const [name, requestId = '', ids = '', ...detail] = value.split('|');
+  const kind = FOLLOW_UP_ACTION_KINDS.find((candidate) => candidate === name);
+  if (kind === undefined || !REQUEST_ID_PATTERN.test(requestId)) return undefined;
+  return { kind, requestId, clusterIds: ids.split(','), detail: detail.join('|') };
 }

@@ -4,14 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import * as z from 'zod';
 import { matchesClusterName } from '../domain/cluster/cluster.ts';
-import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
-import {
-  eventSchema,
-  isImportEvent,
-  REQUEST_ID_PATTERN,
-  type RequestEvent,
-} from '../domain/request/events.ts';
+import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/request/events.ts';
 import { applyEvent, foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
 import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
@@ -49,8 +43,8 @@ export async function openRequestStore(
     const active = await readRecord(backend, `active/${name}`, storedRequestSchema).catch(
       ignoreDamagedRecord,
     );
-    const isReactivated = active !== undefined && hasNewImportEvents(active, archived);
-    await backend.remove(isReactivated ? getArchivePath(archived) : `active/${name}`);
+    // An active file with newer events is archived again later.
+    if ((active?.request.seq ?? 0) <= archived.request.seq) await backend.remove(`active/${name}`);
   }
   /** Writes are serialized, so that two requests cannot lock the same cluster. */
   const writeQueue = new PQueue({ concurrency: 1 });
@@ -60,16 +54,15 @@ export async function openRequestStore(
 
   async function read(id: string): Promise<RequestFile | undefined> {
     if (!REQUEST_ID_PATTERN.test(id)) return undefined;
-    // The request may become active again between the first two reads.
-    return (await readActive(id)) ?? (await readArchived(backend, id)) ?? readActive(id);
+    return (await readActive(id)) ?? readArchived(backend, id);
   }
   async function readOrThrow(id: string): Promise<RequestFile> {
     const file = await read(id);
     if (file === undefined) throw new Error(`There is no request ${id}.`);
     return file;
   }
-  /** Whether the latest listing skipped a file. A skipped archived file counts until the next start. */
-  const hasSkipped = { active: false, archive: false };
+  /** Whether the latest listing skipped a file. */
+  let hasSkipped = false;
   async function listActive(handleDamaged = onDamaged): Promise<readonly StoredRequest[]> {
     const requests: StoredRequest[] = [];
     let isIncomplete = false;
@@ -79,49 +72,28 @@ export async function openRequestStore(
     };
     for await (const file of readRecords(backend, 'active', storedRequestSchema, skip, activeFiles))
       requests.push(file);
-    hasSkipped.active = isIncomplete;
+    hasSkipped = isIncomplete;
     return requests.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
   }
-  async function writeActive(file: RequestFile, newEvents: readonly RequestEvent[] = []) {
+  /** Reads a request that must exist, with the path of its file. */
+  async function locate(id: string): Promise<{ file: RequestFile; path: string }> {
+    const active = await readActive(id);
+    const file = active ?? (await readOrThrow(id));
+    return { file, path: active === undefined ? getArchivePath(file) : getActivePath(id) };
+  }
+
+  async function write(path: string, file: RequestFile, newEvents: readonly RequestEvent[] = []) {
     const { request, ...content } = file;
     // The audit log comes first: someone with database access could intercept the signed text and store it later.
     onEvents?.(request, newEvents);
-    const path = getActivePath(file.id);
-    activeFiles.set(path, { text: await writeRecord(backend, path, content), record: file });
+    const text = await writeRecord(backend, path, content);
+    if (path === getActivePath(file.id)) activeFiles.set(path, { text, record: file });
     return file;
-  }
-
-  /** The archived requests that may have an open credential import. The archive is searched only once. */
-  const archivedImportIds = new Set<string>();
-  let isArchiveSearched = false;
-  function noteOpenImports({ request }: StoredRequest): void {
-    if (listCredentialImports(request).length > 0) archivedImportIds.add(request.id);
-  }
-  function skipDamagedArchive(error: unknown): undefined {
-    ignoreDamagedRecord(error);
-    hasSkipped.archive = true;
-  }
-  async function listOpenImports() {
-    if (!isArchiveSearched)
-      for await (const file of readRecords(backend, 'archive', storedRequestSchema, skipDamagedArchive))
-        noteOpenImports(file);
-    isArchiveSearched = true;
-    const requests = new Map((await listActive()).map(({ request }) => [request.id, request]));
-    for (const id of archivedImportIds) {
-      const request = requests.get(id) ?? (await read(id).catch(skipDamagedArchive))?.request;
-      if (request === undefined) continue;
-      requests.set(id, request);
-      if (listCredentialImports(request).length === 0) archivedImportIds.delete(id);
-    }
-    return [...requests.values()]
-      .sort((a, b) => a.requestedAt.localeCompare(b.requestedAt))
-      .flatMap(listCredentialImports);
   }
 
   return {
     read,
-    listOpenImports,
-    hasSkippedRecords: () => hasSkipped.active || hasSkipped.archive,
+    hasSkippedRecords: () => hasSkipped,
     listActive: () => listActive(),
     open: (id, event) =>
       writeQueue.add(async () => {
@@ -131,24 +103,16 @@ export async function openRequestStore(
         const busy = activeRequests.find(({ request }) => holdsAnyLock(request, lockKeys));
         if (busy !== undefined) return { busy };
         const file = validate(requestSchema, { id, events: [event], cursor: { postedSeq: 0 } });
-        return { opened: await writeActive(file, [event]) };
+        return { opened: await write(getActivePath(id), file, [event]) };
       }),
     append: (expected, newEvents) =>
       writeQueue.add(async () => {
-        const active = await readActive(expected.id);
-        const current = active ?? (await readOrThrow(expected.id));
-        const concernsImport = newEvents.some(isImportEvent);
-        if ((active === undefined && !concernsImport) || !isDeepStrictEqual(current.request, expected))
-          return { conflict: current };
+        const { file: current, path } = await locate(expected.id);
+        if (!isDeepStrictEqual(current.request, expected)) return { conflict: current };
         const added = newEvents.map((event) => validate(eventSchema, event));
         const request = added.reduce(applyEvent, current.request);
-        const appended = await writeActive(
-          { ...current, events: [...current.events, ...added], request },
-          newEvents,
-        );
-        // The request stays active until Slack has the new event.
-        if (concernsImport && hasEnded(current.request)) await backend.remove(getArchivePath(current));
-        return { appended };
+        const events = [...current.events, ...added];
+        return { appended: await write(path, { ...current, events, request }, newEvents) };
       }),
     async listEnded(limit, cluster) {
       const isWanted = ({ request }: StoredRequest) =>
@@ -157,7 +121,8 @@ export async function openRequestStore(
       const requests = (await listActive()).filter((file) => hasEnded(file.request) && isWanted(file));
       const maxCandidates = requests.length + limit;
       for await (const file of readRecords(backend, 'archive', storedRequestSchema)) {
-        if (isWanted(file)) requests.push(file);
+        // A request with an outdated copy in the archive is already listed.
+        if (isWanted(file) && !requests.some(({ request }) => request.id === file.id)) requests.push(file);
         if (requests.length === maxCandidates) break;
       }
       return requests.sort((a, b) => getEndTime(b).localeCompare(getEndTime(a))).slice(0, limit);
@@ -165,16 +130,15 @@ export async function openRequestStore(
     loadCursor: async (id) => (await readOrThrow(id)).cursor,
     saveCursor: (id, cursor) =>
       writeQueue.add(async () => {
-        const file = await readActive(id);
-        if (file !== undefined) await writeActive({ ...file, cursor: validate(cursorSchema, cursor) });
+        const { file, path } = await locate(id);
+        await write(path, { ...file, cursor: validate(cursorSchema, cursor) });
       }),
-    archive: (id, lastSeq) =>
+    archive: (id) =>
       writeQueue.add(async () => {
         const file = await readActive(id);
-        if (file === undefined || (lastSeq !== undefined && file.request.seq > lastSeq)) return;
+        if (file === undefined) return;
         if (!hasEnded(file.request)) throw new Error(`The request ${id} has not ended.`);
-        await writeRecord(backend, getArchivePath(file), { id, events: file.events, cursor: file.cursor });
-        noteOpenImports(file);
+        await write(getArchivePath(file), file);
         await backend.remove(getActivePath(id));
         activeFiles.delete(getActivePath(id));
       }),
@@ -184,12 +148,6 @@ export async function openRequestStore(
 /** Returns a value as a later read would, and throws if that read would fail. Nothing unreadable is stored. */
 function validate<T>(schema: z.ZodType<T>, value: unknown): T {
   return schema.parse(JSON.parse(JSON.stringify(value)));
-}
-
-/** Whether the active file continues the archived one with events about a credential import. */
-function hasNewImportEvents(active: StoredRequest, archived: StoredRequest): boolean {
-  const newEvents = active.events.slice(archived.events.length);
-  return hasEnded(active.request) && newEvents.length > 0 && newEvents.every(isImportEvent);
 }
 
 /** The name starts with the end time, so the archive sorts chronologically. */

@@ -110,8 +110,8 @@ it('The target takes a cluster over only after its online hosts were deleted fro
   await app.waitForStatus(card, isAtRest);
   expect([app.listHostNames('payments').length, countTakeovers()]).toEqual([3, 0]);
   await waitForCardIcon(ada, SEVERITY_ICONS.critical, card);
-  await clickCardAction(ada, await waitForCardAction(ada, 'retry', card), 'retry');
-  await (await waitForConfirmation(ada, 'retry')).submit();
+  await clickCardAction(ada, await waitForCardAction(ada, 'take-over-anyway', card), 'take-over-anyway');
+  await (await waitForConfirmation(ada, 'take-over-anyway')).submit();
   await waitForCardAction(ada, 'summary', card);
   expect(countTakeovers()).toBe(1);
   isLegacyOcp = false;

@@ -1,6 +1,7 @@
 /** After a crash at any call, the engine resumes correctly and sends each operation exactly once. */
 import { expect, it } from 'vitest';
-import { type ActionKind, getAvailableActions } from '../../src/domain/actions/recovery.ts';
+import { getAvailableActions } from '../../src/domain/actions/actions.ts';
+import type { ActionKind } from '../../src/domain/request/events.ts';
 import { hasEnded, type MigrationRequest } from '../../src/domain/request/request.ts';
 import { createEngineHarness, type EngineHarness, GRACE } from '../support/engine-harness.ts';
 
@@ -15,7 +16,7 @@ async function submitApprovedMoveOut(harness: EngineHarness): Promise<string> {
 
 /** Runs the request to its end, retrying as an operator would when an operation's outcome is unknown. */
 async function runToCompletion(harness: EngineHarness, id: string): Promise<MigrationRequest> {
-  const decisions: readonly ActionKind[] = ['retry', 'retry-blocked'];
+  const decisions: readonly ActionKind[] = ['retry', 'resend', 'retry-blocked'];
   for (let round = 0; round < 5; round += 1) {
     const request = await harness.run(id);
     if (hasEnded(request)) return request;

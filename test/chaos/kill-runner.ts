@@ -170,7 +170,8 @@ async function driveToCompletion(ada: UserDriver, grace: UserDriver, name: strin
   return [`${name} kept stalling.`];
 }
 
-const isRetry = (action: CardAction | undefined) => action === 'retry' || action === 'retry-blocked';
+const RETRIES: readonly CardAction[] = ['retry', 'resend', 'take-over-anyway', 'retry-blocked'];
+const isRetry = (action: CardAction | undefined) => RETRIES.some((retry) => retry === action);
 
 async function retryStalledMigration(
   grace: UserDriver,

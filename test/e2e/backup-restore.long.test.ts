@@ -32,7 +32,7 @@ it('pauses a due request from a restored backup until an operator resumes it', a
   await grace.waitForReply(card, /@U0ADA @U0GRACE .*10:10.*22:10/s);
   const pausedCard = await waitForCardAction(grace, 'resume', card);
   expect(app.getOcpState().tasks).toEqual([]);
-  expect(app.log()).toMatch(/"user":"moveout","action":"paused"/);
+  expect(app.log()).toMatch(/"user":"moveout","action":"pause"/);
   await clickCardAction(grace, pausedCard, 'resume');
   await waitForCardAction(grace, 'mark-taken-over', card);
 });

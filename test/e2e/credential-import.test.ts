@@ -19,7 +19,7 @@ import {
   waitForCardIcon,
 } from '../support/slack/card-driver.ts';
 import { waitForClosingMessage } from '../support/slack/closing-message.ts';
-import { BUTTONS, IMPORT_DISMISSAL_CALLBACK_ID } from '../support/slack/ids.ts';
+import { BUTTONS, FOLLOW_UP_CALLBACK_ID } from '../support/slack/ids.ts';
 
 const app = await startAppHarness();
 afterAll(() => app.stop());
@@ -57,13 +57,16 @@ it('shows the import of an archived request after a restart, until an operator m
   expect(listActionIds((await ada.openHome()).view.blocks)).toContain(BUTTONS.markImportDone);
   expect(offersImport(await runSubcommand('status sh'))).toBe(false);
   await (await guest.openHome()).click(BUTTONS.markImportDone);
-  await expect.poll(app.log).toMatch(/denied.*U0GUEST.*credential-import-done/);
+  await expect.poll(app.log).toMatch(/denied.*U0GUEST.*complete-import/);
   expect((await app.getStatus(card)).credentialImports).toHaveLength(1);
 
   const checklist = await runSubcommand('status hz');
   await captureEphemeralReply(ada, () => ada.clickButton(checklist, BUTTONS.markImportDone));
-  expect((await app.getStatus(card)).decisions.at(-1)).toMatchObject({ resolution: 'done', by: ada.id });
-  expect(app.log()).toMatch(/U0ADA.*credential-import-done.*payments:1001/);
+  expect((await app.getStatus(card)).decisions.at(-1)).toMatchObject({
+    action: 'complete-import',
+    by: ada.id,
+  });
+  expect(app.log()).toMatch(/U0ADA.*complete-import.*payments:1001/);
   await ada.waitForReply(card, /^@U0ADA.* as done/);
   await waitForCard(ada, card, (message) => !offersImport(message));
   await waitUntilArchived();
@@ -75,7 +78,7 @@ it('shows the import of an archived request after a restart, until an operator m
 it('dismisses an import after a confirmation', async () => {
   const card = await migratePayments();
   const status = await runSubcommand('status');
-  const confirmation = await ada.openModal(IMPORT_DISMISSAL_CALLBACK_ID, () =>
+  const confirmation = await ada.openModal(FOLLOW_UP_CALLBACK_ID, () =>
     ada.clickButton(status, BUTTONS.dismissImport),
   );
   expect((await app.getStatus(card)).credentialImports).toHaveLength(1);

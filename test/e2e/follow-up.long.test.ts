@@ -82,7 +82,9 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
   await confirmation.submit();
   expect(confirmation.errors).not.toEqual({});
   await confirmation.type(FIELDS.otherOcp, 'ocp-bj');
-  expect(await captureEphemeralReply(ada, () => confirmation.submit())).toMatch(takenOverPattern);
+  await confirmation.submit();
+  await ada.waitForView(/You marked .*payments:1001.*ocp-bj/);
+  await ada.waitForReply(card, takenOverPattern);
   await waitForCardIcon(ada, PHASE_ICONS.completed, card);
 
   const statusMessage = await fetchStatusMessage();
@@ -97,10 +99,10 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
   const billingCard = await migrateCluster('billing');
   // Guests can see follow-ups but cannot dismiss them.
   const dismissLedger = ({ actionId, value }: Button) =>
-    actionId === BUTTONS.dismissFollowUp && value.endsWith('|ledger');
+    actionId === BUTTONS.dismissBackups && value.endsWith('|ledger');
   await (await guest.openHome()).click(dismissLedger);
-  const guestConfirmation = await guest.waitForView(/billing/);
-  await captureEphemeralReply(guest, () => guestConfirmation.submit());
+  await guest.waitForView(/full member/);
+  expect(app.log()).toMatch(/denied.*U0GUEST.*dismiss-backups/);
   expect((await app.getStatus(billingCard)).followUps.map(({ followUp }) => followUp.kind)).toContain(
     'backups-off',
   );
@@ -108,7 +110,8 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
   expect(getMessageText(backupOffStatus)).toContain('ledger');
   await ada.clickButton(backupOffStatus, dismissLedger);
   const dismissConfirmation = await ada.waitForView(/billing/);
-  await captureEphemeralReply(ada, () => dismissConfirmation.submit());
+  await dismissConfirmation.submit();
+  await ada.waitForView(/You dismissed .*ledger/);
   expect(getMessageText(await fetchStatusMessage())).not.toContain('ledger');
   expect(await app.controls.listRejectedCalls()).toEqual([]);
 });

@@ -90,8 +90,8 @@ it('records Take Over Anyway as an override in the thread, the summary and the a
   await submitMigrationForm(ada);
   const card = await waitForCardAction(grace, 'approve', 'payments');
   await clickCardAction(grace, card, 'approve');
-  await clickCardButton(grace, await waitForCardAction(grace, 'retry', card), 'retry');
-  await (await waitForConfirmation(grace, 'retry')).submit();
+  await clickCardButton(grace, await waitForCardAction(grace, 'take-over-anyway', card), 'take-over-anyway');
+  await (await waitForConfirmation(grace, 'take-over-anyway')).submit();
 
   await waitForClosingMessage(ada, card);
   // Moveout has not read the inventory since the override.

@@ -126,7 +126,7 @@ it('moves nothing out after these attacks, and moves out once after a real appro
   expect(listCardActions(await ada.refetchMessage(card))).toContain('approve');
   await clickCardAction(grace, card, 'approve');
   await expect.poll(countMoveOuts).toBe(1);
-  const approved = { message: 'decision', request: id, user: grace.id, action: 'approved' };
+  const approved = { message: 'decision', request: id, user: grace.id, action: 'approve' };
   expect(readAuditLog().at(-1)).toMatchObject({ ...approved, clusters: 'payments:1001' });
 });
 

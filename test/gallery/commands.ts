@@ -2,13 +2,17 @@
 
 import type { CredentialImport } from '../../src/domain/follow-up/credential-import.ts';
 import { listRemainingResources } from '../../src/domain/follow-up/decommission.ts';
+import type { FollowUpAction } from '../../src/domain/follow-up/follow-up-action.ts';
+import type { FollowUpActionKind } from '../../src/domain/request/events.ts';
+import { FOLLOW_UP_ACTION_KINDS } from '../../src/domain/request/events.ts';
 import { buildButton, buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
 import { formatTypoHint, listSimilarCommands } from '../../src/slack/messages/commands.ts';
+import { formatDecision } from '../../src/slack/messages/decisions.ts';
 import {
-  formatImportDenial,
-  formatImportDismissalPrompt,
-  formatImportResolution,
-} from '../../src/slack/messages/credential-import.ts';
+  FOLLOW_UP_ACTION_TEXTS,
+  formatFollowUpDenial,
+  formatFollowUpReply,
+} from '../../src/slack/messages/follow-up-actions.ts';
 import { formatChecklistLines, formatImportReminder } from '../../src/slack/messages/follow-ups.ts';
 import {
   formatListEntry,
@@ -26,17 +30,10 @@ import {
   renderStatusOverview,
 } from '../../src/slack/views/commands.ts';
 import { type DecommissionReport, renderDecommissionReport } from '../../src/slack/views/decommission.ts';
-import {
-  DISMISS_LABELS,
-  formatDismissed,
-  formatTakenOverUndone,
-  renderDismissPrompt,
-  renderFollowUps,
-  renderTakenOverPrompt,
-  TAKEN_OVER_LABELS,
-} from '../../src/slack/views/follow-ups.ts';
+import { FOLLOW_UP_CONFIRMATIONS } from '../../src/slack/views/follow-up-confirmation.ts';
+import { renderFollowUps } from '../../src/slack/views/follow-ups.ts';
 import { ORDERS_CLUSTER } from '../fixtures/clusters.ts';
-import { ADA, TRACKED_CLUSTER } from '../fixtures/requests.ts';
+import { ADA, PAYMENTS, TRACKED_CLUSTER } from '../fixtures/requests.ts';
 import {
   buildFixture,
   type FixtureName,
@@ -69,18 +66,41 @@ const LARGE_TRACKED = [
   ...tracked('follow-up-backups-off', 'large'),
   ...tracked('follow-up-first-backup', 'large'),
 ];
+const EXPORT = { requestId: 'MO-3QF0T1', requester: ADA, source: 'hz', isExportedInConsole: false };
 const IMPORT: CredentialImport = {
-  requestId: 'MO-3QF0T1',
-  requester: ADA,
-  source: 'hz',
+  ...EXPORT,
   ocp: 'sh',
   clusters: [TRACKED_CLUSTER],
   files: ['payments-1001.zip'],
-  isExportedInConsole: false,
-  versionToken: '1',
 };
 const LARGE_IMPORTS = LARGE_REQUESTS.flatMap(({ status }) => status.credentialImports);
 const STRATEGY = { tenant: 'points', summary: 'daily at 04:00 to /backup/points' };
+
+const DETAILS: Readonly<Record<FollowUpActionKind, string>> = {
+  'complete-import': 'sh',
+  'dismiss-import': 'sh',
+  'dismiss-backups': STRATEGY.tenant,
+  'mark-taken-over': 'OCP bj',
+  'undo-taken-over': '',
+};
+
+function toAction(kind: FollowUpActionKind): FollowUpAction {
+  return { kind, requestId: IMPORT.requestId, clusterIds: [TRACKED_CLUSTER.id], detail: DETAILS[kind] };
+}
+
+function renderPrompt(kind: FollowUpActionKind) {
+  const { title = '', render } = FOLLOW_UP_CONFIRMATIONS[kind] ?? {};
+  const imports = [{ ...EXPORT, ocp: 'sh', openedAt: now.toISOString() }];
+  return buildModal({
+    title,
+    submit: FOLLOW_UP_ACTION_TEXTS[kind].label,
+    callbackId: 'sample',
+    close: 'Go Back',
+    blocks: render?.([{ ...TRACKED_CLUSTER, strategies: [STRATEGY], imports }], toAction(kind)) ?? [],
+  });
+}
+
+const formatReply = (kind: FollowUpActionKind) => formatFollowUpReply(toAction(kind), [PAYMENTS]);
 
 const FOLLOW_UP_SAMPLES: readonly Sample[] = [
   ...(Object.keys(FOLLOW_UP_SCENARIOS) as FixtureName[]).flatMap((name) => [
@@ -105,25 +125,9 @@ const FOLLOW_UP_SAMPLES: readonly Sample[] = [
       ),
     },
   },
-  {
-    name: 'Mark as Taken Over',
-    content: buildModal({
-      ...TAKEN_OVER_LABELS,
-      callbackId: 'sample',
-      close: 'Go Back',
-      blocks: renderTakenOverPrompt([TRACKED_CLUSTER]),
-    }),
-  },
-  {
-    name: 'Dismiss',
-    content: buildModal({
-      ...DISMISS_LABELS,
-      callbackId: 'sample',
-      close: 'Go Back',
-      blocks: renderDismissPrompt({ ...TRACKED_CLUSTER, strategies: [STRATEGY] }, STRATEGY.tenant),
-    }),
-  },
-  { name: 'reply to Dismiss', content: formatDismissed(TRACKED_CLUSTER, STRATEGY.tenant) },
+  { name: 'Mark as Taken Over', content: renderPrompt('mark-taken-over') },
+  { name: 'Dismiss', content: renderPrompt('dismiss-backups') },
+  { name: 'reply to Dismiss', content: formatReply('dismiss-backups') },
   {
     name: 'credential imports, exported by Moveout and in the console',
     content: {
@@ -134,16 +138,22 @@ const FOLLOW_UP_SAMPLES: readonly Sample[] = [
     },
   },
   { name: 'credential import: reminder', content: formatImportReminder(listed('completed')) },
-  { name: 'credential import: Dismiss', content: formatImportDismissalPrompt(IMPORT) },
-  ...(['done', 'dismissed'] as const).map((resolution) => ({
-    name: `credential import: ${resolution}`,
-    content: formatImportResolution('You', resolution, 'sh', ['payments:1001']),
-  })),
+  { name: 'credential import: Dismiss', content: { blocks: renderPrompt('dismiss-import').blocks } },
+  { name: 'credential import: done', content: formatReply('complete-import') },
+  { name: 'credential import: dismissed', content: formatReply('dismiss-import') },
   ...(['already-resolved', 'more-clusters-arrived'] as const).map((denial) => ({
     name: `credential import: ${denial}`,
-    content: formatImportDenial(denial, '#oncall'),
+    content: formatFollowUpDenial(denial, 'complete-import', '#oncall'),
   })),
-  { name: 'reply to Undo', content: formatTakenOverUndone(TRACKED_CLUSTER) },
+  { name: 'reply to Mark as Taken Over', content: formatReply('mark-taken-over') },
+  { name: 'reply to Undo', content: formatReply('undo-taken-over') },
+  ...FOLLOW_UP_ACTION_KINDS.map((action) => ({
+    name: `decision: ${action}`,
+    content: formatDecision(
+      { action, seq: 1, by: ADA, at: now.toISOString(), clusters: [PAYMENTS], detail: DETAILS[action] },
+      listed('completed').status,
+    ),
+  })),
 ];
 
 function formatManualSteps(): string {

@@ -1,9 +1,10 @@
 /** Confirmations, Details, the Summary, View Task, and the messages for denied and failed actions. */
 
 import type { Denial } from '../../src/domain/actions/decision.ts';
-import type { ActionKind } from '../../src/domain/actions/recovery.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
+import type { ActionKind } from '../../src/domain/request/events.ts';
 import { buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
+import { formatSubmitLabel } from '../../src/slack/messages/actions.ts';
 import {
   formatActionFailure,
   formatDenial,
@@ -11,11 +12,7 @@ import {
   SESSION_EXPIRED_MESSAGE,
   WRONG_USER_MESSAGE,
 } from '../../src/slack/messages/errors.ts';
-import {
-  CONFIRMATION_CLOSE_LABEL,
-  formatSubmitLabel,
-  renderConfirmation,
-} from '../../src/slack/views/confirmation.ts';
+import { CONFIRMATION_CLOSE_LABEL, renderConfirmation } from '../../src/slack/views/confirmation.ts';
 import { formatDetails } from '../../src/slack/views/details.ts';
 import { formatSummary } from '../../src/slack/views/summary.ts';
 import { formatTask } from '../../src/slack/views/task.ts';
@@ -55,8 +52,8 @@ const CONFIRMATIONS: readonly (readonly [ActionKind, FixtureName, Size, string[]
   ['reject', 'awaiting-approval', 'pair'],
   ['retry', 'problem-task-failed', 'batch', ['hz']],
   ['retry', 'problem-credentials-rejected', 'single'],
-  ['retry', 'problem-hosts-not-deleted', 'single'],
-  ['retry', 'problem-outcome-unknown', 'single'],
+  ['take-over-anyway', 'problem-hosts-not-deleted', 'single'],
+  ['resend', 'problem-outcome-unknown', 'single'],
   ['retry-blocked', 'problem-preflight-failed', 'batch'],
   ['skip', 'problem-host-offline', 'batch'],
   ['roll-back', 'problem-host-offline', 'batch'],

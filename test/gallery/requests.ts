@@ -410,7 +410,11 @@ export function buildFixture(
     ...scenario.spec,
     ...overrides,
   };
-  const { events, request, observations, now } = scenario.tell(new Story(spec, layout.leadCount));
+  const story = scenario.tell(new Story(spec, layout.leadCount));
+  // As in the engine, the clusters of ended migrations are always tracked.
+  const { events, request, observations, now } = story.observations.trackedClusters
+    ? story
+    : story.track(() => []);
   const context = { ...UNRESTRICTED_SCHEDULE, now: new Date(now), approvalTtlMs: 24 * 3_600_000 };
   const status = deriveRequestStatus(request, observations, context);
   const view = { spec, status, now: context.now, timezone: context.calendar.timezone };

@@ -1,6 +1,6 @@
 /** Writes the event log and the observations of a gallery request, step by step. */
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
-import { applyMigrationProgress, type TrackedCluster } from '../../src/domain/follow-up/cluster-record.ts';
+import type { TrackedCluster } from '../../src/domain/follow-up/cluster-record.ts';
 import type { FollowUp } from '../../src/domain/follow-up/follow-up.ts';
 import type {
   ClusterLocation,
@@ -16,7 +16,7 @@ import type {
 import { foldRequest, type MigrationRequest, mayNeedFollowUp } from '../../src/domain/request/request.ts';
 import type { ClusterFollowUps } from '../../src/domain/status/follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from '../../src/domain/status/observations.ts';
-import { ADA, GRACE } from '../fixtures/requests.ts';
+import { ADA, buildEvent, buildTrackedClusters, GRACE } from '../fixtures/requests.ts';
 
 const REQUEST_ID = 'MO-3QF0T1';
 const START_TIME_MS = Date.parse('2026-11-02T21:00:00Z');
@@ -73,7 +73,7 @@ export class Story {
   }
 
   #append(body: EventBody, actor: string): this {
-    this.events.push({ ...body, actor, at: this.now });
+    this.events.push(buildEvent(body, actor, this.now));
     this.#timeMs += STEP_MS;
     return this;
   }
@@ -177,22 +177,8 @@ export class Story {
 
   /** Tracks the clusters of the ended migrations, each with the follow-ups that `list` returns for it. */
   track(list: (cluster: TrackedCluster, index: number) => readonly FollowUp[]): this {
-    const { id, spec, migrations } = this.request;
-    const records = migrations.filter(mayNeedFollowUp).flatMap((migration) =>
-      migration.clusterSpecs.toReversed().map(({ id: number, name, obClusterId, hostsToDelete }) => {
-        const record = {
-          id: `CL-${String(number).padStart(12, '0')}`,
-          name,
-          obClusterId,
-          addresses: hostsToDelete.map(({ address }) => address),
-          request: id,
-          strategies: [],
-          source: spec.source,
-          locations: {},
-        };
-        return applyMigrationProgress(record, migration, spec, migration.history.movedOutAt ?? this.now);
-      }),
-    );
+    const { request } = this;
+    const records = buildTrackedClusters(request, request.migrations.filter(mayNeedFollowUp));
     const trackedClusters = records.map((record, index): ClusterFollowUps => {
       const followUps = list(record, index);
       const strategies = followUps.flatMap((followUp) => ('strategy' in followUp ? [followUp.strategy] : []));

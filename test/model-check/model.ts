@@ -20,9 +20,9 @@ import {
   shouldListCluster,
 } from '../../src/domain/migration/location.ts';
 import {
+  choosesDestination,
   createMigrationState,
   findCompetingOcp,
-  isStalledOnHosts,
   listClustersForHostCheck,
   type MigrationState,
   mayHaveLeftSource,
@@ -676,10 +676,8 @@ function listOverriddenClusters(
   action: RecoveryAction,
   isOperationUnobservable: boolean,
 ): readonly string[] {
-  if (action === 'retry')
-    return isStalledOnHosts(migration)
-      ? migration.clusters.filter((key) => !managedBy[key]?.includes('source'))
-      : [];
+  if (action === 'take-over-anyway')
+    return migration.clusters.filter((key) => !managedBy[key]?.includes('source'));
   return action === 'roll-forward' && isOperationUnobservable && migration.operation.kind !== 'none'
     ? [migration.operation.intent.cluster]
     : [];
@@ -702,7 +700,7 @@ export function* generateOperatorActions(state: ModelState): Successors {
     if (checked === undefined) continue;
     // The modal asks for passwords when the action leads to a takeover.
     const arePasswordsEntered =
-      !(action === 'retry' && migration.operation.kind === 'task') &&
+      (choosesDestination(action) || migration.operation.kind !== 'task') &&
       Object.values(migration.knownLocations).includes('none');
     const tasks = checked.tasks.map(({ hasUnseenFailure: _, ...task }) => task);
     const passwords = arePasswordsEntered ? migration.clusters.toSorted() : state.passwords;
@@ -711,7 +709,7 @@ export function* generateOperatorActions(state: ModelState): Successors {
       competingOcp === migration.operation.intent.ocp &&
       hasUnknownListing(state, competingOcp);
     const abandonment =
-      isOperationUnobservable && action !== 'retry' ? ({ isOcpAbandoned: true } as const) : {};
+      isOperationUnobservable && choosesDestination(action) ? ({ isOcpAbandoned: true } as const) : {};
     const recoveryChosen = { type: 'recovery-chosen', action, locations, clusters, ...abandonment } as const;
     const hosts = {
       ...checked.hosts,

@@ -223,8 +223,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'mentions users after each finished migration',
     seed: 1,
     file: 'slack/thread/timeline.ts',
-    search: 'announcesPause ? format',
-    replacement: 'true ? format',
+    search: 'announcesPause ? [format',
+    replacement: 'true ? [format',
   },
   {
     title: 'posts no all-clear',
@@ -420,8 +420,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'forgets a failed clock check',
     seed: 114,
     file: RECONCILER,
-    search: 'for (const event of events) await updateOcpRecord(engine, initialRequest, migration, event);',
-    replacement: '',
+    search: 'await updateOcpRecord(engine, request, request.migrations[index], event)',
+    replacement: 'void event',
   },
   {
     title: 'stalls only after ten minutes',
@@ -692,9 +692,9 @@ export const MUTATIONS: readonly PlantedBug[] = [
     replacement: 'texts',
   },
   {
-    title: 'lets a stranger resolve a credential import',
+    title: 'lets a stranger resolve a follow-up',
     seed: 260,
-    file: 'engine/follow-up/import-handler.ts',
+    file: 'engine/follow-up/follow-up-resolver.ts',
     search: 'fetchActor(engine, userId)',
     replacement: '({id:userId,isAdmin:true})',
   },

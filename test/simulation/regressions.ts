@@ -23,7 +23,7 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['orders'], startsInMinutes: 3 }] },
     steps: [
       { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
-      { on: 'stalled', after: 60, do: 'click', button: 'retry' },
+      { on: 'stalled', after: 60, do: 'click', button: 'take-over-anyway' },
     ],
   },
   'waits with the move-out while a backup strategy cannot be read': {

@@ -1,5 +1,6 @@
 /** A scenario is plain JSON: a setup, and steps that each start some seconds after a milestone. */
-import type { ActionKind } from '../../src/domain/actions/recovery.ts';
+
+import type { ActionKind } from '../../src/domain/request/events.ts';
 
 /** Everything that determines one run of the simulation. */
 export interface Scenario {

@@ -6,6 +6,7 @@ import {
   askForStatus,
   askForVerdict,
   click,
+  dismissBackupFollowUps,
   getStatus,
   markImportsAsDone,
   submitForm,
@@ -107,7 +108,11 @@ async function followUp(world: World, checker: Checker): Promise<void> {
   if (morningsUntilResolved === undefined) return;
   await resolveFollowUps(world);
   await askForStatus(world);
-  await sleep(3 * MINUTE);
+  await sleep(2 * MINUTE);
+  // An OCP before V4.3.2 does not report tenants' strategies, so those follow-ups can only be dismissed.
+  if (world.setup.sourceVersion === '4.2.2' || world.setup.targetVersion === '4.2.2')
+    for (const request of world.storage.listRequests()) await dismissBackupFollowUps(world, request);
+  await sleep(MINUTE);
   checker.check(RECHECK_INVARIANTS);
   await awaitMorning(world);
   for (const request of world.storage.listRequests()) await markImportsAsDone(world, request);

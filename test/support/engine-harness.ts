@@ -1,12 +1,13 @@
 /** Runs the engine without Slack, using the real stores, two OCP simulators and a manual clock. */
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Memory } from 'lowdb';
+import PQueue from 'p-queue';
 import { createVersionToken } from '../../src/domain/actions/decision.ts';
 import type { AccountStatus, RoleDenial, UserRole } from '../../src/domain/actions/permissions.ts';
-import type { ActionKind } from '../../src/domain/actions/recovery.ts';
 import { getClusterKey, isOffline } from '../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../src/domain/cluster/cluster-plan.ts';
-import type { RequestSpec } from '../../src/domain/request/events.ts';
+import type { ActionKind, RequestSpec } from '../../src/domain/request/events.ts';
 import {
   findActiveMigrationIndex,
   hasEnded,
@@ -76,6 +77,11 @@ export function summarizeState(request: MigrationRequest): string {
   const active = request.migrations[findActiveMigrationIndex(request) ?? -1];
   const firstStalled = request.migrations.find(({ stallReason }) => stallReason !== undefined);
   return active?.stallReason ?? firstStalled?.stallReason ?? next;
+}
+
+/** Whether a click was neither denied nor interrupted. */
+export function isAccepted(result: ActionResult | undefined): boolean {
+  return result !== undefined && result.denial === undefined;
 }
 
 /** Whether no migration of the request can proceed on its own. */
@@ -171,6 +177,7 @@ export async function createEngineHarness({
       trackedClusters: faults.wrap('clusters', trackedClusters, ['update']),
       ocpRecords: faults.wrap('ocpRecords', ocpRecords, ['update']),
       followUpCache: createFollowUpCache(),
+      followUpQueue: new PQueue({ concurrency: 1 }),
       durationHistory: createDurationHistory(),
       ocps: [
         faults.wrap('ocp', wrapOcp({ ...memoizeOcpReads(hz), exportCredentials })),

@@ -1,15 +1,11 @@
 /** Decides the result of a user's action: events to store, or a denial. */
 
 import { isPending } from '../migration/migration.ts';
-import type { ClusterLocations, EventBody, RecoveryAction, RequestSpec } from '../request/events.ts';
+import type { ActionKind, EventBody, RequestSpec } from '../request/events.ts';
 import { findActiveMigrationIndex, hasApproved, type MigrationRequest } from '../request/request.ts';
+import type { CurrentLocations } from './actions.ts';
+import { ACTIONS, getAvailableActions } from './actions.ts';
 import { type Actor, checkPermission } from './permissions.ts';
-import {
-  type ActionKind,
-  getAvailableActions,
-  listBlockedIndexes,
-  listSkippableSubtasks,
-} from './recovery.ts';
 
 /** An action that a user submitted, with what they had been shown at the time. */
 export interface ActionInput {
@@ -21,18 +17,6 @@ export interface ActionInput {
   readonly reason?: string | undefined;
   /** The unreachable OCPs that the confirmation modal warned about. Each may already manage the cluster. */
   readonly unreachableOcps?: readonly string[] | undefined;
-}
-
-/** A fresh observation of a migration's clusters. `clusters` is in the current move-out order. */
-export interface CurrentLocations {
-  readonly locations: ClusterLocations;
-  readonly clusters: readonly string[];
-  /** Whether the observation is unexpected and has lasted less than a minute. */
-  readonly isUnconfirmed?: boolean;
-  /** The unreachable OCPs that may manage one of the clusters by now. */
-  readonly unreachableOcps?: readonly string[];
-  /** Whether the OCP of the open operation is among them. */
-  readonly isOperationOcpUnreachable?: boolean;
 }
 
 /** Why an action was denied. */
@@ -54,7 +38,7 @@ export type ActionDecision = { readonly events: readonly EventBody[] } | { reado
  */
 export function createVersionToken({ migrations }: MigrationRequest, kind: ActionKind): string {
   // Approvers may decide at the same time without invalidating each other's cards.
-  if (kind === 'approve' || kind === 'reject') return '';
+  if (ACTIONS[kind].role === 'approver') return '';
   // Each migration gets one character, because Slack allows only 150.
   const states = migrations.map((migration) => {
     if (migration.stallReason !== undefined) return 'h';
@@ -92,61 +76,6 @@ export function decideAction(
   if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
   if (!getAvailableActions(request, locations).includes(kind)) return deny('action-unavailable');
   if (kind === 'reject' && reason.trim() === '') return deny('reason-missing');
-  return { events: toActionEvents(request, action, observations) };
-}
-
-function toActionEvents(
-  request: MigrationRequest,
-  { kind, reason = '' }: ActionInput,
-  observations: ReadonlyMap<number, CurrentLocations>,
-): EventBody[] {
-  const activeIndex = findActiveMigrationIndex(request) ?? 0;
-  const toRecoveryEvent = (migration: number, action: RecoveryAction, skip?: number[]): EventBody => {
-    const {
-      locations = {},
-      clusters = request.migrations[migration]?.clusters ?? [],
-      isOperationOcpUnreachable,
-    } = observations.get(migration) ?? {};
-    const abandonment =
-      isOperationOcpUnreachable && action !== 'retry' ? ({ isOcpAbandoned: true } as const) : {};
-    return {
-      migration,
-      type: 'recovery-chosen',
-      action,
-      locations,
-      clusters: [...clusters],
-      ...(skip && { skip }),
-      ...abandonment,
-    };
-  };
-  switch (kind) {
-    case 'approve':
-      return [{ type: 'approved' }];
-    case 'reject':
-      return [{ type: 'closed', outcome: 'rejected', reason: reason.trim() }];
-    case 'cancel':
-      return [{ type: 'closed', outcome: 'canceled' }];
-    case 'pause':
-      return [{ type: 'paused' }];
-    case 'resume':
-      return [{ type: 'resumed' }];
-    case 'retry':
-    case 'roll-back':
-    case 'roll-forward':
-      return [toRecoveryEvent(activeIndex, kind)];
-    case 'skip': {
-      const migration = request.migrations[activeIndex];
-      return [
-        toRecoveryEvent(
-          activeIndex,
-          'retry',
-          migration && listSkippableSubtasks(migration).map(({ id }) => id),
-        ),
-      ];
-    }
-    case 'retry-blocked':
-      return listBlockedIndexes(request).map((index) => toRecoveryEvent(index, 'retry'));
-    case 'hand-off':
-      return [{ migration: activeIndex, type: 'ended', outcome: 'handed-off' }];
-  }
+  const events = ACTIONS[kind].toEvents(request, { reason: reason.trim(), observations });
+  return { events: events.map((event) => ({ action: kind, ...event })) };
 }

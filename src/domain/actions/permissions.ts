@@ -1,5 +1,7 @@
 /** The rules for who may do what. `slack/users/user-directory.ts` fetches the facts from Slack. */
-import type { ActionKind } from './recovery.ts';
+
+import type { ActionKind } from '../request/events.ts';
+import { ACTIONS } from './actions.ts';
 
 /**
  * A role that a user can be checked for. A `member` belongs to the workspace, but not necessarily the
@@ -63,12 +65,12 @@ export async function checkRoleMembership(
 export function checkPermission(requester: string, kind: ActionKind, actor: Actor) {
   const { id, notApprover } = actor;
   const isOwn = id === requester;
-  if (kind === 'approve' || kind === 'reject') return isOwn ? 'own-request' : notApprover;
+  if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : notApprover;
   return checkOperatorPermission(requester, actor);
 }
 
 /** Returns why a user is not an operator of a request, or `undefined` if they are one. */
-export function checkOperatorPermission(requester: string, actor: Actor): RoleDenial | undefined {
+export function checkOperatorPermission(requester: string | undefined, actor: Actor): RoleDenial | undefined {
   const { id, isAdmin, notApprover, notRequester } = actor;
   const isOwn = id === requester;
   // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.

@@ -1,72 +1,34 @@
-/** Decides which actions a request currently offers. `permissions.ts` decides who may use them. */
+/** What an operator can do with a migration that is stalled or blocked. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import { type FailedSubtask, isCredentialFailure } from '../migration/failure.ts';
 import type { Migration } from '../migration/history.ts';
 import { isTakenOverByOther } from '../migration/location.ts';
 import {
+  choosesDestination,
+  getRecoveryDestination,
   isPending,
-  isStalledOnHosts,
   leadsToDestination,
   type MigrationState,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
-import { isCanaryPending } from '../request/canary.ts';
-import type { ClusterLocation, ClusterLocations, RecoveryAction } from '../request/events.ts';
-import { findActiveMigration, hasEnded, type MigrationRequest } from '../request/request.ts';
+import type {
+  ActionKind,
+  ClusterLocation,
+  ClusterLocations,
+  RecoveryAction,
+  StallReason,
+} from '../request/events.ts';
+import { findActiveMigration, type MigrationRequest } from '../request/request.ts';
 
-/** All actions, in the order of their buttons on the card. */
-export const ACTION_KINDS = [
-  'approve',
-  'reject',
-  'retry',
-  'roll-back',
-  'roll-forward',
-  /** Skips the failed subtasks. */
-  'skip',
-  /** Retries the blocked migrations. */
-  'retry-blocked',
-  'resume',
-  'pause',
-  /** Cancels the migrations that have not started. */
-  'cancel',
-  'hand-off',
-] as const;
-/** Something that a user can do with a request. */
-export type ActionKind = (typeof ACTION_KINDS)[number];
+/** The actions that replace Retry where repeating the step has a risk that the operator must accept. */
+const RETRY_BY_STALL: Partial<Record<StallReason, RecoveryAction>> = {
+  'outcome-unknown': 'resend',
+  'hosts-not-deleted': 'take-over-anyway',
+};
 
 /**
- * Lists the actions that a request currently offers.
- *
- * @param locations Where the clusters of the active migration were last observed.
- */
-export function getAvailableActions(
-  request: MigrationRequest,
-  locations?: ClusterLocations,
-): readonly ActionKind[] {
-  const { migrations, isApproved, isClosed, isPaused } = request;
-  const migration = findActiveMigration(request);
-  const recoveryActions = migration === undefined ? [] : listRecoveryActions(migration, locations);
-  const isAwaitingApproval = !isApproved && !isClosed;
-  const hasPendingMigration = migrations.some(isPending);
-  const isAvailable: Readonly<Record<ActionKind, boolean>> = {
-    approve: isAwaitingApproval,
-    reject: isAwaitingApproval,
-    retry: recoveryActions.includes('retry'),
-    'roll-back': recoveryActions.includes('roll-back') && !isMoveOutIrreversible(migration),
-    'roll-forward': recoveryActions.includes('roll-forward'),
-    skip: migration !== undefined && listSkippableSubtasks(migration).length > 0,
-    'retry-blocked': listBlockedIndexes(request).length > 0,
-    resume: hasPendingMigration && isPaused && migration === undefined,
-    pause: hasPendingMigration && !isPaused && !isCanaryPending(request) && migration !== undefined,
-    cancel: hasPendingMigration,
-    'hand-off': migration !== undefined,
-  };
-  return hasEnded(request) ? [] : ACTION_KINDS.filter((kind) => isAvailable[kind]);
-}
-
-/**
- * Lists the recovery actions for a stalled migration. A hand-off is always possible and is not included.
+ * Lists the recovery actions for a stalled migration. Skipping and handing off have rules of their own.
  *
  * @param locations Observed locations, which override the recorded ones unless they are `unknown`.
  */
@@ -88,25 +50,29 @@ export function listRecoveryActions(
     return [];
   const isMovingOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
   const isSuperseded = operation.kind !== 'none' && isTakenOverByOther(operation.intent, currentLocations);
-  const isAvailable: Readonly<Record<RecoveryAction, boolean>> = {
-    // A cluster that is still listed after a successful move-out is not retried, because the list may be stale.
-    retry: !isSuperseded && !(operation.kind === 'succeeded' && isMovingOut),
-    // If a cluster may have reached the target, a rollback would leave it managed by both OCPs.
-    'roll-back':
-      destination !== 'source' &&
-      mayHaveLeftSource(migration) &&
-      !hasClusterLocated('target') &&
-      operation.kind !== 'succeeded',
-    // An operator may also continue without a source that became unreachable during the move-out.
-    'roll-forward':
-      (destination === 'source' && operation.kind !== 'succeeded') ||
-      (isMovingOut && stallReason === 'unreachable'),
-  };
-  return (['retry', 'roll-back', 'roll-forward'] as const).filter((action) => isAvailable[action]);
+  const actions: RecoveryAction[] = [];
+  // A cluster that is still listed after a successful move-out is not retried, because the list may be stale.
+  if (!isSuperseded && !(operation.kind === 'succeeded' && isMovingOut))
+    actions.push(RETRY_BY_STALL[stallReason] ?? 'retry');
+  // If a cluster may have reached the target, a rollback would leave it managed by both OCPs.
+  if (
+    destination !== 'source' &&
+    mayHaveLeftSource(migration) &&
+    !hasClusterLocated('target') &&
+    operation.kind !== 'succeeded'
+  )
+    actions.push('roll-back');
+  // An operator may also continue without a source that became unreachable during the move-out.
+  if (
+    (destination === 'source' && operation.kind !== 'succeeded') ||
+    (isMovingOut && stallReason === 'unreachable')
+  )
+    actions.push('roll-forward');
+  return actions;
 }
 
 /** Whether OCP prohibits rolling back the failed move-out. A takeover can be aborted instead. */
-function isMoveOutIrreversible(migration?: Migration): boolean {
+export function isMoveOutIrreversible(migration?: Migration): boolean {
   const isRollbackProhibited = migration?.history.stall?.task?.prohibitRollback === true;
   return (
     isRollbackProhibited &&
@@ -150,16 +116,13 @@ export function findTakeoverNeedingInput(kind: ActionKind, request: MigrationReq
   }
   const migration = findActiveMigration(request);
   if (migration === undefined || !Object.values(migration.knownLocations).includes('none')) return undefined;
-  const destinationByAction: Partial<Record<ActionKind, Migration['destination']>> = {
-    // Retry continues a failed task, which needs no passwords, and Take Over Anyway follows no rejection.
-    ...(migration.operation.kind === 'task' || isStalledOnHosts(migration)
-      ? {}
-      : { retry: migration.destination }),
-    'roll-back': 'source',
-    'roll-forward': migration.approvedDestination,
-  };
-  const destination = destinationByAction[kind] ?? 'none';
-  if (destination === 'none') return undefined;
+  // A failed task continues without passwords, and Take Over Anyway follows no rejection.
+  const startsTakeover =
+    choosesDestination(kind) ||
+    kind === 'resend' ||
+    (kind === 'retry' && migration.operation.kind !== 'task');
+  const destination = getRecoveryDestination(migration, kind);
+  if (!startsTakeover || destination === 'none') return undefined;
   return {
     role: destination,
     clusterSpecs: migration.clusterSpecs.filter(

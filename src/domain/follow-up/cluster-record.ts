@@ -30,6 +30,28 @@ const trackedStrategySchema = z.object({
 /** A backup strategy that a cluster had before it moved out. */
 export type TrackedStrategy = Readonly<z.infer<typeof trackedStrategySchema>>;
 
+const credentialExportSchema = z.object({
+  requestId: z.string(),
+  requester: z.string(),
+  /** The OCP that the cluster left. */
+  source: z.string(),
+  /** The file that Moveout sent to the requester, if it sent one. */
+  file: z.string().optional(),
+  isExportedInConsole: z.boolean(),
+});
+
+/** Who has the credentials that a cluster had in its source. */
+export type CredentialExport = Readonly<z.infer<typeof credentialExportSchema>>;
+
+/** One cluster's part of a credential import; see `credential-import.ts`. */
+const clusterImportSchema = credentialExportSchema.extend({
+  /** The OCP that needs the credentials. After a rollback, it is the source. */
+  ocp: z.string(),
+  openedAt: z.iso.datetime(),
+  /** The user who marked it as done or dismissed it. */
+  resolvedBy: z.string().optional(),
+});
+
 /** Validates a stored {@link TrackedCluster}. */
 export const trackedClusterSchema = z.object({
   id: z.string().regex(/^CL-[0-9a-f]{12}$/),
@@ -62,6 +84,10 @@ export const trackedClusterSchema = z.object({
   isResolved: z.literal(true).optional(),
   /** A user's statement that an OCP unknown to Moveout manages the cluster. */
   externalOcp: z.object({ ocp: z.string(), by: z.string() }).optional(),
+  /** Its credential imports, including those of earlier requests. */
+  imports: z.array(clusterImportSchema).readonly().optional(),
+  /** Set if the takeover was left to a user. Each OCP that the cluster then arrives in needs an import. */
+  awaitedImport: credentialExportSchema.optional(),
 });
 
 /**
@@ -190,9 +216,4 @@ export function isMetadataCluster(
       tracked.source === cluster.ocp &&
       getClusterKey(tracked) === getClusterKey(cluster),
   );
-}
-
-/** Stops tracking a strategy because a user says that the tenant is already backed up or needs no backups. */
-export function dismissBackupStrategy(tracked: TrackedCluster, tenant: string): TrackedCluster {
-  return { ...tracked, strategies: tracked.strategies.filter((strategy) => strategy.tenant !== tenant) };
 }

@@ -1,63 +1,115 @@
 /**
- * The follow-up to import credentials into an OCP that has taken clusters over. Moveout cannot observe the
- * import, so it is folded from the request's events and stays open until an operator resolves it.
+ * The follow-up to import credentials into an OCP that has taken clusters over. Moveout cannot observe the import,
+ * so it is stored with each tracked cluster, and stays open until an operator resolves it.
  */
-import { type Actor, checkOperatorPermission, type RoleDenial } from '../actions/permissions.ts';
-import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
+
+import { groupBy } from '../../lib/grouping.ts';
+import { getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/history.ts';
-import type { EventBody, ImportResolution, OcpRole } from '../request/events.ts';
+import type { OcpRole } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
+import type { CredentialExport, TrackedCluster } from './cluster-record.ts';
 
 /** An open credential import. A request has at most one for each OCP. */
-export interface CredentialImport {
-  readonly requestId: string;
-  readonly requester: string;
-  /** The OCP that the clusters left. */
-  readonly source: string;
-  /** The OCP that needs the credentials. After a rollback, it is the source. */
+export interface CredentialImport extends Omit<CredentialExport, 'file'> {
   readonly ocp: string;
   /** The clusters that have arrived since an operator last resolved the import. */
-  readonly clusters: readonly Pick<ClusterIdentity, 'name' | 'obClusterId'>[];
-  /** The files that Moveout sent to the requester. */
+  readonly clusters: readonly Pick<TrackedCluster, 'id' | 'name' | 'obClusterId'>[];
   readonly files: readonly string[];
-  readonly isExportedInConsole: boolean;
-  /** Changes when another cluster arrives, so that a click never covers a cluster that the user was not shown. */
-  readonly versionToken: string;
 }
 
-/** Lists the open credential imports of a request, the target's first. */
-export function listCredentialImports(request: MigrationRequest): CredentialImport[] {
-  const { id: requestId, spec, migrations, resolvedImports } = request;
-  const ocps = new Set([spec.target, spec.source, ...request.observedTakeovers.map(({ ocp }) => ocp)]);
-  return [...ocps].flatMap((ocp) => {
-    if (ocp === undefined) return [];
-    const arrived = listArrivedClusters(request, ocp);
-    const resolved = resolvedImports.flatMap((item) => (item.ocp === ocp ? item.clusters : []));
-    const open = arrived.filter((cluster) => !resolved.includes(getClusterKey(cluster)));
-    if (open.length === 0) return [];
+/** Lists the open credential imports of these clusters, the oldest first, and those after a rollback last. */
+export function listCredentialImports(clusters: readonly TrackedCluster[]): CredentialImport[] {
+  const rank = ({ ocp, source }: Pick<CredentialImport, 'ocp' | 'source'>) => Number(ocp === source);
+  const entries = clusters
+    .flatMap(({ id, name, obClusterId, imports = [] }) =>
+      imports.map((entry) => ({ ...entry, cluster: { id, name, obClusterId } })),
+    )
+    .filter(({ resolvedBy }) => resolvedBy === undefined)
+    .sort(
+      (a, b) =>
+        rank(a) - rank(b) ||
+        a.openedAt.localeCompare(b.openedAt) ||
+        a.cluster.obClusterId - b.cluster.obClusterId,
+    );
+  return groupBy(entries, ({ requestId, ocp }) => [requestId, ocp]).map((group) => {
+    const [{ requestId, requester, source, ocp, isExportedInConsole }] = group;
+    const files = [...new Set(group.flatMap(({ file }) => file ?? []))];
     return {
       requestId,
-      requester: spec.requester,
-      source: spec.source,
+      requester,
+      source,
       ocp,
-      clusters: open.map(({ name, obClusterId }) => ({ name, obClusterId })),
-      files: listFiles(migrations, open.map(getClusterKey)),
-      isExportedInConsole: spec.exportedInConsole === true,
-      versionToken: String(arrived.length),
+      isExportedInConsole,
+      files,
+      clusters: group.map(({ cluster }) => cluster),
     };
   });
 }
 
-/** Lists the clusters that an OCP has taken over, through Moveout or in its console. */
-function listArrivedClusters({ spec, migrations, observedTakeovers }: MigrationRequest, ocp: string) {
-  return migrations.flatMap((migration) =>
-    migration.clusterSpecs.filter((clusterSpec) => {
-      const key = getClusterKey(clusterSpec);
-      const role = findReceivingRole(migration, key);
-      const wasObserved = observedTakeovers.some((item) => item.ocp === ocp && item.cluster === key);
-      return wasObserved || (role !== undefined && spec[role] === ocp);
-    }),
+/**
+ * Opens the import in the OCP in which an ended migration has left a cluster. If the takeover is left to a user,
+ * the record keeps what that import will need.
+ *
+ * @param now In ISO 8601.
+ */
+export function openImportAtEnd(
+  tracked: TrackedCluster,
+  { id, spec }: MigrationRequest,
+  migration: Migration,
+  now: string,
+): TrackedCluster {
+  const { outcome, history } = migration;
+  if (outcome === undefined) return tracked;
+  const key = getClusterKey(tracked);
+  const exported = {
+    requestId: id,
+    requester: spec.requester,
+    source: spec.source,
+    file: history.files[history.delivered.indexOf(key)],
+    isExportedInConsole: spec.exportedInConsole === true,
+  };
+  const isLeftToUser = outcome === 'moved-out' || outcome === 'handed-off';
+  const role = findReceivingRole(migration, key);
+  return openImport(
+    isLeftToUser ? { ...tracked, awaitedImport: exported } : tracked,
+    exported,
+    role && spec[role],
+    now,
   );
+}
+
+/**
+ * Opens the import for a cluster that a user has taken over.
+ *
+ * @param tracked The record before the observation is applied.
+ * @param managedBy The OCPs that were seen to manage the cluster.
+ */
+export function openImportOnArrival(
+  tracked: TrackedCluster,
+  managedBy: readonly string[],
+  now: string,
+): TrackedCluster {
+  const { awaitedImport, locations, source, isResolved } = tracked;
+  const [ocp, ...others] = managedBy;
+  if (awaitedImport === undefined || ocp === undefined || others.length > 0) return tracked;
+  // The new OCP may already be on record, from a time when the source still listed the cluster too.
+  const hasArrived = locations[ocp] !== true || (ocp !== source && !isResolved);
+  return hasArrived ? openImport(tracked, awaitedImport, ocp, now) : tracked;
+}
+
+/** A request asks only once for the import of a cluster into an OCP. */
+function openImport(
+  tracked: TrackedCluster,
+  exported: CredentialExport,
+  ocp: string | undefined,
+  openedAt: string,
+): TrackedCluster {
+  const { imports = [] } = tracked;
+  const isKnown = imports.some((entry) => entry.requestId === exported.requestId && entry.ocp === ocp);
+  return ocp === undefined || isKnown
+    ? tracked
+    : { ...tracked, imports: [...imports, { ...exported, ocp, openedAt }] };
 }
 
 /** Finds the OCP in which an ended migration left a cluster. One that never moved out still has its credentials. */
@@ -66,44 +118,7 @@ function findReceivingRole(
   key: string,
 ): OcpRole | undefined {
   if (outcome === 'migrated') return 'target';
-  if (outcome === undefined || !history.departed.includes(key)) return undefined;
+  if (!history.departed.includes(key)) return undefined;
   const location = outcome === 'rolled-back' ? 'source' : knownLocations[key];
   return location === 'source' || location === 'target' ? location : undefined;
-}
-
-/** Whether seeing a cluster in an OCP reveals a takeover that its request left to a user, and has not recorded yet. */
-export function isNewManualTakeover(request: MigrationRequest, key: string, ocp: string): boolean {
-  const { outcome } = request.migrations.find(({ clusters }) => clusters.includes(key)) ?? {};
-  if (outcome !== 'moved-out' && outcome !== 'handed-off') return false;
-  return !listArrivedClusters(request, ocp).map(getClusterKey).includes(key);
-}
-
-function listFiles(migrations: readonly Migration[], keys: readonly string[]): string[] {
-  const files = migrations.flatMap(({ history }) =>
-    history.files.filter((_, index) => keys.some((key) => key === history.delivered[index])),
-  );
-  return [...new Set(files)];
-}
-
-/** A click on Mark as Done or Dismiss, with the import as the user saw it. */
-export interface ImportAction extends Pick<CredentialImport, 'requestId' | 'ocp' | 'versionToken'> {
-  readonly resolution: ImportResolution;
-}
-
-/** Why a credential import cannot be resolved. */
-export type ImportDenial = RoleDenial | 'already-resolved' | 'more-clusters-arrived';
-
-/** Checks an action against the user's permissions and the request. Returns the import and the event to store. */
-export function decideImportAction(
-  request: MigrationRequest,
-  { ocp, versionToken, resolution }: ImportAction,
-  actor: Actor,
-): { readonly item: CredentialImport; readonly event: EventBody } | { readonly denial: ImportDenial } {
-  const denial = checkOperatorPermission(request.spec.requester, actor);
-  if (denial !== undefined) return { denial };
-  const item = listCredentialImports(request).find((candidate) => candidate.ocp === ocp);
-  if (item === undefined) return { denial: 'already-resolved' };
-  if (item.versionToken !== versionToken) return { denial: 'more-clusters-arrived' };
-  const clusters = item.clusters.map(getClusterKey);
-  return { item, event: { type: 'credential-import-resolved', ocp, clusters, resolution } };
 }

@@ -1,6 +1,7 @@
-/** Derives what a cluster still needs after its migration. Follow-ups are never stored. */
+/** Derives what a cluster still needs after its migration. Only the credential import is stored. */
 import { DAY_MS } from '../schedule/calendar.ts';
 import type { TrackedCluster, TrackedStrategy } from './cluster-record.ts';
+import { listCredentialImports } from './credential-import.ts';
 
 /**
  * The state of a backup strategy in an OCP: running (`on`), `unreadable`, or waiting for a first
@@ -86,7 +87,8 @@ export function pruneTrackedCluster(
   if (isMigrating || tracked.isMetadataCluster || !observed.isCertain || !observed.ocps?.length)
     return tracked;
   if (leftAt === undefined || now.getTime() - Date.parse(leftAt) > TRACKING_PERIOD_MS)
-    return deriveFollowUps(tracked, observed).some(({ kind }) => kind !== 'handoff-task-failed')
+    return deriveFollowUps(tracked, observed).some(({ kind }) => kind !== 'handoff-task-failed') ||
+      listCredentialImports([tracked]).length > 0
       ? tracked
       : undefined;
   const isStillInSource = handoff !== undefined && observed.ocps.includes(source);

@@ -1,4 +1,4 @@
-/** The record of what happened to a migration: times, failures and operator decisions. */
+/** The record of what happened to a migration: times, failures and tasks. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
@@ -7,11 +7,10 @@ import type {
   MigrationEvent,
   OcpRole,
   Operation,
-  RecoveryAction,
   StoredMigrationEvent,
 } from '../request/events.ts';
 import type { Failure } from './failure.ts';
-import { isStalledOnHosts, type MigrationState, mayHaveLeftSource } from './migration.ts';
+import { type MigrationState, mayHaveLeftSource } from './migration.ts';
 
 type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'type'> & {
   /** The event's sequence number. Buttons carry it, so a click is denied if a newer failure has occurred. */
@@ -41,11 +40,8 @@ interface MigrationHistory {
   readonly stall?: StallRecord;
   /** When it first failed to start since the last operator decision. */
   readonly firstFailureAt?: string | undefined;
-  readonly decisions: readonly {
-    readonly by: string;
-    readonly at: string;
-    readonly action: RecoveryAction | 'skip' | 'take-over-anyway';
-  }[];
+  /** When an operator last repeated a step, unless they have chosen another recovery action since. */
+  readonly retriedAt?: string | undefined;
   /** The clusters whose credential files were delivered to the requester. */
   readonly delivered: readonly string[];
   /** The names of those credential files, in the same order. */
@@ -80,7 +76,6 @@ export interface Migration extends MigrationState {
 
 /** The history of a migration that has no events yet. */
 export const EMPTY_HISTORY: MigrationHistory = {
-  decisions: [],
   delivered: [],
   files: [],
   departed: [],
@@ -239,14 +234,11 @@ function foldEventDetails(
     case 'hosts-deleted':
       return foldDeletedHosts(before, event.clusters, event.remainingHosts);
     case 'recovery-chosen': {
-      const isOverride = isStalledOnHosts(before) && event.action === 'retry';
-      const chosenAction = event.skip === undefined ? event.action : 'skip';
-      const decision = { by, at, action: isOverride ? 'take-over-anyway' : chosenAction } as const;
       // Take Over Anyway leaves these hosts in the source.
-      const retainedHosts = isOverride ? (history.stall?.hosts ?? []) : [];
+      const retainedHosts = event.action === 'take-over-anyway' ? (history.stall?.hosts ?? []) : [];
       return {
         remainingHosts: [...new Set([...history.remainingHosts, ...retainedHosts])],
-        decisions: [...history.decisions, decision],
+        retriedAt: ['retry', 'retry-blocked', 'resend'].includes(event.action) ? at : undefined,
         firstFailureAt: undefined,
         isMoveOutUnconfirmed:
           history.isMoveOutUnconfirmed ||

@@ -10,7 +10,6 @@ import {
 import type { ClusterLocation, MigrationEvent } from '../request/events.ts';
 import {
   getRecoveryDestination,
-  isStalledOnHosts,
   leadsToDestination,
   listClustersForHostCheck,
   type MigrationState,
@@ -54,7 +53,7 @@ function listOverriddenClusters(
   { action, isOcpAbandoned }: Extract<MigrationEvent, { type: 'recovery-chosen' }>,
 ): string[] {
   const { operation } = migration;
-  const isOverride = action === 'retry' && isStalledOnHosts(migration);
+  const isOverride = action === 'take-over-anyway';
   if (operation.kind === 'none')
     return isOverride
       ? listClustersForHostCheck(migration).filter(

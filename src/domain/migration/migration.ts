@@ -2,11 +2,11 @@
 
 import { type HostDeletion, NO_HOST_DELETION } from '../hosts/deletion.ts';
 import type {
+  ActionKind,
   ClusterLocations,
   MigrationOutcome,
   OcpRole,
   Operation,
-  RecoveryAction,
   StallReason,
 } from '../request/events.ts';
 
@@ -147,17 +147,18 @@ export function listClustersForHostCheck({
   return clusters.filter((key) => knownLocations[key] === 'none' && needsCheck(key));
 }
 
-/** Whether Retry would override the wait for host deletion. Its button is then labeled Take Over Anyway. */
-export function isStalledOnHosts(migration: MigrationState | undefined): boolean {
-  return migration?.stallReason === 'hosts-not-deleted';
+/** Whether an action decides where the clusters go, as opposed to continuing on the way that they are. */
+export function choosesDestination(action: ActionKind): boolean {
+  return action === 'roll-back' || action === 'roll-forward';
 }
 
 /** Returns the destination that the migration has after a recovery action. */
 export function getRecoveryDestination(
   { destination, approvedDestination }: MigrationState,
-  action: RecoveryAction,
+  action: ActionKind,
 ): MigrationState['destination'] {
-  return { retry: destination, 'roll-back': 'source' as const, 'roll-forward': approvedDestination }[action];
+  if (action === 'roll-back') return 'source';
+  return action === 'roll-forward' ? approvedDestination : destination;
 }
 
 /**
@@ -166,7 +167,7 @@ export function getRecoveryDestination(
  *
  * @returns `undefined` if the action cannot leave a cluster managed by both OCPs.
  */
-export function findCompetingOcp(migration: MigrationState, action: RecoveryAction): OcpRole | undefined {
+export function findCompetingOcp(migration: MigrationState, action: ActionKind): OcpRole | undefined {
   const { operation, stallReason } = migration;
   if (stallReason === undefined) return undefined;
   // The source may still manage the cluster.
@@ -174,7 +175,7 @@ export function findCompetingOcp(migration: MigrationState, action: RecoveryActi
   const destination = getRecoveryDestination(migration, action);
   // Retrying a move-out takes nothing over, and it cannot finish until the source responds.
   const isRetryingMoveOut =
-    action === 'retry' &&
+    !choosesDestination(action) &&
     (operation.kind === 'sent' || operation.kind === 'task') &&
     operation.intent.kind === 'move-out';
   if (destination === 'none' || isRetryingMoveOut || !mayHaveLeftSource(migration)) return undefined;

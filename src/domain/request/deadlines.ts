@@ -12,30 +12,29 @@ export const MAX_START_DELAY_MS = 2 * HOUR_MS;
 export const APPROVAL_VALIDITY_MS = 30 * DAY_MS;
 const REMIND_AFTER_MS = 15 * 60_000;
 
-/**
- * Checks whether a request is due for a reminder or has expired.
- *
- * @returns The event that is due now, or else the time of the next deadline; `undefined` if the request is
- * closed.
- */
-export function getDueAction(
+/** A time at which a request changes without anyone's action, and the event that is then due. */
+interface Deadline {
+  readonly at: Date;
+  readonly event: LifecycleEvent;
+}
+
+/** Finds a request's next reminder or its expiry, which may be overdue. Returns `undefined` if it has neither. */
+export function findNextDeadline(
   request: MigrationRequest,
   now: Date,
   approvalTtlMs: number,
-): LifecycleEvent | Date | undefined {
+): Deadline | undefined {
   const expired = { type: 'closed', outcome: 'expired' } as const;
   if (request.isClosed) return undefined;
   if (request.isApproved) {
     const validUntil = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_VALIDITY_MS);
-    const hasPendingMigration = request.migrations.some(isPending);
-    return hasPendingMigration && now >= validUntil ? expired : validUntil;
+    return request.migrations.some(isPending) ? { at: validUntil, event: expired } : undefined;
   }
   const requestedAt = new Date(request.requestedAt);
-  const deadline = getApprovalDeadline(requestedAt, request.spec.start, approvalTtlMs);
-  if (now >= deadline) return expired;
+  const closesAt = getApprovalDeadline(requestedAt, request.spec.start, approvalTtlMs);
   const remindAt = new Date(requestedAt.getTime() + REMIND_AFTER_MS);
-  if (request.isReminded || remindAt >= deadline) return deadline;
-  return now >= remindAt ? { type: 'reminded' } : remindAt;
+  const needsReminder = !request.isReminded && remindAt < closesAt && now < closesAt;
+  return needsReminder ? { at: remindAt, event: { type: 'reminded' } } : { at: closesAt, event: expired };
 }
 
 /** Whether a migration has been blocked for {@link MAX_START_DELAY_MS}. */

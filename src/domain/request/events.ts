@@ -140,17 +140,59 @@ const stallReasonSchema = z.enum([
 /** Why a migration cannot start or continue. */
 export type StallReason = z.infer<typeof stallReasonSchema>;
 
-const recoveryActionSchema = z.enum(['retry', 'roll-back', 'roll-forward']);
-/** What an operator can do with a stalled migration: retry, return to the source, or continue as approved. */
+const recoveryActionSchema = z.enum([
+  'retry',
+  /** Sends an operation again whose outcome is unknown. */
+  'resend',
+  /** Continues although the source may still list hosts. */
+  'take-over-anyway',
+  /** Returns the clusters to the source. */
+  'roll-back',
+  /** Continues to the approved destination. */
+  'roll-forward',
+  /** Skips the failed subtasks. */
+  'skip',
+  'retry-blocked',
+]);
+
+/** What an operator can do to let a stalled or blocked migration continue. */
 export type RecoveryAction = z.infer<typeof recoveryActionSchema>;
+
+/** All actions. Their rules are in `actions/actions.ts`. */
+export const ACTION_KINDS = [
+  'approve',
+  'reject',
+  ...recoveryActionSchema.options,
+  'resume',
+  'pause',
+  /** Cancels the migrations that have not started. */
+  'cancel',
+  'hand-off',
+] as const;
+
+/** Something that a user can do with a request. */
+export type ActionKind = (typeof ACTION_KINDS)[number];
+
+/** Whether a name is that of an action on a request, as opposed to one on a follow-up or one that only opens a modal. */
+export function isRequestAction(name: string): name is ActionKind {
+  return ACTION_KINDS.some((kind) => kind === name);
+}
+
+/** All actions on follow-ups. Their rules are in `follow-up/follow-up-action.ts`. */
+export const FOLLOW_UP_ACTION_KINDS = [
+  'complete-import',
+  'dismiss-import',
+  'dismiss-backups',
+  'mark-taken-over',
+  'undo-taken-over',
+] as const;
+
+/** Something that a user can say about a follow-up. */
+export type FollowUpActionKind = (typeof FOLLOW_UP_ACTION_KINDS)[number];
 
 const outcomeSchema = z.enum(['migrated', 'moved-out', 'rolled-back', 'not-migrated', 'handed-off']);
 /** How a migration ended. `handed-off` means that an operator finishes it manually in the OCP consoles. */
 export type MigrationOutcome = z.infer<typeof outcomeSchema>;
-
-const importResolutionSchema = z.enum(['done', 'dismissed']);
-/** How an operator resolved a credential import. */
-export type ImportResolution = z.infer<typeof importResolutionSchema>;
 
 const defineEvent = <Type extends string, Shape extends z.ZodRawShape>(type: Type, shape: Shape) =>
   z.object({ type: z.literal(type), ...shape });
@@ -268,14 +310,8 @@ const lifecycleEventSchemas = [
    */
   defineEvent('paused', { downSince: timestampSchema.optional() }),
   defineEvent('resumed', {}),
-  /** After its migration was handed off or had no target, a cluster was seen in `ocp`. */
-  defineEvent('takeover-observed', { ocp: z.string(), cluster: clusterKeySchema }),
-  /** An operator resolved the import of these clusters' credentials into `ocp`. */
-  defineEvent('credential-import-resolved', {
-    ocp: z.string(),
-    clusters: z.array(clusterKeySchema),
-    resolution: importResolutionSchema,
-  }),
+  /** A user has acted on a follow-up of these clusters. Only this event can follow the end of a request. */
+  defineEvent('follow-up-decided', { clusters: z.array(clusterKeySchema), detail: z.string() }),
 ] as const;
 /** An event that concerns the request as a whole. */
 export type LifecycleEvent = Readonly<z.infer<(typeof lifecycleEventSchemas)[number]>>;
@@ -284,6 +320,8 @@ export type LifecycleEvent = Readonly<z.infer<(typeof lifecycleEventSchemas)[num
 const eventMetadataSchema = z.object({
   at: timestampSchema,
   actor: z.union([z.literal('moveout'), userIdSchema]),
+  /** The user's action that caused the event, which makes it an entry of the decision log. */
+  action: z.enum([...ACTION_KINDS, ...FOLLOW_UP_ACTION_KINDS]).optional(),
 });
 const migrationIndexSchema = z.object({ migration: z.number().int().min(0) });
 
@@ -306,8 +344,3 @@ export type StoredMigrationEvent = MigrationEvent &
   EventMetadata;
 /** Any entry in a request's event log. */
 export type RequestEvent = StoredLifecycleEvent | StoredMigrationEvent;
-
-/** Whether an event opens or resolves a credential import. Only these can follow the end of a request. */
-export function isImportEvent({ type }: Pick<EventBody, 'type'>): boolean {
-  return type === 'takeover-observed' || type === 'credential-import-resolved';
-}

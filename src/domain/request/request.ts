@@ -48,10 +48,6 @@ export interface MigrationRequest extends MigrationSequence {
   readonly since: string;
   readonly migrations: readonly Migration[];
   readonly endedAt?: string;
-  /** The clusters, by key, that someone took over in a console after their migration had ended. */
-  readonly observedTakeovers: readonly Readonly<{ ocp: string; cluster: string }>[];
-  /** The keys of the clusters whose credential import into `ocp` was marked as done or dismissed. */
-  readonly resolvedImports: readonly Readonly<{ ocp: string; clusters: readonly string[] }>[];
 }
 
 /** Thrown for a sequence of events that Moveout never writes. The data is corrupt or from another version. */
@@ -81,8 +77,6 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     isReminded: false,
     approvals: [],
     decisions: [],
-    observedTakeovers: [],
-    resolvedImports: [],
   };
   return rest.reduce(applyEvent, {
     id,
@@ -101,7 +95,7 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
  * @throws {InvalidHistoryError} If the event is impossible in the request's state.
  */
 export function applyEvent(before: MigrationRequest, event: RequestEvent): MigrationRequest {
-  const decision = toDecision(event, before.migrations);
+  const decision = toDecision(event, before);
   const decisions = decision === undefined ? before.decisions : [...before.decisions, decision];
   const request = { ...before, seq: before.seq + 1, decisions };
   try {
@@ -143,14 +137,8 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
       return { ...request, isClosed: true, closed: { ...event, by: actor } };
     case 'paused':
       return { ...request, isPaused: true, paused: { by: actor, at, downSince: event.downSince } };
-    case 'takeover-observed': {
-      const { ocp, cluster } = event;
-      return { ...request, observedTakeovers: [...request.observedTakeovers, { ocp, cluster }] };
-    }
-    case 'credential-import-resolved': {
-      const { ocp, clusters } = event;
-      return { ...request, resolvedImports: [...request.resolvedImports, { ocp, clusters }] };
-    }
+    case 'follow-up-decided':
+      return request;
     case 'resumed':
       return {
         ...request,

@@ -4,6 +4,7 @@ import { getUniqueHostName, listLinkedProxies } from '../cluster/cluster-plan.ts
 import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
 import type { Migration } from '../migration/history.ts';
 import { hasSucceeded } from '../migration/migration.ts';
+import type { Decision } from '../request/decision-log.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { ClusterFollowUps } from './follow-up-status.ts';
 
@@ -31,7 +32,7 @@ export type ManualStep =
  * @param clusters The tracked clusters whose latest request this is.
  */
 export function listManualSteps(
-  { spec, migrations }: MigrationRequest,
+  { spec, migrations, decisions }: MigrationRequest,
   clusters: readonly ClusterFollowUps[],
 ): ManualStep[] {
   const succeeded = migrations.filter(hasSucceeded);
@@ -43,7 +44,7 @@ export function listManualSteps(
   return [
     ...steps,
     ...migrations.flatMap(listStaleRecordSteps),
-    ...listHostSteps(succeeded, spec.target !== undefined),
+    ...listHostSteps(succeeded, spec.target !== undefined, decisions),
   ];
 }
 
@@ -67,7 +68,11 @@ function listRememberedStrategies(clusters: readonly ClusterFollowUps[]) {
     );
 }
 
-function listHostSteps(succeeded: readonly Migration[], hasTarget: boolean): ManualStep[] {
+function listHostSteps(
+  succeeded: readonly Migration[],
+  hasTarget: boolean,
+  decisions: readonly Decision[],
+): ManualStep[] {
   const hosts = toSortedSet(
     succeeded.flatMap((migration) => [
       ...migration.history.remainingHosts,
@@ -76,9 +81,10 @@ function listHostSteps(succeeded: readonly Migration[], hasTarget: boolean): Man
   );
   if (hosts.length === 0) return [];
   if (!hasTarget) return [{ kind: 'delete-hosts', hosts }];
-  const isUncertain = succeeded.some(({ history }) =>
-    history.decisions.some(({ action }) => action === 'take-over-anyway'),
+  const overridden = decisions.flatMap(({ action, clusters }) =>
+    action === 'take-over-anyway' ? clusters : [],
   );
+  const isUncertain = succeeded.some(({ clusters }) => clusters.some((key) => overridden.includes(key)));
   return [{ kind: 'retain-hosts', hosts, isUncertain }];
 }
 

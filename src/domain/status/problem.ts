@@ -67,12 +67,11 @@ export function describeLastStall(
   migration: Migration,
   migrationIndex: number,
 ): Problem | undefined {
-  const { stall, decisions, movedOutAt = '' } = migration.history;
+  const { stall, retriedAt = '', movedOutAt = '' } = migration.history;
   if (stall === undefined) return undefined;
   const isBlocked = !mayHaveLeftSource(migration);
-  const lastDecision = decisions.at(-1);
   // If the cluster has moved out since, the retry has worked, and this is a different problem.
-  const isRetried = lastDecision?.action === 'retry' && movedOutAt < lastDecision.at;
+  const isRetried = movedOutAt < retriedAt;
   return {
     ...classifyStall(route, migration, stall),
     migrationIndex,
@@ -82,7 +81,7 @@ export function describeLastStall(
     retryUntil: isPending(migration)
       ? new Date(Date.parse(stall.at) + MAX_START_DELAY_MS).toISOString()
       : undefined,
-    retriedAt: isRetried ? lastDecision.at : undefined,
+    retriedAt: isRetried ? retriedAt : undefined,
   };
 }
 

@@ -5,7 +5,7 @@ import { getUniqueHostName } from '../cluster/cluster-plan.ts';
 import type { Task } from '../cluster/task.ts';
 import { listApprovedHosts } from '../hosts/approved-hosts.ts';
 import { listSpecsInSource, type Migration, needsPreparation } from '../migration/history.ts';
-import { hasSucceeded, isStalledOnHosts, mayHaveLeftSource } from '../migration/migration.ts';
+import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
 import type { RequestSpec } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
 import type { MigrationObservation } from './observations.ts';
@@ -45,7 +45,9 @@ export function listProgressSteps(
   const results = listStepResults(spec, migration);
   const open = outcome === undefined ? results.filter(({ isDone }) => !isDone) : [];
   // A standby's hosts are deleted before its primary has moved out.
-  const current = open.find(({ kind }) => kind === 'host-deletion' && isStalledOnHosts(migration)) ?? open[0];
+  const current =
+    open.find(({ kind }) => kind === 'host-deletion' && migration.stallReason === 'hosts-not-deleted') ??
+    open[0];
   const subtask = operation.kind === 'task' && task?.id === operation.id ? findSubtask(task) : undefined;
   return results.map(({ isDone, ...step }) =>
     step.kind === current?.kind
@@ -88,7 +90,7 @@ function listSourceResults(migration: Migration): ProgressStepState[] {
   const isTakingOver = operation.kind !== 'none' && operation.intent.kind === 'takeover';
   const isDone =
     hasMovedOut &&
-    !isStalledOnHosts(migration) &&
+    migration.stallReason !== 'hosts-not-deleted' &&
     (hasSucceeded(migration) || isTakingOver || clusters.every(isCleared));
   const hosts = isDone ? listDeletedHostNames(migration) : undefined;
   const hasHosts = (hosts ?? clusterSpecs.flatMap(listApprovedHosts)).length > 0;

@@ -15,6 +15,8 @@ export interface RecoveryStatus {
   /** Whether an operator has chosen to return the clusters to the source. */
   readonly isReturning: boolean;
   readonly skippableSubtasks: readonly FailedSubtask[];
+  /** The names of the hosts that the migration last stalled on. */
+  readonly undeletedHosts: readonly string[];
   /** The backup strategies that Moveout could not read before the move-out, and therefore cannot recreate. */
   readonly unsavedBackups: readonly {
     readonly name: string;
@@ -44,6 +46,7 @@ export function deriveRecoveryStatus(
     unsavedBackups,
     isReturning: destination === 'source',
     skippableSubtasks: listSkippableSubtasks(migration),
+    undeletedHosts: migration.history.stall?.hosts ?? [],
   };
   if (operation.kind === 'none') return facts;
   const { kind, ocp: role } = operation.intent;

@@ -1,10 +1,11 @@
+import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
-import { type ActionKind, getAvailableActions } from '../actions/recovery.ts';
 import { listCredentialImports } from '../follow-up/credential-import.ts';
 import { findOcpRecord } from '../follow-up/ocp-record.ts';
 import { hasSucceeded, isPending } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import { getApprovalDeadline } from '../request/deadlines.ts';
+import type { ActionKind } from '../request/events.ts';
 import {
   countMissingApprovals,
   findActiveMigrationIndex,
@@ -97,7 +98,9 @@ export function deriveRequestStatus(
     problems,
     clockCheckRisk: findClockCheckRisk(request, observations, { clusters, problems }),
     followUps,
-    credentialImports: listCredentialImports(request),
+    credentialImports: listCredentialImports(
+      observations.trackedClusters?.map(({ cluster }) => cluster) ?? [],
+    ).filter(({ requestId }) => requestId === id),
     manualSteps: listManualSteps(request, ownClusters),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
     recommendedAction: isUnconfirmed ? undefined : recommendAction(actions, problems, pause),

@@ -1,8 +1,8 @@
 /** The status of a request: everything that a view or a monitor may say about it, as plain JSON. Times are ISO 8601. */
-import type { ActionKind } from '../actions/recovery.ts';
 import type { CredentialImport } from '../follow-up/credential-import.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { Decision } from '../request/decision-log.ts';
+import type { ActionKind } from '../request/events.ts';
 import type { OpenFollowUp } from './follow-up-status.ts';
 import type { ManualStep } from './manual-steps.ts';
 import type { Problem } from './problem.ts';
@@ -200,6 +200,16 @@ export function listClustersInPhase(
   ...phases: readonly ClusterPhase[]
 ): readonly ClusterStatus[] {
   return clusters.filter(({ phase }) => phases.includes(phase));
+}
+
+/** Lists the clusters of the active migration, the primary first. Empty if there is none. */
+export function listActiveClusters(status: RequestStatus): readonly ClusterStatus[] {
+  return listMigrationClusters(status, status.activeMigrationIndex);
+}
+
+/** Lists the clusters whose migration has not started. */
+export function listWaitingClusters(status: RequestStatus): readonly ClusterStatus[] {
+  return listClustersInPhase(status, 'queued', 'blocked');
 }
 
 /** Whether no OCP manages the cluster. */

@@ -12,12 +12,12 @@ import {
   type TrackedCluster,
   type TrackedStrategy,
 } from '../../domain/follow-up/cluster-record.ts';
-import { isNewManualTakeover } from '../../domain/follow-up/credential-import.ts';
+import { openImportAtEnd } from '../../domain/follow-up/credential-import.ts';
 import type { Migration } from '../../domain/migration/history.ts';
 import { isPending } from '../../domain/migration/migration.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { ignoreDamagedRecord, PreconditionError, StorageError } from '../../ports/errors.ts';
+import { PreconditionError, StorageError } from '../../ports/errors.ts';
 import { type BackupStrategy, backupStrategySchema, type OcpClient } from '../../ports/ocp-client.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
@@ -78,25 +78,59 @@ export async function trackCluster(
   clusterSpec: ClusterSpec,
 ): Promise<readonly string[]> {
   const listed = await requireListedCluster(ocp, clusterSpec);
-  const { name, obClusterId } = clusterSpec;
-  const addresses = listServerAddresses(clusterSpec);
-  const existing = findTrackedCluster(engine, clusterSpec);
-  const id = existing?.id ?? deriveTrackedClusterId([getClusterKey(clusterSpec), ...addresses]);
+  const id = getTrackedClusterId(engine, clusterSpec);
   const strategies = await snapshotBackupStrategies(engine.secretStore, ocp, listed.id, id);
-  const snapshot = { id, name, obClusterId, addresses, strategies, request: request.id, source: ocp.name };
-  const locations = { [ocp.name]: true };
+  await claimCluster(engine, request, clusterSpec, strategies);
+  return listUnreadScopes(strategies);
+}
+
+/**
+ * Makes a request the one that is migrating a cluster.
+ *
+ * @param strategies What the source has just reported. By default, the cluster's strategies are unknown.
+ */
+async function claimCluster(
+  engine: EngineContext,
+  request: MigrationRequest,
+  clusterSpec: ClusterSpec,
+  strategies: readonly TrackedStrategy[] = [{ tenant: encodeBackupScope({ kind: 'cluster' }) }],
+): Promise<void> {
+  const { source } = request.spec;
+  const { name, obClusterId } = clusterSpec;
+  const existing = findTrackedCluster(engine, clusterSpec);
+  const id = getTrackedClusterId(engine, clusterSpec);
+  const identity = {
+    id,
+    name,
+    obClusterId,
+    addresses: listServerAddresses(clusterSpec),
+    request: request.id,
+    source,
+  };
+  const latest = { ...identity, strategies, isMigrating: true, locations: { [source]: true } } as const;
   await engine.trackedClusters.update(id, (record) => {
     const {
       isResolved: _isResolved,
       handoff: _handoff,
+      awaitedImport: _awaitedImport,
       ...merged
-    } = mergeTrackedCluster(record, { ...snapshot, isMigrating: true, locations });
+    } = mergeTrackedCluster(record, latest);
     return merged;
   });
   // The earlier request's card must stop showing this cluster's follow-ups.
   if (existing !== undefined && existing.request !== request.id)
     engine.scheduler.enqueuePublish(existing.request);
-  return listUnreadScopes(strategies);
+}
+
+/** Tracks the clusters that someone moved before their request could, because they too need follow-ups. */
+export async function trackMovedClusters(
+  engine: EngineContext,
+  request: MigrationRequest,
+  migration: Migration,
+): Promise<void> {
+  for (const clusterSpec of migration.clusterSpecs)
+    if (findTrackedCluster(engine, clusterSpec)?.request !== request.id)
+      await claimCluster(engine, request, clusterSpec);
 }
 
 /**
@@ -163,55 +197,42 @@ export async function trackMissingClusters(engine: EngineContext, request: Migra
   const listing = await fetchListing(source, engine.timeouts.ocpResponseMs);
   if (!('clusters' in listing)) return;
   for (const clusterSpec of untracked) {
-    if ((await probeCluster(source, listing.clusters, clusterSpec))?.isManaged !== false) continue;
-    const { name, obClusterId } = clusterSpec;
-    const addresses = listServerAddresses(clusterSpec);
-    const id = deriveTrackedClusterId([getClusterKey(clusterSpec), ...addresses]);
-    const identity = { id, name, obClusterId, addresses, request: request.id, source: source.name };
-    const strategies = [{ tenant: encodeBackupScope({ kind: 'cluster' }) }];
-    const locations = { [source.name]: true };
-    await engine.trackedClusters.update(
-      id,
-      (record) => record ?? { ...identity, strategies, locations, isMigrating: true },
-    );
+    const isGone = (await probeCluster(source, listing.clusters, clusterSpec))?.isManaged === false;
+    // Another queue may have tracked it in the meantime.
+    if (isGone && findTrackedCluster(engine, clusterSpec) === undefined)
+      await claimCluster(engine, request, clusterSpec);
   }
 }
 
-/** Opens the credential import for a cluster that has newly appeared in `ocp`, if a user took it over. Idempotent. */
-export async function recordManualTakeover(
-  engine: EngineContext,
-  tracked: TrackedCluster,
-  ocp: string,
-): Promise<void> {
-  const cluster = getClusterKey(tracked);
-  const { request } = (await engine.requestStore.read(tracked.request).catch(ignoreDamagedRecord)) ?? {};
-  if (request === undefined || !isNewManualTakeover(request, cluster, ocp)) return;
-  const at = engine.clock.now().toISOString();
-  const result = await engine.requestStore.append(request, [
-    { type: 'takeover-observed', ocp, cluster, at, actor: 'moveout' },
-  ]);
-  if ('conflict' in result) return recordManualTakeover(engine, tracked, ocp);
-  engine.scheduler.enqueue(request.id);
-}
-
-function deriveTrackedClusterId(identity: readonly string[]): string {
-  return `CL-${createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 12)}`;
+function getTrackedClusterId(engine: EngineContext, clusterSpec: ClusterSpec): string {
+  const identity = JSON.stringify([getClusterKey(clusterSpec), ...listServerAddresses(clusterSpec)]);
+  return (
+    findTrackedCluster(engine, clusterSpec)?.id ??
+    `CL-${createHash('sha256').update(identity).digest('hex').slice(0, 12)}`
+  );
 }
 
 /** Applies a migration's progress to its tracked clusters, and returns whether any record changed. Idempotent. */
 export async function syncTrackedClusters(
   engine: EngineContext,
-  { id, spec }: MigrationRequest,
+  request: MigrationRequest,
   migration: Migration,
 ): Promise<boolean> {
   const now = engine.clock.now().toISOString();
   let hasChanged = false;
   for (const clusterSpec of migration.clusterSpecs) {
     const tracked = findTrackedCluster(engine, clusterSpec);
-    if (tracked === undefined || tracked.request !== id || !tracked.isMigrating) continue;
+    if (tracked === undefined || tracked.request !== request.id || !tracked.isMigrating) continue;
     await engine.trackedClusters.update(
       tracked.id,
-      (record) => record && applyMigrationProgress(record, migration, spec, now),
+      (record) =>
+        record &&
+        openImportAtEnd(
+          applyMigrationProgress(record, migration, request.spec, now),
+          request,
+          migration,
+          now,
+        ),
     );
     if (findTrackedCluster(engine, clusterSpec) === tracked) continue;
     // Observations from before the move-out, or from before the end, are stale.

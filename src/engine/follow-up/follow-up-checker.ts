@@ -19,6 +19,7 @@ import {
   hasLeftDuring,
   type TrackedCluster,
 } from '../../domain/follow-up/cluster-record.ts';
+import { openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
 import {
   deriveFollowUps,
   type ObservedBackup,
@@ -35,12 +36,7 @@ import { probeCluster } from '../observation/cluster-lookup.ts';
 import { needsSecondObservation } from '../observation/debounce.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { trackCondition } from '../time.ts';
-import {
-  findTrackedCluster,
-  recordManualTakeover,
-  syncTrackedClusters,
-  trackMissingClusters,
-} from './cluster-recorder.ts';
+import { findTrackedCluster, syncTrackedClusters, trackMissingClusters } from './cluster-recorder.ts';
 
 const CHECK_CONCURRENCY = 4;
 
@@ -114,17 +110,18 @@ async function checkClusters(engine: EngineContext, clusters = engine.trackedClu
       engine.followUpCache.setUnconfirmed(tracked.id, unconfirmed);
       return;
     }
-    // The import is stored first, so that the cluster is never without a follow-up in between.
-    const [managingOcp, ...otherOcps] = probe.ocps;
-    // The new OCP may already be on record, from a time when the source still listed the cluster too.
-    const mayHaveArrived = (ocp: string) =>
-      tracked.locations[ocp] !== true || (ocp !== tracked.source && !tracked.isResolved);
-    if (managingOcp !== undefined && otherOcps.length === 0 && mayHaveArrived(managingOcp))
-      await recordManualTakeover(engine, tracked, managingOcp);
+    const now = engine.clock.now();
     const applyToRecord = (record: TrackedCluster) =>
-      applyObservation(record, { locations, managedBy: probe.ocps }, engine.clock.now());
-    if (!isDeepStrictEqual(applyToRecord(tracked), tracked))
+      applyObservation(
+        openImportOnArrival(record, probe.ocps, now.toISOString()),
+        { locations, managedBy: probe.ocps },
+        now,
+      );
+    const updated = applyToRecord(tracked);
+    if (!isDeepStrictEqual(updated, tracked))
       await engine.trackedClusters.update(tracked.id, (record) => record && applyToRecord(record));
+    // The card shows the import even if its request is archived.
+    if (updated.imports !== tracked.imports) engine.scheduler.enqueuePublish(tracked.request);
     engine.followUpCache.setConfirmed(tracked.id, probe, engine.clock.now());
   };
   await new PQueue({ concurrency: CHECK_CONCURRENCY }).addAll(

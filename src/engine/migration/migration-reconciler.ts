@@ -18,21 +18,21 @@ import { type Migration, needsPreparation } from '../../domain/migration/history
 import { isInProgress, isReadyToStart, mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
-import type { MigrationEvent, RequestEvent } from '../../domain/request/events.ts';
+import type { MigrationEvent } from '../../domain/request/events.ts';
 import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
 import { selectNextMigration, shouldReconcile } from '../../domain/request/sequencing.ts';
-import { WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import {
   createObservationContext,
   type EngineContext,
   type StepContext,
   type StepResult,
 } from '../context.ts';
-import { syncTrackedClusters } from '../follow-up/cluster-recorder.ts';
+import { syncTrackedClusters, trackMovedClusters } from '../follow-up/cluster-recorder.ts';
 import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
 import { type DetailedObservation, observeMigration } from '../observation/observer.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { pauseAfterDowntime } from '../request/downtime-guard.ts';
+import { appendEvents } from '../request/event-writer.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { runPrecheck } from '../takeover/precheck.ts';
 import { getTimeAfter, trackCondition } from '../time.ts';
@@ -134,30 +134,26 @@ function createEventRecorder(
   initialRequest: MigrationRequest,
   index: number,
 ): StepContext['record'] {
-  let migration = initialRequest.migrations[index];
+  let request = initialRequest;
   return async (...events) => {
-    const now = engine.clock.now().toISOString();
     // The OCP record is saved before the event, so that a crash in between repeats both writes.
-    for (const event of events) await updateOcpRecord(engine, initialRequest, migration, event);
-    const requestEvents = events.map(
-      (event): RequestEvent => ({ ...event, migration: index, at: now, actor: 'moveout' }),
-    );
-    for (let request = initialRequest; ; ) {
-      const result = await engine.requestStore.append(request, requestEvents).catch((error: unknown) => {
-        // The events may have been stored, and the other queues must then act on them.
-        if (error instanceof WriteOutcomeUnknownError) engine.scheduler.enqueue(initialRequest.id);
-        throw error;
-      });
-      if ('appended' in result) {
-        migration = result.appended.request.migrations[index];
-        engine.runtimeStates.get(initialRequest.id, index).stallReason = migration?.stallReason;
-        engine.scheduler.enqueue(request.id);
-        return true;
-      }
-      request = result.conflict.request;
-      if (!isDeepStrictEqual(request.migrations[index], migration) || !shouldReconcile(request, index))
-        return false;
-    }
+    for (const event of events) await updateOcpRecord(engine, request, request.migrations[index], event);
+    const expected = request;
+    const isUnaffected = (current: MigrationRequest) =>
+      current === expected ||
+      (isDeepStrictEqual(current.migrations[index], expected.migrations[index]) &&
+        shouldReconcile(current, index));
+    const { denial } = await appendEvents(engine, expected, {
+      decide: (current) =>
+        isUnaffected(current)
+          ? { events: events.map((event) => ({ ...event, migration: index })) }
+          : { denial: 'superseded' },
+      onStored(stored) {
+        request = stored;
+        engine.runtimeStates.get(stored.id, index).stallReason = stored.migrations[index]?.stallReason;
+      },
+    });
+    return denial === undefined;
   };
 }
 
@@ -206,6 +202,7 @@ async function runStep(context: StepContext): Promise<StepResult> {
   const hasNoneMoved = Object.values(observation.locations).every((location) =>
     ['source', 'unknown'].includes(location),
   );
+  if (!hasNoneMoved) await trackMovedClusters(engine, request, migration);
   // If downtime has just paused the request, it must be read again.
   if (!mayHaveLeftSource(migration) && (await pauseAfterDowntime(engine)))
     return { requeueAt: engine.clock.now() };

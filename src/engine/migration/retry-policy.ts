@@ -1,6 +1,8 @@
+import { ACTIONS } from '../../domain/actions/actions.ts';
 import { type Failure, getFailureDescription } from '../../domain/migration/failure.ts';
 import { hasUnmanagedCluster, type MigrationState } from '../../domain/migration/migration.ts';
 import type { OcpRole, StallReason } from '../../domain/request/events.ts';
+import { isRequestAction } from '../../domain/request/events.ts';
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
 import type { OcpError } from '../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../context.ts';
@@ -80,8 +82,18 @@ function findResponsibleRole({ operation }: MigrationState, reason: StallReason)
 
 const MAX_RESEND_DELAY_MS = 5 * 60_000;
 
-function findUnsentWrite({ migration, runtime: { unsentWrite } }: StepContext): UnsentWrite | undefined {
-  return unsentWrite?.decisionCount === migration.history.decisions.length ? unsentWrite : undefined;
+function findUnsentWrite(context: StepContext): UnsentWrite | undefined {
+  const { unsentWrite } = context.runtime;
+  return unsentWrite?.decisionCount === countRecoveryDecisions(context) ? unsentWrite : undefined;
+}
+
+function countRecoveryDecisions({ request, migration }: StepContext): number {
+  return request.decisions.filter(
+    ({ action, clusters }) =>
+      isRequestAction(action) &&
+      ACTIONS[action].listObserved &&
+      migration.clusters.some((key) => clusters.includes(key)),
+  ).length;
 }
 
 /**
@@ -99,7 +111,7 @@ export function deferUnsentWrite(context: StepContext, ocp: string, error: OcpEr
     lastAttemptAt: now,
     delayMs: Math.max(error.retryAfterMs ?? 0, backoffMs),
     failure: { ocp, ...error.failure },
-    decisionCount: context.migration.history.decisions.length,
+    decisionCount: countRecoveryDecisions(context),
   };
   context.runtime.unsentWrite = unsentWrite;
   return retryOrStall(context, 'unreachable', unsentWrite.failure, unsentWrite.firstAttemptAt);

@@ -1,17 +1,14 @@
 /** Handles a user's action on a request: observes the OCPs if the action requires it, and stores the decision. */
 
-import {
-  type ActionInput,
-  type CurrentLocations,
-  type Denial,
-  decideAction,
-} from '../../domain/actions/decision.ts';
+import type { CurrentLocations } from '../../domain/actions/actions.ts';
+import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
+import type { ActionDecision } from '../../domain/actions/decision.ts';
+import { type ActionInput, type Denial, decideAction } from '../../domain/actions/decision.ts';
 import type { Actor } from '../../domain/actions/permissions.ts';
-import { type ActionKind, listBlockedIndexes } from '../../domain/actions/recovery.ts';
-import { findCompetingOcp, isInProgress } from '../../domain/migration/migration.ts';
+import { findCompetingOcp } from '../../domain/migration/migration.ts';
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
-import type { RecoveryAction, RequestEvent } from '../../domain/request/events.ts';
-import { findActiveMigrationIndex, type MigrationRequest } from '../../domain/request/request.ts';
+import type { ActionKind } from '../../domain/request/events.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { StorageError } from '../../ports/errors.ts';
 import type { StoredRequest } from '../../ports/storage.ts';
@@ -21,11 +18,13 @@ import { waiveClaims } from '../observation/claims.ts';
 import { observeForAction } from '../observation/observer.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { addSecrets } from '../secrets/request-secrets.ts';
+import { appendEvents } from './event-writer.ts';
 
-/** The request after an action, or the reason why the action was denied. */
-export type ActionResult =
-  | { readonly done: StoredRequest }
-  | { readonly denial: Denial; readonly request: MigrationRequest };
+/** The request after an action, and the reason if the action was denied. */
+export interface ActionResult {
+  readonly request: MigrationRequest;
+  readonly denial?: Denial;
+}
 
 /**
  * Applies a user's action to a request, or returns why it is denied.
@@ -42,7 +41,37 @@ export async function handleAction(
   secrets?: RequestSecrets,
 ): Promise<ActionResult> {
   const [actor, stored] = await Promise.all([fetchActor(engine, userId), requireRequest(engine, requestId)]);
-  const { request } = stored;
+  let observed: readonly number[] = [];
+  return appendEvents<Denial>(engine, stored.request, {
+    actor: userId,
+    async decide(request) {
+      const decision = await decideOnFreshData(engine, request, action, actor);
+      // The secrets are saved only now, so that a denied action does not replace earlier ones.
+      if ('events' in decision && secrets !== undefined)
+        await addSecrets(engine.secretStore, requestId, secrets);
+      observed = ACTIONS[action.kind].listObserved?.(request) ?? [];
+      return decision;
+    },
+    async onStored(request) {
+      for (const index of observed)
+        waiveClaims(engine.runtimeStates.get(requestId, index), action.unreachableOcps ?? []);
+      // After a hand-off, follow-ups are checked right away so that the thread can list them.
+      if (action.kind === 'hand-off')
+        // The decision is already stored, so an error here must not make the click look failed.
+        for (const migration of request.migrations)
+          await checkFollowUps(engine, request, migration).catch((error: unknown) =>
+            engine.internalErrors.report('follow-up check', error, { request: requestId }),
+          );
+    },
+  });
+}
+
+async function decideOnFreshData(
+  engine: EngineContext,
+  request: MigrationRequest,
+  action: ActionInput,
+  actor: Actor,
+): Promise<ActionDecision> {
   const { requestedAt, spec } = request;
   const approvalDeadline = getApprovalDeadline(
     new Date(requestedAt),
@@ -50,40 +79,16 @@ export async function handleAction(
     engine.schedulePolicy.approvalTtlMs,
   );
   if (action.kind === 'approve' && engine.clock.now() >= approvalDeadline)
-    return { denial: 'action-unavailable', request };
+    return { denial: 'action-unavailable' };
   const decision = decideAction(
     request,
     action,
     actor,
     await fetchCurrentLocations(engine, request, action.kind),
   );
-  if ('denial' in decision) return { denial: decision.denial, request };
-  const denial = decision.events.length > 0 ? await checkRequester(engine, request, action.kind) : undefined;
-  if (denial !== undefined) return { denial, request };
-  // The secrets are saved only now, so that a denied action does not replace earlier ones.
-  if (secrets !== undefined) await addSecrets(engine.secretStore, requestId, secrets);
-  if (decision.events.length === 0) return { done: stored };
-  const at = engine.clock.now().toISOString();
-  const events = decision.events.map((body): RequestEvent => ({ ...body, at, actor: userId }));
-  try {
-    const result = await engine.requestStore.append(request, events);
-    // After a concurrent change, the action is decided again on the current state.
-    if ('conflict' in result) return handleAction(engine, requestId, userId, action, secrets);
-    for (const event of events)
-      if (event.type === 'recovery-chosen')
-        waiveClaims(engine.runtimeStates.get(request.id, event.migration), action.unreachableOcps ?? []);
-    // After a hand-off, follow-ups are checked right away so that the thread can list them.
-    if (action.kind === 'hand-off')
-      // The decision is already stored, so an error here must not make the click look failed.
-      for (const migration of result.appended.request.migrations)
-        await checkFollowUps(engine, request, migration).catch((error: unknown) =>
-          engine.internalErrors.report('follow-up check', error, { request: requestId }),
-        );
-    return { done: result.appended };
-  } finally {
-    // The request is enqueued even after an error, because the events may have been stored anyway.
-    engine.scheduler.enqueue(requestId);
-  }
+  if ('denial' in decision || decision.events.length === 0) return decision;
+  const denial = await checkRequester(engine, request, action.kind);
+  return denial === undefined ? decision : { denial };
 }
 
 /** Denies an approval unless the requester is still active in Slack, because only they hold the credentials. */
@@ -123,25 +128,6 @@ export async function fetchActor(
   return { id: userId, isAdmin: admins.includes(userId), notRequester, notApprover };
 }
 
-/** The actions after which an OCP may take a cluster over, and the recovery action that each implies. */
-const RECOVERY_BY_ACTION: Readonly<Partial<Record<ActionKind, RecoveryAction>>> = {
-  retry: 'retry',
-  skip: 'retry',
-  'roll-back': 'roll-back',
-  'roll-forward': 'roll-forward',
-};
-
-/**
- * Whether the OCPs must be observed before an action is confirmed, because another one may manage the cluster
- * by now.
- */
-export function needsOcpCheck({ migrations }: MigrationRequest, kind: ActionKind): boolean {
-  const [migration, recovery] = [migrations.find(isInProgress), RECOVERY_BY_ACTION[kind]];
-  return (
-    migration !== undefined && recovery !== undefined && findCompetingOcp(migration, recovery) !== undefined
-  );
-}
-
 /** Returns the names of the OCPs that may manage the cluster by now, and do not respond in time. */
 export async function findUnreachableOcps(
   engine: EngineContext,
@@ -154,15 +140,8 @@ export async function findUnreachableOcps(
   return [...locationsByIndex.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
 }
 
-function listAffectedIndexes(request: MigrationRequest, kind: ActionKind): readonly number[] {
-  if (kind === 'retry-blocked') return listBlockedIndexes(request);
-  const activeIndex = findActiveMigrationIndex(request);
-  return RECOVERY_BY_ACTION[kind] !== undefined && activeIndex !== undefined ? [activeIndex] : [];
-}
-
 /** Observes the migrations that an action affects: where their clusters are, and which is currently the primary. */
 async function fetchCurrentLocations(engine: EngineContext, request: MigrationRequest, kind: ActionKind) {
-  const recovery = RECOVERY_BY_ACTION[kind];
   const observeMigrationAt = async (index: number): Promise<readonly [number, CurrentLocations]> => {
     const migration = request.migrations[index];
     if (migration === undefined) return [index, { locations: {}, clusters: [] }];
@@ -182,7 +161,7 @@ async function fetchCurrentLocations(engine: EngineContext, request: MigrationRe
       (key === lastCluster && migration.history.stall?.failure?.kind === 'primary-first');
     const rank = (key: string) => Number(!isStandby(key));
     const clusters = migration.clusters.toSorted((a, b) => rank(a) - rank(b));
-    const competingRole = recovery && findCompetingOcp(migration, recovery);
+    const competingRole = findCompetingOcp(migration, kind);
     const receivingOcp = competingRole === 'source' ? request.spec.target : request.spec.source;
     const unreachableOcps =
       competingRole === undefined ? [] : inconclusiveOcps.filter((ocp) => ocp !== receivingOcp);
@@ -192,5 +171,6 @@ async function fetchCurrentLocations(engine: EngineContext, request: MigrationRe
       unreachableOcps.includes(getOcpByRole(engine, request, operation.intent.ocp).name);
     return [index, { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable }];
   };
-  return new Map(await Promise.all(listAffectedIndexes(request, kind).map(observeMigrationAt)));
+  const indexes = ACTIONS[kind].listObserved?.(request) ?? [];
+  return new Map(await Promise.all(indexes.map(observeMigrationAt)));
 }

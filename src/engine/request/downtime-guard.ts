@@ -1,9 +1,9 @@
 /** Pauses pending migrations after downtime, because the data may be a restored backup or the clock may be wrong. */
 
 import { isPending } from '../../domain/migration/migration.ts';
-import type { RequestEvent } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { EngineContext } from '../context.ts';
+import { appendEvents } from './event-writer.ts';
 
 const DOWNTIME_THRESHOLD_MS = 15 * 60_000;
 /** How often the running process writes a heartbeat. */
@@ -27,7 +27,11 @@ export async function pauseAfterDowntime(engine: EngineContext): Promise<boolean
   const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;
   if (wasDown)
     for (const { request } of await requestStore.listActive())
-      await pauseRequest(engine, request, lastHeartbeat);
+      await appendEvents(engine, request, {
+        decide: (current) => ({
+          events: needsDowntimePause(current) ? [{ type: 'paused', downSince: lastHeartbeat }] : [],
+        }),
+      });
   await heartbeatStore.write(now.toISOString());
   return wasDown;
 }
@@ -35,18 +39,4 @@ export async function pauseAfterDowntime(engine: EngineContext): Promise<boolean
 /** A request that awaits approval needs no pause, because it cannot start without a new decision. */
 function needsDowntimePause({ isApproved, isPaused, migrations }: MigrationRequest): boolean {
   return isApproved && !isPaused && migrations.some(isPending);
-}
-
-async function pauseRequest(
-  engine: EngineContext,
-  request: MigrationRequest,
-  downSince: string | undefined,
-): Promise<void> {
-  if (!needsDowntimePause(request)) return;
-  const at = engine.clock.now().toISOString();
-  const event: RequestEvent = { type: 'paused', downSince, at, actor: 'moveout' };
-  const result = await engine.requestStore.append(request, [event]);
-  // After a concurrent change, the decision is made again on the current state.
-  if ('conflict' in result) return pauseRequest(engine, result.conflict.request, downSince);
-  engine.scheduler.enqueue(request.id);
 }

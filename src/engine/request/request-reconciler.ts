@@ -1,6 +1,6 @@
 /** The reconciler for a request as a whole: reminders, expiry, follow-ups, deletion of secrets and archiving. */
 
-import { getDueAction } from '../../domain/request/deadlines.ts';
+import { findNextDeadline } from '../../domain/request/deadlines.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import type { EngineContext } from '../context.ts';
@@ -8,6 +8,7 @@ import { trackApprovedClusters, trackMissingClusters } from '../follow-up/cluste
 import { canHaveFollowUps, checkFollowUps } from '../follow-up/follow-up-checker.ts';
 import { deleteUnneededSecrets } from '../secrets/request-secrets.ts';
 import { getTimeAfter } from '../time.ts';
+import { appendEvents } from './event-writer.ts';
 
 /**
  * Reconciles everything about a request except its migrations.
@@ -15,24 +16,26 @@ import { getTimeAfter } from '../time.ts';
  * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
  */
 export async function reconcileRequest(engine: EngineContext, requestId: string): Promise<Date | undefined> {
-  for (;;) {
-    const stored = await engine.requestStore.read(requestId);
-    if (stored === undefined) return undefined;
-    const { request } = stored;
-    // These are idempotent and run every time, so that no caller has to report a change.
-    await deleteUnneededSecrets(engine.secretStore, request);
-    let needsRecheck = !(await trackApprovedClusters(engine, request));
-    await trackMissingClusters(engine, request);
-    for (const migration of request.migrations)
-      needsRecheck = (await checkFollowUps(engine, request, migration)) || needsRecheck;
-    const recheckAt = needsRecheck ? getTimeAfter(engine, engine.timeouts.debounceMs) : undefined;
-    if (hasEnded(request)) return recheckAt ?? archiveWhenDone(engine, request);
-    const due = getDueAction(request, engine.clock.now(), engine.schedulePolicy.approvalTtlMs);
-    if (due instanceof Date || due === undefined) return recheckAt ?? due;
-    const at = engine.clock.now().toISOString();
-    await engine.requestStore.append(request, [{ ...due, at, actor: 'moveout' }]);
-    engine.scheduler.enqueue(requestId);
-  }
+  const stored = await engine.requestStore.read(requestId);
+  if (stored === undefined) return undefined;
+  const { request } = stored;
+  // These are idempotent and run every time, so that no caller has to report a change.
+  await deleteUnneededSecrets(engine.secretStore, request);
+  let needsRecheck = !(await trackApprovedClusters(engine, request));
+  await trackMissingClusters(engine, request);
+  for (const migration of request.migrations)
+    needsRecheck = (await checkFollowUps(engine, request, migration)) || needsRecheck;
+  const recheckAt = needsRecheck ? getTimeAfter(engine, engine.timeouts.debounceMs) : undefined;
+  if (hasEnded(request)) return recheckAt ?? archiveWhenDone(engine, request);
+  const now = engine.clock.now();
+  const { approvalTtlMs } = engine.schedulePolicy;
+  await appendEvents(engine, request, {
+    decide(current) {
+      const deadline = findNextDeadline(current, now, approvalTtlMs);
+      return { events: deadline !== undefined && deadline.at <= now ? [deadline.event] : [] };
+    },
+  });
+  return recheckAt ?? findNextDeadline(request, now, approvalTtlMs)?.at;
 }
 
 /** Archives an ended request once all its events are posted to Slack and its daily reminders have ended. */
@@ -43,6 +46,6 @@ async function archiveWhenDone(engine: EngineContext, request: MigrationRequest)
   const { postedSeq, areRemindersDone } = await engine.requestStore.loadCursor(id);
   if (postedSeq < seq) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
   if (canHaveFollowUps(engine, request) && !areRemindersDone) return getTimeAfter(engine, HOUR_MS);
-  await engine.requestStore.archive(id, seq);
+  await engine.requestStore.archive(id);
   return undefined;
 }

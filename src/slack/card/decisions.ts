@@ -1,4 +1,5 @@
 import type { KnownBlock } from '@slack/types';
+import { needsOcpCheck } from '../../domain/actions/actions.ts';
 import type { ActionInput, Denial } from '../../domain/actions/decision.ts';
 import { checkPermission } from '../../domain/actions/permissions.ts';
 import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
@@ -13,7 +14,6 @@ import {
   fetchActor,
   findUnreachableOcps,
   handleAction,
-  needsOcpCheck,
 } from '../../engine/request/action-handler.ts';
 import { loadRequestSecrets } from '../../engine/secrets/request-secrets.ts';
 import { getRequestStatus } from '../../engine/status-reader.ts';
@@ -174,7 +174,7 @@ export async function recordDecision(
   enteredSecrets?: RequestSecrets,
 ): Promise<ModalResponse | undefined> {
   const result = await handleAction(slack.engine, decision.id, decision.userId, decision, enteredSecrets);
-  if ('done' in result) return undefined;
+  if (result.denial === undefined) return undefined;
   return { text: reportDenial(slack, decision, result.denial, result.request) };
 }
 

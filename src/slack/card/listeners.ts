@@ -1,29 +1,23 @@
 /** Handles clicks on a card, and the submissions of the modals that they open. */
 import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction } from '@slack/bolt';
-import type { ActionKind } from '../../domain/actions/recovery.ts';
-import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
-import { isReadyToStart } from '../../domain/migration/migration.ts';
-import {
-  findActiveMigration,
-  isPausedAfterDowntime,
-  type MigrationRequest,
-} from '../../domain/request/request.ts';
-import { needsOcpCheck, requireRequest } from '../../engine/request/action-handler.ts';
+import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
+import { isRequestAction } from '../../domain/request/events.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { requireRequest } from '../../engine/request/action-handler.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { buildSection, formatLink } from '../blocks/builders.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
-import { registerImportListeners } from '../follow-up/import-listeners.ts';
-import { registerFollowUpListeners, renderDismissalModal } from '../follow-up/listeners.ts';
+import { handleFollowUpClick, registerFollowUpListeners } from '../follow-up/listeners.ts';
 import { openForm } from '../form/loader.ts';
 import { toFormValues } from '../form/model.ts';
+import { formatSubmitLabel } from '../messages/actions.ts';
 import { formatOutdatedCard } from '../messages/errors.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { buildErrorAction, handleModalSubmission, openModal } from '../modals/lifecycle.ts';
 import { createRequestView } from '../request-view.ts';
 import { authorizeViewer } from '../users/view-access.ts';
-import { formatSubmitLabel } from '../views/confirmation.ts';
 import { formatDetails } from '../views/details.ts';
 import { formatSummary } from '../views/summary.ts';
 import { formatTask } from '../views/task.ts';
@@ -31,7 +25,6 @@ import {
   CARD_ACTION_PATTERN,
   type CardAction,
   type CardButtonValue,
-  isDecision,
   parseButtonValue,
   toCardActionId,
 } from '../wire-ids.ts';
@@ -44,7 +37,6 @@ const INFO_MODAL_TITLES = {
   task: 'OCP Task',
   details: 'Details',
   summary: 'Summary',
-  'mark-taken-over': 'Mark as Taken Over',
 } as const;
 
 /** Registers the listeners for card buttons, confirmation modals and follow-up buttons. */
@@ -73,7 +65,6 @@ export function registerCardListeners(app: App, slack: SlackContext): void {
   });
 
   registerFollowUpListeners(app, slack);
-  registerImportListeners(app, slack);
 }
 
 async function handleCardClick(
@@ -99,14 +90,19 @@ async function handleCardClick(
       values: toFormValues(spec, view.now),
     });
   }
+  if (action === 'mark-taken-over') {
+    const unmanaged = view.status.followUps.filter(({ followUp }) => followUp.kind === 'unmanaged');
+    const clusterIds = unmanaged.map(({ cluster }) => cluster.id);
+    return handleFollowUpClick(slack, click, { kind: action, requestId: id, clusterIds, detail: '' });
+  }
   const callbackId = toCardActionId(action);
-  if (!isDecision(action))
+  if (!isRequestAction(action))
     return openModal(slack, triggerId, { title: INFO_MODAL_TITLES[action], callbackId }, () =>
       loadInfoModal(slack, request, { action, userId, view }),
     );
   const header = { title: formatSubmitLabel(action, view.status), callbackId };
   const decision = { userId, id, kind: action, versionToken };
-  if (!needsConfirmation(request, action)) {
+  if (ACTIONS[action].isHarmless?.(request)) {
     const denial = await recordDecision(slack, decision);
     return denial && replyPrivately(slack, click, denial.text);
   }
@@ -126,23 +122,7 @@ async function loadInfoModal(
   if (denial !== undefined) return [denial];
   if (action === 'task') return formatTask(view, await fetchTaskReport(slack, request));
   if (action === 'summary') return formatSummary(view);
-  if (action === 'details') return formatDetails(view);
-  const unmanaged = view.status.followUps.filter(({ followUp }) => followUp.kind === 'unmanaged');
-  const ids = unmanaged.map(({ cluster }) => cluster.id);
-  return renderDismissalModal(slack, userId, ids);
-}
-
-/** Whether an action needs a confirmation modal. An action with no risk and no input does not. */
-function needsConfirmation(request: MigrationRequest, kind: ActionKind): boolean {
-  if (kind === 'resume') return isPausedAfterDowntime(request) || request.migrations.some(isReadyToStart);
-  if (kind !== 'retry' && kind !== 'retry-blocked') return true;
-  const mayRepeatOperation =
-    kind === 'retry' && findActiveMigration(request)?.stallReason === 'outcome-unknown';
-  return (
-    mayRepeatOperation ||
-    needsOcpCheck(request, kind) ||
-    findTakeoverNeedingInput(kind, request) !== undefined
-  );
+  return formatDetails(view);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
 import { listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
 import { COMMAND_TIMEOUT_MS, fetchListings } from '../../engine/observation/cluster-facts.ts';
 import type { MessageContent } from '../blocks/builders.ts';
@@ -14,7 +15,7 @@ export async function handleListCommand(slack: SlackContext, query: string): Pro
   const clusterBlocks = renderClusterListings(listings, query);
   if (query !== '' && clusterBlocks.length === 0) return explainNoMatch(slack, query, listings);
   const trackedClusters = query === '' ? listClusterFollowUps(engine) : [];
-  const imports = query === '' ? await engine.requestStore.listOpenImports() : [];
+  const imports = query === '' ? listCredentialImports(engine.trackedClusters.list()) : [];
   return renderClusterList(
     renderFollowUps(trackedClusters, createViewContext(engine), imports),
     clusterBlocks,

@@ -1,6 +1,7 @@
 import { getClusterKey, listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { partitionByEligibility } from '../../domain/cluster/selection.ts';
 import { isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
+import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
 import {
   assessDecommission,
   listRemainingResources,
@@ -53,7 +54,7 @@ export async function loadDecommissionReport(
   const returningClusters = formerClusters.filter(({ cluster, followUps }) =>
     mayReturnToOcp(ocp.name, cluster, followUps),
   );
-  const credentialImports = (await engine.requestStore.listOpenImports()).filter(
+  const credentialImports = listCredentialImports(engine.trackedClusters.list()).filter(
     ({ source }) => source === ocp.name,
   );
   const hasSkippedRecords =

@@ -1,8 +1,7 @@
 /** Routes the `/moveout` slash command to its subcommands. */
 
 import type { App } from '@slack/bolt';
-import { ACTION_KINDS } from '../../domain/actions/recovery.ts';
-import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
+import { isRequestAction, REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { SlackError } from '../../ports/errors.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import type { SlackContext } from '../context.ts';
@@ -63,6 +62,6 @@ function parseCommand(words: readonly string[]): {
   if (subcommand !== undefined) return { subcommand, argument: rest.join(' ') };
   if (REQUEST_ID_PATTERN.test(first.toUpperCase())) return parseCommand(['status', first]);
   // Input such as `cancel payments` shows the request's card, which has the button for that action.
-  const isCardAction = ACTION_KINDS.some((kind) => kind === first.toLowerCase());
+  const isCardAction = isRequestAction(first.toLowerCase());
   return isCardAction && rest.length > 0 ? parseCommand(['status', ...rest]) : { argument: words.join(' ') };
 }

@@ -1,5 +1,6 @@
 import pTimeout from 'p-timeout';
 import { matchesClusterName, type OcpListing } from '../../domain/cluster/cluster.ts';
+import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { checkOpenFollowUps, listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
@@ -64,7 +65,7 @@ async function loadOverview(slack: SlackContext, open: readonly MigrationRequest
     ...createViewContext(engine),
     openRequests: await loadListedRequests(slack, open),
     trackedClusters: listClusterFollowUps(engine),
-    credentialImports: await engine.requestStore.listOpenImports(),
+    credentialImports: listCredentialImports(engine.trackedClusters.list()),
     lastFinished,
   });
 }
@@ -78,7 +79,7 @@ async function loadClusterStatus(slack: SlackContext, query: string): Promise<Me
     await fetchListings(engine, COMMAND_TIMEOUT_MS),
   );
   const matches = listClusterFollowUps(engine).filter(({ cluster }) => matchesClusterName(query, cluster));
-  const imports = (await engine.requestStore.listOpenImports()).filter(({ clusters }) =>
+  const imports = listCredentialImports(engine.trackedClusters.list()).filter(({ clusters }) =>
     clusters.some((cluster) => matchesClusterName(query, cluster)),
   );
   return { text, blocks: [...blocks, ...renderFollowUps(matches, createViewContext(engine), imports)] };

@@ -1,139 +1,88 @@
-/** Handles the buttons of follow-ups: Mark as Taken Over, Undo and Dismiss. */
+/** Handles the buttons of follow-ups: Mark as Done, Dismiss, Mark as Taken Over and Undo. */
 
 import type { App, BlockAction, ButtonAction } from '@slack/bolt';
-import { checkPermission } from '../../domain/actions/permissions.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { dismissBackupStrategy, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
-import { fetchActor } from '../../engine/request/action-handler.ts';
+import type { FollowUpAction, FollowUpDenial } from '../../domain/follow-up/follow-up-action.ts';
+import { checkFollowUpAction, resolveFollowUp } from '../../engine/follow-up/follow-up-resolver.ts';
+import { withRequestId } from '../../lib/request-context.ts';
 import { formatChannel } from '../blocks/mrkdwn.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
 import type { SlackContext } from '../context.ts';
-import { reportError } from '../error-reporter.ts';
-import { formatAccessDenied } from '../messages/errors.ts';
-import { formatMarkedAsTakenOver } from '../messages/follow-ups.ts';
-import { type ModalHeader, openModal, renderConfirmationModal } from '../modals/lifecycle.ts';
-import { getTextValue, type ViewState } from '../modals/view-state.ts';
 import {
-  DISMISS_LABELS,
-  FOLLOW_UP_CLOSED_MESSAGE,
-  formatDismissed,
-  formatTakenOverUndone,
-  OCP_BLOCK_ID,
-  renderDismissPrompt,
-  renderTakenOverPrompt,
-  TAKEN_OVER_LABELS,
-  UNDO_ACTION_ID,
-} from '../views/follow-ups.ts';
-import { toCardActionId } from '../wire-ids.ts';
+  FOLLOW_UP_ACTION_TEXTS,
+  formatFollowUpDenial,
+  formatFollowUpReply,
+} from '../messages/follow-up-actions.ts';
+import { openModal, renderConfirmationModal } from '../modals/lifecycle.ts';
+import type { ViewState } from '../modals/view-state.ts';
+import { getTextValue } from '../modals/view-state.ts';
+import { FOLLOW_UP_CONFIRMATIONS, OCP_BLOCK_ID } from '../views/follow-up-confirmation.ts';
+import { FOLLOW_UP_ACTION_PATTERN, FOLLOW_UP_CALLBACK_ID, parseFollowUpValue } from '../wire-ids.ts';
 
-/** Registers the listener for the buttons in the follow-up list. */
+/** Registers the listener for the buttons of follow-ups, on a card and in lists. */
 export function registerFollowUpListeners(app: App, slack: SlackContext): void {
   app.action<BlockAction<ButtonAction>>(
-    { type: 'block_actions', action_id: /^need\./ },
-    async ({ ack, body, action }) => {
+    { type: 'block_actions', action_id: FOLLOW_UP_ACTION_PATTERN },
+    async ({ ack, body, action: button }) => {
       await ack();
-      const [id = '', tenant] = (action.value ?? '').split('|');
-      const userId = body.user.id;
-      if (action.action_id === UNDO_ACTION_ID) return recordOverride(slack, userId, id, UNDO_TAKEN_OVER);
-      const header = getDismissalHeader(tenant);
-      return openModal(slack, body.trigger_id, header, async () =>
-        renderDismissalModal(slack, userId, [id], tenant),
-      );
+      const action = parseFollowUpValue(button.value);
+      if (action !== undefined)
+        await withRequestId(action.requestId, () => handleFollowUpClick(slack, body, action));
     },
   );
 }
 
-function getDismissalHeader(tenant?: string): ModalHeader {
-  return {
-    ...(tenant === undefined ? TAKEN_OVER_LABELS : DISMISS_LABELS),
-    callbackId: toCardActionId('mark-taken-over'),
-  };
-}
-
-/**
- * Renders the modal that dismisses a follow-up of the tracked clusters with the given IDs.
- *
- * Without `tenant`, it asks which other OCP manages them. With `tenant`, it confirms that the tenant needs no
- * backups; an empty string stands for the cluster's own backup strategy.
- */
-export function renderDismissalModal(
+/** Opens the confirmation of an action, or takes it at once if it has none. */
+export async function handleFollowUpClick(
   slack: SlackContext,
-  userId: string,
-  ids: readonly string[],
-  tenant?: string,
-) {
-  const clusters = slack.engine.trackedClusters.list().filter(({ id }) => ids.includes(id));
-  if (clusters.length === 0) return [FOLLOW_UP_CLOSED_MESSAGE];
-  const blocks =
-    tenant === undefined
-      ? renderTakenOverPrompt(clusters)
-      : clusters.flatMap((cluster) => renderDismissPrompt(cluster, tenant));
-  const onSubmit = async (state: ViewState) => {
-    const override =
-      tenant === undefined
-        ? markAsTakenOver(getTextValue(state, OCP_BLOCK_ID).trim(), userId)
-        : dismissBackups(tenant);
-    for (const id of ids) await recordOverride(slack, userId, id, override);
-    return undefined;
+  {
+    user: { id: userId },
+    channel,
+    trigger_id: triggerId,
+  }: Pick<BlockAction, 'user' | 'channel' | 'trigger_id'>,
+  action: FollowUpAction,
+): Promise<void> {
+  const confirmation = FOLLOW_UP_CONFIRMATIONS[action.kind];
+  if (confirmation === undefined)
+    return sendPrivateMessage(
+      slack.clients,
+      { userId, channel: channel?.id },
+      await submitAction(slack, userId, action),
+    );
+
+  const header = {
+    title: confirmation.title,
+    submit: FOLLOW_UP_ACTION_TEXTS[action.kind].label,
+    callbackId: FOLLOW_UP_CALLBACK_ID,
   };
-  return renderConfirmationModal(getDismissalHeader(tenant), blocks, { userId, onSubmit });
-}
-
-/** A user's correction to a tracked cluster. */
-interface FollowUpOverride {
-  /** For the log. */
-  readonly description: string;
-  apply(cluster: TrackedCluster): TrackedCluster;
-  formatReply(changed: TrackedCluster): string;
-}
-
-const markAsTakenOver = (ocp: string, by: string): FollowUpOverride => ({
-  description: `in ${ocp}`,
-  apply: (cluster) => ({ ...cluster, externalOcp: { ocp, by } }),
-  formatReply: formatMarkedAsTakenOver,
-});
-
-const dismissBackups = (tenant: string): FollowUpOverride => ({
-  description: `no backups needed: ${tenant}`,
-  apply: (cluster) => dismissBackupStrategy(cluster, tenant),
-  formatReply: (cluster) => formatDismissed(cluster, tenant),
-});
-
-const UNDO_TAKEN_OVER: FollowUpOverride = {
-  description: 'not in another OCP',
-  apply: ({ externalOcp: _, ...cluster }) => cluster,
-  formatReply: formatTakenOverUndone,
-};
-
-/** Applies an override and tells the user the result. It requires the same permission as Retry. */
-async function recordOverride(
-  slack: SlackContext,
-  userId: string,
-  id: string,
-  { description, apply, formatReply }: FollowUpOverride,
-) {
-  const { requestStore, trackedClusters, scheduler } = slack.engine;
-  const reply = (text: string) => sendPrivateMessage(slack.clients, { userId, channel: slack.channel }, text);
-  const cluster = trackedClusters.list().find((candidate) => candidate.id === id);
-  if (cluster === undefined) return reply(FOLLOW_UP_CLOSED_MESSAGE);
-  const { request } = cluster;
-  const stored = await requestStore
-    .read(request)
-    .catch((error: unknown) => void reportError(slack, 'request lookup', error, { request }));
-  const { requester = '' } = stored?.request.spec ?? {};
-  const denial = checkPermission(requester, 'retry', await fetchActor(slack.engine, userId));
-  if (denial !== undefined && denial !== 'own-request') {
-    slack.log.warn('denied', { request, user: userId, action: description, reason: denial });
-    return reply(formatAccessDenied(denial, formatChannel(slack.channel)));
-  }
-  // The decision is logged first, so that the log has it even if saving fails.
-  slack.log.info('decision', {
-    request,
-    user: userId,
-    action: description,
-    clusters: getClusterKey(cluster),
+  const onSubmit = (state: ViewState) =>
+    withRequestId(action.requestId, async () => {
+      const detail = getTextValue(state, OCP_BLOCK_ID).trim() || action.detail;
+      return { text: await submitAction(slack, userId, { ...action, detail }) };
+    });
+  return openModal(slack, triggerId, header, async () => {
+    const result = await checkFollowUpAction(slack.engine, userId, action);
+    if ('denial' in result) return [reportDenial(slack, userId, action, result.denial)];
+    return renderConfirmationModal(header, confirmation.render(result.clusters, action), {
+      userId,
+      onSubmit,
+    });
   });
-  await trackedClusters.update(id, (current) => current && apply(current));
-  scheduler.enqueuePublish(request);
-  return reply(formatReply(apply(cluster)));
+}
+
+/** Returns the reply. The user needs one, because a command's response is not updated. */
+async function submitAction(slack: SlackContext, userId: string, action: FollowUpAction): Promise<string> {
+  const result = await resolveFollowUp(slack.engine, userId, action);
+  if ('denial' in result) return reportDenial(slack, userId, action, result.denial);
+  return formatFollowUpReply(action, result.clusters.map(getClusterKey));
+}
+
+function reportDenial(
+  slack: SlackContext,
+  user: string,
+  { requestId, kind }: FollowUpAction,
+  reason: FollowUpDenial,
+): string {
+  slack.log.warn('denied', { request: requestId, user, action: kind, reason });
+  return formatFollowUpDenial(reason, kind, formatChannel(slack.channel));
 }

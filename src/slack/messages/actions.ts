@@ -1,27 +1,131 @@
-/** The labels of a request's buttons. Each names its action and its scope. */
-import type { ActionKind } from '../../domain/actions/recovery.ts';
+/** The wording of each action: the label of its button, and the sentence that reports it. */
+
+import type { Decision } from '../../domain/request/decision-log.ts';
+import type { ActionKind } from '../../domain/request/events.ts';
+import { isRequestAction } from '../../domain/request/events.ts';
 import {
   type ClusterStatus,
   isUnmanaged,
+  listActiveClusters,
   listClustersInPhase,
-  listMigrationClusters,
+  listWaitingClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
-import { formatPlainName, getTextLength, SLACK_LIMITS, toSingleLine, truncate } from '../blocks/mrkdwn.ts';
+import {
+  escapeText,
+  formatPlainName,
+  getTextLength,
+  SLACK_LIMITS,
+  toSingleLine,
+  truncate,
+} from '../blocks/mrkdwn.ts';
+import type { CardAction } from '../wire-ids.ts';
+import { FOLLOW_UP_ACTION_TEXTS } from './follow-up-actions.ts';
+import { formatSubtaskName, joinItems, selectPlural } from './lists.ts';
 
-import { type CardAction, isDecision } from '../wire-ids.ts';
-import { selectPlural } from './lists.ts';
+interface ActionText {
+  /** In plain text. It names the action and its scope. */
+  readonly label: string | ((status: RequestStatus) => string);
+  /** Replaces a label that is too long for a modal. */
+  shortLabel?(status: RequestStatus): string;
+  /** Completes a sentence that begins with the user, in mrkdwn. `names` are the clusters that it concerns. */
+  report(decision: Decision & { readonly names: string }, status: RequestStatus): string;
+}
+
+const reportRetry: ActionText['report'] = ({ names }) => `retried the migration of ${names}.`;
+
+/** The wording of all actions, in the order of their buttons on a card. */
+export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
+  approve: { label: 'Approve', report: () => 'approved.' },
+  reject: {
+    label: 'Reject',
+    report: ({ detail }) =>
+      detail ? `rejected the request: ${escapeText(detail, 500)}` : 'rejected the request.',
+  },
+  retry: { label: 'Retry', report: reportRetry },
+  resend: {
+    label: ({ recovery }) =>
+      recovery?.operation?.kind === 'move-out' ? 'Resend Move-Out' : 'Resend Takeover',
+    report: ({ names }) => `resent the unanswered OCP request for ${names}.`,
+  },
+  'take-over-anyway': {
+    label: 'Take Over Anyway',
+    report: ({ names }, { source }) =>
+      `chose to take over ${names} although OCP ${source}'s inventory may still list the hosts.`,
+  },
+  'retry-blocked': {
+    label(status) {
+      const blocked = listClustersInPhase(status, 'blocked');
+      return status.clusters.length === 1 ? 'Retry' : formatScopedLabel(blocked, (name) => `Retry ${name}`);
+    },
+    shortLabel: () => 'Retry',
+    report: reportRetry,
+  },
+  skip: {
+    label: 'Skip Failed Step',
+    report: ({ names, skipped = [] }) =>
+      `skipped ${joinItems(skipped.map(formatSubtaskName), 3) || 'the failed step'} for ${names}.`,
+  },
+  'roll-back': {
+    label: (status) =>
+      formatMigrationLabel(status, (name) =>
+        isActiveUnmanaged(status)
+          ? `Return ${name} to OCP ${status.source}`
+          : `Keep ${name} in OCP ${status.source}`,
+      ),
+    shortLabel: (status) => (isActiveUnmanaged(status) ? 'Return to Source OCP' : 'Keep in Source OCP'),
+    report: ({ names }, { source }) => `chose to roll back the migration of ${names} to OCP ${source}.`,
+  },
+  'roll-forward': {
+    label: ({ target }) => (target === undefined ? 'Move Out Anyway' : `Continue to OCP ${target}`),
+    shortLabel: () => 'Continue to Target OCP',
+    report: ({ names }, { source, target }) =>
+      target === undefined
+        ? `chose to move ${names} out of OCP ${source} anyway.`
+        : `chose to continue migrating ${names} to OCP ${target}.`,
+  },
+  pause: {
+    label: (status) => formatMigrationLabel(status, (name) => `Pause After ${name}`),
+    shortLabel: () => 'Pause After This Cluster',
+    report: () => 'paused the queued migrations.',
+  },
+  resume: {
+    label(status) {
+      const count = listWaitingClusters(status).length;
+      return count > 1 ? `Resume ${count} Clusters` : 'Resume Migration';
+    },
+    report: () => 'resumed the request.',
+  },
+  cancel: {
+    label(status) {
+      const waiting = listWaitingClusters(status);
+      if (waiting.length === status.clusters.length) return 'Cancel Migration';
+      return waiting.length === 1
+        ? formatScopedLabel(waiting, (name) => `Cancel Migration of ${name}`)
+        : `Cancel Remaining ${waiting.length}`;
+    },
+    shortLabel: () => 'Cancel Migration',
+    report: (_, { clusters }) =>
+      clusters.some(({ phase, startedAt }) => phase !== 'not-migrated' && startedAt !== undefined)
+        ? 'canceled the remaining migrations.'
+        : 'canceled the request.',
+  },
+  'hand-off': {
+    label: 'Finish Manually',
+    report: ({ names }) => `chose to finish the migration of ${names} manually.`,
+  },
+};
 
 const MODAL_LABELS = {
   task: 'View Task',
   details: 'Details',
   summary: 'Summary',
-  'mark-taken-over': 'Mark as Taken Over',
+  'mark-taken-over': FOLLOW_UP_ACTION_TEXTS['mark-taken-over'].label,
 } as const;
 
 /** Formats the label of any button or menu item on a card, in plain text. */
 export function formatCardActionLabel(action: CardAction, status: RequestStatus): string {
-  if (isDecision(action)) return formatActionLabel(action, status);
+  if (isRequestAction(action)) return formatActionLabel(action, status);
   if (action !== 'request-again') return MODAL_LABELS[action];
   const { clusters, requestableClusters } = status;
   const isAll = clusters.every(({ key }) => requestableClusters.some((cluster) => cluster.key === key));
@@ -30,53 +134,24 @@ export function formatCardActionLabel(action: CardAction, status: RequestStatus)
 
 /** Formats the label of an action's button, in plain text. */
 export function formatActionLabel(kind: ActionKind, status: RequestStatus): string {
-  const { source, target } = status;
-  const active = listMigrationClusters(status, status.activeMigrationIndex);
-  const waiting = listClustersInPhase(status, 'queued', 'blocked');
-  switch (kind) {
-    case 'approve':
-      return 'Approve';
-    case 'reject':
-      return 'Reject';
-    case 'retry':
-      return formatRetryLabel(status);
-    case 'skip':
-      return 'Skip Failed Step';
-    case 'roll-back':
-      return active.some(isUnmanaged)
-        ? formatMigrationLabel(active, (name) => `Return ${name} to OCP ${source}`)
-        : formatMigrationLabel(active, (name) => `Keep ${name} in OCP ${source}`);
-    case 'roll-forward':
-      return target === undefined ? 'Move Out Anyway' : `Continue to OCP ${target}`;
-    case 'retry-blocked': {
-      const blocked = listClustersInPhase(status, 'blocked');
-      return blocked.length === status.clusters.length && blocked.length === 1
-        ? 'Retry'
-        : formatScopedLabel(blocked, (name) => `Retry ${name}`);
-    }
-    case 'pause':
-      return formatMigrationLabel(active, (name) => `Pause After ${name}`);
-    case 'resume':
-      return waiting.length > 1 ? `Resume ${waiting.length} Clusters` : 'Resume Migration';
-    case 'cancel':
-      if (waiting.length === status.clusters.length) return 'Cancel Migration';
-      return waiting.length === 1
-        ? formatScopedLabel(waiting, (name) => `Cancel Migration of ${name}`)
-        : `Cancel Remaining ${waiting.length}`;
-    case 'hand-off':
-      return 'Finish Manually';
-  }
+  const { label } = ACTION_TEXTS[kind];
+  return typeof label === 'string' ? label : label(status);
 }
 
-function formatRetryLabel({ problems }: RequestStatus): string {
-  const stall = problems.find(({ state }) => state === 'stalled');
-  if (stall?.code === 'hosts-not-deleted' || stall?.code === 'hosts-unreadable') return 'Take Over Anyway';
-  if (stall?.code !== 'outcome-unknown') return 'Retry';
-  return stall.operation === 'move-out' ? 'Resend Move-Out' : 'Resend Takeover';
+/** Formats a confirmation's title and submit label: the button's label, without names if those do not fit. */
+export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): string {
+  const label = formatActionLabel(kind, status);
+  if (getTextLength(label) <= SLACK_LIMITS.viewButton) return label;
+  return ACTION_TEXTS[kind].shortLabel?.(status) ?? label;
+}
+
+function isActiveUnmanaged(status: RequestStatus): boolean {
+  return listActiveClusters(status).some(isUnmanaged);
 }
 
 /** Names the primary and mentions its standbys, because a count could be read as including queued clusters. */
-function formatMigrationLabel(clusters: readonly ClusterStatus[], format: (name: string) => string): string {
+function formatMigrationLabel(status: RequestStatus, format: (name: string) => string): string {
+  const clusters = listActiveClusters(status);
   const standbys =
     clusters.length > 1 ? ` and ${selectPlural(clusters.length - 1, 'Standby', 'Standbys')}` : '';
   return formatScopedLabel(clusters.slice(0, 1), (name) => format(`${name}${standbys}`));

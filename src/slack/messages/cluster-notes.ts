@@ -3,6 +3,7 @@ import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, isAtDestination } from '../../domain/status/request-status.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
 import { formatManagement } from './facts.ts';
@@ -37,13 +38,16 @@ const MAX_NOTES = 5;
 
 /** Formats one line per kind of note, and leaves out whatever the headline already says. */
 export function formatClusterNotes(view: RequestView): string[] {
-  const groups = new Map<string, { note: Note; clusters: ClusterStatus[] }>();
-  for (const cluster of view.status.clusters)
-    for (const note of compact([describePhase(cluster, view), describeExternalChange(cluster)])) {
-      const key = JSON.stringify(note);
-      groups.set(key, { note, clusters: [...(groups.get(key)?.clusters ?? []), cluster] });
-    }
-  const all = [...groups.values()];
+  const entries = view.status.clusters.flatMap((cluster) =>
+    compact([describePhase(cluster, view), describeExternalChange(cluster)]).map((note) => ({
+      note,
+      cluster,
+    })),
+  );
+  const all = groupBy(entries, ({ note }) => note).map((group) => ({
+    note: group[0].note,
+    clusters: group.map(({ cluster }) => cluster),
+  }));
   const hidden = new Set(all.slice(MAX_NOTES).flatMap(({ clusters }) => clusters));
   return compact([
     ...all

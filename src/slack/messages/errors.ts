@@ -1,8 +1,9 @@
 /** The messages for denied and failed actions. */
 
+import { ACTIONS } from '../../domain/actions/actions.ts';
 import type { Denial } from '../../domain/actions/decision.ts';
 import type { RoleDenial } from '../../domain/actions/permissions.ts';
-import type { ActionKind } from '../../domain/actions/recovery.ts';
+import type { ActionKind } from '../../domain/request/events.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { formatMention } from '../blocks/mrkdwn.ts';
 import { joinItems } from './lists.ts';
@@ -65,7 +66,7 @@ function formatLateClick(
       ? 'This request has expired, so your click had no effect.'
       : `${formatMention(closed.by)} has already ${closed.outcome} this request, so your click had no effect.`;
   if (endedAt !== undefined) return 'This request has already ended, so your click had no effect.';
-  if ((kind === 'approve' || kind === 'reject') && phase !== 'awaiting-approval')
+  if (ACTIONS[kind].role === 'approver' && phase !== 'awaiting-approval')
     return `This request was already approved by ${joinItems(approvedBy.map(formatMention))}, so your click had no effect.`;
   return `The request has changed, so your click had no effect. Check the card again, or run \`/moveout status ${id}\`.`;
 }

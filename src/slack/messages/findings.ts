@@ -9,6 +9,7 @@ import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backu
 import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { formatFailure, formatFailureSummary } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
@@ -23,7 +24,7 @@ export function formatSpecWarnings(
 ): string[] {
   const clusters = spec.migrations.flat();
   const entries = clusters.flatMap((cluster) => cluster.warnings.map((warning) => ({ cluster, warning })));
-  const findings = groupEqual(entries, ({ warning }) => warning).map((group) => {
+  const findings = groupBy(entries, ({ warning }) => warning).map((group) => {
     const text = formatClusterWarning(group[0].warning);
     const affected = group.map(({ cluster }) => cluster);
     return clusters.length === 1 ? text : `${formatClusterNames(affected, clusters)}: ${text}`;
@@ -37,7 +38,7 @@ export function formatSpecWarnings(
 
 /** Formats the clusters that were left out of a request as mrkdwn lines, one per reason. */
 export function formatSkippedClusters({ excluded }: Pick<RequestSpec, 'excluded'>): string[] {
-  return groupEqual(excluded, ({ reason }) => formatFailureSummary(reason) ?? reason).map((group) => {
+  return groupBy(excluded, ({ reason }) => formatFailureSummary(reason) ?? reason).map((group) => {
     const [{ reason }] = group;
     const names = formatClusterNames(group, excluded);
     const summary = formatFailureSummary(reason);
@@ -125,18 +126,6 @@ function formatScope(scope: BackupScope): string {
     case 'second-copy':
       return `the secondary backup of ${formatScope(scope.of)}`;
   }
-}
-
-/** Groups the items whose values are structurally equal, in order of first appearance. */
-function groupEqual<T>(items: readonly T[], getValue: (item: T) => unknown): [T, ...T[]][] {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const key = JSON.stringify(getValue(item));
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return [...groups.values()];
 }
 
 function formatProxyWarning(clusters: readonly ClusterSpec[]): string | undefined {

@@ -1,7 +1,7 @@
 /** The wording of follow-ups, of the checklist after a migration, and of the daily reminder. */
 
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
+import { parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import type {
   BackupObstacle,
   TrackedCluster,
@@ -14,11 +14,20 @@ import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { getClusterLabel } from '../../domain/status/cluster-status.ts';
 import type { OpenFollowUp } from '../../domain/status/follow-up-status.ts';
 import type { ManualStep } from '../../domain/status/manual-steps.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
-import { formatImportInstruction, formatImportItem, IMPORT_LABELS } from './credential-import.ts';
 import { formatTime } from './dates.ts';
+import { FOLLOW_UP_ACTION_TEXTS, formatScopeOf } from './follow-up-actions.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
-import { formatCount, formatNames, formatOcps, joinItems, MAX_LIST_LENGTH, selectPlural } from './lists.ts';
+import {
+  formatCount,
+  formatNameOrCount,
+  formatNames,
+  formatOcps,
+  joinItems,
+  MAX_LIST_LENGTH,
+  selectPlural,
+} from './lists.ts';
 import { MANAGED_TWICE_ADVICE } from './problems.ts';
 import type { RequestView, ViewContext } from './view-context.ts';
 
@@ -72,13 +81,7 @@ const CATALOG: { readonly [K in Kind]: (facts: GroupFacts<K>) => string } = {
 
 /** Groups follow-ups that can share a line, keeping their order. */
 export function groupFollowUps(followUps: readonly OpenFollowUp[]): FollowUpGroup[] {
-  const groups = new Map<string, FollowUpGroup>();
-  for (const item of followUps) {
-    const key = JSON.stringify([item.followUp.kind, getGroupDiscriminator(item)]);
-    const group = groups.get(key);
-    groups.set(key, group === undefined ? [item] : [...group, item]);
-  }
-  return [...groups.values()];
+  return groupBy(followUps, (item) => [item.followUp.kind, getGroupDiscriminator(item)]);
 }
 
 function getGroupDiscriminator({ cluster, ocp, followUp }: OpenFollowUp): unknown {
@@ -148,13 +151,7 @@ export function formatBackupScope(
   scopeKey: string,
   context: Pick<FollowUpContext, 'spec'> = {},
 ): string {
-  const name = formatCode(getLabel(cluster, context));
-  const format = (scope: BackupScope): string => {
-    if (scope.kind === 'second-copy') return `the secondary backup of ${format(scope.of)}`;
-    if (scope.kind === 'tenant') return `tenant ${formatCode(scope.name)} of ${name}`;
-    return scope.kind === 'cluster' ? name : `the tenants of ${name}`;
-  };
-  return format(parseBackupScope(scopeKey));
+  return formatScopeOf(getLabel(cluster, context), scopeKey);
 }
 
 const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
@@ -188,7 +185,7 @@ export function formatChecklistLines(view: RequestView): string[] {
   const { followUps, credentialImports, manualSteps } = view.status;
   return [
     ...groupFollowUps(followUps).map((group) => formatChecklistItem(group, view)),
-    ...credentialImports.map((item) => formatImportItem(item, view.spec)),
+    ...credentialImports.map((item) => formatImportItem(item, view)),
     ...manualSteps.map((step) => formatManualStep(step, view)),
   ];
 }
@@ -256,7 +253,7 @@ export function formatDailyReminder(
   const icon = SEVERITY_ICONS[severity === 'critical' ? 'critical' : 'warning'];
   const lines = [
     ...formatFollowUpLines(followUps, view),
-    ...imports.map((item) => formatImportInstruction(item, view.spec)),
+    ...imports.map((item) => formatImportInstruction(item, view)),
   ];
   const count = lines.length;
   return compact([
@@ -269,8 +266,8 @@ export function formatDailyReminder(
 /** Formats the only reminder about a request's credential imports, for when nothing else is open. */
 export function formatImportReminder({ spec, status }: RequestView): string {
   return [
-    `${formatMention(spec.requester)} Only the credential import is left. When you have finished it, click *${IMPORT_LABELS.done}* on the card. This is the only reminder.`,
-    ...status.credentialImports.map((item) => `☐ ${formatImportInstruction(item, spec)}`),
+    `${formatMention(spec.requester)} Only the credential import is left. When you have finished it, click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}* on the card. This is the only reminder.`,
+    ...status.credentialImports.map((item) => `☐ ${formatImportInstruction(item, { spec })}`),
   ].join('\n');
 }
 
@@ -281,8 +278,26 @@ export function formatFollowUpsResolved(clusters: readonly NamedCluster[], view:
   return `${PHASE_ICONS.completed} ${allClear}${names} ${selectPlural(clusters.length, 'is', 'are')} monitored and backed up as before.`;
 }
 
-/** Says which OCP has taken a cluster over according to a user, and who said so. */
-export function formatMarkedAsTakenOver(cluster: TrackedCluster): string {
-  const { ocp = '', by = '' } = cluster.externalOcp ?? {};
-  return `${formatMention(by)} marked ${formatCode(getClusterKey(cluster))} as taken over by ${escapeText(ocp, 100)}.`;
+/** Formats the instruction for a credential import in one sentence. */
+export function formatImportInstruction(
+  { clusters, ocp }: CredentialImport,
+  context: Pick<FollowUpContext, 'spec'> = {},
+): string {
+  const names = formatNameOrCount(clusters.map((cluster) => getLabel(cluster, context)));
+  return `Import the credentials of ${names} into OCP ${ocp} under Credential Management.`;
+}
+
+/** Formats the instruction for a credential import, and says who has the files. */
+export function formatImportItem(
+  item: CredentialImport,
+  context: Pick<FollowUpContext, 'spec'> = {},
+): string {
+  const requester = formatMention(item.requester);
+  const { files, isExportedInConsole, source } = item;
+  return compact([
+    formatImportInstruction(item, context),
+    isExportedInConsole && `${requester} exported them in OCP ${source}'s console.`,
+    files.length > 0 &&
+      `${requester} received ${formatNames(files)} by direct message, and has the encryption key.`,
+  ]).join(' ');
 }

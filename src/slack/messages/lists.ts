@@ -1,6 +1,8 @@
 /** Formats lists and counts. */
+
+import type { FailedSubtask } from '../../domain/migration/failure.ts';
 import type { ClusterStatus } from '../../domain/status/status.ts';
-import { formatCode } from '../blocks/mrkdwn.ts';
+import { escapeText, formatCode } from '../blocks/mrkdwn.ts';
 
 /** The most names that a list shows. It counts the rest. */
 export const MAX_LIST_LENGTH = 8;
@@ -32,6 +34,11 @@ export function formatNames(names: readonly string[], max = MAX_LIST_LENGTH): st
   );
 }
 
+/** Names one cluster, or counts several. */
+export function formatNameOrCount(names: readonly string[]): string {
+  return names.length === 1 ? formatNames(names) : formatCount(names.length, 'cluster');
+}
+
 /** Joins the names of clusters, each as code. */
 export function formatClusters(
   clusters: readonly Pick<ClusterStatus, 'label'>[],
@@ -46,4 +53,9 @@ export function formatClusters(
 /** Joins the names of OCPs: `OCP hz and OCP sh`. */
 export function formatOcps(names: readonly string[]): string {
   return joinItems(names.map((name) => `OCP ${name}`));
+}
+
+/** Formats a subtask's name and its host, if any. */
+export function formatSubtaskName({ name, host }: Pick<FailedSubtask, 'name' | 'host'>): string {
+  return `"${escapeText(name, 100)}"${host === undefined ? '' : ` on ${formatCode(host)}`}`;
 }

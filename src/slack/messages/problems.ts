@@ -1,6 +1,6 @@
 /** The catalog of problems: what is wrong and what to do next, for each code. */
-import type { ActionKind } from '../../domain/actions/recovery.ts';
-import type { FailedSubtask } from '../../domain/migration/failure.ts';
+
+import type { ActionKind } from '../../domain/request/events.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import {
   isUnmanaged,
@@ -8,12 +8,19 @@ import {
   listMigrationClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
-import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
+import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { SEVERITY_ICONS } from './icons.ts';
-import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from './lists.ts';
+import {
+  formatClusters,
+  formatCount,
+  formatNames,
+  formatSubtaskName,
+  joinItems,
+  selectPlural,
+} from './lists.ts';
 import type { RequestView } from './view-context.ts';
 
 /** The wording of a problem, as whole sentences in mrkdwn. */
@@ -37,11 +44,6 @@ export const MANAGED_TWICE_ADVICE =
   "*Never use Delete, which destroys the data.* Choose the OCP that keeps the cluster. In the other OCP's console, use Migrate Cluster, which only releases the cluster from that OCP.";
 
 type Sentences = readonly (string | false | undefined)[];
-
-/** Formats a subtask's name and its host, if any. */
-export function formatSubtaskName({ name, host }: Pick<FailedSubtask, 'name' | 'host'>): string {
-  return `"${escapeText(name, 100)}"${host === undefined ? '' : ` on ${formatCode(host)}`}`;
-}
 
 /** Formats the instruction for an OCP whose clock check fails although the clocks agree. */
 export function formatClockCheckAdvice(ocp: string): string {
@@ -73,8 +75,9 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
   const retry = retryButton && `Then click ${retryButton}.`;
   const rollBackButton = problem.state === 'stalled' && button('roll-back');
   const giveUp = rollBackButton && `To roll back instead, click ${rollBackButton}.`;
+  const overrideButton = button('take-over-anyway');
   const override =
-    retryButton && `${retryButton} skips this wait, but two OCPs could then manage the same hosts.`;
+    overrideButton && `${overrideButton} skips this wait, but two OCPs could then manage the same hosts.`;
   // A move-out is rolled back within its own task.
   const nameTask = (operation: 'move-out' | 'takeover') =>
     operation === 'move-out' && status.recovery?.isReturning ? 'rollback' : operation;
@@ -167,15 +170,17 @@ function describeProblem(problem: Problem, view: RequestView): [description: Sen
         [`The ${problem.operation} task was rolled back in OCP ${problem.ocp}, but not by Moveout.`],
         ['Find out who rolled the task back, and whether the migration is still wanted.', retry],
       ];
-    case 'outcome-unknown':
+    case 'outcome-unknown': {
+      const resendButton = button('resend');
       return [
         [`OCP ${problem.ocp} did not respond to the ${problem.operation} request, and shows no task for it.`],
         [
           'Moveout keeps checking.',
-          retryButton &&
-            `If OCP ${problem.ocp}'s Task Center has no ${problem.operation} task for ${names}, choose ${retryButton} from the menu.`,
+          resendButton &&
+            `If OCP ${problem.ocp}'s Task Center has no ${problem.operation} task for ${names}, choose ${resendButton} from the menu.`,
         ],
       ];
+    }
     case 'listing-mismatch':
       return [
         [

@@ -1,7 +1,8 @@
 /** Plans the replies that a request's thread is still missing, in order. It does no I/O. */
-import { isImportEvent, type RequestEvent } from '../../domain/request/events.ts';
+import type { RequestEvent } from '../../domain/request/events.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { AlertEpisode, Cursor, StoredRequest } from '../../ports/storage.ts';
+import { compact } from '../blocks/mrkdwn.ts';
 import {
   formatFinalMessage,
   formatLatestDecision,
@@ -36,9 +37,13 @@ export interface TimelineContext {
   readonly admins: readonly string[];
 }
 
-/** The events that only the card and the progress message show. */
+/** The events that get no reply, other than the report of the decision that caused them. */
 const ROUTINE_TYPES = [
-  'takeover-observed',
+  'approved',
+  'closed',
+  'resumed',
+  'recovery-chosen',
+  'follow-up-decided',
   'started',
   'credentials-delivered',
   'operation-intended',
@@ -91,7 +96,12 @@ export function planTimeline(
     before = after;
     const seq = index + 1;
     // Most events need no reply, and so no view, which is expensive.
-    if (isRoutine(event) && episodes.length === 0 && after.endedAt === undefined) {
+    if (
+      isRoutine(event) &&
+      event.action === undefined &&
+      episodes.length === 0 &&
+      after.endedAt === undefined
+    ) {
       add({ replies: [], episodes }, { postedSeq: seq });
       continue;
     }
@@ -113,7 +123,7 @@ export function planTimeline(
 }
 
 function endsRequest(event: RequestEvent, { status }: RequestView): boolean {
-  return status.endedAt === event.at && !isImportEvent(event);
+  return status.endedAt === event.at && event.type !== 'follow-up-decided';
 }
 
 function isStall(event: RequestEvent): boolean {
@@ -127,7 +137,7 @@ function planEvent(
   episodes: readonly AlertEpisode[],
 ): AlertPlan {
   if (endsRequest(event, view)) return { replies: [formatFinalMessage(view)], episodes };
-  const replies = listEventReplies(event, view).filter((reply) => reply !== undefined);
+  const replies = compact([event.action && formatLatestDecision(view), ...listEventReplies(event, view)]);
   if (!('migration' in event && isStall(event))) return { replies, episodes };
   const problem = view.status.problems.find(
     ({ migrationIndex, state }) => migrationIndex === event.migration && state !== 'delayed',
@@ -143,21 +153,14 @@ function planEvent(
 }
 
 /** Lists the replies for an event that is neither a stall nor the end. */
-function listEventReplies(event: RequestEvent, view: RequestView): (Reply | undefined)[] {
+function listEventReplies(event: RequestEvent, view: RequestView): Reply[] {
   if (isRoutine(event)) return [];
   switch (event.type) {
     case 'requested':
     case 'reminded':
       return [formatReviewRequest(view, event.type === 'reminded')];
-    case 'approved':
-    case 'resumed':
-    case 'credential-import-resolved':
-    case 'recovery-chosen':
-      return [formatLatestDecision(view)];
-    case 'closed':
-      return event.actor === 'moveout' ? [] : [formatLatestDecision(view)];
     case 'paused':
-      return [event.actor === 'moveout' ? formatPauseNotice(view) : formatLatestDecision(view)];
+      return event.actor === 'moveout' ? [formatPauseNotice(view)] : [];
     case 'scheduled':
       return [formatScheduledStart(view, event.migration, event.until)];
     case 'hosts-retained': {
@@ -171,10 +174,7 @@ function listEventReplies(event: RequestEvent, view: RequestView): (Reply | unde
         pause !== undefined && 'migrationIndex' in pause && event.outcome !== 'not-migrated';
       // A pause takes effect only once no other migration is in progress.
       const announcesPause = (isSetback || causesPause) && activeMigrationIndex === undefined;
-      return [
-        event.outcome === 'handed-off' ? formatLatestDecision(view) : undefined,
-        announcesPause ? formatPauseNotice(view) : undefined,
-      ];
+      return announcesPause ? [formatPauseNotice(view)] : [];
     }
     // The alerts cover these.
     case 'operation-rejected':

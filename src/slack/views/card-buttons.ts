@@ -4,28 +4,8 @@ import type { ProblemCode } from '../../domain/status/problem.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { buildButton, buildOption } from '../blocks/builders.ts';
 import { compact } from '../blocks/mrkdwn.ts';
-import { formatCardActionLabel } from '../messages/actions.ts';
+import { ACTION_TEXTS, formatCardActionLabel } from '../messages/actions.ts';
 import { type CardAction, encodeButtonValue, toCardActionId } from '../wire-ids.ts';
-
-/** The order of the buttons after the green one, and of the menu. */
-const ACTION_ORDER: readonly CardAction[] = [
-  'task',
-  'approve',
-  'reject',
-  'retry',
-  'retry-blocked',
-  'skip',
-  'roll-back',
-  'roll-forward',
-  'pause',
-  'resume',
-  'cancel',
-  'hand-off',
-  'request-again',
-  'mark-taken-over',
-  'summary',
-  'details',
-];
 
 /** Slack's limit for an overflow menu. */
 const MAX_MENU_ITEMS = 5;
@@ -40,8 +20,8 @@ const BUTTONS_BY_STALL: Partial<Record<ProblemCode, readonly CardAction[]>> = {
   'ocp-unreachable': WAITING_BUTTONS,
   'non-ocp-failure': WAITING_BUTTONS,
   'listing-mismatch': WAITING_BUTTONS,
-  'hosts-not-deleted': ['retry'],
-  'hosts-unreadable': ['retry'],
+  'hosts-not-deleted': ['take-over-anyway'],
+  'hosts-unreadable': ['take-over-anyway'],
   'managed-by-other-ocp': ['hand-off'],
 };
 
@@ -77,17 +57,18 @@ export function renderCardButtons(status: RequestStatus, isPrivate = false): Act
   return { type: 'actions', block_id: 'card.row', elements };
 }
 
+/** Lists the actions in the order of the buttons after the green one, and of the menu. */
 function listCardActions(status: RequestStatus): CardAction[] {
   const hasEnded = status.endedAt !== undefined;
-  const available = compact<CardAction>([
-    ...status.actions.map(({ kind }) => kind),
+  const order = Object.keys(ACTION_TEXTS);
+  return compact<CardAction>([
     status.hasTask && 'task',
-    hasEnded && status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged') && 'mark-taken-over',
+    ...status.actions.map(({ kind }) => kind).sort((a, b) => order.indexOf(a) - order.indexOf(b)),
     hasEnded && status.requestableClusters.length > 0 && 'request-again',
+    hasEnded && status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged') && 'mark-taken-over',
     hasEnded && status.startedAt !== undefined && 'summary',
     'details',
   ]);
-  return ACTION_ORDER.filter((action) => available.includes(action));
 }
 
 /** Lists the actions that get a button of their own, if the request offers them. */

@@ -33,7 +33,7 @@ import { formatClockCheckRisk, formatProblem, MANAGED_TWICE_ADVICE } from '../me
 import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../messages/progress-line.ts';
 import type { RequestView } from '../messages/view-context.ts';
 import { renderCardButtons } from './card-buttons.ts';
-import { renderCardImports } from './credential-import.ts';
+import { renderCardImports } from './follow-ups.ts';
 
 /** What a card depends on besides its request. */
 export interface CardOptions {

@@ -1,23 +1,31 @@
 /** The confirmation modals behind a card's buttons. Each says what happens to this cluster and to the queued ones. */
 import type { KnownBlock } from '@slack/types';
-import type { ActionKind } from '../../domain/actions/recovery.ts';
+import type { ActionKind } from '../../domain/request/events.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
   isUnmanaged,
+  listActiveClusters,
   listClustersInPhase,
   listMigrationClusters,
+  listWaitingClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { buildSections, buildTextInput } from '../blocks/builders.ts';
-import { compact, escapeText, formatMention, getTextLength, SLACK_LIMITS } from '../blocks/mrkdwn.ts';
-import { formatActionLabel } from '../messages/actions.ts';
+import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
 import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
 import { formatBackupScope } from '../messages/follow-ups.ts';
-import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
-import { formatClockCheckRisk, formatSubtaskName } from '../messages/problems.ts';
+import {
+  formatClusters,
+  formatCount,
+  formatNames,
+  formatSubtaskName,
+  joinItems,
+  selectPlural,
+} from '../messages/lists.ts';
+import { formatClockCheckRisk } from '../messages/problems.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /** The block ID of the input in which an approver explains a rejection. */
@@ -25,20 +33,6 @@ export const REASON_BLOCK_ID = 'reason';
 
 /** The label of every confirmation's close button. */
 export const CONFIRMATION_CLOSE_LABEL = 'Go Back';
-
-/** Formats a confirmation's title and submit label: the button's label, without names if those do not fit. */
-export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): string {
-  const label = formatActionLabel(kind, status);
-  if (getTextLength(label) <= SLACK_LIMITS.viewButton) return label;
-  const shortLabels: Partial<Record<ActionKind, string>> = {
-    'roll-back': listActive(status).some(isUnmanaged) ? 'Return to Source OCP' : 'Keep in Source OCP',
-    'roll-forward': 'Continue to Target OCP',
-    'retry-blocked': 'Retry',
-    cancel: 'Cancel Migration',
-    pause: 'Pause After This Cluster',
-  };
-  return shortLabels[kind] ?? label;
-}
 
 /**
  * Renders the body of an action's confirmation, apart from any takeover inputs.
@@ -72,7 +66,9 @@ const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => Paragraph
   reject: ({ status, spec }) => [
     `${formatStaying(status.clusters, status.source)} ${formatMention(spec.requester)} will see your reason and can submit a new request.`,
   ],
-  retry: describeRetry,
+  retry: ({ status }) => [formatRetryEffect(status), formatQueueOutlook(status)],
+  resend: describeResend,
+  'take-over-anyway': describeTakeOverAnyway,
   'retry-blocked': ({ status }) => [
     `Moveout repeats the preflight checks for ${formatClusters(listClustersInPhase(status, 'blocked'))}, and starts the migration if they pass. Other clusters are not affected.`,
   ],
@@ -80,7 +76,7 @@ const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => Paragraph
   'roll-back': describeRollBack,
   'roll-forward': describeRollForward,
   pause: ({ status }) => [
-    `The migration of ${formatClusters(listActive(status))} continues to its end.`,
+    `The migration of ${formatClusters(listActiveClusters(status))} continues to its end.`,
     formatQueuePause(status),
   ],
   resume: describeResume,
@@ -88,11 +84,8 @@ const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => Paragraph
   'hand-off': describeHandOff,
 };
 
-const listActive = (status: RequestStatus) => listMigrationClusters(status, status.activeMigrationIndex);
-const listWaiting = (status: RequestStatus) => listClustersInPhase(status, 'queued', 'blocked');
-
 function formatUnreachableWarning(ocp: string, { status }: RequestView): string {
-  const names = formatClusters(listActive(status));
+  const names = formatClusters(listActiveClusters(status));
   return `⚠️ *OCP ${ocp} is unreachable*, so Moveout cannot check whether it manages ${names}. If it does, or takes over later, two OCPs will manage the same cluster. If you can, first abort any task for ${names} in OCP ${ocp}'s Task Center. Do not shut down OCP ${ocp}: it may manage other clusters.`;
 }
 
@@ -102,7 +95,7 @@ function formatStaying(clusters: readonly ClusterStatus[], source: string): stri
 }
 
 function formatQueuePause(status: RequestStatus): string | undefined {
-  const waiting = listWaiting(status);
+  const waiting = listWaitingClusters(status);
   if (waiting.length === 0) return undefined;
   return `${formatClusters(waiting)} will stay queued in OCP ${status.source} until someone resumes the request.`;
 }
@@ -190,28 +183,35 @@ function describeResume(view: RequestView): Paragraphs {
 }
 
 function describeCancellation({ status }: RequestView): Paragraphs {
-  const active = listActive(status);
+  const active = listActiveClusters(status);
   return [
-    `${formatStaying(listWaiting(status), status.source)} Migrating later requires a new request and a new approval.`,
+    `${formatStaying(listWaitingClusters(status), status.source)} Migrating later requires a new request and a new approval.`,
     active.length > 0 &&
       `This does not stop the migration of ${formatClusters(active)}, which has already started.`,
     status.clusters.some(({ endedAt }) => endedAt !== undefined) && 'Finished migrations are not affected.',
   ];
 }
 
-function describeRetry({ status }: RequestView): Paragraphs {
-  return [formatRetryEffect(status), formatQueueOutlook(status)];
+function describeResend({ status }: RequestView): Paragraphs {
+  const { ocp, kind } = status.recovery?.operation ?? {};
+  return [
+    `*Resend only if OCP ${ocp}'s Task Center has no ${kind} task for ${formatClusters(listActiveClusters(status))}.* Moveout then sends the ${kind} request again.`,
+    formatQueueOutlook(status),
+  ];
+}
+
+function describeTakeOverAnyway({ status }: RequestView): Paragraphs {
+  const hosts = status.recovery?.undeletedHosts ?? [];
+  return [
+    `OCP ${status.target} will take over ${formatClusters(listActiveClusters(status))} although OCP ${status.source}'s inventory may still list ${formatNames(hosts)}. *Two OCPs will then have agents on ${selectPlural(hosts.length, 'this host', 'these hosts')}.*`,
+    formatQueueOutlook(status),
+  ];
 }
 
 function formatRetryEffect(status: RequestStatus): string {
-  const { source, target = source, recovery, problems } = status;
-  const active = listActive(status);
+  const { source, target = source, recovery } = status;
+  const active = listActiveClusters(status);
   const names = formatClusters(active);
-  const stall = problems.find(({ state }) => state === 'stalled');
-  if (stall?.code === 'outcome-unknown')
-    return `*Resend only if OCP ${stall.ocp}'s Task Center has no ${stall.operation} task for ${names}.* Moveout then sends the ${stall.operation} request again.`;
-  if (stall?.code === 'hosts-not-deleted' || stall?.code === 'hosts-unreadable')
-    return `OCP ${target} will take over ${names} although OCP ${source}'s inventory may still list ${formatNames(stall.hosts)}. *Two OCPs will then have agents on ${selectPlural(stall.hosts.length, 'this host', 'these hosts')}.*`;
   const operation = recovery?.operation;
   if (operation?.taskId !== undefined)
     return `OCP ${operation.ocp} retries its ${operation.kind} task for ${names}.`;
@@ -229,7 +229,7 @@ function describeSkip({ status }: RequestView): Paragraphs {
       : `*Skip this step only if ${formatNames(hosts)} ${selectPlural(hosts.length, 'is', 'are')} permanently lost.*`;
   return [
     `${condition} Otherwise, fix the cause and click *Retry*.`,
-    `OCP ${operation?.ocp ?? status.source} skips ${joinItems(subtasks.map(formatSubtaskName))}, and the migration of ${formatClusters(listActive(status))} continues.`,
+    `OCP ${operation?.ocp ?? status.source} skips ${joinItems(subtasks.map(formatSubtaskName))}, and the migration of ${formatClusters(listActiveClusters(status))} continues.`,
     formatQueueOutlook(status),
   ];
 }
@@ -239,7 +239,7 @@ function describeRollBack({ status, spec }: RequestView): Paragraphs {
     formatBackupScope(cluster, tenant, { spec }),
   );
   const { source, clusters } = status;
-  const active = listActive(status);
+  const active = listActiveClusters(status);
   const names = formatClusters(active);
   const operation = status.recovery?.operation;
   return [
@@ -259,7 +259,7 @@ function describeRollBack({ status, spec }: RequestView): Paragraphs {
 
 function describeRollForward({ status }: RequestView): Paragraphs {
   const { source, target, recovery } = status;
-  const names = formatClusters(listActive(status));
+  const names = formatClusters(listActiveClusters(status));
   const queueOutlook = formatQueueOutlook({ ...status, recovery: undefined });
   if (target === undefined)
     return [`Moveout moves ${names} out of OCP ${source}, as approved.`, queueOutlook];
@@ -273,7 +273,7 @@ function describeRollForward({ status }: RequestView): Paragraphs {
 
 function listHandOffSteps(status: RequestStatus, awaitingTakeover: readonly ClusterStatus[]): string[] {
   const { source, target, recovery } = status;
-  const active = listActive(status);
+  const active = listActiveClusters(status);
   const backupStep = `Check the backup strategies in the OCP that manages ${formatClusters(active)}.`;
   const managedTwice = active.filter(isManagedTwice);
   const inSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
@@ -298,7 +298,7 @@ function listHandOffSteps(status: RequestStatus, awaitingTakeover: readonly Clus
 }
 
 function describeHandOff({ status }: RequestView): Paragraphs {
-  const active = listActive(status);
+  const active = listActiveClusters(status);
   const names = formatClusters(active);
   const isTakenOver = ({ management }: ClusterStatus) =>
     management.kind === 'elsewhere' ||

@@ -8,7 +8,7 @@ import type { assessDecommission, RemainingResources } from '../../domain/follow
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
-import { IMPORT_LABELS } from '../messages/credential-import.ts';
+import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
 import { formatStaleRecordAdvice } from '../messages/follow-ups.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
 import { formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
@@ -127,7 +127,7 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
   const followUpStep =
     returningClusters.length > 0
       ? `Resolve the follow-ups below. Until then, a cluster may have to return to OCP ${report.ocp}.`
-      : `Import the credentials below, and then click *${IMPORT_LABELS.done}*.`;
+      : `Import the credentials below, and then click *${FOLLOW_UP_ACTION_TEXTS['complete-import'].label}*.`;
   if (returningClusters.length + credentialImports.length > 0)
     blocks.push(
       buildSection(`${++stepNumber}. ${followUpStep}`),

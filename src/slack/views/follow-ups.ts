@@ -1,45 +1,36 @@
-/** The list of open follow-ups, and the modals and replies of its buttons. */
+/** The open follow-ups and their buttons, in lists and on a card. */
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
+import type { FollowUpAction } from '../../domain/follow-up/follow-up-action.ts';
+import type { FollowUpActionKind } from '../../domain/request/events.ts';
 import {
   type ClusterFollowUps,
   listFollowUpsByUrgency,
   type OpenFollowUp,
 } from '../../domain/status/follow-up-status.ts';
-import { buildButton, buildSection, buildSections, buildTextInput } from '../blocks/builders.ts';
-import { formatCode } from '../blocks/mrkdwn.ts';
+import { buildButton, buildButtonRow, buildSection, buildSections } from '../blocks/builders.ts';
+import { formatMention } from '../blocks/mrkdwn.ts';
 import { formatTime } from '../messages/dates.ts';
+import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
 import {
   type FollowUpGroup,
-  formatBackupScope,
   formatChecklistItem,
   formatFollowUpGroup,
-  formatMarkedAsTakenOver,
-  formatPreviousStrategy,
+  formatImportInstruction,
+  formatImportItem,
   getFollowUpIcon,
   groupFollowUps,
 } from '../messages/follow-ups.ts';
-import { formatCount, formatNames, selectPlural } from '../messages/lists.ts';
-import type { ViewContext } from '../messages/view-context.ts';
-import { BLOCKS_PER_IMPORT_ROW, formatImportLine, renderImportRow } from './credential-import.ts';
-
-/** The action ID of Mark as Taken Over and Dismiss. The value is a cluster's ID, or `<ID>|<backup scope>`. */
-const DISMISS_ACTION_ID = 'need.ask';
-/** The action ID of Undo. The value is a tracked cluster's ID. */
-export const UNDO_ACTION_ID = 'need.here';
-/** The block ID of the input that asks which OCP has taken a cluster over. */
-export const OCP_BLOCK_ID = 'ocp';
-
-/** The title and submit button of the Mark as Taken Over modal. */
-export const TAKEN_OVER_LABELS = { title: 'Mark as Taken Over', submit: 'Mark as Taken Over' } as const;
-/** The title and submit button of the Dismiss modal. */
-export const DISMISS_LABELS = { title: 'Dismiss Follow-Up', submit: 'Dismiss' } as const;
+import { formatCount } from '../messages/lists.ts';
+import type { RequestView, ViewContext } from '../messages/view-context.ts';
+import { encodeFollowUpValue, toFollowUpActionId } from '../wire-ids.ts';
 
 /** Further follow-ups are grouped and have no button. `/moveout status <cluster>` shows theirs. */
 const MAX_ROWS = 15;
 const MAX_UNDO_ROWS = 5;
+const BLOCKS_PER_IMPORT_ROW = 2;
 
 /** Splits open follow-ups into rows with a button and groups without one. `count` is the number of lines. */
 export function arrangeFollowUps(clusters: readonly ClusterFollowUps[]) {
@@ -71,10 +62,7 @@ export function renderFollowUps(
     ),
     ...imports.slice(0, maxImportRows).flatMap(renderImportRow),
     ...buildSections(imports.slice(maxImportRows).map(formatImportLine), { maxBlocks: 2 }),
-    ...takenOver.slice(-MAX_UNDO_ROWS).map(({ cluster }) => ({
-      ...buildSection(formatMarkedAsTakenOver(cluster)),
-      accessory: buildButton('Undo', UNDO_ACTION_ID, cluster.id),
-    })),
+    ...takenOver.slice(-MAX_UNDO_ROWS).map(renderUndoRow),
   ];
 }
 
@@ -97,47 +85,66 @@ function formatGroup(group: FollowUpGroup, context: ViewContext): string {
 }
 
 function renderRow(item: OpenFollowUp, context: ViewContext): KnownBlock {
-  const accessory = renderButton(item);
+  const accessory = renderRowButton(item);
   return { ...buildSection(formatGroup([item], context)), ...(accessory && { accessory }) };
 }
 
-function renderButton({ cluster, followUp }: OpenFollowUp): Button | undefined {
-  if (followUp.kind === 'unmanaged')
-    return buildButton(TAKEN_OVER_LABELS.title, DISMISS_ACTION_ID, cluster.id);
-  if (!('strategy' in followUp)) return undefined;
-  return buildButton(DISMISS_LABELS.submit, DISMISS_ACTION_ID, `${cluster.id}|${followUp.strategy.tenant}`);
+function renderRowButton({ cluster, followUp }: OpenFollowUp): Button | undefined {
+  if (followUp.kind === 'unmanaged') return renderClusterButton('mark-taken-over', cluster);
+  return 'strategy' in followUp
+    ? renderClusterButton('dismiss-backups', cluster, followUp.strategy.tenant)
+    : undefined;
 }
 
-/** Renders the content of the modal that asks which OCP has taken these clusters over. */
-export function renderTakenOverPrompt(clusters: readonly TrackedCluster[]): KnownBlock[] {
-  const names = formatNames(clusters.map(getClusterKey));
-  const pronoun = selectPlural(clusters.length, 'this cluster', 'these clusters');
+function renderUndoRow({ cluster }: ClusterFollowUps): KnownBlock {
+  const { ocp = '', by = '' } = cluster.externalOcp ?? {};
+  const report = FOLLOW_UP_ACTION_TEXTS['mark-taken-over'].report([getClusterKey(cluster)], ocp);
+  return {
+    ...buildSection(`${formatMention(by)} ${report}`),
+    accessory: renderClusterButton('undo-taken-over', cluster),
+  };
+}
+
+/** Renders a request's imports for its card. An import is the next step only if nothing else is left to do. */
+export function renderCardImports(view: RequestView): KnownBlock[] {
+  const { credentialImports, followUps, endedAt } = view.status;
+  const isNextStep = endedAt !== undefined && followUps.length + credentialImports.length === 1;
+  return credentialImports.map((item) => ({
+    ...buildSection(`${isNextStep ? '*Next step:*' : '☐'} ${formatImportInstruction(item, view)}`),
+    accessory: renderImportButton('complete-import', item),
+  }));
+}
+
+/** An import is routine, so it has no warning icon. */
+function formatImportLine(item: CredentialImport): string {
+  return `☐ ${item.requestId}: ${formatImportItem(item)}`;
+}
+
+function renderImportRow(item: CredentialImport): KnownBlock[] {
   return [
-    buildSection(
-      `Continue only if another OCP has already taken over ${names}.\nThis only records that fact and stops the reminders. It does not take over ${pronoun}, and it does not turn on monitoring or backups.`,
-    ),
-    buildTextInput({ id: OCP_BLOCK_ID, label: `Which OCP manages ${pronoun} now?`, max_length: 100 }),
+    buildSection(formatImportLine(item)),
+    ...buildButtonRow([
+      renderImportButton('complete-import', item),
+      renderImportButton('dismiss-import', item),
+    ]),
   ];
 }
 
-/** Renders the content of the modal that dismisses the backup follow-up with the scope `scopeKey`. */
-export function renderDismissPrompt(cluster: TrackedCluster, scopeKey: string): KnownBlock[] {
-  const strategies = cluster.strategies.filter(({ tenant }) => tenant === scopeKey);
-  return [
-    `Moveout will stop reminding you about backups for ${formatBackupScope(cluster, scopeKey)}. This does not turn backups on.\nDismiss this follow-up only if backups are already set up or are no longer needed.`,
-    ...strategies.map((strategy) => formatPreviousStrategy(cluster, strategy)),
-  ].map(buildSection);
+function renderClusterButton(kind: FollowUpActionKind, { id, request }: TrackedCluster, detail = ''): Button {
+  return renderButton({ kind, requestId: request, clusterIds: [id], detail });
 }
 
-/** The reply to a click on a follow-up that has been resolved in the meantime. */
-export const FOLLOW_UP_CLOSED_MESSAGE = 'This follow-up is no longer open.';
-
-/** Formats the reply to Dismiss. */
-export function formatDismissed(cluster: TrackedCluster, scopeKey: string): string {
-  return `You dismissed the follow-up about backups for ${formatBackupScope(cluster, scopeKey)}.`;
+function renderImportButton(
+  kind: FollowUpActionKind,
+  { requestId, clusters, ocp }: CredentialImport,
+): Button {
+  return renderButton({ kind, requestId, clusterIds: clusters.map(({ id }) => id), detail: ocp });
 }
 
-/** Formats the reply to Undo. */
-export function formatTakenOverUndone(cluster: TrackedCluster): string {
-  return `${formatCode(getClusterKey(cluster))} is no longer marked as taken over. Run \`/moveout status\` to see its follow-ups.`;
+function renderButton(action: FollowUpAction): Button {
+  return buildButton(
+    FOLLOW_UP_ACTION_TEXTS[action.kind].label,
+    toFollowUpActionId(action.kind),
+    encodeFollowUpValue(action),
+  );
 }

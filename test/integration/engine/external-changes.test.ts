@@ -1,9 +1,10 @@
 /** Clusters that someone moves in the consoles while no migration of theirs is running. */
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { listCredentialImports } from '../../../src/domain/follow-up/credential-import.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
-import { handleImportAction } from '../../../src/engine/follow-up/import-handler.ts';
+import { resolveFollowUp } from '../../../src/engine/follow-up/follow-up-resolver.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { ADA, createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
@@ -38,6 +39,7 @@ async function observeTwice(id: string): Promise<void> {
 
 const listFollowUps = () =>
   listClusterFollowUps(harness.engine()).flatMap(({ followUps }) => followUps.map(({ kind }) => kind));
+const listImports = () => listCredentialImports(harness.engine().trackedClusters.list());
 const loadStatus = async (id: string) => getRequestStatus(harness.engine(), await harness.loadRequest(id));
 const MOVED_TO_TARGET = {
   management: { kind: 'managed', ocps: ['sh'] },
@@ -69,8 +71,9 @@ it('reports a cluster that was moved out while its request expired without appro
   const id = await harness.submitMoveOut('payments');
   await moveOutManually(harness.hz, PAYMENTS);
   harness.advanceClock(DAY_MS);
-  await observeTwice(id);
+  await harness.tick(id);
   expect((await harness.loadRequest(id)).closed?.outcome).toBe('expired');
+  await observeTwice(id);
   expect(listFollowUps()).toEqual(['unmanaged']);
   expect((await loadStatus(id)).clusters).toMatchObject([
     { management: { kind: 'unmanaged' }, externalChange: { kind: 'moved-in-console' } },
@@ -129,7 +132,7 @@ it('opens a credential import when someone takes a moved-out cluster over in a c
   await checkAllClusters(harness.engine());
   harness.advanceClock(60_000);
   await checkAllClusters(harness.engine());
-  expect(await harness.engine().requestStore.listOpenImports()).toMatchObject([
+  expect(listImports()).toMatchObject([
     { requestId: id, source: 'hz', ocp: 'sh', clusters: [{ name: 'payments' }] },
   ]);
 });
@@ -140,7 +143,7 @@ it('opens the credential import if the source still listed the cluster when the 
   await harness.run(id);
   await takeOverManually(harness.sh);
   await expect.poll(() => harness.fetchClusterStatus(harness.sh, PAYMENTS)).toBe('RUNNING');
-  const { trackedClusters, requestStore } = harness.engine();
+  const { trackedClusters } = harness.engine();
   for (const tracked of trackedClusters.list())
     await trackedClusters.update(tracked.id, () => ({ ...tracked, locations: { hz: true, sh: true } }));
   for (let check = 0; check < 3; check++) {
@@ -148,7 +151,7 @@ it('opens the credential import if the source still listed the cluster when the 
     harness.advanceClock(HOUR_MS);
   }
   expect(trackedClusters.list()).toMatchObject([{ locations: { hz: false, sh: true } }]);
-  expect(await requestStore.listOpenImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
+  expect(listImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
 });
 
 it('stores one decision if the import of an archived request is resolved twice at once', async () => {
@@ -156,9 +159,10 @@ it('stores one decision if the import of an archived request is resolved twice a
   const { seq } = await harness.run(requestId);
   const engine = harness.engine();
   await engine.requestStore.archive(requestId);
+  const clusterIds = engine.trackedClusters.list().map(({ id }) => id);
   const results = await Promise.all(
-    (['done', 'dismissed'] as const).map((resolution) =>
-      handleImportAction(engine, ADA, { requestId, ocp: 'sh', versionToken: '1', resolution }),
+    (['complete-import', 'dismiss-import'] as const).map((kind) =>
+      resolveFollowUp(engine, ADA, { kind, requestId, clusterIds, detail: 'sh' }),
     ),
   );
   expect(results.filter((result) => 'denial' in result)).toEqual([{ denial: 'already-resolved' }]);

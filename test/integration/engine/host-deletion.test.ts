@@ -1,7 +1,7 @@
 /** Requirement 5: the target takes a cluster over only after its online hosts were deleted from the source. */
 
 import { afterEach, describe, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/recovery.ts';
+import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
@@ -305,10 +305,10 @@ describe('Take Over Anyway', () => {
   ])('overrides the wait while the source %s', async (_, prepare) => {
     harness = await createEngineHarness({ wrapOcp: asStuckOcp });
     const id = await harness.submitApprovedMigration(['payments']);
-    expect(getAvailableActions(await harness.run(id))).toEqual(['retry', 'roll-back', 'hand-off']);
+    expect(getAvailableActions(await harness.run(id))).toEqual(['take-over-anyway', 'roll-back', 'hand-off']);
     prepare();
     expect(summarizeState(await runForMinutes(id, 10))).toBe(STALLED);
-    await harness.click(id, GRACE, 'retry');
+    await harness.click(id, GRACE, 'take-over-anyway');
     const ended = await harness.run(id);
     expect([summarizeState(ended), getRemainingHosts(ended)]).toEqual(['migrated', HOSTS]);
   });
@@ -320,7 +320,7 @@ describe('Take Over Anyway', () => {
       STALLED,
       ['ocp.moveOut'],
     ]);
-    await harness.click(id, GRACE, 'retry');
+    await harness.click(id, GRACE, 'take-over-anyway');
     expect([summarizeState(await harness.run(id)), harness.listAcceptedOperations()]).toEqual([
       STALLED,
       ['ocp.moveOut', 'ocp.moveOut'],

@@ -1,10 +1,11 @@
 /** Every configured OCP is observed before a takeover, so that no cluster ends up unmanaged or managed twice. */
 import { afterEach, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/recovery.ts';
+import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import {
   createEngineHarness,
   type EngineHarness,
   GRACE,
+  isAccepted,
   summarizeState,
 } from '../../support/engine-harness.ts';
 import { rejectWith } from '../../support/fault-injector.ts';
@@ -49,7 +50,7 @@ it('denies a takeover with undeleted hosts unless its confirmation named the unr
   harness.faults.clear();
   await takeOverManually(harness.hz);
   makeUnreachable(harness, 'ocp');
-  expect(await harness.click(id, GRACE, 'retry', [])).toMatchObject({ denial: 'stale-card' });
+  expect(await harness.click(id, GRACE, 'take-over-anyway', [])).toMatchObject({ denial: 'stale-card' });
 });
 
 it('waits for a slow source, and sends no takeover on retry while someone takes the cluster back there', async () => {
@@ -104,7 +105,7 @@ it('reports a takeover by a third OCP and offers only a hand-off', async () => {
   });
   expect(getAvailableActions(request, { [PAYMENTS]: 'other' })).toEqual(['hand-off']);
   await harness.provideSecrets(id);
-  expect(await harness.click(id, GRACE, 'retry')).toHaveProperty('denial');
+  expect(await harness.click(id, GRACE, 'retry')).toMatchObject({ denial: 'action-unavailable' });
   expect(await fetchStatuses()).toEqual(['gone', 'gone']);
 });
 
@@ -136,7 +137,7 @@ it('allows a retry only if its confirmation named the unreachable third OCP', as
   makeUnreachable(harness, 'bj');
   expect(await harness.click(id, GRACE, 'retry', [])).toMatchObject({ denial: 'stale-card' });
   await harness.provideSecrets(id);
-  expect(await harness.click(id, GRACE, 'retry', ['bj'])).toHaveProperty('done');
+  expect(await harness.click(id, GRACE, 'retry', ['bj'])).toSatisfy(isAccepted);
   expect(summarizeState(await harness.run(id))).toBe('migrated');
 });
 
@@ -144,7 +145,7 @@ it("rolls back the target's failed takeover first when a rollback was chosen dur
   harness = await createEngineHarness();
   const id = await stallOnFailedTakeover(harness);
   makeUnreachable(harness, 'sh');
-  expect(await harness.click(id, GRACE, 'roll-back', ['sh'])).toHaveProperty('done');
+  expect(await harness.click(id, GRACE, 'roll-back', ['sh'])).toSatisfy(isAccepted);
   harness.faults.clear();
   expect(summarizeState(await harness.run(id))).toBe('task-failed');
   await harness.click(id, GRACE, 'retry');

@@ -1,6 +1,6 @@
 /** No cluster is lost to misleading OCP data: stale lists, a reinstalled OCP, or missing permissions. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/recovery.ts';
+import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import { type ClusterSummary, getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
 import {
@@ -44,7 +44,7 @@ it('moves out the right cluster after a reinstalled OCP has reassigned the clust
   expect(summarizeState(await harness.run(id))).toBe('outcome-unknown');
   const countBefore = (await harness.hz.ocp.listClusters()).length;
   await harness.hz.updateState(reinstallOcp);
-  await harness.click(id, GRACE, 'retry');
+  await harness.click(id, GRACE, 'resend');
   expect(summarizeState(await harness.run(id, () => false))).toBe('moved-out');
   const remaining = await harness.hz.ocp.listClusters();
   expect(remaining.map(getClusterKey)).not.toContain(PAYMENTS);
@@ -73,7 +73,7 @@ it('denies a retry while a stale list is unconfirmed, and allows it after the ne
   const id = await stallOnRejectedTakeover(harness);
   harness.stubResponse('ocp.listClusters', () => staleList);
   await harness.provideSecrets(id);
-  expect(await harness.click(id, GRACE, 'retry', [])).toHaveProperty('denial');
+  expect(await harness.click(id, GRACE, 'retry', [])).toMatchObject({ denial: 'stale-card' });
   await harness.click(id, GRACE, 'retry');
   expect(summarizeState(await harness.run(id))).toBe('migrated');
 });

@@ -10,6 +10,7 @@ import {
   createEngineHarness,
   type EngineHarness,
   GRACE,
+  isAccepted,
   summarizeState,
 } from '../../support/engine-harness.ts';
 import { rejectWith } from '../../support/fault-injector.ts';
@@ -86,7 +87,7 @@ it('alerts again and restarts the two hours after an operator retries', async ()
   rejectWithNewNumbers('ocp.moveOut', 20);
   await harness.run(id);
   harness.advanceClock(HOUR_MS);
-  expect(await harness.click(id, GRACE, 'retry-blocked')).toHaveProperty('done');
+  expect(await harness.click(id, GRACE, 'retry-blocked')).toSatisfy(isAccepted);
   const request = await harness.run(id, hasEnded);
   const alerts = (await listFailures(id)).filter(({ isAlert }) => isAlert);
   expect(alerts).toHaveLength(2);

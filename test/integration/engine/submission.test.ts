@@ -5,7 +5,7 @@ import { submitRequest } from '../../../src/engine/request/submission.ts';
 import { deleteStaleSecrets } from '../../../src/engine/secrets/request-secrets.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { buildClusterSpec, EXAMPLE_SPEC } from '../../fixtures/requests.ts';
-import { createEngineHarness, type EngineHarness, GRACE } from '../../support/engine-harness.ts';
+import { createEngineHarness, type EngineHarness, GRACE, isAccepted } from '../../support/engine-harness.ts';
 
 const KEY = 'Correct-Horse-7-Battery';
 const LOYALTY = { ...EXAMPLE_SPEC, migrations: [[buildClusterSpec({ name: 'loyalty' })]] };
@@ -80,8 +80,6 @@ it('records exactly one event for each accepted action when two clicks race', as
   const id = await harness.submitMoveOut('payments');
   const results = await Promise.all([harness.approve(id), harness.click(id, GRACE, 'cancel')]);
   const events = await harness.loadEventTypes(id);
-  expect(results.filter((result) => result !== undefined && 'done' in result)).toHaveLength(
-    events.length - 1,
-  );
+  expect(results.filter(isAccepted)).toHaveLength(events.length - 1);
   expect(await harness.click('MO-ZZZZZZ', GRACE, 'cancel')).toBeUndefined();
 });

@@ -1,12 +1,14 @@
 /** Whatever fails, a cluster is moved out once and taken over once, and is not left unmanaged. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type ActionKind, getAvailableActions } from '../../../src/domain/actions/recovery.ts';
+import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
+import type { ActionKind } from '../../../src/domain/request/events.ts';
 import type { PrecheckResult, TakeoverParams } from '../../../src/ports/ocp-client.ts';
 import {
   ADA,
   createEngineHarness,
   type EngineHarness,
   GRACE,
+  isAccepted,
   summarizeState,
 } from '../../support/engine-harness.ts';
 import {
@@ -34,7 +36,7 @@ const duringMoveOut = (action: () => unknown) => harness.beforeNextCall('ocp.fet
 
 async function chooseRecovery(id: string, kind: ActionKind): Promise<void> {
   await harness.provideSecrets(id);
-  expect(await harness.click(id, GRACE, kind), kind).toHaveProperty('done');
+  expect(await harness.click(id, GRACE, kind), kind).toSatisfy(isAccepted);
 }
 
 it('finishes a migration whose cluster is UNAVAILABLE in the target', async () => {
@@ -63,17 +65,17 @@ describe('when a takeover has no clear response', () => {
   it.each<[string, InjectedFault]>([
     ['never arrives', NO_RESPONSE],
     ['arrives late', DELAYED],
-  ])('takes over exactly once if the call %s and the requester retries', async (_, fault) => {
+  ])('takes over exactly once if the call %s and the requester resends it', async (_, fault) => {
     const id = await harness.submitApprovedMigration(['payments']);
     harness.faults.inject('sh.takeOver', fault);
     const stalled = await harness.run(id);
     expect([summarizeState(stalled), getAvailableActions(stalled)]).toEqual([
       'outcome-unknown',
-      ['retry', 'roll-back', 'hand-off'],
+      ['resend', 'roll-back', 'hand-off'],
     ]);
     await harness.faults.deliverDelayedCalls();
     await harness.provideSecrets(id);
-    await harness.click(id, ADA, 'retry');
+    await harness.click(id, ADA, 'resend');
     expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
     expect(harness.listAcceptedOperations()).toEqual(ONE_OF_EACH);
   });

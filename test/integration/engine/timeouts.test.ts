@@ -1,7 +1,7 @@
 /** Every wait has a timeout, and leads to a warning or a stall in time. */
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { getAvailableActions } from '../../../src/domain/actions/recovery.ts';
+import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import type { Task } from '../../../src/domain/cluster/task.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { OcpError } from '../../../src/ports/ocp-client.ts';

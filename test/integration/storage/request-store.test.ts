@@ -228,27 +228,32 @@ it('lists ended requests newest first, up to the limit', async () => {
   expect((await store.listEnded(9)).map(({ request }) => request.id)).toEqual([A, C, B]);
 });
 
-it('keeps a new credential import after a crash that left the archived file behind', async () => {
-  const { backend, archived } = await createExampleStorage();
+it('keeps an active file with more events than the archived copy that a crash left behind', async () => {
+  const { backend, folder, archived } = await createExampleStorage();
   const stale = await readFile(archived);
   const { at, actor } = buildCanceledEvent();
   await appendToRequest(await openRequestStore(backend), B, [
-    { type: 'takeover-observed', ocp: 'sh', cluster: 'cl2:1', at, actor },
+    { type: 'follow-up-decided', action: 'complete-import', clusters: ['cl2:1001'], detail: 'sh', at, actor },
   ]);
+  await copyFile(archived, join(folder, 'active', `${B}.json`));
   await writeFile(archived, stale);
   const store = await openRequestStore(backend);
-  expect((await store.listEnded(9)).map(({ request }) => request.observedTakeovers.length)).toEqual([1]);
+  const listLastActions = async () =>
+    (await store.listEnded(9)).map(({ request }) => request.decisions.at(-1)?.action);
+  expect(await listLastActions()).toEqual(['complete-import']);
+  await store.archive(B);
+  expect(await listLastActions()).toEqual(['complete-import']);
 });
 
-it.each(['active', 'archived'] as const)('admits that it skipped a damaged %s file', async (kind) => {
-  const storage = await createExampleStorage();
+it('admits that it skipped a damaged active file', async () => {
+  const { backend, active } = await createExampleStorage();
   const hasSkipped = async () => {
-    const store = await openRequestStore(storage.backend);
-    await store.listOpenImports();
+    const store = await openRequestStore(backend);
+    await store.listActive();
     return store.hasSkippedRecords();
   };
   expect(await hasSkipped()).toBe(false);
-  await writeFile(storage[kind], '{');
+  await writeFile(active, '{');
   expect(await hasSkipped()).toBe(true);
 });
 

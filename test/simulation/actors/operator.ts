@@ -1,6 +1,6 @@
 /** The engineer on call. After the faults, they repair the world and do what each card advises. */
 
-import type { ActionKind } from '../../../src/domain/actions/recovery.ts';
+import type { ActionKind } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { Problem } from '../../../src/domain/status/problem.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
@@ -15,7 +15,14 @@ import { repairOcp } from './script.ts';
 import { click, getStatus } from './slack-user.ts';
 
 /** What to click if the card recommends nothing, in order of preference. Finish Manually would prove nothing. */
-const FALLBACK_ACTIONS: readonly ActionKind[] = ['retry', 'resume', 'retry-blocked', 'roll-forward'];
+const FALLBACK_ACTIONS: readonly ActionKind[] = [
+  'retry',
+  'resend',
+  'take-over-anyway',
+  'resume',
+  'retry-blocked',
+  'roll-forward',
+];
 
 /** Ends all faults. An OCP that was removed from the settings returns only if it is still needed. */
 export async function heal(world: World): Promise<void> {

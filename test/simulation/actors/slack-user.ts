@@ -1,15 +1,20 @@
 /** What people do in Slack. They call the same use cases as the listeners, with what a modal would collect. */
 
-import { type ActionKind, findTakeoverNeedingInput } from '../../../src/domain/actions/recovery.ts';
+import { findTakeoverNeedingInput } from '../../../src/domain/actions/recovery.ts';
 import { getClusterKey, isOffline } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
-import type { ClusterSpec, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
+import type {
+  ActionKind,
+  ClusterSpec,
+  RequestSpec,
+  StartPolicy,
+} from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
 import type { EngineContext } from '../../../src/engine/context.ts';
 import { checkOpenFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
-import { handleImportAction } from '../../../src/engine/follow-up/import-handler.ts';
+import { resolveFollowUp } from '../../../src/engine/follow-up/follow-up-resolver.ts';
 import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
 import { getOcpByName } from '../../../src/engine/ocp-lookup.ts';
 import { findUnreachableOcps, handleAction } from '../../../src/engine/request/action-handler.ts';
@@ -131,7 +136,7 @@ export async function click(
       user === 'stranger' ? guessPasswords(request) : reenterInputs(world, request, action.kind);
     const result = await handleAction(engine, requestId, USER_IDS[user], input, secrets);
     const fields = { requestId, button: action.kind, user, waivedOcps: unreachableOcps, clickedAt };
-    world.journal.add('click', { ...fields, result: 'denial' in result ? result.denial : 'done' });
+    world.journal.add('click', { ...fields, result: result.denial ?? 'done' });
   } catch (error) {
     if (!(error instanceof PlantedError)) ignoreOperationalError(error);
   }
@@ -146,9 +151,23 @@ function guessPasswords({ migrations }: MigrationRequest): RequestSecrets {
 export async function markImportsAsDone(world: World, request: MigrationRequest): Promise<void> {
   const engine = world.bot.getContext()?.engine;
   if (engine === undefined) return;
-  for (const item of getRequestStatus(engine, request).credentialImports)
+  for (const { requestId, clusters, ocp } of getRequestStatus(engine, request).credentialImports) {
+    const clusterIds = clusters.map(({ id }) => id);
     for (const user of [USER_IDS.stranger, APPROVER])
-      await handleImportAction(engine, user, { ...item, resolution: 'done' });
+      await resolveFollowUp(engine, user, { kind: 'complete-import', requestId, clusterIds, detail: ocp });
+  }
+}
+
+/** Dismisses the follow-ups about backups, after a stranger has tried to. */
+export async function dismissBackupFollowUps(world: World, request: MigrationRequest): Promise<void> {
+  const engine = world.bot.getContext()?.engine;
+  if (engine === undefined) return;
+  for (const { cluster, followUp } of getRequestStatus(engine, request).followUps) {
+    if (!('strategy' in followUp)) continue;
+    const subject = { requestId: request.id, clusterIds: [cluster.id], detail: followUp.strategy.tenant };
+    for (const user of [USER_IDS.stranger, APPROVER])
+      await resolveFollowUp(engine, user, { kind: 'dismiss-backups', ...subject });
+  }
 }
 
 function findAction(actions: RequestStatus['actions'], button: ActionKind | number) {

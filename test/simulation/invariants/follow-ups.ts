@@ -104,21 +104,12 @@ export function remindsOnlyInTheMorning(
 
 /** `/moveout status` notices that follow-ups have been resolved. */
 export function dropsResolvedFollowUps({ status }: ShownSubject, world: World): boolean {
-  return status.followUps.length === 0 || !isResolvable(world);
-}
-
-/** An OCP before V4.3.2 does not report tenants' strategies, so those follow-ups can only be dismissed. */
-function isResolvable(world: World): boolean {
-  return (
-    hadOnly(world, 'fail-task') &&
-    world.setup.targetVersion !== '4.2.2' &&
-    world.setup.sourceVersion !== '4.2.2'
-  );
+  return status.followUps.length === 0 || !hadOnly(world, 'fail-task');
 }
 
 /** Once everything is resolved, the thread says so, once, if it has reminded anyone. */
 export function closesResolvedFollowUps(subject: ShownSubject, world: World): boolean {
-  if (!isResolvable(world)) return true;
+  if (!hadOnly(world, 'fail-task')) return true;
   const { followUps, credentialImports } = subject.status;
   const resolvedAt = world.journal.list('phase').find(({ name }) => name === 'resolved')?.position ?? 0;
   const reminders = listPosts(subject, world).filter(({ topic }) => topic?.kind === 'daily-reminder');
@@ -130,7 +121,7 @@ export function closesResolvedFollowUps(subject: ShownSubject, world: World): bo
 /** A cluster that has left is tracked for 30 days. Its strategies, which may contain keys, are deleted once it is resolved. */
 export function tracksClustersForThirtyDays(subject: ShownSubject, world: World): boolean {
   const { key, migration, request } = subject;
-  if (!isResolvable(world) || !hasSucceeded(migration)) return true;
+  if (!hadOnly(world, 'fail-task') || !hasSucceeded(migration)) return true;
   const tracked = world.bot
     .getContext()
     ?.engine.trackedClusters.list()

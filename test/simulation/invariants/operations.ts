@@ -73,7 +73,7 @@ export function storesIntentFirst({ call, ocp }: Write, { key, migration: { oper
 export function takesOverOnlyWhereChosen({ call, ocp }: Write, subject: Subject, world: World): boolean {
   if (call !== 'takeOver') return true;
   const direction = listEvents(subject, world, 'recovery-chosen').findLast(
-    ({ event }) => event.action !== 'retry',
+    ({ event }) => event.action === 'roll-back' || event.action === 'roll-forward',
   );
   return ocp === (direction?.event.action === 'roll-back' ? 'hz' : subject.request.spec.target);
 }

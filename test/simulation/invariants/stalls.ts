@@ -57,7 +57,7 @@ function hasTrueCause(reason: StallReason, subject: Subject, world: World): bool
         hasObstacle(subject, world) &&
         !(
           hadOnly(world, 'ocp', 'change') &&
-          history.decisions.length === 0 &&
+          listEvents(subject, world, 'recovery-chosen').length === 0 &&
           listWrites(clusters, world, 'moveOut').some(({ outcome }) => outcome === 'accepted')
         )
       );

@@ -169,7 +169,11 @@ export function recordsFailedTaskTruly({ event }: Entry<'event'>, subject: Subje
     history.task?.intent.cluster !== subject.key
   )
     return true;
-  if (history.decisions.length > 0 || !hadOnly(world, 'fail-task', 'fail-clock-check')) return true;
+  if (
+    listEvents(subject, world, 'recovery-chosen').length > 0 ||
+    !hadOnly(world, 'fail-task', 'fail-clock-check')
+  )
+    return true;
   const ocp = OCP_BY_ROLE[history.task.intent.ocp];
   const task = listTasks(subject.states, subject.key).find(
     (other) => other.ocp === ocp && other.id === history.task?.id,

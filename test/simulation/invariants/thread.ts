@@ -377,7 +377,7 @@ const ANNOUNCED_EVENTS: readonly RequestEvent['type'][] = [
   'paused',
   'resumed',
   'recovery-chosen',
-  'credential-import-resolved',
+  'follow-up-decided',
 ];
 
 /** Guarantee 5: each decision, each new start time and the end of the request is in the thread or a direct message. */

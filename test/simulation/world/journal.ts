@@ -1,6 +1,5 @@
 /** The record of everything that happened in a run. Invariants judge it, and the trace prints it. */
-import type { ActionKind } from '../../../src/domain/actions/recovery.ts';
-import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import type { ActionKind, RequestEvent } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { ReplyTopic } from '../../../src/slack/messages/timeline.ts';
 import type { Action, ConsoleUse, OcpName, UserName } from '../scenario.ts';

@@ -35,15 +35,15 @@ export const BUTTONS = {
   firstStandby: 'form.open.0',
   selectAll: 'form.open.all',
   newRequest: 'form.open.home',
-  dismissFollowUp: 'need.ask',
-  undoTakenOver: 'need.here',
+  dismissBackups: 'follow-up.dismiss-backups',
+  undoTakenOver: 'follow-up.undo-taken-over',
   /** A card has this button too. It needs no confirmation. */
-  markImportDone: 'import.done',
-  dismissImport: 'import.dismiss',
+  markImportDone: 'follow-up.complete-import',
+  dismissImport: 'follow-up.dismiss-import',
 } as const;
 
-/** The callback ID of the modal that dismisses a credential import. */
-export const IMPORT_DISMISSAL_CALLBACK_ID = 'card.dismiss-import';
+/** The callback ID of the modals that confirm an action on a follow-up. */
+export const FOLLOW_UP_CALLBACK_ID = 'card.follow-up';
 
 /** The callback ID of the request form and of the notices that replace it. */
 export const FORM_CALLBACK_ID = 'form';

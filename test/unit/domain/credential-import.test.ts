@@ -1,17 +1,21 @@
-/** Which credential imports a request has, and who may resolve them. */
+/** Which credential imports a request has, and how they are resolved. */
 import { expect, it } from 'vitest';
+import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
+import { listCredentialImports } from '../../../src/domain/follow-up/credential-import.ts';
+import type { FollowUpAction } from '../../../src/domain/follow-up/follow-up-action.ts';
 import {
-  decideImportAction,
-  listCredentialImports,
-} from '../../../src/domain/follow-up/credential-import.ts';
+  applyFollowUpAction,
+  selectAffectedClusters,
+} from '../../../src/domain/follow-up/follow-up-action.ts';
 import type { EventBody, MigrationEvent } from '../../../src/domain/request/events.ts';
 import {
   buildRequest,
+  buildTrackedClusters,
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
-  PAYMENTS,
   TAKEOVER_EVENTS,
+  TRACKED_CLUSTER,
   TWO_MIGRATIONS,
 } from '../../fixtures/requests.ts';
 
@@ -21,14 +25,17 @@ const ROLLED_BACK: MigrationEvent = { type: 'ended', outcome: 'rolled-back' };
 const HANDED_OFF: MigrationEvent = { type: 'ended', outcome: 'handed-off' };
 const FIRST_MIGRATED = [APPROVED, ...inFirstMigration(...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS, MIGRATED)];
 const SECOND_MIGRATED: EventBody = { ...MIGRATED, migration: 1 };
-const RESOLVED: EventBody = {
-  type: 'credential-import-resolved',
-  ocp: 'sh',
-  clusters: [PAYMENTS],
-  resolution: 'done',
+const CLICK: FollowUpAction = {
+  kind: 'complete-import',
+  requestId: 'MO-7K3F2A',
+  clusterIds: [TRACKED_CLUSTER.id],
+  detail: 'sh',
 };
-const CLICK = { requestId: 'MO-7K3F2A', ocp: 'sh', versionToken: '1', resolution: 'done' } as const;
-const OPERATOR = { id: GRACE, isAdmin: false };
+const BOTH_MIGRATED = buildTrackedClusters(
+  buildRequest([...FIRST_MIGRATED, SECOND_MIGRATED], TWO_MIGRATIONS),
+);
+const [FIRST, SECOND] = [BOTH_MIGRATED.slice(0, 1), BOTH_MIGRATED.slice(1)];
+const FIRST_RESOLVED = FIRST.map((cluster) => applyFollowUpAction(cluster, CLICK, GRACE));
 
 it.each<[string, MigrationEvent[], string[]]>([
   ['is still running', [...MOVE_OUT_EVENTS], []],
@@ -40,34 +47,27 @@ it.each<[string, MigrationEvent[], string[]]>([
   ['was handed off after the takeover', [...MOVE_OUT_EVENTS, ...TAKEOVER_EVENTS, HANDED_OFF], ['sh']],
 ])('lists the OCPs that need credentials if the migration %s', (_, events, ocps) => {
   const request = buildRequest([APPROVED, ...inFirstMigration(...events)]);
-  expect(listCredentialImports(request).map(({ ocp }) => ocp)).toEqual(ocps);
+  expect(listCredentialImports(buildTrackedClusters(request)).map(({ ocp }) => ocp)).toEqual(ocps);
 });
 
 it('has an import without files if the credentials were exported in the console', () => {
   const request = buildRequest(FIRST_MIGRATED, { exportedInConsole: true });
-  expect(listCredentialImports(request)).toMatchObject([{ ocp: 'sh', files: [], isExportedInConsole: true }]);
+  expect(listCredentialImports(buildTrackedClusters(request))).toMatchObject([
+    { ocp: 'sh', files: [], isExportedInConsole: true },
+  ]);
 });
 
 it('opens again for the clusters that arrive after it was marked as done', () => {
-  const events = [...FIRST_MIGRATED, RESOLVED];
-  expect(listCredentialImports(buildRequest(events, TWO_MIGRATIONS))).toEqual([]);
-  expect(listCredentialImports(buildRequest([...events, SECOND_MIGRATED], TWO_MIGRATIONS))).toMatchObject([
+  expect(listCredentialImports(FIRST_RESOLVED)).toEqual([]);
+  expect(listCredentialImports([...FIRST_RESOLVED, ...SECOND])).toMatchObject([
     { clusters: [{ name: 'loyalty' }] },
   ]);
 });
 
 it('resolves exactly the clusters that the user was shown', () => {
-  const decide = (...events: EventBody[]) =>
-    decideImportAction(buildRequest([...FIRST_MIGRATED, ...events], TWO_MIGRATIONS), CLICK, OPERATOR);
-  expect(decide()).toMatchObject({ event: RESOLVED });
-  expect(decide(RESOLVED)).toEqual({ denial: 'already-resolved' });
-  expect(decide(SECOND_MIGRATED)).toEqual({ denial: 'more-clusters-arrived' });
-  expect(decide(RESOLVED, SECOND_MIGRATED)).toEqual({ denial: 'more-clusters-arrived' });
-});
-
-it('denies a user who is not an operator', () => {
-  const outsider = { ...OPERATOR, notApprover: 'not-in-channel', notRequester: 'not-in-channel' } as const;
-  expect(decideImportAction(buildRequest(FIRST_MIGRATED), CLICK, outsider)).toEqual({
-    denial: 'not-in-channel',
-  });
+  const select = (clusters: readonly TrackedCluster[]) => selectAffectedClusters(clusters, CLICK);
+  expect(select(FIRST)).toEqual({ clusters: FIRST });
+  expect(select(FIRST_RESOLVED)).toEqual({ denial: 'already-resolved' });
+  expect(select(BOTH_MIGRATED)).toEqual({ denial: 'more-clusters-arrived' });
+  expect(select([...FIRST_RESOLVED, ...SECOND])).toEqual({ denial: 'more-clusters-arrived' });
 });

@@ -1,5 +1,6 @@
 /** When each action is available, who may use it, and when it is denied. */
 import { describe, expect, it } from 'vitest';
+import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import {
   type ActionInput,
   createVersionToken,
@@ -7,8 +8,8 @@ import {
   decideAction,
 } from '../../../src/domain/actions/decision.ts';
 import type { Actor, RoleDenial } from '../../../src/domain/actions/permissions.ts';
-import { type ActionKind, getAvailableActions } from '../../../src/domain/actions/recovery.ts';
 import type {
+  ActionKind,
   ClusterLocations,
   EventBody,
   MigrationEvent,
@@ -67,7 +68,12 @@ const CASES: [string, MigrationRequest, readonly ActionKind[], ClusterLocations?
   [
     'the outcome of the move-out is unknown',
     withOne(sent, stalled('outcome-unknown')),
-    ['retry', 'roll-back', 'hand-off'],
+    ['resend', 'roll-back', 'hand-off'],
+  ],
+  [
+    'the source still lists the hosts',
+    withOne(...MOVE_OUT_EVENTS, stalled('hosts-not-deleted')),
+    ['take-over-anyway', 'roll-back', 'hand-off'],
   ],
   [
     'the source is unreachable',
@@ -288,7 +294,7 @@ it('records the skippable subtasks and the current locations when a user skips',
       {
         migration: 0,
         type: 'recovery-chosen',
-        action: 'retry',
+        action: 'skip',
         skip: [81],
         locations: { [PAYMENTS]: 'source' },
         clusters: [PAYMENTS],

@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import {
   applyMigrationProgress,
-  dismissBackupStrategy,
   markMovedOut,
   mergeTrackedCluster,
   type TrackedCluster,
@@ -14,8 +13,10 @@ import {
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../../src/domain/follow-up/follow-up.ts';
+import { applyFollowUpAction } from '../../../src/domain/follow-up/follow-up-action.ts';
 import {
   buildRequest,
+  GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
   PAYMENTS,
@@ -92,9 +93,15 @@ it.each<[string, TrackedStrategy, ObservedBackup | undefined, readonly string[]]
 
 it('reports backups as unknown until they are read or dismissed', () => {
   const withoutBackups = { ocps: ['sh'], isCertain: true };
+  const action = {
+    kind: 'dismiss-backups',
+    requestId: MOVED_OUT.request,
+    clusterIds: [MOVED_OUT.id],
+  } as const;
+  const dismiss = (detail: string) => applyFollowUpAction(MOVED_OUT, { ...action, detail }, GRACE);
   expect(deriveFollowUps(MOVED_OUT, withoutBackups)).toEqual([{ kind: 'backups-unknown', strategy: WEEKLY }]);
-  expect(deriveFollowUps(dismissBackupStrategy(MOVED_OUT, 'crm'), withoutBackups)).toHaveLength(1);
-  expect(deriveFollowUps(dismissBackupStrategy(MOVED_OUT, 'pay'), withoutBackups)).toEqual([]);
+  expect(deriveFollowUps(dismiss('crm'), withoutBackups)).toHaveLength(1);
+  expect(deriveFollowUps(dismiss('pay'), withoutBackups)).toEqual([]);
 });
 
 const fromEarlier = { ...WEEKLY, isFromEarlierMigration: true };

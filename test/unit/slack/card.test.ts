@@ -49,8 +49,8 @@ it('puts the buttons directly after the facts, the problem and the next step of 
 });
 
 it.each<[FixtureName, readonly string[]]>([
-  ['problem-hosts-not-deleted', ['retry']],
-  ['problem-hosts-unreadable', ['retry']],
+  ['problem-hosts-not-deleted', ['take-over-anyway']],
+  ['problem-hosts-unreadable', ['take-over-anyway']],
   ['pause-downtime', ['resume', 'cancel']],
   ['problem-outcome-unknown', ['roll-back']],
 ])('has no green button for %s', (name, buttons) => {

@@ -3,20 +3,20 @@
  * OCP manages it, and the modal names the OCPs that are unreachable.
  */
 import { expect, it } from 'vitest';
-import type { ActionKind } from '../../../src/domain/actions/recovery.ts';
-import type { EventBody, MigrationEvent, RequestEvent } from '../../../src/domain/request/events.ts';
+import { needsOcpCheck } from '../../../src/domain/actions/actions.ts';
+import type { ActionKind, EventBody, MigrationEvent } from '../../../src/domain/request/events.ts';
 import { foldRequest, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestObservations } from '../../../src/domain/status/observations.ts';
 import { deriveRequestStatus } from '../../../src/domain/status/request-status.ts';
-import { needsOcpCheck } from '../../../src/engine/request/action-handler.ts';
-import { formatActionLabel } from '../../../src/slack/messages/actions.ts';
+import { formatActionLabel, formatSubmitLabel } from '../../../src/slack/messages/actions.ts';
 import { formatDenial } from '../../../src/slack/messages/errors.ts';
-import { formatSubmitLabel, renderConfirmation } from '../../../src/slack/views/confirmation.ts';
+import { renderConfirmation } from '../../../src/slack/views/confirmation.ts';
 import {
   ADA,
   atMinute,
   buildApprovedEvent,
   buildCanceledEvent,
+  buildEvent,
   buildEventLog,
   buildRequest,
   buildRequestedEvent,
@@ -55,7 +55,7 @@ const render = (...args: Parameters<typeof renderConfirmation>) =>
 
 it.each<[ActionKind, string, MigrationEvent[]]>([
   ['retry', 'the target rejected the takeover', [rejected]],
-  ['retry', 'the outcome of the takeover is unknown', [{ type: 'stalled', reason: 'outcome-unknown' }]],
+  ['resend', 'the outcome of the takeover is unknown', [{ type: 'stalled', reason: 'outcome-unknown' }]],
   ['skip', 'the takeover task failed', [accepted, { type: 'stalled', reason: 'task-failed' }]],
   [
     'roll-forward',
@@ -92,7 +92,7 @@ it('gives no end time that contradicts the rounded duration', () => {
 
 it('refers to the requester before resuming only after downtime', () => {
   const renderPausedBy = (actor: string) => {
-    const paused: RequestEvent = { type: 'paused', at: atMinute(2).toISOString(), actor };
+    const paused = buildEvent({ type: 'paused' }, actor, atMinute(2).toISOString());
     return render(
       'resume',
       toView(foldRequest('MO-7K3F2A', [...buildEventLog([{ type: 'approved' }]), paused])),

@@ -8,6 +8,7 @@ import { planDailyReminder } from '../../../src/slack/thread/daily-reminder.ts';
 import {
   ADA,
   buildRequest,
+  buildTrackedClusters,
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
@@ -90,7 +91,11 @@ it.each<[string, FollowUp[]]>([
 ])('mentions a credential import %s on the first morning only', (_, followUps) => {
   const request = buildRequest(inFirstMigration(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }));
   const plan = (now: Date, lastCheckedAt = '') => {
-    const trackedClusters = [{ cluster: MOVED_OUT_CLUSTER, followUps, observedAt: now }];
+    const trackedClusters = buildTrackedClusters(request).map((cluster) => ({
+      cluster,
+      followUps,
+      observedAt: now,
+    }));
     const status = deriveRequestStatus(
       request,
       { trackedClusters },

@@ -3,7 +3,7 @@ import { WebClient } from '@slack/web-api';
 import { expect, it, onTestFinished } from 'vitest';
 import { PreconditionError } from '../../../src/ports/errors.ts';
 import { createCredentialDelivery } from '../../../src/slack/thread/direct-messages.ts';
-import { ADA, createEngineHarness, GRACE } from '../../support/engine-harness.ts';
+import { ADA, createEngineHarness, GRACE, isAccepted } from '../../support/engine-harness.ts';
 
 async function openRequest() {
   const harness = await createEngineHarness();
@@ -21,7 +21,7 @@ it.each([
     harness.accounts.set(ADA, status);
     expect(await harness.approve(id)).toMatchObject({ denial });
     expect(await harness.loadEventTypes(id)).toEqual(['requested']);
-    expect(await harness.click(id, GRACE, 'reject')).toHaveProperty('done');
+    expect(await harness.click(id, GRACE, 'reject')).toSatisfy(isAccepted);
   },
 );
 

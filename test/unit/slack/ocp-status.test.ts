@@ -3,7 +3,6 @@
 import { expect, it } from 'vitest';
 import type { ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
-import { listCredentialImports } from '../../../src/domain/follow-up/credential-import.ts';
 import type { OcpResources } from '../../../src/domain/follow-up/decommission.ts';
 import type { RequestSpec } from '../../../src/domain/request/events.ts';
 import { createDurationHistory } from '../../../src/engine/duration-history.ts';
@@ -17,6 +16,7 @@ import { type DecommissionReport, renderDecommissionReport } from '../../../src/
 import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 import {
   buildRequest,
+  buildTrackedClusters,
   inFirstMigration,
   TRACKED_CLUSTER,
   UNRESTRICTED_SCHEDULE,
@@ -51,14 +51,14 @@ async function loadReport({
   };
   const activeRequests = spec === undefined ? [] : [{ request: buildRequest([], spec) }];
   const movedOutCluster = { ...TRACKED_CLUSTER, addresses: [], locations: { hz: false } };
+  const trackedClusters = trackedCluster === undefined ? [] : [{ ...movedOutCluster, ...trackedCluster }];
   const migrated = inFirstMigration({ type: 'ended', outcome: 'migrated' });
-  const imports =
-    importSource === undefined ? [] : listCredentialImports(buildRequest(migrated, { source: importSource }));
+  const withImports =
+    importSource === undefined ? [] : buildTrackedClusters(buildRequest(migrated, { source: importSource }));
   const engine = {
     ocps: [{ name: 'sh', listClusters: async () => targetClusters }],
     requestStore: {
       listActive: async () => activeRequests,
-      listOpenImports: async () => imports,
       hasSkippedRecords: () => damaged === 'requests',
     },
     clock: { now: () => new Date() },
@@ -69,7 +69,7 @@ async function loadReport({
     schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 86_400_000 },
     trackedClusters: {
       hasSkippedRecords: () => damaged === 'clusters',
-      list: () => (trackedCluster === undefined ? [] : [{ ...movedOutCluster, ...trackedCluster }]),
+      list: () => [...trackedClusters, ...withImports],
     },
     ocpRecords: { list: () => [] },
   };

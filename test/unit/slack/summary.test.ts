@@ -9,6 +9,7 @@ import {
   atMinute,
   buildClusterSpec,
   buildRequest,
+  buildTrackedClusters,
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
@@ -20,14 +21,11 @@ import { buildFixture } from '../../gallery/requests.ts';
 
 const MIGRATED = inFirstMigration({ type: 'ended', outcome: 'migrated' });
 
-function summarize(
-  events: EventBody[],
-  spec: Partial<RequestSpec> = {},
-  observations: RequestObservations = {},
-) {
+function summarize(events: EventBody[], spec: Partial<RequestSpec> = {}, observations?: RequestObservations) {
   const request = buildRequest(events, spec);
   const context = { ...UNRESTRICTED_SCHEDULE, now: atMinute(60), approvalTtlMs: 86_400_000 };
-  const status = deriveRequestStatus(request, observations, context);
+  const trackedClusters = buildTrackedClusters(request).map((cluster) => ({ cluster, followUps: [] }));
+  const status = deriveRequestStatus(request, observations ?? { trackedClusters }, context);
   return formatSummary({ spec: request.spec, status, now: context.now, timezone: 'UTC' });
 }
 
@@ -50,7 +48,7 @@ it('lists every decision with its user and full date, and names a skipped step',
     ...inFirstMigration(
       ...MOVE_OUT_EVENTS.slice(0, 2),
       { type: 'stalled', reason: 'task-failed', task },
-      { type: 'recovery-chosen', action: 'retry', skip: [1], locations: {}, clusters: ['payments:1001'] },
+      { type: 'recovery-chosen', action: 'skip', skip: [1], locations: {}, clusters: ['payments:1001'] },
     ),
     { type: 'closed', outcome: 'canceled' },
   ]).filter((line) => line.includes(GRACE) && line.includes('2026-11-02'));

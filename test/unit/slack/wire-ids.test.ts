@@ -1,6 +1,6 @@
 /** The IDs and values that a card's buttons send back. */
 import { expect, it } from 'vitest';
-import { ACTION_KINDS } from '../../../src/domain/actions/recovery.ts';
+import { ACTION_KINDS } from '../../../src/domain/request/events.ts';
 import {
   type CardAction,
   encodeButtonValue,

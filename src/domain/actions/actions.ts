@@ -1,0 +1,189 @@
+/** The table of actions: who may take each one, when a request offers it, and what it stores. */
+
+import type { Migration } from '../migration/history.ts';
+import { choosesDestination, findCompetingOcp, isPending, isReadyToStart } from '../migration/migration.ts';
+import { isCanaryPending } from '../request/canary.ts';
+import type { MigrationEvent } from '../request/events.ts';
+import {
+  ACTION_KINDS,
+  type ActionKind,
+  type ClusterLocations,
+  type EventBody,
+  type RecoveryAction,
+} from '../request/events.ts';
+import {
+  findActiveMigration,
+  findActiveMigrationIndex,
+  hasEnded,
+  isPausedAfterDowntime,
+  type MigrationRequest,
+} from '../request/request.ts';
+import {
+  findTakeoverNeedingInput,
+  isMoveOutIrreversible,
+  listBlockedIndexes,
+  listRecoveryActions,
+  listSkippableSubtasks,
+} from './recovery.ts';
+
+/** A fresh observation of a migration's clusters. `clusters` is in the current move-out order. */
+export interface CurrentLocations {
+  readonly locations: ClusterLocations;
+  readonly clusters: readonly string[];
+  /** Whether the observation is unexpected and has lasted less than a minute. */
+  readonly isUnconfirmed?: boolean;
+  /** The unreachable OCPs that may manage one of the clusters by now. */
+  readonly unreachableOcps?: readonly string[];
+  /** Whether the OCP of the open operation is among them. */
+  readonly isOperationOcpUnreachable?: boolean;
+}
+
+/** What decides whether a request offers an action. */
+interface ActionContext {
+  readonly request: MigrationRequest;
+  /** The migration that has left the source, if there is one. */
+  readonly active: Migration | undefined;
+  readonly recoveryActions: readonly RecoveryAction[];
+  readonly hasPending: boolean;
+}
+
+/** What an action's events are made from. */
+interface Submission {
+  /** What the user typed, or an empty string. */
+  readonly reason: string;
+  /** A fresh observation of each migration in {@link ActionRule.listObserved}, by index. */
+  readonly observations: ReadonlyMap<number, CurrentLocations>;
+}
+
+interface ActionRule {
+  /** An approver cannot be the requester. An operator is anyone who may request or approve. */
+  readonly role: 'approver' | 'operator';
+  isAvailable(context: ActionContext): boolean;
+  /** Lists the indexes of the migrations that must be observed before the action is decided. */
+  listObserved?(request: MigrationRequest): readonly number[];
+  /** Whether the action has no risk and no input now, so that it needs no confirmation. */
+  isHarmless?(request: MigrationRequest): boolean;
+  toEvents(request: MigrationRequest, submission: Submission): EventBody[];
+}
+
+const isAwaitingApproval = ({ request }: ActionContext) => !request.isApproved && !request.isClosed;
+
+/** The rules of all actions. */
+export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
+  approve: { role: 'approver', isAvailable: isAwaitingApproval, toEvents: () => [{ type: 'approved' }] },
+  reject: {
+    role: 'approver',
+    isAvailable: isAwaitingApproval,
+    toEvents: (_, { reason }) => [{ type: 'closed', outcome: 'rejected', reason }],
+  },
+  retry: {
+    ...defineRecovery('retry'),
+    isHarmless: (request) =>
+      !needsOcpCheck(request, 'retry') && findTakeoverNeedingInput('retry', request) === undefined,
+  },
+  resend: defineRecovery('resend'),
+  'take-over-anyway': defineRecovery('take-over-anyway'),
+  'roll-back': {
+    ...defineRecovery('roll-back'),
+    isAvailable: ({ active, recoveryActions }) =>
+      recoveryActions.includes('roll-back') && !isMoveOutIrreversible(active),
+  },
+  'roll-forward': defineRecovery('roll-forward'),
+  skip: {
+    ...defineRecovery('skip'),
+    isAvailable: ({ active }) => active !== undefined && listSkippableSubtasks(active).length > 0,
+  },
+  'retry-blocked': {
+    ...defineRecovery('retry-blocked', listBlockedIndexes),
+    isAvailable: ({ request }) => listBlockedIndexes(request).length > 0,
+    isHarmless: (request) => findTakeoverNeedingInput('retry-blocked', request) === undefined,
+  },
+  resume: {
+    role: 'operator',
+    isAvailable: ({ request, active, hasPending }) => hasPending && request.isPaused && active === undefined,
+    isHarmless: (request) => !isPausedAfterDowntime(request) && !request.migrations.some(isReadyToStart),
+    toEvents: () => [{ type: 'resumed' }],
+  },
+  pause: {
+    role: 'operator',
+    isAvailable: ({ request, active, hasPending }) =>
+      hasPending && !request.isPaused && !isCanaryPending(request) && active !== undefined,
+    toEvents: () => [{ type: 'paused' }],
+  },
+  cancel: {
+    role: 'operator',
+    isAvailable: ({ hasPending }) => hasPending,
+    toEvents: () => [{ type: 'closed', outcome: 'canceled' }],
+  },
+  'hand-off': {
+    role: 'operator',
+    isAvailable: ({ active }) => active !== undefined,
+    toEvents: (request) =>
+      listActiveIndex(request).map((migration) => ({ migration, type: 'ended', outcome: 'handed-off' })),
+  },
+};
+
+/**
+ * Lists the actions that a request currently offers.
+ *
+ * @param locations Where the clusters of the active migration were last observed.
+ */
+export function getAvailableActions(
+  request: MigrationRequest,
+  locations?: ClusterLocations,
+): readonly ActionKind[] {
+  const active = findActiveMigration(request);
+  const context = {
+    request,
+    active,
+    recoveryActions: active === undefined ? [] : listRecoveryActions(active, locations),
+    hasPending: request.migrations.some(isPending),
+  };
+  return hasEnded(request) ? [] : ACTION_KINDS.filter((kind) => ACTIONS[kind].isAvailable(context));
+}
+
+/** Whether the OCPs must be observed before an action is confirmed, because another one may manage the cluster by now. */
+export function needsOcpCheck(request: MigrationRequest, kind: ActionKind): boolean {
+  const observed = ACTIONS[kind].listObserved?.(request) ?? [];
+  return request.migrations.some(
+    (migration, index) => observed.includes(index) && findCompetingOcp(migration, kind) !== undefined,
+  );
+}
+
+function listActiveIndex(request: MigrationRequest): number[] {
+  const index = findActiveMigrationIndex(request);
+  return index === undefined ? [] : [index];
+}
+
+function defineRecovery(
+  action: RecoveryAction,
+  listIndexes: (request: MigrationRequest) => readonly number[] = listActiveIndex,
+): ActionRule {
+  return {
+    role: 'operator',
+    isAvailable: ({ recoveryActions }) => recoveryActions.includes(action),
+    listObserved: listIndexes,
+    toEvents: (request, { observations }) =>
+      request.migrations.flatMap((migration, index) =>
+        listIndexes(request).includes(index)
+          ? { migration: index, ...toRecoveryEvent(migration, action, observations.get(index)) }
+          : [],
+      ),
+  };
+}
+
+function toRecoveryEvent(
+  migration: Migration,
+  action: RecoveryAction,
+  observation?: CurrentLocations,
+): MigrationEvent {
+  const { locations = {}, clusters = migration.clusters, isOperationOcpUnreachable } = observation ?? {};
+  return {
+    type: 'recovery-chosen',
+    action,
+    locations,
+    clusters: [...clusters],
+    ...(action === 'skip' && { skip: listSkippableSubtasks(migration).map(({ id }) => id) }),
+    ...(isOperationOcpUnreachable && choosesDestination(action) && { isOcpAbandoned: true }),
+  };
+}

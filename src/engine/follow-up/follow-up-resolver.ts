@@ -1,0 +1,86 @@
+/** Handles the actions on follow-ups: Mark as Done, Dismiss, Mark as Taken Over and Undo. */
+
+import { checkOperatorPermission } from '../../domain/actions/permissions.ts';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { FollowUpAction } from '../../domain/follow-up/follow-up-action.ts';
+import { applyFollowUpAction, selectAffectedClusters } from '../../domain/follow-up/follow-up-action.ts';
+import { ignoreDamagedRecord } from '../../ports/errors.ts';
+import type { EngineContext } from '../context.ts';
+import { fetchActor } from '../request/action-handler.ts';
+import { appendEvents } from '../request/event-writer.ts';
+
+/** The clusters that an action applies to, as they were before it, or the reason why it is denied. */
+export type FollowUpActionResult = ReturnType<typeof selectAffectedClusters>;
+
+/** Checks whether a user may take an action now. It stores nothing. */
+export async function checkFollowUpAction(
+  engine: EngineContext,
+  userId: string,
+  action: FollowUpAction,
+): Promise<FollowUpActionResult> {
+  const [actor, request] = await Promise.all([fetchActor(engine, userId), loadRequest(engine, action)]);
+  const denial = checkOperatorPermission(request?.spec.requester, actor);
+  return denial === undefined ? selectAffectedClusters(engine.trackedClusters.list(), action) : { denial };
+}
+
+/**
+ * Adds an action to its request's decision log, even if that is archived, and then applies it to the tracked
+ * clusters. After a failure in between, the follow-up is still open and the user can repeat the action.
+ *
+ * @throws {StorageError} If the action was not applied.
+ * @throws {WriteOutcomeUnknownError} If it is unknown whether it was.
+ */
+export function resolveFollowUp(
+  engine: EngineContext,
+  userId: string,
+  action: FollowUpAction,
+): Promise<FollowUpActionResult> {
+  return engine.followUpQueue.add(async () => {
+    const result = await checkFollowUpAction(engine, userId, action);
+    if ('denial' in result) return result;
+    const { kind, requestId, detail } = action;
+    const clusters = result.clusters.map(getClusterKey);
+    const onStored = async () => {
+      for (const { id } of result.clusters)
+        await engine.trackedClusters.update(
+          id,
+          (record) => record && applyFollowUpAction(record, action, userId),
+        );
+    };
+
+    const request = await loadRequest(engine, action);
+    if (request === undefined) {
+      // A follow-up must not stay open forever because the file of its request is lost.
+      engine.log.info('decision', {
+        request: requestId,
+        user: userId,
+        action: kind,
+        clusters: clusters.join(', '),
+      });
+      await onStored();
+    } else {
+      const events = [{ type: 'follow-up-decided', action: kind, clusters, detail } as const];
+      await appendEvents(engine, request, { actor: userId, decide: () => ({ events }), onStored });
+    }
+    return result;
+  });
+}
+
+/** Enqueues the archived requests whose thread lacks a decision, because Moveout stopped before it could post it. */
+export async function enqueueUnpostedDecisions(engine: EngineContext): Promise<void> {
+  const requestIds = engine.trackedClusters
+    .list()
+    .flatMap(({ request, imports = [] }) => [request, ...imports.map(({ requestId }) => requestId)]);
+  for (const requestId of new Set(requestIds)) {
+    const request = await loadRequest(engine, { requestId });
+    if (request !== undefined && (await engine.requestStore.loadCursor(requestId)).postedSeq < request.seq)
+      engine.scheduler.enqueuePublish(requestId);
+  }
+}
+
+async function loadRequest(
+  { requestStore }: EngineContext,
+  { requestId }: Pick<FollowUpAction, 'requestId'>,
+) {
+  return (await requestStore.read(requestId).catch(ignoreDamagedRecord))?.request;
+}
