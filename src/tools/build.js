@@ -6,7 +6,6 @@ import { completeLicenseFiles } from './licenses.js';
 
 const SIMULATOR_UI_DIRECTORY = 'src/simulators/slack/ui';
 const SBOM_FILE = 'moveout.cdx.json';
-const OMITTED_PACKAGE = './src/tools/omitted-package.cjs';
 // Bundled CommonJS packages call `require`, which ES modules do not provide.
 const REQUIRE_SHIM =
   "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
@@ -26,8 +25,6 @@ await build({
   format: 'esm',
   target: 'node20',
   banner: { js: REQUIRE_SHIM },
-  // Bolt loads these at startup, but needs them only for its HTTP receivers and OAuth installer.
-  alias: { express: OMITTED_PACKAGE, 'raw-body': OMITTED_PACKAGE, jsonwebtoken: OMITTED_PACKAGE },
   plugins: [
     cyclonedxEsbuildPlugin({
       outputFile: SBOM_FILE,

@@ -15,10 +15,6 @@ describe('the bundles', () => {
     expect(locales, advice).toEqual(['en.js']);
   });
 
-  it("leave out Bolt's HTTP server, which Socket Mode does not use", () => {
-    expect(readFiles('.js.map').filter((map) => map.includes('node_modules/express/'))).toEqual([]);
-  });
-
   it('contain only Latin-1 characters, because any other doubles the memory that a file takes', () => {
     // U+FFFF is exempt, because mysql2 has it in a regular expression.
     const matches = readFiles('.js').flatMap((text) => text.match(/[\u0100-\ufffe].{0,40}/g) ?? []);

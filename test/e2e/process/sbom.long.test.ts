@@ -49,8 +49,6 @@ describe('the packages in the build', () => {
       bundle: true,
       platform: 'node',
       format: 'esm',
-      // The build replaces these with a placeholder.
-      external: ['express', 'raw-body', 'jsonwebtoken'],
       outdir: 'dist',
       write: false,
       metafile: true,
