@@ -1,7 +1,9 @@
 /**
  * Translates stack traces of the minified build into source locations.
  *
- * `--enable-source-maps` would keep every map in memory from startup, so maps are read only when a stack is logged.
+ * Maps are read only when a stack is logged. Node's own support (`process.setSourceMapsEnabled`) reads them all at
+ * startup and never frees them. On Node.js 20, it slowed the start by about 10 percent, and kept 3 MB more on the
+ * heap, or 20 MB once a stack had been read.
  */
 import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
