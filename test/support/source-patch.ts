@@ -13,7 +13,7 @@ export interface SourcePatch {
 }
 
 /** Bundled CommonJS packages call `require`, which ES modules do not provide. */
-const REQUIRE_SHIM =
+export const REQUIRE_SHIM =
   "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);";
 
 function createPatchPlugin(patches: readonly SourcePatch[]): Plugin {
@@ -31,7 +31,8 @@ function createPatchPlugin(patches: readonly SourcePatch[]): Plugin {
   };
 }
 
-const NODE_BUNDLE = {
+/** The esbuild options for a bundle that Node.js runs. */
+export const NODE_BUNDLE = {
   bundle: true,
   platform: 'node',
   format: 'esm',
