@@ -188,8 +188,3 @@ export function listMigrationProblems(
   }
   return problems;
 }
-
-/** Whether a problem is an outage that is too recent to mention anyone, or to fail the health check. */
-export function isBriefOutage({ state, code }: Problem): boolean {
-  return state === 'delayed' && (code === 'ocp-unreachable' || code === 'non-ocp-failure');
-}

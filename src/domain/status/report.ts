@@ -7,7 +7,8 @@ import type { CredentialImport } from '../follow-up/credential-import.ts';
 import type { FollowUp } from '../follow-up/follow-up.ts';
 import type { ClusterLocation } from '../request/events.ts';
 import type { OpenFollowUp } from './follow-up-status.ts';
-import { isBriefOutage, type Problem, type ProblemCode } from './problem.ts';
+import type { Problem, ProblemCode } from './problem.ts';
+import { isBriefOutage } from './problem-rules.ts';
 import { getProblemSeverity } from './request-status.ts';
 import {
   type ClusterPhase,

@@ -24,7 +24,8 @@ import { listClusterStatuses, listRequestableClusters } from './cluster-status.t
 import { listFollowUpsByUrgency } from './follow-up-status.ts';
 import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
-import { listMigrationProblems, type Problem, type ProblemCode } from './problem.ts';
+import { listMigrationProblems, type Problem } from './problem.ts';
+import { isBriefOutage, PROBLEMS } from './problem-rules.ts';
 import { listProgressSteps } from './progress-steps.ts';
 import { deriveRecoveryStatus } from './recovery-status.ts';
 import {
@@ -153,9 +154,7 @@ export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus,
     clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster))
   )
     return 'critical';
-  const isSelfHealing =
-    problem.state === 'delayed' && !['storage-failed', 'internal-error'].includes(problem.code);
-  return isSelfHealing ? 'warning' : 'error';
+  return isBriefOutage(problem) ? 'warning' : 'error';
 }
 
 function listProblems(
@@ -281,19 +280,6 @@ function findClockCheckRisk(
     : { failedFor, next: next.label };
 }
 
-/** What to click for each stall, in order of preference. Other stalls end automatically, or need an override. */
-const REMEDIES: Partial<Record<ProblemCode, readonly ActionKind[]>> = {
-  'preflight-failed': ['retry'],
-  rejected: ['retry'],
-  'credentials-rejected': ['retry'],
-  'record-exists': ['roll-forward', 'roll-back'],
-  'task-failed': ['retry'],
-  'clock-skew': ['retry'],
-  'host-check-failed': ['retry'],
-  'host-offline': ['retry'],
-  'task-rolled-back': ['retry'],
-};
-
 function recommendAction(
   available: readonly ActionKind[],
   problems: readonly Problem[],
@@ -303,6 +289,8 @@ function recommendAction(
   // After downtime, only a user can tell whether the request is still wanted.
   if (stall === undefined && pause?.reason === 'downtime') return undefined;
   const candidates =
-    stall === undefined ? (['approve', 'resume', 'retry-blocked'] as const) : REMEDIES[stall.code];
-  return candidates?.find((kind) => available.includes(kind));
+    stall === undefined
+      ? (['approve', 'resume', 'retry-blocked'] as const)
+      : PROBLEMS[stall.code].recommended;
+  return candidates.find((kind) => available.includes(kind));
 }

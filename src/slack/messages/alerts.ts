@@ -1,12 +1,12 @@
 /** The wording of the thread's alerts and all-clears. */
-import type { Problem, ProblemCode } from '../../domain/status/problem.ts';
+import type { Problem } from '../../domain/status/problem.ts';
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
 import { listMigrationClusters } from '../../domain/status/status.ts';
 import { compact } from '../blocks/mrkdwn.ts';
 import { formatElapsed } from './dates.ts';
 import { PHASE_ICONS } from './icons.ts';
 import { formatClusters } from './lists.ts';
-import { formatProblem } from './problems.ts';
+import { formatProblem, formatProblemEnd } from './problems.ts';
 import { formatFactLines, formatHeadlineReply, type Reply } from './timeline.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -53,7 +53,7 @@ export function formatAllClear({ status }: RequestView, recovery: Recovery, ment
   );
   const change = recovery.isBlocked
     ? `The migration of ${names} is no longer blocked.`
-    : describeRecovery(recovery, names);
+    : formatProblemEnd(recovery, names);
   return {
     text: compact([
       PHASE_ICONS.completed,
@@ -63,19 +63,4 @@ export function formatAllClear({ status }: RequestView, recovery: Recovery, ment
       isRunning && !recovery.isBlocked && `The migration of ${names} continues.`,
     ]).join(' '),
   };
-}
-
-function describeRecovery({ code, ocp }: Recovery, names: string): string {
-  const sentences: Partial<Record<string, string>> = {
-    'ocp-unreachable': `OCP ${ocp} is responding again.`,
-    'outcome-unknown': `Moveout has found out what happened to its request in OCP ${ocp}.`,
-    'listing-mismatch': `OCP ${ocp}'s cluster list is up to date.`,
-    'hosts-not-deleted': 'The hosts no longer delay the takeover.',
-    'hosts-unreadable': 'Moveout can read the host list again.',
-    'managed-twice': `Two OCPs no longer manage ${names} at the same time.`,
-    'slow-subtask': `The slow step in OCP ${ocp} has ended.`,
-    'storage-failed': 'Moveout can save its data again.',
-    'internal-error': 'The internal error has stopped.',
-  } satisfies Partial<Record<ProblemCode, string>>;
-  return sentences[code] ?? `The problem with ${names} is resolved.`;
 }

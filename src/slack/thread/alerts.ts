@@ -6,7 +6,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
-import { isBriefOutage, type Problem } from '../../domain/status/problem.ts';
+import type { Problem } from '../../domain/status/problem.ts';
+import { findProblemRule, isBriefOutage } from '../../domain/status/problem-rules.ts';
 import { findCurrentStep } from '../../domain/status/progress-steps.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
 import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
@@ -186,7 +187,7 @@ export function planAllClears(
   const recoveries: (AlertEpisode & { readonly goneAt: string })[] = [];
   const episodes = openEpisodes.flatMap((episode): AlertEpisode[] => {
     const [cluster] = listMigrationClusters(status, episode.migrationIndex);
-    const isMoveoutFault = episode.code === 'internal-error' || episode.code === 'storage-failed';
+    const isMoveoutFault = findProblemRule(episode.code)?.fault === 'moveout';
     // These migrations have not recovered. The message or the result line for their end answers the alert.
     if (!isMoveoutFault && ['not-migrated', 'handed-off'].includes(cluster?.phase ?? '')) return [];
     if (isPresent(episode, status)) return [{ ...episode, goneAt: undefined }];
@@ -227,7 +228,7 @@ function isPresent(episode: AlertEpisode, status: RequestStatus): boolean {
   // After a rejection, or once the migration has started, only OCP's acceptance of the move-out counts as
   // a recovery. Until then, its clusters are still queued.
   const step = findCurrentStep(status.steps[migrationIndex]);
-  const isRejection = code !== 'preflight-failed' && code !== 'ocp-unreachable';
+  const isRejection = !findProblemRule(code)?.isClearedByPreflight;
   if (state === 'blocked' && (isRejection || step !== undefined))
     return listMigrationClusters(status, migrationIndex).some(({ phase }) => phase === 'queued');
   // A restart resets the subtask's timer, so only progress shows that the subtask has ended.

@@ -1,6 +1,6 @@
 /** A card's buttons: which ones appear, where, and under which labels. */
 import type { ActionsBlock } from '@slack/types';
-import type { ProblemCode } from '../../domain/status/problem.ts';
+import { PROBLEMS } from '../../domain/status/problem-rules.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { buildButton, buildOption } from '../blocks/builders.ts';
 import { compact } from '../blocks/mrkdwn.ts';
@@ -11,19 +11,6 @@ import { type CardAction, encodeButtonValue, toCardActionId } from '../wire-ids.
 const MAX_MENU_ITEMS = 5;
 /** The actions that are dropped, in this order, if the menu is too long. */
 const DROPPABLE_ACTIONS: readonly CardAction[] = ['details', 'pause', 'retry-blocked', 'task', 'skip'];
-
-const STALL_BUTTONS: readonly CardAction[] = ['retry', 'roll-back', 'roll-forward'];
-/** Moveout resumes automatically after these stalls, so Retry goes into the menu. */
-const WAITING_BUTTONS: readonly CardAction[] = ['roll-back', 'roll-forward'];
-const BUTTONS_BY_STALL: Partial<Record<ProblemCode, readonly CardAction[]>> = {
-  'outcome-unknown': WAITING_BUTTONS,
-  'ocp-unreachable': WAITING_BUTTONS,
-  'non-ocp-failure': WAITING_BUTTONS,
-  'listing-mismatch': WAITING_BUTTONS,
-  'hosts-not-deleted': ['take-over-anyway'],
-  'hosts-unreadable': ['take-over-anyway'],
-  'managed-by-other-ocp': ['hand-off'],
-};
 
 /**
  * Renders a card's actions: the recommended one in green, the other likely ones, and a menu with the rest.
@@ -76,7 +63,7 @@ function listLikelyActions(status: RequestStatus): readonly CardAction[] {
   const { phase, problems, pause, endedAt, hasTask, activeMigrationIndex } = status;
   if (endedAt !== undefined) return ['request-again', 'mark-taken-over', 'summary'];
   const stall = problems.find(({ state }) => state === 'stalled');
-  if (stall !== undefined) return BUTTONS_BY_STALL[stall.code] ?? STALL_BUTTONS;
+  if (stall !== undefined) return PROBLEMS[stall.code].likely;
   if (phase === 'awaiting-approval') return ['approve', 'reject'];
   if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];
   if (phase === 'needs-attention') return ['retry-blocked'];

@@ -1,0 +1,55 @@
+/** The table of problem codes: what an operator can do about each one, and how Moveout treats it. */
+import type { ActionKind } from '../request/events.ts';
+import type { Problem, ProblemCode } from './problem.ts';
+
+interface ProblemRule {
+  /** What to click for a stall, in order of preference. Empty if it ends automatically, or needs an override. */
+  readonly recommended: readonly ActionKind[];
+  /** The actions that get a button of their own during a stall, if the request offers them. */
+  readonly likely: readonly ActionKind[];
+  /** What failed, if it is not the migration: a service that Moveout calls, or Moveout itself. */
+  readonly fault?: 'outage' | 'moveout';
+  /** Whether a passed preflight shows that it no longer blocks a migration. Otherwise, OCP must accept the move-out. */
+  readonly isClearedByPreflight?: true;
+}
+
+const NEEDS_FIX: ProblemRule = { recommended: ['retry'], likely: ['retry', 'roll-back', 'roll-forward'] };
+const NEEDS_JUDGMENT: ProblemRule = { ...NEEDS_FIX, recommended: [] };
+/** Moveout resumes automatically after these stalls, so Retry is not a likely action. */
+const WAITING: ProblemRule = { recommended: [], likely: ['roll-back', 'roll-forward'] };
+
+/** The rules of all problem codes. */
+export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
+  'preflight-failed': { ...NEEDS_FIX, isClearedByPreflight: true },
+  rejected: NEEDS_FIX,
+  'credentials-rejected': NEEDS_FIX,
+  'record-exists': { ...NEEDS_FIX, recommended: ['roll-forward', 'roll-back'] },
+  'host-offline': NEEDS_FIX,
+  'clock-skew': NEEDS_FIX,
+  'host-check-failed': NEEDS_FIX,
+  'task-failed': NEEDS_FIX,
+  'task-rolled-back': NEEDS_FIX,
+  'outcome-unknown': WAITING,
+  'listing-mismatch': WAITING,
+  'ocp-unreachable': { ...WAITING, fault: 'outage', isClearedByPreflight: true },
+  'non-ocp-failure': { ...WAITING, fault: 'outage' },
+  'hosts-not-deleted': { recommended: [], likely: ['take-over-anyway'] },
+  'hosts-unreadable': { recommended: [], likely: ['take-over-anyway'] },
+  'managed-twice': NEEDS_JUDGMENT,
+  'managed-by-other-ocp': { recommended: [], likely: ['hand-off'] },
+  'moved-externally': NEEDS_JUDGMENT,
+  'slow-subtask': WAITING,
+  'storage-failed': { ...WAITING, fault: 'moveout' },
+  'internal-error': { ...WAITING, fault: 'moveout' },
+};
+
+/** Finds the rule of a stored code; `undefined` if only a later version knows the code. */
+export function findProblemRule(code: string): ProblemRule | undefined {
+  const rules: Partial<Record<string, ProblemRule>> = PROBLEMS;
+  return rules[code];
+}
+
+/** Whether a problem is an outage that is too recent to mention anyone, or to fail the health check. */
+export function isBriefOutage({ state, code }: Problem): boolean {
+  return state === 'delayed' && PROBLEMS[code].fault === 'outage';
+}
