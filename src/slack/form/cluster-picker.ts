@@ -16,10 +16,10 @@ import {
   buildSelectOptions,
 } from '../blocks/builders.ts';
 import { compact } from '../blocks/mrkdwn.ts';
+import { formatOcpConstant } from '../messages/facts.ts';
 import { selectPlural } from '../messages/lists.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
 import { getSelectedValue, getSelectedValues, type ViewState } from '../modals/view-state.ts';
-import { formatOcpConstant } from '../views/form/intro.ts';
 import { formatOmissionLabel, formatPreselection, formatSelectionLimit } from '../views/form/preselection.ts';
 import { type ClusterSelection, encodeSelection, parseSelection } from './model.ts';
 import { renderSelectAllButton } from './view.ts';
@@ -179,7 +179,7 @@ function formatClusterDescription(cluster: ClusterSummary, reason?: OmissionReas
   return compact([
     `OCP ${ocp}`,
     flag && formatOmissionLabel(flag),
-    status !== 'RUNNING' && formatOcpConstant(status),
+    status !== 'RUNNING' && formatOcpConstant(status, 'plain'),
     type === 'STANDBY' && 'Standby',
   ]).join(' · ');
 }

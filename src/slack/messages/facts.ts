@@ -2,21 +2,21 @@
 import type { RequestSpec } from '../../domain/request/events.ts';
 import { ROUGH_CLUSTER_DURATION_MS } from '../../domain/schedule/estimate.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
-import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { compact, escapeText, formatMention, truncate } from '../blocks/mrkdwn.ts';
 import { formatEstimatedDuration, formatTime } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
 import type { ViewContext } from './view-context.ts';
 
-const DATABASE_STATES: Readonly<Record<string, string>> = {
-  RUNNING: 'Running',
-  STOPPED: 'Stopped',
-  UNAVAILABLE: 'Unavailable',
-};
+/** Turns one of OCP's constants, such as `TAKING_OVER`, into `Taking over`. `plain` is for an option's text. */
+export function formatOcpConstant(constant: string, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
+  const words = truncate(constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll('_', ' '), 40);
+  return style === 'plain' ? words : escapeText(words);
+}
 
 /** Formats the value of the Database field, such as `Running as of 21:14 UTC`. */
 export function formatDatabase({ database: { state, asOf } }: ClusterStatus, context: ViewContext): string {
   if (state === undefined) return 'Unknown';
-  const text = DATABASE_STATES[state] ?? escapeText(state, 40);
+  const text = formatOcpConstant(state);
   return asOf === undefined ? text : `${text} as of ${formatTime(asOf, context)}`;
 }
 

@@ -19,6 +19,7 @@ import {
 } from '../blocks/builders.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import { formatTypoHint, SUBCOMMAND_HELP } from '../messages/commands.ts';
+import { formatOcpConstant } from '../messages/facts.ts';
 import { formatFailure } from '../messages/failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../messages/icons.ts';
 import { formatCount } from '../messages/lists.ts';
@@ -146,14 +147,9 @@ function formatClusterLine(cluster: ClusterSummary): string {
   return compact([
     cluster.status === 'RUNNING'
       ? name
-      : `${SEVERITY_ICONS.warning} ${name} · ${formatOcpTerm(cluster.status)}`,
-    cluster.type !== 'PRIMARY' && formatOcpTerm(cluster.type),
+      : `${SEVERITY_ICONS.warning} ${name} · ${formatOcpConstant(cluster.status)}`,
+    cluster.type !== 'PRIMARY' && formatOcpConstant(cluster.type),
   ]).join(' · ');
-}
-
-/** Turns one of OCP's constants, such as `TAKING_OVER`, into `Taking over`. */
-function formatOcpTerm(constant: string): string {
-  return escapeText(constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll('_', ' '), 40);
 }
 
 /** Renders `/moveout list` from the blocks of the open follow-ups and of {@link renderClusterListings}. */

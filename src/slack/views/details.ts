@@ -3,6 +3,7 @@ import { formatHostName, getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec, HostRef } from '../../domain/request/events.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatFullTime } from '../messages/dates.ts';
+import { formatOcpConstant } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
 import { formatNames } from '../messages/lists.ts';
 import type { RequestView } from '../messages/view-context.ts';
@@ -39,14 +40,6 @@ export function formatRequestRecord(view: RequestView): string[] {
   ];
 }
 
-const OCP_TERMS: Readonly<Record<string, string>> = {
-  PRIMARY: 'Primary',
-  STANDBY: 'Standby',
-  RUNNING: 'Running',
-  STOPPED: 'Stopped',
-  UNAVAILABLE: 'Unavailable',
-};
-
 function formatCluster(clusterSpec: ClusterSpec, source: string): string[] {
   const { type, status, obVersion, hostsToDelete, retainedHosts } = clusterSpec;
   const allHosts = [...hostsToDelete, ...retainedHosts];
@@ -56,8 +49,8 @@ function formatCluster(clusterSpec: ClusterSpec, source: string): string[] {
   };
   const facts = compact([
     formatCode(getClusterKey(clusterSpec)),
-    OCP_TERMS[type] ?? escapeText(type, 40),
-    `${OCP_TERMS[status] ?? escapeText(status, 40)} when requested`,
+    formatOcpConstant(type),
+    `${formatOcpConstant(status)} when requested`,
     obVersion && `OceanBase ${escapeText(obVersion, 40)}`,
   ]);
   return compact([

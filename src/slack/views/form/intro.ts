@@ -3,7 +3,7 @@ import type { Cluster } from '../../../domain/cluster/cluster.ts';
 import { getClusterLabel } from '../../../domain/status/cluster-status.ts';
 import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
-import { formatRoughDuration } from '../../messages/facts.ts';
+import { formatOcpConstant, formatRoughDuration } from '../../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../../messages/findings.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { formatClusters, formatCount, selectPlural } from '../../messages/lists.ts';
@@ -92,11 +92,6 @@ function formatFacts({ spec, status }: RequestView, clusters: readonly Cluster[]
     ]).join(' · ');
     return clusters.length === 1 ? facts : `${formatCode(getClusterLabel(spec, cluster))}: ${facts}`;
   });
-}
-
-/** Turns one of OCP's constants, such as `RUNNING`, into a word. */
-export function formatOcpConstant(constant: string): string {
-  return escapeText(`${constant.charAt(0)}${constant.slice(1).toLowerCase().replaceAll('_', ' ')}`, 40);
 }
 
 function formatEstimate(preview: RequestView): string | undefined {
