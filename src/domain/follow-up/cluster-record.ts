@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
 import type { Migration } from '../migration/history.ts';
+import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';
 import { permanentObstacleSchema } from './backup-obstacle.ts';
 import { coversBackupScope } from './backup-scope.ts';
@@ -200,9 +201,7 @@ function toPresenceByOcp(
 
 function getFinalLocation({ knownLocations, outcome }: Migration, key: string): ClusterLocation | undefined {
   if (outcome === undefined || outcome === 'handed-off') return knownLocations[key];
-  return (
-    { migrated: 'target', 'moved-out': 'none', 'rolled-back': 'source', 'not-migrated': 'source' } as const
-  )[outcome];
+  return LOCATION_BY_OUTCOME[outcome];
 }
 
 /** Whether a cluster is known to store its OCP's own data, which means that it cannot move out. */

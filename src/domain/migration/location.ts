@@ -175,3 +175,11 @@ export function inferTask(
     isInferred: true,
   };
 }
+
+/** Where a migration's outcome leaves its clusters. A handoff says nothing about that. */
+export const LOCATION_BY_OUTCOME = {
+  migrated: 'target',
+  'moved-out': 'none',
+  'rolled-back': 'source',
+  'not-migrated': 'source',
+} as const;

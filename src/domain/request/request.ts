@@ -16,6 +16,7 @@ import type {
   ClusterSpec,
   LifecycleEvent,
   MigrationEvent,
+  OcpRole,
   RequestEvent,
   RequestSpec,
   StoredLifecycleEvent,
@@ -247,4 +248,12 @@ export function countMissingApprovals({ spec, approvals }: ApprovalState): numbe
 /** Whether a user has already approved the request. */
 export function hasApproved({ approvals }: Pick<ApprovalState, 'approvals'>, userId: string): boolean {
   return approvals.some((approval) => approval.user === userId);
+}
+
+/** Returns the name of the OCP with this role. A request without a target involves only its source. */
+export function getOcpName(
+  { source, target = source }: Pick<RequestSpec, 'source' | 'target'>,
+  role: OcpRole,
+): string {
+  return role === 'source' ? source : target;
 }

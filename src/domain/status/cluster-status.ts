@@ -3,6 +3,7 @@ import { getClusterKey } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import { hasLeftDuring, isMetadataCluster } from '../follow-up/cluster-record.ts';
 import type { Migration } from '../migration/history.ts';
+import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
 import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
 import type { ClusterLocation, ClusterSpec, RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
@@ -156,13 +157,6 @@ function deriveCheckedManagement({ cluster, followUps, ocp }: ClusterFollowUps):
   // A resolved cluster raises no follow-up when it leaves its OCP, but it is no longer known to be managed.
   return Object.values(cluster.locations).includes(false) ? { kind: 'unknown' } : undefined;
 }
-
-const LOCATION_BY_OUTCOME = {
-  migrated: 'target',
-  'moved-out': 'none',
-  'rolled-back': 'source',
-  'not-migrated': 'source',
-} as const;
 
 function locateCluster({ request, migration, key, observation }: ClusterEvidence): ClusterLocation {
   const { outcome, operation, history, knownLocations, stallReason } = migration;

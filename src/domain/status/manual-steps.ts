@@ -1,4 +1,6 @@
 /** Manual steps: work that remains after a migration. Unlike a follow-up, a step is never resolved. */
+
+import { naturalCollator } from '../../lib/text.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listLinkedProxies } from '../cluster/cluster-plan.ts';
 import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
@@ -55,8 +57,7 @@ function listStaleRecordSteps({ outcome, history }: Migration): ManualStep[] {
   return [{ kind: 'delete-record', ocp: cause.ocp, cluster: cause.cluster }];
 }
 
-const toSortedSet = (names: readonly string[]) =>
-  [...new Set(names)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+const toSortedSet = (names: readonly string[]) => [...new Set(names)].sort(naturalCollator.compare);
 
 function listRememberedStrategies(clusters: readonly ClusterFollowUps[]) {
   return clusters

@@ -4,6 +4,7 @@ import type { Migration } from '../migration/history.ts';
 import { isPending, mayHaveLeftSource } from '../migration/migration.ts';
 import { MAX_START_DELAY_MS } from '../request/deadlines.ts';
 import type { OcpRole, Operation, RequestSpec } from '../request/events.ts';
+import { getOcpName } from '../request/request.ts';
 import type { MigrationObservation } from './observations.ts';
 
 /** The operation whose task or request went wrong. */
@@ -57,9 +58,6 @@ export type Problem = ProblemCause & {
 };
 
 type Route = Pick<RequestSpec, 'source' | 'target'>;
-
-const getOcpName = ({ source, target = source }: Route, role: OcpRole) =>
-  role === 'source' ? source : target;
 
 /** Describes a migration's most recent stall, even if it is over. `undefined` if it has never stalled. */
 export function describeLastStall(

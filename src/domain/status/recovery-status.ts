@@ -3,7 +3,7 @@ import { listSkippableSubtasks } from '../actions/recovery.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { FailedSubtask } from '../migration/failure.ts';
 import type { Operation } from '../request/events.ts';
-import { findActiveMigration, type MigrationRequest } from '../request/request.ts';
+import { findActiveMigration, getOcpName, type MigrationRequest } from '../request/request.ts';
 import type { RequestObservations } from './observations.ts';
 
 /** What the recovery actions would act on in the active migration. */
@@ -32,7 +32,6 @@ export function deriveRecoveryStatus(
 ): RecoveryStatus | undefined {
   const migration = findActiveMigration(request);
   if (migration === undefined) return undefined;
-  const { source, target = source } = request.spec;
   const { operation, destination } = migration;
   const unsavedBackups = trackedClusters
     .filter(({ cluster }) => cluster.request === request.id && cluster.isMigrating)
@@ -51,5 +50,5 @@ export function deriveRecoveryStatus(
   if (operation.kind === 'none') return facts;
   const { kind, ocp: role } = operation.intent;
   const taskId = operation.kind === 'task' ? operation.id : undefined;
-  return { ...facts, operation: { kind, ocp: role === 'source' ? source : target, taskId } };
+  return { ...facts, operation: { kind, ocp: getOcpName(request.spec, role), taskId } };
 }

@@ -78,6 +78,9 @@ export function truncate(text: string, limit: number): string {
   return codePoints.length <= limit ? text : `${codePoints.slice(0, limit - 1).join('')}…`;
 }
 
+/** Sentences, lines or paragraphs, some of which may be absent; see {@link compact}. */
+export type TextParts = readonly (string | false | undefined)[];
+
 /** Removes `false`, `''` and `undefined`, so that a list can contain entries like `isNew && 'It is new.'`. */
 export function compact<T>(items: readonly (T | false | '' | undefined)[]): T[] {
   return items.flatMap((item) => (item === false || item === '' || item === undefined ? [] : [item]));

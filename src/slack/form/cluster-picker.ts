@@ -7,6 +7,7 @@ import {
   orderMigrations,
   type Preselection,
 } from '../../domain/cluster/selection.ts';
+import { naturalCollator } from '../../lib/text.ts';
 import {
   buildInput,
   buildModal,
@@ -168,9 +169,7 @@ function listClusters({ batch, omitted }: Preselection): ClusterSummary[] {
 }
 
 function sortByKey(clusters: readonly ClusterSummary[]): ClusterSummary[] {
-  return clusters.toSorted((a, b) =>
-    getClusterKey(a).localeCompare(getClusterKey(b), 'en', { numeric: true }),
-  );
+  return clusters.toSorted((a, b) => naturalCollator.compare(getClusterKey(a), getClusterKey(b)));
 }
 
 function formatClusterDescription(cluster: ClusterSummary, reason?: OmissionReason): string {

@@ -2,6 +2,7 @@
 import type { RequestSpec } from '../../domain/request/events.ts';
 import { ROUGH_CLUSTER_DURATION_MS } from '../../domain/schedule/estimate.ts';
 import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatMention, truncate } from '../blocks/mrkdwn.ts';
 import { formatEstimatedDuration, formatTime } from './dates.ts';
 import { formatClusters, formatCount, formatOcps, selectPlural } from './lists.ts';
@@ -58,16 +59,14 @@ export function formatPerCluster(
   clusters: readonly ClusterStatus[],
   format: (cluster: ClusterStatus) => string,
 ): string {
-  const values = clusters.map(format);
-  const distinct = [...new Set(values)];
-  if (distinct.length === 1) return values[0] ?? '';
-  const shown = distinct.slice(0, MAX_FIELD_LINES);
-  const hiddenCount = values.filter((value) => !shown.includes(value)).length;
+  const groups = groupBy(clusters, format);
+  const [first] = clusters;
+  if (first !== undefined && groups.length === 1) return format(first);
+  const hiddenCount = groups.slice(MAX_FIELD_LINES).flat().length;
   return compact([
-    ...shown.map((value) => {
-      const matching = clusters.filter((_, index) => values[index] === value);
-      return `${formatClusters(matching, MAX_NAMES_PER_LINE)}: ${value}`;
-    }),
+    ...groups
+      .slice(0, MAX_FIELD_LINES)
+      .map((group) => `${formatClusters(group, MAX_NAMES_PER_LINE)}: ${format(group[0])}`),
     hiddenCount > 0 && `and ${formatCount(hiddenCount, 'more cluster')}`,
   ]).join('\n');
 }

@@ -14,7 +14,7 @@ import { groupFollowUps } from './follow-ups.ts';
 import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
 import type { RequestView } from './view-context.ts';
 
-/** Names a few clusters, or counts them if there are more. */
+/** {@link formatHeadlineNames} in the headline's style. */
 type ClusterNamer = (clusters: readonly ClusterStatus[]) => string;
 
 const MAX_HEADLINE_NAMES = 2;
@@ -26,10 +26,7 @@ const MAX_HEADLINE_NAMES = 2;
  */
 export function formatHeadline(view: RequestView, style: 'mrkdwn' | 'plain' = 'mrkdwn'): string {
   const formatName = style === 'mrkdwn' ? formatCode : formatPlainName;
-  const name: ClusterNamer = (clusters) =>
-    clusters.length > MAX_HEADLINE_NAMES
-      ? formatCount(clusters.length, 'cluster')
-      : joinItems(clusters.map(({ label }) => formatName(label)));
+  const name: ClusterNamer = (clusters) => formatHeadlineNames(clusters, formatName);
   const { status } = view;
   const problem = findMainProblem(status);
   // The facts below a headline concern the main problem, so the headline must not be about another cluster.
@@ -40,6 +37,16 @@ export function formatHeadline(view: RequestView, style: 'mrkdwn' | 'plain' = 'm
     return formatManagedTwice(managedTwice, name);
   if (problem !== undefined) return formatProblemHeadline(problem, view, name);
   return status.endedAt === undefined ? formatOpenHeadline(view, name) : formatFinalHeadline(view, name);
+}
+
+/** Names a few clusters, or counts them if there are more. */
+export function formatHeadlineNames(
+  clusters: readonly ClusterStatus[],
+  formatName: (name: string) => string = formatCode,
+): string {
+  return clusters.length > MAX_HEADLINE_NAMES
+    ? formatCount(clusters.length, 'cluster')
+    : joinItems(clusters.map(({ label }) => formatName(label)));
 }
 
 function formatManagedTwice(clusters: readonly ClusterStatus[], name: ClusterNamer): string {

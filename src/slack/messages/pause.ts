@@ -1,5 +1,10 @@
 /** Why a request is paused or will pause, and what to do about it. */
-import { listClustersInPhase, listMigrationClusters, type Pause } from '../../domain/status/status.ts';
+import {
+  listActiveClusters,
+  listClustersInPhase,
+  listMigrationClusters,
+  type Pause,
+} from '../../domain/status/status.ts';
 import { compact, formatMention } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
@@ -54,13 +59,13 @@ function describePause(pause: Pause, view: RequestView): { cause?: string | unde
 
 /** Announces that a request with queued clusters will pause after a migration; `undefined` if it will not. */
 export function formatUpcomingPause({ status }: RequestView): string | undefined {
-  const { phase, pause, isCanaryPending, activeMigrationIndex } = status;
+  const { phase, pause, isCanaryPending } = status;
   if (phase === 'paused' || listClustersInPhase(status, 'queued').length === 0) return undefined;
   if (pause === undefined)
     return isCanaryPending
       ? 'The request pauses after the first cluster, so that you can check the result.'
       : undefined;
-  const names = formatClusters(listMigrationClusters(status, activeMigrationIndex));
+  const names = formatClusters(listActiveClusters(status));
   if (names === '') return undefined;
   return pause.reason === 'operator'
     ? `The request pauses after ${names}, as ${formatMention(pause.by)} asked.`

@@ -8,7 +8,7 @@ import {
   listMigrationClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
-import { compact, formatCode } from '../blocks/mrkdwn.ts';
+import { compact, formatCode, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from './actions.ts';
 import { formatTime } from './dates.ts';
 import { formatFailure } from './failures.ts';
@@ -29,8 +29,7 @@ export interface ProblemText {
   readonly nextStep: string;
 }
 
-type Sentences = readonly (string | false | undefined)[];
-type Explanation = [description: Sentences, nextStep: Sentences];
+type Explanation = [description: TextParts, nextStep: TextParts];
 type ProblemWith<Code extends ProblemCode> = Problem & { readonly code: Code };
 type Phrases = ReturnType<typeof createPhrases>;
 

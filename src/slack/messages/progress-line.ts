@@ -2,8 +2,8 @@
 import {
   type ClusterPhase,
   type ClusterStatus,
+  listActiveClusters,
   listClustersInPhase,
-  listMigrationClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { compact } from '../blocks/mrkdwn.ts';
@@ -35,7 +35,7 @@ export function formatProgressBar({ done, total }: RequestStatus['progress']): s
 export function formatProgressLine(view: RequestView): string {
   const { status } = view;
   const { done, total } = status.progress;
-  const active = listMigrationClusters(status, status.activeMigrationIndex);
+  const active = listActiveClusters(status);
   // The clusters of a migration all move out before the first is taken over.
   const phase = active.find((cluster) => cluster.phase === 'moving-out')?.phase ?? active[0]?.phase;
   const activity = phase && ACTIVITIES[phase];

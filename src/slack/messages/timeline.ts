@@ -5,7 +5,7 @@ import {
   listClustersInPhase,
   listMigrationClusters,
 } from '../../domain/status/status.ts';
-import { compact, formatMention } from '../blocks/mrkdwn.ts';
+import { compact, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatElapsed, formatTime } from './dates.ts';
 import { formatDecision } from './decisions.ts';
 import { formatDatabase, formatManagement, formatPerCluster } from './facts.ts';
@@ -54,11 +54,7 @@ export function formatOperatorMentions(
 }
 
 /** Formats a reply that starts with the request's icon, `mentions` and headline. */
-export function formatHeadlineReply(
-  view: RequestView,
-  mentions: string,
-  lines: readonly (string | false | undefined)[],
-): Reply {
+export function formatHeadlineReply(view: RequestView, mentions: string, lines: TextParts): Reply {
   const prefix = compact([getStatusIcon(view.status), mentions]).join(' ');
   return {
     text: compact([`${prefix} *${formatHeadline(view)}*`, ...lines]).join('\n'),

@@ -13,7 +13,7 @@ import {
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { buildContextBlock, buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
-import { buildMrkdwn, compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { buildMrkdwn, compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatCardActionLabel } from '../messages/actions.ts';
 import { formatClosure, formatClusterNotes } from '../messages/cluster-notes.ts';
 import { formatTime } from '../messages/dates.ts';
@@ -44,16 +44,15 @@ export interface CardOptions {
 }
 
 type Field = readonly [label: string, value: string];
-type Lines = readonly (string | false | undefined)[];
 
 /** The parts of a card, from top to bottom. The buttons come between `remarks` and `notes`. */
 interface CardBody {
   readonly quote?: string;
   readonly fields?: readonly Field[];
-  readonly lines?: Lines;
+  readonly lines?: TextParts;
   readonly imports?: readonly KnownBlock[];
-  readonly remarks?: Lines;
-  readonly notes?: Lines;
+  readonly remarks?: TextParts;
+  readonly notes?: TextParts;
 }
 
 const MAX_FOLLOW_UPS = 3;
@@ -211,7 +210,7 @@ function describePause(view: RequestView): CardBody {
 }
 
 /** Formats what an open request has to say about anything other than its headline. */
-function formatOpenNotes(view: RequestView): Lines {
+function formatOpenNotes(view: RequestView): TextParts {
   const { status } = view;
   const mainProblem = findMainProblem(status);
   const delays = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');

@@ -10,6 +10,7 @@ import {
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { type CheckResult, summarizeChecks } from '../../lib/diagnostics.ts';
+import { naturalCollator } from '../../lib/text.ts';
 import {
   buildMessage,
   buildSection,
@@ -134,7 +135,7 @@ function formatListing(listing: OcpListing, query: string): string[] {
   const rank = ({ status }: ClusterSummary) => Number(status === 'RUNNING');
   const lines = listing.clusters
     .filter(matches)
-    .sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .sort((a, b) => rank(a) - rank(b) || naturalCollator.compare(a.name, b.name))
     .map(formatClusterLine);
   return lines.length === 0
     ? []

@@ -12,7 +12,7 @@ import {
   type RequestStatus,
 } from '../../domain/status/status.ts';
 import { buildSections, buildTextInput } from '../blocks/builders.ts';
-import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
+import { compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
 import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
@@ -59,9 +59,7 @@ export function renderConfirmation(
   ];
 }
 
-type Paragraphs = readonly (string | false | undefined)[];
-
-const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => Paragraphs>> = {
+const DESCRIPTIONS: Readonly<Record<ActionKind, (view: RequestView) => TextParts>> = {
   approve: describeApproval,
   reject: ({ status, spec }) => [
     `${formatStaying(status.clusters, status.source)} ${formatMention(spec.requester)} will see your reason and can submit a new request.`,
@@ -108,7 +106,7 @@ function formatQueueOutlook(status: RequestStatus): string | undefined {
   return queued.length === 0 ? undefined : `The request then continues with ${formatClusters(queued)}.`;
 }
 
-function describeApproval(view: RequestView): Paragraphs {
+function describeApproval(view: RequestView): TextParts {
   const { spec, status } = view;
   const { source, target, clusters } = status;
   // An approver must be able to read every name.
@@ -159,7 +157,7 @@ function formatSequence(status: RequestStatus, clusters: readonly ClusterStatus[
     : 'The clusters are migrated one after another.';
 }
 
-function describeResume(view: RequestView): Paragraphs {
+function describeResume(view: RequestView): TextParts {
   const { status, spec } = view;
   const queued = listClustersInPhase(status, 'queued');
   const next = formatClusters(listMigrationClusters(status, queued[0]?.migrationIndex));
@@ -182,7 +180,7 @@ function describeResume(view: RequestView): Paragraphs {
   ];
 }
 
-function describeCancellation({ status }: RequestView): Paragraphs {
+function describeCancellation({ status }: RequestView): TextParts {
   const active = listActiveClusters(status);
   return [
     `${formatStaying(listWaitingClusters(status), status.source)} Migrating later requires a new request and a new approval.`,
@@ -192,7 +190,7 @@ function describeCancellation({ status }: RequestView): Paragraphs {
   ];
 }
 
-function describeResend({ status }: RequestView): Paragraphs {
+function describeResend({ status }: RequestView): TextParts {
   const { ocp, kind } = status.recovery?.operation ?? {};
   return [
     `*Resend only if OCP ${ocp}'s Task Center has no ${kind} task for ${formatClusters(listActiveClusters(status))}.* Moveout then sends the ${kind} request again.`,
@@ -200,7 +198,7 @@ function describeResend({ status }: RequestView): Paragraphs {
   ];
 }
 
-function describeTakeOverAnyway({ status }: RequestView): Paragraphs {
+function describeTakeOverAnyway({ status }: RequestView): TextParts {
   const hosts = status.recovery?.undeletedHosts ?? [];
   return [
     `OCP ${status.target} will take over ${formatClusters(listActiveClusters(status))} although OCP ${status.source}'s inventory may still list ${formatNames(hosts)}. *Two OCPs will then have agents on ${selectPlural(hosts.length, 'this host', 'these hosts')}.*`,
@@ -220,7 +218,7 @@ function formatRetryEffect(status: RequestStatus): string {
     : `Moveout retries the migration of ${names}.`;
 }
 
-function describeSkip({ status }: RequestView): Paragraphs {
+function describeSkip({ status }: RequestView): TextParts {
   const { skippableSubtasks: subtasks = [], operation } = status.recovery ?? {};
   const hosts = [...new Set(subtasks.flatMap(({ host }) => host ?? []))];
   const condition =
@@ -234,7 +232,7 @@ function describeSkip({ status }: RequestView): Paragraphs {
   ];
 }
 
-function describeRollBack({ status, spec }: RequestView): Paragraphs {
+function describeRollBack({ status, spec }: RequestView): TextParts {
   const unsavedBackups = (status.recovery?.unsavedBackups ?? []).map(({ tenant, ...cluster }) =>
     formatBackupScope(cluster, tenant, { spec }),
   );
@@ -257,7 +255,7 @@ function describeRollBack({ status, spec }: RequestView): Paragraphs {
   ];
 }
 
-function describeRollForward({ status }: RequestView): Paragraphs {
+function describeRollForward({ status }: RequestView): TextParts {
   const { source, target, recovery } = status;
   const names = formatClusters(listActiveClusters(status));
   const queueOutlook = formatQueueOutlook({ ...status, recovery: undefined });
@@ -297,7 +295,7 @@ function listHandOffSteps(status: RequestStatus, awaitingTakeover: readonly Clus
   ]);
 }
 
-function describeHandOff({ status }: RequestView): Paragraphs {
+function describeHandOff({ status }: RequestView): TextParts {
   const active = listActiveClusters(status);
   const names = formatClusters(active);
   const isTakenOver = ({ management }: ClusterStatus) =>

@@ -5,6 +5,7 @@ import { compact, escapeText, formatCode } from '../../blocks/mrkdwn.ts';
 import { formatEstimatedDuration, formatEstimatedTime } from '../../messages/dates.ts';
 import { formatOcpConstant, formatRoughDuration } from '../../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../../messages/findings.ts';
+import { formatHeadlineNames } from '../../messages/headline.ts';
 import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { formatClusters, formatCount, selectPlural } from '../../messages/lists.ts';
 import { formatClockCheckAdvice, formatClockCheckRisk } from '../../messages/problems.ts';
@@ -15,8 +16,6 @@ export const SUBMIT_LABEL = 'Request Approval';
 /** The label of the button that reruns the preflight checks. */
 export const CHECK_AGAIN_LABEL = 'Check Again';
 
-const MAX_HEADLINE_NAMES = 2;
-
 /**
  * Formats the verdict, the skipped clusters, the facts and the warnings of a form that can be submitted.
  *
@@ -26,7 +25,7 @@ const MAX_HEADLINE_NAMES = 2;
 export function formatFormIntro(preview: RequestView, clusters: readonly Cluster[]): string[] {
   const { spec } = preview;
   const count = clusters.length;
-  const verdict = `✓ *${formatSubject(preview)} ${selectPlural(count, 'is', 'are')} ready to move out of OCP ${spec.source}.*`;
+  const verdict = `✓ *${formatHeadlineNames(preview.status.clusters)} ${selectPlural(count, 'is', 'are')} ready to move out of OCP ${spec.source}.*`;
   const areRunning = clusters.every(({ status }) => status === 'RUNNING');
   return compact([
     areRunning
@@ -44,7 +43,7 @@ export function formatFormIntro(preview: RequestView, clusters: readonly Cluster
 /** Explains why the chosen target cannot take over any of the clusters. `reason` is mrkdwn. */
 export function formatTargetError(preview: RequestView, target: string, reason: string): string[] {
   return [
-    `${SEVERITY_ICONS.error} *${formatSubject(preview)} cannot be migrated to OCP ${target} right now.*`,
+    `${SEVERITY_ICONS.error} *${formatHeadlineNames(preview.status.clusters)} cannot be migrated to OCP ${target} right now.*`,
     `*Problem:* ${reason}`,
     `*Next step:* Resolve the problem and click *${CHECK_AGAIN_LABEL}*, or choose another option under *Target OCP*.`,
   ];
@@ -69,14 +68,8 @@ export function formatSubmissionError(preview: RequestView, reason: string): str
     `${SEVERITY_ICONS.error} *Your request has not been sent yet.*`,
     reason,
     ...formatSkippedClusters(preview.spec),
-    `To continue with ${formatSubject(preview)}, fill in any empty fields and click *${SUBMIT_LABEL}*.`,
+    `To continue with ${formatHeadlineNames(preview.status.clusters)}, fill in any empty fields and click *${SUBMIT_LABEL}*.`,
   ]);
-}
-
-function formatSubject({ status: { clusters } }: RequestView): string {
-  return clusters.length > MAX_HEADLINE_NAMES
-    ? formatCount(clusters.length, 'cluster')
-    : formatClusters(clusters);
 }
 
 /** Describes each cluster of a single migration. For several migrations, lists every cluster in order. */
