@@ -48,7 +48,7 @@ interface ActionContext {
 }
 
 /** What an action's events are made from. */
-interface Submission {
+interface ActionSubmission {
   /** What the user typed, or an empty string. */
   readonly reason: string;
   /** A fresh observation of each migration in {@link ActionRule.listObserved}, by index. */
@@ -63,7 +63,7 @@ interface ActionRule {
   listObserved?(request: MigrationRequest): readonly number[];
   /** Whether the action has no risk and no input now, so that it needs no confirmation. */
   isHarmless?(request: MigrationRequest): boolean;
-  toEvents(request: MigrationRequest, submission: Submission): EventBody[];
+  toEvents(request: MigrationRequest, submission: ActionSubmission): EventBody[];
 }
 
 const isAwaitingApproval = ({ request }: ActionContext) => !request.isApproved && !request.isClosed;
