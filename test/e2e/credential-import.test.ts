@@ -10,6 +10,7 @@ import {
   startAppHarness,
   submitMigrationForm,
 } from '../support/app-harness.ts';
+import { getMessageText } from '../support/slack/block-text.ts';
 import { listActionIds } from '../support/slack/button-finder.ts';
 import {
   clickCardAction,
@@ -86,4 +87,22 @@ it('dismisses an import after a confirmation', async () => {
   await ada.waitForReply(card, /^@U0ADA dismissed/);
   expect((await app.getStatus(card)).credentialImports).toEqual([]);
   expect(await app.controls.listRejectedCalls()).toEqual([]);
+});
+
+it('posts a decision about an archived request after a restart, if Slack did not accept it before', async () => {
+  const card = await migratePayments();
+  await app.advanceToNextMorning();
+  await ada.waitForReply(card, /@U0ADA.*Mark as Done/);
+  await app.restart();
+  await waitUntilArchived();
+  const outage = { method: 'chat.postMessage', kind: 'fail', error: 'internal_error', times: 1_000 } as const;
+  await app.controls.injectFault(outage);
+  const status = await runSubcommand('status');
+  await captureEphemeralReply(ada, () => ada.clickButton(status, BUTTONS.markImportDone));
+  await app.restart(CHANNEL, async () => {
+    expect((await ada.fetchReplies(CHANNEL, card.ts)).map(getMessageText).join()).not.toContain(' as done');
+    await app.controls.clearFaults();
+  });
+  await ada.waitForReply(card, /^@U0ADA.* as done/);
+  expect(await readdir(join(app.dataDir, 'active'))).toEqual([]);
 });

@@ -36,6 +36,7 @@ import { submitRequest } from '../../src/engine/request/submission.ts';
 import { createRuntimeStateStore } from '../../src/engine/runtime-state.ts';
 import { addSecrets } from '../../src/engine/secrets/request-secrets.ts';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/engine/timeouts.ts';
+import { writeAuditLog } from '../../src/observability/audit-log.ts';
 import { createLogger } from '../../src/observability/logger.ts';
 import { StorageError } from '../../src/ports/errors.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
@@ -158,6 +159,9 @@ export async function createEngineHarness({
 
   async function createEngine(): Promise<EngineContext> {
     const { trackedClusters, ocpRecords } = await openRecordStores(backend);
+    const requestStore = await openRequestStore(backend, undefined, (request, events) =>
+      writeAuditLog(log, request, events),
+    );
     return {
       log,
       internalErrors: createInternalErrors({
@@ -165,7 +169,7 @@ export async function createEngineHarness({
         monotonicClock: clock,
         scheduler: { enqueuePublish: () => undefined },
       }),
-      requestStore: faults.wrap('store', await openRequestStore(backend), ['open', 'append', 'archive']),
+      requestStore: faults.wrap('store', requestStore, ['open', 'append', 'archive']),
       secretStore: faults.wrap(
         'secretStore',
         memoizeSecretReads(createSecretStore(backend, 'xoxb-test'), backend),

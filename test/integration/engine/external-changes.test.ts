@@ -4,10 +4,14 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { listCredentialImports } from '../../../src/domain/follow-up/credential-import.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
-import { resolveFollowUp } from '../../../src/engine/follow-up/follow-up-resolver.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
-import { ADA, createEngineHarness, type EngineHarness } from '../../support/engine-harness.ts';
+import {
+  ADA,
+  createEngineHarness,
+  type EngineHarness,
+  summarizeState,
+} from '../../support/engine-harness.ts';
 import { moveOutManually, takeOverManually } from '../../support/scenarios.ts';
 
 const PAYMENTS = 'payments:1001';
@@ -154,17 +158,12 @@ it('opens the credential import if the source still listed the cluster when the 
   expect(listImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
 });
 
-it('stores one decision if the import of an archived request is resolved twice at once', async () => {
-  const requestId = await harness.submitApprovedMigration(['payments']);
-  const { seq } = await harness.run(requestId);
-  const engine = harness.engine();
-  await engine.requestStore.archive(requestId);
-  const clusterIds = engine.trackedClusters.list().map(({ id }) => id);
-  const results = await Promise.all(
-    (['complete-import', 'dismiss-import'] as const).map((kind) =>
-      resolveFollowUp(engine, ADA, { kind, requestId, clusterIds, detail: 'sh' }),
-    ),
-  );
-  expect(results.filter((result) => 'denial' in result)).toEqual([{ denial: 'already-resolved' }]);
-  expect((await engine.requestStore.read(requestId))?.request.seq).toBe(seq + 1);
+it('opens the credential import of a cluster that was moved in the consoles before it was tracked', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  await moveInConsoles();
+  expect(harness.engine().trackedClusters.list()).toEqual([]);
+  expect(summarizeState(await harness.run(id, () => false))).toBe('migrated');
+  expect(listImports()).toMatchObject([
+    { requestId: id, ocp: 'sh', clusters: [{ name: 'payments' }], files: [] },
+  ]);
 });

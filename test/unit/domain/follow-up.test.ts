@@ -16,6 +16,7 @@ import {
 import { applyFollowUpAction } from '../../../src/domain/follow-up/follow-up-action.ts';
 import {
   buildRequest,
+  buildTrackedClusters,
   GRACE,
   inFirstMigration,
   MOVE_OUT_EVENTS,
@@ -151,6 +152,16 @@ it('keeps a resolved record for 30 days to detect a second managing OCP', () => 
   ]);
   expect(pruneTrackedCluster(tracked, observeIn(['hz', 'sh']), afterDays(31))).toBe(tracked);
   expect(pruneTrackedCluster(tracked, observeIn(['sh']), afterDays(31))).toBeUndefined();
+});
+
+it('keeps a record beyond 30 days for as long as its credential import is open', () => {
+  const migrated = buildRequest(inFirstMigration(...MOVE_OUT_EVENTS, { type: 'ended', outcome: 'migrated' }));
+  const action = { kind: 'complete-import', requestId: migrated.id, clusterIds: [], detail: 'sh' } as const;
+  const open = buildTrackedClusters(migrated);
+  const resolved = open.map((tracked) => applyFollowUpAction(tracked, action, GRACE));
+  const prune = (tracked: TrackedCluster) => pruneTrackedCluster(tracked, observeIn(['sh']), afterDays(31));
+  expect(open.map(prune)).toEqual(open);
+  expect(resolved.map(prune)).toEqual([undefined]);
 });
 
 it.each<[string, TrackedCluster, ObservedCluster]>([

@@ -1,10 +1,12 @@
-/** The IDs and values that a card's buttons send back. */
+/** The IDs and values that buttons send back. */
 import { expect, it } from 'vitest';
-import { ACTION_KINDS } from '../../../src/domain/request/events.ts';
+import { ACTION_KINDS, FOLLOW_UP_ACTION_KINDS } from '../../../src/domain/request/events.ts';
 import {
   type CardAction,
   encodeButtonValue,
+  encodeFollowUpValue,
   parseButtonValue,
+  parseFollowUpValue,
   toCardActionId,
 } from '../../../src/slack/wire-ids.ts';
 
@@ -23,4 +25,12 @@ it.each<CardAction>([...ACTION_KINDS, 'task', 'details', 'summary', 'request-aga
 
 it.each(['back', 'constructor', ''])('ignores a button value with the action "%s"', (name) => {
   expect(parseButtonValue(`${name}|${id}|w0`)).toBeUndefined();
+});
+
+it.each(FOLLOW_UP_ACTION_KINDS)('sends %s with its clusters and its detail', (kind) => {
+  const action = { kind, requestId: id, clusterIds: ['CL-1', 'CL-2'], detail: 'a|b' };
+  const value = `${kind}|${id}|CL-1,CL-2|a|b`;
+
+  expect(encodeFollowUpValue(action)).toBe(value);
+  expect(parseFollowUpValue(value)).toEqual(action);
 });
