@@ -4,9 +4,9 @@ import { hasUnmanagedCluster, type MigrationState } from '../../domain/migration
 import type { OcpRole, StallReason } from '../../domain/request/events.ts';
 import { isRequestAction } from '../../domain/request/events.ts';
 import { StorageError, WriteOutcomeUnknownError } from '../../ports/errors.ts';
+import { toFailure } from '../../ports/failure-mapping.ts';
 import type { OcpError } from '../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../context.ts';
-import { toFailure } from '../failure-mapping.ts';
 import type { UnsentWrite } from '../runtime-state.ts';
 import { getTimeAfter, hasElapsed } from '../time.ts';
 

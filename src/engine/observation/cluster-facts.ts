@@ -2,9 +2,9 @@
 import { hasStableStatus, type OcpListing } from '../../domain/cluster/cluster.ts';
 import { isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
 import { PreconditionError } from '../../ports/errors.ts';
+import { toFailure } from '../../ports/failure-mapping.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
-import { toFailure } from '../failure-mapping.ts';
 import { fetchCurrentTask } from './cluster-lookup.ts';
 
 /** How long a slash command waits for one OCP. */

@@ -6,9 +6,9 @@ import { type Failure, getFailureDescription } from '../../domain/migration/fail
 import { isOcpRequired, type ObservedTask, shouldListCluster } from '../../domain/migration/location.ts';
 import type { ClusterSpec, OcpRole } from '../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
+import { toFailure } from '../../ports/failure-mapping.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { ObservationContext } from '../context.ts';
-import { toFailure } from '../failure-mapping.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { fetchListing } from './cluster-facts.ts';
 import {

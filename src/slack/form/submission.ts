@@ -1,7 +1,7 @@
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
-import { toFailure } from '../../engine/failure-mapping.ts';
 import { type RequestSubmission, submitRequest } from '../../engine/request/submission.ts';
+import { toFailure } from '../../ports/failure-mapping.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { formatAccessDenied } from '../messages/errors.ts';

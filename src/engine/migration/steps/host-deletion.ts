@@ -17,9 +17,9 @@ import {
   type MigrationState,
 } from '../../../domain/migration/migration.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
+import { toFailure } from '../../../ports/failure-mapping.ts';
 import { OcpError } from '../../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../../context.ts';
-import { toFailure } from '../../failure-mapping.ts';
 import { fetchListingWithHosts } from '../../observation/cluster-facts.ts';
 import type { DetailedObservation } from '../../observation/observer.ts';
 import { getProbeTimeoutMs } from '../../observation/ocp-probe.ts';

@@ -1,6 +1,6 @@
 import type { Failure } from '../domain/migration/failure.ts';
-import { OperationalError, PreconditionError, toNonOcpFailure } from '../ports/errors.ts';
-import { OcpError } from '../ports/ocp-client.ts';
+import { OperationalError, PreconditionError, toNonOcpFailure } from './errors.ts';
+import { OcpError } from './ocp-client.ts';
 
 /**
  * Converts an operational error into a failure that can be stored and shown.
