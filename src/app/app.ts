@@ -2,19 +2,20 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
+import type { EngineContext } from '../engine/context.ts';
 import { enqueueUnpostedDecisions } from '../engine/follow-up/follow-up-resolver.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
 import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../engine/timeouts.ts';
+import type { Engine } from '../ports/engine.ts';
 import { describeError } from '../ports/errors.ts';
 import type { Clock, LogFields, Logger } from '../ports/runtime.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import type { SlackConnectionConfig } from '../slack/client/web-client.ts';
-import type { SlackContext } from '../slack/context.ts';
 import { guardWithLease } from '../storage/lease.ts';
 import { logOcpProblems } from './doctor.ts';
-import { createEngine, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
+import { createEngineContext, refreshFollowUps, startHeartbeat, warmCaches } from './engine.ts';
 import { createHealthChecks, startMonitoring } from './health-checks.ts';
 import {
   type OcpClientPool,
@@ -50,8 +51,10 @@ export interface AppOptions {
 
 /** A Moveout process that is ready. */
 export interface RunningApp extends Pick<OcpClientPool, 'createPanel'> {
-  /** What the Slack listeners work with, including the engine. */
-  readonly context: SlackContext;
+  /** What the Slack listeners call. */
+  readonly engine: Engine;
+  /** The engine's stores and state, for inspection. */
+  readonly context: EngineContext;
 }
 
 /** How long startup waits for Slack, and then for the OCPs, before it continues without them. */
@@ -109,7 +112,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     log,
     internalErrors,
   });
-  const { engine, scheduler } = createEngine({
+  const { engine, scheduler } = createEngineContext({
     config,
     stores,
     ocpConnections,
@@ -145,8 +148,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   for (const { request } of active) scheduler.enqueue(request.id);
   enqueueUnpostedDecisions(engine).catch((error: unknown) => internalErrors.report('startup', error));
   monitor.serveStatus(engine);
-  // The Slack app's OCP clients cache each response for two seconds, so health checks add few calls.
-  monitor.checks.push(...createHealthChecks(slackApp.context, damagedFiles, slackApp.socketMonitor));
+  monitor.checks.push(...createHealthChecks(engine, api.clients, damagedFiles, slackApp.socketMonitor));
   const summary = { version: moveout.version, requests: active.length, data: backend.location };
   logReady(log, summary, slackApp.socketMonitor);
   // Practice mode has already read the real OCPs, and now works on copies.
@@ -154,7 +156,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     void logOcpProblems(ocpConnections.ocps, log, api.shutdown.signal);
   // The checks come last, so that they do not delay the migrations that are waiting to resume.
   await pTimeout(slackApp.logSetupProblems(), { milliseconds: STARTUP_WAIT_MS, message: false });
-  return { context: slackApp.context, createPanel: ocpConnections.createPanel };
+  return { engine: slackApp.engine, context: engine, createPanel: ocpConnections.createPanel };
 }
 
 /** Moveout is ready even without Slack, so the log must not suggest that Slack works. */

@@ -28,7 +28,7 @@ const RECONCILERS = {
   blocked: reconcileBlockedMigrations,
 };
 
-/** The inputs of {@link createEngine}. */
+/** The inputs of {@link createEngineContext}. */
 export interface EngineOptions {
   readonly config: Config;
   readonly stores: EngineStorage;
@@ -47,7 +47,7 @@ export interface EngineOptions {
 }
 
 /** Creates the engine's context and its scheduler. Nothing is reconciled until a request is enqueued. */
-export function createEngine(options: EngineOptions): { engine: EngineContext; scheduler: Scheduler } {
+export function createEngineContext(options: EngineOptions): { engine: EngineContext; scheduler: Scheduler } {
   const { config, ocpConnections, log, internalErrors, clock } = options;
   const reconcile: SchedulerOptions['reconcile'] = (queueName, id) =>
     internalErrors.track(queueName, id, () =>

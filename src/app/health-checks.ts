@@ -11,7 +11,6 @@ import type { SocketMonitor } from '../slack/app.ts';
 import { isTokenError, wrapSlackError } from '../slack/client/errors.ts';
 import { createInvalidTokenError } from '../slack/client/setup-advice.ts';
 import type { SlackClients } from '../slack/client/web-client.ts';
-import type { SlackContext } from '../slack/context.ts';
 import { probeStorage } from '../storage/backends/backend.ts';
 import type { StorageHandle } from '../storage/storage.ts';
 
@@ -72,7 +71,8 @@ export async function startMonitoring(
  * @param damagedFiles A message for each stored file that could not be read.
  */
 export function createHealthChecks(
-  { engine, clients }: Pick<SlackContext, 'engine' | 'clients'>,
+  engine: EngineContext,
+  clients: SlackClients,
   damagedFiles: ReadonlySet<string>,
   socketMonitor: SocketMonitor,
 ) {
@@ -83,7 +83,8 @@ export function createHealthChecks(
     ...engine.ocps.map((ocp) => ({
       name: `ocp ${ocp.name}`,
       isCritical: false,
-      run: () => ocp.listClusters(),
+      // The cached list keeps health checks from adding many calls.
+      run: () => (ocp.recent ?? ocp).listClusters(),
     })),
   ];
 }

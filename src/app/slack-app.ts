@@ -2,8 +2,10 @@
 import pTimeout from 'p-timeout';
 import type { Config } from '../config/config.ts';
 import type { EngineContext, EngineServices } from '../engine/context.ts';
+import { createEngine } from '../engine/engine.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
 import { cacheByKey } from '../lib/cache.ts';
+import type { Engine } from '../ports/engine.ts';
 import type { Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
@@ -98,7 +100,8 @@ export interface SlackAppOptions {
 
 /** The Slack app with all listeners registered. */
 export interface SlackApp {
-  readonly context: SlackContext;
+  /** What the listeners call. */
+  readonly engine: Engine;
   readonly socketMonitor: SocketMonitor;
   /** Updates a request's Slack messages, and returns when to update them next. */
   publish(requestId: string): Promise<Date | undefined>;
@@ -122,8 +125,15 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   const { app, socketMonitor } = createBoltApp({ ...access, log, identity });
   const slackSetup = { client: clients.interactive, appToken: access.appToken, channel };
   const context: SlackContext = {
-    // Views may show OCP responses that are up to two seconds old.
-    engine: { ...engine, ocps: engine.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) },
+    engine: createEngine(engine),
+    users: engine.users,
+    cursors: engine.requestStore,
+    clock: engine.clock,
+    monotonicClock: engine.monotonicClock,
+    errors: engine.internalErrors,
+    admins: engine.admins,
+    schedulePolicy: engine.schedulePolicy,
+    intervals: engine.timeouts,
     clients,
     log,
     channel,
@@ -148,7 +158,7 @@ export function createSlackApp(options: SlackAppOptions): SlackApp {
   registerErrorHandler(app, context);
 
   return {
-    context,
+    engine: context.engine,
     socketMonitor,
     publish,
     async connect(waitMs, onFatalError) {
@@ -195,7 +205,7 @@ function createCardLinkFetcher(
   return async (requestId) => {
     const { card } = await engine.requestStore.loadCursor(requestId);
     const skipLink = (error: unknown) =>
-      void reportError({ engine }, 'card link', error, { request: requestId });
+      void reportError({ errors: engine.internalErrors }, 'card link', error, { request: requestId });
     return card && fetchPermalink(`${card.channel} ${card.ts}`).catch(skipLink);
   };
 }

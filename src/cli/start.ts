@@ -67,7 +67,7 @@ async function start(config: Config, log: Logger, shutdownHooks: ShutdownHook[])
       `Port ${config.localPort} (MOVEOUT_LOCAL_PORT) is not available, so the Slack simulator uses another one.`,
     );
   const { context, createPanel } = await startMoveout({ ...options, channel: slack.channel, slack });
-  if (createPanel !== undefined) slack.showOcpPanel(createPanel(context.engine.trackedClusters.list));
+  if (createPanel !== undefined) slack.showOcpPanel(createPanel(context.trackedClusters.list));
   process.stdout.write(
     `Moveout is running with the Slack simulator. Open ${slack.url}\nPress Ctrl+C to stop.\n`,
   );

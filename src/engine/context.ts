@@ -6,7 +6,7 @@ import type { OcpRecord } from '../domain/follow-up/ocp-record.ts';
 import type { Migration } from '../domain/migration/history.ts';
 import type { MigrationEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import type { Calendar } from '../domain/schedule/calendar.ts';
+import type { SchedulePolicy } from '../domain/status/observations.ts';
 import type { Logger, PasswordProvider, SchedulerPort } from '../ports/runtime.ts';
 import type { CredentialDelivery, UserDirectory } from '../ports/slack.ts';
 import type { HeartbeatStore, RecordStore, RequestStore, SecretStore } from '../ports/storage.ts';
@@ -17,12 +17,6 @@ import type { OcpClients } from './ocp-lookup.ts';
 import type { RuntimeState, RuntimeStateStore } from './runtime-state.ts';
 import type { Clocks } from './time.ts';
 import type { Timeouts } from './timeouts.ts';
-
-/** When migrations may start, and how long a request waits for approval. */
-interface SchedulePolicy {
-  readonly calendar: Calendar;
-  readonly approvalTtlMs: number;
-}
 
 /** The engine's persistent data. */
 export interface EngineStorage {

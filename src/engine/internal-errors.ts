@@ -1,7 +1,7 @@
 /** Logs internal errors, and remembers them for the health check and the cards. */
 import { describeError, OperationalError } from '../ports/errors.ts';
 import { RequestNotBuiltError } from '../ports/ocp-client.ts';
-import type { Clock, LogFields, Logger, SchedulerPort } from '../ports/runtime.ts';
+import type { Clock, ErrorReporter, LogFields, Logger, SchedulerPort } from '../ports/runtime.ts';
 import type { QueueName } from './scheduler.ts';
 
 /** Twice the longest backoff of the scheduler, so that an error that persists is always recent. */
@@ -10,12 +10,7 @@ const RECENT_WINDOW_MS = 2 * 60_000;
 const DEDUPLICATION_WINDOW_MS = 10 * 60_000;
 
 /** The internal errors of this process. */
-export interface InternalErrors {
-  /**
-   * Logs an error that the caller does not rethrow: an internal error with its stack, an operational one as a warning.
-   * Of its repetitions, only the 2nd, 4th, 8th and so on are logged.
-   */
-  report(operation: string, error: unknown, fields?: LogFields): void;
+export interface InternalErrors extends ErrorReporter {
   /** Runs one reconciliation of a request, and reports and rethrows its error. */
   track<T>(queueName: QueueName, requestId: string, reconcile: () => Promise<T>): Promise<T>;
   /** Whether the latest attempt to reconcile the request ended with an internal error. */

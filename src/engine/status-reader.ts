@@ -1,15 +1,20 @@
 /** Collects the engine's cached observations and derives a request's status from them. It calls no OCP. */
 
 import { findCurrentSubtask } from '../domain/cluster/task.ts';
-import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
+import { isInProgress, isPending } from '../domain/migration/migration.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { listFollowUpsByUrgency } from '../domain/status/follow-up-status.ts';
-import type { MigrationObservation, RequestObservations } from '../domain/status/observations.ts';
+import type {
+  MigrationObservation,
+  PastObservations,
+  RequestObservations,
+} from '../domain/status/observations.ts';
 import { createStatusReport, type StatusReport } from '../domain/status/report.ts';
 import { deriveRequestStatus } from '../domain/status/request-status.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
+import type { RequestActivity } from '../ports/engine.ts';
 import type { EngineContext } from './context.ts';
-import { listClusterFollowUps } from './follow-up/follow-up-checker.ts';
+import { listClusterFollowUps, listFollowUps } from './follow-up/follow-up-checker.ts';
 import type { RuntimeState } from './runtime-state.ts';
 import { type Clocks, hasElapsed } from './time.ts';
 
@@ -42,12 +47,35 @@ export async function loadStatusReport(
   const statuses = (await engine.requestStore.listActive()).map(({ request }) =>
     getRequestStatus(engine, request),
   );
-  const credentialImports = listCredentialImports(engine.trackedClusters.list());
-  return createStatusReport(
-    statuses,
-    listFollowUpsByUrgency(listClusterFollowUps(engine)),
-    credentialImports,
+  const { trackedClusters, credentialImports } = listFollowUps(engine);
+  return createStatusReport(statuses, listFollowUpsByUrgency(trackedClusters), credentialImports);
+}
+
+/** Returns what the engine is doing for a request now. */
+export function getActivity(
+  { runtimeStates }: StatusSources,
+  { id, migrations }: MigrationRequest,
+): RequestActivity {
+  const hasStall = migrations.some(
+    ({ outcome }, index) => outcome === undefined && runtimeStates.get(id, index).stallReason !== undefined,
   );
+  // A failing read becomes a warning without an event, even before the migration has started.
+  const active = migrations.filter(
+    (migration, index) =>
+      isInProgress(migration) ||
+      (isPending(migration) && runtimeStates.get(id, index).transientError !== undefined),
+  );
+  const activePace = active.every(({ stallReason }) => stallReason !== undefined) ? 'stalled' : 'running';
+  return {
+    pace: active.length === 0 ? 'idle' : activePace,
+    hasStall,
+    requestCount: runtimeStates.countRequests(),
+  };
+}
+
+/** Returns what earlier requests have shown. */
+export function getPastObservations({ ocpRecords, durationHistory }: StatusSources): PastObservations {
+  return { ocpRecords: ocpRecords.list(), pastMigrations: durationHistory.list() };
 }
 
 /** Returns what was last observed about a request. */
@@ -59,8 +87,7 @@ function collectObservations(
     migrations: engine.runtimeStates.list(id).map((runtime) => toObservation(engine, runtime)),
     hasInternalError: engine.internalErrors.isBlocking(id),
     trackedClusters: listClusterFollowUps(engine),
-    ocpRecords: engine.ocpRecords.list(),
-    pastMigrations: engine.durationHistory.list(),
+    ...getPastObservations(engine),
   };
 }
 

@@ -177,26 +177,33 @@ export type BackupOutcome =
   /** Nothing was sent. `not-ready`: OCP does not list the tenant yet, or is still operating on it. */
   | { readonly obstacle: BackupObstacle };
 
+/** What users are told about an OCP. */
+export interface OcpDescription {
+  readonly name: string;
+  /** A notice for every card, modal and list, set if Moveout does not touch real clusters. */
+  readonly notice?: string | undefined;
+  /** How to export credentials in the console, in Slack mrkdwn. Set only if Moveout cannot export them itself. */
+  readonly manualExportInstructions?: string | undefined;
+}
+
+type CacheableReads = Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts'>;
+
 /**
  * The client of one OCP.
  *
  * Every method throws {@link OcpError} if OCP rejects the call or does not respond. Lists are never partial.
  */
-export interface OcpClient {
-  readonly name: string;
-  /** A notice for every card, modal and list, set if this client does not touch real clusters. */
-  readonly notice?: string | undefined;
+export interface OcpClient extends OcpDescription {
   listClusters(): Promise<readonly ClusterSummary[]>;
   /** Resolves to `undefined` if the OCP has no cluster with this ID. */
   fetchCluster(id: number): Promise<Cluster | undefined>;
   /** The OCP's whole host inventory. */
   listHosts(): Promise<readonly InventoryHost[]>;
-  /** Reads that are cached for up to two seconds. They are for forms, lists and App Home, never for a migration. */
-  readonly recent?: Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts' | 'withCachedLists'>;
-  /** Returns reads whose lists are cached indefinitely, for loading one form with many clusters. */
-  withCachedLists?(): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts'>;
-  /** How to export credentials in the console, in Slack mrkdwn. Set only if Moveout cannot export them itself. */
-  readonly manualExportInstructions?: string | undefined;
+  /** Reads that are cached for up to two seconds. They are for display, never for a decision. */
+  readonly recent?: CacheableReads & {
+    /** Returns reads whose lists are cached indefinitely, for loading one form with many clusters. */
+    withCachedLists(): CacheableReads;
+  };
   /** Exports a cluster's credentials, encrypted with `key`. */
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
   /** Explains how to open or import an exported file, in Slack mrkdwn. */

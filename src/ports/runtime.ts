@@ -13,6 +13,15 @@ export type Logger = Readonly<
   Record<'debug' | 'info' | 'warn' | 'error', (message: string, fields?: LogFields) => void>
 >;
 
+/** Receives the errors that are handled instead of thrown. */
+export interface ErrorReporter {
+  /**
+   * Logs an error that the caller does not rethrow: an internal error with its stack, an operational one as a warning.
+   * Of its repetitions, only the 2nd, 4th, 8th and so on are logged.
+   */
+  report(operation: string, error: unknown, fields?: LogFields): void;
+}
+
 /**
  * Fetches the password of a cluster's account from an external source.
  *

@@ -1,4 +1,4 @@
-import type { AccountStatus, RoleDenial, UserRole } from '../domain/actions/permissions.ts';
+import type { AccountStatus, Actor, RoleDenial, UserRole } from '../domain/actions/permissions.ts';
 import type { ClusterSpec } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { CredentialFile } from './ocp-client.ts';
@@ -29,4 +29,16 @@ export interface CredentialDelivery {
     file: CredentialFile,
     importInstructions: string,
   ): Promise<void>;
+}
+
+/** Looks up a Slack user's roles. */
+export async function fetchActor(
+  { users, admins }: { readonly users: UserDirectory; readonly admins: readonly string[] },
+  userId: string,
+): Promise<Actor> {
+  const [notRequester, notApprover] = await Promise.all([
+    users.checkRole(userId, 'requester'),
+    users.checkRole(userId, 'approver'),
+  ]);
+  return { id: userId, isAdmin: admins.includes(userId), notRequester, notApprover };
 }

@@ -65,8 +65,14 @@ export const cursorSchema = z.object({
 /** Tracks which of a request's messages were posted to Slack. If it is lost, a message may be posted twice. */
 export type Cursor = Readonly<z.infer<typeof cursorSchema>>;
 
+/** Stores one {@link Cursor} per request. */
+export interface CursorStore {
+  loadCursor(id: string): Promise<Cursor>;
+  saveCursor(id: string, cursor: Cursor): Promise<void>;
+}
+
 /** The event store for requests. A write is durable once it resolves. */
-export interface RequestStore {
+export interface RequestStore extends CursorStore {
   /** Atomically creates a request. If an open request includes one of its clusters, returns that one as `busy`. */
   open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
   /**
@@ -85,8 +91,6 @@ export interface RequestStore {
   listEnded(limit: number, cluster?: string): Promise<readonly StoredRequest[]>;
   /** Whether `listActive` has skipped a file that it could not read. */
   hasSkippedRecords(): boolean;
-  loadCursor(id: string): Promise<Cursor>;
-  saveCursor(id: string, cursor: Cursor): Promise<void>;
   /** Moves an ended request to the archive. Idempotent. */
   archive(id: string): Promise<void>;
 }

@@ -1,11 +1,9 @@
 /** Publishes the App Home tab. */
 import type { App } from '@slack/bolt';
 import type { HomeView } from '@slack/types';
-import { listCredentialImports } from '../domain/follow-up/credential-import.ts';
 import { hasApproved, type MigrationRequest } from '../domain/request/request.ts';
-import { listClusterFollowUps } from '../engine/follow-up/follow-up-checker.ts';
 import { buildButton } from './blocks/builders.ts';
-import { loadOpenRequests, type SlackContext } from './context.ts';
+import type { SlackContext } from './context.ts';
 import { encodeSelection } from './form/model.ts';
 import { OPEN_FORM_ACTION_ID } from './form/view.ts';
 import { loadListedRequests } from './request-list.ts';
@@ -31,9 +29,9 @@ async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> 
   });
   const denial = await checkViewAccess(slack, userId);
   if (denial !== undefined) return renderRestrictedHome(denial, button);
-  const open = await loadOpenRequests(slack);
-  const ended = (await engine.requestStore.listEnded(100)).map(({ request }) => request);
-  const mayApprove = (await engine.users.checkRole(userId, 'approver')) === undefined;
+  const open = await engine.loadOpenRequests();
+  const ended = await engine.loadEndedRequests(100);
+  const mayApprove = (await slack.users.checkRole(userId, 'approver')) === undefined;
   const isRequester = ({ spec }: MigrationRequest) => spec.requester === userId;
   const awaitsUser = (request: MigrationRequest) =>
     !request.isApproved && mayApprove && !isRequester(request) && !hasApproved(request, userId);
@@ -42,16 +40,13 @@ async function loadHome(slack: SlackContext, userId: string): Promise<HomeView> 
     loadListedRequests(slack, open.filter((request) => !awaitsUser(request)).slice(0, MAX_OPEN_REQUESTS)),
     loadListedRequests(slack, ended.filter(isRequester).slice(0, MAX_RECENT_REQUESTS)),
   ]);
-  const trackedClusters = listClusterFollowUps(engine);
-  const credentialImports = listCredentialImports(engine.trackedClusters.list());
   return renderHome(
     {
-      ...createViewContext(engine),
+      ...createViewContext(slack),
       approvable,
       openRequests,
       recentRequests,
-      trackedClusters,
-      credentialImports,
+      ...engine.listFollowUps(),
     },
     button,
   );

@@ -1,8 +1,10 @@
 import type { Allowlist } from '../domain/actions/permissions.ts';
-import { hasEnded, type MigrationRequest } from '../domain/request/request.ts';
-import type { EngineContext } from '../engine/context.ts';
+import type { SchedulePolicy } from '../domain/status/observations.ts';
 import type { DiagnosticCheck } from '../lib/diagnostics.ts';
-import type { Logger } from '../ports/runtime.ts';
+import type { Engine } from '../ports/engine.ts';
+import type { Clock, ErrorReporter, Logger } from '../ports/runtime.ts';
+import type { UserDirectory } from '../ports/slack.ts';
+import type { CursorStore } from '../ports/storage.ts';
 import type { SlackClients } from './client/web-client.ts';
 import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
 import type { ModalSessionStore } from './modals/modal-sessions.ts';
@@ -14,6 +16,12 @@ interface SlackAppConfig {
   readonly requiredApprovals: number;
   /** MOVEOUT_APPROVERS. Its groups are asked to approve when the requester selects no one. */
   readonly approvers?: Allowlist | undefined;
+  readonly admins: readonly string[];
+  readonly schedulePolicy: SchedulePolicy;
+  /** How often the publisher updates messages; see `engine/timeouts.ts`. */
+  readonly intervals: Readonly<
+    Record<'progressIntervalMs' | 'cardRefreshMs' | 'stalledPollMs' | 'debounceMs', number>
+  >;
 }
 
 /** The Slack app's in-memory state, which is lost on restart. */
@@ -24,19 +32,15 @@ interface SlackAppState {
 
 /** All dependencies of the Slack app. A function that needs only a few of them declares just those. */
 export interface SlackContext extends SlackAppConfig, SlackAppState {
-  readonly engine: EngineContext;
+  readonly engine: Engine;
   readonly clients: SlackClients;
+  readonly users: UserDirectory;
+  readonly cursors: CursorStore;
+  readonly clock: Clock;
+  readonly monotonicClock: Clock;
   readonly log: Logger;
+  readonly errors: ErrorReporter;
   readonly diagnosticChecks: readonly DiagnosticCheck[];
   /** Fetches the permalink of a request's card; `undefined` if there is no card or Slack fails. */
   fetchCardLink(id: string): Promise<string | undefined>;
-}
-
-/** Loads the requests that have not ended, oldest first. */
-export async function loadOpenRequests({
-  engine,
-}: Pick<SlackContext, 'engine'>): Promise<MigrationRequest[]> {
-  return (await engine.requestStore.listActive())
-    .map(({ request }) => request)
-    .filter((request) => !hasEnded(request));
 }

@@ -16,13 +16,13 @@ import { formatPlainFailure } from './messages/failures.ts';
 
 /** Logs an error and returns a message that is safe to show. Internal error details are never included. */
 export function reportError(
-  { engine }: Pick<SlackContext, 'engine'>,
+  { errors }: Pick<SlackContext, 'errors'>,
   operation: string,
   thrown: unknown,
   fields?: LogFields,
 ): string {
   const error = wrapSlackError(thrown);
-  engine.internalErrors.report(operation, error, fields);
+  errors.report(operation, error, fields);
   if (error instanceof OcpError || error instanceof PreconditionError)
     return formatPlainFailure(error.failure);
   return error instanceof OperationalError ? formatError(error) : INTERNAL_ERROR_MESSAGE;

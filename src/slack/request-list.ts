@@ -5,11 +5,11 @@ import type { SlackContext } from './context.ts';
 import { formatListLine, type ListedRequest } from './messages/request-list.ts';
 import { createRequestView } from './request-view.ts';
 
-type ListSources = Pick<SlackContext, 'engine' | 'fetchCardLink'>;
+type ListSources = Pick<SlackContext, 'engine' | 'clock' | 'schedulePolicy' | 'fetchCardLink'>;
 
 /** Returns a request's view together with the link to its card. */
 async function loadListedRequest(slack: ListSources, request: MigrationRequest): Promise<ListedRequest> {
-  return { ...createRequestView(slack.engine, request), cardLink: await slack.fetchCardLink(request.id) };
+  return { ...createRequestView(slack, request), cardLink: await slack.fetchCardLink(request.id) };
 }
 
 /** Applies {@link loadListedRequest} to each request. */

@@ -130,7 +130,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: '`/moveout status` shows where a request stands',
     file: 'slack/commands/status.ts',
-    search: 'const openRequests = await loadOpenRequests(slack);',
+    search: 'const openRequests = await slack.engine.loadOpenRequests();',
     replacement: 'const openRequests = [];',
     failure: /expected 'No requests or follow-ups are open/,
   },

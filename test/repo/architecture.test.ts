@@ -43,7 +43,7 @@ const LAYERS: readonly Layer[] = [
   { name: 'storage', imports: ADAPTER },
   { name: 'secrets', imports: ADAPTER },
   { name: 'observability', imports: ADAPTER },
-  { name: 'slack', imports: ['domain', 'ports', 'engine'] },
+  { name: 'slack', imports: ADAPTER },
   ...VIEW_FOLDERS.map((name) => ({ name, imports: ['domain', 'slack/wire-ids.ts', ...VIEW_FOLDERS] })),
   ...FORM_VIEWS.map((name) => ({ name, imports: FORM_VIEW_IMPORTS })),
   { name: 'slack/form/model.ts', imports: [...FORM_VIEW_IMPORTS, 'ports/ocp-client.ts'] },

@@ -105,7 +105,7 @@ function isTracked({ key }: Subject, { bot }: World): boolean {
   return (
     bot
       .getContext()
-      ?.engine.trackedClusters.list()
+      ?.trackedClusters.list()
       .some((cluster) => getClusterKey(cluster) === key) === true
   );
 }

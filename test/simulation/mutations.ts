@@ -596,7 +596,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'leaves the administrators out of direct messages',
     seed: 218,
     file: 'slack/thread/direct-messages.ts',
-    search: '...slack.engine.admins,',
+    search: '...slack.admins,',
     replacement: '',
   },
   {
@@ -632,7 +632,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'sends direct messages only to the selected approvers',
     seed: 218,
     file: 'slack/thread/direct-messages.ts',
-    search: '...approvals.map(({ user }) => user),',
+    search: '...approvals.map(({ user }) => user)',
     replacement: '',
   },
   {

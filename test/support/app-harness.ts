@@ -147,7 +147,7 @@ export async function startAppHarness({
       await stop();
       throw error;
     });
-    engine = context.engine;
+    engine = context;
     if (createPanel !== undefined) slack.showOcpPanel(createPanel(engine.trackedClusters.list));
   }
 

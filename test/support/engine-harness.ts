@@ -26,11 +26,7 @@ import {
 } from '../../src/engine/migration/migration-reconciler.ts';
 import { fetchClusterFacts } from '../../src/engine/observation/cluster-facts.ts';
 import { getOcpByName } from '../../src/engine/ocp-lookup.ts';
-import {
-  type ActionResult,
-  findUnreachableOcps,
-  handleAction,
-} from '../../src/engine/request/action-handler.ts';
+import { findUnreachableOcps, handleAction } from '../../src/engine/request/action-handler.ts';
 import { reconcileRequest } from '../../src/engine/request/request-reconciler.ts';
 import { submitRequest } from '../../src/engine/request/submission.ts';
 import { createRuntimeStateStore } from '../../src/engine/runtime-state.ts';
@@ -38,6 +34,7 @@ import { addSecrets } from '../../src/engine/secrets/request-secrets.ts';
 import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/engine/timeouts.ts';
 import { writeAuditLog } from '../../src/observability/audit-log.ts';
 import { createLogger } from '../../src/observability/logger.ts';
+import type { ActionResult } from '../../src/ports/engine.ts';
 import { StorageError } from '../../src/ports/errors.ts';
 import type { OcpClient } from '../../src/ports/ocp-client.ts';
 import type { CredentialDelivery } from '../../src/ports/slack.ts';

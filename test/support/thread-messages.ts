@@ -5,6 +5,7 @@ import { createRequestView } from '../../src/slack/request-view.ts';
 import { planDelayAlerts, planReminder } from '../../src/slack/thread/alerts.ts';
 import { planTimeline } from '../../src/slack/thread/timeline.ts';
 import type { EngineHarness } from './engine-harness.ts';
+import { createSlackContext } from './slack-context.ts';
 
 /** Lists each event after the first, with the request's state after it and its thread messages, if any. */
 export async function replayThread(harness: EngineHarness, id: string) {
@@ -18,7 +19,10 @@ export async function replayThread(harness: EngineHarness, id: string) {
     const entry = planTimeline(
       { request, events: events.slice(0, seq) },
       { postedSeq: seq - 1, episodes },
-      { createView: (state) => createRequestView({ ...engine, clock }, state), admins: [] },
+      {
+        createView: (state) => createRequestView(createSlackContext({ ...engine, clock }), state),
+        admins: [],
+      },
     ).find(({ cursor }) => cursor.postedSeq === seq);
     episodes = entry?.cursor.episodes;
     return { event, request, text: entry?.replies.map(({ text }) => text).join('\n') ?? '' };
@@ -27,7 +31,7 @@ export async function replayThread(harness: EngineHarness, id: string) {
 
 /** Lists the texts of the alerts that are due now, assuming that none has been posted yet. */
 export function listDueAlertTexts(harness: EngineHarness, request: MigrationRequest): string[] {
-  const view = createRequestView(harness.engine(), request);
+  const view = createRequestView(createSlackContext(harness.engine()), request);
   const plans = [planDelayAlerts(view, [], []), planReminder(view, {}, [])];
   return plans.flatMap((plan) => plan?.replies.map(({ text }) => text) ?? []);
 }

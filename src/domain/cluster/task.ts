@@ -44,3 +44,11 @@ export function mayBelongToCluster({ clusterId }: Pick<Task, 'clusterId'>, id: n
 export function findCurrentSubtask(task: Task | undefined): Subtask | undefined {
   return task?.subtasks.find(({ status }) => status !== 'SUCCESSFUL');
 }
+
+/** The current or latest task of one of a request's migrations. */
+export interface TaskReport {
+  readonly migrationIndex: number;
+  readonly task?: Task | undefined;
+  /** The name of the OCP that runs the task. */
+  readonly ocp?: string | undefined;
+}

@@ -8,7 +8,10 @@ import {
   type Service,
 } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
+import type { MigrationRequest } from '../request/request.ts';
+import type { ClusterFollowUps } from '../status/follow-up-status.ts';
 import type { TrackedCluster } from './cluster-record.ts';
+import type { CredentialImport } from './credential-import.ts';
 import type { FollowUp } from './follow-up.ts';
 
 /** What an OCP manages besides its clusters. */
@@ -111,4 +114,26 @@ export function assessDecommission(
   if (hasSkippedRecords || openRequests + returningClusters + openImports > 0) return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
+}
+
+/** What is left in an OCP, and whether it can be decommissioned. */
+export interface DecommissionAssessment {
+  readonly ocp: string;
+  readonly verdict: ReturnType<typeof assessDecommission>;
+  readonly remaining: RemainingResources;
+  /** The key of the remaining cluster that is known to store the OCP's own data. */
+  readonly metadataCluster?: string | undefined;
+  readonly isArbitrationUnknown: boolean;
+  /** The open requests with this OCP as their source or target. */
+  readonly openRequests: readonly MigrationRequest[];
+  /** The clusters that have left this OCP and may have to return. */
+  readonly returningClusters: readonly ClusterFollowUps[];
+  /** The keys of the clusters that have left this OCP and have a backup follow-up. They do not affect the verdict. */
+  readonly clustersWithoutBackups: readonly string[];
+  /** The open credential imports of clusters that have left this OCP. */
+  readonly credentialImports: readonly CredentialImport[];
+  /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */
+  readonly hasSkippedRecords: boolean;
+  /** How many clusters a new request could include now. */
+  readonly eligibleCount: number;
 }

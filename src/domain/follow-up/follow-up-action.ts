@@ -17,6 +17,11 @@ export interface FollowUpAction {
 /** Why an action on a follow-up was denied. */
 export type FollowUpDenial = RoleDenial | 'already-resolved' | 'more-clusters-arrived';
 
+/** The clusters that an action applies to, as they were before it, or the reason why it is denied. */
+export type FollowUpActionResult =
+  | { readonly clusters: readonly TrackedCluster[] }
+  | { readonly denial: FollowUpDenial };
+
 interface FollowUpRule {
   appliesTo(cluster: TrackedCluster, action: FollowUpAction): boolean;
   apply(cluster: TrackedCluster, action: FollowUpAction, userId: string): TrackedCluster;
@@ -61,7 +66,7 @@ const RULES: Readonly<Record<FollowUpActionKind, FollowUpRule>> = {
 export function selectAffectedClusters(
   allTracked: readonly TrackedCluster[],
   action: FollowUpAction,
-): { readonly clusters: readonly TrackedCluster[] } | { readonly denial: FollowUpDenial } {
+): FollowUpActionResult {
   const clusters = allTracked.filter((cluster) => RULES[action.kind].appliesTo(cluster, action));
   if (clusters.length === 0) return { denial: 'already-resolved' };
   return clusters.every(({ id }) => action.clusterIds.includes(id))

@@ -1,5 +1,8 @@
 import type { TrackedCluster } from '../follow-up/cluster-record.ts';
+import { hasLeftDuring } from '../follow-up/cluster-record.ts';
 import type { FollowUp } from '../follow-up/follow-up.ts';
+import type { MigrationRequest } from '../request/request.ts';
+import { mayNeedFollowUp } from '../request/request.ts';
 
 /** A tracked cluster and its open follow-ups. */
 export interface ClusterFollowUps {
@@ -37,4 +40,18 @@ export function listFollowUpsByUrgency(clusters: readonly ClusterFollowUps[]): O
   return clusters
     .flatMap(({ cluster, ocp, followUps }) => followUps.map((followUp) => ({ cluster, ocp, followUp })))
     .sort((a, b) => URGENCY_RANK[a.followUp.kind] - URGENCY_RANK[b.followUp.kind]);
+}
+
+/** Whether a request has follow-ups or can get some: one of its clusters has left its source, or was handed off. */
+export function canHaveFollowUps(
+  request: MigrationRequest,
+  trackedClusters: readonly ClusterFollowUps[],
+): boolean {
+  return (
+    request.migrations.some(mayNeedFollowUp) ||
+    trackedClusters.some(
+      ({ cluster, followUps }) =>
+        hasLeftDuring(request, cluster) || (cluster.request === request.id && followUps.length > 0),
+    )
+  );
 }

@@ -40,9 +40,16 @@ export interface RequestObservations {
   readonly pastMigrations?: readonly PastMigration[];
 }
 
-/** The time and the settings that a status depends on. */
-export interface StatusContext {
-  readonly now: Date;
+/** What earlier requests have shown, for estimates and warnings. */
+export type PastObservations = Pick<RequestObservations, 'ocpRecords' | 'pastMigrations'>;
+
+/** When migrations may start, and how long a request waits for approval. */
+export interface SchedulePolicy {
   readonly calendar: Calendar;
   readonly approvalTtlMs: number;
+}
+
+/** The time and the settings that a status depends on. */
+export interface StatusContext extends SchedulePolicy {
+  readonly now: Date;
 }

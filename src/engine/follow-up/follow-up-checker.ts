@@ -14,12 +14,8 @@ import {
   normalizeBackupScope,
   parseBackupScope,
 } from '../../domain/follow-up/backup-scope.ts';
-import {
-  applyObservation,
-  hasLeftDuring,
-  type TrackedCluster,
-} from '../../domain/follow-up/cluster-record.ts';
-import { openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
+import { applyObservation, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
+import { listCredentialImports, openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
 import {
   deriveFollowUps,
   type ObservedBackup,
@@ -27,7 +23,7 @@ import {
   pruneTrackedCluster,
 } from '../../domain/follow-up/follow-up.ts';
 import type { Migration } from '../../domain/migration/history.ts';
-import { type MigrationRequest, mayNeedFollowUp } from '../../domain/request/request.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { BackupReport, OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
@@ -64,6 +60,14 @@ export function listClusterFollowUps({
       isUnconfirmed: unconfirmed !== undefined,
     };
   });
+}
+
+/** Lists all tracked clusters with their follow-ups, and the open credential imports. */
+export function listFollowUps(engine: Pick<EngineContext, 'trackedClusters' | 'followUpCache'>) {
+  return {
+    trackedClusters: listClusterFollowUps(engine),
+    credentialImports: listCredentialImports(engine.trackedClusters.list()),
+  };
 }
 
 /** Whether a record is that of the cluster `key`, and the cluster has left `source` or is being moved out of it. */
@@ -144,20 +148,6 @@ export async function checkOpenFollowUps(engine: EngineContext): Promise<void> {
 function scheduleSecondObservations(engine: EngineContext): void {
   for (const { cluster: tracked, isUnconfirmed } of listClusterFollowUps(engine))
     if (isUnconfirmed) engine.scheduler.enqueue(tracked.request);
-}
-
-/** Whether a request has follow-ups or can get some: one of its clusters has left its source, or was handed off. */
-export function canHaveFollowUps(
-  engine: Pick<EngineContext, 'trackedClusters' | 'followUpCache'>,
-  request: MigrationRequest,
-): boolean {
-  return (
-    request.migrations.some(mayNeedFollowUp) ||
-    listClusterFollowUps(engine).some(
-      ({ cluster, followUps }) =>
-        hasLeftDuring(request, cluster) || (cluster.request === request.id && followUps.length > 0),
-    )
-  );
 }
 
 /**

@@ -2,15 +2,12 @@
 
 import { checkOperatorPermission } from '../../domain/actions/permissions.ts';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { FollowUpAction } from '../../domain/follow-up/follow-up-action.ts';
+import type { FollowUpAction, FollowUpActionResult } from '../../domain/follow-up/follow-up-action.ts';
 import { applyFollowUpAction, selectAffectedClusters } from '../../domain/follow-up/follow-up-action.ts';
 import { ignoreDamagedRecord } from '../../ports/errors.ts';
+import { fetchActor } from '../../ports/slack.ts';
 import type { EngineContext } from '../context.ts';
-import { fetchActor } from '../request/action-handler.ts';
 import { appendEvents } from '../request/event-writer.ts';
-
-/** The clusters that an action applies to, as they were before it, or the reason why it is denied. */
-export type FollowUpActionResult = ReturnType<typeof selectAffectedClusters>;
 
 /** Checks whether a user may take an action now. It stores nothing. */
 export async function checkFollowUpAction(

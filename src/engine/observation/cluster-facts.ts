@@ -1,14 +1,13 @@
 /** Reads the data that the preflight checks need from the OCPs. */
-import { hasStableStatus, type OcpListing } from '../../domain/cluster/cluster.ts';
+import PQueue from 'p-queue';
+import { getClusterKey, hasStableStatus, isMovedOut, type OcpListing } from '../../domain/cluster/cluster.ts';
+import { groupWithStandbys, MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import { isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
 import { PreconditionError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchCurrentTask } from './cluster-lookup.ts';
-
-/** How long a slash command waits for one OCP. */
-export const COMMAND_TIMEOUT_MS = 5_000;
 
 /**
  * Reads everything that the preflight checks need to know about a cluster.
@@ -45,6 +44,25 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     standbyTenants,
     tenantNames,
   };
+}
+
+/** Reads the facts of the clusters with these keys, grouped into migrations, unless they exceed a request's limit. */
+export async function fetchSelectedFacts(
+  engine: EngineContext,
+  ocp: OcpClient,
+  keys: readonly string[],
+  withStandbys: boolean,
+) {
+  const listed = (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
+  const named = keys.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
+  const selected = groupWithStandbys(named, withStandbys ? listed : []);
+  if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) return { tooMany: selected.flat() };
+  const migrations = await new PQueue({ concurrency: 4 }).addAll(
+    selected.map(
+      (migration) => () => Promise.all(migration.map(({ id }) => fetchClusterFacts(engine, ocp, id))),
+    ),
+  );
+  return { migrations };
 }
 
 /** Lists the clusters of all configured OCPs in parallel. One that fails or times out is reported as unreadable. */

@@ -4,8 +4,9 @@ import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
 import type { ObservedTask } from '../../domain/migration/location.ts';
 import type { ClusterSpec, Operation } from '../../domain/request/events.ts';
-import { getClusterSpec } from '../../domain/request/request.ts';
-import type { ObservationContext } from '../context.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { findActiveMigrationIndex, getClusterSpec } from '../../domain/request/request.ts';
+import type { EngineContext, ObservationContext } from '../context.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { hasElapsed } from '../time.ts';
 
@@ -34,6 +35,23 @@ export async function observeOperationTask(
   )
     return { id, intent, kind: 'running' };
   return { id, intent, kind: state === 'running' && task.isRollback ? 'rolling-back' : state };
+}
+
+/** Fetches the OCP task of the active or latest migration. If OCP cannot be read, reports its last observed state. */
+export async function fetchTaskReport(engine: EngineContext, request: MigrationRequest) {
+  const { id, spec, migrations } = request;
+  const lastStartedIndex = migrations.findLastIndex(({ history }) => history.startedAt !== undefined);
+  const migrationIndex = findActiveMigrationIndex(request) ?? Math.max(0, lastStartedIndex);
+  const migration = migrations[migrationIndex];
+  const operation = migration?.history.task;
+  if (migration === undefined || operation === undefined) return { migrationIndex };
+  const ocp = spec[operation.intent.ocp];
+  try {
+    return { migrationIndex, ocp, task: await fetchOperationTask({ engine, request, migration }, operation) };
+  } catch (error) {
+    const { task } = engine.runtimeStates.get(id, migrationIndex);
+    return { migrationIndex, ocp, task, error };
+  }
 }
 
 /**

@@ -5,25 +5,58 @@ import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
 import type { ActionDecision } from '../../domain/actions/decision.ts';
 import { type ActionInput, type Denial, decideAction } from '../../domain/actions/decision.ts';
 import type { Actor } from '../../domain/actions/permissions.ts';
+import { checkPermission } from '../../domain/actions/permissions.ts';
+import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
 import { findCompetingOcp } from '../../domain/migration/migration.ts';
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
-import { StorageError } from '../../ports/errors.ts';
-import type { StoredRequest } from '../../ports/storage.ts';
+import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
+import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
+import { fetchActor } from '../../ports/slack.ts';
 import { createObservationContext, type EngineContext } from '../context.ts';
 import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
 import { waiveClaims } from '../observation/claims.ts';
 import { observeForAction } from '../observation/observer.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
-import { addSecrets } from '../secrets/request-secrets.ts';
+import { addSecrets, loadRequestSecrets } from '../secrets/request-secrets.ts';
+import { getRequestStatus } from '../status-reader.ts';
+import { fetchTakeoverRequirements } from '../takeover/required-inputs.ts';
 import { appendEvents } from './event-writer.ts';
+import { requireRequest } from './request-lookup.ts';
 
-/** The request after an action, and the reason if the action was denied. */
-export interface ActionResult {
-  readonly request: MigrationRequest;
-  readonly denial?: Denial;
+/**
+ * Returns what a user must see and enter to confirm an action, or why it is denied.
+ *
+ * @throws {OcpError} If the action needs takeover inputs and that OCP is unreachable.
+ */
+export async function prepareAction(
+  engine: EngineContext,
+  request: MigrationRequest,
+  userId: string,
+  kind: ActionKind,
+): Promise<ActionPreparation | { readonly denial: Denial }> {
+  const denial =
+    checkPermission(request.spec.requester, kind, await fetchActor(engine, userId)) ??
+    (await checkRequester(engine, request, kind));
+  if (denial !== undefined) return { denial };
+  // The confirmation of an action that is no longer available would describe something that cannot happen.
+  if (!getRequestStatus(engine, request).actions.some((action) => action.kind === kind))
+    return { denial: 'action-unavailable' };
+  const unreachableOcps = needsOcpCheck(request, kind)
+    ? await findUnreachableOcps(engine, request, kind)
+    : undefined;
+  const takeover = findTakeoverNeedingInput(kind, request);
+  if (takeover === undefined) return { unreachableOcps };
+
+  const { role, clusterSpecs: clusters } = takeover;
+  const requirements = await fetchTakeoverRequirements(getOcpByRole(engine, request, role), clusters, {
+    proxied: request.spec.proxied ?? [],
+    arePasswordsProvided: engine.readPassword !== undefined,
+  });
+  const stored = await loadRequestSecrets(engine.secretStore, request.id);
+  return { unreachableOcps, clusters, prompts: deriveTakeoverPrompts(requirements, stored, true) };
 }
 
 /**
@@ -92,7 +125,7 @@ async function decideOnFreshData(
 }
 
 /** Denies an approval unless the requester is still active in Slack, because only they hold the credentials. */
-export async function checkRequester(
+async function checkRequester(
   { users }: Pick<EngineContext, 'users'>,
   request: MigrationRequest,
   kind: ActionKind,
@@ -100,32 +133,6 @@ export async function checkRequester(
   if (kind !== 'approve') return undefined;
   const status = await users.fetchAccountStatus(request.spec.requester);
   return status === 'active' ? undefined : `requester-${status}`;
-}
-
-/**
- * Loads a request that must exist.
- *
- * @throws {StorageError} If it is missing, so that an action on it is never reported as successful.
- */
-export async function requireRequest(
-  { requestStore }: Pick<EngineContext, 'requestStore'>,
-  requestId: string,
-): Promise<StoredRequest> {
-  const stored = await requestStore.read(requestId);
-  if (stored === undefined) throw new StorageError(`There is no request ${requestId}.`);
-  return stored;
-}
-
-/** Looks up a Slack user's roles. */
-export async function fetchActor(
-  { users, admins }: Pick<EngineContext, 'users' | 'admins'>,
-  userId: string,
-): Promise<Actor> {
-  const [notRequester, notApprover] = await Promise.all([
-    users.checkRole(userId, 'requester'),
-    users.checkRole(userId, 'approver'),
-  ]);
-  return { id: userId, isAdmin: admins.includes(userId), notRequester, notApprover };
 }
 
 /** Returns the names of the OCPs that may manage the cluster by now, and do not respond in time. */

@@ -1,6 +1,7 @@
 /** Reads what "Select all" needs from an OCP, and proposes the clusters for its next request. */
 import PQueue from 'p-queue';
-import type { ClusterSummary } from '../../domain/cluster/cluster.ts';
+import type { ClusterSummary, OcpListing } from '../../domain/cluster/cluster.ts';
+import { listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { assessMetadataSuspicion } from '../../domain/cluster/metadata.ts';
 import {
   type OmissionReason,
@@ -9,17 +10,17 @@ import {
   partitionByEligibility,
   selectFirstBatch,
 } from '../../domain/cluster/selection.ts';
-import type { MigrationRequest } from '../../domain/request/request.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
+import { loadOpenRequests } from './request-lookup.ts';
 
 /** Preselects an OCP's next clusters. Only those whose tenants rule out a metadata cluster qualify. */
 export async function fetchPreselection(
-  engine: Pick<EngineContext, 'trackedClusters'>,
+  engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>,
   ocp: OcpClient,
-  openRequests: readonly MigrationRequest[],
 ): Promise<Preselection> {
+  const openRequests = await loadOpenRequests(engine);
   const [listed, resources] = await Promise.all([ocp.listClusters(), ocp.fetchResources()]);
   const { eligible, ineligible } = partitionByEligibility(
     listed,
@@ -52,4 +53,17 @@ export async function fetchPreselection(
       .map((migration) => ({ migration, reason: findReason(migration) ?? ('over-limit' as const) }));
     return { ocp: ocp.name, batch, omitted: [...ineligible, ...omitted], resources };
   }
+}
+
+/** Counts the clusters that a new request could include, by OCP name. */
+export async function countEligibleClusters(
+  engine: Pick<EngineContext, 'requestStore' | 'trackedClusters'>,
+  listings: readonly OcpListing[],
+): Promise<ReadonlyMap<string, number>> {
+  const openRequests = await loadOpenRequests(engine);
+  const trackedClusters = engine.trackedClusters.list();
+  const count = (listing: OcpListing) =>
+    partitionByEligibility(listManagedClusters([listing]), openRequests, trackedClusters).eligible.flat()
+      .length;
+  return new Map(listings.map((listing) => [listing.ocp, count(listing)]));
 }

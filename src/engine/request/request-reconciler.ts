@@ -3,9 +3,10 @@
 import { findNextDeadline } from '../../domain/request/deadlines.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
+import { canHaveFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { EngineContext } from '../context.ts';
 import { trackApprovedClusters, trackMissingClusters } from '../follow-up/cluster-recorder.ts';
-import { canHaveFollowUps, checkFollowUps } from '../follow-up/follow-up-checker.ts';
+import { checkFollowUps, listClusterFollowUps } from '../follow-up/follow-up-checker.ts';
 import { deleteUnneededSecrets } from '../secrets/request-secrets.ts';
 import { getTimeAfter } from '../time.ts';
 import { appendEvents } from './event-writer.ts';
@@ -45,7 +46,8 @@ async function archiveWhenDone(engine: EngineContext, request: MigrationRequest)
   engine.durationHistory.record(request);
   const { postedSeq, areRemindersDone } = await engine.requestStore.loadCursor(id);
   if (postedSeq < seq) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
-  if (canHaveFollowUps(engine, request) && !areRemindersDone) return getTimeAfter(engine, HOUR_MS);
+  if (canHaveFollowUps(request, listClusterFollowUps(engine)) && !areRemindersDone)
+    return getTimeAfter(engine, HOUR_MS);
   await engine.requestStore.archive(id);
   return undefined;
 }

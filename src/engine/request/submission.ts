@@ -1,17 +1,9 @@
 /** Creates a request from a submitted form. */
 import { createHash } from 'node:crypto';
-import type { RequestEvent, RequestSpec } from '../../domain/request/events.ts';
-import type { RequestSecrets } from '../../domain/request/secrets.ts';
+import type { RequestEvent } from '../../domain/request/events.ts';
+import type { RequestSubmission } from '../../ports/engine.ts';
 import type { EngineContext } from '../context.ts';
 import { addSecrets } from '../secrets/request-secrets.ts';
-
-/** The contents of a submitted form. */
-export interface RequestSubmission {
-  /** The ID of the Slack modal. The request ID is derived from it, which makes submitting idempotent. */
-  readonly viewId: string;
-  readonly spec: RequestSpec;
-  readonly secrets: RequestSecrets;
-}
 
 /**
  * Stores the secrets and opens the request.

@@ -4,6 +4,8 @@ import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-p
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
+import type { EngineContext } from '../context.ts';
+import { findProvidedProxyroPasswords } from '../secrets/password-provider.ts';
 
 /**
  * Reads what an OCP needs in order to take these clusters over. Clusters in the result are keys
@@ -35,4 +37,17 @@ export async function fetchTakeoverRequirements(
     // The list may contain the OCP's own metadata cluster.
     isOcpEmpty: (await ocp.listClusters()).length < 2,
   };
+}
+
+/** Reads what the form must know about its target OCP. */
+export async function fetchTargetRequirements(
+  engine: Pick<EngineContext, 'readPassword'>,
+  ocp: OcpClient,
+  clusters: readonly Cluster[],
+) {
+  const takeoverRequirements = await fetchTakeoverRequirements(ocp, clusters, {
+    proxied: await findProvidedProxyroPasswords(engine, clusters),
+    arePasswordsProvided: engine.readPassword !== undefined,
+  });
+  return { takeoverRequirements, hasTenantStrategyApi: await ocp.hasTenantStrategyApi() };
 }

@@ -3,7 +3,6 @@ import type { App, BlockAction, ButtonAction, OverflowAction, ViewSubmitAction }
 import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
 import { isRequestAction } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { requireRequest } from '../../engine/request/action-handler.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { buildSection, formatLink } from '../blocks/builders.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
@@ -29,7 +28,6 @@ import {
   toCardActionId,
 } from '../wire-ids.ts';
 import { prepareConfirmation, recordDecision } from './decisions.ts';
-import { fetchTaskReport } from './task-loader.ts';
 
 type CardClick = BlockAction<ButtonAction | OverflowAction>;
 
@@ -51,7 +49,7 @@ export function registerCardListeners(app: App, slack: SlackContext): void {
       // Cards never appear in a modal, so a click from there is ignored.
       if (value === undefined || body.view !== undefined) return;
       await withRequestId(value.id, async () => {
-        const { request } = await requireRequest(slack.engine, value.id);
+        const { request } = await slack.engine.requireRequest(value.id);
         if (!(await redirectStaleCard(slack, body, value.id)))
           await handleCardClick(slack, body, request, value);
       });
@@ -76,7 +74,7 @@ async function handleCardClick(
   const { action, id, versionToken } = value;
   const { user, trigger_id: triggerId } = click;
   const userId = user.id;
-  const view = createRequestView(slack.engine, request);
+  const view = createRequestView(slack, request);
   if (action === 'request-again') {
     const { spec } = request;
     const selection = {
@@ -120,7 +118,11 @@ async function loadInfoModal(
 ) {
   const denial = request.spec.requester === userId ? undefined : await authorizeViewer(slack, userId, action);
   if (denial !== undefined) return [denial];
-  if (action === 'task') return formatTask(view, await fetchTaskReport(slack, request));
+  if (action === 'task') {
+    const report = await slack.engine.fetchTaskReport(request);
+    const error = 'error' in report ? reportError(slack, 'task view', report.error) : undefined;
+    return formatTask(view, { ...report, error });
+  }
   if (action === 'summary') return formatSummary(view);
   return formatDetails(view);
 }
@@ -131,7 +133,7 @@ async function loadInfoModal(
  */
 async function redirectStaleCard(slack: SlackContext, click: CardClick, id: string): Promise<boolean> {
   const { message, channel } = click;
-  const { card } = await slack.engine.requestStore.loadCursor(id);
+  const { card } = await slack.cursors.loadCursor(id);
   const ts = message?.ts;
   // An ephemeral card has no `ts`. A card newer than the cursor's was just posted and is not saved yet.
   if (ts === undefined || card === undefined || ts >= card.ts) return false;

@@ -9,10 +9,9 @@ import { handleStatusCommand, loadRequestById } from './status.ts';
 /** Handles `/moveout history`: lists recently ended requests, or summarizes the request with the given ID. */
 export async function handleHistoryCommand(slack: SlackContext, query: string): Promise<MessageContent> {
   const request = await loadRequestById(slack, query);
-  if (request !== undefined)
-    return buildMessage('Summary', formatSummary(createRequestView(slack.engine, request)));
-  const ended = await slack.engine.requestStore.listEnded(20, query === '' ? undefined : query);
+  if (request !== undefined) return buildMessage('Summary', formatSummary(createRequestView(slack, request)));
+  const ended = await slack.engine.loadEndedRequests(20, query === '' ? undefined : query);
   if (ended.length === 0 && query !== '') return handleStatusCommand(slack, query);
-  const lines = await Promise.all(ended.map(({ request }) => formatRequestLine(slack, request, query)));
+  const lines = await Promise.all(ended.map((request) => formatRequestLine(slack, request, query)));
   return renderHistory(lines);
 }

@@ -1,6 +1,3 @@
-import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
-import { listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
-import { COMMAND_TIMEOUT_MS, fetchListings } from '../../engine/observation/cluster-facts.ts';
 import type { MessageContent } from '../blocks/builders.ts';
 import type { SlackContext } from '../context.ts';
 import { createViewContext } from '../request-view.ts';
@@ -11,13 +8,13 @@ import { explainNoMatch } from './status.ts';
 /** Handles `/moveout list`: lists each OCP's clusters that match the query. */
 export async function handleListCommand(slack: SlackContext, query: string): Promise<MessageContent> {
   const { engine } = slack;
-  const listings = await fetchListings(engine, COMMAND_TIMEOUT_MS);
+  const listings = await engine.fetchListings();
   const clusterBlocks = renderClusterListings(listings, query);
   if (query !== '' && clusterBlocks.length === 0) return explainNoMatch(slack, query, listings);
-  const trackedClusters = query === '' ? listClusterFollowUps(engine) : [];
-  const imports = query === '' ? listCredentialImports(engine.trackedClusters.list()) : [];
+  if (query !== '') return renderClusterList([], clusterBlocks);
+  const { trackedClusters, credentialImports } = engine.listFollowUps();
   return renderClusterList(
-    renderFollowUps(trackedClusters, createViewContext(engine), imports),
+    renderFollowUps(trackedClusters, createViewContext(slack), credentialImports),
     clusterBlocks,
   );
 }

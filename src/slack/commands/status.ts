@@ -1,13 +1,11 @@
 import pTimeout from 'p-timeout';
 import { matchesClusterName, type OcpListing } from '../../domain/cluster/cluster.ts';
-import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { checkOpenFollowUps, listClusterFollowUps } from '../../engine/follow-up/follow-up-checker.ts';
-import { COMMAND_TIMEOUT_MS, fetchListings } from '../../engine/observation/cluster-facts.ts';
+import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import { buildMessage, type MessageContent } from '../blocks/builders.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
-import { loadOpenRequests, type SlackContext } from '../context.ts';
+import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { explainUnmatchedName } from '../form/loader.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
@@ -26,17 +24,17 @@ import { handleOcpStatusCommand } from './ocp-status.ts';
 /** Handles `/moveout status`: lists open requests and follow-ups, or shows one request, cluster or OCP. */
 export async function handleStatusCommand(slack: SlackContext, query: string): Promise<MessageContent> {
   // If an OCP is slow, the response uses the last observation and shows its time.
-  const followUpCheck = checkOpenFollowUps(slack.engine).catch((error: unknown) =>
-    reportError(slack, 'follow-up check', error),
-  );
+  const followUpCheck = slack.engine
+    .checkOpenFollowUps()
+    .catch((error: unknown) => reportError(slack, 'follow-up check', error));
   await pTimeout(followUpCheck, { milliseconds: COMMAND_TIMEOUT_MS, message: false });
-  const openRequests = await loadOpenRequests(slack);
+  const openRequests = await slack.engine.loadOpenRequests();
   if (query === '') return loadOverview(slack, openRequests);
   const ocpName = query.toLowerCase().replace(/^ocp /, '');
   // In practice mode, users may omit the prefix of the OCP's name.
   const ocp = slack.engine.ocps.find(({ name }) => [ocpName, `practice-${ocpName}`].includes(name));
   if (ocp !== undefined)
-    return handleOcpStatusCommand(slack, ocp).catch((error: unknown) =>
+    return handleOcpStatusCommand(slack, ocp.name).catch((error: unknown) =>
       buildMessage(
         `${SEVERITY_ICONS.warning} ${escapeText(reportError(slack, 'status command', error), 800)}`,
       ),
@@ -50,22 +48,18 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
   if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
   const [request] = matches;
   if (request === undefined) return loadClusterStatus(slack, query);
-  const card = renderCard(createRequestView(slack.engine, request), { isPrivate: true });
+  const card = renderCard(createRequestView(slack, request), { isPrivate: true });
   return appendCardLink(card, await slack.fetchCardLink(request.id));
 }
 
 async function loadOverview(slack: SlackContext, open: readonly MigrationRequest[]): Promise<MessageContent> {
   const { engine } = slack;
-  const ended = open.length === 0 ? await engine.requestStore.listEnded(1) : [];
-  const [lastFinished] = await loadListedRequests(
-    slack,
-    ended.map(({ request }) => request),
-  );
+  const ended = open.length === 0 ? await engine.loadEndedRequests(1) : [];
+  const [lastFinished] = await loadListedRequests(slack, ended);
   return renderStatusOverview({
-    ...createViewContext(engine),
+    ...createViewContext(slack),
     openRequests: await loadListedRequests(slack, open),
-    trackedClusters: listClusterFollowUps(engine),
-    credentialImports: listCredentialImports(engine.trackedClusters.list()),
+    ...engine.listFollowUps(),
     lastFinished,
   });
 }
@@ -73,16 +67,13 @@ async function loadOverview(slack: SlackContext, open: readonly MigrationRequest
 /** Responds for a cluster that is in no open request, with its last request and its follow-ups. */
 async function loadClusterStatus(slack: SlackContext, query: string): Promise<MessageContent> {
   const { engine } = slack;
-  const { text, blocks } = await explainNoMatch(
-    slack,
-    query,
-    await fetchListings(engine, COMMAND_TIMEOUT_MS),
-  );
-  const matches = listClusterFollowUps(engine).filter(({ cluster }) => matchesClusterName(query, cluster));
-  const imports = listCredentialImports(engine.trackedClusters.list()).filter(({ clusters }) =>
+  const { text, blocks } = await explainNoMatch(slack, query, await engine.fetchListings());
+  const { trackedClusters, credentialImports } = engine.listFollowUps();
+  const matches = trackedClusters.filter(({ cluster }) => matchesClusterName(query, cluster));
+  const imports = credentialImports.filter(({ clusters }) =>
     clusters.some((cluster) => matchesClusterName(query, cluster)),
   );
-  return { text, blocks: [...blocks, ...renderFollowUps(matches, createViewContext(engine), imports)] };
+  return { text, blocks: [...blocks, ...renderFollowUps(matches, createViewContext(slack), imports)] };
 }
 
 /** Loads the request whose ID is `query`, ignoring case. Resolves to `undefined` if there is none. */
@@ -91,7 +82,7 @@ export async function loadRequestById(
   query: string,
 ): Promise<MigrationRequest | undefined> {
   const id = query.toUpperCase();
-  return REQUEST_ID_PATTERN.test(id) ? (await engine.requestStore.read(id))?.request : undefined;
+  return REQUEST_ID_PATTERN.test(id) ? (await engine.loadRequest(id))?.request : undefined;
 }
 
 /** Responds to a name that matched nothing, and suggests similar ones. */

@@ -3,7 +3,6 @@
 import type { App, BlockAction, ButtonAction } from '@slack/bolt';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { FollowUpAction, FollowUpDenial } from '../../domain/follow-up/follow-up-action.ts';
-import { checkFollowUpAction, resolveFollowUp } from '../../engine/follow-up/follow-up-resolver.ts';
 import { withRequestId } from '../../lib/request-context.ts';
 import { formatChannel } from '../blocks/mrkdwn.ts';
 import { sendPrivateMessage } from '../client/web-client.ts';
@@ -61,7 +60,7 @@ export async function handleFollowUpClick(
       return { text: await submitAction(slack, userId, { ...action, detail }) };
     });
   return openModal(slack, triggerId, header, async () => {
-    const result = await checkFollowUpAction(slack.engine, userId, action);
+    const result = await slack.engine.checkFollowUpAction(userId, action);
     if ('denial' in result) return [reportDenial(slack, userId, action, result.denial)];
     return renderConfirmationModal(header, confirmation.render(result.clusters, action), {
       userId,
@@ -72,7 +71,7 @@ export async function handleFollowUpClick(
 
 /** Returns the reply. The user needs one, because a command's response is not updated. */
 async function submitAction(slack: SlackContext, userId: string, action: FollowUpAction): Promise<string> {
-  const result = await resolveFollowUp(slack.engine, userId, action);
+  const result = await slack.engine.resolveFollowUp(userId, action);
   if ('denial' in result) return reportDenial(slack, userId, action, result.denial);
   return formatFollowUpReply(action, result.clusters.map(getClusterKey));
 }

@@ -1,5 +1,5 @@
 import { checkPermission } from '../../domain/actions/permissions.ts';
-import { fetchActor } from '../../engine/request/action-handler.ts';
+import { fetchActor } from '../../ports/slack.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatCount } from '../messages/lists.ts';
@@ -12,16 +12,16 @@ import type { FormModel } from './model.ts';
  * Slack's user select cannot be filtered, so this can only be checked on submission.
  */
 export async function validateApprovers(slack: SlackContext, form: FormModel): Promise<string | undefined> {
-  const { engine, clients } = slack;
+  const { users, clients } = slack;
   const { userId, values, requiredApprovals } = form;
   const { approvers = [] } = values;
   const filterEligible = async (ids: readonly string[]) => {
-    const actors = await Promise.all(ids.map((id) => fetchActor(engine, id)));
+    const actors = await Promise.all(ids.map((id) => fetchActor(slack, id)));
     return actors
       .filter((actor) => checkPermission(userId, 'approve', actor) === undefined)
       .map(({ id }) => id);
   };
-  const candidates = await engine.users.expandGroups(approvers);
+  const candidates = await users.expandGroups(approvers);
   const selectedUsers = approvers.filter((id) => candidates.includes(id));
   const eligible = await filterEligible(selectedUsers);
   const ineligibleId = selectedUsers.find((id) => !eligible.includes(id));

@@ -1,31 +1,17 @@
 /** Opens the request form and loads its clusters from OCP. */
-import PQueue from 'p-queue';
 import {
   type ClusterSummary,
   findSimilarClusters,
   getClusterKey,
-  isMovedOut,
   listManagedClusters,
   matchesClusterName,
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
-import {
-  groupWithStandbys,
-  MAX_CLUSTERS_PER_REQUEST,
-  partitionByEligibility,
-} from '../../domain/cluster/selection.ts';
+import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import {
-  COMMAND_TIMEOUT_MS,
-  fetchClusterFacts,
-  fetchListings,
-} from '../../engine/observation/cluster-facts.ts';
-import { getOcpByName } from '../../engine/ocp-lookup.ts';
-import { fetchPreselection } from '../../engine/request/preselection.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
 import { escapeText, formatChannel, formatCode } from '../blocks/mrkdwn.ts';
-import { loadOpenRequests, type SlackContext } from '../context.ts';
+import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatTypoHint, listSimilarCommands } from '../messages/commands.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
@@ -78,8 +64,7 @@ export async function populateForm(
   const { userId, selection, values } = draft;
   const loading = { userId, selection, values };
   slack.modalSessions.set(viewId, loading);
-  const ocps = slack.engine.ocps.map((ocp) => ({ ...ocp, ...ocp.withCachedLists?.() }));
-  const modal = await loadForm({ ...slack, engine: { ...slack.engine, ocps } }, draft, preloaded).catch(
+  const modal = await loadForm({ ...slack, engine: slack.engine.withCachedLists() }, draft, preloaded).catch(
     (error: unknown) =>
       renderNoticeModal(
         `${SEVERITY_ICONS.error} *The form could not be loaded.*\n${escapeText(reportError(slack, 'form', error), 1_000)}`,
@@ -95,8 +80,7 @@ async function loadForm(
   { userId, values, ...draft }: FormDraft,
   preloaded?: LoadedClusters,
 ): Promise<RenderedModal> {
-  const { engine, requiredApprovals, approvers } = slack;
-  const { schedulePolicy, users, ocps } = engine;
+  const { engine, requiredApprovals, approvers, schedulePolicy, users } = slack;
   const denial = await users.checkRole(userId, 'requester');
   if (denial !== undefined) {
     slack.log.warn('denied', { user: userId, action: 'open form', reason: denial });
@@ -105,16 +89,17 @@ async function loadForm(
   const selection =
     typeof draft.selection === 'string' ? await resolveClusterName(slack, draft.selection) : draft.selection;
   if ('view' in selection) return selection;
-  const ocp = getOcpByName(engine, selection.ocp);
-  if (selection.clusters === undefined) return loadFilledPicker(slack, ocp, { userId, selection, values });
-  const loaded = preloaded ?? (await loadClusters(slack, ocp, selection));
+  if (selection.clusters === undefined)
+    return loadFilledPicker(slack, selection.ocp, { userId, selection, values });
+  const loaded = preloaded ?? (await loadClusters(slack, selection));
   if ('view' in loaded) return loaded;
-  const targetOcpNames = ocps.map(({ name }) => name).filter((name) => name !== ocp.name);
+  const ocp = engine.ocps.find(({ name }) => name === selection.ocp) ?? { name: selection.ocp };
+  const targetOcpNames = engine.ocps.map(({ name }) => name).filter((name) => name !== selection.ocp);
   const target = getDefaultTargetOcp(targetOcpNames, values?.target);
   const form: FormModel = {
-    ...createViewContext(engine),
+    ...createViewContext(slack),
     schedulePolicy,
-    observations: { ocpRecords: engine.ocpRecords.list(), pastMigrations: engine.durationHistory.list() },
+    observations: engine.getPastObservations(),
     ...loaded,
     loadedClusters: loaded,
     selection,
@@ -130,14 +115,10 @@ async function loadForm(
 }
 
 /** Responds to "Select all" with a picker that holds the OCP's eligible clusters. */
-async function loadFilledPicker(
-  slack: SlackContext,
-  ocp: OcpClient,
-  draft: FormDraft,
-): Promise<RenderedModal> {
-  const preselection = await fetchPreselection(slack.engine, ocp, await loadOpenRequests(slack));
+async function loadFilledPicker(slack: SlackContext, ocp: string, draft: FormDraft): Promise<RenderedModal> {
+  const preselection = await slack.engine.fetchPreselection(ocp);
   if (preselection.batch.length + preselection.omitted.length === 0)
-    return renderNoticeModal(`OCP ${ocp.name} has no clusters left, other than any in open requests.`, []);
+    return renderNoticeModal(`OCP ${ocp} has no clusters left, other than any in open requests.`, []);
   return { ...renderFilledPicker(preselection), session: { ...draft, preselection } };
 }
 
@@ -146,20 +127,15 @@ async function resolveClusterName(
   slack: SlackContext,
   query: string,
 ): Promise<ClusterSelection | RenderedModal> {
-  const listings = await fetchListings(slack.engine, COMMAND_TIMEOUT_MS);
+  const listings = await slack.engine.fetchListings();
   const managed = listManagedClusters(listings);
   const matches = managed.filter((cluster) => query === '' || matchesClusterName(query, cluster));
   const [match, ...others] = matches;
   if (match !== undefined && others.length === 0) return { ocp: match.ocp, clusters: [getClusterKey(match)] };
   if (match !== undefined) {
-    const requests = await loadOpenRequests(slack);
-    const trackedClusters = slack.engine.trackedClusters.list();
-    const countEligible = (listing: OcpListing) =>
-      partitionByEligibility(listManagedClusters([listing]), requests, trackedClusters).eligible.flat()
-        .length;
-    const counts = listings.map((listing) => [listing.ocp, countEligible(listing)] as const);
+    const counts = query === '' ? await slack.engine.countEligibleClusters(listings) : undefined;
     const intro = [PICKER_QUESTION, ...formatUnreadableOcps(listings)].join('\n');
-    return renderClusterPicker(matches, intro, new Map(query === '' ? counts : []));
+    return renderClusterPicker(matches, intro, counts);
   }
   const names = query.split(/[\s,]+/).filter((name) => name !== '');
   const named = names.map((name) => managed.filter((cluster) => matchesClusterName(name, cluster)));
@@ -220,10 +196,10 @@ export async function explainUnmatchedName(
   const notFoundText =
     formatUnreadableOcps(listings).join('\n') ||
     (query === '' ? 'No OCP manages any clusters.' : `There is no cluster named ${formatCode(query)}.`);
-  const openRequest = (await loadOpenRequests(slack)).find((request) =>
+  const openRequest = (await slack.engine.loadOpenRequests()).find((request) =>
     request.spec.migrations.flat().some((clusterSpec) => matchesClusterName(query, clusterSpec)),
   );
-  const request = openRequest ?? (await slack.engine.requestStore.listEnded(1, query))[0]?.request;
+  const request = openRequest ?? (await slack.engine.loadEndedRequests(1, query))[0];
   if (request !== undefined)
     return { text: await explainExistingRequest(slack, request, query), suggestions: [] };
   const listed = listManagedClusters(listings).find((cluster) => matchesClusterName(query, cluster));
@@ -239,7 +215,7 @@ export async function explainExistingRequest(
   query?: string,
 ): Promise<string> {
   const cardLink = await slack.fetchCardLink(request.id);
-  return formatExistingRequest(createRequestView(slack.engine, request), cardLink, query);
+  return formatExistingRequest(createRequestView(slack, request), cardLink, query);
 }
 
 function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
@@ -251,22 +227,16 @@ function formatUnreadableOcps(listings: readonly OcpListing[]): string[] {
 /** Loads the selected clusters and excludes the blocked ones. Returns a notice if none can move, and the picker if there are too many. */
 async function loadClusters(
   slack: SlackContext,
-  ocp: OcpClient,
   selection: ClusterSelection,
 ): Promise<LoadedClusters | RenderedModal> {
-  const requests = await loadOpenRequests(slack);
-  const selected = await fetchSelectedMigrations(ocp, selection);
-  const count = selected.flat().length;
-  if (count > MAX_CLUSTERS_PER_REQUEST)
-    return renderClusterPicker([...new Set(selected.flat())], formatSelectionLimit(count));
-  const queue = new PQueue({ concurrency: 4 });
-  const migrations = await queue.addAll(
-    selected.map(
-      (migration) => () => Promise.all(migration.map(({ id }) => fetchClusterFacts(slack.engine, ocp, id))),
-    ),
-  );
+  const requests = await slack.engine.loadOpenRequests();
+  const { ocp, clusters = [], withStandbys = false } = selection;
+  const selected = await slack.engine.fetchSelectedFacts(ocp, clusters, withStandbys);
+  if ('tooMany' in selected)
+    return renderClusterPicker([...new Set(selected.tooMany)], formatSelectionLimit(selected.tooMany.length));
+  const { migrations } = selected;
   const findConflict = (migration: readonly ClusterFacts[]) =>
-    findConflictingRequest(requests, migration, ocp.name);
+    findConflictingRequest(requests, migration, ocp);
   const loaded = excludeMigrations({ migrations, excluded: [] }, (migration) => {
     const openRequest = findConflict(migration);
     return openRequest
@@ -281,17 +251,9 @@ async function loadClusters(
     const blockers = listBlockers(migration).map(formatFinding);
     return primary === undefined ? '' : formatBlockedCluster(primary, blockers);
   });
-  const text =
-    (await Promise.all(texts)).join('\n') || `OCP ${ocp.name} no longer lists the selected clusters.`;
+  const text = (await Promise.all(texts)).join('\n') || `OCP ${ocp} no longer lists the selected clusters.`;
   const standbys = migrations.flatMap((migration) =>
     listBlockers(migration).flatMap(({ standby }) => standby ?? []),
   );
   return renderNoticeModal(text, renderStandbyButtons(selection, standbys));
-}
-
-/** Fetches the selected clusters, grouped into migrations. */
-async function fetchSelectedMigrations(ocp: OcpClient, { clusters = [], withStandbys }: ClusterSelection) {
-  const listed = (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
-  const selected = clusters.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
-  return groupWithStandbys(selected, withStandbys ? listed : []);
 }

@@ -18,9 +18,9 @@ import type { ExcludedCluster, RequestSpec, StartPolicy } from '../../domain/req
 import { foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { deriveTakeoverPrompts, type TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
-import type { RequestObservations, StatusContext } from '../../domain/status/observations.ts';
+import type { PastObservations, SchedulePolicy } from '../../domain/status/observations.ts';
 import { deriveRequestStatus } from '../../domain/status/request-status.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
+import type { OcpDescription } from '../../ports/ocp-client.ts';
 import type { RequestView, ViewContext } from '../messages/view-context.ts';
 import type { ViewState } from '../modals/view-state.ts';
 import type { TakeoverInputs } from './fields/takeover.ts';
@@ -98,12 +98,11 @@ export interface LoadedClusters {
 export interface FormModel extends FormDraft, LoadedClusters, ViewContext {
   readonly selection: ClusterSelection;
   readonly values: FormValues & { readonly start: StartChoice };
-  readonly ocp: Pick<OcpClient, 'name' | 'manualExportInstructions' | 'notice'>;
+  readonly ocp: OcpDescription;
   /** The clusters as first loaded, before the target OCP excluded any. */
   readonly loadedClusters: LoadedClusters;
-  readonly schedulePolicy: Omit<StatusContext, 'now'>;
-  /** What earlier requests have shown, for the estimate and for warnings. */
-  readonly observations: Pick<RequestObservations, 'ocpRecords' | 'pastMigrations'>;
+  readonly schedulePolicy: SchedulePolicy;
+  readonly observations: PastObservations;
   readonly requiredApprovals: number;
   readonly approverGroups: readonly string[];
   readonly targetOcpNames: readonly string[];

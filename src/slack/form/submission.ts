@@ -1,6 +1,6 @@
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
-import { type RequestSubmission, submitRequest } from '../../engine/request/submission.ts';
+import type { RequestSubmission, SecretCheckResult } from '../../ports/engine.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import { escapeText } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
@@ -15,7 +15,7 @@ import { PHRASE_BLOCK_ID, parseFormSecrets, validateFields } from './fields/fiel
 import { TARGET_OCP_BLOCK_ID } from './fields/target-ocp.ts';
 import { explainExistingRequest } from './loader.ts';
 import { excludeMigrations, type FormModel, getFormTakeoverPrompts, toRequestSpec } from './model.ts';
-import { type CredentialCheckResult, checkCredentials, toPasswordFieldErrors } from './password-check.ts';
+import { checkCredentials, formatRejection, toPasswordFieldErrors } from './password-check.ts';
 import { renderForm, renderNoticeModal } from './view.ts';
 
 /**
@@ -25,7 +25,7 @@ import { renderForm, renderNoticeModal } from './view.ts';
  * which clusters were excluded and why.
  */
 export async function submitForm(slack: SlackContext, viewId: string, form: FormModel, state: ViewState) {
-  const denial = await slack.engine.users.checkRole(form.userId, 'requester');
+  const denial = await slack.users.checkRole(form.userId, 'requester');
   if (denial !== undefined) {
     slack.log.warn('denied', { user: form.userId, action: 'submit form', reason: denial });
     const text = formatAccessDenied(denial, 'the channel');
@@ -42,8 +42,8 @@ export async function submitForm(slack: SlackContext, viewId: string, form: Form
   const prompts = getFormTakeoverPrompts(form);
   if (prompts === undefined) return submitOrReportConflict(slack, { viewId, spec, secrets });
   const { requester, migrations } = spec;
-  const checkInput = { userId: requester, ocp: prompts.ocp, migrations, spec, secrets };
-  const result = await checkCredentials(slack, checkInput).catch(toFailure);
+  const check = { requirements: prompts, migrations, spec, secrets };
+  const result = await checkCredentials(slack, requester, check).catch(toFailure);
   if (!('wrongPasswords' in result)) {
     const message = formatPlainFailure(result);
     return rerenderForm(form, message, { [TARGET_OCP_BLOCK_ID]: message });
@@ -60,7 +60,7 @@ async function submitOrReportConflict(
   slack: SlackContext,
   submission: RequestSubmission,
 ): Promise<ModalResponse | undefined> {
-  const result = await submitRequest(slack.engine, submission);
+  const result = await slack.engine.submitRequest(submission);
   if ('opened' in result) return undefined;
   const denial = {
     user: submission.spec.requester,
@@ -75,7 +75,7 @@ async function submitOrReportConflict(
 /** Shows the form again after a failed precheck, without the clusters that cannot be part of this request. */
 function renderRemainingForm(
   form: FormModel,
-  { wrongPasswords, rejections, verifiedSecrets }: CredentialCheckResult,
+  { wrongPasswords, rejections, verifiedSecrets }: SecretCheckResult,
 ): ModalResponse {
   const findRejectionReason = (migration: readonly ClusterFacts[]) =>
     rejections.find(({ cluster: clusterSpec }) =>
@@ -91,7 +91,7 @@ function renderRemainingForm(
       ? { cause: { code: 'different-password' } }
       : undefined,
   );
-  const reason = rejections[0]?.reason ?? '';
+  const reason = rejections.map(formatRejection)[0] ?? '';
   if (remaining.migrations.length === 0) return rerenderForm(form, reason, { [TARGET_OCP_BLOCK_ID]: reason });
   const hasAllMigrations = remaining.migrations.length === form.migrations.length;
   const errors = hasAllMigrations
@@ -100,7 +100,11 @@ function renderRemainingForm(
   const wrongPassword = wrongPasswords.find(({ cluster }) => !overLimitKeys.includes(getClusterKey(cluster)));
   // Field errors leave the SSH credential and host type on screen, so the next submission must read them again.
   const enteredSecrets = errors === undefined ? verifiedSecrets : { ...verifiedSecrets, hosts: {} };
-  return rerenderForm({ ...remaining, enteredSecrets }, wrongPassword?.reason, errors);
+  return rerenderForm(
+    { ...remaining, enteredSecrets },
+    wrongPassword && formatRejection(wrongPassword),
+    errors,
+  );
 }
 
 /**

@@ -1,8 +1,5 @@
 /** Loads what the chosen target OCP needs for the takeover. */
-import { getOcpByName } from '../../engine/ocp-lookup.ts';
-import { findProvidedProxyroPasswords } from '../../engine/secrets/password-provider.ts';
-import { fetchTakeoverRequirements } from '../../engine/takeover/required-inputs.ts';
-import { loadOpenRequests, type SlackContext } from '../context.ts';
+import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatPlainFailure } from '../messages/failures.ts';
 import { excludeMigrations, type FormModel, findConflictingRequest, listBlockers } from './model.ts';
@@ -18,7 +15,7 @@ export async function loadTargetRequirements(
   target: string,
 ): Promise<FormModel> {
   const { engine } = slack;
-  const requests = await loadOpenRequests(slack);
+  const requests = await engine.loadOpenRequests();
   const remaining = excludeMigrations(form, (migration) => {
     const conflict = findConflictingRequest(requests, migration, target);
     return conflict === undefined
@@ -29,14 +26,7 @@ export async function loadTargetRequirements(
   if (clusters.length === 0)
     return { ...form, targetError: formatPlainFailure(remaining.excluded.at(-1)?.reason) };
   try {
-    const proxied = await findProvidedProxyroPasswords(engine, clusters);
-    const arePasswordsProvided = engine.readPassword !== undefined;
-    const ocp = getOcpByName(engine, target);
-    const takeoverRequirements = await fetchTakeoverRequirements(ocp, clusters, {
-      proxied,
-      arePasswordsProvided,
-    });
-    return { ...remaining, takeoverRequirements, hasTenantStrategyApi: await ocp.hasTenantStrategyApi() };
+    return { ...remaining, ...(await engine.fetchTargetRequirements(target, clusters)) };
   } catch (error) {
     return { ...form, targetError: reportError(slack, 'form', error) };
   }

@@ -1,24 +1,24 @@
 import { StorageError } from '../../ports/errors.ts';
-import type { Cursor, RequestStore } from '../../ports/storage.ts';
+import type { Cursor, CursorStore } from '../../ports/storage.ts';
 
 /**
  * Loads and saves the publisher's cursors, keeping a cursor in memory while it cannot be stored.
  *
  * Otherwise a full disk would cause the same messages to be posted again and again.
  */
-export function createCursorStore(requestStore: Pick<RequestStore, 'loadCursor' | 'saveCursor'>) {
+export function createCursorStore(cursors: CursorStore) {
   const unsavedCursors = new Map<string, Cursor>();
 
   /** Loads a request's cursor. If it is still unsaved, this also tries to save it again. */
   async function loadCursor(id: string): Promise<Cursor> {
     const unsaved = unsavedCursors.get(id);
-    return unsaved === undefined ? requestStore.loadCursor(id) : saveCursor(id, unsaved);
+    return unsaved === undefined ? cursors.loadCursor(id) : saveCursor(id, unsaved);
   }
 
   async function saveCursor(id: string, cursor: Cursor): Promise<Cursor> {
     unsavedCursors.set(id, cursor);
     try {
-      await requestStore.saveCursor(id, cursor);
+      await cursors.saveCursor(id, cursor);
       unsavedCursors.delete(id);
     } catch (error) {
       // The cursor stays in memory, and the health check reports the storage failure.

@@ -38,13 +38,8 @@ export async function notifyByDirectMessage(
     errorCode: getPlatformErrorCode(channelError),
     texts,
   });
-  const ids = [
-    spec.requester,
-    ...slack.engine.admins,
-    ...spec.approvers,
-    ...approvals.map(({ user }) => user),
-  ];
-  const recipients = await slack.engine.users.expandGroups(ids);
+  const ids = [spec.requester, ...slack.admins, ...spec.approvers, ...approvals.map(({ user }) => user)];
+  const recipients = await slack.users.expandGroups(ids);
   const results = await Promise.allSettled(
     recipients.map((userId) => sendPrivateMessage(slack.clients, { userId }, text)),
   );

@@ -1,16 +1,9 @@
 /** Keeps a request's card and thread in sync with its events. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { isInProgress, isPending } from '../../domain/migration/migration.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
-import {
-  canHaveFollowUps,
-  checkLocations,
-  listClusterFollowUps,
-} from '../../engine/follow-up/follow-up-checker.ts';
-import { getRequestStatus } from '../../engine/status-reader.ts';
-import { getTimeAfter } from '../../engine/time.ts';
+import { canHaveFollowUps } from '../../domain/status/follow-up-status.ts';
 import { OperationalError } from '../../ports/errors.ts';
 import type { Cursor, StoredRequest } from '../../ports/storage.ts';
 import type { MessageContent } from '../blocks/builders.ts';
@@ -55,34 +48,29 @@ export function createPublisher(
   slack: SlackContext,
   queue: MessageQueue,
 ): (id: string) => Promise<Date | undefined> {
-  const { engine } = slack;
+  const { engine, admins, clock, monotonicClock, intervals } = slack;
   /**
    * The last content of each message, by `ts`. Identical edits are skipped only up to `until`, so that a
    * deleted message is eventually noticed.
    */
   const lastEdits = new Map<string, { readonly text: string; readonly until: number }>();
-  const { loadCursor, saveCursor } = createCursorStore(engine.requestStore);
+  const { loadCursor, saveCursor } = createCursorStore(slack.cursors);
   /** The requests whose users were told that the channel rejects posts. */
   const redirectedIds = new Set<string>();
   /** When publishing a request last ended with an internal error, by request ID. */
   const failureTimes = new Map<string, Date>();
 
-  /** The check also reads runtime state, because a migration may have stalled since the request was loaded. */
+  /** The check also asks the engine again, because a migration may have stalled since the request was loaded. */
   const createUrgencyCheck = (request: MigrationRequest) => {
-    const { attentionSince, problems } = getRequestStatus(engine, request);
+    const { attentionSince, problems } = engine.getStatus(request);
     const isUrgent = attentionSince !== undefined || problems.some(({ state }) => state === 'delayed');
-    return () =>
-      isUrgent ||
-      request.migrations.some(
-        ({ outcome }, index) =>
-          outcome === undefined && engine.runtimeStates.get(request.id, index).stallReason !== undefined,
-      );
+    return () => isUrgent || engine.getActivity(request).hasStall;
   };
-  const createView = (request: MigrationRequest) => createRequestView(engine, request);
+  const createView = (request: MigrationRequest) => createRequestView(slack, request);
   const planReplies = (stored: StoredRequest, cursor: Cursor) =>
-    planTimeline(stored, cursor, { createView, admins: engine.admins });
+    planTimeline(stored, cursor, { createView, admins });
   const mentionEveryone = ({ spec, approvals }: MigrationRequest) =>
-    formatMentions([spec.requester, ...approvals.map(({ user }) => user), ...engine.admins]);
+    formatMentions([spec.requester, ...approvals.map(({ user }) => user), ...admins]);
 
   return (id) =>
     publish(id).catch((error: unknown) => {
@@ -90,11 +78,11 @@ export function createPublisher(
     });
 
   async function publish(id: string): Promise<Date | undefined> {
-    const stored = await engine.requestStore.read(id);
+    const stored = await engine.loadRequest(id);
     if (stored === undefined) return undefined;
     const { request } = stored;
     try {
-      if (await isLocationUnconfirmed(stored)) return getTimeAfter(engine, engine.timeouts.debounceMs);
+      if (await isLocationUnconfirmed(stored)) return getTimeAfter(intervals.debounceMs);
       await syncThread(stored);
       redirectedIds.delete(id);
     } catch (error) {
@@ -103,32 +91,30 @@ export function createPublisher(
       throw error;
     }
     const { episodes = [], publishAlertedAt } = await loadCursor(id);
-    const { cardRefreshMs, progressIntervalMs, stalledPollMs } = engine.timeouts;
-    // A failing read becomes a warning without an event, even before the migration has started.
-    const active = request.migrations.filter(
-      (migration, index) =>
-        isInProgress(migration) ||
-        (isPending(migration) && engine.runtimeStates.get(id, index).transientError !== undefined),
-    );
-    if (active.length > 0) {
+    const { cardRefreshMs, progressIntervalMs, stalledPollMs } = intervals;
+    const { pace, requestCount } = engine.getActivity(request);
+    if (pace !== 'idle') {
       // All requests share Slack's limit.
-      const intervalMs = progressIntervalMs * Math.max(1, engine.runtimeStates.countRequests());
+      const intervalMs = progressIntervalMs * Math.max(1, requestCount);
       // What is known about a stalled migration changes only as often as it is observed.
-      const isStalled = active.every(({ stallReason }) => stallReason !== undefined);
-      return getTimeAfter(engine, isStalled ? Math.max(intervalMs, stalledPollMs) : intervalMs);
+      return getTimeAfter(pace === 'stalled' ? Math.max(intervalMs, stalledPollMs) : intervalMs);
     }
     if (episodes.length > 0 || publishAlertedAt !== undefined)
-      return getTimeAfter(engine, Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS));
-    return hasEnded(request) ? undefined : getTimeAfter(engine, cardRefreshMs);
+      return getTimeAfter(Math.min(cardRefreshMs, ALL_CLEAR_DELAY_MS));
+    return hasEnded(request) ? undefined : getTimeAfter(cardRefreshMs);
+  }
+
+  function getTimeAfter(ms: number): Date {
+    return new Date(clock.now().getTime() + ms);
   }
 
   function getAgeMs(time: Date | string): number {
-    return Math.abs(engine.clock.now().getTime() - new Date(time).getTime());
+    return Math.abs(clock.now().getTime() - new Date(time).getTime());
   }
 
   /** Posts a fixed text once an hour, because a card that cannot be rendered would hide an unmanaged cluster. */
   async function alertInternalError(request: MigrationRequest): Promise<void> {
-    const now = engine.clock.now();
+    const now = clock.now();
     failureTimes.set(request.id, now);
     try {
       const cursor = await loadCursor(request.id);
@@ -162,11 +148,11 @@ export function createPublisher(
     const { request } = stored;
     if (!request.isClosed || request.endedAt === undefined) return false;
     const cursor = await loadCursor(request.id);
-    const isOverdue = engine.clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
+    const isOverdue = clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
     if (cursor.postedSeq >= request.seq || isOverdue) return false;
     // The card must lose its buttons without waiting for an OCP.
     const current = await syncCard(stored, cursor);
-    if ((await checkLocations(engine, request)) === 'checked') return false;
+    if ((await engine.checkLocations(request)) === 'checked') return false;
     await syncCard(stored, current);
     return true;
   }
@@ -204,12 +190,11 @@ export function createPublisher(
 
   async function postDailyReminder(request: MigrationRequest, thread: Thread): Promise<void> {
     const { reminderCheckedAt: lastCheckedAt = request.endedAt, areRemindersDone } = thread.getCursor();
-    if (areRemindersDone || lastCheckedAt === undefined || !canHaveFollowUps(engine, request)) return;
+    if (areRemindersDone || lastCheckedAt === undefined) return;
+    const { trackedClusters } = engine.listFollowUps();
+    if (!canHaveFollowUps(request, trackedClusters)) return;
     const view = createView(request);
-    const reminder = planDailyReminder(view, listClusterFollowUps(engine), {
-      lastCheckedAt,
-      admins: engine.admins,
-    });
+    const reminder = planDailyReminder(view, trackedClusters, { lastCheckedAt, admins });
     if (reminder === undefined) return;
     if (reminder.text !== undefined)
       await thread.post({ text: reminder.text, topic: { kind: 'daily-reminder' } });
@@ -222,7 +207,6 @@ export function createPublisher(
     { channel, ts }: MessageRef,
     render: () => MessageContent,
   ): Promise<EditResult> {
-    const { monotonicClock, timeouts } = engine;
     const lastEdit = lastEdits.get(ts);
     if (lastEdit?.text === JSON.stringify(render()) && monotonicClock.now().getTime() < lastEdit.until)
       return 'updated';
@@ -231,7 +215,7 @@ export function createPublisher(
         const message = render();
         lastEdits.set(ts, {
           text: JSON.stringify(message),
-          until: monotonicClock.now().getTime() + timeouts.cardRefreshMs,
+          until: monotonicClock.now().getTime() + intervals.cardRefreshMs,
         });
         return message;
       });
@@ -249,7 +233,7 @@ export function createPublisher(
   async function syncCard(stored: StoredRequest, cursor: Cursor): Promise<Cursor> {
     const { request } = stored;
     const notice = engine.ocps.find((ocp) => ocp.notice)?.notice;
-    const render = () => renderCard(createRequestView(engine, request), { notice });
+    const render = () => renderCard(createView(request), { notice });
     const { channel } = slack;
     // MOVEOUT_CHANNEL may have changed since the card was posted.
     const isInChannel = cursor.card?.channel === channel;

@@ -11,7 +11,7 @@ type ViewerRole = 'viewer' | 'member';
  *
  * Administrators and users with an active request always may.
  */
-export async function checkViewAccess(slack: Pick<SlackContext, 'engine' | 'channel'>, userId: string) {
+export async function checkViewAccess(slack: SlackContext, userId: string) {
   const denial = await findViewDenial(slack, userId, 'viewer');
   return denial && formatAccessDenied(denial, formatChannel(slack.channel));
 }
@@ -21,7 +21,7 @@ export async function checkViewAccess(slack: Pick<SlackContext, 'engine' | 'chan
  * members outside the channel.
  */
 export async function authorizeViewer(
-  slack: Pick<SlackContext, 'engine' | 'channel' | 'log'>,
+  slack: SlackContext,
   userId: string,
   action: string,
   role: ViewerRole = 'viewer',
@@ -32,13 +32,11 @@ export async function authorizeViewer(
   return formatAccessDenied(denial, formatChannel(slack.channel));
 }
 
-async function findViewDenial({ engine }: Pick<SlackContext, 'engine'>, userId: string, role: ViewerRole) {
-  if (engine.admins.includes(userId)) return undefined;
-  const denial = await engine.users.checkRole(userId, role);
+async function findViewDenial({ engine, users, admins }: SlackContext, userId: string, role: ViewerRole) {
+  if (admins.includes(userId)) return undefined;
+  const denial = await users.checkRole(userId, role);
   // `doctor` must still work when the user lookup fails, because it diagnoses that failure.
   const hasLookupFailed = denial === 'unknown' || denial === 'slack-app-misconfigured';
   if (denial === undefined || (role === 'member' && hasLookupFailed)) return undefined;
-  const active = await engine.requestStore.listActive();
-  const isRequester = active.some(({ request }) => request.spec.requester === userId);
-  return isRequester ? undefined : denial;
+  return (await engine.hasActiveRequest(userId)) ? undefined : denial;
 }

@@ -3,9 +3,7 @@
 import type { Button, KnownBlock } from '@slack/types';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
-import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
-import type { assessDecommission, RemainingResources } from '../../domain/follow-up/decommission.ts';
-import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
 import { buildSection, buildSections, type MessageContent } from '../blocks/builders.ts';
 import { compact, formatCode } from '../blocks/mrkdwn.ts';
 import { FOLLOW_UP_ACTION_TEXTS } from '../messages/follow-up-actions.ts';
@@ -16,26 +14,9 @@ import { formatListEntry, type ListedRequest, sortByUrgency } from '../messages/
 import type { ViewContext } from '../messages/view-context.ts';
 import { renderFollowUps } from './follow-ups.ts';
 
-/** What is left in an OCP, and whether it can be decommissioned. */
-export interface DecommissionReport extends ViewContext {
-  readonly ocp: string;
-  readonly verdict: ReturnType<typeof assessDecommission>;
-  readonly remaining: RemainingResources;
-  /** The key of the remaining cluster that is known to store the OCP's own data. */
-  readonly metadataCluster?: string | undefined;
-  readonly isArbitrationUnknown: boolean;
-  /** The open requests with this OCP as their source or target. */
+/** An assessment, with what is needed to render it. */
+export interface DecommissionReport extends Omit<DecommissionAssessment, 'openRequests'>, ViewContext {
   readonly openRequests: readonly ListedRequest[];
-  /** The clusters that have left this OCP and may have to return. */
-  readonly returningClusters: readonly ClusterFollowUps[];
-  /** The keys of the clusters that have left this OCP and have a backup follow-up. They do not affect the verdict. */
-  readonly clustersWithoutBackups: readonly string[];
-  /** The open credential imports of clusters that have left this OCP. */
-  readonly credentialImports: readonly CredentialImport[];
-  /** Whether one of Moveout's own files could not be read, so that the lists above may be incomplete. */
-  readonly hasSkippedRecords: boolean;
-  /** How many clusters a new request could include now. */
-  readonly eligibleCount: number;
 }
 
 /** Renders the verdict, the remaining steps in order, and what Moveout cannot check. */

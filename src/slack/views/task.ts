@@ -1,25 +1,15 @@
 /** The View Task modal: the current or latest OCP task, with its subtasks. */
-import type { Subtask, Task } from '../../domain/cluster/task.ts';
+import type { Subtask, Task, TaskReport } from '../../domain/cluster/task.ts';
 import { listClustersInPhase, listMigrationClusters } from '../../domain/status/status.ts';
 import { compact, escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import { formatElapsed } from '../messages/dates.ts';
 import { formatClusters } from '../messages/lists.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
-/** The task of one migration. If `error` is set, OCP could not be read, and `task` is its last observed state. */
-export interface TaskReport {
-  readonly migrationIndex: number;
-  readonly task?: Task | undefined;
-  /** The name of the OCP that runs the task. */
-  readonly ocp?: string | undefined;
-  /** Plain text. */
-  readonly error?: string | undefined;
-}
-
-/** Formats the View Task modal as lines of mrkdwn. */
+/** Formats the View Task modal as lines of mrkdwn. `error` is plain text that says why OCP could not be read. */
 export function formatTask(
   { status, now }: RequestView,
-  { migrationIndex, task, ocp = status.source, error }: TaskReport,
+  { migrationIndex, task, ocp = status.source, error }: TaskReport & { readonly error?: string | undefined },
 ): string[] {
   const clusters = listMigrationClusters(status, migrationIndex);
   const names = formatClusters(clusters);

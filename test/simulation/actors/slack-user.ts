@@ -11,24 +11,16 @@ import type {
 } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
+import type { Calendar } from '../../../src/domain/schedule/calendar.ts';
 import type { RequestStatus } from '../../../src/domain/status/status.ts';
-import type { EngineContext } from '../../../src/engine/context.ts';
-import { checkOpenFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
-import { resolveFollowUp } from '../../../src/engine/follow-up/follow-up-resolver.ts';
-import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
-import { getOcpByName } from '../../../src/engine/ocp-lookup.ts';
-import { findUnreachableOcps, handleAction } from '../../../src/engine/request/action-handler.ts';
-import { submitRequest } from '../../../src/engine/request/submission.ts';
-import { getRequestStatus } from '../../../src/engine/status-reader.ts';
+import type { Engine } from '../../../src/ports/engine.ts';
 import { ignoreOperationalError } from '../../../src/ports/errors.ts';
 import { SSH_CREDENTIALS } from '../../../src/simulators/ocp/operations/takeover.ts';
-import { loadDecommissionReport } from '../../../src/slack/commands/ocp-status.ts';
 import { MIGRATIONS, OCP_BY_ROLE, type RequestSetup, type UserName } from '../scenario.ts';
 import { MINUTE, now, SECOND, sleep } from '../virtual-time.ts';
 import { getPassword } from '../world/changes.ts';
 import { PlantedError } from '../world/faults.ts';
 import { getEndpoint } from '../world/inventory.ts';
-import { findRecord } from '../world/presence.ts';
 import { APPROVER, NOMINEE, REQUESTER, USER_IDS } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 
@@ -38,28 +30,28 @@ const [WORKING_CREDENTIAL, WRONG_CREDENTIAL] = SSH_CREDENTIALS;
 
 /** Returns what Moveout would say about a request now, or `undefined` while it is down. */
 export function getStatus({ bot }: World, request: MigrationRequest): RequestStatus | undefined {
-  const context = bot.getContext();
-  return context && getRequestStatus(context.engine, request);
+  return bot.getEngine()?.getStatus(request);
 }
 
 /** Submits the form, and returns the request's ID. Nothing may be broken yet. */
 export async function submitForm(world: World, form: RequestSetup): Promise<string> {
-  const engine = world.bot.getContext()?.engine;
-  if (engine === undefined) throw new Error('Moveout has not started.');
+  const engine = world.bot.getEngine();
+  const calendar = world.bot.getContext()?.schedulePolicy.calendar;
+  if (engine === undefined || calendar === undefined) throw new Error('Moveout has not started.');
   const target = form.hasNoTarget ? undefined : 'sh';
   const keys = form.migrations.flatMap((name) => MIGRATIONS[name]);
-  const { timezone, offPeak = [] } = engine.schedulePolicy.calendar;
+  const { timezone, offPeak = [] } = calendar;
   const spec: RequestSpec = {
     requester: REQUESTER,
     reason: 'OCP hz is being retired',
     approvers: [NOMINEE],
     requiredApprovals: form.needsTwoApprovals ? 2 : 1,
-    start: chooseStart(engine, form),
+    start: chooseStart(world, calendar, form),
     hours: { timezone, offPeak },
     source: 'hz',
     target,
     migrations: await Promise.all(
-      form.migrations.map((name) => planMigration(world, engine, MIGRATIONS[name], form)),
+      form.migrations.map((name) => planMigration(engine, MIGRATIONS[name], form)),
     ),
     excluded: [],
     exportedInConsole: world.setup.isExportedInConsole || undefined,
@@ -71,7 +63,7 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
     key: ENCRYPTION_KEY,
     ...(target && enterInputs(world, spec, keys, target, credential.id)),
   };
-  const submit = () => submitRequest(engine, { viewId: form.migrations.join(), spec, secrets });
+  const submit = () => engine.submitRequest({ viewId: form.migrations.join(), spec, secrets });
   // Slack may deliver a submission twice.
   const result = await submit().then(submit);
   if ('busy' in result) throw new Error('The requests of a scenario must name different migrations.');
@@ -79,24 +71,24 @@ export async function submitForm(world: World, form: RequestSetup): Promise<stri
 }
 
 function chooseStart(
-  { clock, schedulePolicy }: EngineContext,
+  { bot: { clock } }: World,
+  calendar: Calendar,
   { startsInMinutes }: RequestSetup,
 ): StartPolicy {
-  if (startsInMinutes === undefined)
-    return { kind: schedulePolicy.calendar.offPeak ? 'off-peak' : 'on-approval' };
+  if (startsInMinutes === undefined) return { kind: calendar.offPeak ? 'off-peak' : 'on-approval' };
   return { kind: 'at', at: new Date(clock.now().getTime() + startsInMinutes * MINUTE).toISOString() };
 }
 
 function planMigration(
-  { ocps }: World,
-  engine: EngineContext,
+  engine: Engine,
   together: readonly string[],
   { hasNoTarget, keepsHost }: RequestSetup,
 ): Promise<ClusterSpec[]> {
   const target = hasNoTarget ? undefined : 'sh';
   const planCluster = async (key: string) => {
-    const id = findRecord(ocps.getStates().get('hz'), key)?.id ?? 0;
-    const facts = await fetchClusterFacts(engine, getOcpByName(engine, 'hz'), id);
+    const selected = await engine.fetchSelectedFacts('hz', [key], false);
+    const [facts] = 'migrations' in selected ? selected.migrations.flat() : [];
+    if (facts === undefined) throw new Error(`OCP hz does not list ${key}.`);
     const hostIds = facts.cluster.hosts
       .filter((host) => !isOffline(host) && (!keepsHost || host.address !== getEndpoint(key).address))
       .map((host) => host.id);
@@ -123,18 +115,20 @@ export async function click(
   button: ActionKind | number,
   user: UserName = 'approver',
 ): Promise<void> {
-  const engine = world.bot.getContext()?.engine;
+  const engine = world.bot.getEngine();
   const request = world.storage.listRequests().find(({ id }) => id === requestId);
   const action = request && findAction(getStatus(world, request)?.actions ?? [], button);
   if (engine === undefined || request === undefined || action === undefined) return;
   const clickedAt = now();
   try {
-    const unreachableOcps = await findUnreachableOcps(engine, request, action.kind);
+    const preparation = await engine.prepareAction(request, USER_IDS[user], action.kind);
+    // A denied user submits anyway, because the decision must not rely on the check before the modal.
+    const { unreachableOcps = [] } = 'denial' in preparation ? {} : preparation;
     await sleep(READING_MS);
     const input = { ...action, reason: 'Not tonight', unreachableOcps };
     const secrets =
       user === 'stranger' ? guessPasswords(request) : reenterInputs(world, request, action.kind);
-    const result = await handleAction(engine, requestId, USER_IDS[user], input, secrets);
+    const result = await engine.handleAction(requestId, USER_IDS[user], input, secrets);
     const fields = { requestId, button: action.kind, user, waivedOcps: unreachableOcps, clickedAt };
     world.journal.add('click', { ...fields, result: result.denial ?? 'done' });
   } catch (error) {
@@ -149,24 +143,24 @@ function guessPasswords({ migrations }: MigrationRequest): RequestSecrets {
 
 /** Clicks Mark as Done for each credential import of a request, after a stranger has tried to. */
 export async function markImportsAsDone(world: World, request: MigrationRequest): Promise<void> {
-  const engine = world.bot.getContext()?.engine;
+  const engine = world.bot.getEngine();
   if (engine === undefined) return;
-  for (const { requestId, clusters, ocp } of getRequestStatus(engine, request).credentialImports) {
+  for (const { requestId, clusters, ocp } of engine.getStatus(request).credentialImports) {
     const clusterIds = clusters.map(({ id }) => id);
     for (const user of [USER_IDS.stranger, APPROVER])
-      await resolveFollowUp(engine, user, { kind: 'complete-import', requestId, clusterIds, detail: ocp });
+      await engine.resolveFollowUp(user, { kind: 'complete-import', requestId, clusterIds, detail: ocp });
   }
 }
 
 /** Dismisses the follow-ups about backups, after a stranger has tried to. */
 export async function dismissBackupFollowUps(world: World, request: MigrationRequest): Promise<void> {
-  const engine = world.bot.getContext()?.engine;
+  const engine = world.bot.getEngine();
   if (engine === undefined) return;
-  for (const { cluster, followUp } of getRequestStatus(engine, request).followUps) {
+  for (const { cluster, followUp } of engine.getStatus(request).followUps) {
     if (!('strategy' in followUp)) continue;
     const subject = { requestId: request.id, clusterIds: [cluster.id], detail: followUp.strategy.tenant };
     for (const user of [USER_IDS.stranger, APPROVER])
-      await resolveFollowUp(engine, user, { kind: 'dismiss-backups', ...subject });
+      await engine.resolveFollowUp(user, { kind: 'dismiss-backups', ...subject });
   }
 }
 
@@ -190,15 +184,13 @@ function reenterInputs(
 
 /** Runs `/moveout status`, which checks the open follow-ups again. */
 export async function askForStatus({ bot }: World): Promise<void> {
-  const engine = bot.getContext()?.engine;
-  if (engine !== undefined) await checkOpenFollowUps(engine);
+  await bot.getEngine()?.checkOpenFollowUps();
 }
 
 /** Runs `/moveout status hz`, unless hz has been removed from the settings. */
 export async function askForVerdict({ bot, journal }: World): Promise<void> {
-  const context = bot.getContext();
-  const source = context?.engine.ocps.find(({ name }) => name === 'hz');
-  const report =
-    context && source && (await loadDecommissionReport(context, source).catch(ignoreOperationalError));
-  if (report !== undefined) journal.add('verdict', { canShutDown: report.verdict !== 'no' });
+  const engine = bot.getEngine();
+  if (!engine?.ocps.some(({ name }) => name === 'hz')) return;
+  const assessment = await engine.assessOcp('hz').catch(ignoreOperationalError);
+  if (assessment !== undefined) journal.add('verdict', { canShutDown: assessment.verdict !== 'no' });
 }

@@ -124,7 +124,7 @@ export function tracksClustersForThirtyDays(subject: ShownSubject, world: World)
   if (!hadOnly(world, 'fail-task') || !hasSucceeded(migration)) return true;
   const tracked = world.bot
     .getContext()
-    ?.engine.trackedClusters.list()
+    ?.trackedClusters.list()
     .find((cluster) => getClusterKey(cluster) === key);
   const isOld = world.bot.clock.now().getTime() - Date.parse(request.endedAt ?? '') > 31 * DAY;
   const hasSecrets = [...world.storage.files.keys()].some((path) => path.startsWith('sealed/'));
@@ -140,7 +140,7 @@ export function remembersRecurringProblems(_subject: ShownSubject, world: World)
     if (event.type === 'operation-succeeded') return ['added'];
     return event.type === 'stalled' || event.type === 'operation-rejected' ? (event.failure?.kind ?? []) : [];
   });
-  const record = findOcpRecord(world.bot.getContext()?.engine.ocpRecords.list() ?? [], 'sh');
+  const record = findOcpRecord(world.bot.getContext()?.ocpRecords.list() ?? [], 'sh');
   const isClockCheckFailing = attempts.lastIndexOf('clock-skew') > attempts.lastIndexOf('added');
   const hasRejectedCredential = Object.keys(record?.rejectedCredentials ?? {}).length > 0;
   return (
@@ -155,6 +155,6 @@ export function remembersDurations(_subject: ShownSubject, world: World): boolea
   const timed = migrations.filter((migration) => hasSucceeded(migration) && migration.history.startedAt);
   return (
     !hadOnly(world, 'fail-task', 'restart') ||
-    world.bot.getContext()?.engine.durationHistory.list().length === timed.length
+    world.bot.getContext()?.durationHistory.list().length === timed.length
   );
 }

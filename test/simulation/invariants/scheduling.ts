@@ -225,7 +225,7 @@ export function givesUpOnMetadataCluster({ key }: ShownSubject, world: World): b
     .list('write')
     .filter(({ call, cluster }) => call === 'moveOut' && cluster === key);
   if (key !== 'ocp_meta:1' || attempts.length === 0 || !hadOnly(world)) return true;
-  const tracked = world.bot.getContext()?.engine.trackedClusters.list() ?? [];
+  const tracked = world.bot.getContext()?.trackedClusters.list() ?? [];
   return attempts.length === 1 && tracked.some(({ isMetadataCluster }) => isMetadataCluster);
 }
 

@@ -1,4 +1,6 @@
 /** The Moveout process: the real composition root, connected to the simulated world. It can be killed at any call. */
+
+import type { RunningApp } from '../../../src/app/app.ts';
 import { type AppOptions, type ShutdownHook, startMoveout } from '../../../src/app/app.ts';
 import { openOcps } from '../../../src/app/ocp-factory.ts';
 import { loadConfig } from '../../../src/config/config.ts';
@@ -8,7 +10,6 @@ import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import type { LogFields, Logger, PasswordProvider } from '../../../src/ports/runtime.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { CREDENTIAL_EXPORT_PATH } from '../../../src/simulators/ocp/operations/credentials.ts';
-import type { SlackContext } from '../../../src/slack/context.ts';
 import { CALENDARS, type OcpName, type Setup, START_TIME } from '../scenario.ts';
 import { HOUR, now, SECOND, sleep } from '../virtual-time.ts';
 import { getPassword } from './changes.ts';
@@ -39,7 +40,7 @@ interface Surroundings {
 interface Process {
   readonly shutdownHooks: ShutdownHook[];
   /** Set once the process is ready. */
-  context?: SlackContext;
+  app?: RunningApp;
   runHourlyCheck?: () => unknown;
 }
 
@@ -155,7 +156,7 @@ export function createBot(world: Surroundings) {
     const process: Process = { shutdownHooks: [] };
     current = process;
     try {
-      const { context } = await startMoveout({
+      process.app = await startMoveout({
         config: loadConfig(createEnvironment(setup, settings.removedOcps)),
         channel: CHANNEL,
         storageLocation: 'memory',
@@ -166,7 +167,6 @@ export function createBot(world: Surroundings) {
         ...connect(process),
         ...createTimers(process),
       });
-      process.context = context;
       if (process === current) journal.add('process', { state: 'ready' });
     } catch (error) {
       if (!(error instanceof OperationalError)) createLog(process).error(String(error));
@@ -179,8 +179,10 @@ export function createBot(world: Surroundings) {
     clock,
     start,
     kill,
-    /** Returns what a Slack listener would work with, or `undefined` while no process is ready. */
-    getContext: () => current?.context,
+    /** Returns what a Slack listener would call, or `undefined` while no process is ready. */
+    getEngine: () => current?.app?.engine,
+    /** Returns the engine's stores and state, for the invariants to inspect. */
+    getContext: () => current?.app?.context,
     runHourlyCheck: () => void current?.runHourlyCheck?.(),
   };
 }

@@ -16,7 +16,7 @@ async function validate(approvers: string[], isGuest: (id: string) => boolean) {
     },
   };
   const clients = { interactive: { users: { info: async () => ({}) } } };
-  const slack = { engine: { users, admins: [] }, clients } as unknown as SlackContext;
+  const slack = { users, admins: [], clients } as unknown as SlackContext;
   const form = buildForm([], undefined, {
     requiredApprovals: 2,
     values: { start: { kind: 'on-approval' }, approvers },

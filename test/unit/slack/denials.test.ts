@@ -1,12 +1,12 @@
 /** Denials appear in the audit log. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { SlackContext } from '../../../src/slack/context.ts';
 import { populateForm } from '../../../src/slack/form/loader.ts';
 import type { FormModel } from '../../../src/slack/form/model.ts';
 import { submitForm } from '../../../src/slack/form/submission.ts';
 import { handleModalSubmission } from '../../../src/slack/modals/lifecycle.ts';
 import { createModalSessionStore } from '../../../src/slack/modals/modal-sessions.ts';
 import { ADA, createEngineHarness, GRACE } from '../../support/engine-harness.ts';
+import { createSlackContext } from '../../support/slack-context.ts';
 
 /** Opens Ada's form for a cluster in the view `V1`. */
 async function openForm({ isAllowed = true } = {}) {
@@ -16,12 +16,7 @@ async function openForm({ isAllowed = true } = {}) {
   const warn = vi.fn();
   const clients = { interactive: { views: { update: async () => ({}) } } };
   const baseContext = { channel: 'C0ONCALL', requiredApprovals: 1, modalSessions: createModalSessionStore() };
-  const slack = {
-    ...baseContext,
-    engine: harness.engine(),
-    log: { warn },
-    clients,
-  } as unknown as SlackContext;
+  const slack = createSlackContext(harness.engine(), { ...baseContext, log: { warn }, clients });
   await populateForm(slack, 'V1', {
     userId: ADA,
     selection: 'loyalty',

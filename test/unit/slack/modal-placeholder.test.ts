@@ -33,7 +33,8 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
     modalSessions,
     log: { warn: vi.fn() },
     clients: { interactive: { views: { update } } },
-    engine: { ocps: [], users: { checkRole: async () => 'not-in-channel' } },
+    engine: { withCachedLists: () => ({}) },
+    users: { checkRole: async () => 'not-in-channel' },
   } as unknown as SlackContext;
   const view = { id: 'V1', hash: '0', title: { text: 'Approve' }, callback_id: 'form', state: { values } };
   const args = { ack, body: { user: { id: 'U1' } }, view };

@@ -5,13 +5,15 @@ import type { ClusterSummary } from '../../../src/domain/cluster/cluster.ts';
 import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
 import type { OcpResources } from '../../../src/domain/follow-up/decommission.ts';
 import type { RequestSpec } from '../../../src/domain/request/events.ts';
+import type { EngineContext } from '../../../src/engine/context.ts';
 import { createDurationHistory } from '../../../src/engine/duration-history.ts';
 import { createFollowUpCache } from '../../../src/engine/follow-up/follow-up-cache.ts';
+import { assessOcp } from '../../../src/engine/follow-up/ocp-assessment.ts';
 import { createRuntimeStateStore } from '../../../src/engine/runtime-state.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
-import { loadDecommissionReport } from '../../../src/slack/commands/ocp-status.ts';
-import type { SlackContext } from '../../../src/slack/context.ts';
 import { PHASE_ICONS } from '../../../src/slack/messages/icons.ts';
+import { loadListedRequests } from '../../../src/slack/request-list.ts';
+import { createViewContext } from '../../../src/slack/request-view.ts';
 import { type DecommissionReport, renderDecommissionReport } from '../../../src/slack/views/decommission.ts';
 import { ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 import {
@@ -21,6 +23,7 @@ import {
   TRACKED_CLUSTER,
   UNRESTRICTED_SCHEDULE,
 } from '../../fixtures/requests.ts';
+import { createSlackContext } from '../../support/slack-context.ts';
 
 interface OcpScenario extends Partial<OcpResources> {
   readonly clusters?: readonly ClusterSummary[];
@@ -72,11 +75,11 @@ async function loadReport({
       list: () => [...trackedClusters, ...withImports],
     },
     ocpRecords: { list: () => [] },
-  };
-  return loadDecommissionReport(
-    { engine, fetchCardLink: async () => undefined } as unknown as SlackContext,
-    ocp as OcpClient,
-  );
+  } as unknown as EngineContext;
+  const assessment = await assessOcp(engine, ocp as OcpClient);
+  const slack = createSlackContext(engine, { fetchCardLink: async () => undefined });
+  const openRequests = await loadListedRequests(slack, assessment.openRequests);
+  return { ...createViewContext(slack), ...assessment, openRequests };
 }
 
 const withHostService = (type: string) => ({

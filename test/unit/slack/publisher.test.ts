@@ -1,10 +1,11 @@
 /** The messages that the publisher posts in a request's thread. */
 import { afterEach, expect, it } from 'vitest';
+import type { EngineContext } from '../../../src/engine/context.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
-import type { SlackContext } from '../../../src/slack/context.ts';
 import { createPublisher } from '../../../src/slack/thread/publisher.ts';
 import { ADA, createEngineHarness, type EngineHarness, GRACE } from '../../support/engine-harness.ts';
 import { moveOutManually } from '../../support/scenarios.ts';
+import { createSlackContext } from '../../support/slack-context.ts';
 
 let harness: EngineHarness;
 afterEach(() => harness.close());
@@ -13,7 +14,7 @@ afterEach(() => harness.close());
  * Creates a publisher that records the text of every posted message, and separately that of the urgent
  * ones.
  */
-function createTestPublisher(engineOverrides: Partial<SlackContext['engine']> = {}) {
+function createTestPublisher(engineOverrides: Partial<EngineContext> = {}) {
   const posted: string[] = [];
   const urgent: string[] = [];
   const queue: Parameters<typeof createPublisher>[1] = {
@@ -25,10 +26,7 @@ function createTestPublisher(engineOverrides: Partial<SlackContext['engine']> = 
     edit: async () => ({ ok: true }),
     stop: () => undefined,
   };
-  const slack = {
-    engine: { ...harness.engine(), ...engineOverrides },
-    channel: 'C0ONCALL',
-  } as unknown as SlackContext;
+  const slack = createSlackContext({ ...harness.engine(), ...engineOverrides }, { channel: 'C0ONCALL' });
   return { publish: createPublisher(slack, queue), posted, urgent };
 }
 

@@ -1,0 +1,73 @@
+/** Implements the port through which the Slack app uses the engine. */
+
+import type { Engine } from '../ports/engine.ts';
+import { COMMAND_TIMEOUT_MS } from '../ports/engine.ts';
+import type { OcpClient } from '../ports/ocp-client.ts';
+import type { EngineContext } from './context.ts';
+import { checkLocations, checkOpenFollowUps, listFollowUps } from './follow-up/follow-up-checker.ts';
+import { checkFollowUpAction, resolveFollowUp } from './follow-up/follow-up-resolver.ts';
+import { assessOcp } from './follow-up/ocp-assessment.ts';
+import { fetchListings, fetchSelectedFacts } from './observation/cluster-facts.ts';
+import { fetchTaskReport } from './observation/task-reader.ts';
+import { getOcpByName } from './ocp-lookup.ts';
+import { handleAction, prepareAction } from './request/action-handler.ts';
+import { countEligibleClusters, fetchPreselection } from './request/preselection.ts';
+import { loadOpenRequests, requireRequest } from './request/request-lookup.ts';
+import { submitRequest } from './request/submission.ts';
+import { getActivity, getPastObservations, getRequestStatus } from './status-reader.ts';
+import { fetchTargetRequirements } from './takeover/required-inputs.ts';
+import { checkSecrets } from './takeover/secret-check.ts';
+
+/**
+ * Binds the use cases and queries to a context.
+ *
+ * @param cachedOcps The clients for the display queries. All others read the OCPs directly.
+ */
+export function createEngine(
+  context: EngineContext,
+  cachedOcps: readonly OcpClient[] = context.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })),
+): Engine {
+  const { requestStore, ocps } = context;
+  const display = { ...context, ocps: cachedOcps };
+  return {
+    loadRequest: (id) => requestStore.read(id),
+    requireRequest: (id) => requireRequest(context, id),
+    loadOpenRequests: () => loadOpenRequests(context),
+    loadEndedRequests: async (...args) =>
+      (await requestStore.listEnded(...args)).map(({ request }) => request),
+    hasActiveRequest: async (userId) =>
+      (await requestStore.listActive()).some(({ request }) => request.spec.requester === userId),
+    getStatus: (request) => getRequestStatus(context, request),
+    getActivity: (request) => getActivity(context, request),
+    fetchTaskReport: (request) => fetchTaskReport(context, request),
+    checkSecrets: (check) => checkSecrets(context, check),
+    submitRequest: (submission) => submitRequest(context, submission),
+    prepareAction: (...args) => prepareAction(context, ...args),
+    handleAction: (...args) => handleAction(context, ...args),
+
+    listFollowUps: () => listFollowUps(context),
+    checkOpenFollowUps: () => checkOpenFollowUps(context),
+    checkLocations: (request) => checkLocations(context, request),
+    checkFollowUpAction: (...args) => checkFollowUpAction(context, ...args),
+    resolveFollowUp: (...args) => resolveFollowUp(context, ...args),
+    assessOcp: (ocp) => assessOcp(context, getOcpByName(context, ocp)),
+
+    ocps: ocps.map(({ name, notice, manualExportInstructions }) => ({
+      name,
+      notice,
+      manualExportInstructions,
+    })),
+    fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
+    countEligibleClusters: (listings) => countEligibleClusters(context, listings),
+    fetchPreselection: (ocp) => fetchPreselection(display, getOcpByName(display, ocp)),
+    fetchSelectedFacts: (ocp, ...args) => fetchSelectedFacts(display, getOcpByName(display, ocp), ...args),
+    fetchTargetRequirements: (ocp, clusters) =>
+      fetchTargetRequirements(display, getOcpByName(display, ocp), clusters),
+    getPastObservations: () => getPastObservations(context),
+    withCachedLists: () =>
+      createEngine(
+        context,
+        ocps.map((ocp) => ({ ...ocp, ...ocp.recent?.withCachedLists() })),
+      ),
+  };
+}

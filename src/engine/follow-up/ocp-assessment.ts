@@ -1,0 +1,71 @@
+import { getClusterKey, listManagedClusters } from '../../domain/cluster/cluster.ts';
+import { partitionByEligibility } from '../../domain/cluster/selection.ts';
+import { isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
+import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
+import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
+import {
+  assessDecommission,
+  listRemainingResources,
+  mayReturnToOcp,
+} from '../../domain/follow-up/decommission.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
+import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
+import type { EngineContext } from '../context.ts';
+import { fetchListings } from '../observation/cluster-facts.ts';
+import { loadOpenRequests } from '../request/request-lookup.ts';
+import { listClusterFollowUps } from './follow-up-checker.ts';
+
+/** Reads what is left in an OCP, and decides whether it can be decommissioned. */
+export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<DecommissionAssessment> {
+  const [clusters, resources, listings] = await Promise.all([
+    ocp.listClusters(),
+    ocp.fetchResources(),
+    fetchListings(engine, COMMAND_TIMEOUT_MS),
+  ]);
+  const managedElsewhere = listManagedClusters(listings).filter((cluster) => cluster.ocp !== ocp.name);
+  const trackedClusters = engine.trackedClusters.list();
+  const remaining = listRemainingResources(clusters, resources, [...managedElsewhere, ...trackedClusters]);
+  const openRequests = (await loadOpenRequests(engine)).filter(({ spec }) =>
+    [spec.source, spec.target].includes(ocp.name),
+  );
+  // Follow-ups and imports are read after the open requests, so that a request that ends in between is not missed.
+  const formerClusters = listClusterFollowUps(engine)
+    .map((entry): ClusterFollowUps => {
+      const { isMigrating, request } = entry.cluster;
+      // A record is updated only after its request has ended. Until then, it has no follow-ups of its own.
+      const isLagging = isMigrating && !openRequests.some(({ id }) => id === request);
+      return isLagging ? { ...entry, followUps: [{ kind: 'location-unknown' }] } : entry;
+    })
+    .filter(({ cluster }) => cluster.source === ocp.name);
+  const returningClusters = formerClusters.filter(({ cluster, followUps }) =>
+    mayReturnToOcp(ocp.name, cluster, followUps),
+  );
+  const credentialImports = listCredentialImports(engine.trackedClusters.list()).filter(
+    ({ source }) => source === ocp.name,
+  );
+  const hasSkippedRecords =
+    engine.requestStore.hasSkippedRecords() || engine.trackedClusters.hasSkippedRecords();
+  const metadataCluster = remaining.clusters.find((cluster) => isMetadataCluster(trackedClusters, cluster));
+  const { eligible } = partitionByEligibility(remaining.clusters, openRequests, trackedClusters);
+  return {
+    ocp: ocp.name,
+    verdict: assessDecommission(remaining, {
+      openRequests: openRequests.length,
+      returningClusters: returningClusters.length,
+      openImports: credentialImports.length,
+      hasSkippedRecords,
+    }),
+    remaining,
+    metadataCluster: metadataCluster && getClusterKey(metadataCluster),
+    isArbitrationUnknown: resources.arbitration === undefined,
+    openRequests,
+    returningClusters,
+    clustersWithoutBackups: formerClusters
+      .filter(({ followUps }) => followUps.some((followUp) => 'strategy' in followUp))
+      .map(({ cluster }) => getClusterKey(cluster)),
+    credentialImports,
+    hasSkippedRecords,
+    eligibleCount: eligible.flat().length,
+  };
+}

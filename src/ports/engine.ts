@@ -1,0 +1,188 @@
+/** The port through which the Slack app uses the engine, with its parameters and results. */
+import type { ActionInput, Denial } from '../domain/actions/decision.ts';
+import type { Cluster, ClusterSummary, OcpListing } from '../domain/cluster/cluster.ts';
+import type { ClusterFacts } from '../domain/cluster/preflight.ts';
+import type { Preselection } from '../domain/cluster/selection.ts';
+import type { TaskReport } from '../domain/cluster/task.ts';
+import type { CredentialImport } from '../domain/follow-up/credential-import.ts';
+import type { DecommissionAssessment } from '../domain/follow-up/decommission.ts';
+import type { FollowUpAction, FollowUpActionResult } from '../domain/follow-up/follow-up-action.ts';
+import type { Failure } from '../domain/migration/failure.ts';
+import type { ActionKind, ClusterSpec, RequestSpec } from '../domain/request/events.ts';
+import type { MigrationRequest } from '../domain/request/request.ts';
+import type { RequestSecrets } from '../domain/request/secrets.ts';
+import type {
+  PasswordField,
+  TakeoverPrompts,
+  TakeoverRequirements,
+} from '../domain/request/takeover-prompts.ts';
+import type { ClusterFollowUps } from '../domain/status/follow-up-status.ts';
+import type { PastObservations } from '../domain/status/observations.ts';
+import type { RequestStatus } from '../domain/status/status.ts';
+import type { OcpDescription } from './ocp-client.ts';
+import type { StoredRequest } from './storage.ts';
+
+/** How long a slash command waits for one OCP. */
+export const COMMAND_TIMEOUT_MS = 5_000;
+
+/** Reads and changes requests. */
+interface RequestUseCases {
+  /** Loads an active or archived request with its events; `undefined` if it does not exist. */
+  loadRequest(id: string): Promise<StoredRequest | undefined>;
+  /** Like `loadRequest`, but throws a `StorageError` if the request does not exist. */
+  requireRequest(id: string): Promise<StoredRequest>;
+  /** Loads the requests that have not ended, oldest first. */
+  loadOpenRequests(): Promise<readonly MigrationRequest[]>;
+  /** Loads ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
+  loadEndedRequests(limit: number, cluster?: string): Promise<readonly MigrationRequest[]>;
+  /** Whether the user has submitted a request that is not archived yet. */
+  hasActiveRequest(userId: string): Promise<boolean>;
+  /** Derives the status from the latest observations, without calling an OCP. */
+  getStatus(request: MigrationRequest): RequestStatus;
+  getActivity(request: MigrationRequest): RequestActivity;
+  /** If OCP cannot be read, `error` is what was thrown, and the task has its last observed state. */
+  fetchTaskReport(request: MigrationRequest): Promise<TaskReport & { readonly error?: unknown }>;
+  /**
+   * Verifies takeover inputs with the OCP's precheck. It stores nothing.
+   *
+   * @throws {OcpError} If the OCP is unreachable.
+   */
+  checkSecrets(check: SecretCheck): Promise<SecretCheckResult>;
+  /** Opens a request. If an open one includes one of its clusters, returns that one as `busy`. */
+  submitRequest(submission: RequestSubmission): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
+  /**
+   * Returns what a user must see and enter to confirm an action, or why it is denied. It stores nothing.
+   *
+   * @throws {OcpError} If the action needs takeover inputs and that OCP is unreachable.
+   */
+  prepareAction(
+    request: MigrationRequest,
+    userId: string,
+    kind: ActionKind,
+  ): Promise<ActionPreparation | { readonly denial: Denial }>;
+  /** Stores an action together with the secrets that were entered for it, or returns why it is denied. */
+  handleAction(
+    id: string,
+    userId: string,
+    action: ActionInput,
+    secrets?: RequestSecrets,
+  ): Promise<ActionResult>;
+}
+
+/** Reads, checks and resolves follow-ups. */
+interface FollowUpUseCases {
+  /** Lists all tracked clusters and open credential imports, without calling an OCP. */
+  listFollowUps(): {
+    readonly trackedClusters: readonly ClusterFollowUps[];
+    readonly credentialImports: readonly CredentialImport[];
+  };
+  /** Observes the clusters that have open follow-ups again, and refreshes their cards. */
+  checkOpenFollowUps(): Promise<void>;
+  /** Observes an ended request's clusters. An unexpected location is `unconfirmed` until its second observation. */
+  checkLocations(request: MigrationRequest): Promise<'checked' | 'unconfirmed'>;
+  /** Checks whether a user may take an action now. It stores nothing. */
+  checkFollowUpAction(userId: string, action: FollowUpAction): Promise<FollowUpActionResult>;
+  resolveFollowUp(userId: string, action: FollowUpAction): Promise<FollowUpActionResult>;
+  /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
+  assessOcp(ocp: string): Promise<DecommissionAssessment>;
+}
+
+/** What lists, the picker and the form show. Only these may use OCP responses that are up to two seconds old. */
+interface DisplayQueries {
+  readonly ocps: readonly OcpDescription[];
+  /** Lists each OCP's clusters. One that fails or exceeds {@link COMMAND_TIMEOUT_MS} is reported as unreadable. */
+  fetchListings(): Promise<readonly OcpListing[]>;
+  /** Counts the clusters that a new request could include, by OCP name. */
+  countEligibleClusters(listings: readonly OcpListing[]): Promise<ReadonlyMap<string, number>>;
+  /** Proposes the clusters for an OCP's next request. */
+  fetchPreselection(ocp: string): Promise<Preselection>;
+  /** Reads the facts of the clusters with these keys, grouped into migrations, unless they exceed a request's limit. */
+  fetchSelectedFacts(
+    ocp: string,
+    keys: readonly string[],
+    withStandbys: boolean,
+  ): Promise<
+    | { readonly migrations: readonly (readonly ClusterFacts[])[] }
+    | { readonly tooMany: readonly ClusterSummary[] }
+  >;
+  /** Reads what an OCP needs in order to take these clusters over. */
+  fetchTargetRequirements(
+    ocp: string,
+    clusters: readonly Cluster[],
+  ): Promise<{ readonly takeoverRequirements: TakeoverRequirements; readonly hasTenantStrategyApi: boolean }>;
+  getPastObservations(): PastObservations;
+  /** Returns an engine whose display queries read each OCP list only once, for loading one form. */
+  withCachedLists(): Engine;
+}
+
+/** Everything that the Slack app may ask of the engine. */
+export interface Engine extends RequestUseCases, FollowUpUseCases, DisplayQueries {}
+
+/** What the engine is doing for a request, which decides how soon and how urgently its messages are updated. */
+export interface RequestActivity {
+  /** `idle` if no migration is in progress or retrying a read, and `stalled` if all of those have stalled. */
+  readonly pace: 'idle' | 'stalled' | 'running';
+  /** Whether a migration is stalled now, even if it was not when the request was loaded. */
+  readonly hasStall: boolean;
+  /** How many requests the engine is working on in total. */
+  readonly requestCount: number;
+}
+
+/** The contents of a submitted form. */
+export interface RequestSubmission {
+  /** The ID of the Slack modal. The request ID is derived from it, which makes submitting idempotent. */
+  readonly viewId: string;
+  readonly spec: RequestSpec;
+  readonly secrets: RequestSecrets;
+}
+
+/** What the confirmation of an action shows and asks for. */
+export interface ActionPreparation {
+  /** The OCPs that may manage the clusters by now and do not respond. Absent if the action needs no such check. */
+  readonly unreachableOcps?: readonly string[] | undefined;
+  /** The inputs that an OCP needs to take `clusters` over. Absent if the action starts no takeover. */
+  readonly prompts?: TakeoverPrompts;
+  readonly clusters?: readonly ClusterSpec[];
+}
+
+/** The request after an action, and the reason if the action was denied. */
+export interface ActionResult {
+  readonly request: MigrationRequest;
+  readonly denial?: Denial;
+}
+
+/** The takeover inputs that a user has entered, in the form or for an action on a request. */
+export interface SecretCheck extends Pick<RequestSpec, 'migrations'> {
+  readonly requirements: TakeoverRequirements;
+  readonly secrets: RequestSecrets;
+  /** The form's spec. With it, passwords come from MOVEOUT_PASSWORD_COMMAND if that is set. */
+  readonly spec?: RequestSpec;
+  /** The request whose stored secrets supply what was not entered. */
+  readonly requestId?: string;
+  /** The user may not try any more passwords, so each one is rejected without asking the OCP. */
+  readonly isLockedOut?: boolean;
+}
+
+/** A cluster that an OCP cannot take over. */
+export interface ClusterRejection {
+  readonly cluster: ClusterSpec;
+  /** Absent if the user is locked out. */
+  readonly failure?: Failure;
+  /** The account whose password is wrong. Absent if the rejection has another cause. */
+  readonly account?: PasswordField | undefined;
+}
+
+/** The result of a {@link SecretCheck}. It contains no stored password. */
+export interface SecretCheckResult extends Pick<RequestSpec, 'migrations'> {
+  /** The secrets to submit: the entered ones, and those from MOVEOUT_PASSWORD_COMMAND. */
+  readonly secrets: RequestSecrets;
+  /** The entered secrets that need not be entered again. */
+  readonly verifiedSecrets: RequestSecrets;
+  /** What the confirmation of an action must ask for next. */
+  readonly nextPrompts: TakeoverPrompts;
+  readonly wrongPasswords: readonly ClusterRejection[];
+  /** The rejections that have another cause than a wrong password. */
+  readonly rejections: readonly ClusterRejection[];
+  /** Whether a password was tried that is correct for none of the clusters. */
+  readonly hasGuess: boolean;
+}
