@@ -23,7 +23,7 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['orders'], startsInMinutes: 3 }] },
     steps: [
       { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
-      { on: 'stalled', after: 60, do: 'click', button: 'take-over-anyway' },
+      { on: 'stalled', after: 60, do: 'click', button: 'retry' },
     ],
   },
   'waits with the move-out while a backup strategy cannot be read': {
@@ -100,7 +100,7 @@ export const REGRESSIONS = {
       { on: 'approved', after: 60, do: 'console', ocp: 'hz', action: 'move-out' },
       { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'forbidden', scope: 'delete-hosts', seconds: 300 },
       { on: 'stalled', after: 60, do: 'click', button: 'retry' },
-      { on: 'stalled', nth: 2, after: 30, do: 'click', button: 'retry' },
+      { on: 'stalled', nth: 2, after: 30, do: 'click', button: 'take-over-anyway' },
     ],
   },
   'sends no move-out in a freeze that begins during the last preflight checks': {
