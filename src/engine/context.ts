@@ -3,7 +3,7 @@
 import type PQueue from 'p-queue';
 import type { TrackedCluster } from '../domain/follow-up/cluster-record.ts';
 import type { OcpRecord } from '../domain/follow-up/ocp-record.ts';
-import type { Migration } from '../domain/migration/history.ts';
+import type { Migration } from '../domain/migration/migration.ts';
 import type { MigrationEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { SchedulePolicy } from '../domain/status/observations.ts';

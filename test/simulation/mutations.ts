@@ -20,7 +20,7 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
   },
   {
     title: 'skips the preparation once any cluster has left the source',
-    file: 'domain/migration/history.ts',
+    file: 'domain/migration/migration.ts',
     search: "Object.values(knownLocations).includes('source')",
     replacement: "Object.values(knownLocations).every((location) => location === 'source')",
   },

@@ -1,6 +1,6 @@
 /** The table of actions: who may take each one, when a request offers it, and what it stores. */
 
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import { choosesDestination, findCompetingOcp, isPending, isReadyToStart } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import type { MigrationEvent } from '../request/events.ts';

@@ -2,8 +2,8 @@
 
 import { getClusterKey } from '../cluster/cluster.ts';
 import { type FailedSubtask, isCredentialFailure } from '../migration/failure.ts';
-import type { Migration } from '../migration/history.ts';
 import { isTakenOverByOther } from '../migration/location.ts';
+import type { Migration } from '../migration/migration.ts';
 import {
   choosesDestination,
   getRecoveryDestination,

@@ -4,8 +4,8 @@
  */
 import * as z from 'zod';
 import { type ClusterIdentity, getClusterKey } from '../cluster/cluster.ts';
-import type { Migration } from '../migration/history.ts';
 import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
+import type { Migration } from '../migration/migration.ts';
 import type { ClusterLocation, OcpRole, RequestSpec } from '../request/events.ts';
 import { permanentObstacleSchema } from './backup-obstacle.ts';
 import { coversBackupScope } from './backup-scope.ts';

@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../lib/grouping.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import type { OcpRole } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { CredentialExport, TrackedCluster } from './cluster-record.ts';

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type { Failure } from '../migration/failure.ts';
 import { failureSchema } from '../migration/failure.ts';
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import type { MigrationEvent } from '../request/events.ts';
 
 /** Validates a stored {@link OcpRecord}. */

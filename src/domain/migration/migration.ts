@@ -1,14 +1,17 @@
-/** The state of a migration (one cluster, or a primary with its standbys), and queries about it. */
+/** A migration (one cluster, or a primary with its standbys), its state, and queries about it. */
 
+import { getClusterKey } from '../cluster/cluster.ts';
 import { type HostDeletion, NO_HOST_DELETION } from '../hosts/deletion.ts';
 import type {
   ActionKind,
   ClusterLocations,
+  ClusterSpec,
   MigrationOutcome,
   OcpRole,
   Operation,
   StallReason,
 } from '../request/events.ts';
+import type { MigrationHistory } from './history.ts';
 
 /** The progress of the move-out or takeover that Moveout has started and not yet confirmed. */
 export type OperationState =
@@ -60,6 +63,12 @@ export interface MigrationState {
   readonly stallReason?: StallReason;
   /** Set once the migration has ended. */
   readonly outcome?: MigrationOutcome;
+}
+
+/** The transfer of one cluster, or of a primary together with its standbys: its state, specs and history. */
+export interface Migration extends MigrationState {
+  readonly clusterSpecs: readonly ClusterSpec[];
+  readonly history: MigrationHistory;
 }
 
 /** Creates the initial state of a migration, with all clusters in the source. */
@@ -193,4 +202,21 @@ export function leadsToDestination(
   { kind, ocp }: Operation,
 ): boolean {
   return kind === 'move-out' ? destination !== 'source' : ocp === destination;
+}
+
+/**
+ * Whether the preflight checks, the precheck and the credential delivery must pass before the next move-out. They
+ * must until Moveout has moved a cluster out, even if someone else already has. A resend repeats only the call.
+ */
+export function needsPreparation({ history, knownLocations, destination, operation }: Migration): boolean {
+  if (operation.kind !== 'none' || operation.isResend || destination === 'source') return false;
+  const { startedAt, movedOutAt } = history;
+  // A move-out that was confirmed before the start was someone else's, in a console.
+  const hasMovedOut = startedAt !== undefined && movedOutAt !== undefined && movedOutAt >= startedAt;
+  return !hasMovedOut && Object.values(knownLocations).includes('source');
+}
+
+/** Lists the specs of the clusters that are still in the source. */
+export function listSpecsInSource({ clusterSpecs, knownLocations }: Migration): readonly ClusterSpec[] {
+  return clusterSpecs.filter((clusterSpec) => knownLocations[getClusterKey(clusterSpec)] === 'source');
 }

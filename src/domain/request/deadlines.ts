@@ -1,6 +1,6 @@
 /** When approvers are reminded, and when a request or migration expires because it has not started. */
 
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import { isPending } from '../migration/migration.ts';
 import { DAY_MS, HOUR_MS } from '../schedule/calendar.ts';
 import type { LifecycleEvent, StartPolicy } from './events.ts';

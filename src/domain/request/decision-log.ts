@@ -1,7 +1,7 @@
 /** The one record of what users decided about a request. The thread, the summary and the audit log read it. */
 
 import type { FailedSubtask } from '../migration/failure.ts';
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import type { ActionKind, FollowUpActionKind, RequestEvent } from './events.ts';
 
 /** An action that a user has taken. */

@@ -1,7 +1,9 @@
 /** Folds the events of a request into its current state: an approval and an ordered list of migrations. */
 import { formatError } from '../../lib/errors.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
-import { EMPTY_HISTORY, foldHistory, type Migration } from '../migration/history.ts';
+import { EMPTY_HISTORY } from '../migration/history.ts';
+import { foldHistory } from '../migration/history-fold.ts';
+import type { Migration } from '../migration/migration.ts';
 import {
   createMigrationState,
   hasSucceeded,

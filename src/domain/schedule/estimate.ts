@@ -1,6 +1,6 @@
 /** Estimates how long a request will take, from earlier migrations between the same OCPs and the calendar. */
 
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded, isInProgress } from '../migration/migration.ts';
 import type { RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';

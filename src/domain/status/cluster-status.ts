@@ -2,8 +2,8 @@
 import { getClusterKey } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import { hasLeftDuring, isMetadataCluster } from '../follow-up/cluster-record.ts';
-import type { Migration } from '../migration/history.ts';
 import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
+import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
 import type { ClusterLocation, ClusterSpec, RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';

@@ -4,7 +4,7 @@ import { naturalCollator } from '../../lib/text.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName, listLinkedProxies } from '../cluster/cluster-plan.ts';
 import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded } from '../migration/migration.ts';
 import type { Decision } from '../request/decision-log.ts';
 import type { MigrationRequest } from '../request/request.ts';

@@ -1,6 +1,6 @@
 /** Problems: the reasons why a migration is not making progress, as codes with parameters. */
 import { type FailedSubtask, type Failure, isCredentialFailure } from '../migration/failure.ts';
-import type { Migration } from '../migration/history.ts';
+import type { Migration } from '../migration/migration.ts';
 import { isPending, mayHaveLeftSource } from '../migration/migration.ts';
 import { MAX_START_DELAY_MS } from '../request/deadlines.ts';
 import type { OcpRole, Operation, RequestSpec } from '../request/events.ts';

@@ -4,8 +4,13 @@ import { getClusterKey } from '../cluster/cluster.ts';
 import { getUniqueHostName } from '../cluster/cluster-plan.ts';
 import type { Task } from '../cluster/task.ts';
 import { listApprovedHosts } from '../hosts/approved-hosts.ts';
-import { listSpecsInSource, type Migration, needsPreparation } from '../migration/history.ts';
-import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
+import type { Migration } from '../migration/migration.ts';
+import {
+  hasSucceeded,
+  listSpecsInSource,
+  mayHaveLeftSource,
+  needsPreparation,
+} from '../migration/migration.ts';
 import type { RequestSpec } from '../request/events.ts';
 import { getClusterSpec } from '../request/request.ts';
 import type { MigrationObservation } from './observations.ts';

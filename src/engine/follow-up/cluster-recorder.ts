@@ -13,7 +13,7 @@ import {
   type TrackedStrategy,
 } from '../../domain/follow-up/cluster-record.ts';
 import { openImportAtEnd } from '../../domain/follow-up/credential-import.ts';
-import type { Migration } from '../../domain/migration/history.ts';
+import type { Migration } from '../../domain/migration/migration.ts';
 import { isPending } from '../../domain/migration/migration.ts';
 import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';

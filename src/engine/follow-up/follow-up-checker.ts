@@ -22,7 +22,7 @@ import {
   type ObservedCluster,
   pruneTrackedCluster,
 } from '../../domain/follow-up/follow-up.ts';
-import type { Migration } from '../../domain/migration/history.ts';
+import type { Migration } from '../../domain/migration/migration.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { BackupReport, OcpClient } from '../../ports/ocp-client.ts';

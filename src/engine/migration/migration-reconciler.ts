@@ -14,8 +14,13 @@ import {
   toOcpRecordId,
 } from '../../domain/follow-up/ocp-record.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
-import { type Migration, needsPreparation } from '../../domain/migration/history.ts';
-import { isInProgress, isReadyToStart, mayHaveLeftSource } from '../../domain/migration/migration.ts';
+import type { Migration } from '../../domain/migration/migration.ts';
+import {
+  isInProgress,
+  isReadyToStart,
+  mayHaveLeftSource,
+  needsPreparation,
+} from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
 import type { MigrationEvent } from '../../domain/request/events.ts';

@@ -1,4 +1,4 @@
-import type { Migration } from '../../../src/domain/migration/history.ts';
+import type { Migration } from '../../../src/domain/migration/migration.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { ClusterStatus, RequestStatus } from '../../../src/domain/status/status.ts';
 import { getStatus } from '../actors/slack-user.ts';

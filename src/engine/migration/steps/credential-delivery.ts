@@ -2,7 +2,7 @@
 
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
 import { getFailureDescription } from '../../../domain/migration/failure.ts';
-import { listSpecsInSource } from '../../../domain/migration/history.ts';
+import { listSpecsInSource } from '../../../domain/migration/migration.ts';
 import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { isRejection } from '../../../ports/ocp-client.ts';

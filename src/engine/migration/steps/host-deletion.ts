@@ -10,7 +10,7 @@ import {
   toDeletionRequests,
 } from '../../../domain/hosts/deletion.ts';
 import type { Failure } from '../../../domain/migration/failure.ts';
-import type { Migration } from '../../../domain/migration/history.ts';
+import type { Migration } from '../../../domain/migration/migration.ts';
 import {
   isPending,
   listClustersForHostCheck,

@@ -10,7 +10,7 @@ import {
 } from '../../../domain/hosts/approved-hosts.ts';
 import { omitUnreadableThirdOcps } from '../../../domain/hosts/classification.ts';
 import { toDeletionRequests } from '../../../domain/hosts/deletion.ts';
-import { listSpecsInSource, needsPreparation } from '../../../domain/migration/history.ts';
+import { listSpecsInSource, needsPreparation } from '../../../domain/migration/migration.ts';
 import type { Operation } from '../../../domain/request/events.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
 import type { StepContext, StepResult } from '../../context.ts';

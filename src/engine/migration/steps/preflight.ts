@@ -13,7 +13,7 @@ import {
   retainUnknownHosts,
 } from '../../../domain/hosts/approved-hosts.ts';
 import type { RemainingHost } from '../../../domain/hosts/deletion.ts';
-import { listSpecsInSource } from '../../../domain/migration/history.ts';
+import { listSpecsInSource } from '../../../domain/migration/migration.ts';
 import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { OcpError } from '../../../ports/ocp-client.ts';

@@ -1,0 +1,164 @@
+/** Applies events to the history of a migration. */
+
+import { getClusterKey } from '../cluster/cluster.ts';
+import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
+import type { Operation, StoredMigrationEvent } from '../request/events.ts';
+import type { MigrationHistory, StallRecord } from './history.ts';
+import type { Migration, MigrationState } from './migration.ts';
+import { mayHaveLeftSource } from './migration.ts';
+
+function addClusterId(
+  { ids }: MigrationHistory,
+  { cluster, ocp }: Operation,
+  id: number | undefined,
+): MigrationHistory['ids'] {
+  return id === undefined ? ids : { ...ids, [cluster]: { ...ids[cluster], [ocp]: id } };
+}
+
+/**
+ * Returns the history fields that an event changes.
+ *
+ * @param before The migration before the event.
+ * @param after Its state after the event.
+ * @param seq The event's sequence number in the request.
+ */
+export function foldHistory(
+  before: Migration,
+  after: MigrationState,
+  event: StoredMigrationEvent,
+  seq: number,
+): Partial<MigrationHistory> {
+  const departed = after.clusters.filter(
+    (key) =>
+      before.history.departed.includes(key) ||
+      ['none', 'target', 'other'].some((location) => location === after.knownLocations[key]),
+  );
+  return { departed, ...foldStallTime(before, after, event), ...foldEventDetails(before, after, event, seq) };
+}
+
+function foldStallTime(
+  { stallReason, history }: Migration,
+  after: MigrationState,
+  { type, at }: StoredMigrationEvent,
+): Partial<MigrationHistory> {
+  if (type === 'started') return { stalledMs: 0 };
+  if (stallReason === undefined) return after.stallReason === undefined ? {} : { stalledAt: at };
+  if (after.stallReason !== undefined) return {};
+  return { stalledMs: history.stalledMs + Date.parse(at) - Date.parse(history.stalledAt ?? at) };
+}
+
+/** Failures to start form one series, whatever their reasons, so they share one alert and one deadline. */
+function foldFailure(
+  { firstFailureAt }: MigrationHistory,
+  migration: MigrationState,
+  stall: StallRecord,
+): Partial<MigrationHistory> {
+  if (mayHaveLeftSource(migration)) return { stall };
+  if (firstFailureAt === undefined) return { stall, firstFailureAt: stall.at };
+  return { stall: { ...stall, at: firstFailureAt, isRepeat: true } };
+}
+
+/** Replaces what an earlier, provisional result said about the hosts of these clusters. */
+function foldDeletedHosts(migration: Migration, clusters: readonly string[], stillListed: readonly string[]) {
+  const { history, clusterSpecs, hostDeletion } = migration;
+  const hosts = clusterSpecs
+    .filter((clusterSpec) => clusters.includes(getClusterKey(clusterSpec)))
+    .flatMap(listSpecHosts);
+  const names = hosts.map((host) => getUniqueHostName(migration, host));
+  const ofOtherClusters = history.remainingHosts.filter((name) => !names.includes(name));
+  return {
+    remainingHosts: [...new Set([...ofOtherClusters, ...hostDeletion.retained, ...stillListed])],
+    clustersWithDeletedHosts: [...new Set([...history.clustersWithDeletedHosts, ...clusters])],
+  };
+}
+
+function foldEventDetails(
+  before: Migration,
+  after: MigrationState,
+  event: StoredMigrationEvent,
+  seq: number,
+): Partial<MigrationHistory> {
+  const { history, operation } = before;
+  const { at, actor: by } = event;
+  const ocp = operation.kind === 'none' ? undefined : operation.intent.ocp;
+  const cluster = operation.kind === 'none' ? undefined : operation.intent.cluster;
+  switch (event.type) {
+    case 'scheduled':
+      // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.
+      return {
+        scheduledFor: event.until,
+        firstFailureAt: history.stall?.reason === 'rejected' ? history.firstFailureAt : undefined,
+      };
+    case 'started':
+      // The hosts of a standby that was moved out in a console have already been dealt with.
+      return {
+        startedAt: at,
+        remainingHosts: mayHaveLeftSource(before) ? history.remainingHosts : [],
+      };
+    case 'hosts-retained':
+      return { remainingHosts: [...new Set([...history.remainingHosts, ...event.hosts])] };
+    case 'credentials-delivered':
+      return { delivered: [...history.delivered, event.cluster], files: [...history.files, event.file] };
+    case 'operation-intended': {
+      const {
+        intent,
+        lastTaskId,
+        clusterId,
+        credentialId,
+        status = history.statuses[intent.cluster],
+      } = event;
+      const statuses = { ...history.statuses, [intent.cluster]: status };
+      return { ids: addClusterId(history, intent, clusterId), statuses, lastTaskId, credentialId };
+    }
+    case 'operation-accepted':
+      if (operation.kind === 'none') return {};
+      return {
+        ids: addClusterId(history, operation.intent, event.clusterId),
+        task: { intent: operation.intent, id: event.taskId },
+      };
+    case 'operation-rejected':
+      return foldFailure(history, after, {
+        seq,
+        at,
+        ocp,
+        cluster,
+        reason: 'rejected',
+        failure: event.failure,
+      });
+    case 'stalled':
+      return foldFailure(history, after, { ...event, seq, at, ocp, cluster });
+    case 'operation-rolled-back':
+      // Keep the earlier reason: it is more specific.
+      return after.stallReason === undefined && history.stall
+        ? {}
+        : { stall: { seq, at, ocp, cluster, reason: 'task-rolled-back' } };
+    case 'operation-confirmed':
+      return { movedOutAt: history.movedOutAt ?? at };
+    case 'hosts-deleted':
+      return foldDeletedHosts(before, event.clusters, event.remainingHosts);
+    case 'recovery-chosen': {
+      // Take Over Anyway leaves these hosts in the source.
+      const retainedHosts = event.action === 'take-over-anyway' ? (history.stall?.hosts ?? []) : [];
+      return {
+        remainingHosts: [...new Set([...history.remainingHosts, ...retainedHosts])],
+        retriedAt: ['retry', 'retry-blocked', 'resend'].includes(event.action) ? at : undefined,
+        firstFailureAt: undefined,
+        isMoveOutUnconfirmed:
+          history.isMoveOutUnconfirmed ||
+          (event.isOcpAbandoned && operation.kind !== 'none' && operation.intent.kind === 'move-out'),
+        // A migration that has not left the source goes through the preflight checks again.
+        startedAt: mayHaveLeftSource(before) ? history.startedAt : undefined,
+      };
+    }
+    case 'ended':
+      return { reason: event.reason, endedAt: at, by };
+    case 'backups-recreated':
+    case 'hosts-reappeared':
+    case 'host-deletion-requested':
+    case 'operation-deferred':
+    case 'task-recovery-sent':
+    case 'operation-succeeded':
+    case 'stall-cleared':
+      return {};
+  }
+}
