@@ -1,6 +1,7 @@
 /** The port through which the Slack app uses the engine, with its parameters and results. */
 import type { ActionInput, Denial } from '../domain/actions/decision.ts';
 import type { Cluster, ClusterSummary, OcpListing } from '../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
 import type { ClusterFacts } from '../domain/cluster/preflight.ts';
 import type { Preselection } from '../domain/cluster/selection.ts';
 import type { TaskReport } from '../domain/cluster/task.ts';
@@ -8,7 +9,7 @@ import type { CredentialImport } from '../domain/follow-up/credential-import.ts'
 import type { DecommissionAssessment } from '../domain/follow-up/decommission.ts';
 import type { FollowUpAction, FollowUpActionResult } from '../domain/follow-up/follow-up-action.ts';
 import type { Failure } from '../domain/migration/failure.ts';
-import type { ActionKind, ClusterSpec, RequestSpec } from '../domain/request/events.ts';
+import type { ActionKind, RequestSpec } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { RequestSecrets } from '../domain/request/secrets.ts';
 import type {

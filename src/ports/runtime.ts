@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../domain/request/events.ts';
+import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
 
 /** A source of the current time. */
 export interface Clock {

@@ -1,5 +1,5 @@
 import type { AccountStatus, Actor, RoleDenial, UserRole } from '../domain/actions/permissions.ts';
-import type { ClusterSpec } from '../domain/request/events.ts';
+import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { CredentialFile } from './ocp-client.ts';
 

@@ -1,10 +1,10 @@
 /** Writes the event log and the observations of a gallery request, step by step. */
 import { getClusterKey } from '../../src/domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../src/domain/cluster/cluster-spec.ts';
 import type { TrackedCluster } from '../../src/domain/follow-up/cluster-record.ts';
 import type { FollowUp } from '../../src/domain/follow-up/follow-up.ts';
 import type {
   ClusterLocation,
-  ClusterSpec,
   EventBody,
   LifecycleEvent,
   MigrationEvent,

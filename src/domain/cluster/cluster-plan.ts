@@ -3,8 +3,9 @@
 import { coversBackupScope } from '../follow-up/backup-scope.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import type { Failure } from '../migration/failure.ts';
-import type { ClusterSpec, ExcludedCluster, HostRef, RequestSpec } from '../request/events.ts';
+import type { ExcludedCluster, RequestSpec } from '../request/events.ts';
 import { type Cluster, formatHostName, isOffline, type NamedHost, sortHosts } from './cluster.ts';
+import type { ClusterSpec, HostRef } from './cluster-spec.ts';
 import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
 
 /** Builds the spec for one cluster. Of the checked hosts, only those classified as `delete` are deleted. */

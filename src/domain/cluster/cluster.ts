@@ -3,7 +3,7 @@
 import leven from 'leven';
 import { naturalCollator } from '../../lib/text.ts';
 import type { Failure } from '../migration/failure.ts';
-import type { HostRef } from '../request/events.ts';
+import type { HostRef } from './cluster-spec.ts';
 
 /** Identifies a cluster. `name:obClusterId` is the same in every OCP, while `id` is specific to `ocp`. */
 export type ClusterIdentity = Pick<ClusterSummary, 'ocp' | 'id' | 'name' | 'obClusterId'>;

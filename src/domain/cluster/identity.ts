@@ -1,9 +1,9 @@
 /** Decides whether two records describe the same cluster, by its key and its server addresses. */
 
 import type { TrackedCluster } from '../follow-up/cluster-record.ts';
-import type { ClusterSpec } from '../request/events.ts';
 import { getClusterKey } from './cluster.ts';
 import { listSpecHosts } from './cluster-plan.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 
 type AddressedCluster = Pick<TrackedCluster, 'name' | 'obClusterId' | 'addresses'>;
 

@@ -1,8 +1,9 @@
 /** Applies the host classification to the hosts whose deletion a request's approval covers. */
 import { getClusterKey, type InventoryHost, isOffline } from '../cluster/cluster.ts';
 import { getUniqueHostName } from '../cluster/cluster-plan.ts';
+import type { ClusterSpec, HostRef } from '../cluster/cluster-spec.ts';
 import type { Migration } from '../migration/migration.ts';
-import type { ClusterSpec, HostRef, MigrationEvent } from '../request/events.ts';
+import type { MigrationEvent } from '../request/events.ts';
 import { classifyHost, type HostFacts } from './classification.ts';
 import type { RemainingHost } from './deletion.ts';
 

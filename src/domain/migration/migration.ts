@@ -1,11 +1,11 @@
 /** A migration (one cluster, or a primary with its standbys), its state, and queries about it. */
 
 import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { type HostDeletion, NO_HOST_DELETION } from '../hosts/deletion.ts';
 import type {
   ActionKind,
   ClusterLocations,
-  ClusterSpec,
   MigrationOutcome,
   OcpRole,
   Operation,

@@ -1,6 +1,7 @@
 /** Folds the events of a request into its current state: an approval and an ordered list of migrations. */
 import { formatError } from '../../lib/errors.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { EMPTY_HISTORY } from '../migration/history.ts';
 import { foldHistory } from '../migration/history-fold.ts';
 import type { Migration } from '../migration/migration.ts';
@@ -15,7 +16,6 @@ import { foldMigration } from '../migration/migration-fold.ts';
 import { isCanaryPending } from './canary.ts';
 import { type Decision, toDecision } from './decision-log.ts';
 import type {
-  ClusterSpec,
   LifecycleEvent,
   MigrationEvent,
   OcpRole,

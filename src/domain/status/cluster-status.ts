@@ -1,11 +1,12 @@
 /** Derives the status of each cluster: its phase, the state of its database, and who manages it. */
 import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import { hasLeftDuring, isMetadataCluster } from '../follow-up/cluster-record.ts';
 import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
-import type { ClusterLocation, ClusterSpec, RequestSpec } from '../request/events.ts';
+import type { ClusterLocation, RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { ClusterFollowUps } from './follow-up-status.ts';
 import type { MigrationObservation, RequestObservations } from './observations.ts';

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { isUnreadBackupApproved } from '../../domain/cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { isSameCluster, listServerAddresses } from '../../domain/cluster/identity.ts';
 import { encodeBackupScope, normalizeBackupScope } from '../../domain/follow-up/backup-scope.ts';
 import {
@@ -15,7 +16,6 @@ import {
 import { openImportAtEnd } from '../../domain/follow-up/credential-import.ts';
 import type { Migration } from '../../domain/migration/migration.ts';
 import { isPending } from '../../domain/migration/migration.ts';
-import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { PreconditionError, StorageError } from '../../ports/errors.ts';
 import { type BackupStrategy, backupStrategySchema, type OcpClient } from '../../ports/ocp-client.ts';

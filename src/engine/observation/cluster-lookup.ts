@@ -6,10 +6,10 @@ import {
   isOffline,
   STABLE_STATUSES,
 } from '../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { isSameCluster } from '../../domain/cluster/identity.ts';
 import type { Task } from '../../domain/cluster/task.ts';
 import type { TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
-import type { ClusterSpec } from '../../domain/request/events.ts';
 import { ignoreOperationalError, PreconditionError } from '../../ports/errors.ts';
 import { ignoreRejection, type OcpClient, OcpError } from '../../ports/ocp-client.ts';
 

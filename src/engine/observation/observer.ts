@@ -2,6 +2,7 @@
 
 import pTimeout from 'p-timeout';
 import { type ClusterSummary, getClusterKey, hasStableStatus } from '../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { type Failure, getFailureDescription } from '../../domain/migration/failure.ts';
 import {
   findRelevantTask,
@@ -12,7 +13,7 @@ import {
   resolveLocation,
 } from '../../domain/migration/location.ts';
 import { mayHaveLeftSource, type OperationState } from '../../domain/migration/migration.ts';
-import type { ClusterLocation, ClusterLocations, ClusterSpec, OcpRole } from '../../domain/request/events.ts';
+import type { ClusterLocation, ClusterLocations, OcpRole } from '../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { ignoreReportedFailure, OcpError } from '../../ports/ocp-client.ts';
 import type { ObservationContext } from '../context.ts';

@@ -1,10 +1,11 @@
 /** Probes a single OCP for the clusters of a migration. */
 
 import { type ClusterSummary, getClusterKey, isMovedOut, isOffline } from '../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { isSameCluster } from '../../domain/cluster/identity.ts';
 import { type Failure, getFailureDescription } from '../../domain/migration/failure.ts';
 import { isOcpRequired, type ObservedTask, shouldListCluster } from '../../domain/migration/location.ts';
-import type { ClusterSpec, OcpRole } from '../../domain/request/events.ts';
+import type { OcpRole } from '../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
 import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';

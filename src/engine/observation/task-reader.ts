@@ -1,9 +1,10 @@
 /** Reads the OCP task that one of Moveout's operations has started. */
 import { formatHostName } from '../../domain/cluster/cluster.ts';
 import { listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
 import type { ObservedTask } from '../../domain/migration/location.ts';
-import type { ClusterSpec, Operation } from '../../domain/request/events.ts';
+import type { Operation } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { findActiveMigrationIndex, getClusterSpec } from '../../domain/request/request.ts';
 import type { EngineContext, ObservationContext } from '../context.ts';

@@ -1,9 +1,9 @@
 /** Runs an OCP's takeover precheck, and interprets its result. */
 import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
+import type { ClusterSpec, HostRef } from '../../domain/cluster/cluster-spec.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
-import type { ClusterSpec, HostRef } from '../../domain/request/events.ts';
 import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
 import {
   type OcpClient,

@@ -1,7 +1,7 @@
 /** Reads from an OCP what it needs for a takeover. */
 import { type Cluster, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
-import type { ClusterSpec } from '../../domain/request/events.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { TakeoverRequirements } from '../../domain/request/takeover-prompts.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';

@@ -1,10 +1,10 @@
 /** Verifies entered passwords and the SSH credential with the precheck of the OCP that takes over. */
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
 import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
 import { SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
-import type { ClusterSpec } from '../../domain/request/events.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets } from '../../domain/request/secrets.ts';
 import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';

@@ -2,11 +2,12 @@
 
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { Finding } from '../../domain/cluster/preflight.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
 import type { PermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
-import type { ClusterSpec, RequestSpec } from '../../domain/request/events.ts';
+import type { RequestSpec } from '../../domain/request/events.ts';
 import { mayMissOffPeak } from '../../domain/schedule/start-time.ts';
 import type { NamedCluster } from '../../domain/status/cluster-status.ts';
 import { groupBy } from '../../lib/grouping.ts';

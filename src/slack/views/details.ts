@@ -1,6 +1,6 @@
 /** The Details modal: everything that was requested, cluster by cluster. */
 import { formatHostName, getClusterKey } from '../../domain/cluster/cluster.ts';
-import type { ClusterSpec, HostRef } from '../../domain/request/events.ts';
+import type { ClusterSpec, HostRef } from '../../domain/cluster/cluster-spec.ts';
 import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatFullTime } from '../messages/dates.ts';
 import { formatOcpConstant } from '../messages/facts.ts';

@@ -3,12 +3,8 @@
 import { findTakeoverNeedingInput } from '../../../src/domain/actions/recovery.ts';
 import { getClusterKey, isOffline } from '../../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../../src/domain/cluster/cluster-plan.ts';
-import type {
-  ActionKind,
-  ClusterSpec,
-  RequestSpec,
-  StartPolicy,
-} from '../../../src/domain/request/events.ts';
+import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
+import type { ActionKind, RequestSpec, StartPolicy } from '../../../src/domain/request/events.ts';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
 import type { RequestSecrets } from '../../../src/domain/request/secrets.ts';
 import type { Calendar } from '../../../src/domain/schedule/calendar.ts';

@@ -6,8 +6,8 @@ import {
   listAddedHosts,
   listSpecHosts,
 } from '../../../src/domain/cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../../../src/domain/cluster/cluster-spec.ts';
 import { isSameCluster } from '../../../src/domain/cluster/identity.ts';
-import type { ClusterSpec } from '../../../src/domain/request/events.ts';
 import { buildClusterFacts, buildExampleHost, ORDERS_CLUSTER } from '../../fixtures/clusters.ts';
 
 const plan = { together: ['orders:1002'] };

@@ -1,9 +1,10 @@
 /** Delivers the credentials of all clusters in a migration to the requester, before the first move-out. */
 
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import type { ClusterSpec } from '../../../domain/cluster/cluster-spec.ts';
 import { getFailureDescription } from '../../../domain/migration/failure.ts';
 import { listSpecsInSource } from '../../../domain/migration/migration.ts';
-import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
+import type { MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { isRejection } from '../../../ports/ocp-client.ts';
 import type { StepContext } from '../../context.ts';

@@ -6,6 +6,7 @@ import {
   listAddedHosts,
   listLinkedProxies,
 } from '../../../domain/cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../../../domain/cluster/cluster-spec.ts';
 import { type MigrationPlan, runPreflight } from '../../../domain/cluster/preflight.ts';
 import {
   listRemainingHosts,
@@ -14,7 +15,7 @@ import {
 } from '../../../domain/hosts/approved-hosts.ts';
 import type { RemainingHost } from '../../../domain/hosts/deletion.ts';
 import { listSpecsInSource } from '../../../domain/migration/migration.ts';
-import type { ClusterSpec, MigrationEvent } from '../../../domain/request/events.ts';
+import type { MigrationEvent } from '../../../domain/request/events.ts';
 import { PreconditionError } from '../../../ports/errors.ts';
 import { OcpError } from '../../../ports/ocp-client.ts';
 import type { StepContext } from '../../context.ts';

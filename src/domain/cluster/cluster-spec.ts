@@ -1,0 +1,39 @@
+/** A cluster and its hosts as they are stored with a request. */
+
+import * as z from 'zod';
+import { clusterWarningSchema } from './warning.ts';
+
+const hostRefSchema = z.object({
+  /** OCP's host ID, which the move-out expects. It is not the server ID. */
+  id: z.number(),
+  name: z.string(),
+  address: z.string(),
+  zone: z.string(),
+  sqlPort: z.number(),
+  sshPort: z.number(),
+  isOffline: z.literal(true).optional(),
+  /** Set on an unchecked offline host: the approval covers its deletion if it is back online before the takeover. */
+  deleteIfOnline: z.literal(true).optional(),
+  /** Set on a host that is retained only because Moveout could not check what else runs on it. */
+  isUseUnknown: z.literal(true).optional(),
+});
+/** A cluster's host as it was when the request was made. */
+export type HostRef = Readonly<z.infer<typeof hostRefSchema>>;
+
+export const clusterIdentityShape = { id: z.number(), name: z.string(), obClusterId: z.number() };
+
+export const clusterSpecSchema = z.object({
+  ...clusterIdentityShape,
+  type: z.string(),
+  status: z.string(),
+  obVersion: z.string().optional(),
+  hostsToDelete: z.array(hostRefSchema),
+  retainedHosts: z.array(hostRefSchema),
+  warnings: z.array(clusterWarningSchema),
+  /** Set if the takeover adds hosts to the target, which then checks their clocks. */
+  addsHosts: z.literal(true).optional(),
+  /** The OBProxy clusters linked to the cluster; absent if OCP did not report them. */
+  proxyClusters: z.array(z.string()).readonly().optional(),
+});
+/** What was requested and approved for one cluster. `id` is its ID in the source. */
+export type ClusterSpec = Readonly<z.infer<typeof clusterSpecSchema>>;
