@@ -36,9 +36,9 @@ export async function fetchActor(
   { users, admins }: { readonly users: UserDirectory; readonly admins: readonly string[] },
   userId: string,
 ): Promise<Actor> {
-  const [notRequester, notApprover] = await Promise.all([
+  const [requesterDenial, approverDenial] = await Promise.all([
     users.checkRole(userId, 'requester'),
     users.checkRole(userId, 'approver'),
   ]);
-  return { id: userId, isAdmin: admins.includes(userId), notRequester, notApprover };
+  return { id: userId, isAdmin: admins.includes(userId), requesterDenial, approverDenial };
 }

@@ -109,8 +109,8 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: 'Only channel members approve, never their own request, and never twice',
     file: 'domain/actions/permissions.ts',
-    search: "isOwn ? 'own-request' : notApprover",
-    replacement: 'notApprover',
+    search: "isOwn ? 'own-request' : approverDenial",
+    replacement: 'approverDenial',
     failure: /U0ADA was not denied/,
   },
   {

@@ -24,14 +24,12 @@ export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlis
 /** The state of a user's Slack account; `unknown` when Slack did not report it. */
 export type AccountStatus = 'active' | 'deactivated' | 'unknown';
 
-/**
- * The user who performs an action. `notRequester` and `notApprover` say why they lack that role, if they do.
- */
+/** The user who performs an action. A role's denial is `undefined` if they hold that role. */
 export interface Actor {
   readonly id: string;
   readonly isAdmin: boolean;
-  readonly notRequester?: RoleDenial | undefined;
-  readonly notApprover?: RoleDenial | undefined;
+  readonly requesterDenial?: RoleDenial | undefined;
+  readonly approverDenial?: RoleDenial | undefined;
 }
 
 /** Facts about one user. Each method calls Slack, so the rule asks only for what it needs. */
@@ -63,16 +61,16 @@ export async function checkRoleMembership(
 
 /** Returns why a user may not perform an action on a request, or `undefined` if they may. */
 export function checkPermission(requester: string, kind: ActionKind, actor: Actor) {
-  const { id, notApprover } = actor;
+  const { id, approverDenial } = actor;
   const isOwn = id === requester;
-  if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : notApprover;
+  if (ACTIONS[kind].role === 'approver') return isOwn ? 'own-request' : approverDenial;
   return checkOperatorPermission(requester, actor);
 }
 
 /** Returns why a user is not an operator of a request, or `undefined` if they are one. */
 export function checkOperatorPermission(requester: string | undefined, actor: Actor): RoleDenial | undefined {
-  const { id, isAdmin, notApprover, notRequester } = actor;
+  const { id, isAdmin, approverDenial, requesterDenial } = actor;
   const isOwn = id === requester;
   // Anyone who may request or approve is also an operator, so that whoever is on call can recover a migration.
-  return isOwn || isAdmin ? undefined : notApprover && notRequester;
+  return isOwn || isAdmin ? undefined : approverDenial && requesterDenial;
 }

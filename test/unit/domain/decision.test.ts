@@ -188,11 +188,11 @@ function getDenial(request: MigrationRequest, action: ActionInput, actor = grace
 }
 
 describe('permissions', () => {
-  const withoutRoles = (denial: RoleDenial) => ({ notRequester: denial, notApprover: denial });
+  const withoutRoles = (denial: RoleDenial) => ({ requesterDenial: denial, approverDenial: denial });
   const ACTORS: readonly Actor[] = [
     { id: ADA, isAdmin: true, ...withoutRoles('not-full-member') },
     grace,
-    { id: 'U0ONCALL', isAdmin: false, notApprover: 'not-on-allowlist' },
+    { id: 'U0ONCALL', isAdmin: false, approverDenial: 'not-on-allowlist' },
     { id: 'U0ADMIN', isAdmin: true, ...withoutRoles('not-in-channel') },
     { id: 'U0GUEST', isAdmin: false, ...withoutRoles('not-full-member') },
   ];
