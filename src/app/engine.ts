@@ -10,7 +10,7 @@ import {
   reconcileBlockedMigrations,
   reconcileNextMigration,
 } from '../engine/migration/migration-reconciler.ts';
-import { HEARTBEAT_INTERVAL_MS, pauseAfterDowntime } from '../engine/request/downtime-guard.ts';
+import { HEARTBEAT_INTERVAL_MS, writeHeartbeatAndPauseIfLate } from '../engine/request/downtime-guard.ts';
 import { reconcileRequest } from '../engine/request/request-reconciler.ts';
 import { createRuntimeStateStore } from '../engine/runtime-state.ts';
 import type { Scheduler } from '../engine/scheduler.ts';
@@ -92,7 +92,9 @@ export function createEngineContext(options: EngineOptions): { engine: EngineCon
  */
 export async function startHeartbeat(engine: EngineContext): Promise<() => void> {
   const checkDowntime = () =>
-    pauseAfterDowntime(engine).catch((error: unknown) => engine.internalErrors.report('heartbeat', error));
+    writeHeartbeatAndPauseIfLate(engine).catch((error: unknown) =>
+      engine.internalErrors.report('heartbeat', error),
+    );
   await checkDowntime();
   const timer = setInterval(() => void checkDowntime(), HEARTBEAT_INTERVAL_MS).unref();
   return () => clearInterval(timer);

@@ -36,7 +36,7 @@ import { syncTrackedClusters, trackMovedClusters } from '../follow-up/cluster-re
 import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
 import { type DetailedObservation, observeMigration } from '../observation/observer.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
-import { pauseAfterDowntime } from '../request/downtime-guard.ts';
+import { writeHeartbeatAndPauseIfLate } from '../request/downtime-guard.ts';
 import { appendEvents } from '../request/event-writer.ts';
 import { loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { runPrecheck } from '../takeover/precheck.ts';
@@ -209,7 +209,7 @@ async function runStep(context: StepContext): Promise<StepResult> {
   );
   if (!hasNoneMoved) await trackMovedClusters(engine, request, migration);
   // If downtime has just paused the request, it must be read again.
-  if (!mayHaveLeftSource(migration) && (await pauseAfterDowntime(engine)))
+  if (!mayHaveLeftSource(migration) && (await writeHeartbeatAndPauseIfLate(engine)))
     return { requeueAt: engine.clock.now() };
   const waitResult = hasNoneMoved ? waitForStart(context) : undefined;
   // Nothing is attempted during the wait, so an earlier error no longer delays the migration.

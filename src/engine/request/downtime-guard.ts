@@ -15,7 +15,7 @@ export const HEARTBEAT_INTERVAL_MS = 60_000;
  *
  * @returns Whether downtime was detected.
  */
-export async function pauseAfterDowntime(engine: EngineContext): Promise<boolean> {
+export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promise<boolean> {
   const { heartbeatStore, requestStore, clock } = engine;
   const lastHeartbeat = await heartbeatStore.read();
   const now = clock.now();

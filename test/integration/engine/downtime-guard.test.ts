@@ -1,7 +1,7 @@
 /** What Moveout still does while a request is paused after downtime. The simulation checks the pause itself. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MigrationRequest } from '../../../src/domain/request/request.ts';
-import { pauseAfterDowntime } from '../../../src/engine/request/downtime-guard.ts';
+import { writeHeartbeatAndPauseIfLate } from '../../../src/engine/request/downtime-guard.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
 import {
   createEngineHarness,
@@ -43,7 +43,7 @@ it('does not pause a request that is approved after the downtime', async () => {
   const id = await harness.submitMoveOut('payments');
   harness.simulateDowntime(HOUR_MS);
   // The app runs this check at startup and every minute.
-  await pauseAfterDowntime(harness.engine());
+  await writeHeartbeatAndPauseIfLate(harness.engine());
   await harness.click(id, GRACE, 'approve');
   expect(summarizeState(await harness.run(id))).toBe('moved-out');
 });
