@@ -170,6 +170,6 @@ async function fetchInventory(realOcp: OcpHttpClient, log: Logger): Promise<Inve
     proxyClusters: [...proxyClusters],
     credentials: [],
     lastAddedId: ids.reduce((max, id) => Math.max(max, id), 0),
-    habits: { takesAnyLogin: true },
+    behavior: { takesAnyLogin: true },
   };
 }

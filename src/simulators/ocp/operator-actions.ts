@@ -37,7 +37,7 @@ export function createOperatorActions({ update }: OcpStateStore, clock: Clock) {
       updateState((state) => withoutClusterRecord(state, clusterId)),
     /** Turns simulated faults and quirks on or off. */
     setBehavior: (behavior: Partial<SimulatorBehavior>) =>
-      updateState((state) => ({ ...state, habits: { ...state.habits, ...behavior } })),
+      updateState((state) => ({ ...state, behavior: { ...state.behavior, ...behavior } })),
   };
 }
 

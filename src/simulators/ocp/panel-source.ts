@@ -59,7 +59,7 @@ function inspectOcps(described: readonly DescribedOcp[], trackedClusters: readon
     });
   const offerFailures = (ocp: OcpBackend): PanelFailure[] =>
     FAILURE_FLAGS.map(([kind, flag]) => {
-      const isActive = ocp.state().habits[flag];
+      const isActive = ocp.state().behavior[flag];
       const id = `${isActive ? 'undo-' : ''}${kind}/${ocp.name}`;
       handlers.set(id, () => ocp.setBehavior({ [flag]: !isActive }));
       return { id, kind, isActive };

@@ -57,7 +57,7 @@ export function createInProcessTransport(
   return {
     async send(request) {
       const { method, path, query = {}, body = {} } = request;
-      if (backend.state().habits.isOff)
+      if (backend.state().behavior.isOff)
         throw new OcpError(
           { message: `OCP ${backend.name} is not responding.`, ocp: backend.name },
           { outcome: 'unknown' },

@@ -58,10 +58,10 @@ it.skipIf('skipReason' in launched)(
 
     const undoButton = page.getByRole('button', { name: 'Undo: OCP hz is stopped.' });
     await undoButton.waitFor();
-    expect(app.getOcpState().habits.isOff).toBe(true);
+    expect(app.getOcpState().behavior.isOff).toBe(true);
     await undoButton.click();
     await undoButton.waitFor({ state: 'detached' });
-    expect(app.getOcpState().habits.isOff).toBe(false);
+    expect(app.getOcpState().behavior.isOff).toBe(false);
   },
 );
 

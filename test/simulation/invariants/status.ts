@@ -180,7 +180,7 @@ export function recordsFailedTaskTruly({ event }: Entry<'event'>, subject: Subje
   );
   const failed = task?.subtasks.filter(({ status }) => status === 'FAILED') ?? [];
   const isClockCheck =
-    world.ocps.backends.get(ocp)?.state().habits.checksClocks &&
+    world.ocps.backends.get(ocp)?.state().behavior.checksClocks &&
     failed.some(({ name }) => name.startsWith('Pre check'));
   const summarize = (subtasks: readonly { id: number; prohibitSkip?: boolean | undefined }[] = []) =>
     subtasks.map(({ id, prohibitSkip = false }) => [id, prohibitSkip]).join();

@@ -38,7 +38,7 @@ export const MOVE_OUT_ROLLBACK_HANDLERS: Readonly<Record<string, SubtaskHandler>
   },
   // Only a simulated host failure makes this fail, so that a move-out can be rolled back while a host is offline.
   'Inactive agent modules': (context) =>
-    context.state.habits.losesHost
+    context.state.behavior.losesHost
       ? contactSubtaskHost(context)
       : succeedSubtask(context.state, 'the host is monitored again'),
 };

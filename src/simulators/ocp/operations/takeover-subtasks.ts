@@ -15,7 +15,7 @@ import { isSameDatabase } from './clusters.ts';
 /** Handlers by subtask name. */
 export const TAKEOVER_HANDLERS: Readonly<Record<string, SubtaskHandler>> = {
   'Pre check for create host': ({ state }) =>
-    state.habits.checksClocks
+    state.behavior.checksClocks
       ? failSubtask(state, 'Execute clock diff failed')
       : succeedSubtask(state, 'the clocks agree'),
   'Prepare take over cluster': ({ state }) => succeedSubtask(state, 'the cluster is TAKINGOVER'),

@@ -81,7 +81,7 @@ export function startTakeoverTask(
     clusterId: id,
     steps,
     subject: runningCluster,
-    prohibitRollback: state.habits.checksClocks,
+    prohibitRollback: state.behavior.checksClocks,
   };
   return createTask({ ...state, clusters, lastAddedId: id }, plan, now);
 }
@@ -94,7 +94,7 @@ function assertSshAccess(
 ): void {
   if (newHosts === undefined)
     throw createOcpRejection('hostInfoMissing', 'Some hosts are unknown here: hostInfo is missing.');
-  const isCredentialValid = state.habits.takesAnyLogin || newHosts.credentialId === SSH_CREDENTIALS[0].id;
+  const isCredentialValid = state.behavior.takesAnyLogin || newHosts.credentialId === SSH_CREDENTIALS[0].id;
   const inaccessibleHost = hosts.find(
     ({ sshPort }) => !isCredentialValid || (sshPort ?? 22) !== newHosts.sshPort,
   );
@@ -127,7 +127,7 @@ function connectToCluster(context: SimulatedTakeoverContext, params: TakeoverPar
     throw createOcpRejection('preCheckFailed', `No OceanBase cluster responds at ${address}:${port}.`);
   const key = getClusterKey(runningCluster.cluster);
   const isWrong = (password: string) =>
-    !state.habits.takesAnyLogin && password !== runningCluster.rootSysPassword;
+    !state.behavior.takesAnyLogin && password !== runningCluster.rootSysPassword;
   if (isWrong(rootSysPassword))
     throw createOcpRejection('wrongPassword', `The password of root@sys is wrong for ${key}.`);
   // In the simulator, root@sys and proxyro@sys share a password.

@@ -74,7 +74,7 @@ export const ocpSimulatorStateSchema = z.object({
   credentials: z.array(simulatedCredentialSchema),
   proxyClusters: z.array(simulatedProxyClusterSchema).default([]),
   backups: z.array(storedBackupSchema).default([]),
-  habits: behaviorSchema.prefault({}),
+  behavior: behaviorSchema.prefault({}),
   /** Clusters that were moved out of this OCP, or that the inventory lists as available for takeover. */
   unmanaged: z.array(runningClusterSchema).default([]),
   /** Oldest first. */

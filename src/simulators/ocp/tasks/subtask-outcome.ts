@@ -32,12 +32,12 @@ export function failSubtask(state: OcpSimulatorState, message: string): SubtaskR
 
 /** Simulates contacting a host. This fails if the host is offline or is set to go down now. */
 export function contactHost(state: OcpSimulatorState, host: SimulatedHost): SubtaskResult {
-  const { habits: behavior } = state;
+  const { behavior } = state;
   const isReachable = !isOffline(host) && host.goesDown !== true && !behavior.losesHost;
   if (isReachable) return succeedSubtask(state, 'the host is reachable');
   const next = withHost(state, host.id, { status: 'OFFLINE', goesDown: undefined });
   return failSubtask(
-    { ...next, habits: { ...behavior, losesHost: false } },
+    { ...next, behavior: { ...behavior, losesHost: false } },
     `${host.name} is not responding`,
   );
 }
