@@ -11,12 +11,8 @@ import type { FollowUpAction, FollowUpActionResult } from '../domain/follow-up/f
 import type { Failure } from '../domain/migration/failure.ts';
 import type { ActionKind, RequestSpec } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import type { RequestSecrets } from '../domain/request/secrets.ts';
-import type {
-  PasswordField,
-  TakeoverPrompts,
-  TakeoverRequirements,
-} from '../domain/request/takeover-prompts.ts';
+import type { DatabaseAccount, RequestSecrets } from '../domain/request/secrets.ts';
+import type { TakeoverPrompts, TakeoverRequirements } from '../domain/request/takeover-prompts.ts';
 import type { ClusterFollowUps } from '../domain/status/follow-up-status.ts';
 import type { PastObservations } from '../domain/status/observations.ts';
 import type { RequestStatus } from '../domain/status/status.ts';
@@ -170,7 +166,7 @@ export interface ClusterRejection {
   /** Absent if the user is locked out. */
   readonly failure?: Failure;
   /** The account whose password is wrong. Absent if the rejection has another cause. */
-  readonly account?: PasswordField | undefined;
+  readonly account?: DatabaseAccount | undefined;
 }
 
 /** The result of a {@link SecretCheck}. It contains no stored password. */

@@ -1,4 +1,5 @@
 import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
+import type { DatabaseAccount } from '../domain/request/secrets.ts';
 
 /** A source of the current time. */
 export interface Clock {
@@ -31,7 +32,7 @@ export interface ErrorReporter {
 export type PasswordProvider = (
   ocp: string,
   cluster: Pick<ClusterSpec, 'name' | 'obClusterId'>,
-  user: 'root@sys' | 'proxyro@sys',
+  account: DatabaseAccount,
   isPrefetch?: boolean,
 ) => Promise<string>;
 

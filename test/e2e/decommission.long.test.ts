@@ -104,7 +104,7 @@ it('puts 50 of 52 clusters into one request and offers the rest for the next', a
 });
 
 const listNamePrefixes = (count: number) => names.slice(1, count + 1).map((name) => name.slice(0, 3));
-const getPasswordField = (clusterNumber: number) => `passwords ${names[clusterNumber]}:1`;
+const getPasswordField = (clusterNumber: number) => `root@sys ${names[clusterNumber]}:1`;
 
 it('shows a password field for each of up to five clusters that reject the shared password', async () => {
   [customPasswordCount, failedLogins] = [6, 0];

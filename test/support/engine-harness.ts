@@ -430,7 +430,7 @@ const HOST_ACCESS = { credentialId: 7, hostTypeId: 1 };
 /** Builds the secrets that a takeover of these example clusters needs. */
 function buildTakeoverSecrets(names: readonly string[]): RequestSecrets {
   return {
-    passwords: Object.fromEntries(names.map((key) => [key, 'example-sys'])),
+    'root@sys': Object.fromEntries(names.map((key) => [key, 'example-sys'])),
     hosts: { hz: HOST_ACCESS, sh: HOST_ACCESS },
   };
 }

@@ -1,5 +1,6 @@
 /** The causes of failure that Moveout detects itself, as codes. `slack/messages/failures.ts` words them. */
 import * as z from 'zod';
+import { databaseAccountSchema } from '../request/secrets.ts';
 
 /** Defines one member of a union of codes with parameters. */
 export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(code: Code, shape: Shape) =>
@@ -79,7 +80,7 @@ const precheckCauseSchemas = [
   defineCode('ssh-ports-differ', { ocp, hosts: namesSchema }),
   /** `found` is the cluster that responded at the address; absent if OCP did not name it. */
   defineCode('identity-unconfirmed', { ocp, cluster, found: cluster.optional() }),
-  defineCode('password-missing', { cluster, account: z.enum(['root@sys', 'proxyro@sys']) }),
+  defineCode('password-missing', { cluster, account: databaseAccountSchema }),
 ] as const;
 
 const observationCauseSchemas = [

@@ -1,6 +1,7 @@
 /** The stored form of a failure: its description, its classification, and the failed subtasks. */
 
 import * as z from 'zod';
+import type { DatabaseAccount } from '../request/secrets.ts';
 import { failureCauseSchema } from './failure-cause.ts';
 
 /** Only `src/ocp` maps OCP's error codes and messages to these kinds. */
@@ -39,9 +40,9 @@ export interface FailureClassification {
 }
 
 /** For each failure that new credentials can fix, the form field that must be entered again. */
-export const SECRET_FIELD_BY_FAILURE: Partial<Record<FailureKind, 'passwords' | 'proxyro' | 'hosts'>> = {
-  'wrong-password': 'passwords',
-  'wrong-proxyro-password': 'proxyro',
+export const SECRET_FIELD_BY_FAILURE: Partial<Record<FailureKind, DatabaseAccount | 'hosts'>> = {
+  'wrong-password': 'root@sys',
+  'wrong-proxyro-password': 'proxyro@sys',
   'wrong-ssh-credential': 'hosts',
 };
 

@@ -1,6 +1,10 @@
 /** The passwords, encryption key and host settings that users enter for a request. */
 import * as z from 'zod';
 
+export const databaseAccountSchema = z.enum(['root@sys', 'proxyro@sys']);
+/** An account of a cluster whose password a takeover may need. OBProxies log in as `proxyro@sys`. */
+export type DatabaseAccount = z.infer<typeof databaseAccountSchema>;
+
 const newHostSettingsSchema = z.object({
   credentialId: z.number().optional(),
   hostTypeId: z.number().optional(),
@@ -10,10 +14,9 @@ const newHostSettingsSchema = z.object({
 export const secretsSchema = z.object({
   /** The key with which exported credentials are encrypted. */
   key: z.string().optional(),
-  /** The root@sys passwords, by cluster key (`name:obClusterId`). */
-  passwords: z.record(z.string(), z.string()).optional(),
-  /** The proxyro@sys passwords, by cluster key. */
-  proxyro: z.record(z.string(), z.string()).optional(),
+  /** Each account's passwords, by cluster key (`name:obClusterId`). */
+  'root@sys': z.record(z.string(), z.string()).optional(),
+  'proxyro@sys': z.record(z.string(), z.string()).optional(),
   /** The settings for hosts that an OCP must add during a takeover, by OCP name. */
   hosts: z.record(z.string(), newHostSettingsSchema).optional(),
 });
@@ -25,8 +28,8 @@ export function mergeSecrets(stored: RequestSecrets, newer: RequestSecrets): Req
   return {
     ...stored,
     ...newer,
-    passwords: { ...stored.passwords, ...newer.passwords },
-    proxyro: { ...stored.proxyro, ...newer.proxyro },
+    'root@sys': { ...stored['root@sys'], ...newer['root@sys'] },
+    'proxyro@sys': { ...stored['proxyro@sys'], ...newer['proxyro@sys'] },
     hosts: { ...stored.hosts, ...newer.hosts },
   };
 }

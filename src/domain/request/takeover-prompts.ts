@@ -1,5 +1,5 @@
 /** Determines what users must enter before a takeover, both in the form and for recovery actions. */
-import type { RequestSecrets } from './secrets.ts';
+import type { DatabaseAccount, RequestSecrets } from './secrets.ts';
 
 /** An OCP resource that users select by name, such as an SSH credential or a host type. */
 export interface NamedResource {
@@ -32,15 +32,9 @@ export interface TakeoverRequirements {
   readonly isOcpEmpty: boolean;
 }
 
-/**
- * The field of the request's secrets that holds an account's passwords: `passwords` for root@sys, `proxyro`
- * for proxyro@sys.
- */
-export type PasswordField = 'passwords' | 'proxyro';
-
 /** One password input, which applies to all the listed cluster keys. */
 export interface PasswordPrompt {
-  readonly account: PasswordField;
+  readonly account: DatabaseAccount;
   readonly clusters: readonly string[];
   /** The shared password is wrong for these clusters, and there are too many to give each its own input. */
   readonly exceedsInputLimit?: boolean;
@@ -62,8 +56,8 @@ export function deriveTakeoverPrompts(
 ) {
   const { ocp, clusters, proxied, newHosts, arePasswordsProvided } = requirements;
   const allPrompts: readonly PasswordPrompt[] = [
-    { account: 'passwords', clusters },
-    { account: 'proxyro', clusters: proxied },
+    { account: 'root@sys', clusters },
+    { account: 'proxyro@sys', clusters: proxied },
   ];
   const missing = allPrompts.flatMap((prompt): PasswordPrompt[] => {
     const { account, clusters: promptKeys } = prompt;

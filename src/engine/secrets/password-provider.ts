@@ -20,21 +20,22 @@ export async function fetchProvidedPasswords(
   clusterSpecs: readonly ClusterSpec[],
   secrets: RequestSecrets,
 ) {
-  const passwords: Record<string, string> = { ...secrets.passwords };
-  const proxyro: Record<string, string> = { ...secrets.proxyro };
+  const rootPasswords: Record<string, string> = { ...secrets['root@sys'] };
+  const proxyroPasswords: Record<string, string> = { ...secrets['proxyro@sys'] };
   const missing: Record<string, FailedCheck> = {};
   const fetchPasswords = async (clusterSpec: ClusterSpec) => {
     const key = getClusterKey(clusterSpec);
     try {
-      passwords[key] = await readPassword(source, clusterSpec, 'root@sys');
-      if (proxied.includes(key)) proxyro[key] = await readPassword(source, clusterSpec, 'proxyro@sys');
+      rootPasswords[key] = await readPassword(source, clusterSpec, 'root@sys');
+      if (proxied.includes(key))
+        proxyroPasswords[key] = await readPassword(source, clusterSpec, 'proxyro@sys');
     } catch (error) {
       if (!(error instanceof PreconditionError)) throw error;
       missing[key] = { failure: error.failure };
     }
   };
   await Promise.all(clusterSpecs.map(fetchPasswords));
-  return { secrets: { ...secrets, passwords, proxyro }, missing };
+  return { secrets: { ...secrets, 'root@sys': rootPasswords, 'proxyro@sys': proxyroPasswords }, missing };
 }
 
 /** Returns the keys of the clusters for which the password command provides a proxyro@sys password. */

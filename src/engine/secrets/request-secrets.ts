@@ -67,11 +67,11 @@ export async function deleteUnneededSecrets(
   const clustersNeedingPasswords = migrations.filter(needsPasswords).flatMap(({ clusters }) => clusters);
   const mayTakeOver =
     spec.target !== undefined || unfinished.some(({ destination }) => destination === 'source');
-  await updateSecrets(secretStore, id, ({ key, passwords, proxyro, hosts }) => ({
-    key: hasUndeliveredCredentials ? key : undefined,
-    passwords: pickClusters(clustersNeedingPasswords, passwords),
-    proxyro: pickClusters(clustersNeedingPasswords, proxyro),
-    hosts: mayTakeOver ? hosts : undefined,
+  await updateSecrets(secretStore, id, (stored) => ({
+    key: hasUndeliveredCredentials ? stored.key : undefined,
+    'root@sys': pickClusters(clustersNeedingPasswords, stored['root@sys']),
+    'proxyro@sys': pickClusters(clustersNeedingPasswords, stored['proxyro@sys']),
+    hosts: mayTakeOver ? stored.hosts : undefined,
   }));
 }
 

@@ -68,7 +68,10 @@ export async function runPrecheck(
   stage: PrecheckStage = { kind: 'before-takeover' },
 ): Promise<(TakeoverParams & Pick<PrecheckResult, 'conflicts'>) | FailedCheck> {
   const key = getClusterKey(clusterSpec);
-  const login = { rootSysPassword: secrets.passwords?.[key] ?? '', proxyroPassword: secrets.proxyro?.[key] };
+  const login = {
+    rootSysPassword: secrets['root@sys']?.[key] ?? '',
+    proxyroPassword: secrets['proxyro@sys']?.[key],
+  };
   let lastFailure: Failure | OcpError = { cause: { code: 'hosts-unreported', ocp: ocp.name, cluster: key } };
   let firstGuess: Failure | undefined;
   for (const { address, sqlPort } of selectPrecheckHosts(clusterSpec)) {
@@ -203,14 +206,14 @@ function isWaived({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage:
 }
 
 function findMissingPassword(
-  { passwords, proxyro }: RequestSecrets,
+  secrets: RequestSecrets,
   key: string,
   isProxied: boolean,
 ): FailedCheck | undefined {
   const missing = { code: 'password-missing', cluster: key } as const;
-  if (passwords?.[key] === undefined)
+  if (secrets['root@sys']?.[key] === undefined)
     return { failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' } };
-  if (isProxied && proxyro?.[key] === undefined)
+  if (isProxied && secrets['proxyro@sys']?.[key] === undefined)
     return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
   return undefined;
 }

@@ -38,7 +38,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const stored = requestId === undefined ? {} : await loadRequestSecrets(secretStore, requestId);
   const secrets = mergeSecrets(stored, newSecrets);
   const checkCluster = async (cluster: ClusterSpec, clusterCount: number): Promise<ClusterVerdict> => {
-    if (isLockedOut) return { kind: 'rejected', cluster, account: 'passwords' };
+    if (isLockedOut) return { kind: 'rejected', cluster, account: 'root@sys' };
     const missing = provided?.missing[getClusterKey(cluster)];
     // A recovery action uses only the wrong passwords of this result, so nothing is waived for its takeover.
     const stage = { kind: 'before-move-out', clusterCount } as const;
@@ -68,7 +68,7 @@ export async function checkSecrets(engine: EngineContext, input: SecretCheck): P
   const acceptedKeys = verdicts
     .flat()
     .flatMap(({ kind, cluster }) => (kind === 'accepted' ? [getClusterKey(cluster)] : []));
-  const isGuess = ({ cluster, account = 'passwords' }: ClusterRejection) => {
+  const isGuess = ({ cluster, account = 'root@sys' }: ClusterRejection) => {
     const passwords = secrets[account] ?? {};
     return !acceptedKeys.some((key) => passwords[key] === passwords[getClusterKey(cluster)]);
   };
@@ -103,7 +103,7 @@ function omitWrongPasswords(
   wrongPasswords: readonly ClusterRejection[],
 ): RequestSecrets {
   let verified: RequestSecrets = secrets;
-  for (const { cluster, account = 'passwords' } of wrongPasswords) {
+  for (const { cluster, account = 'root@sys' } of wrongPasswords) {
     const { [getClusterKey(cluster)]: _, ...others } = verified[account] ?? {};
     verified = { ...verified, [account]: others };
   }

@@ -95,7 +95,7 @@ async function validateConfirmation(
   if (hostTypeError !== undefined)
     return { text: hostTypeError, errors: { [HOST_TYPE_BLOCK_ID]: hostTypeError } };
   const hasEnteredPassword = (key: string) =>
-    enteredSecrets.passwords?.[key] !== undefined || enteredSecrets.proxyro?.[key] !== undefined;
+    enteredSecrets['root@sys']?.[key] !== undefined || enteredSecrets['proxyro@sys']?.[key] !== undefined;
   const migrations = [clusters.filter((clusterSpec) => hasEnteredPassword(getClusterKey(clusterSpec)))];
   const check = { requirements: prompts, migrations, secrets: enteredSecrets, requestId: decision.id };
   const result = await checkCredentials(slack, decision.userId, check).catch((error: unknown) => {

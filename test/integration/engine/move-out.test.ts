@@ -27,7 +27,7 @@ it('keeps the takeover passwords when the source rejects the move-out with a pas
   const id = await harness.submitApprovedMigration(['payments']);
   harness.faults.inject('ocp.moveOut', rejectWith('The password of root@sys is wrong.', 'wrong-password'));
   expect(summarizeState(await harness.run(id))).toBe('rejected');
-  expect(await loadRequestSecrets(harness.engine().secretStore, id)).toHaveProperty('passwords');
+  expect(await loadRequestSecrets(harness.engine().secretStore, id)).toHaveProperty('root@sys');
 });
 
 it.each(['fetchCluster', 'listClusters', 'exportCredentials', 'listTasks', 'moveOut', 'fetchTask'])(

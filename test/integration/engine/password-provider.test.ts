@@ -29,7 +29,7 @@ async function submitWithProvider(
   passwords?: Record<string, string>,
 ): Promise<string> {
   harness = await createEngineHarness({ readPassword: async () => providePassword() });
-  return harness.submitApprovedMigration(['payments'], passwords && { passwords });
+  return harness.submitApprovedMigration(['payments'], passwords && { 'root@sys': passwords });
 }
 
 it.each([
@@ -88,7 +88,7 @@ it('does not overwrite secrets that were encrypted with another bot token', asyn
 it('reports a missing SSH credential as such, and not as a wrong password', async () => {
   harness = await createEngineHarness();
   const secretStore = createSecretStore(createMemoryBackend(), 'xoxb-test');
-  await addSecrets(secretStore, 'MO-7K3F2A', { passwords: { [PAYMENTS]: 'right' } });
+  await addSecrets(secretStore, 'MO-7K3F2A', { 'root@sys': { [PAYMENTS]: 'right' } });
   const result = await runPrecheck(secretStore, 'of today', ['10.0.1.1']);
   expect(result).toMatchObject({ failure: { kind: 'wrong-ssh-credential' } });
 });

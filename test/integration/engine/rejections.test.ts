@@ -35,8 +35,8 @@ let harness: EngineHarness;
 afterEach(() => harness.close());
 
 async function loadSecrets(id: string) {
-  const { passwords, proxyro, hosts } = await loadRequestSecrets(harness.engine().secretStore, id);
-  return { passwords, proxyro, hosts };
+  const secrets = await loadRequestSecrets(harness.engine().secretStore, id);
+  return { 'root@sys': secrets['root@sys'], 'proxyro@sys': secrets['proxyro@sys'], hosts: secrets.hosts };
 }
 
 /** Creates a fault that throws the error which the real client produces for this response. */
@@ -76,7 +76,7 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     const request = await harness.run(id);
     expect(summarizeState(request)).toBe('rejected');
     const secrets = await loadSecrets(id);
-    expect(secrets.passwords).toEqual({ [PAYMENTS]: 'example-sys' });
+    expect(secrets['root@sys']).toEqual({ [PAYMENTS]: 'example-sys' });
 
     const clusterSpecs = request.migrations[0]?.clusterSpecs ?? [];
     const requirements = await fetchTakeoverRequirements(harness.sh.ocp, clusterSpecs, {
@@ -85,7 +85,7 @@ describe('"cannot connect", which may or may not be a wrong password', () => {
     });
     expect(deriveTakeoverPrompts(requirements, secrets, true)).toMatchObject({
       isComplete: true,
-      passwords: expect.arrayContaining([{ account: 'passwords', clusters: [PAYMENTS] }]),
+      passwords: expect.arrayContaining([{ account: 'root@sys', clusters: [PAYMENTS] }]),
     });
     harness.faults.clear();
     await harness.click(id, GRACE, 'retry');
@@ -131,7 +131,7 @@ describe('secrets after a rejection', () => {
     const id = await stallOnRejectedTakeover(harness, { fault: await createRejection(handler) });
     expect((await harness.loadRequest(id)).migrations[0]?.history.stall?.failure?.kind).toBe(kind);
     expect(await loadSecrets(id)).toEqual({
-      passwords: { [PAYMENTS]: 'example-sys' },
+      'root@sys': { [PAYMENTS]: 'example-sys' },
       hosts: { hz: CREDENTIAL, sh: CREDENTIAL },
     });
   });
@@ -142,7 +142,7 @@ describe('secrets after a rejection', () => {
     for (const host of harness.hz.state().hosts) await harness.hz.setHostStatus(host.id, 'ONLINE');
     // The target does not know these hosts, so the credential is sent.
     const id = await stallOnRejectedTakeover(harness, { name: 'logistics', fault });
-    const { passwords = {}, hosts } = await loadSecrets(id);
+    const { 'root@sys': passwords = {}, hosts } = await loadSecrets(id);
     expect(Object.values(passwords)).toEqual(['example-sys']);
     expect(hosts).toEqual({ hz: CREDENTIAL, sh: { hostTypeId: 1 } });
   });
@@ -157,16 +157,20 @@ describe('secrets after a rejection', () => {
 
   it('lose a proxyro password that was rejected by code', async () => {
     harness = await createEngineHarness();
-    const id = await harness.submitApprovedMigration(['payments'], { proxyro: { [PAYMENTS]: 'outdated' } });
+    const id = await harness.submitApprovedMigration(['payments'], {
+      'proxyro@sys': { [PAYMENTS]: 'outdated' },
+    });
     await harness.run(id);
-    const { passwords, proxyro } = await loadSecrets(id);
+    const { 'root@sys': passwords, 'proxyro@sys': proxyro } = await loadSecrets(id);
     expect([passwords, proxyro]).toEqual([{ [PAYMENTS]: 'example-sys' }, undefined]);
   });
 
   it('keep a password that was typed while the rejected one was being checked', async () => {
     harness = await createEngineHarness();
-    const id = await harness.submitApprovedMigration(['payments'], { proxyro: { [PAYMENTS]: 'outdated' } });
-    const entered = { proxyro: { [PAYMENTS]: 'example-sys' } };
+    const id = await harness.submitApprovedMigration(['payments'], {
+      'proxyro@sys': { [PAYMENTS]: 'outdated' },
+    });
+    const entered = { 'proxyro@sys': { [PAYMENTS]: 'example-sys' } };
     harness.beforeNextCall('sh.precheckTakeover', () =>
       addSecrets(harness.engine().secretStore, id, entered),
     );
@@ -176,7 +180,7 @@ describe('secrets after a rejection', () => {
 
   it("keep the stored password when the password command's is rejected", async () => {
     harness = await createEngineHarness({ readPassword: async () => 'from the command' });
-    const stored = { proxyro: { [PAYMENTS]: 'example-sys' } };
+    const stored = { 'proxyro@sys': { [PAYMENTS]: 'example-sys' } };
     const id = await harness.submitApprovedMigration(['payments'], stored, { proxied: [PAYMENTS] });
     harness.faults.inject('sh.precheckTakeover', await createRejection(CANNOT_CONNECT), 3);
     harness.faults.inject('sh.precheckTakeover', await createRejection(WRONG_PROXYRO));
@@ -193,10 +197,10 @@ describe('secrets after a rejection', () => {
       return 'example-sys';
     };
     harness = await createEngineHarness({ readPassword });
-    id = await harness.submitApprovedMigration(['payments'], { passwords: { [PAYMENTS]: 'outdated' } });
+    id = await harness.submitApprovedMigration(['payments'], { 'root@sys': { [PAYMENTS]: 'outdated' } });
     harness.faults.inject('sh.takeOver', await createRejection(replyWithError(400, 0, 'A disk is full.')));
     expect(summarizeState(await harness.run(id))).toBe('rejected');
-    expect(await loadSecrets(id)).toMatchObject({ ...entered, passwords: { [PAYMENTS]: 'example-sys' } });
+    expect(await loadSecrets(id)).toMatchObject({ ...entered, 'root@sys': { [PAYMENTS]: 'example-sys' } });
   });
 });
 

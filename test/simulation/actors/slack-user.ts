@@ -101,7 +101,11 @@ function enterInputs(
   credentialId: number,
 ): RequestSecrets {
   const passwords = Object.fromEntries(keys.map((key) => [key, getPassword(world, key)]));
-  return { passwords, proxyro: proxied && passwords, hosts: { [ocp]: { credentialId, hostTypeId: 1 } } };
+  return {
+    'root@sys': passwords,
+    'proxyro@sys': proxied && passwords,
+    hosts: { [ocp]: { credentialId, hostTypeId: 1 } },
+  };
 }
 
 /** Clicks a button and confirms it. Does nothing if the request has no such button, or Moveout is down. */
@@ -134,7 +138,7 @@ export async function click(
 
 function guessPasswords({ migrations }: MigrationRequest): RequestSecrets {
   const keys = migrations.flatMap(({ clusters }) => clusters);
-  return { passwords: Object.fromEntries(keys.map((key) => [key, 'a guess'])) };
+  return { 'root@sys': Object.fromEntries(keys.map((key) => [key, 'a guess'])) };
 }
 
 /** Clicks Mark as Done for each credential import of a request, after a stranger has tried to. */

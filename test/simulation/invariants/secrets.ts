@@ -35,7 +35,7 @@ export function deletesSecrets({ request, migration, key }: Subject, world: Worl
   const needsKey = request.migrations.some(
     ({ outcome, history, clusters }) => !outcome && history.delivered.length < clusters.length,
   );
-  const hasPassword = secrets.passwords?.[key] !== undefined || secrets.proxyro?.[key] !== undefined;
+  const hasPassword = secrets['root@sys']?.[key] !== undefined || secrets['proxyro@sys']?.[key] !== undefined;
   return (needsKey || secrets.key === undefined) && !(migration.outcome && hasPassword);
 }
 
@@ -51,7 +51,7 @@ export function deletesOnlyWrongSecrets(subject: Subject, world: World): boolean
     !hadOnly(world, 'change', 'ocp', 'fail-task')
   )
     return true;
-  const { passwords, hosts } = readSecrets(request.id, world) ?? {};
+  const { 'root@sys': passwords, hosts } = readSecrets(request.id, world) ?? {};
   const failures = listStalls(subject, world).map(({ event }) => event.failure);
   const isWrong = (failure: Failure | undefined, kind: FailureKind) =>
     failure?.kind === kind && failure.certainty === 'definite';

@@ -23,8 +23,8 @@ const LOYALTY = 'loyalty:1001';
 const forBothClusters = <T>(value: T) => ({ [PAYMENTS]: value, [LOYALTY]: value });
 const ALL: RequestSecrets = {
   key: 'Correct-Horse-7-Battery',
-  passwords: forBothClusters('of root'),
-  proxyro: forBothClusters('of proxyro'),
+  'root@sys': forBothClusters('of root'),
+  'proxyro@sys': forBothClusters('of proxyro'),
   hosts: { sh: { credentialId: 7, hostTypeId: 1 } },
 };
 
@@ -43,25 +43,30 @@ const migrated: MigrationEvent = { type: 'ended', outcome: 'migrated' };
 const withoutTarget: Partial<RequestSpec> = { target: undefined };
 
 describe.each<[string, EventBody[], Partial<RequestSpec>, string]>([
-  ['the request awaits approval', [], {}, 'key passwords proxyro hosts'],
+  ['the request awaits approval', [], {}, 'key root@sys proxyro@sys hosts'],
   [
     'the credentials are delivered',
     [approved, ...inFirstMigration(delivered)],
     {},
-    'passwords proxyro hosts',
+    'root@sys proxyro@sys hosts',
   ],
-  ['the cluster is unmanaged', [approved, ...inFirstMigration(...movedOut)], {}, 'passwords proxyro hosts'],
+  [
+    'the cluster is unmanaged',
+    [approved, ...inFirstMigration(...movedOut)],
+    {},
+    'root@sys proxyro@sys hosts',
+  ],
   [
     'the target has rejected the takeover',
     [approved, ...inFirstMigration(...movedOut, stalled)],
     {},
-    'passwords proxyro hosts',
+    'root@sys proxyro@sys hosts',
   ],
   [
     'the target has taken the cluster over',
     [approved, ...inFirstMigration(...takenOver)],
     {},
-    'passwords proxyro hosts',
+    'root@sys proxyro@sys hosts',
   ],
   ['the cluster is migrated', [approved, ...inFirstMigration(...takenOver, migrated)], {}, ''],
   ['the request is canceled', [{ type: 'closed', outcome: 'canceled' }], {}, ''],
@@ -89,7 +94,11 @@ it('keeps the key and the passwords of the second migration after the first has 
     secretStore,
     buildRequest([approved, ...inFirstMigration(...takenOver, migrated)], TWO_MIGRATIONS),
   );
-  const { key, passwords, proxyro } = await loadRequestSecrets(secretStore, 'MO-7K3F2A');
+  const {
+    key,
+    'root@sys': passwords,
+    'proxyro@sys': proxyro,
+  } = await loadRequestSecrets(secretStore, 'MO-7K3F2A');
   expect(key).toBe(ALL.key);
   for (const value of [passwords, proxyro]) expect(Object.keys(value ?? {})).toEqual([LOYALTY]);
 });

@@ -30,8 +30,8 @@ describe('the text fields', () => {
     [FIELDS.key]: KEY,
     [FIELDS.reason]: 'The source is retired',
     [FIELDS.phrase]: 'move out',
-    'passwords c0:1002': 'root-secret',
-    'proxyro c0:1002': 'proxy-secret',
+    'root@sys c0:1002': 'root-secret',
+    'proxyro@sys c0:1002': 'proxy-secret',
   };
 
   function listRejectedTexts(changes: Readonly<Record<string, string>>): string[] {
@@ -47,7 +47,7 @@ describe('the text fields', () => {
     [FIELDS.key, 'Abcdefghijk1'],
     [FIELDS.reason, 'x'],
     [FIELDS.reason, `${KEY.slice(0, -1)} root-secre proxy-secre`],
-    ['proxyro c0:1002', ''],
+    ['proxyro@sys c0:1002', ''],
   ])('accept the field %s with %j', (id, text) => {
     expect(listRejectedTexts({ [id]: text })).toEqual([]);
   });
@@ -135,7 +135,7 @@ describe('the number of clusters', () => {
 
 describe('passwords that differ from the shared one', () => {
   function listPrompts(differingCount: number) {
-    const enteredSecrets = { passwords: { 'c0:1002': 'shared' } };
+    const enteredSecrets = { 'root@sys': { 'c0:1002': 'shared' } };
     const form = buildForm(buildMigrations(differingCount + 1), 'sh', { enteredSecrets });
     return getFormTakeoverPrompts(form)?.passwords.map(({ clusters, exceedsInputLimit = false }) => ({
       clusterCount: clusters.length,

@@ -30,8 +30,8 @@ export async function startTakeover(context: StepContext, operation: Operation):
 function toSentSecrets(cluster: string, ocp: string, params: TakeoverParams): SentSecrets {
   const { rootSysPassword, proxyroPassword, newHosts } = params;
   const secrets = {
-    passwords: { [cluster]: rootSysPassword },
-    proxyro: proxyroPassword === undefined ? {} : { [cluster]: proxyroPassword },
+    'root@sys': { [cluster]: rootSysPassword },
+    'proxyro@sys': proxyroPassword === undefined ? {} : { [cluster]: proxyroPassword },
     hosts: { [ocp]: { credentialId: newHosts?.credentialId } },
   };
   return { cluster, ocp, secrets };

@@ -58,10 +58,11 @@ async function fetchCause(
 ) {
   // A takeover's log may contain its passwords in any form. The host check runs before they are used.
   if (operation.kind === 'takeover' && subtask.failureKind !== 'host-check-failed') return undefined;
-  const { passwords, proxyro } = await loadRequestSecrets(engine.secretStore, request.id);
-  const secrets = [passwords?.[operation.cluster], proxyro?.[operation.cluster]].filter(
-    (secret) => secret !== undefined,
-  );
+  const stored = await loadRequestSecrets(engine.secretStore, request.id);
+  const secrets = [
+    stored['root@sys']?.[operation.cluster],
+    stored['proxyro@sys']?.[operation.cluster],
+  ].filter((secret) => secret !== undefined);
   const ocp = getOcpByRole(engine, request, operation.ocp);
   return ocp.fetchSubtaskFailure(task.id, subtask.id, secrets).catch(ignoreOperationalError);
 }

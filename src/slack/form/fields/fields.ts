@@ -90,8 +90,11 @@ const FORM_FIELDS: readonly FormField[] = [
     parse: (state) => ({ reason: getTextValue(state, REASON_BLOCK_ID).trim() }),
     validate: (state, form) => {
       const reason = getTextValue(state, REASON_BLOCK_ID);
-      const { key = '', passwords = {}, proxyro = {} } = parseFormSecrets(state, form);
-      const secrets = [key, ...Object.values(passwords), ...Object.values(proxyro)];
+      const entered = parseFormSecrets(state, form);
+      const passwords = [entered['root@sys'], entered['proxyro@sys']].flatMap((byCluster = {}) =>
+        Object.values(byCluster),
+      );
+      const secrets = [entered.key ?? '', ...passwords];
       if (secrets.some((secret) => secret !== '' && reason.includes(secret)))
         return 'Remove the encryption key and any passwords from the reason. Everyone in the channel can read it.';
       return reason.trim() === '' ? 'Enter a reason for the approvers.' : undefined;

@@ -3,11 +3,11 @@
  * They appear in the request form and in the confirmation modals of recovery actions.
  */
 import type { KnownBlock } from '@slack/types';
+import type { DatabaseAccount } from '../../../domain/request/secrets.ts';
 import { mergeSecrets, type RequestSecrets } from '../../../domain/request/secrets.ts';
 import type { NamedResource } from '../../../domain/request/takeover-prompts.ts';
 import {
   MAX_PASSWORD_INPUTS,
-  type PasswordField,
   type PasswordPrompt,
   type TakeoverPrompts,
 } from '../../../domain/request/takeover-prompts.ts';
@@ -26,11 +26,6 @@ export const HOST_TYPE_BLOCK_ID = 'host-type';
 /** The prompts of a modal, and whether it showed those of another OCP first. */
 export type TakeoverInputs = TakeoverPrompts & { readonly isTargetChanged?: boolean };
 
-const ACCOUNT_NAMES: Readonly<Record<PasswordField, string>> = {
-  passwords: 'root@sys',
-  proxyro: 'proxyro@sys',
-};
-
 /**
  * Returns the block ID of a password field. It changes with the clusters that the prompt covers, so that
  * Slack shows an empty field instead of the rejected password.
@@ -43,14 +38,14 @@ export function getPasswordBlockId({ account, clusters }: PasswordPrompt): strin
 export function renderTakeoverFields(prompts: TakeoverInputs | undefined, isRecovery = false): KnownBlock[] {
   if (prompts === undefined) return [];
   const { passwords, unlinked, needsSshCredential } = prompts;
-  const renderPasswords = (account: PasswordField) =>
+  const renderPasswords = (account: DatabaseAccount) =>
     passwords
       .filter((prompt) => prompt.account === account)
       .map((prompt) => renderPasswordField(prompt, prompts));
   return [
-    ...renderPasswords('passwords'),
+    ...renderPasswords('root@sys'),
     ...(unlinked.length === 0 || isRecovery ? [] : [renderConnectionModeField(prompts)]),
-    ...renderPasswords('proxyro'),
+    ...renderPasswords('proxyro@sys'),
     ...(needsSshCredential ? renderCredentialFields(prompts) : []),
   ];
 }
@@ -63,8 +58,8 @@ function renderPasswordField(
   const clusterSuffix =
     prompt.clusters.length === clusters.length ? '' : ` for ${joinItems(prompt.clusters)}`;
   const singleClusterHints = {
-    passwords: `OCP ${ocp} needs this password to take the cluster over.`,
-    proxyro:
+    'root@sys': `OCP ${ocp} needs this password to take the cluster over.`,
+    'proxyro@sys':
       'If you do not know this password, set a new one in the source OCP first: open OBProxy, then click Change Password of proxyro User.',
   };
   const multiClusterHint =
@@ -74,7 +69,7 @@ function renderPasswordField(
   const hint = prompt.clusters.length > 1 ? multiClusterHint : singleClusterHints[account];
   return buildTextInput({
     id: getPasswordBlockId(prompt),
-    label: `${ACCOUNT_NAMES[account]} password${clusterSuffix}`,
+    label: `${account} password${clusterSuffix}`,
     hint: isComplete ? 'Leave this empty to use the password that was entered before.' : hint,
     optional: isComplete,
   });
