@@ -57,7 +57,7 @@ export interface RuntimeState {
   recoverySentAt?: Date | undefined;
   /** When the wait for a blocked migration's next preflight check began, by the monotonic clock. */
   recheckTimerStartedAt?: Date | undefined;
-  /** The progress of recreating backup strategies. `outcomes` is keyed by tracked cluster ID and tenant. */
+  /** The progress of recreating backup strategies. `outcomes` is keyed by tracked cluster ID and scope. */
   backupRestore?: { readonly since: Date; readonly outcomes: Map<string, BackupOutcome> } | undefined;
 }
 

@@ -139,7 +139,7 @@ export interface PrecheckResult {
 /** The schema of a {@link BackupStrategy}, as it is kept in the secret store. */
 export const backupStrategySchema = z.object({
   /** The tenant's name, or `''` for the cluster's strategy, which applies to tenants without their own. */
-  tenant: z.string(),
+  scope: z.string(),
   /** The settings without IDs, ready for another OCP. They may contain storage keys, so they are secret. */
   settings: z.record(z.string(), z.unknown()),
   /** OCP masked or omitted the storage keys, so an operator must recreate this strategy manually. */
@@ -162,7 +162,7 @@ export interface BackupReport {
   /** Every tenant has a strategy of its own, so none needs the cluster's. */
   readonly coversAllTenants?: boolean | undefined;
   /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */
-  readonly waiting?: readonly { readonly tenant: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
+  readonly waiting?: readonly { readonly scope: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
   /** The names of all of the cluster's tenants. Absent if they could not be read. */
   readonly tenantNames?: readonly string[];
   /** The names of the cluster's standby tenants. */

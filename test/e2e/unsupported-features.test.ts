@@ -70,12 +70,12 @@ it('names the backup strategies that it cannot reproduce, and leaves them as fol
   expect(followUps.flatMap(({ followUp }) => ('strategy' in followUp ? followUp.strategy : []))).toEqual(
     expect.arrayContaining([
       expect.objectContaining({
-        tenant: 'invoices',
+        scope: 'invoices',
         obstacle: 'separate-log-storage',
         summary: expect.stringMatching(/S3 invoice-logs$/),
       }),
-      expect.objectContaining({ tenant: 'ledger', obstacle: 'storage-key-missing' }),
-      expect.objectContaining({ tenant: 'the second copy of the cluster' }),
+      expect.objectContaining({ scope: 'ledger', obstacle: 'storage-key-missing' }),
+      expect.objectContaining({ scope: 'the second copy of the cluster' }),
     ]),
   );
   expect(ocps.simulators.sh.state().backups.map(({ tenantName }) => tenantName)).toEqual([undefined]);

@@ -74,12 +74,12 @@ const IMPORT: CredentialImport = {
   files: ['payments-1001.zip'],
 };
 const LARGE_IMPORTS = LARGE_REQUESTS.flatMap(({ status }) => status.credentialImports);
-const STRATEGY = { tenant: 'points', summary: 'daily at 04:00 to /backup/points' };
+const STRATEGY = { scope: 'points', summary: 'daily at 04:00 to /backup/points' };
 
 const DETAILS: Readonly<Record<FollowUpActionKind, string>> = {
   'complete-import': 'sh',
   'dismiss-import': 'sh',
-  'dismiss-backups': STRATEGY.tenant,
+  'dismiss-backups': STRATEGY.scope,
   'mark-taken-over': 'OCP bj',
   'undo-taken-over': '',
 };

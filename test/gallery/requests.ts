@@ -62,7 +62,7 @@ interface CardScenario {
 const NO_TARGET = { target: undefined };
 const otherTask = (cluster = ''): Failure => ({ cause: { code: 'other-task-running', ocp: 'hz', cluster } });
 const SEARCH = { id: 90, name: 'search', obClusterId: 1090, reason: otherTask('search:1090') };
-const STRATEGY = { tenant: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
+const STRATEGY = { scope: 'points', summary: 'full backup on Sunday at 04:00, with log backup' };
 const TIMEOUT: Failure = { message: 'The request timed out after 30 seconds.', ocp: 'sh' };
 const SUBTASK = { id: 7, name: 'Install agent' };
 
@@ -260,7 +260,7 @@ export const FOLLOW_UP_SCENARIOS = {
   'follow-up-shared-host': withFollowUp({ kind: 'shared-host', neighbor: 'coupons:1091' }),
   'follow-up-backups-off': withFollowUp({ kind: 'backups-off', strategy: STRATEGY }),
   'follow-up-first-backup': withFollowUp({ kind: 'first-backup', strategy: STRATEGY }),
-  'follow-up-backups-unknown': withFollowUp({ kind: 'backups-unknown', strategy: { tenant: 'points' } }),
+  'follow-up-backups-unknown': withFollowUp({ kind: 'backups-unknown', strategy: { scope: 'points' } }),
   'follow-up-location-unknown': { ...withFollowUp({ kind: 'location-unknown' }), spec: NO_TARGET },
   'follow-up-handoff-task-failed': {
     tell: (story) =>

@@ -364,7 +364,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: "creates a cluster's strategy while a tenant's is pending",
     seed: 108,
     file: 'engine/migration/steps/backup-strategies.ts',
-    search: 'isClusterScope(strategy.tenant) && isWaiting && !isOverdue',
+    search: 'isClusterScope(strategy.scope) && isWaiting && !isOverdue',
     replacement: 'false',
   },
   {

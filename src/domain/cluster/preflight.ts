@@ -254,7 +254,7 @@ function checkBackupStrategies(
     .flatMap((obstacle) => {
       const scopes = backupStrategies
         .filter((strategy) => findPermanentObstacle(strategy, hasTenantStrategyApi) === obstacle)
-        .map(({ tenant }) => tenant);
+        .map(({ scope }) => scope);
       if (scopes.length === 0) return [];
       return createWarning({ code: 'backups-not-reproducible', ocp: cluster.ocp, obstacle, scopes });
     });

@@ -10,7 +10,7 @@ export type PermanentObstacle = z.infer<typeof permanentObstacleSchema>;
 /** The facts that decide whether a backup strategy can be recreated. They contain no secrets. */
 export interface StrategyTraits {
   /** The key of its scope; see `backup-scope.ts`. */
-  readonly tenant: string;
+  readonly scope: string;
   readonly isKeyMissing: boolean;
   readonly hasSeparateLogStorage?: boolean | undefined;
 }
@@ -21,10 +21,10 @@ export interface StrategyTraits {
  * @param hasTenantStrategyApi Whether the receiving OCP's API can create the strategies of tenants.
  */
 export function findPermanentObstacle(
-  { tenant, isKeyMissing, hasSeparateLogStorage }: StrategyTraits,
+  { scope, isKeyMissing, hasSeparateLogStorage }: StrategyTraits,
   hasTenantStrategyApi: boolean,
 ): PermanentObstacle | undefined {
   if (hasSeparateLogStorage) return 'separate-log-storage';
   if (isKeyMissing) return 'storage-key-missing';
-  return isClusterScope(tenant) || hasTenantStrategyApi ? undefined : 'ocp-too-old';
+  return isClusterScope(scope) || hasTenantStrategyApi ? undefined : 'ocp-too-old';
 }

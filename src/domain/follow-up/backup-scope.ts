@@ -24,7 +24,7 @@ export function parseBackupScope(key: string): BackupScope {
   return { kind: 'second-copy', of: parseBackupScope(key.slice(SECOND_COPY.length)) };
 }
 
-/** Encodes a scope for the `tenant` field of a strategy. */
+/** Encodes a scope for the `scope` field of a strategy. */
 export function encodeBackupScope(scope: BackupScope): string {
   return scope.kind === 'cluster' ? '' : encodeUnreadScope(scope);
 }
@@ -43,7 +43,7 @@ export function encodeUnreadScope(scope: BackupScope): string {
   }
 }
 
-/** Converts an entry in the list of unreadable strategies to the `tenant` field of a strategy. */
+/** Converts an entry in the list of unreadable strategies to the `scope` field of a strategy. */
 export function normalizeBackupScope(key: string): string {
   return encodeBackupScope(parseBackupScope(key));
 }

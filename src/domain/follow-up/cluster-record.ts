@@ -16,7 +16,7 @@ export type BackupObstacle = z.infer<typeof backupObstacleSchema>;
 
 const trackedStrategySchema = z.object({
   /** The key of its scope; see `backup-scope.ts`. */
-  tenant: z.string(),
+  scope: z.string(),
   /** A user-facing description of the strategy as it last ran; absent if no OCP has reported it. */
   summary: z.string().optional(),
   /** What the cluster's current OCP reported when it rejected the strategy. */
@@ -110,15 +110,15 @@ export function mergeTrackedCluster(
   );
   const unread = current.filter(({ summary }) => summary === undefined);
   const known = (before?.strategies ?? []).flatMap((strategy): TrackedStrategy[] => {
-    const newer = current.find(({ tenant }) => tenant === strategy.tenant);
+    const newer = current.find(({ scope }) => scope === strategy.scope);
     if (newer?.summary !== undefined) return [newer];
-    const isUnread = unread.some(({ tenant }) => coversBackupScope(tenant, strategy.tenant));
+    const isUnread = unread.some(({ scope }) => coversBackupScope(scope, strategy.scope));
     if (strategy.isStillInSource) return isUnread ? [strategy] : [];
     return [
       isUnread && strategy.summary !== undefined ? { ...strategy, isFromEarlierMigration: true } : strategy,
     ];
   });
-  const isNew = ({ tenant }: TrackedStrategy) => !known.some((strategy) => strategy.tenant === tenant);
+  const isNew = ({ scope }: TrackedStrategy) => !known.some((strategy) => strategy.scope === scope);
   return { ...before, ...latest, strategies: [...known, ...current.filter(isNew)] };
 }
 

@@ -46,10 +46,10 @@ const RULES: Readonly<Record<FollowUpActionKind, FollowUpRule>> = {
   'dismiss-import': IMPORT_RULE,
   'dismiss-backups': {
     appliesTo: (cluster, action) =>
-      wasShown(cluster, action) && cluster.strategies.some(({ tenant }) => tenant === action.detail),
+      wasShown(cluster, action) && cluster.strategies.some(({ scope }) => scope === action.detail),
     apply: (cluster, { detail }) => ({
       ...cluster,
-      strategies: cluster.strategies.filter(({ tenant }) => tenant !== detail),
+      strategies: cluster.strategies.filter(({ scope }) => scope !== detail),
     }),
   },
   'mark-taken-over': {

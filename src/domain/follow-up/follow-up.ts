@@ -55,7 +55,7 @@ export function deriveFollowUps(
   if (handoff !== undefined && ocps.includes(source)) return isBusy ? [{ kind: 'handoff-task-failed' }] : [];
   const hostFollowUps = neighbors.map((neighbor) => ({ kind: 'shared-host' as const, neighbor }));
   const backupFollowUps = strategies.flatMap((strategy): FollowUp[] => {
-    const backup = backups === undefined ? 'unreadable' : backups.get(strategy.tenant);
+    const backup = backups === undefined ? 'unreadable' : backups.get(strategy.scope);
     if (backup === 'on') return [];
     const isKnown = backup !== 'unreadable' && (backup !== undefined || strategy.summary !== undefined);
     if (!isKnown) return [{ kind: 'backups-unknown', strategy }];

@@ -21,7 +21,7 @@ export interface RecoveryStatus {
   readonly unsavedBackups: readonly {
     readonly name: string;
     readonly obClusterId: number;
-    readonly tenant: string;
+    readonly scope: string;
   }[];
 }
 
@@ -39,7 +39,7 @@ export function deriveRecoveryStatus(
     .flatMap(({ cluster: { name, obClusterId, strategies } }) =>
       strategies
         .filter(({ summary }) => summary === undefined)
-        .map(({ tenant }) => ({ name, obClusterId, tenant })),
+        .map(({ scope }) => ({ name, obClusterId, scope })),
     );
   const facts = {
     unsavedBackups,

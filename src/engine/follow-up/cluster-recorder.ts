@@ -45,15 +45,15 @@ async function snapshotBackupStrategies(
   trackedClusterId: string,
 ) {
   const { strategies, unreadable } = await ocp.fetchBackups(clusterId);
-  const isRead = ({ tenant }: BackupStrategy) => strategies.some((strategy) => strategy.tenant === tenant);
+  const isRead = ({ scope }: BackupStrategy) => strategies.some((strategy) => strategy.scope === scope);
   const earlierStrategies = (await loadBackupStrategies(secretStore, trackedClusterId)).filter(
     (strategy) => !isRead(strategy),
   );
   if (strategies.length > 0)
     await secretStore.put(trackedClusterId, JSON.stringify([...earlierStrategies, ...strategies]));
   return [
-    ...strategies.map(({ tenant, summary }): TrackedStrategy => ({ tenant, summary })),
-    ...unreadable.map((scope): TrackedStrategy => ({ tenant: normalizeBackupScope(scope) })),
+    ...strategies.map(({ scope, summary }): TrackedStrategy => ({ scope, summary })),
+    ...unreadable.map((key): TrackedStrategy => ({ scope: normalizeBackupScope(key) })),
   ];
 }
 
@@ -93,7 +93,7 @@ async function claimCluster(
   engine: EngineContext,
   request: MigrationRequest,
   clusterSpec: ClusterSpec,
-  strategies: readonly TrackedStrategy[] = [{ tenant: encodeBackupScope({ kind: 'cluster' }) }],
+  strategies: readonly TrackedStrategy[] = [{ scope: encodeBackupScope({ kind: 'cluster' }) }],
 ): Promise<void> {
   const { source } = request.spec;
   const { name, obClusterId } = clusterSpec;
@@ -180,7 +180,7 @@ function needsTracking(
 }
 
 function listUnreadScopes(strategies: readonly TrackedStrategy[]): string[] {
-  return strategies.filter(({ summary }) => summary === undefined).map(({ tenant }) => tenant);
+  return strategies.filter(({ summary }) => summary === undefined).map(({ scope }) => scope);
 }
 
 /**

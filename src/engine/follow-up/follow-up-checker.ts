@@ -265,13 +265,13 @@ function toObservedBackups(
   const { strategies, unreadable, coversAllTenants, waiting = [] } = backups;
   const areTenantsUnread = unreadable.some((key) => parseBackupScope(key).kind === 'all-tenants');
   const unreadTenants = areTenantsUnread
-    ? trackedStrategies.map(({ tenant }) => tenant).filter((key) => !isClusterScope(key))
+    ? trackedStrategies.map(({ scope }) => scope).filter((key) => !isClusterScope(key))
     : [];
   const covered = coversAllTenants ? ([{ kind: 'cluster' }, { kind: 'all-tenants' }] as const) : [];
   return new Map<string, ObservedBackup>([
     ...covered.map((scope) => [encodeBackupScope(scope), 'on'] as const),
-    ...strategies.map(({ tenant }) => [tenant, 'on'] as const),
-    ...waiting.map(({ tenant, newest }) => [tenant, newest] as const),
+    ...strategies.map(({ scope }) => [scope, 'on'] as const),
+    ...waiting.map(({ scope, newest }) => [scope, newest] as const),
     ...[...unreadable.map(normalizeBackupScope), ...unreadTenants].map(
       (scope) => [scope, 'unreadable'] as const,
     ),

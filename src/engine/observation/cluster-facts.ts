@@ -36,8 +36,8 @@ export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, c
     listings,
     unreadBackups,
     // The settings are left out, because they may contain storage keys.
-    backupStrategies: strategies.map(({ tenant, isKeyMissing, hasSeparateLogStorage }) => ({
-      tenant,
+    backupStrategies: strategies.map(({ scope, isKeyMissing, hasSeparateLogStorage }) => ({
+      scope,
       isKeyMissing,
       hasSeparateLogStorage,
     })),

@@ -53,15 +53,15 @@ const noStrategySchema = z.object({ id: z.never().optional(), backupEnabled: z.l
  * Parses OCP's response to a backup strategy request. An invalid response is reported as unreadable, not
  * thrown.
  *
- * @param tenant The tenant whose strategy was requested, or the empty string for the cluster's.
+ * @param scope The key of the scope whose strategy was requested.
  */
-export function parseBackupStrategy(data: unknown, tenant = ''): BackupReport {
+export function parseBackupStrategy(data: unknown, scope = ''): BackupReport {
   if (noStrategySchema.safeParse(data).success) return mergeBackups([]);
   const parsed = apiStrategySchema.safeParse(data);
-  if (!parsed.success) return createUnreadableBackups(tenant, toDotPath(parsed.error.issues[0]?.path ?? []));
+  if (!parsed.success) return createUnreadableBackups(scope, toDotPath(parsed.error.issues[0]?.path ?? []));
   const { backupDimension, secondaryBackupEnabled, ...settings } = parsed.data;
   // A tenant that only inherits the cluster's strategy has none of its own.
-  if (!isClusterScope(tenant) && backupDimension === 'CLUSTER') return mergeBackups([]);
+  if (!isClusterScope(scope) && backupDimension === 'CLUSTER') return mergeBackups([]);
   const storage = settings.obBackupServiceStorageConfig.obBackupStorageBaseInfo;
   const isKeyMissing = !hasStorageKey(storage);
   const logStorage = findSeparateLogStorage(data, storage.storageUrl);
@@ -69,19 +69,19 @@ export function parseBackupStrategy(data: unknown, tenant = ''): BackupReport {
   // OCP does not expose the settings of a secondary backup.
   const unreadable =
     secondaryBackupEnabled === true
-      ? [encodeUnreadScope({ kind: 'second-copy', of: parseBackupScope(tenant) })]
+      ? [encodeUnreadScope({ kind: 'second-copy', of: parseBackupScope(scope) })]
       : [];
   return {
     strategies: [
-      { tenant, settings, isKeyMissing, summary, ...(logStorage && { hasSeparateLogStorage: true }) },
+      { scope, settings, isKeyMissing, summary, ...(logStorage && { hasSeparateLogStorage: true }) },
     ],
     unreadable,
   };
 }
 
 /** Creates a report stating that the strategy of a tenant or other backup scope could not be read. */
-export function createUnreadableBackups(tenant: string, reason?: string): BackupReport {
-  return { strategies: [], unreadable: [encodeUnreadScope(parseBackupScope(tenant))], parseError: reason };
+export function createUnreadableBackups(scope: string, reason?: string): BackupReport {
+  return { strategies: [], unreadable: [encodeUnreadScope(parseBackupScope(scope))], parseError: reason };
 }
 
 /**

@@ -54,7 +54,7 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
       await queue.addAll(tenants.map((tenant) => () => fetchTenantStrategy(tenant))),
     );
     const tenantsWithStrategy = tenants.filter(({ name }) =>
-      report.strategies.some(({ tenant }) => tenant === name),
+      report.strategies.some(({ scope }) => scope === name),
     );
     const tenantsToCheck =
       includeLatestBackup && version === MANUAL_FIRST_BACKUP_VERSION ? tenantsWithStrategy : [];
@@ -70,11 +70,11 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
   }
 
   async function createStrategy(clusterId: number, strategy: BackupStrategy): Promise<BackupOutcome> {
-    const { tenant } = strategy;
+    const { scope } = strategy;
     const obstacle = findPermanentObstacle(strategy, await hasTenantStrategyApi());
     if (obstacle !== undefined) return { obstacle };
-    if (isClusterScope(tenant)) return postStrategy(api, getBackupPath(clusterId), strategy);
-    const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === tenant);
+    if (isClusterScope(scope)) return postStrategy(api, getBackupPath(clusterId), strategy);
+    const targetTenant = (await fetchTenants(api, clusterId)).find(({ name }) => name === scope);
     if (targetTenant?.status !== 'NORMAL') return { obstacle: 'not-ready' };
     return postStrategy(api, getBackupPath(clusterId, targetTenant.id), strategy);
   }
@@ -120,28 +120,28 @@ const backupTaskSchema = z.object({ status: z.string(), finishTime: z.coerce.dat
 const backupTaskListSchema = z.object({ contents: z.array(backupTaskSchema) });
 
 /** Fetches the time at which a tenant's latest successful data backup finished, if there is one. */
-async function fetchLatestBackup(api: OcpHttpClient, clusterId: number, { id, name: tenant }: ApiTenant) {
+async function fetchLatestBackup(api: OcpHttpClient, clusterId: number, { id, name }: ApiTenant) {
   const path = `${getBackupPath(clusterId, id)}/task/dataBackupTasks`;
   const query = { page: 1, size: api.limits.pageSize };
   const parsed = backupTaskListSchema.safeParse(await ignoreReportedFailure(api.get(path, query)));
-  if (!parsed.success) return { tenant, newest: 'unreadable' as const };
+  if (!parsed.success) return { scope: name, newest: 'unreadable' as const };
   const completed = parsed.data.contents.filter(({ status }) => status === 'DONE');
   const finishTimes = completed.flatMap(({ finishTime }) => finishTime ?? []);
   finishTimes.sort((a, b) => b.getTime() - a.getTime());
-  return { tenant, newest: { newest: finishTimes[0] } };
+  return { scope: name, newest: { newest: finishTimes[0] } };
 }
 
 const STRATEGY_PATH = 'config/backupStrategy';
 
-async function fetchStrategy(api: OcpHttpClient, path: string, tenant = ''): Promise<BackupReport> {
+async function fetchStrategy(api: OcpHttpClient, path: string, scope = ''): Promise<BackupReport> {
   try {
-    const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`), tenant);
+    const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`), scope);
     return report.parseError === undefined
       ? report
       : { ...report, parseError: `${path}/${STRATEGY_PATH}, ${report.parseError}` };
   } catch (error) {
     const { kind, message } = requireReportedFailure(error);
-    return kind === 'no-backup-strategy' ? mergeBackups([]) : createUnreadableBackups(tenant, message);
+    return kind === 'no-backup-strategy' ? mergeBackups([]) : createUnreadableBackups(scope, message);
   }
 }
 
@@ -161,7 +161,7 @@ const createStrategyResponseSchema = z.object({
  * it.
  */
 async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupStrategy) {
-  const { tenant, settings } = strategy;
+  const { scope, settings } = strategy;
   const request = { method: 'POST', path: `${path}/${STRATEGY_PATH}` } as const;
   try {
     const response = createStrategyResponseSchema.safeParse(await api.post(request.path, settings));
@@ -176,7 +176,7 @@ async function postStrategy(api: OcpHttpClient, path: string, strategy: BackupSt
     );
   } catch (error) {
     if (!(error instanceof OcpError)) throw error;
-    const { strategies } = await fetchStrategy(api, path, tenant);
+    const { strategies } = await fetchStrategy(api, path, scope);
     if (!strategies.some((listed) => isSameStrategy(listed, strategy))) throw error;
     return { set: {} };
   }

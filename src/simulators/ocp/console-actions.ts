@@ -127,7 +127,7 @@ function listBackupFixes(
   // During a migration, Moveout is still recreating the strategies.
   const scopes = trackedClusters
     .filter((tracked) => getClusterKey(tracked) === getClusterKey(cluster) && !tracked.isMigrating)
-    .flatMap(({ strategies }) => strategies.map(({ tenant }) => tenant));
+    .flatMap(({ strategies }) => strategies.map(({ scope }) => scope));
   const lacksClusterStrategy = scopes.some(isClusterScope) && findBackup(state, cluster) === undefined;
   const lost = tenants.filter(
     (tenant) =>

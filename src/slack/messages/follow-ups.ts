@@ -138,7 +138,7 @@ const MAX_NAMED_TENANTS = 2;
 
 function formatScopes(group: FollowUpGroup, clusterNames: string, context: FollowUpContext): string {
   const items = group.flatMap(({ cluster, followUp }) =>
-    'strategy' in followUp ? { cluster, key: followUp.strategy.tenant } : [],
+    'strategy' in followUp ? { cluster, key: followUp.strategy.scope } : [],
   );
   if (items.length > MAX_NAMED_TENANTS && items.every(({ key }) => parseBackupScope(key).kind === 'tenant'))
     return `${formatCount(items.length, 'tenant')} of ${clusterNames}`;
@@ -164,14 +164,14 @@ const BACKUP_OBSTACLES: Readonly<Record<BackupObstacle, string>> = {
 /** Describes the backup strategy that a cluster or tenant had, and why the new OCP rejected it if it did. */
 export function formatPreviousStrategy(
   cluster: NamedCluster,
-  { tenant, summary, rejection, obstacle }: TrackedStrategy,
+  { scope, summary, rejection, obstacle }: TrackedStrategy,
   context: Pick<FollowUpContext, 'spec'> = {},
 ): string {
-  const scope = formatBackupScope(cluster, tenant, context);
+  const subject = formatBackupScope(cluster, scope, context);
   return compact([
     summary === undefined
-      ? `Moveout could not read the previous backup strategy for ${scope}.`
-      : `Previous backup strategy for ${scope}: ${escapeText(summary, 400)}.`,
+      ? `Moveout could not read the previous backup strategy for ${subject}.`
+      : `Previous backup strategy for ${subject}: ${escapeText(summary, 400)}.`,
     rejection !== undefined && escapeText(rejection, 300),
     obstacle !== undefined && BACKUP_OBSTACLES[obstacle],
   ]).join(' ');
@@ -205,7 +205,7 @@ function listGroupDetails(group: FollowUpGroup, context: FollowUpContext): strin
     if (!('strategy' in followUp)) return [];
     if (followUp.kind !== 'first-backup') return formatPreviousStrategy(cluster, followUp.strategy, context);
     return group.length > MAX_NAMED_TENANTS
-      ? `Back up ${formatBackupScope(cluster, followUp.strategy.tenant, context)}.`
+      ? `Back up ${formatBackupScope(cluster, followUp.strategy.scope, context)}.`
       : [];
   });
 }

@@ -233,8 +233,8 @@ function describeSkip({ status }: RequestView): TextParts {
 }
 
 function describeRollBack({ status, spec }: RequestView): TextParts {
-  const unsavedBackups = (status.recovery?.unsavedBackups ?? []).map(({ tenant, ...cluster }) =>
-    formatBackupScope(cluster, tenant, { spec }),
+  const unsavedBackups = (status.recovery?.unsavedBackups ?? []).map(({ scope, ...cluster }) =>
+    formatBackupScope(cluster, scope, { spec }),
   );
   const { source, clusters } = status;
   const active = listActiveClusters(status);

@@ -61,7 +61,7 @@ function renderTakenOverPrompt(clusters: readonly TrackedCluster[]): KnownBlock[
 }
 
 function renderBackupPrompt(cluster: TrackedCluster, scopeKey: string): KnownBlock[] {
-  const strategies = cluster.strategies.filter(({ tenant }) => tenant === scopeKey);
+  const strategies = cluster.strategies.filter(({ scope }) => scope === scopeKey);
   return [
     `Moveout will stop reminding you about backups for ${formatBackupScope(cluster, scopeKey)}. This does not turn backups on.\nDismiss this follow-up only if backups are already set up or are no longer needed.`,
     ...strategies.map((strategy) => formatPreviousStrategy(cluster, strategy)),

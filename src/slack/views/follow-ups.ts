@@ -92,7 +92,7 @@ function renderRow(item: OpenFollowUp, context: ViewContext): KnownBlock {
 function renderRowButton({ cluster, followUp }: OpenFollowUp): Button | undefined {
   if (followUp.kind === 'unmanaged') return renderClusterButton('mark-taken-over', cluster);
   return 'strategy' in followUp
-    ? renderClusterButton('dismiss-backups', cluster, followUp.strategy.tenant)
+    ? renderClusterButton('dismiss-backups', cluster, followUp.strategy.scope)
     : undefined;
 }
 

@@ -28,13 +28,13 @@ beforeEach(async () => {
 });
 afterEach(() => harness.close());
 
-/** Lists the open follow-ups by kind and tenant, such as `backups-off ledger`. */
+/** Lists the open follow-ups by kind and scope, such as `backups-off ledger`. */
 function listFollowUps(): readonly string[] {
   const followUps = listClusterFollowUps(harness.engine()).flatMap((cluster) => cluster.followUps);
   return followUps
     .map((followUp) => {
-      const tenant = 'strategy' in followUp ? followUp.strategy?.tenant : undefined;
-      return tenant ? `${followUp.kind} ${tenant}` : followUp.kind;
+      const scope = 'strategy' in followUp ? followUp.strategy?.scope : undefined;
+      return scope ? `${followUp.kind} ${scope}` : followUp.kind;
     })
     .sort();
 }
@@ -74,15 +74,15 @@ const fetchStrategyOwners = async (simulator: EngineHarness['sh'], key: string) 
   const clusters = await simulator.ocp.listClusters();
   const cluster = clusters.find((candidate) => getClusterKey(candidate) === key);
   const { strategies } = await simulator.ocp.fetchBackups(cluster?.id ?? 0);
-  return strategies.map(({ tenant }) => tenant || 'the cluster');
+  return strategies.map(({ scope }) => scope || 'the cluster');
 };
 
 it("recreates tenant backup strategies first, so that the tenants do not inherit the cluster's strategy", async () => {
   await migrate('billing:1010');
-  const tenants = harness.faults.calls.flatMap(({ name, args }) =>
-    name === 'sh.createBackupStrategy' ? [(args[1] as { readonly tenant: string }).tenant] : [],
+  const scopes = harness.faults.calls.flatMap(({ name, args }) =>
+    name === 'sh.createBackupStrategy' ? [(args[1] as { readonly scope: string }).scope] : [],
   );
-  expect(tenants).toEqual(['invoices', 'ledger', '']);
+  expect(scopes).toEqual(['invoices', 'ledger', '']);
   expect(await fetchStrategyOwners(harness.sh, 'billing:1010')).toEqual(['the cluster', 'invoices']);
   expect(listFollowUps()).toEqual(['backups-off ledger', 'first-backup invoices']);
 });
@@ -170,14 +170,14 @@ it.each<[string, number, BackupOutcome, string | undefined]>([
       wrapOcp: (ocp) => ({
         ...ocp,
         createBackupStrategy: async (id, strategy) =>
-          strategy.tenant === 'invoices' && ++attempts <= times
+          strategy.scope === 'invoices' && ++attempts <= times
             ? outcome
             : ocp.createBackupStrategy(id, strategy),
       }),
     });
     await migrate('billing:1010');
     const [trackedCluster] = harness.engine().trackedClusters.list();
-    expect(trackedCluster?.strategies.find(({ tenant }) => tenant === 'invoices')?.obstacle).toBe(obstacle);
+    expect(trackedCluster?.strategies.find(({ scope }) => scope === 'invoices')?.obstacle).toBe(obstacle);
     expect(await fetchStrategyOwners(harness.sh, 'billing:1010')).toContain('the cluster');
     // A strategy that OCP has accepted is not sent again.
     expect(attempts === 1).toBe('set' in outcome);

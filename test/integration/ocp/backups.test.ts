@@ -118,7 +118,7 @@ describe('fetchBackups', () => {
     const ocp = await createStubClient({ [TENANT_STRATEGY]: replyWithData(RECORD), [TASKS]: handler });
     expect(await ocp.fetchBackups(5, true)).toMatchObject({
       coversAllTenants: true,
-      waiting: [{ tenant: 'pay', newest }],
+      waiting: [{ scope: 'pay', newest }],
     });
   });
 
@@ -144,7 +144,7 @@ describe('createBackupStrategy', () => {
   const [tenantStrategy] = parseBackupStrategy(RECORD, 'pay').strategies;
   if (tenantStrategy === undefined) throw new Error('The strategy cannot be read.');
   const [parsed] = parseBackupStrategy(RECORD).strategies;
-  const clusterStrategy: BackupStrategy = { ...tenantStrategy, tenant: '', summary: parsed?.summary ?? '' };
+  const clusterStrategy: BackupStrategy = { ...tenantStrategy, scope: '', summary: parsed?.summary ?? '' };
   const replyWithResult = (entry: object) => replyWithData({ backupObjectOpsResultList: [entry] });
 
   it('sends the strategy and its keys to the tenant with the same name, and returns the task ID', async () => {

@@ -169,8 +169,8 @@ it('copies backup strategies to the target by tenant name', async () => {
     unreadable: [],
     strategies: [
       { isKeyMissing: false, summary: `${schedule}, NFS /obbackup/billing` },
-      { tenant: 'invoices', isKeyMissing: false, summary: `${schedule}, NFS /obbackup/invoices` },
-      { tenant: 'ledger', isKeyMissing: true, summary: `${schedule}, S3 ledger-backup` },
+      { scope: 'invoices', isKeyMissing: false, summary: `${schedule}, NFS /obbackup/invoices` },
+      { scope: 'ledger', isKeyMissing: true, summary: `${schedule}, S3 ledger-backup` },
     ],
   });
   for (const strategy of [clusterStrategy, invoices, invoices])
@@ -178,9 +178,9 @@ it('copies backup strategies to the target by tenant name', async () => {
   expect(await sh.createBackupStrategy(clusterId, ledger)).toEqual({
     obstacle: 'storage-key-missing',
   });
-  const unknownTenantStrategy = { ...invoices, tenant: 'nobody' };
+  const unknownTenantStrategy = { ...invoices, scope: 'nobody' };
   expect(await sh.createBackupStrategy(clusterId, unknownTenantStrategy)).toEqual({ obstacle: 'not-ready' });
-  const waiting = [{ tenant: 'invoices', newest: { newest: undefined } }];
+  const waiting = [{ scope: 'invoices', newest: { newest: undefined } }];
   expect(await sh.fetchBackups(clusterId, true)).toMatchObject({
     strategies: [clusterStrategy, invoices],
     unreadable: [],

@@ -158,7 +158,7 @@ export async function dismissBackupFollowUps(world: World, request: MigrationReq
   if (engine === undefined) return;
   for (const { cluster, followUp } of engine.getStatus(request).followUps) {
     if (!('strategy' in followUp)) continue;
-    const subject = { requestId: request.id, clusterIds: [cluster.id], detail: followUp.strategy.tenant };
+    const subject = { requestId: request.id, clusterIds: [cluster.id], detail: followUp.strategy.scope };
     for (const user of [USER_IDS.stranger, APPROVER])
       await engine.resolveFollowUp(user, { kind: 'dismiss-backups', ...subject });
   }

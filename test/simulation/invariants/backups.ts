@@ -76,7 +76,7 @@ function listLostStrategies(subject: Subject, world: World): Strategy[] {
   const current = listStrategies(states.get(manager), key);
   return listStrategies(moveOut.before.get('hz'), key).filter(
     (before) =>
-      !current.some(({ tenant, storageUrl }) => tenant === before.tenant && storageUrl === before.storageUrl),
+      !current.some(({ scope, storageUrl }) => scope === before.scope && storageUrl === before.storageUrl),
   );
 }
 
@@ -95,18 +95,18 @@ export function restoresBackups(subject: Subject, world: World): boolean {
 }
 
 /** The example's S3 key is masked, and `/unmounted` is unreachable. */
-function canRecreate({ tenant, storageUrl }: Strategy, { setup }: World): boolean {
+function canRecreate({ scope, storageUrl }: Strategy, { setup }: World): boolean {
   const hasTenantApi = setup.sourceVersion !== '4.2.2' && setup.targetVersion !== '4.2.2';
-  return storageUrl.startsWith('/obbackup/') && (tenant === '' || hasTenantApi);
+  return storageUrl.startsWith('/obbackup/') && (scope === '' || hasTenantApi);
 }
 
 /** A strategy that is lost is a follow-up. */
 export function showsLostBackups(subject: ShownSubject, world: World): boolean {
   const scopes = listFollowUps(subject).flatMap((followUp) =>
-    'strategy' in followUp ? [followUp.strategy.tenant] : [],
+    'strategy' in followUp ? [followUp.strategy.scope] : [],
   );
   const isUnknown = listFollowUps(subject).some(({ kind }) => kind === 'backups-unknown');
-  return listLostStrategies(subject, world).every(({ tenant }) => scopes.includes(tenant) || isUnknown);
+  return listLostStrategies(subject, world).every(({ scope }) => scopes.includes(scope) || isUnknown);
 }
 
 /** No follow-up says that backups are off while the OCP has the strategy. */
@@ -114,7 +114,7 @@ export function showsOnlyLostBackups(subject: ShownSubject): boolean {
   const current = subject.managers.flatMap((ocp) => listStrategies(subject.states.get(ocp), subject.key));
   return listFollowUps(subject).every(
     (followUp) =>
-      followUp.kind !== 'backups-off' || !current.some(({ tenant }) => tenant === followUp.strategy.tenant),
+      followUp.kind !== 'backups-off' || !current.some(({ scope }) => scope === followUp.strategy.scope),
   );
 }
 

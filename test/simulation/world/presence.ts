@@ -37,9 +37,9 @@ export function listTasks(states: OcpStates, key: string) {
   );
 }
 
-/** A backup strategy, reduced to what tells it apart. `tenant` is empty for the cluster's own. */
+/** A backup strategy, reduced to what tells it apart. `scope` is empty for the cluster's own. */
 export interface Strategy {
-  readonly tenant: string;
+  readonly scope: string;
   readonly storageUrl: string;
 }
 
@@ -62,5 +62,5 @@ export function getOwnerKey({
 export function listStrategies(state: OcpSimulatorState | undefined, key: string): Strategy[] {
   return (state?.backups ?? [])
     .filter((backup) => getOwnerKey(backup) === key)
-    .map((backup) => ({ tenant: backup.tenantName ?? '', storageUrl: getStorageUrl(backup) }));
+    .map((backup) => ({ scope: backup.tenantName ?? '', storageUrl: getStorageUrl(backup) }));
 }

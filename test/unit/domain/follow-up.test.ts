@@ -25,8 +25,8 @@ import {
 } from '../../fixtures/requests.ts';
 
 const atMinute = (minute: number) => new Date(Date.UTC(2026, 10, 2, 10, minute));
-const WEEKLY: TrackedStrategy = { tenant: 'pay', summary: 'weekly' };
-const UNREAD: TrackedStrategy = { tenant: 'pay' };
+const WEEKLY: TrackedStrategy = { scope: 'pay', summary: 'weekly' };
+const UNREAD: TrackedStrategy = { scope: 'pay' };
 
 const MOVED_OUT = markMovedOut({ ...TRACKED_CLUSTER, strategies: [WEEKLY] }, atMinute(1).toISOString());
 const observeIn = (ocps: readonly string[] | undefined): ObservedCluster => ({
@@ -108,8 +108,8 @@ it('reports backups as unknown until they are read or dismissed', () => {
 const fromEarlier = { ...WEEKLY, isFromEarlierMigration: true };
 const [daily, crm, allTenants] = [
   { ...WEEKLY, summary: 'daily' },
-  { tenant: 'crm' },
-  { tenant: 'every tenant' },
+  { scope: 'crm' },
+  { scope: 'every tenant' },
 ];
 it.each<[string, TrackedStrategy[], object[]]>([
   ['reports a different one', [daily], [daily]],
@@ -124,10 +124,10 @@ it.each<[string, TrackedStrategy[], object[]]>([
 
 it.each<[string, TrackedStrategy[], TrackedStrategy[], object[]]>([
   ['was deleted', [crm], [], [WEEKLY]],
-  ['is unreadable', [crm], [{ tenant: 'crm' }], [WEEKLY, crm]],
-  ['was unreadable, and does not exist', [{ tenant: 'crm' }], [], [WEEKLY]],
+  ['is unreadable', [crm], [{ scope: 'crm' }], [WEEKLY, crm]],
+  ['was unreadable, and does not exist', [{ scope: 'crm' }], [], [WEEKLY]],
   ['was recreated by hand, and then deleted', [WEEKLY], [], []],
-  ["is the cluster's and was deleted", [{ ...crm, tenant: '' }], [allTenants], [fromEarlier, allTenants]],
+  ["is the cluster's and was deleted", [{ ...crm, scope: '' }], [allTenants], [fromEarlier, allTenants]],
 ])(
   'lets a second read before the move-out replace the first when a strategy %s',
   (_, first, second, expected) => {

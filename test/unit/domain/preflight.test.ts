@@ -100,7 +100,7 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object[
 });
 
 const withStrategy = (traits: object) => ({
-  backupStrategies: [{ tenant: 'pay', isKeyMissing: false, ...traits }],
+  backupStrategies: [{ scope: 'pay', isKeyMissing: false, ...traits }],
 });
 const oldTarget = { ...WITH_TARGET, hasTenantStrategyApi: false };
 const noSkip = { hasMoveOutOptions: false };
@@ -147,7 +147,7 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object 
     oldTarget,
     { obstacle: 'ocp-too-old', scopes: ['pay'] },
   ],
-  ["the cluster's strategy and an old target", {}, withStrategy({ tenant: '' }), oldTarget, undefined],
+  ["the cluster's strategy and an old target", {}, withStrategy({ scope: '' }), oldTarget, undefined],
   ['a standby tenant', {}, { standbyTenants: ['crm'] }, ALONE, { tenant: 'crm' }],
   ['the tenants of a standby cluster', { type: 'STANDBY' }, { standbyTenants: ['crm'] }, ALONE, undefined],
   [

@@ -65,7 +65,7 @@ it.each<[string, readonly EventBody[]]>([
           locations: { sh: true },
         })),
   );
-  const strategy = { tenant: 'y'.repeat(60) };
+  const strategy = { scope: 'y'.repeat(60) };
   const checkedClusters = trackedClusters.map((cluster) => ({
     cluster,
     followUps: [{ kind: 'first-backup', strategy } as const, { kind: 'backups-off', strategy } as const],

@@ -138,7 +138,7 @@ it('names all 50 clusters to the approver', () => {
 
 it('names the backups that a rollback cannot recreate', () => {
   const request = buildRequest([{ type: 'approved' }, ...inFirstMigration(...takeoverStarted, rejected)]);
-  const strategies = [{ tenant: 'points' }, { tenant: 'cards', summary: 'daily' }];
+  const strategies = [{ scope: 'points' }, { scope: 'cards', summary: 'daily' }];
   const trackedClusters = [
     { cluster: { ...TRACKED_CLUSTER, isMigrating: true as const, strategies }, followUps: [] },
   ];

@@ -63,7 +63,7 @@ it('leaves no running step in a message that a newer one replaces', async () => 
 
 it('lists follow-ups in one message that shrinks, and not in the final message', async () => {
   const { story, thread } = startThread('single');
-  await thread.sync(story.migrate().track(() => [{ kind: 'backups-off', strategy: { tenant: 'points' } }]));
+  await thread.sync(story.migrate().track(() => [{ kind: 'backups-off', strategy: { scope: 'points' } }]));
   expect(thread.texts.filter((text) => text.includes('points'))).toEqual([thread.texts.at(-1)]);
   expect(await thread.sync(story.track(() => []))).toEqual([]);
   expect(thread.texts.join()).not.toContain('points');

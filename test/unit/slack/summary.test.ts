@@ -74,7 +74,7 @@ it.each([
 ] as const)(
   'names a backup strategy only if it came from an earlier migration (%s)',
   (isFromEarlierMigration, isNamed) => {
-    const strategies = [{ tenant: 'pay', summary: 'NFS /obbackup/old', isFromEarlierMigration }];
+    const strategies = [{ scope: 'pay', summary: 'NFS /obbackup/old', isFromEarlierMigration }];
     const trackedClusters = [{ cluster: { ...TRACKED_CLUSTER, strategies }, followUps: [] }];
     expect(summarize(MIGRATED, {}, { trackedClusters }).join().includes('/obbackup/old')).toBe(isNamed);
   },

@@ -54,31 +54,31 @@ async function restoreClusterStrategies(
   const { strategies: existing, unreadable } = await ocp.fetchBackups(id);
   // Only settings that match the signed record are used: the encrypted copy may be old and name another storage.
   // Both summaries were stored together and are never regenerated, so they serve as an opaque version token.
-  const isWanted = ({ tenant, summary }: BackupStrategy) =>
-    tracked.strategies.some((strategy) => strategy.tenant === tenant && strategy.summary === summary) &&
-    !existing.some((strategy) => strategy.tenant === tenant);
+  const isWanted = ({ scope, summary }: BackupStrategy) =>
+    tracked.strategies.some((strategy) => strategy.scope === scope && strategy.summary === summary) &&
+    !existing.some((strategy) => strategy.scope === scope);
   const missing = (await loadBackupStrategies(engine.secretStore, tracked.id)).filter(isWanted);
   const reasons = new Map<string, Pick<TrackedStrategy, 'rejection' | 'obstacle'>>();
   let isWaiting = false;
   // Tenant strategies come first, because the tenants would otherwise inherit the cluster's.
   for (const strategy of missing.toSorted(
-    (a, b) => Number(isClusterScope(a.tenant)) - Number(isClusterScope(b.tenant)),
+    (a, b) => Number(isClusterScope(a.scope)) - Number(isClusterScope(b.scope)),
   )) {
-    if (isClusterScope(strategy.tenant) && isWaiting && !isOverdue) continue;
-    const key = `${tracked.id} ${strategy.tenant}`;
+    if (isClusterScope(strategy.scope) && isWaiting && !isOverdue) continue;
+    const key = `${tracked.id} ${strategy.scope}`;
     const previous = outcomes.get(key);
     const isFinal = previous !== undefined && !('obstacle' in previous && previous.obstacle === 'not-ready');
     const outcome = isFinal ? previous : await ocp.createBackupStrategy(id, strategy).catch(toNotReady);
     outcomes.set(key, outcome);
     const { set, rejected, obstacle }: FlatBackupOutcome = outcome;
-    reasons.set(strategy.tenant, { rejection: rejected, obstacle });
+    reasons.set(strategy.scope, { rejection: rejected, obstacle });
     // If the OCP does not report its strategies, the end of the task cannot be observed, so it is not awaited.
     isWaiting ||= obstacle === 'not-ready' || (set?.taskId !== undefined && unreadable.length === 0);
   }
   const withReason = (strategy: TrackedStrategy) => ({
     ...strategy,
-    rejection: reasons.get(strategy.tenant)?.rejection,
-    obstacle: reasons.get(strategy.tenant)?.obstacle,
+    rejection: reasons.get(strategy.scope)?.rejection,
+    obstacle: reasons.get(strategy.scope)?.obstacle,
   });
   await engine.trackedClusters.update(
     tracked.id,
