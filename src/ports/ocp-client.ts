@@ -138,7 +138,7 @@ export interface PrecheckResult {
 
 /** The schema of a {@link BackupStrategy}, as it is kept in the secret store. */
 export const backupStrategySchema = z.object({
-  /** The tenant's name, or `''` for the cluster's strategy, which applies to tenants without their own. */
+  /** The tenant's name, or `CLUSTER_SCOPE`; see `domain/follow-up/backup-scope.ts`. */
   scope: z.string(),
   /** The settings without IDs, ready for another OCP. They may contain storage keys, so they are secret. */
   settings: z.record(z.string(), z.unknown()),

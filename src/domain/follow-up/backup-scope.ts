@@ -2,7 +2,7 @@
  * What a backup strategy applies to.
  *
  * Stored records and button values hold a scope as a string key. Only this module knows those keys.
- * They cannot collide with tenant names, which are never empty and contain no spaces.
+ * A tenant's key is its name. The others cannot collide with tenant names, which contain no spaces.
  */
 
 /** The cluster's own strategy, one tenant's, those of all tenants, or the second copy of a strategy. */
@@ -12,51 +12,32 @@ export type BackupScope =
   | { readonly kind: 'all-tenants' }
   | { readonly kind: 'second-copy'; readonly of: BackupScope };
 
-const CLUSTER = 'the cluster';
-const ALL_TENANTS = 'every tenant';
+/** The key of the cluster's own strategy, which applies to tenants without one of their own. */
+export const CLUSTER_SCOPE = 'the cluster';
+/** The key that stands for the strategies of all tenants when the tenants cannot be listed. */
+export const ALL_TENANTS_SCOPE = 'every tenant';
 const SECOND_COPY = 'the second copy of ';
 
-/** Parses a key made by {@link encodeBackupScope} or {@link encodeUnreadScope}. */
 export function parseBackupScope(key: string): BackupScope {
-  if (key === '' || key === CLUSTER) return { kind: 'cluster' };
-  if (key === ALL_TENANTS) return { kind: 'all-tenants' };
+  if (key === CLUSTER_SCOPE) return { kind: 'cluster' };
+  if (key === ALL_TENANTS_SCOPE) return { kind: 'all-tenants' };
   if (!key.startsWith(SECOND_COPY)) return { kind: 'tenant', name: key };
   return { kind: 'second-copy', of: parseBackupScope(key.slice(SECOND_COPY.length)) };
 }
 
-/** Encodes a scope for the `scope` field of a strategy. */
-export function encodeBackupScope(scope: BackupScope): string {
-  return scope.kind === 'cluster' ? '' : encodeUnreadScope(scope);
+/** Returns the key of the second copy of the strategy that has this key. */
+export function getSecondCopyScope(key: string): string {
+  return `${SECOND_COPY}${key}`;
 }
 
-/** Encodes a scope for the list of strategies that an OCP did not report. */
-export function encodeUnreadScope(scope: BackupScope): string {
-  switch (scope.kind) {
-    case 'cluster':
-      return CLUSTER;
-    case 'tenant':
-      return scope.name;
-    case 'all-tenants':
-      return ALL_TENANTS;
-    case 'second-copy':
-      return `${SECOND_COPY}${encodeUnreadScope(scope.of)}`;
-  }
-}
-
-/** Converts an entry in the list of unreadable strategies to the `scope` field of a strategy. */
-export function normalizeBackupScope(key: string): string {
-  return encodeBackupScope(parseBackupScope(key));
-}
-
-/** Whether a key stands for the cluster's own strategy. */
 export function isClusterScope(key: string): boolean {
-  return parseBackupScope(key).kind === 'cluster';
+  return key === CLUSTER_SCOPE;
 }
 
 /** Whether the scope `outer` includes `inner`: all tenants include each tenant, and a strategy its second copy. */
 export function coversBackupScope(outer: string, inner: string): boolean {
-  if (normalizeBackupScope(outer) === normalizeBackupScope(inner)) return true;
-  const scope = parseBackupScope(inner);
-  if (scope.kind === 'second-copy') return coversBackupScope(outer, encodeBackupScope(scope.of));
-  return scope.kind === 'tenant' && outer === ALL_TENANTS;
+  if (outer === inner) return true;
+  const { kind } = parseBackupScope(inner);
+  if (kind === 'second-copy') return coversBackupScope(outer, inner.slice(SECOND_COPY.length));
+  return kind === 'tenant' && outer === ALL_TENANTS_SCOPE;
 }

@@ -6,7 +6,7 @@ import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { isUnreadBackupApproved } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { isSameCluster, listServerAddresses } from '../../domain/cluster/identity.ts';
-import { encodeBackupScope, normalizeBackupScope } from '../../domain/follow-up/backup-scope.ts';
+import { CLUSTER_SCOPE } from '../../domain/follow-up/backup-scope.ts';
 import {
   applyMigrationProgress,
   mergeTrackedCluster,
@@ -53,7 +53,7 @@ async function snapshotBackupStrategies(
     await secretStore.put(trackedClusterId, JSON.stringify([...earlierStrategies, ...strategies]));
   return [
     ...strategies.map(({ scope, summary }): TrackedStrategy => ({ scope, summary })),
-    ...unreadable.map((key): TrackedStrategy => ({ scope: normalizeBackupScope(key) })),
+    ...unreadable.map((scope): TrackedStrategy => ({ scope })),
   ];
 }
 
@@ -93,7 +93,7 @@ async function claimCluster(
   engine: EngineContext,
   request: MigrationRequest,
   clusterSpec: ClusterSpec,
-  strategies: readonly TrackedStrategy[] = [{ scope: encodeBackupScope({ kind: 'cluster' }) }],
+  strategies: readonly TrackedStrategy[] = [{ scope: CLUSTER_SCOPE }],
 ): Promise<void> {
   const { source } = request.spec;
   const { name, obClusterId } = clusterSpec;

@@ -8,12 +8,7 @@ import {
   listManagedClusters,
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
-import {
-  encodeBackupScope,
-  isClusterScope,
-  normalizeBackupScope,
-  parseBackupScope,
-} from '../../domain/follow-up/backup-scope.ts';
+import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import { applyObservation, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import { listCredentialImports, openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
 import {
@@ -263,18 +258,16 @@ function toObservedBackups(
   backups: BackupReport,
 ): ReadonlyMap<string, ObservedBackup> {
   const { strategies, unreadable, coversAllTenants, waiting = [] } = backups;
-  const areTenantsUnread = unreadable.some((key) => parseBackupScope(key).kind === 'all-tenants');
+  const areTenantsUnread = unreadable.includes(ALL_TENANTS_SCOPE);
   const unreadTenants = areTenantsUnread
     ? trackedStrategies.map(({ scope }) => scope).filter((key) => !isClusterScope(key))
     : [];
-  const covered = coversAllTenants ? ([{ kind: 'cluster' }, { kind: 'all-tenants' }] as const) : [];
+  const covered = coversAllTenants ? [CLUSTER_SCOPE, ALL_TENANTS_SCOPE] : [];
   return new Map<string, ObservedBackup>([
-    ...covered.map((scope) => [encodeBackupScope(scope), 'on'] as const),
+    ...covered.map((scope) => [scope, 'on'] as const),
     ...strategies.map(({ scope }) => [scope, 'on'] as const),
     ...waiting.map(({ scope, newest }) => [scope, newest] as const),
-    ...[...unreadable.map(normalizeBackupScope), ...unreadTenants].map(
-      (scope) => [scope, 'unreadable'] as const,
-    ),
+    ...[...unreadable, ...unreadTenants].map((scope) => [scope, 'unreadable'] as const),
   ]);
 }
 

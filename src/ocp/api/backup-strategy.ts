@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { toDotPath } from 'zod/v4/core';
-import { encodeUnreadScope, isClusterScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
+import { CLUSTER_SCOPE, getSecondCopyScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import type { BackupReport, BackupStrategy } from '../../ports/ocp-client.ts';
 import { findSeparateLogStorage, type LogStorage } from './assumed-fields.ts';
 
@@ -55,7 +55,7 @@ const noStrategySchema = z.object({ id: z.never().optional(), backupEnabled: z.l
  *
  * @param scope The key of the scope whose strategy was requested.
  */
-export function parseBackupStrategy(data: unknown, scope = ''): BackupReport {
+export function parseBackupStrategy(data: unknown, scope = CLUSTER_SCOPE): BackupReport {
   if (noStrategySchema.safeParse(data).success) return mergeBackups([]);
   const parsed = apiStrategySchema.safeParse(data);
   if (!parsed.success) return createUnreadableBackups(scope, toDotPath(parsed.error.issues[0]?.path ?? []));
@@ -67,10 +67,7 @@ export function parseBackupStrategy(data: unknown, scope = ''): BackupReport {
   const logStorage = findSeparateLogStorage(data, storage.storageUrl);
   const summary = formatStrategySummary(settings, logStorage);
   // OCP does not expose the settings of a secondary backup.
-  const unreadable =
-    secondaryBackupEnabled === true
-      ? [encodeUnreadScope({ kind: 'second-copy', of: parseBackupScope(scope) })]
-      : [];
+  const unreadable = secondaryBackupEnabled === true ? [getSecondCopyScope(scope)] : [];
   return {
     strategies: [
       { scope, settings, isKeyMissing, summary, ...(logStorage && { hasSeparateLogStorage: true }) },
@@ -81,7 +78,7 @@ export function parseBackupStrategy(data: unknown, scope = ''): BackupReport {
 
 /** Creates a report stating that the strategy of a tenant or other backup scope could not be read. */
 export function createUnreadableBackups(scope: string, reason?: string): BackupReport {
-  return { strategies: [], unreadable: [encodeUnreadScope(parseBackupScope(scope))], parseError: reason };
+  return { strategies: [], unreadable: [scope], parseError: reason };
 }
 
 /**

@@ -3,7 +3,7 @@
 import PQueue from 'p-queue';
 import * as z from 'zod';
 import { findPermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
-import { encodeBackupScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
+import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { toErrorMessage } from '../../ports/errors.ts';
 import {
@@ -85,13 +85,10 @@ export function createBackupApi(api: OcpHttpClient, fetchVersion: () => Promise<
     hasTenantStrategyApi,
     async fetchBackups(clusterId: number, includeLatestBackup = false) {
       const pendingTenantReport = fetchTenantBackups(clusterId, includeLatestBackup).catch((error: unknown) =>
-        createUnreadableBackups(
-          encodeBackupScope({ kind: 'all-tenants' }),
-          toErrorMessage(requireReportedFailure(error)),
-        ),
+        createUnreadableBackups(ALL_TENANTS_SCOPE, toErrorMessage(requireReportedFailure(error))),
       );
       const [clusterReport, tenantReport] = await Promise.all([
-        fetchStrategy(api, getBackupPath(clusterId)),
+        fetchStrategy(api, getBackupPath(clusterId), CLUSTER_SCOPE),
         pendingTenantReport,
       ]);
       return { ...tenantReport, ...mergeBackups([clusterReport, tenantReport]) };
@@ -133,7 +130,7 @@ async function fetchLatestBackup(api: OcpHttpClient, clusterId: number, { id, na
 
 const STRATEGY_PATH = 'config/backupStrategy';
 
-async function fetchStrategy(api: OcpHttpClient, path: string, scope = ''): Promise<BackupReport> {
+async function fetchStrategy(api: OcpHttpClient, path: string, scope: string): Promise<BackupReport> {
   try {
     const report = parseBackupStrategy(await api.get(`${path}/${STRATEGY_PATH}`), scope);
     return report.parseError === undefined

@@ -74,7 +74,7 @@ const fetchStrategyOwners = async (simulator: EngineHarness['sh'], key: string) 
   const clusters = await simulator.ocp.listClusters();
   const cluster = clusters.find((candidate) => getClusterKey(candidate) === key);
   const { strategies } = await simulator.ocp.fetchBackups(cluster?.id ?? 0);
-  return strategies.map(({ scope }) => scope || 'the cluster');
+  return strategies.map(({ scope }) => scope);
 };
 
 it("recreates tenant backup strategies first, so that the tenants do not inherit the cluster's strategy", async () => {
@@ -82,7 +82,7 @@ it("recreates tenant backup strategies first, so that the tenants do not inherit
   const scopes = harness.faults.calls.flatMap(({ name, args }) =>
     name === 'sh.createBackupStrategy' ? [(args[1] as { readonly scope: string }).scope] : [],
   );
-  expect(scopes).toEqual(['invoices', 'ledger', '']);
+  expect(scopes).toEqual(['invoices', 'ledger', 'the cluster']);
   expect(await fetchStrategyOwners(harness.sh, 'billing:1010')).toEqual(['the cluster', 'invoices']);
   expect(listFollowUps()).toEqual(['backups-off ledger', 'first-backup invoices']);
 });

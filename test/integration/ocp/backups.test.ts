@@ -144,7 +144,11 @@ describe('createBackupStrategy', () => {
   const [tenantStrategy] = parseBackupStrategy(RECORD, 'pay').strategies;
   if (tenantStrategy === undefined) throw new Error('The strategy cannot be read.');
   const [parsed] = parseBackupStrategy(RECORD).strategies;
-  const clusterStrategy: BackupStrategy = { ...tenantStrategy, scope: '', summary: parsed?.summary ?? '' };
+  const clusterStrategy: BackupStrategy = {
+    ...tenantStrategy,
+    scope: 'the cluster',
+    summary: parsed?.summary ?? '',
+  };
   const replyWithResult = (entry: object) => replyWithData({ backupObjectOpsResultList: [entry] });
 
   it('sends the strategy and its keys to the tenant with the same name, and returns the task ID', async () => {

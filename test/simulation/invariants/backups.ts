@@ -1,5 +1,6 @@
 /** Guarantee 7: a cluster gets back what it had, and whatever is missing stays visible. */
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { CLUSTER_SCOPE } from '../../../src/domain/follow-up/backup-scope.ts';
 import type { Action } from '../scenario.ts';
 import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import { findChangeTime } from '../world/changes.ts';
@@ -97,7 +98,7 @@ export function restoresBackups(subject: Subject, world: World): boolean {
 /** The example's S3 key is masked, and `/unmounted` is unreachable. */
 function canRecreate({ scope, storageUrl }: Strategy, { setup }: World): boolean {
   const hasTenantApi = setup.sourceVersion !== '4.2.2' && setup.targetVersion !== '4.2.2';
-  return storageUrl.startsWith('/obbackup/') && (scope === '' || hasTenantApi);
+  return storageUrl.startsWith('/obbackup/') && (scope === CLUSTER_SCOPE || hasTenantApi);
 }
 
 /** A strategy that is lost is a follow-up. */

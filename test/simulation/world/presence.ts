@@ -1,5 +1,6 @@
 /** The truth about where a cluster is, read from the simulators' states without any of Moveout's rules. */
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { CLUSTER_SCOPE } from '../../../src/domain/follow-up/backup-scope.ts';
 import { isAbortedTakeover } from '../../../src/simulators/ocp/operations/clusters.ts';
 import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
 import type { OcpName } from '../scenario.ts';
@@ -37,7 +38,7 @@ export function listTasks(states: OcpStates, key: string) {
   );
 }
 
-/** A backup strategy, reduced to what tells it apart. `scope` is empty for the cluster's own. */
+/** A backup strategy, reduced to what tells it apart. `scope` is a tenant's name or `CLUSTER_SCOPE`. */
 export interface Strategy {
   readonly scope: string;
   readonly storageUrl: string;
@@ -62,5 +63,5 @@ export function getOwnerKey({
 export function listStrategies(state: OcpSimulatorState | undefined, key: string): Strategy[] {
   return (state?.backups ?? [])
     .filter((backup) => getOwnerKey(backup) === key)
-    .map((backup) => ({ scope: backup.tenantName ?? '', storageUrl: getStorageUrl(backup) }));
+    .map((backup) => ({ scope: backup.tenantName ?? CLUSTER_SCOPE, storageUrl: getStorageUrl(backup) }));
 }

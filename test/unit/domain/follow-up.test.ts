@@ -127,7 +127,12 @@ it.each<[string, TrackedStrategy[], TrackedStrategy[], object[]]>([
   ['is unreadable', [crm], [{ scope: 'crm' }], [WEEKLY, crm]],
   ['was unreadable, and does not exist', [{ scope: 'crm' }], [], [WEEKLY]],
   ['was recreated by hand, and then deleted', [WEEKLY], [], []],
-  ["is the cluster's and was deleted", [{ ...crm, scope: '' }], [allTenants], [fromEarlier, allTenants]],
+  [
+    "is the cluster's and was deleted",
+    [{ ...crm, scope: 'the cluster' }],
+    [allTenants],
+    [fromEarlier, allTenants],
+  ],
 ])(
   'lets a second read before the move-out replace the first when a strategy %s',
   (_, first, second, expected) => {

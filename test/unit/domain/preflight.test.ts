@@ -147,7 +147,13 @@ it.each<[string, Partial<Cluster>, Partial<ClusterFacts>, MigrationPlan, object 
     oldTarget,
     { obstacle: 'ocp-too-old', scopes: ['pay'] },
   ],
-  ["the cluster's strategy and an old target", {}, withStrategy({ scope: '' }), oldTarget, undefined],
+  [
+    "the cluster's strategy and an old target",
+    {},
+    withStrategy({ scope: 'the cluster' }),
+    oldTarget,
+    undefined,
+  ],
   ['a standby tenant', {}, { standbyTenants: ['crm'] }, ALONE, { tenant: 'crm' }],
   ['the tenants of a standby cluster', { type: 'STANDBY' }, { standbyTenants: ['crm'] }, ALONE, undefined],
   [

@@ -114,7 +114,7 @@ it('reports a secondary backup as unreadable, because OCP does not return its se
 it("keeps the settings that another OCP needs, and drops the source's IDs", () => {
   const { strategies } = parseBackupStrategy(buildStrategy());
   expect(strategies[0]).toMatchObject({
-    scope: '',
+    scope: 'the cluster',
     summary: expect.stringMatching(/^full/),
   });
   expect(strategies[0]?.settings).toEqual({
