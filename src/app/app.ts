@@ -26,7 +26,6 @@ import {
 import { createSlackApi, createSlackApp } from './slack-app.ts';
 import { connectStorage, createStorage } from './storage.ts';
 
-/** The inputs of {@link startMoveout}. */
 export interface AppOptions {
   readonly config: Config;
   readonly slack: SlackConnectionConfig;

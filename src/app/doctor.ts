@@ -22,7 +22,6 @@ import { formatPlainFailure } from '../slack/messages/failures.ts';
 import { createSlackChecks, logFailedChecks, type SlackCheckOptions } from './slack-checks.ts';
 import { createStorageChecks } from './storage-checks.ts';
 
-/** The inputs of {@link createDiagnosticChecks}. */
 export interface DiagnosticOptions {
   readonly config: Pick<Config, 'admins' | 'approvers' | 'requesters' | 'data' | 'ocps' | 'isPractice'>;
   /** Undefined if Slack is simulated and the simulator is not running. */
@@ -34,7 +33,6 @@ export interface DiagnosticOptions {
   readonly leader: Pick<SocketMonitor, 'assertSoleInstance'> | undefined;
 }
 
-/** Creates the checks of Slack, the storage and each OCP. */
 export function createDiagnosticChecks(options: DiagnosticOptions): DiagnosticCheck[] {
   const { config, slack, backend, ocps, leader } = options;
   return [

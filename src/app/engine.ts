@@ -28,7 +28,6 @@ const RECONCILERS = {
   blocked: reconcileBlockedMigrations,
 };
 
-/** The inputs of {@link createEngineContext}. */
 export interface EngineOptions {
   readonly config: Config;
   readonly stores: EngineStorage;

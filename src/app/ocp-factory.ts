@@ -15,7 +15,6 @@ export const systemMonotonicClock: Clock = {
   now: () => new Date(performance.timeOrigin + performance.now()),
 };
 
-/** The clients of all OCPs that Moveout works with. */
 export interface OcpClientPool {
   readonly ocps: readonly OcpClient[];
   stop(): Promise<void>;

@@ -37,7 +37,6 @@ const BACKGROUND_TIMEOUT_MS = 20_000;
 const SHARED_APP_ADVICE =
   'It receives half of the clicks and commands. Stop it, or give it its own Slack app. Slack may also still count a process that just ended, so run /moveout doctor to confirm.';
 
-/** The inputs of {@link createSlackApi}. */
 export interface SlackApiOptions {
   readonly config: Config;
   readonly access: SlackConnectionConfig;
@@ -83,7 +82,6 @@ export function createSlackApi(options: SlackApiOptions): SlackApi {
   return { access, clients, identity, shutdown, ports };
 }
 
-/** The inputs of {@link createSlackApp}. */
 export interface SlackAppOptions {
   readonly config: Config;
   readonly api: SlackApi;

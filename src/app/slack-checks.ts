@@ -11,7 +11,6 @@ import { formatSetupAdvice, isChannelHidden, type TokenSetting } from '../slack/
 import { toBotIdentity } from '../slack/client/web-client.ts';
 import { fetchGroupMembers, fetchGroupWorkspace } from '../slack/users/user-directory.ts';
 
-/** The inputs of {@link createSlackChecks}. */
 export interface SlackCheckOptions {
   /** A client with the bot token. */
   readonly client: WebClient;
@@ -76,7 +75,6 @@ export async function logSlackProblems(options: SlackCheckOptions, log: Logger):
   logFailedChecks(results, log);
 }
 
-/** Logs a warning for each check that failed. */
 export function logFailedChecks(results: readonly CheckResult[], log: Logger): void {
   for (const { name, kind, message } of results)
     if (kind === 'failed') log.warn('setup check failed', { check: name, problem: message });

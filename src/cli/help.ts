@@ -1,17 +1,14 @@
 /** The text that `--help` prints after the usage of a command. */
 
-/** Follows the list of commands. */
 export const PROGRAM_HELP = `
 Settings are environment variables, which .env.example and docs/configuration.md
 describe. A .env file is loaded only if you pass --env .env.`;
 
-/** Follows the usage of `start`. */
 export const START_HELP = `
 With SLACK_BOT_TOKEN and SLACK_APP_TOKEN, Moveout connects to your Slack
 workspace. Without them, it runs with a Slack simulator and prints its address.
 .env.example and docs/configuration.md describe all settings.`;
 
-/** Follows the usage of `verify`. */
 export const VERIFY_HELP = `
 Without --sign, this only reads, so it is safe while Moveout is running.
 
@@ -30,7 +27,6 @@ Examples:
   moveout verify /backup/moveout
   moveout verify --env .env --sign`;
 
-/** Follows the usage of `simulate-ocp`. */
 export const SIMULATE_OCP_HELP = `
 OCP hz manages example clusters, and OCP sh can take them over. The settings
 that connect Moveout to both are printed to standard output.

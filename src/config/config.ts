@@ -23,7 +23,6 @@ import { EXAMPLE_OCP_NAMES, loadOcpConfigs } from './ocp-config.ts';
 import { policyEnvSchema, toCalendar } from './policy-config.ts';
 import { findUnknownSettings } from './unknown-settings.ts';
 
-/** Moveout's validated configuration. */
 export type Config = ReturnType<typeof loadConfig>;
 
 const INVALID_API_URL =

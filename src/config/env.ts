@@ -92,13 +92,11 @@ export function tryParseUrl(text: string): URL | undefined {
   }
 }
 
-/** Whether the text is a valid `http:` or `https:` URL. */
 export function isHttpUrl(text: string): boolean {
   return /^https?:$/.test(tryParseUrl(text)?.protocol ?? '');
 }
 
 const INVALID_PROXY_URL = 'must be the URL of an HTTP proxy, such as http://proxy.example.com:3128';
-/** Validates the URL of an HTTP proxy. */
 export const httpProxySchema = z.string().refine(isHttpUrl, INVALID_PROXY_URL);
 
 /**

@@ -77,7 +77,6 @@ function findDuplicateUrls(ocps: readonly OcpConnection[]): string[] {
   });
 }
 
-/** Lists the names of all settings of one OCP. */
 export function listOcpSettingNames(ocp: string): string[] {
   return OCP_SETTING_SUFFIXES.map((suffix) => getOcpSettingName(ocp, suffix));
 }

@@ -52,7 +52,6 @@ function validateFreeze(text: string): string | undefined {
   return `"${result.invalidEntry}" is not a date or a date range, such as 2026-12-24..2027-01-02.`;
 }
 
-/** Validates the settings for the channel, permissions, approvals and calendar. */
 export const policyEnvSchema = z.object({
   MOVEOUT_CHANNEL: createPatternSchema(/^[CG][A-Z0-9]+$/, INVALID_CHANNEL).optional(),
   MOVEOUT_REQUESTERS: allowlistSchema.optional(),
@@ -65,7 +64,6 @@ export const policyEnvSchema = z.object({
   MOVEOUT_FREEZE: createValidatedSchema(validateFreeze).optional(),
 });
 
-/** Builds the calendar of off-peak hours and change freezes from validated settings. */
 export function toCalendar(settings: z.infer<typeof policyEnvSchema>): Calendar {
   const { MOVEOUT_TIMEZONE: timezone, MOVEOUT_OFF_PEAK: hours = '', MOVEOUT_FREEZE: dates = '' } = settings;
   const [offPeak, freeze] = [parseOffPeak(hours), parseFreeze(dates, timezone)];

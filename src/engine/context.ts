@@ -18,7 +18,6 @@ import type { RuntimeState, RuntimeStateStore } from './runtime-state.ts';
 import type { Clocks } from './time.ts';
 import type { Timeouts } from './timeouts.ts';
 
-/** The engine's persistent data. */
 export interface EngineStorage {
   readonly requestStore: RequestStore;
   readonly secretStore: SecretStore;
@@ -47,7 +46,6 @@ export interface EngineServices {
   readonly readPassword?: PasswordProvider | undefined;
 }
 
-/** The settings that affect the engine. */
 interface EngineConfig {
   readonly timeouts: Timeouts;
   readonly schedulePolicy: SchedulePolicy;
@@ -95,7 +93,6 @@ export type StepResult =
   | { readonly events: readonly MigrationEvent[] }
   | { readonly requeueAt: Date | undefined };
 
-/** Creates the context for observing one migration of a request. */
 export function createObservationContext(
   engine: EngineContext,
   request: MigrationRequest,

@@ -16,7 +16,6 @@ export interface DurationHistory {
   list(): readonly PastMigration[];
 }
 
-/** Creates an empty {@link DurationHistory}. */
 export function createDurationHistory(): DurationHistory {
   const durationsByRequest = new Map<string, readonly PastMigration[]>();
 

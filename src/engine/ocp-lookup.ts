@@ -2,7 +2,6 @@ import type { OcpRole } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import { type OcpClient, OcpError } from '../ports/ocp-client.ts';
 
-/** The clients of all configured OCPs. */
 export interface OcpClients {
   readonly ocps: readonly OcpClient[];
 }

@@ -69,13 +69,10 @@ export interface RuntimeStateStore {
   getOrCreate(request: Pick<MigrationRequest, 'id' | 'migrations'>, migrationIndex: number): RuntimeState;
   /** Lists the states of a request's migrations in order. Empty if the request is not tracked. */
   list(requestId: string): readonly RuntimeState[];
-  /** Stops tracking a request. */
   delete(requestId: string): void;
-  /** Counts the tracked requests. */
   countRequests(): number;
 }
 
-/** Creates an empty {@link RuntimeStateStore}. */
 export function createRuntimeStateStore(): RuntimeStateStore {
   const statesByRequest = new Map<string, readonly RuntimeState[]>();
   return {

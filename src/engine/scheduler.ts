@@ -18,7 +18,6 @@ const QUEUE_NAMES = ['request', 'migration', 'blocked', 'publish'] as const;
  */
 export type QueueName = (typeof QUEUE_NAMES)[number];
 
-/** The dependencies of a {@link Scheduler}. */
 export interface SchedulerOptions {
   /**
    * Reconciles one queue of a request, and returns when it is next due (`undefined`: not until it is
@@ -31,7 +30,6 @@ export interface SchedulerOptions {
   startTicker?: ((tick: () => void) => () => unknown) | undefined;
 }
 
-/** A running scheduler. */
 export interface Scheduler extends SchedulerPort {
   /** Stops starting reconciliations, and resolves when the running ones have finished. */
   stop(): Promise<void>;

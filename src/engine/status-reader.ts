@@ -33,7 +33,6 @@ export type StatusSources = TimerDependencies &
     | 'schedulePolicy'
   >;
 
-/** Returns the current status of a request. */
 export function getRequestStatus(engine: StatusSources, request: MigrationRequest): RequestStatus {
   const { calendar, approvalTtlMs } = engine.schedulePolicy;
   const context = { now: engine.clock.now(), calendar, approvalTtlMs };
@@ -73,7 +72,6 @@ export function getActivity(
   };
 }
 
-/** Returns what earlier requests have shown. */
 export function getPastObservations({ ocpRecords, durationHistory }: StatusSources): PastObservations {
   return { ocpRecords: ocpRecords.list(), pastMigrations: durationHistory.list() };
 }

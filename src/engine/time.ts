@@ -1,6 +1,5 @@
 import type { Clock } from '../ports/runtime.ts';
 
-/** The two clocks of the engine. */
 export interface Clocks {
   /** The wall clock, for timestamps and schedules. */
   readonly clock: Clock;

@@ -15,7 +15,6 @@ export type CheckResult = { readonly name: string } & (
   | { readonly kind: 'failed'; readonly message: string }
 );
 
-/** One diagnostic check. */
 export interface DiagnosticCheck {
   readonly name: string;
   /** Set if the result names storage locations or OCPs, which in Slack only channel members may see. */

@@ -7,7 +7,6 @@ import { mapStack } from './source-maps.ts';
 
 /** The log levels, from least to most severe. */
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const;
-/** The severity of a log line. */
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
 /** Fields whose values are always replaced entirely. */

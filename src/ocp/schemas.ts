@@ -70,7 +70,6 @@ export const apiClusterSchema = z.object({
     .nullish()
     .catch(undefined),
 });
-/** A cluster as OCP reports it. */
 export type ApiCluster = z.infer<typeof apiClusterSchema>;
 
 /** An entry of a cluster's tenant list. */
@@ -82,7 +81,6 @@ export const apiTenantSchema = z.object({
   /** `PRIMARY`, or `STANDBY` if it replicates a tenant of another cluster. */
   role: z.string().optional(),
 });
-/** A tenant as OCP reports it. */
 export type ApiTenant = z.infer<typeof apiTenantSchema>;
 
 /** A service that runs on a host, such as an OceanBase cluster, an OBProxy or the OCP agent. */
@@ -102,7 +100,6 @@ export const apiHostSchema = z.object({
   status: wordSchema,
   services: z.array(apiServiceSchema),
 });
-/** A host as OCP reports it. */
 export type ApiHost = z.infer<typeof apiHostSchema>;
 
 /** A record of which only the ID and name are used, such as a host type. */
@@ -146,7 +143,6 @@ export const apiSubtaskSchema = z.object({
   startTime: z.string().optional(),
   finishTime: z.string().optional(),
 });
-/** A subtask as OCP reports it. */
 export type ApiSubtask = z.infer<typeof apiSubtaskSchema>;
 
 /** An OCP task, such as a move-out or a takeover. */
@@ -165,7 +161,6 @@ export const apiTaskSchema = z.object({
   startTime: z.string().optional(),
   finishTime: z.string().optional(),
 });
-/** A task as OCP reports it. */
 export type ApiTask = z.infer<typeof apiTaskSchema>;
 
 type RawFields = Readonly<Record<string, unknown>>;

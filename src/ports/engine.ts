@@ -22,7 +22,6 @@ import type { StoredRequest } from './storage.ts';
 /** How long a slash command waits for one OCP. */
 export const COMMAND_TIMEOUT_MS = 5_000;
 
-/** Reads and changes requests. */
 interface RequestUseCases {
   /** Loads an active or archived request with its events; `undefined` if it does not exist. */
   loadRequest(id: string): Promise<StoredRequest | undefined>;
@@ -66,7 +65,6 @@ interface RequestUseCases {
   ): Promise<ActionResult>;
 }
 
-/** Reads, checks and resolves follow-ups. */
 interface FollowUpUseCases {
   /** Lists all tracked clusters and open credential imports, without calling an OCP. */
   listFollowUps(): {
@@ -125,7 +123,6 @@ export interface RequestActivity {
   readonly requestCount: number;
 }
 
-/** The contents of a submitted form. */
 export interface RequestSubmission {
   /** The ID of the Slack modal. The request ID is derived from it, which makes submitting idempotent. */
   readonly viewId: string;

@@ -136,7 +136,6 @@ export interface PrecheckResult {
   readonly cluster?: { readonly name: string; readonly obClusterId: number } | undefined;
 }
 
-/** The schema of a {@link BackupStrategy}, as it is kept in the secret store. */
 export const backupStrategySchema = z.object({
   /** The tenant's name, or `CLUSTER_SCOPE`; see `domain/follow-up/backup-scope.ts`. */
   scope: z.string(),

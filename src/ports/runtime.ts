@@ -1,7 +1,6 @@
 import type { ClusterSpec } from '../domain/cluster/cluster-spec.ts';
 import type { DatabaseAccount } from '../domain/request/secrets.ts';
 
-/** A source of the current time. */
 export interface Clock {
   now(): Date;
 }

@@ -31,7 +31,6 @@ export interface CredentialDelivery {
   ): Promise<void>;
 }
 
-/** Looks up a Slack user's roles. */
 export async function fetchActor(
   { users, admins }: { readonly users: UserDirectory; readonly admins: readonly string[] },
   userId: string,

@@ -32,7 +32,6 @@ const alertEpisodeSchema = z.object({
 /** A problem that the thread has alerted, and that awaits an all-clear or a decision. Times are ISO 8601. */
 export type AlertEpisode = Readonly<z.infer<typeof alertEpisodeSchema>>;
 
-/** The schema of a stored {@link Cursor}. */
 export const cursorSchema = z.object({
   /** The sequence number of the last event that was posted to the thread; initially 0. */
   postedSeq: z.number().int().min(0),
@@ -65,7 +64,6 @@ export const cursorSchema = z.object({
 /** Tracks which of a request's messages were posted to Slack. If it is lost, a message may be posted twice. */
 export type Cursor = Readonly<z.infer<typeof cursorSchema>>;
 
-/** Stores one {@link Cursor} per request. */
 export interface CursorStore {
   loadCursor(id: string): Promise<Cursor>;
   saveCursor(id: string, cursor: Cursor): Promise<void>;

@@ -30,7 +30,6 @@ import {
 import { createReadThrough } from './read-through.ts';
 import { redactSecrets } from './redaction.ts';
 
-/** The inputs of {@link openSandboxes}. */
 export interface SandboxOptions {
   /** How long each simulated subtask takes. */
   readonly subtaskDurationMs: number;

@@ -48,7 +48,6 @@ export interface PanelCluster {
   readonly actions: readonly ConsoleAction[];
 }
 
-/** A simulated OCP. */
 export interface PanelOcp {
   readonly name: string;
   /** A few words on what it is. */

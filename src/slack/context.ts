@@ -9,7 +9,6 @@ import type { SlackClients } from './client/web-client.ts';
 import type { PasswordAttemptLimiter } from './form/password-attempts.ts';
 import type { ModalSessionStore } from './modals/modal-sessions.ts';
 
-/** The settings that affect the Slack app. */
 interface SlackAppConfig {
   /** The ID of the channel in which cards are posted. */
   readonly channel: string;

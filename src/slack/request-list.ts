@@ -12,7 +12,6 @@ async function loadListedRequest(slack: ListSources, request: MigrationRequest):
   return { ...createRequestView(slack, request), cardLink: await slack.fetchCardLink(request.id) };
 }
 
-/** Applies {@link loadListedRequest} to each request. */
 export function loadListedRequests(
   slack: ListSources,
   requests: readonly MigrationRequest[],

@@ -3,7 +3,6 @@ import type { MigrationRequest } from '../domain/request/request.ts';
 import type { SlackContext } from './context.ts';
 import type { RequestView, ViewContext } from './messages/view-context.ts';
 
-/** Returns the current time and the configured time zone. */
 export function createViewContext({
   clock,
   schedulePolicy,

@@ -25,7 +25,6 @@ export function toCardActionId(action: CardAction): string {
 /** The decoded value of a card button or menu item. */
 export interface CardButtonValue {
   readonly action: CardAction;
-  /** The request's ID. */
   readonly id: string;
   /** Detects a click on an outdated card. Empty for an action that only opens a modal. */
   readonly versionToken: string;
@@ -43,13 +42,11 @@ export function parseButtonValue(value = ''): CardButtonValue | undefined {
   return action !== undefined && REQUEST_ID_PATTERN.test(id) ? { action, id, versionToken } : undefined;
 }
 
-/** Matches the action IDs of the buttons of follow-ups. */
 export const FOLLOW_UP_ACTION_PATTERN = /^follow-up\./;
 
 /** The callback ID of their confirmations. It matches {@link CARD_ACTION_PATTERN}. */
 export const FOLLOW_UP_CALLBACK_ID = 'card.follow-up';
 
-/** Returns the action ID of a follow-up's button. */
 export function toFollowUpActionId(kind: FollowUpActionKind): string {
   return `follow-up.${kind}`;
 }

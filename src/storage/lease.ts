@@ -12,7 +12,6 @@ const RENEWALS_PER_TTL = 4;
 const LEASE_HELD_REASON =
   'Another Moveout process is the leader, or was until it stopped uncleanly. This one takes over when the lease is released or expires.';
 
-/** The callbacks of a process that asks for the lease. */
 export interface LeaseCallbacks {
   /**
    * Called before each attempt to acquire the lease, which writes to the storage. If it throws, `acquire` fails
@@ -47,7 +46,6 @@ interface LeaseHolder {
   readonly mark: string | undefined;
 }
 
-/** The inputs of {@link createLease}. */
 export interface LeaseOptions {
   /** A fingerprint of the key or bot token. All processes that share the storage must have the same one. */
   readonly mark: string;

@@ -21,9 +21,7 @@ const DAMAGED_REMEDY = 'Restore it from a backup, or move it out of the storage.
 export type DamagedRecordHandler = (error: Error) => void;
 type RecordSchema<T> = z.ZodType<T & { readonly id: string }>;
 
-/** Parses the file of a tracked cluster. */
 export const storedClusterSchema = withFormatCheck(trackedClusterSchema);
-/** Parses the file of an OCP record. */
 export const storedOcpSchema = withFormatCheck(ocpRecordSchema);
 
 /** A record, and the text of its file. */

@@ -187,7 +187,6 @@ async function readArchived(backend: StorageBackend, id: string): Promise<Reques
   return name === undefined ? undefined : readRecord(backend, `archive/${name}`, storedRequestSchema);
 }
 
-/** Returns when an ended request ended. */
 function getEndTime({ request }: StoredRequest): string {
   return request.endedAt ?? '';
 }

@@ -68,7 +68,6 @@ interface ActionRule {
 
 const isAwaitingApproval = ({ request }: ActionContext) => !request.isApproved && !request.isClosed;
 
-/** The rules of all actions. */
 export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   approve: { role: 'approver', isAvailable: isAwaitingApproval, toEvents: () => [{ type: 'approved' }] },
   reject: {

@@ -19,7 +19,6 @@ export interface ActionInput {
   readonly unreachableOcps?: readonly string[] | undefined;
 }
 
-/** Why an action was denied. */
 export type Denial =
   | NonNullable<ReturnType<typeof checkPermission>>
   | 'stale-card'
@@ -29,7 +28,6 @@ export type Denial =
   | 'requester-unknown'
   | 'action-unavailable';
 
-/** The events that an action produces, or the reason why it is denied. */
 export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly denial: Denial };
 
 /**

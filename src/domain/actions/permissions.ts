@@ -18,7 +18,6 @@ export interface Allowlist {
 /** Why Slack could not tell whether a user holds a role. Only `unknown` may resolve itself. */
 export type RoleLookupFailure = 'channel-inaccessible' | 'slack-app-misconfigured' | 'unknown';
 
-/** Why a user does not hold a role. */
 export type RoleDenial = 'not-full-member' | 'not-in-channel' | 'not-on-allowlist' | RoleLookupFailure;
 
 /** The state of a user's Slack account; `unknown` when Slack did not report it. */

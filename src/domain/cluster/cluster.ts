@@ -73,7 +73,6 @@ export function getClusterKey(cluster: { readonly name: string; readonly obClust
   return `${cluster.name}:${cluster.obClusterId}`;
 }
 
-/** Whether OCP reports the host as offline. */
 export function isOffline(host: Pick<Host, 'status'>): boolean {
   return host.status === 'OFFLINE';
 }

@@ -55,7 +55,6 @@ export interface Blocker {
   readonly isUnread?: true;
 }
 
-/** The result of a check: a blocker or a warning. */
 export type Finding = Blocker | { readonly level: 'warning'; readonly warning: ClusterWarning };
 
 /** Where a cluster is going, and with which other clusters. */
@@ -69,7 +68,6 @@ export interface MigrationPlan {
   readonly hasTenantStrategyApi?: boolean | undefined;
 }
 
-/** Runs all preflight checks for a cluster and returns their blockers and warnings. */
 export function runPreflight(facts: ClusterFacts, plan: MigrationPlan): Finding[] {
   if (facts.isMetadataCluster)
     return [createBlocker({ code: 'metadata-cluster', ...identify(facts.cluster) })];

@@ -34,7 +34,6 @@ const knownWarningSchema = z.discriminatedUnion('code', [
   defineCode('ssh-credential-failed', { ocp, failure: failureSchema }),
 ]);
 
-/** Validates a stored {@link ClusterWarning}. */
 export const clusterWarningSchema = withUnrecognizedCodes(knownWarningSchema);
 /** Something that the requester and the approvers should know about a cluster. It does not block the migration. */
 export type ClusterWarning = Readonly<z.infer<typeof clusterWarningSchema>>;

@@ -2,7 +2,6 @@
 import * as z from 'zod';
 import { isClusterScope } from './backup-scope.ts';
 
-/** Validates a stored {@link PermanentObstacle}. */
 export const permanentObstacleSchema = z.enum(['separate-log-storage', 'storage-key-missing', 'ocp-too-old']);
 /** Why a backup strategy must be recreated manually. It is known before the approval. */
 export type PermanentObstacle = z.infer<typeof permanentObstacleSchema>;

@@ -53,7 +53,6 @@ const clusterImportSchema = credentialExportSchema.extend({
   resolvedBy: z.string().optional(),
 });
 
-/** Validates a stored {@link TrackedCluster}. */
 export const trackedClusterSchema = z.object({
   id: z.string().regex(/^CL-[0-9a-f]{12}$/),
   name: z.string(),

@@ -4,7 +4,6 @@ import type { RoleDenial } from '../actions/permissions.ts';
 import type { FollowUpActionKind } from '../request/events.ts';
 import type { TrackedCluster } from './cluster-record.ts';
 
-/** A user's action on a follow-up. */
 export interface FollowUpAction {
   readonly kind: FollowUpActionKind;
   readonly requestId: string;
@@ -14,7 +13,6 @@ export interface FollowUpAction {
   readonly detail: string;
 }
 
-/** Why an action on a follow-up was denied. */
 export type FollowUpDenial = RoleDenial | 'already-resolved' | 'more-clusters-arrived';
 
 /** The clusters that an action applies to, as they were before it, or the reason why it is denied. */
@@ -74,7 +72,6 @@ export function selectAffectedClusters(
     : { denial: 'more-clusters-arrived' };
 }
 
-/** Returns a cluster's record as it is after a user's action. */
 export function applyFollowUpAction(
   cluster: TrackedCluster,
   action: FollowUpAction,

@@ -38,7 +38,6 @@ export type FollowUp =
   /** It is unknown whether the tenant is backed up, so its backups are reported as neither on nor off. */
   | { readonly kind: 'backups-unknown'; readonly strategy: TrackedStrategy };
 
-/** Derives a cluster's follow-ups from its record and a current observation. */
 export function deriveFollowUps(
   tracked: TrackedCluster,
   { ocps, backups, isBusy, neighbors = [] }: ObservedCluster,

@@ -6,7 +6,6 @@ import { failureSchema } from '../migration/failure.ts';
 import type { Migration } from '../migration/migration.ts';
 import type { MigrationEvent } from '../request/events.ts';
 
-/** Validates a stored {@link OcpRecord}. */
 export const ocpRecordSchema = z.object({
   id: z.string().regex(/^OCP-.+$/),
   /**
@@ -19,7 +18,6 @@ export const ocpRecordSchema = z.object({
 /** The problems that an OCP had when it added hosts during earlier takeovers. */
 export type OcpRecord = Readonly<z.infer<typeof ocpRecordSchema>>;
 
-/** Returns the ID under which an OCP's record is stored. */
 export function toOcpRecordId(ocp: string): string {
   return `OCP-${ocp}`;
 }

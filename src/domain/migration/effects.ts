@@ -48,7 +48,6 @@ export function clearStall(): TransitionEffect {
   return { description: 'continues', step: () => recordEvents({ type: 'stall-cleared' }) };
 }
 
-/** Records that the open operation has succeeded. */
 export function recordSuccess(): TransitionEffect {
   return { description: 'records the success', step: () => recordEvents({ type: 'operation-succeeded' }) };
 }
@@ -125,7 +124,6 @@ export function recreateBackups(): TransitionEffect {
   return { description: 'recreates the backup strategies', step: () => ({ kind: 'recreate-backups' }) };
 }
 
-/** Ends the migration. */
 export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {
   return {
     description: `ends the migration as "${outcome}"`,

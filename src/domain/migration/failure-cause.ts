@@ -6,7 +6,6 @@ import { databaseAccountSchema } from '../request/secrets.ts';
 export const defineCode = <Code extends string, Shape extends z.ZodRawShape>(code: Code, shape: Shape) =>
   z.object({ code: z.literal(code), ...shape });
 
-/** Validates a list of cluster, host, tenant or OCP names. */
 export const namesSchema = z.array(z.string()).readonly();
 
 /** Stands in for a code that a later release has added. Its parameters are dropped. */
@@ -106,7 +105,6 @@ const knownCauseSchema = z.discriminatedUnion('code', [
   ...observationCauseSchemas,
 ]);
 
-/** Validates a stored {@link FailureCause}. */
 export const failureCauseSchema = withUnrecognizedCodes(knownCauseSchema);
 /** What Moveout found to be wrong, as a code with parameters. */
 export type FailureCause = Readonly<z.infer<typeof failureCauseSchema>>;

@@ -46,7 +46,6 @@ export const SECRET_FIELD_BY_FAILURE: Partial<Record<FailureKind, DatabaseAccoun
   'wrong-ssh-credential': 'hosts',
 };
 
-/** Validates a stored {@link Failure}. */
 export const failureSchema = z.object({
   /** Set if Moveout detected the failure itself. */
   cause: failureCauseSchema.optional(),
@@ -82,7 +81,6 @@ const failedSubtaskSchema = z.object({
 /** A failed subtask of an OCP task, as events store it. */
 export type FailedSubtask = Readonly<z.infer<typeof failedSubtaskSchema>>;
 
-/** Validates the stored details of a failed OCP task. */
 export const taskFailureSchema = z.object({
   prohibitRollback: z.boolean(),
   /** The OCP no longer manages the cluster, even though the task failed. */
@@ -95,7 +93,6 @@ export function isCredentialFailure(failure?: Failure): boolean {
   return failure?.kind !== undefined && failure.kind in SECRET_FIELD_BY_FAILURE;
 }
 
-/** The result of a check that did not pass. */
 export interface FailedCheck {
   readonly failure: Failure;
 }

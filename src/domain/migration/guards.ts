@@ -13,17 +13,14 @@ export interface TransitionInput extends Observation {
 /** The condition under which a transition applies. */
 export type Guard = (input: TransitionInput) => boolean;
 
-/** A guard that always holds. */
 export function always(): boolean {
   return true;
 }
 
-/** Creates a guard that holds if both guards do. */
 export function and(first: Guard, second: Guard): Guard {
   return (input) => first(input) && second(input);
 }
 
-/** Negates a guard. */
 export function not(guard: Guard): Guard {
   return (input) => !guard(input);
 }
@@ -36,12 +33,10 @@ export function filterByLocation(
   return migration.clusters.filter((cluster) => locations[cluster] === location);
 }
 
-/** Creates a guard that holds if any cluster is in the location. */
 export function hasClusterLocated(location: ClusterLocation): Guard {
   return (input) => filterByLocation(input, location).length > 0;
 }
 
-/** Creates a guard that holds if every cluster is in the location. */
 export function areAllLocated(location: ClusterLocation): Guard {
   return (input) => filterByLocation(input, location).length === input.migration.clusters.length;
 }
@@ -149,7 +144,6 @@ export function listHostsToRequest(input: TransitionInput): RemainingHost[] {
   return getRemainingHosts(input).filter((host) => needsDeletionRequest(host, input.migration.hostDeletion));
 }
 
-/** Whether the source must still be asked to delete a host. */
 export function hasHostToRequest(input: TransitionInput): boolean {
   return listHostsToRequest(input).length > 0;
 }

@@ -58,7 +58,6 @@ export interface MigrationHistory {
   readonly credentialId?: number | undefined;
 }
 
-/** The history of a migration that has no events yet. */
 export const EMPTY_HISTORY: MigrationHistory = {
   delivered: [],
   files: [],

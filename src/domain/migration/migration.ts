@@ -161,7 +161,6 @@ export function choosesDestination(action: ActionKind): boolean {
   return action === 'roll-back' || action === 'roll-forward';
 }
 
-/** Returns the destination that the migration has after a recovery action. */
 export function getRecoveryDestination(
   { destination, approvedDestination }: MigrationState,
   action: ActionKind,
@@ -216,7 +215,6 @@ export function needsPreparation({ history, knownLocations, destination, operati
   return !hasMovedOut && Object.values(knownLocations).includes('source');
 }
 
-/** Lists the specs of the clusters that are still in the source. */
 export function listSpecsInSource({ clusterSpecs, knownLocations }: Migration): readonly ClusterSpec[] {
   return clusterSpecs.filter((clusterSpec) => knownLocations[getClusterKey(clusterSpec)] === 'source');
 }

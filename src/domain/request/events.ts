@@ -290,7 +290,6 @@ const eventMetadataSchema = z.object({
 });
 const migrationIndexSchema = z.object({ migration: z.number().int().min(0) });
 
-/** Validates a stored {@link RequestEvent}. */
 export const eventSchema = z.intersection(
   eventMetadataSchema,
   z.union([

@@ -242,12 +242,10 @@ interface ApprovalState {
   readonly approvals: readonly Readonly<{ user: string; at: string }>[];
 }
 
-/** Counts the approvals that a request still needs. */
 export function countMissingApprovals({ spec, approvals }: ApprovalState): number {
   return Math.max(0, spec.requiredApprovals - approvals.length);
 }
 
-/** Whether a user has already approved the request. */
 export function hasApproved({ approvals }: Pick<ApprovalState, 'approvals'>, userId: string): boolean {
   return approvals.some((approval) => approval.user === userId);
 }

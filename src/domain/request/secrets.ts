@@ -10,7 +10,6 @@ const newHostSettingsSchema = z.object({
   hostTypeId: z.number().optional(),
 });
 
-/** Validates stored secrets. */
 export const secretsSchema = z.object({
   /** The key with which exported credentials are encrypted. */
   key: z.string().optional(),

@@ -17,9 +17,7 @@ export interface Calendar {
   readonly freeze: readonly TimeRange[];
 }
 
-/** One hour in milliseconds. */
 export const HOUR_MS = 3_600_000;
-/** 24 hours in milliseconds. */
 export const DAY_MS = 24 * HOUR_MS;
 
 /** Yields the off-peak periods within a range, minus freezes. It is lazy because time zone math is slow. */
@@ -61,7 +59,6 @@ export function* excludeFreezes({ from, to }: TimeRange, freeze: readonly TimeRa
   if (start < to) yield { from: start, to };
 }
 
-/** Returns the later of two dates. */
 export function maxDate(a: Date, b: Date): Date {
   return a > b ? a : b;
 }

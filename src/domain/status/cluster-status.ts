@@ -23,7 +23,6 @@ interface ClusterEvidence {
   readonly tracked: ClusterFollowUps | undefined;
 }
 
-/** Derives the status of all clusters of a request. */
 export function listClusterStatuses(
   request: MigrationRequest,
   { migrations: observations = [], trackedClusters = [] }: RequestObservations,

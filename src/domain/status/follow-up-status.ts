@@ -32,7 +32,6 @@ const URGENCY_RANK: Readonly<Record<FollowUp['kind'], number>> = {
   'first-backup': 7,
 };
 
-/** All kinds of follow-up. */
 export const FOLLOW_UP_KINDS: readonly string[] = [...Object.keys(URGENCY_RANK), 'credential-import'];
 
 /** Lists each follow-up of these clusters, the most urgent first. */

@@ -18,7 +18,6 @@ const NEEDS_JUDGMENT: ProblemRule = { ...NEEDS_FIX, recommended: [] };
 /** Moveout resumes automatically after these stalls, so Retry is not a likely action. */
 const WAITING: ProblemRule = { recommended: [], likely: ['roll-back', 'roll-forward'] };
 
-/** The rules of all problem codes. */
 export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'preflight-failed': { ...NEEDS_FIX, isClearedByPreflight: true },
   rejected: NEEDS_FIX,

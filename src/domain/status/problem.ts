@@ -40,7 +40,6 @@ type ProblemCause =
     }
   | { readonly code: 'storage-failed' | 'internal-error' };
 
-/** The code of a {@link Problem}. */
 export type ProblemCode = ProblemCause['code'];
 
 /** A problem with one migration. */
@@ -152,7 +151,6 @@ function classifyTaskFailure(
   };
 }
 
-/** Lists the current problems of one migration. */
 export function listMigrationProblems(
   route: Route,
   migration: Migration,

@@ -18,7 +18,6 @@ import type { MigrationObservation } from './observations.ts';
 /** The steps that a migration can have, in order. A rollback replaces the three before it. */
 const STEP_KINDS = ['preflight', 'credentials', 'move-out', 'host-deletion', 'takeover', 'rollback'] as const;
 
-/** One step of a migration. */
 export interface ProgressStep {
   readonly kind: (typeof STEP_KINDS)[number];
   readonly state: 'done' | 'running' | 'stalled' | 'pending';
@@ -120,7 +119,6 @@ function findSubtask({ subtasks }: Task): ProgressStep['subtask'] {
   return { position: subtasks.indexOf(subtask) + 1, total: subtasks.length, name, host };
 }
 
-/** Returns the step that is running or has stalled, if any. */
 export function findCurrentStep(steps: readonly ProgressStep[] = []): ProgressStep | undefined {
   return steps.find(({ state }) => state === 'running' || state === 'stalled');
 }

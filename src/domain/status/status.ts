@@ -73,7 +73,6 @@ export interface DatabaseStatus {
   readonly asOf?: string | undefined;
 }
 
-/** The status of one cluster of a request. */
 export interface ClusterStatus {
   /** `name:obClusterId` */
   readonly key: string;
@@ -194,7 +193,6 @@ export function listMigrationClusters(
   return clusters.filter((cluster) => cluster.migrationIndex === migrationIndex);
 }
 
-/** Lists the clusters that are in any of these phases. */
 export function listClustersInPhase(
   { clusters }: Pick<RequestStatus, 'clusters'>,
   ...phases: readonly ClusterPhase[]
@@ -212,12 +210,10 @@ export function listWaitingClusters(status: RequestStatus): readonly ClusterStat
   return listClustersInPhase(status, 'queued', 'blocked');
 }
 
-/** Whether no OCP manages the cluster. */
 export function isUnmanaged({ management }: Pick<ClusterStatus, 'management'>): boolean {
   return management.kind === 'unmanaged';
 }
 
-/** Whether two OCPs manage the cluster. */
 export function isManagedTwice({ management }: Pick<ClusterStatus, 'management'>): boolean {
   return management.kind === 'managed' && management.ocps.length > 1;
 }

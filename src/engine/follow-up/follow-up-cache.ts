@@ -24,7 +24,6 @@ export interface FollowUpCache {
   delete(clusterId: string): void;
 }
 
-/** Creates an empty {@link FollowUpCache}. */
 export function createFollowUpCache(): FollowUpCache {
   const entries = new Map<string, FollowUpCacheEntry>();
   return {

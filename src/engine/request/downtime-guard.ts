@@ -6,7 +6,6 @@ import type { EngineContext } from '../context.ts';
 import { appendEvents } from './event-writer.ts';
 
 const DOWNTIME_THRESHOLD_MS = 15 * 60_000;
-/** How often the running process writes a heartbeat. */
 export const HEARTBEAT_INTERVAL_MS = 60_000;
 
 /**

@@ -76,7 +76,6 @@ export function parseBackupStrategy(data: unknown, scope = CLUSTER_SCOPE): Backu
   };
 }
 
-/** Creates a report stating that the strategy of a tenant or other backup scope could not be read. */
 export function createUnreadableBackups(scope: string, reason?: string): BackupReport {
   return { strategies: [], unreadable: [scope], parseError: reason };
 }

@@ -15,7 +15,6 @@ import {
 import { usesSharedStorage } from './assumed-fields.ts';
 
 const CLUSTERS_PATH = '/api/v2/ob/clusters';
-/** The endpoint that lists all hosts of an OCP. */
 export const HOSTS_PATH = '/api/v2/compute/hosts';
 
 /** Functions that fetch an OCP's complete lists of clusters, hosts and OBProxy clusters. */

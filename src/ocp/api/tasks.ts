@@ -94,7 +94,6 @@ const TASK_STATES: Readonly<Record<string, Task['state']>> = {
   CANCELED: 'aborted',
 };
 
-/** Converts OCP's task record to a domain `Task`, with its subtasks in execution order. */
 export function toTask({ operation, subtasks, cluster, tags, ...record }: ApiTask): Task {
   const state = TASK_STATES[record.status] ?? 'unknown';
   const isRollback = operation === 'ROLLBACK' || (state === 'succeeded' && isRolledBack(subtasks));

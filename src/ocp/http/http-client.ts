@@ -6,7 +6,6 @@ import type { OcpConnection, OcpHttpRequest } from './connection.ts';
 import { createResponseParser, isOcpResponse } from './response.ts';
 import { createTransport, type RawResponse, type Transport } from './transport.ts';
 
-/** The default timeouts and size limits for requests to OCP. */
 export const DEFAULT_HTTP_LIMITS = {
   readTimeoutMs: 20_000,
   /** Longer than the read timeout, because OCP may encrypt a file before it responds. */
@@ -16,7 +15,6 @@ export const DEFAULT_HTTP_LIMITS = {
   /** OCP's maximum page size. Fewer pages make it less likely that a list changes while it is read. */
   pageSize: 2_000,
 };
-/** Timeouts and size limits for requests to OCP. */
 export type OcpHttpLimits = typeof DEFAULT_HTTP_LIMITS;
 
 /** The backoff after a rejected password. OCP locks an account after a few failed logins. */
@@ -38,7 +36,6 @@ export interface OcpCallLogEntry {
 /** The low-level client that the modules in `ocp/api` send their requests through. */
 export type OcpHttpClient = ReturnType<typeof createOcpHttpClient>;
 
-/** The dependencies and optional overrides of an {@link OcpHttpClient}. */
 export interface OcpHttpOptions {
   /** Measures backoffs and durations, unaffected by changes to the system time. */
   readonly monotonicClock: Clock;

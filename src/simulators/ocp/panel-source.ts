@@ -29,7 +29,6 @@ const FAILURE_FLAGS: readonly (readonly [PanelFailure['kind'], keyof SimulatorBe
   ['stop-ocp', 'isOff'],
 ];
 
-/** Creates the panel factory for these OCPs. */
 export function createPanelFactory(
   mode: OcpPanelSnapshot['mode'],
   ocps: readonly DescribedOcp[],

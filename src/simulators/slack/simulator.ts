@@ -13,7 +13,6 @@ import { exampleWorkspace, type WorkspaceSeed } from './workspace-seed.ts';
 /** Longer than the clients' keep-alive, so that they never reuse a connection that the server is closing. */
 const KEEP_ALIVE_MS = 60_000;
 
-/** The options for {@link startSlackSimulator}. */
 export interface SlackSimulatorOptions {
   /** The contents of manifest.yml. The bot can use only the commands and scopes that it declares. */
   readonly manifest: string;
@@ -28,7 +27,6 @@ export interface SlackSimulatorOptions {
   readonly ackMs?: number;
 }
 
-/** A running Slack simulator. */
 export interface SlackSimulator {
   /** The URL of the UI, `http://127.0.0.1:<port>/`. */
   readonly url: string;

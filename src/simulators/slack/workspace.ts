@@ -26,7 +26,6 @@ interface WorkspaceOptions {
 /** The simulator's entire state, which is held in memory only. */
 export type Workspace = ReturnType<typeof createWorkspace>;
 
-/** Creates a workspace from its seed. */
 export function createWorkspace(options: WorkspaceOptions) {
   const { seed, manifest, now = Date.now, ackMs = LIMITS.ackMs } = options;
   const timestamps = new TimestampGenerator(now);

@@ -74,7 +74,6 @@ export function buildCheckboxes(
   };
 }
 
-/** The properties that all input blocks share. */
 export interface InputOptions {
   /** The block ID, which field errors refer to. It is usually the element's action ID, too. */
   readonly id: string;
@@ -137,7 +136,6 @@ export function buildModal(options: {
   };
 }
 
-/** The content of a Slack message. */
 export interface MessageContent {
   /** The fallback for notifications and screen readers, which must stand alone. At most 4,000 characters. */
   readonly text: string;

@@ -37,7 +37,6 @@ const INFO_MODAL_TITLES = {
   summary: 'Summary',
 } as const;
 
-/** Registers the listeners for card buttons, confirmation modals and follow-up buttons. */
 export function registerCardListeners(app: App, slack: SlackContext): void {
   app.action<CardClick>(
     { type: 'block_actions', action_id: CARD_ACTION_PATTERN },

@@ -23,7 +23,6 @@ export function createSocketMonitor(client: SocketModeReceiver['client']) {
   const isShared = () => connectionCount > ownSockets.size;
   return {
     isShared,
-    /** Whether a socket is open. */
     isConnected: () => ownSockets.size > 0,
     /** Calls `listener` once, when the next socket opens. */
     onNextConnection: (listener: () => void): void => void client.once('connected', listener),

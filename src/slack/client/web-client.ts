@@ -18,7 +18,6 @@ export interface SlackClients {
   readonly background: WebClient;
 }
 
-/** The settings for connecting to Slack. */
 export interface SlackConnectionConfig {
   readonly botToken: string;
   readonly appToken: string;
@@ -30,7 +29,6 @@ export interface SlackConnectionConfig {
   readonly fetch?: WebClientOptions['fetch'];
 }
 
-/** The connection settings, plus the logger for Slack's SDK. */
 export type SlackClientConfig = SlackConnectionConfig & { readonly logger: BoltLogger };
 
 /**
@@ -145,7 +143,6 @@ function formatLogArgument(argument: unknown): string {
 
 /** Who the bot is, and where its app is installed. */
 export interface BotIdentity {
-  /** The workspace's ID. */
   readonly teamId: string;
   /** The ID of the Enterprise Grid organization; `undefined` unless the app is installed org-wide. */
   readonly orgId?: string | undefined;

@@ -21,7 +21,6 @@ interface Subcommand {
   readonly isOpenToWorkspace?: true;
 }
 
-/** The subcommands of `/moveout`. */
 export const SUBCOMMANDS: readonly Subcommand[] = [
   { name: 'list', handle: handleListCommand },
   { name: 'status', handle: handleStatusCommand },

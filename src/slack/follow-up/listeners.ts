@@ -18,7 +18,6 @@ import { getTextValue } from '../modals/view-state.ts';
 import { FOLLOW_UP_CONFIRMATIONS, OCP_BLOCK_ID } from '../views/follow-up-confirmation.ts';
 import { FOLLOW_UP_ACTION_PATTERN, FOLLOW_UP_CALLBACK_ID, parseFollowUpValue } from '../wire-ids.ts';
 
-/** Registers the listener for the buttons of follow-ups, on a card and in lists. */
 export function registerFollowUpListeners(app: App, slack: SlackContext): void {
   app.action<BlockAction<ButtonAction>>(
     { type: 'block_actions', action_id: FOLLOW_UP_ACTION_PATTERN },

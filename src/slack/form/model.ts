@@ -56,7 +56,6 @@ export function parseSelection(value = '""'): FormSelection {
 /** A start policy, or "At a specific time" before the user has picked the time. */
 export type StartChoice = StartPolicy | { readonly kind: 'at'; readonly at?: undefined };
 
-/** Whether the choice is a complete start policy. */
 export function isStartComplete(start: StartChoice): start is StartPolicy {
   return start.kind !== 'at' || start.at !== undefined;
 }
@@ -193,7 +192,6 @@ export function listBlockers(migration: readonly ClusterFacts[], target?: string
   );
 }
 
-/** Lists the hosts of all clusters in the form. */
 export function listFormHosts({ migrations }: FormModel): Host[] {
   return migrations.flat().flatMap(({ cluster }) => sortHosts(cluster));
 }

@@ -12,7 +12,6 @@ export interface PasswordAttemptLimiter {
   recordFailure(userId: string): void;
 }
 
-/** Creates a {@link PasswordAttemptLimiter} with no recorded failures. */
 export function createPasswordAttemptLimiter(): PasswordAttemptLimiter {
   const failuresByUser = new Map<string, number>();
 

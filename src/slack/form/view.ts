@@ -62,7 +62,6 @@ function formatIntro(form: FormModel, preview: RequestView): string[] {
   ];
 }
 
-/** Renders the placeholder that is shown while the form loads. */
 export function renderLoadingView(): ModalView {
   return buildModal({ callbackId: FORM_CALLBACK_ID, blocks: [buildSection('Loading clusters from OCP…')] });
 }

@@ -18,7 +18,6 @@ export const SUBCOMMAND_HELP = {
   help: { usage: undefined, description: 'Show this list.' },
 } as const;
 
-/** The name of a subcommand of `/moveout`. */
 export type SubcommandName = keyof typeof SUBCOMMAND_HELP;
 
 /** Lists the commands that the first word of `input` may be a typo of. */

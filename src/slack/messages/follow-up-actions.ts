@@ -22,7 +22,6 @@ const NO_LONGER_OPEN = 'This follow-up is no longer open.';
 const IMPORT_RESOLVED =
   'This credential import was already marked as done or dismissed, so your click had no effect.';
 
-/** The wording of all actions on follow-ups. */
 export const FOLLOW_UP_ACTION_TEXTS: Readonly<Record<FollowUpActionKind, FollowUpActionText>> = {
   'complete-import': {
     label: 'Mark as Done',

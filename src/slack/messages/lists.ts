@@ -55,7 +55,6 @@ export function formatOcps(names: readonly string[]): string {
   return joinItems(names.map((name) => `OCP ${name}`));
 }
 
-/** Formats a subtask's name and its host, if any. */
 export function formatSubtaskName({ name, host }: Pick<FailedSubtask, 'name' | 'host'>): string {
   return `"${escapeText(name, 100)}"${host === undefined ? '' : ` on ${formatCode(host)}`}`;
 }

@@ -39,7 +39,6 @@ export interface ModalSessionStore {
   delete(viewId: string): void;
 }
 
-/** Creates an empty {@link ModalSessionStore}. */
 export function createModalSessionStore(): ModalSessionStore {
   const sessions = new Map<string, ModalSession>();
   return {

@@ -23,7 +23,6 @@ export function getSelectedValue(state: ViewState, block: string): string | unde
   return getElementState(state, block)?.selected_option?.value;
 }
 
-/** Returns the selected values of a multi-select or checkbox group. */
 export function getSelectedValues(state: ViewState, block: string): string[] {
   return (getElementState(state, block)?.selected_options ?? []).map(({ value }) => value);
 }

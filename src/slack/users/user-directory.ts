@@ -14,7 +14,6 @@ import { getPlatformErrorCode, wrapSlackError } from '../client/errors.ts';
 import { formatSetupAdvice, isAppSetupError, isChannelHidden } from '../client/setup-advice.ts';
 import type { BotIdentity } from '../client/web-client.ts';
 
-/** Where the app is installed. */
 type Installation = Pick<BotIdentity, 'teamId' | 'orgId'>;
 
 /** The workspace, channel and allowlists against which roles are checked. */

@@ -59,7 +59,6 @@ const MAX_FOLLOW_UPS = 3;
 /** Limits the lines above the buttons, and also those below them. */
 const TEXT_LIMIT = { maxBlocks: 10 };
 
-/** Renders a request's card. */
 export function renderCard(view: RequestView, options: CardOptions = {}): MessageContent {
   const { quote, fields = [], lines = [], imports = [], remarks = [], notes = [] } = describeRequest(view);
   const icon = getStatusIcon(view.status);

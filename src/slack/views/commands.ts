@@ -177,7 +177,6 @@ export function renderDoctorReport(results: readonly CheckResult[]): MessageCont
   ]);
 }
 
-/** Renders `/moveout help`. */
 export function renderHelp(): MessageContent {
   const lines = Object.entries(SUBCOMMAND_HELP).map(
     ([name, { usage, description }]) => `\`${compact(['/moveout', name, usage]).join(' ')}\`: ${description}`,

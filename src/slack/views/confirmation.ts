@@ -31,7 +31,6 @@ import type { RequestView } from '../messages/view-context.ts';
 /** The block ID of the input in which an approver explains a rejection. */
 export const REASON_BLOCK_ID = 'reason';
 
-/** The label of every confirmation's close button. */
 export const CONFIRMATION_CLOSE_LABEL = 'Go Back';
 
 /**

@@ -2,7 +2,6 @@ import { buildSections, type MessageContent } from '../blocks/builders.ts';
 import { truncate } from '../blocks/mrkdwn.ts';
 import type { Reply } from '../messages/timeline.ts';
 
-/** Renders a reply in a request's thread. */
 export function renderReply({ text, notification = text, topic }: Reply): MessageContent {
   const blocks = buildSections(text.split('\n'), { maxBlocks: 40 }).map((block, index) =>
     index === 0 && topic !== undefined ? { ...block, block_id: JSON.stringify(topic) } : block,

@@ -21,7 +21,6 @@ const environmentSchema = z.object({
   MOVEOUT_OCP_PACE_MS: createIntegerSchema(0, 600_000).default(1_000),
 });
 
-/** The names of the OCP simulator's own settings. */
 export const OCP_SIMULATOR_SETTING_NAMES: readonly string[] = Object.keys(environmentSchema.shape);
 
 /** Reads the server's settings. Throws a `ConfigError` that lists every invalid one. */

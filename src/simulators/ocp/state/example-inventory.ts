@@ -80,7 +80,6 @@ const PROXY_HOST: SimulatedHost = {
   services: [{ type: 'OB_PROXY', name: 'obproxy_orders' }, AGENT_SERVICE],
 };
 
-/** Creates a new copy of the example inventory. */
 export function createExampleInventory(): Inventory {
   const clusters: SimulatedCluster[] = [];
   const hosts: SimulatedHost[] = [structuredClone(PROXY_HOST)];

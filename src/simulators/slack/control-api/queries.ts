@@ -72,7 +72,6 @@ function serveDownload(
   });
 }
 
-/** Builds the snapshot from which the UI renders the workspace for a user. */
 function toWorkspaceSnapshot(workspace: Workspace, user: SimulatedUser): WorkspaceSnapshot {
   const { seed, users, channels, views, usergroups } = workspace;
   const home = views.findByUser(user.id, 'home');
@@ -95,7 +94,6 @@ function toWorkspaceSnapshot(workspace: Workspace, user: SimulatedUser): Workspa
   };
 }
 
-/** Converts a stored message to its control API representation. */
 function toMessageSnapshot({ files }: Workspace, message: SimulatedMessage): MessageSnapshot {
   const { channel, ts, threadTs, author, text, blocks, edited, visibleTo } = message;
   const attachments = message.files?.flatMap((id) => files.find(id) ?? []);
@@ -112,7 +110,6 @@ function toMessageSnapshot({ files }: Workspace, message: SimulatedMessage): Mes
   };
 }
 
-/** Converts a modal or Home tab to its control API representation. */
 function toViewSnapshot({ id, hash, body }: StoredView): ViewSnapshot {
   const getLabel = (text: Json | undefined) => (isObject(text) ? asString(text.text) : undefined);
   return {

@@ -3,7 +3,6 @@ import type { JsonObject } from '../shared/protocol.ts';
 
 const COMMON_HEADERS = { 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' };
 
-/** Sends a JSON response. */
 export function sendJson(
   response: ServerResponse,
   body: object,

@@ -85,7 +85,6 @@ function toMessageSurface(
   return { blocks, fields: { ...buildMessageFields(workspace, channel, message), state, response_url } };
 }
 
-/** Finds an element by its block ID and action ID. */
 function findElement(
   blocks: readonly JsonObject[],
   { block_id, action_id }: { readonly block_id: string; readonly action_id: string },

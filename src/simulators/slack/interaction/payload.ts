@@ -52,7 +52,6 @@ export function buildViewFields(workspace: Workspace, view: StoredView): JsonObj
   return { container: { type: 'view', view_id: view.id }, view: toApiView(workspace, view) };
 }
 
-/** Issues a new `response_url`. */
 export function issueResponseUrl(workspace: Workspace, target: ResponseUrlTarget): string {
   return `${workspace.url}response/${workspace.responseUrls.issue(target)}`;
 }

@@ -17,7 +17,6 @@ interface SocketModeOptions {
   readonly now: () => number;
   /** Called when the first socket opens and when the last one closes. */
   readonly onConnectionChange: () => void;
-  /** Called with the payload of each ack. */
   readonly onAck: (payload: JsonObject) => void;
 }
 

@@ -3,7 +3,6 @@ import type { ChannelSeed } from '../workspace-seed.ts';
 import { generateId } from './ids.ts';
 import type { SimulatedUser } from './users.ts';
 
-/** The channels and direct messages of the workspace. */
 export class ChannelStore {
   readonly #byId = new Map<string, SimulatedChannel>();
 

@@ -1,7 +1,6 @@
 import type { JsonObject } from '../shared/protocol.ts';
 import type { TimestampGenerator } from './ids.ts';
 
-/** A message as the simulator stores it. */
 export interface SimulatedMessage {
   readonly channel: string;
   readonly ts: string;

@@ -33,7 +33,6 @@ export function createUsers(seed: WorkspaceSeed): ReadonlyMap<string, SimulatedU
   return new Map(users.map((user) => [user.id, user]));
 }
 
-/** Converts a user to its control API representation. */
 export function toUserSnapshot({ id, name, realName, title, kind }: SimulatedUser): UserSnapshot {
   return { id, name, real_name: realName, title, kind };
 }

@@ -5,7 +5,6 @@ import { sendJson } from '../http/reply.ts';
 import type { JsonObject } from '../shared/protocol.ts';
 import type { Workspace } from '../workspace.ts';
 
-/** A call that an injected fault can affect. */
 export interface InterceptedCall {
   readonly workspace: Workspace;
   readonly response: ServerResponse;

@@ -3,7 +3,6 @@ import { compact } from '../../blocks/mrkdwn.ts';
 import { getElementState } from '../../modals/view-state.ts';
 import type { FormField } from '../model.ts';
 
-/** The block ID of the approvers field. */
 export const APPROVERS_BLOCK_ID = 'approvers';
 
 /** The field that selects approvers. If it is left empty, the configured approver groups are asked. */

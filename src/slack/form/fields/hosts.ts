@@ -21,7 +21,6 @@ import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '.
 import { getSelectedValues, type ViewState } from '../../modals/view-state.ts';
 import { type FormModel, isHostRetained, listFormHosts } from '../model.ts';
 
-/** The block ID of the hosts field. */
 export const HOSTS_BLOCK_ID = 'hosts';
 
 function classifyHosts({ migrations }: FormModel) {

@@ -7,7 +7,6 @@ import { SEVERITY_ICONS } from '../../messages/icons.ts';
 import { getElementState, getSelectedValue, type ViewState } from '../../modals/view-state.ts';
 import { type FormField, type FormModel, isStartComplete, type StartChoice } from '../model.ts';
 
-/** The block ID of the Start select. */
 export const START_BLOCK_ID = 'start';
 
 const START_AT_BLOCK_ID = 'start-at';

@@ -18,9 +18,7 @@ import { getTextValue, type ViewState } from '../../modals/view-state.ts';
 
 /** The block ID of the question how applications connect to clusters that have no linked OBProxy. */
 export const CONNECTION_MODE_BLOCK_ID = 'connection-mode';
-/** The block ID of the SSH credential field. */
 export const CREDENTIAL_BLOCK_ID = 'credential';
-/** The block ID of the host type field. */
 export const HOST_TYPE_BLOCK_ID = 'host-type';
 
 /** The prompts of a modal, and whether it showed those of another OCP first. */

@@ -2,7 +2,6 @@ import { buildOption, buildSelect } from '../../blocks/builders.ts';
 import { getSelectedValue } from '../../modals/view-state.ts';
 import { type FormField, MANUAL_TAKEOVER } from '../model.ts';
 
-/** The block ID of the target OCP select. */
 export const TARGET_OCP_BLOCK_ID = 'target';
 
 const isOffered = (targetOcpNames: readonly string[], target: string | undefined) =>

@@ -11,7 +11,6 @@ import { formatClusters, formatCount, selectPlural } from '../../messages/lists.
 import { formatClockCheckAdvice, formatClockCheckRisk } from '../../messages/problems.ts';
 import type { RequestView } from '../../messages/view-context.ts';
 
-/** The label of the form's submit button. */
 export const SUBMIT_LABEL = 'Request Approval';
 /** The label of the button that reruns the preflight checks. */
 export const CHECK_AGAIN_LABEL = 'Check Again';
