@@ -85,9 +85,9 @@ export function pruneTrackedCluster(
   const { isMigrating, leftAt, handoff, source } = tracked;
   if (isMigrating || tracked.isMetadataCluster || !observed.isCertain || !observed.ocps?.length)
     return tracked;
-  if (leftAt === undefined || now.getTime() - Date.parse(leftAt) > TRACKING_PERIOD_MS)
-    return deriveFollowUps(tracked, observed).some(({ kind }) => kind !== 'handoff-task-failed') ||
-      listCredentialImports([tracked]).length > 0
+  const isExpired = leftAt === undefined || now.getTime() - Date.parse(leftAt) > TRACKING_PERIOD_MS;
+  if (isExpired && listCredentialImports([tracked]).length === 0)
+    return deriveFollowUps(tracked, observed).some(({ kind }) => kind !== 'handoff-task-failed')
       ? tracked
       : undefined;
   const isStillInSource = handoff !== undefined && observed.ocps.includes(source);

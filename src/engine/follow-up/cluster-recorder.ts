@@ -128,9 +128,21 @@ export async function trackMovedClusters(
   request: MigrationRequest,
   migration: Migration,
 ): Promise<void> {
-  for (const clusterSpec of migration.clusterSpecs)
-    if (findTrackedCluster(engine, clusterSpec)?.request !== request.id)
-      await claimCluster(engine, request, clusterSpec);
+  for (const clusterSpec of migration.clusterSpecs) {
+    const tracked = findTrackedCluster(engine, clusterSpec);
+    if (tracked === undefined) await claimCluster(engine, request, clusterSpec);
+    // The strategies that an earlier request has read remain the best that is known.
+    else if (tracked.request !== request.id && !hasMovedOn(tracked, request))
+      await claimCluster(engine, request, clusterSpec, []);
+  }
+}
+
+/** Whether another request is moving a cluster out of another OCP, or has done so since this one was submitted. */
+function hasMovedOn(
+  { source, isMigrating, leftAt = '' }: TrackedCluster,
+  { spec, requestedAt }: MigrationRequest,
+): boolean {
+  return source !== spec.source && (isMigrating || leftAt > requestedAt);
 }
 
 /**

@@ -167,3 +167,29 @@ it('opens the credential import of a cluster that was moved in the consoles befo
     { requestId: id, ocp: 'sh', clusters: [{ name: 'payments' }], files: [] },
   ]);
 });
+
+it('leaves the record of a cluster with the request that has moved it on since', async () => {
+  await harness.close();
+  harness = await createEngineHarness({ thirdOcpName: 'bj' });
+  const outdated = await harness.submitMoveOut('payments');
+  await moveInConsoles();
+  harness.advanceClock(1_000);
+  const hosts = { bj: { credentialId: 7, hostTypeId: 1 } };
+  const id = await harness.submitApprovedMigration(['payments'], { hosts }, { source: 'sh', target: 'bj' });
+  expect(summarizeState(await harness.run(id))).toBe('migrated');
+
+  await harness.approve(outdated);
+  await harness.run(outdated, () => false);
+  expect(harness.engine().trackedClusters.list()).toMatchObject([{ request: id, source: 'sh' }]);
+  expect(listImports()).toMatchObject([{ requestId: id, ocp: 'bj' }]);
+});
+
+it('deletes the backup settings of a cluster that is tracked past 30 days only for its import', async () => {
+  const id = await harness.submitApprovedMigration(['payments']);
+  await harness.run(id);
+  await harness.engine().requestStore.archive(id);
+  harness.advanceClock(31 * DAY_MS);
+  await checkAllClusters(harness.engine());
+  expect(listImports()).toHaveLength(1);
+  expect((await harness.engine().secretStore.listIds()).filter((name) => name !== id)).toEqual([]);
+});

@@ -165,7 +165,7 @@ it('keeps a record beyond 30 days for as long as its credential import is open',
   const open = buildTrackedClusters(migrated);
   const resolved = open.map((tracked) => applyFollowUpAction(tracked, action, GRACE));
   const prune = (tracked: TrackedCluster) => pruneTrackedCluster(tracked, observeIn(['sh']), afterDays(31));
-  expect(open.map(prune)).toEqual(open);
+  expect(open.map(prune)).toEqual([{ ...open[0], isResolved: true }]);
   expect(resolved.map(prune)).toEqual([undefined]);
 });
 
