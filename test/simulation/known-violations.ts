@@ -559,7 +559,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
           ({ at, action, cluster }) => at <= approvedAt && action === 'move-out' && cluster === subject.key,
         );
       const wasUnreadable =
-        subject.request.isClosed &&
+        subject.request.closed !== undefined &&
         wasMovedOutInConsole(subject.key, world) &&
         hadOcpFault(world, listEvents(subject, world, 'closed').at(-1)?.at ?? now(), { ocp: 'hz' });
       return (hadLeft || wasUnreadable) && !isTracked(subject, world);

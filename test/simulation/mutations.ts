@@ -151,8 +151,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'starts a migration in a paused request',
     seed: 15,
     file: 'domain/request/request.ts',
-    search: 'return { ...request, isPaused: true, paused: { by: actor, at, downSince: event.downSince } };',
-    replacement: 'return { ...request, paused: { by: actor, at, downSince: event.downSince } };',
+    search: 'return { ...request, paused: { by: actor, at, downSince: event.downSince } };',
+    replacement: 'return request;',
   },
   {
     title: 'starts a migration after downtime',
@@ -660,7 +660,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'closes a canceled request without looking for its clusters',
     seed: 258,
     file: 'slack/thread/publisher.ts',
-    search: 'if (!request.isClosed || request.endedAt === undefined) return false;',
+    search: 'if (request.closed === undefined || request.endedAt === undefined) return false;',
     replacement: 'return false;',
   },
   {

@@ -66,7 +66,8 @@ interface ActionRule {
   toEvents(request: MigrationRequest, submission: ActionSubmission): EventBody[];
 }
 
-const isAwaitingApproval = ({ request }: ActionContext) => !request.isApproved && !request.isClosed;
+const isAwaitingApproval = ({ request }: ActionContext) =>
+  !request.isApproved && request.closed === undefined;
 
 export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   approve: { role: 'approver', isAvailable: isAwaitingApproval, toEvents: () => [{ type: 'approved' }] },
@@ -99,14 +100,15 @@ export const ACTIONS: Readonly<Record<ActionKind, ActionRule>> = {
   },
   resume: {
     role: 'operator',
-    isAvailable: ({ request, active, hasPending }) => hasPending && request.isPaused && active === undefined,
+    isAvailable: ({ request, active, hasPending }) =>
+      hasPending && request.paused !== undefined && active === undefined,
     isHarmless: (request) => !isPausedAfterDowntime(request) && !request.migrations.some(isReadyToStart),
     toEvents: () => [{ type: 'resumed' }],
   },
   pause: {
     role: 'operator',
     isAvailable: ({ request, active, hasPending }) =>
-      hasPending && !request.isPaused && !isCanaryPending(request) && active !== undefined,
+      hasPending && request.paused === undefined && !isCanaryPending(request) && active !== undefined,
     toEvents: () => [{ type: 'paused' }],
   },
   cancel: {

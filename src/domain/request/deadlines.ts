@@ -25,7 +25,7 @@ export function findNextDeadline(
   approvalTtlMs: number,
 ): Deadline | undefined {
   const expired = { type: 'closed', outcome: 'expired' } as const;
-  if (request.isClosed) return undefined;
+  if (request.closed !== undefined) return undefined;
   if (request.isApproved) {
     const validUntil = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_VALIDITY_MS);
     return request.migrations.some(isPending) ? { at: validUntil, event: expired } : undefined;

@@ -24,19 +24,21 @@ import type {
   StoredLifecycleEvent,
   StoredMigrationEvent,
 } from './events.ts';
-import { endWaitingIfClosed, type MigrationSequence, shouldPauseRequest } from './sequencing.ts';
+import { endWaitingIfClosed, shouldPauseRequest } from './sequencing.ts';
 
 /** The current state of a request. Times are ISO 8601. */
-export interface MigrationRequest extends MigrationSequence {
+export interface MigrationRequest {
   readonly id: string;
   /** The number of events applied so far. */
   readonly seq: number;
   readonly spec: RequestSpec;
   readonly requestedAt: string;
   readonly isReminded: boolean;
+  readonly isApproved: boolean;
   readonly approvals: readonly Readonly<{ user: string; at: string }>[];
   /** Every decision of a user, the oldest first. */
   readonly decisions: readonly Decision[];
+  /** Set once the request was rejected, was canceled or has expired. */
   readonly closed?: Readonly<Omit<Extract<LifecycleEvent, { type: 'closed' }>, 'type'> & { by: string }>;
   /**
    * Set while the request is paused, by a user or by Moveout. `migration` is the index of the migration whose
@@ -73,14 +75,7 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     clusterSpecs,
     history: EMPTY_HISTORY,
   }));
-  const initialState = {
-    isApproved: false,
-    isPaused: false,
-    isClosed: false,
-    isReminded: false,
-    approvals: [],
-    decisions: [],
-  };
+
   return rest.reduce(applyEvent, {
     id,
     seq: 1,
@@ -88,7 +83,10 @@ export function foldRequest(id: string, events: readonly RequestEvent[]): Migrat
     requestedAt: at,
     since: at,
     migrations,
-    ...initialState,
+    isApproved: false,
+    isReminded: false,
+    approvals: [],
+    decisions: [],
   });
 }
 
@@ -118,7 +116,7 @@ export function applyEvent(before: MigrationRequest, event: RequestEvent): Migra
 }
 
 function endIfComplete(request: MigrationRequest, at: string): MigrationRequest {
-  const migrations = endWaitingIfClosed(request.migrations, request.isClosed);
+  const migrations = endWaitingIfClosed(request.migrations, request.closed !== undefined);
   const hasJustEnded =
     request.endedAt === undefined && migrations.every(({ outcome }) => outcome !== undefined);
   return { ...request, migrations, ...(hasJustEnded ? { endedAt: at } : {}) };
@@ -137,15 +135,15 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
     case 'reminded':
       return { ...request, isReminded: true };
     case 'closed':
-      return { ...request, isClosed: true, closed: { ...event, by: actor } };
+      return { ...request, closed: { ...event, by: actor } };
     case 'paused':
-      return { ...request, isPaused: true, paused: { by: actor, at, downSince: event.downSince } };
+      return { ...request, paused: { by: actor, at, downSince: event.downSince } };
     case 'follow-up-decided':
       return request;
     case 'resumed':
       return {
         ...request,
-        isPaused: false,
+
         paused: undefined,
         since: at,
         migrations: request.migrations.map(resetFailures),
@@ -175,8 +173,8 @@ function applyMigrationEvent(request: MigrationRequest, event: StoredMigrationEv
     ...request,
     migrations,
     since: releasesNextMigration(event, before) ? event.at : request.since,
-    ...(pausedBy && !request.isPaused
-      ? { isPaused: true, paused: { by: pausedBy, at: event.at, migration: event.migration } }
+    ...(pausedBy && request.paused === undefined
+      ? { paused: { by: pausedBy, at: event.at, migration: event.migration } }
       : {}),
   };
 }

@@ -8,12 +8,11 @@ import {
 } from '../migration/migration.ts';
 
 /** The fields of a request that determine which migration runs next. */
-export interface MigrationSequence {
+interface MigrationSequence {
   readonly migrations: readonly MigrationState[];
   readonly isApproved: boolean;
-  readonly isPaused: boolean;
-  /** Whether the request was rejected, was canceled or has expired. */
-  readonly isClosed: boolean;
+  /** Set while the request is paused. */
+  readonly paused?: object | undefined;
 }
 
 const isUnfinished = ({ outcome }: MigrationState) => outcome === undefined;
@@ -21,13 +20,13 @@ const isUnfinished = ({ outcome }: MigrationState) => outcome === undefined;
 type NextInSequence = number | 'approval' | 'operator' | 'resume' | 'none';
 
 /** Returns the index of the migration to work on now, or the reason why there is none. */
-export function selectNextMigration({ migrations, isApproved, isPaused }: MigrationSequence): NextInSequence {
+export function selectNextMigration({ migrations, isApproved, paused }: MigrationSequence): NextInSequence {
   const activeIndex = migrations.findIndex(isInProgress);
   // A migration in progress comes first. If it is stalled, the others wait for it.
   if (activeIndex >= 0) return migrations[activeIndex]?.stallReason === undefined ? activeIndex : 'operator';
   if (!migrations.some(isUnfinished)) return 'none';
   if (!isApproved) return 'approval';
-  if (isPaused) return 'resume';
+  if (paused !== undefined) return 'resume';
   // A blocked migration does not delay the others.
   const readyIndex = migrations.findIndex(isReadyToStart);
   return readyIndex >= 0 ? readyIndex : 'operator';

@@ -218,7 +218,7 @@ function findFutureStart(request: MigrationRequest, context: StatusContext): str
   const { now } = context;
   const at = now.toISOString();
   const approvals = request.isApproved ? request.approvals : [{ user: request.spec.requester, at }];
-  const since = request.isApproved && !request.isPaused ? request.since : at;
+  const since = request.isApproved && request.paused === undefined ? request.since : at;
   const start = getNextStartTime({ spec: request.spec, approvals, since }, now, context);
   return start !== 'never' && start > now ? start.toISOString() : undefined;
 }
@@ -260,7 +260,8 @@ function deriveEstimate(
     endsAt: schedule.end.toISOString(),
     durationMs: schedule.ms,
     nights: schedule.nights.map(({ begin, clusters }) => ({ startsAt: begin.toISOString(), clusters })),
-    isLowerBound: request.isPaused || isCanaryPending(request) || isRollingBack || problems.length > 0,
+    isLowerBound:
+      request.paused !== undefined || isCanaryPending(request) || isRollingBack || problems.length > 0,
   };
 }
 

@@ -205,7 +205,7 @@ export async function trackMissingClusters(engine: EngineContext, request: Migra
     .flatMap(({ clusterSpecs }) => clusterSpecs)
     .filter((clusterSpec) => findTrackedCluster(engine, clusterSpec) === undefined);
   const source = engine.ocps.find(({ name }) => name === request.spec.source);
-  if (!request.isClosed || untracked.length === 0 || source === undefined) return;
+  if (request.closed === undefined || untracked.length === 0 || source === undefined) return;
   const listing = await fetchListing(source, engine.timeouts.ocpResponseMs);
   if (!('clusters' in listing)) return;
   for (const clusterSpec of untracked) {

@@ -85,7 +85,7 @@ export async function reconcileNextMigration(
 
 /** The next migration is observed even during a pause after downtime, because its cluster may be unmanaged by now. */
 function ignoreDowntimePause(request: MigrationRequest): MigrationRequest {
-  return isPausedAfterDowntime(request) ? { ...request, isPaused: false } : request;
+  return isPausedAfterDowntime(request) ? { ...request, paused: undefined } : request;
 }
 
 /**

@@ -9,7 +9,7 @@ import { getTimeAfter } from '../time.ts';
 /** Waits for the start time, or ends a migration that has missed it. Returns `undefined` if it may proceed. */
 export function waitForStart({ engine, request, migration, runtime }: StepContext): StepResult | undefined {
   if (mayHaveLeftSource(migration) || migration.stallReason !== undefined) return undefined;
-  if (request.isPaused) return { requeueAt: getTimeAfter(engine, engine.timeouts.stalledPollMs) };
+  if (request.paused !== undefined) return { requeueAt: getTimeAfter(engine, engine.timeouts.stalledPollMs) };
   const now = engine.clock.now();
   const startTime = getNextStartTime(request, now, engine.schedulePolicy);
   if (startTime === 'never')

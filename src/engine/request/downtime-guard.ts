@@ -36,6 +36,6 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
 }
 
 /** A request that awaits approval needs no pause, because it cannot start without a new decision. */
-function needsDowntimePause({ isApproved, isPaused, migrations }: MigrationRequest): boolean {
-  return isApproved && !isPaused && migrations.some(isPending);
+function needsDowntimePause({ isApproved, paused, migrations }: MigrationRequest): boolean {
+  return isApproved && paused === undefined && migrations.some(isPending);
 }

@@ -146,7 +146,7 @@ export function createPublisher(
   /** The closing message of a canceled or expired request names locations, so it waits until they are confirmed. */
   async function isLocationUnconfirmed(stored: StoredRequest): Promise<boolean> {
     const { request } = stored;
-    if (!request.isClosed || request.endedAt === undefined) return false;
+    if (request.closed === undefined || request.endedAt === undefined) return false;
     const cursor = await loadCursor(request.id);
     const isOverdue = clock.now().getTime() - Date.parse(request.endedAt) > MAX_CONFIRMATION_MS;
     if (cursor.postedSeq >= request.seq || isOverdue) return false;

@@ -21,7 +21,7 @@ it('pauses once after the canary until an operator resumes', async () => {
   const clusters = [['search:1006'], ['payments:1001'], ['loyalty:1007']];
   const id = await harness.submitApprovedMigration(clusters, {}, { pauseAfterFirst: true });
   // The first migration is blocked, so the second one is the canary.
-  const paused = await harness.run(id, ({ isPaused }) => isPaused);
+  const paused = await harness.run(id, ({ paused }) => paused !== undefined);
   expect(listStates(paused)).toEqual(['blocked', 'migrated', 'scheduled']);
   // A planned pause does not count as a stall.
   expect(getRequestStatus(harness.engine(), paused).attentionSince).toBeUndefined();

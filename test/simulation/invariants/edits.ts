@@ -71,7 +71,7 @@ export function showsCurrentChecklist(subject: ShownSubject, world: World): bool
   const isDue = subject.status.endedAt !== undefined || subject.request.migrations.length > 1;
   // The closing message of a canceled request waits up to ten minutes for an unexpected location to be confirmed.
   const isHeldBack =
-    subject.request.isClosed &&
+    subject.request.closed !== undefined &&
     (world.journal.list('console').length > 0 ||
       hadOcpFault(world, now() - MINUTE, { modes: ['empty', 'stale', 'restored'] })) &&
     getIdleMs(subject, world) < 11 * MINUTE;

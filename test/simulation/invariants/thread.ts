@@ -202,8 +202,8 @@ export function mentionsWhoeverIsNeeded(subject: ShownSubject, world: World): bo
       return replies.some(({ notified }) => notified.includes(NOMINEE));
     const isIdle = !request.migrations.some(isInProgress);
     const pauses =
-      request.isPaused &&
-      !before?.isPaused &&
+      request.paused !== undefined &&
+      before?.paused === undefined &&
       isIdle &&
       (event.type === 'ended' || event.actor === 'moveout');
     const endsNight = event.type === 'scheduled' && request.migrations.some(hasSucceeded);
@@ -281,7 +281,7 @@ export function mentionsOnlyWhenNeeded({ topic, notified }: Post, subject: Subje
     entry === undefined ||
     entry.event.actor === REQUESTER ||
     entry.request.endedAt !== undefined ||
-    entry.request.isPaused
+    entry.request.paused !== undefined
   )
     return true;
   // The end of a night is announced with the next start.

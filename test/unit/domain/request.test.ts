@@ -108,7 +108,8 @@ it.each<[string, readonly MigrationEvent[], { isPaused: boolean; since: Date }]>
   ],
 ])('sets the pause and the earliest next start when a migration %s', (_, events, { isPaused, since }) => {
   const request = buildRequest([approved, ...inFirstMigration(...events)], TWO_MIGRATIONS);
-  expect(request).toMatchObject({ isPaused, since: since.toISOString() });
+  expect(request.paused !== undefined).toBe(isPaused);
+  expect(request.since).toBe(since.toISOString());
 });
 
 describe('a migration that someone has moved in a console', () => {

@@ -42,7 +42,7 @@ it('asks the requester and the approver to check the canary after it has migrate
     {},
     { pauseAfterFirst: true },
   );
-  const line = await runAndFormatLastEvent(id, ({ isPaused }) => isPaused);
+  const line = await runAndFormatLastEvent(id, ({ paused }) => paused !== undefined);
   for (const expected of [ADA, GRACE, 'payments', 'Resume']) expect(line).toContain(expected);
 });
 
