@@ -144,7 +144,7 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
     (options.scheduleHourly ?? runEveryHour)(() => refreshFollowUps(engine), config.calendar.timezone),
   );
   const active = await engine.requestStore.listActive();
-  for (const { request } of active) scheduler.enqueue(request.id);
+  for (const request of active) scheduler.enqueue(request.id);
   enqueueUnpostedDecisions(engine).catch((error: unknown) => internalErrors.report('startup', error));
   monitor.serveStatus(engine);
   monitor.checks.push(...createHealthChecks(engine, api.clients, damagedFiles, slackApp.socketMonitor));

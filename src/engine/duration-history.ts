@@ -27,7 +27,7 @@ export function createDurationHistory(): DurationHistory {
     record,
     async load(requestStore) {
       const newestFirst = await requestStore.listEnded(MAX_LOADED_REQUESTS);
-      for (const { request } of newestFirst.toReversed()) record(request);
+      for (const request of newestFirst.toReversed()) record(request);
     },
     list: () => [...durationsByRequest.values()].flat(),
   };

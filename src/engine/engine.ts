@@ -33,10 +33,9 @@ export function createEngine(
     loadRequest: (id) => requestStore.read(id),
     requireRequest: (id) => requireRequest(context, id),
     loadOpenRequests: () => loadOpenRequests(context),
-    loadEndedRequests: async (...args) =>
-      (await requestStore.listEnded(...args)).map(({ request }) => request),
+    loadEndedRequests: (...args) => requestStore.listEnded(...args),
     hasActiveRequest: async (userId) =>
-      (await requestStore.listActive()).some(({ request }) => request.spec.requester === userId),
+      (await requestStore.listActive()).some(({ spec }) => spec.requester === userId),
     getStatus: (request) => getRequestStatus(context, request),
     getActivity: (request) => getActivity(context, request),
     fetchTaskReport: (request) => fetchTaskReport(context, request),

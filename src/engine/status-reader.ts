@@ -43,7 +43,7 @@ export function getRequestStatus(engine: StatusSources, request: MigrationReques
 export async function loadStatusReport(
   engine: StatusSources & Pick<EngineContext, 'requestStore'>,
 ): Promise<StatusReport> {
-  const statuses = (await engine.requestStore.listActive()).map(({ request }) =>
+  const statuses = (await engine.requestStore.listActive()).map((request) =>
     getRequestStatus(engine, request),
   );
   const { trackedClusters, credentialImports } = listFollowUps(engine);

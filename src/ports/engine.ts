@@ -25,8 +25,8 @@ export const COMMAND_TIMEOUT_MS = 5_000;
 interface RequestUseCases {
   /** Loads an active or archived request with its events; `undefined` if it does not exist. */
   loadRequest(id: string): Promise<StoredRequest | undefined>;
-  /** Like `loadRequest`, but throws a `StorageError` if the request does not exist. */
-  requireRequest(id: string): Promise<StoredRequest>;
+  /** Loads an active or archived request, and throws a `StorageError` if it does not exist. */
+  requireRequest(id: string): Promise<MigrationRequest>;
   /** Loads the requests that have not ended, oldest first. */
   loadOpenRequests(): Promise<readonly MigrationRequest[]>;
   /** Loads ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
@@ -45,7 +45,9 @@ interface RequestUseCases {
    */
   checkSecrets(check: SecretCheck): Promise<SecretCheckResult>;
   /** Opens a request. If an open one includes one of its clusters, returns that one as `busy`. */
-  submitRequest(submission: RequestSubmission): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
+  submitRequest(
+    submission: RequestSubmission,
+  ): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }>;
   /**
    * Returns what a user must see and enter to confirm an action, or why it is denied. It stores nothing.
    *

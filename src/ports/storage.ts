@@ -72,7 +72,7 @@ export interface CursorStore {
 /** The event store for requests. A write is durable once it resolves. */
 export interface RequestStore extends CursorStore {
   /** Atomically creates a request. If an open request includes one of its clusters, returns that one as `busy`. */
-  open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: StoredRequest }>;
+  open(id: string, event: RequestEvent): Promise<{ opened: StoredRequest } | { busy: MigrationRequest }>;
   /**
    * Appends events if the request still equals `expected`, and otherwise returns its current state as `conflict`.
    * An archived request stays archived.
@@ -84,9 +84,9 @@ export interface RequestStore extends CursorStore {
   /** Reads an active or archived request; `undefined` if it does not exist. */
   read(id: string): Promise<StoredRequest | undefined>;
   /** Lists the requests that are not archived yet, oldest first. */
-  listActive(): Promise<readonly StoredRequest[]>;
+  listActive(): Promise<readonly MigrationRequest[]>;
   /** Lists ended requests, most recent first. `cluster` filters them by a cluster as a user would type it. */
-  listEnded(limit: number, cluster?: string): Promise<readonly StoredRequest[]>;
+  listEnded(limit: number, cluster?: string): Promise<readonly MigrationRequest[]>;
   /** Whether `listActive` has skipped a file that it could not read. */
   hasSkippedRecords(): boolean;
   /** Moves an ended request to the archive. Idempotent. */

@@ -63,17 +63,17 @@ export async function openRequestStore(
   }
   /** Whether the latest listing skipped a file. */
   let hasSkipped = false;
-  async function listActive(handleDamaged = onDamaged): Promise<readonly StoredRequest[]> {
-    const requests: StoredRequest[] = [];
+  async function listActive(handleDamaged = onDamaged): Promise<readonly MigrationRequest[]> {
+    const requests: MigrationRequest[] = [];
     let isIncomplete = false;
     const skip = (error: Error) => {
       isIncomplete = true;
       handleDamaged?.(error);
     };
     for await (const file of readRecords(backend, 'active', storedRequestSchema, skip, activeFiles))
-      requests.push(file);
+      requests.push(file.request);
     hasSkipped = isIncomplete;
-    return requests.sort((a, b) => a.request.requestedAt.localeCompare(b.request.requestedAt));
+    return requests.sort((a, b) => a.requestedAt.localeCompare(b.requestedAt));
   }
   /** Reads a request that must exist, with the path of its file. */
   async function locate(id: string): Promise<{ file: RequestFile; path: string }> {
@@ -100,7 +100,7 @@ export async function openRequestStore(
         if ((await read(id)) !== undefined) throw new Error(`The request ID ${id} is already in use.`);
         const lockKeys = listLockKeys(foldRequest(id, [event]).spec);
         const activeRequests = await listActive(throwUnreadableRequest);
-        const busy = activeRequests.find(({ request }) => holdsAnyLock(request, lockKeys));
+        const busy = activeRequests.find((request) => holdsAnyLock(request, lockKeys));
         if (busy !== undefined) return { busy };
         const file = validate(requestSchema, { id, events: [event], cursor: { postedSeq: 0 } });
         return { opened: await write(getActivePath(id), file, [event]) };
@@ -115,14 +115,14 @@ export async function openRequestStore(
         return { appended: await write(path, { ...current, events, request }, newEvents) };
       }),
     async listEnded(limit, cluster) {
-      const isWanted = ({ request }: StoredRequest) =>
+      const isWanted = (request: MigrationRequest) =>
         cluster === undefined ||
         request.spec.migrations.flat().some((spec) => matchesClusterName(cluster, spec));
-      const requests = (await listActive()).filter((file) => hasEnded(file.request) && isWanted(file));
+      const requests = (await listActive()).filter((request) => hasEnded(request) && isWanted(request));
       const maxCandidates = requests.length + limit;
-      for await (const file of readRecords(backend, 'archive', storedRequestSchema)) {
+      for await (const { request } of readRecords(backend, 'archive', storedRequestSchema)) {
         // A request with an outdated copy in the archive is already listed.
-        if (isWanted(file) && !requests.some(({ request }) => request.id === file.id)) requests.push(file);
+        if (isWanted(request) && !requests.some(({ id }) => id === request.id)) requests.push(request);
         if (requests.length === maxCandidates) break;
       }
       return requests.sort((a, b) => getEndTime(b).localeCompare(getEndTime(a))).slice(0, limit);
@@ -151,8 +151,8 @@ function validate<T>(schema: z.ZodType<T>, value: unknown): T {
 }
 
 /** The name starts with the end time, so the archive sorts chronologically. */
-function getArchivePath(file: StoredRequest): string {
-  return `archive/${getEndTime(file).replaceAll(/[:.]/g, '-')}-${file.request.id}.json`;
+function getArchivePath({ request }: StoredRequest): string {
+  return `archive/${getEndTime(request).replaceAll(/[:.]/g, '-')}-${request.id}.json`;
 }
 
 function throwUnreadableRequest(): never {
@@ -187,7 +187,7 @@ async function readArchived(backend: StorageBackend, id: string): Promise<Reques
   return name === undefined ? undefined : readRecord(backend, `archive/${name}`, storedRequestSchema);
 }
 
-function getEndTime({ request }: StoredRequest): string {
+function getEndTime(request: MigrationRequest): string {
   return request.endedAt ?? '';
 }
 

@@ -137,7 +137,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title: 'After a kill at any of these steps and a restart, the migration continues and runs once',
     file: 'app/app.ts',
-    search: 'for (const { request } of active) scheduler.enqueue(request.id);',
+    search: 'for (const request of active) scheduler.enqueue(request.id);',
     replacement: '',
     needsBuild: true,
     failure: /Operation 1 was not accepted/,

@@ -144,7 +144,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'forgets the open requests at startup',
     seed: 16,
     file: 'app/app.ts',
-    search: 'for (const { request } of active) scheduler.enqueue(request.id);',
+    search: 'for (const request of active) scheduler.enqueue(request.id);',
     replacement: '',
   },
   {

@@ -299,7 +299,7 @@ export async function createEngineHarness({
   async function submit(spec: RequestSpec, secrets: RequestSecrets): Promise<string> {
     const viewId = `V${spec.migrations.flat().map(getClusterKey).join()}${now.getTime()}`;
     const result = await submitRequest(engine, { viewId, spec, secrets });
-    if ('busy' in result) throw new Error(`${result.busy.request.id} is open.`);
+    if ('busy' in result) throw new Error(`${result.busy.id} is open.`);
     return result.opened.request.id;
   }
 

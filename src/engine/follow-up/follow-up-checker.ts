@@ -275,7 +275,7 @@ function toObservedBackups(
 export async function checkAllClusters(engine: EngineContext): Promise<void> {
   const startedAt = engine.clock.now();
   await checkClusters(engine);
-  const activeIds = new Set((await engine.requestStore.listActive()).map(({ request }) => request.id));
+  const activeIds = new Set((await engine.requestStore.listActive()).map(({ id }) => id));
   for (const tracked of engine.trackedClusters.list()) {
     const { observation, observedAt, unconfirmed } = engine.followUpCache.get(tracked.id);
     // A cluster that never left its source needs no backup strategies restored.

@@ -75,7 +75,7 @@ export async function handleAction(
 ): Promise<ActionResult> {
   const [actor, stored] = await Promise.all([fetchActor(engine, userId), requireRequest(engine, requestId)]);
   let observed: readonly number[] = [];
-  return appendEvents<Denial>(engine, stored.request, {
+  return appendEvents<Denial>(engine, stored, {
     actor: userId,
     async decide(request) {
       const decision = await decideOnFreshData(engine, request, action, actor);

@@ -25,7 +25,7 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
   if (downtimeMs < HEARTBEAT_INTERVAL_MS / 2) return false;
   const wasDown = downtimeMs > DOWNTIME_THRESHOLD_MS;
   if (wasDown)
-    for (const { request } of await requestStore.listActive())
+    for (const request of await requestStore.listActive())
       await appendEvents(engine, request, {
         decide: (current) => ({
           events: needsDowntimePause(current) ? [{ type: 'paused', downSince: lastHeartbeat }] : [],

@@ -1,7 +1,6 @@
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { hasEnded } from '../../domain/request/request.ts';
 import { StorageError } from '../../ports/errors.ts';
-import type { StoredRequest } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 
 /**
@@ -12,17 +11,15 @@ import type { EngineContext } from '../context.ts';
 export async function requireRequest(
   { requestStore }: Pick<EngineContext, 'requestStore'>,
   requestId: string,
-): Promise<StoredRequest> {
+): Promise<MigrationRequest> {
   const stored = await requestStore.read(requestId);
   if (stored === undefined) throw new StorageError(`There is no request ${requestId}.`);
-  return stored;
+  return stored.request;
 }
 
 /** Loads the requests that have not ended, oldest first. */
 export async function loadOpenRequests({
   requestStore,
 }: Pick<EngineContext, 'requestStore'>): Promise<MigrationRequest[]> {
-  return (await requestStore.listActive())
-    .map(({ request }) => request)
-    .filter((request) => !hasEnded(request));
+  return (await requestStore.listActive()).filter((request) => !hasEnded(request));
 }

@@ -48,7 +48,7 @@ export function registerCardListeners(app: App, slack: SlackContext): void {
       // Cards never appear in a modal, so a click from there is ignored.
       if (value === undefined || body.view !== undefined) return;
       await withRequestId(value.id, async () => {
-        const { request } = await slack.engine.requireRequest(value.id);
+        const request = await slack.engine.requireRequest(value.id);
         if (!(await redirectStaleCard(slack, body, value.id)))
           await handleCardClick(slack, body, request, value);
       });

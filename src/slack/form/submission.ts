@@ -67,8 +67,8 @@ async function submitOrReportConflict(
     action: 'submit form',
     reason: 'cluster in open request',
   };
-  slack.log.warn('denied', { request: result.busy.request.id, ...denial });
-  const text = await explainExistingRequest(slack, result.busy.request);
+  slack.log.warn('denied', { request: result.busy.id, ...denial });
+  const text = await explainExistingRequest(slack, result.busy);
   return { text, ...renderNoticeModal(text, []) };
 }
 

@@ -53,7 +53,7 @@ async function advanceOneDay(): Promise<void> {
   const { requestStore } = harness.engine();
   harness.advanceClock(DAY_MS);
   await checkClustersTwice();
-  for (const { request } of await requestStore.listActive()) {
+  for (const request of await requestStore.listActive()) {
     await requestStore.saveCursor(request.id, {
       postedSeq: request.seq,
       areRemindersDone: listFollowUps().length === 0,

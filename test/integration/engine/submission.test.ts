@@ -30,7 +30,7 @@ it('creates one request when the same form is submitted repeatedly or concurrent
 it('allows only one open request per cluster', async () => {
   const first = await submit('V1');
   const second = await submit('V2');
-  expect('busy' in second && second.busy.request).toEqual('opened' in first && first.opened.request);
+  expect('busy' in second && second.busy).toEqual('opened' in first && first.opened.request);
   expect(await submit('V3', LOYALTY)).toHaveProperty('opened');
   expect(await listSecretIds()).toHaveLength(2);
 });

@@ -51,8 +51,8 @@ export function describeStorageContract(name: string, createLocation: () => Prom
       await store.archive('MO-AAAAAA');
       await store.open('MO-BBBBBB', buildRequestedEvent());
       const reopened = await openRequestStore(backend);
-      expect((await reopened.listEnded(9)).map(({ request }) => request.id)).toEqual(['MO-AAAAAA']);
-      expect((await reopened.listActive()).map(({ request }) => request.id)).toEqual(['MO-BBBBBB']);
+      expect((await reopened.listEnded(9)).map(({ id }) => id)).toEqual(['MO-AAAAAA']);
+      expect((await reopened.listActive()).map(({ id }) => id)).toEqual(['MO-BBBBBB']);
       expect(await verifyRequests(backend)).toEqual({ requests: 2, problems: [] });
     });
 

@@ -85,7 +85,7 @@ describe('the request store', () => {
       events: [{ type: 'requested' }, { type: 'approved' }],
     });
     expect((await store.read(B))?.request).toMatchObject({ closed: { outcome: 'canceled' } });
-    expect((await store.listEnded(1, 'CL2')).map(({ request }) => request.id)).toEqual([B]);
+    expect((await store.listEnded(1, 'CL2')).map(({ id }) => id)).toEqual([B]);
   });
 
   it('leaves a request unchanged and locks no cluster when a write fails', async () => {
@@ -182,10 +182,10 @@ describe('a damaged request', () => {
       for (const path of [active, archived]) await writeFile(path, damage(await readFile(path, 'utf8')));
       const damageMessages: string[] = [];
       const reopened = await openRequestStore(backend, ({ message }) => damageMessages.push(message));
-      expect((await reopened.listActive()).map(({ request }) => request.id)).toEqual([C]);
+      expect((await reopened.listActive()).map(({ id }) => id)).toEqual([C]);
       expect(damageMessages).toEqual([expect.stringContaining(expectedMessage)]);
       expect(damageMessages[0]).toContain(active);
-      expect((await reopened.listEnded(9)).map(({ request }) => request.id)).toEqual([C]);
+      expect((await reopened.listEnded(9)).map(({ id }) => id)).toEqual([C]);
       const { requests, problems } = await verifyRequests(backend);
       expect([requests, ...problems]).toEqual([
         1,
@@ -224,8 +224,8 @@ it('lists ended requests newest first, up to the limit', async () => {
     await appendToRequest(store, id, [{ ...buildCanceledEvent(), at: `2026-11-02T11:${minute}:00.000Z` }]);
     if (id !== C) await store.archive(id);
   }
-  expect((await store.listEnded(2)).map(({ request }) => request.id)).toEqual([A, C]);
-  expect((await store.listEnded(9)).map(({ request }) => request.id)).toEqual([A, C, B]);
+  expect((await store.listEnded(2)).map(({ id }) => id)).toEqual([A, C]);
+  expect((await store.listEnded(9)).map(({ id }) => id)).toEqual([A, C, B]);
 });
 
 it('keeps an active file with more events than the archived copy that a crash left behind', async () => {
@@ -239,7 +239,7 @@ it('keeps an active file with more events than the archived copy that a crash le
   await writeFile(archived, stale);
   const store = await openRequestStore(backend);
   const listLastActions = async () =>
-    (await store.listEnded(9)).map(({ request }) => request.decisions.at(-1)?.action);
+    (await store.listEnded(9)).map((request) => request.decisions.at(-1)?.action);
   expect(await listLastActions()).toEqual(['complete-import']);
   await store.archive(B);
   expect(await listLastActions()).toEqual(['complete-import']);

@@ -70,7 +70,7 @@ it('rejects a signed request that was copied to another ID', async () => {
   const text = await readFile(path, 'utf8');
   await writeFile(join(folder, 'active', `${B}.json`), text.replaceAll(A, B));
   const { store } = await openSignedStorage(folder);
-  expect((await store.listActive()).map(({ request }) => request.id)).toEqual([A]);
+  expect((await store.listActive()).map(({ id }) => id)).toEqual([A]);
 });
 
 it('rejects and reports an unsigned request with a line break in its file name', async () => {

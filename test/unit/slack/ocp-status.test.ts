@@ -52,7 +52,7 @@ async function loadReport({
     listClusters: async () => clusters,
     fetchResources: async () => ({ proxies: [], arbitration: [], hosts: [], ...resources }),
   };
-  const activeRequests = spec === undefined ? [] : [{ request: buildRequest([], spec) }];
+  const activeRequests = spec === undefined ? [] : [buildRequest([], spec)];
   const movedOutCluster = { ...TRACKED_CLUSTER, addresses: [], locations: { hz: false } };
   const trackedClusters = trackedCluster === undefined ? [] : [{ ...movedOutCluster, ...trackedCluster }];
   const migrated = inFirstMigration({ type: 'ended', outcome: 'migrated' });

@@ -98,8 +98,8 @@ function runsMovedOutCluster({ services }: InventoryHost, migration: MigrationSt
 /** Lists the unfinished migrations of other open requests with the same source. They delete hosts from it too. */
 export async function listConcurrentMigrations({ engine, request }: StepContext): Promise<Migration[]> {
   return (await engine.requestStore.listActive())
-    .filter(({ request: other }) => other.id !== request.id && other.spec.source === request.spec.source)
-    .flatMap(({ request: other }) => other.migrations.filter(({ outcome }) => outcome === undefined));
+    .filter((other) => other.id !== request.id && other.spec.source === request.spec.source)
+    .flatMap((other) => other.migrations.filter(({ outcome }) => outcome === undefined));
 }
 
 /** Whether the source may have no hosts left, because this migration and concurrent ones have deleted them all. */
