@@ -74,7 +74,7 @@ export function createEngineContext(options: EngineOptions): { engine: EngineCon
         ? ocpConnections.readPassword
         : createPasswordCommand(config.passwordCommand, getChildProcessEnv),
     admins: config.admins,
-    logTransition: (fields) => log.info('next step', fields),
+
     runtimeStates: createRuntimeStateStore(),
     followUpCache: createFollowUpCache(),
     followUpQueue: new PQueue({ concurrency: 1 }),

@@ -77,7 +77,8 @@ function hasSupportedDatabaseOptions(text: string): boolean {
   return tryParseJson(Buffer.from(tryParseUrl(text)?.searchParams.get('ssl') ?? '')) !== undefined;
 }
 
-const envSchema = policyEnvSchema.extend({
+/** Validates all settings except the per-OCP ones. */
+export const envSchema = policyEnvSchema.extend({
   SLACK_BOT_TOKEN: createSlackTokenSchema(
     /^xoxb-[\w-]+$/,
     'Bot User OAuth Token (starts with xoxb-)',
@@ -114,9 +115,6 @@ const envSchema = policyEnvSchema.extend({
 
 /** The names of all settings except the per-OCP ones in `ocp-config.ts`. `.env.example` describes each. */
 export const SETTING_NAMES: readonly string[] = Object.keys(envSchema.shape);
-
-/** The settings in {@link SETTING_NAMES} that have a default, which `.env.example` must state. */
-export const SETTINGS_WITH_DEFAULTS: readonly string[] = Object.keys(envSchema.parse({}));
 
 /**
  * Loads the configuration from environment variables and the files that they name.

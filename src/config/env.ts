@@ -46,9 +46,9 @@ export function addFileVariable(name: string, value: string): void {
  * Returns the environment for child processes. It omits Moveout's settings, which contain Slack and OCP
  * secrets.
  */
-export function getChildProcessEnv(env: Environment = process.env): Environment {
+export function getChildProcessEnv(): Environment {
   return Object.fromEntries(
-    Object.entries(env).filter(
+    Object.entries(process.env).filter(
       ([name]) => !/^(SLACK|OCP|MOVEOUT)_/i.test(name) && !secretFileVariables.has(name),
     ),
   );

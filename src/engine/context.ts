@@ -56,10 +56,6 @@ interface EngineConfig {
 interface EngineDiagnostics {
   readonly log: Logger;
   readonly internalErrors: InternalErrors;
-  /** Logs which transition of the state machine was selected. */
-  readonly logTransition?: (
-    fields: Readonly<{ request: string; clusters: string; transition: string | undefined }>,
-  ) => void;
 }
 
 /** All dependencies of the engine. A function that needs only a few of them declares just those. */

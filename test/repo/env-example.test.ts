@@ -1,7 +1,7 @@
 /** Checks that `.env.example` matches the configuration schema. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { loadConfig, SETTING_NAMES, SETTINGS_WITH_DEFAULTS } from '../../src/config/config.ts';
+import { envSchema, loadConfig, SETTING_NAMES } from '../../src/config/config.ts';
 import { parseEnvFile } from '../../src/config/env-file.ts';
 import { listOcpSettingNames } from '../../src/config/ocp-config.ts';
 
@@ -46,7 +46,8 @@ describe('.env.example', () => {
 
   it('marks exactly the settings that have a default', () => {
     const marked = settings.filter(({ isDefault }) => isDefault).map(({ name }) => name);
-    expect(marked.sort()).toEqual([...SETTINGS_WITH_DEFAULTS, 'OCP_HZ_CREDENTIAL_EXPORT'].sort());
+    const withDefaults = Object.keys(envSchema.parse({}));
+    expect(marked.sort()).toEqual([...withDefaults, 'OCP_HZ_CREDENTIAL_EXPORT'].sort());
   });
 
   it.each(settings.filter(({ isDefault }) => isDefault))('states the default of $name', ({ name, value }) => {

@@ -219,7 +219,7 @@ async function runStep(context: StepContext): Promise<StepResult> {
   const decision = decideNextStep(migration, { ...observation, hosts });
   // While an OCP is unreachable, the same transition is selected every few seconds. It is logged only once.
   if (decision.kind !== 'wait' && decision.transition !== runtime.lastTransition)
-    engine.logTransition?.({
+    engine.log.info('next step', {
       request: request.id,
       clusters: migration.clusters.join(', '),
       transition: decision.transition,

@@ -24,7 +24,7 @@ export interface UserDirectoryOptions {
   readonly requesters?: Allowlist | undefined;
   readonly approvers?: Allowlist | undefined;
   /** Receives the error of a lookup whose result is therefore unknown. */
-  onError?(error: unknown): void;
+  onError(error: unknown): void;
 }
 
 /** One click causes several lookups. The TTL is short so that a user who has just left cannot approve. */
@@ -49,7 +49,7 @@ export function createUserDirectory(client: WebClient, options: UserDirectoryOpt
   const reportAndReturn =
     <T>(fallback: T) =>
     (error: unknown) => {
-      options.onError?.(toLookupError(error));
+      options.onError(toLookupError(error));
       return fallback;
     };
   return {

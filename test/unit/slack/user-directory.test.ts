@@ -36,6 +36,7 @@ function createTestDirectory(responses: SlackResponses, orgId?: string) {
   });
   const approvers = { users: [], groups: ['S0DBA'] };
   return createUserDirectory(client, {
+    onError: () => undefined,
     channel: 'C0ONCALL',
     identity: Promise.resolve({ teamId: orgId ?? 'T0TEAM', orgId }),
     approvers,
