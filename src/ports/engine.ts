@@ -134,8 +134,8 @@ export interface RequestSubmission {
 
 /** What the confirmation of an action shows and asks for. */
 export interface ActionPreparation {
-  /** The OCPs that may manage the clusters by now and do not respond. Absent if the action needs no such check. */
-  readonly unreachableOcps?: readonly string[] | undefined;
+  /** The OCPs that may manage the clusters by now and do not respond. */
+  readonly unreachableOcps: readonly string[];
   /** The inputs that an OCP needs to take `clusters` over. Absent if the action starts no takeover. */
   readonly prompts?: TakeoverPrompts;
   readonly clusters?: readonly ClusterSpec[];

@@ -10,7 +10,7 @@ import { applyEvent, foldRequest, hasEnded, type MigrationRequest } from '../dom
 import { ignoreDamagedRecord, ignoreOperationalError, StorageError } from '../ports/errors.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import { cursorSchema, type RequestStore, type StoredRequest } from '../ports/storage.ts';
-import { ensureVersionFile, hasData, withFormatCheck } from './format-version.ts';
+import { assertReadableFormat, ensureVersionFile, withFormatCheck } from './format-version.ts';
 import {
   type DamagedRecordHandler,
   type ParsedFile,
@@ -164,13 +164,10 @@ function throwUnreadableRequest(): never {
  * Validates all request, cluster and OCP records. It never writes, and needs no lease.
  *
  * @returns The number of valid requests, and a message for each damaged record.
- * @throws If the location has no data, or data in another format.
+ * @throws {SetupError} If the data is in another format.
  */
 export async function verifyRequests(backend: StorageBackend) {
-  if (!(await hasData(backend)))
-    throw new Error(
-      `No Moveout data was found in ${backend.location}. Check MOVEOUT_DATA_DIR or MOVEOUT_DATABASE_URL.`,
-    );
+  await assertReadableFormat(backend);
   const validIds = new Set<string>();
   const problems: string[] = [];
   const onDamaged = ({ message }: Error) => problems.push(message);

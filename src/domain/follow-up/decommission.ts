@@ -10,9 +10,7 @@ import {
 import { isSameCluster } from '../cluster/identity.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { ClusterFollowUps } from '../status/follow-up-status.ts';
-import type { TrackedCluster } from './cluster-record.ts';
 import type { CredentialImport } from './credential-import.ts';
-import type { FollowUp } from './follow-up.ts';
 
 /** What an OCP manages besides its clusters. */
 export interface OcpResources {
@@ -80,15 +78,11 @@ export function listRemainingResources(
 export type RemainingResources = ReturnType<typeof listRemainingResources>;
 
 /**
- * Whether a cluster that left this OCP may have to return. Follow-ups about backups do not count, because
+ * Whether a cluster may have to return to the OCP that it left. Follow-ups about backups do not count, because
  * they imply that another OCP manages the cluster.
  */
-export function mayReturnToOcp(
-  ocp: string,
-  { source }: TrackedCluster,
-  followUps: readonly FollowUp[],
-): boolean {
-  return source === ocp && followUps.some((followUp) => !('strategy' in followUp));
+export function mayReturnToOcp({ followUps }: Pick<ClusterFollowUps, 'followUps'>): boolean {
+  return followUps.some((followUp) => !('strategy' in followUp));
 }
 
 /**

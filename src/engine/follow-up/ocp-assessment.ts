@@ -38,9 +38,7 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
       return isLagging ? { ...entry, followUps: [{ kind: 'location-unknown' }] } : entry;
     })
     .filter(({ cluster }) => cluster.source === ocp.name);
-  const returningClusters = formerClusters.filter(({ cluster, followUps }) =>
-    mayReturnToOcp(ocp.name, cluster, followUps),
-  );
+  const returningClusters = formerClusters.filter(mayReturnToOcp);
   const credentialImports = listCredentialImports(engine.trackedClusters.list()).filter(
     ({ source }) => source === ocp.name,
   );

@@ -44,9 +44,7 @@ export async function prepareAction(
   // The confirmation of an action that is no longer available would describe something that cannot happen.
   if (!getRequestStatus(engine, request).actions.some((action) => action.kind === kind))
     return { denial: 'action-unavailable' };
-  const unreachableOcps = needsOcpCheck(request, kind)
-    ? await findUnreachableOcps(engine, request, kind)
-    : undefined;
+  const unreachableOcps = await findUnreachableOcps(engine, request, kind);
   const takeover = findTakeoverNeedingInput(kind, request);
   if (takeover === undefined) return { unreachableOcps };
 
@@ -141,9 +139,9 @@ export async function findUnreachableOcps(
   request: MigrationRequest,
   kind: ActionKind,
 ) {
-  const locationsByIndex = needsOcpCheck(request, kind)
-    ? await fetchCurrentLocations(engine, request, kind)
-    : new Map<number, CurrentLocations>();
+  if (!needsOcpCheck(request, kind)) return [];
+
+  const locationsByIndex = await fetchCurrentLocations(engine, request, kind);
   return [...locationsByIndex.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
 }
 

@@ -117,7 +117,7 @@ function toSubtask({ tags = [], timeout: timeoutSeconds, ...record }: ApiSubtask
   const [host, ...otherHosts] = tags.flatMap(({ svrIp }) => svrIp ?? []);
   return {
     ...record,
-    ...(record.status === 'DISREGARDED' && { status: 'SUCCESSFUL', operation: 'SKIP' }),
+    ...(record.status === 'DISREGARDED' && { status: 'SUCCESSFUL' }),
     timeoutSeconds,
     host: otherHosts.length === 0 ? host : undefined,
     failureKind: record.status === 'FAILED' ? guessFromText(record.name)?.kind : undefined,

@@ -16,7 +16,6 @@ import { reportError } from '../error-reporter.ts';
 import { formatTypoHint, listSimilarCommands } from '../messages/commands.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
 import { formatFailure } from '../messages/failures.ts';
-import { formatFinding } from '../messages/findings.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
@@ -248,7 +247,7 @@ async function loadClusters(
     const [primary] = migration.slice(-1).map(({ cluster }) => cluster);
     const openRequest = findConflict(migration);
     if (openRequest) return explainExistingRequest(slack, openRequest, primary && getClusterKey(primary));
-    const blockers = listBlockers(migration).map(formatFinding);
+    const blockers = listBlockers(migration).map(({ failure }) => formatFailure(failure));
     return primary === undefined ? '' : formatBlockedCluster(primary, blockers);
   });
   const text = (await Promise.all(texts)).join('\n') || `OCP ${ocp} no longer lists the selected clusters.`;

@@ -3,7 +3,6 @@
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
-import type { Finding } from '../../domain/cluster/preflight.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
 import type { PermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import { type BackupScope, parseBackupScope } from '../../domain/follow-up/backup-scope.ts';
@@ -47,11 +46,6 @@ export function formatSkippedClusters({ excluded }: Pick<RequestSpec, 'excluded'
       ? `Skipped: ${names}. ${formatFailure(reason)}`
       : `Skipped: ${names} (${summary})`;
   });
-}
-
-/** Formats a blocker or a warning as whole sentences in mrkdwn. */
-export function formatFinding(finding: Finding): string {
-  return finding.level === 'blocker' ? formatFailure(finding.failure) : formatClusterWarning(finding.warning);
 }
 
 /** Formats a warning as whole sentences in mrkdwn, without an icon or the name of its cluster. */

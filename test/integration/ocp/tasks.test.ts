@@ -79,7 +79,7 @@ describe('a task', () => {
     const ocp = await createStubClient({
       [`${TASKS}/1`]: replyWithData(task([subtask(1, [], { status: 'DISREGARDED' })])),
     });
-    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([{ status: 'SUCCESSFUL', operation: 'SKIP' }]);
+    expect((await ocp.fetchTask(1))?.subtasks).toMatchObject([{ status: 'SUCCESSFUL' }]);
   });
 
   it("reports each subtask's host, run count and whether it can be skipped", async () => {
