@@ -101,7 +101,7 @@ async function assertSlackConnected(
   { interactive }: SlackClients,
   socketMonitor: SocketMonitor,
 ): Promise<void> {
-  await socketMonitor.assertConnected();
+  if (!socketMonitor.isConnected()) throw new CheckFailedError('Moveout is not connected to Slack.');
   await interactive.auth.test().catch((error: unknown) => {
     throw isTokenError(error) ? createInvalidTokenError('SLACK_BOT_TOKEN', error) : wrapSlackError(error);
   });

@@ -51,11 +51,7 @@ export function createEngine(
     resolveFollowUp: (...args) => resolveFollowUp(context, ...args),
     assessOcp: (ocp) => assessOcp(context, getOcpByName(context, ocp)),
 
-    ocps: ocps.map(({ name, notice, manualExportInstructions }) => ({
-      name,
-      notice,
-      manualExportInstructions,
-    })),
+    ocps,
     fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),
     fetchPreselection: (ocp) => fetchPreselection(display, getOcpByName(display, ocp)),

@@ -32,7 +32,7 @@ function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
   const alert = formatAlert(view, problem, mentions);
   const recovery = {
     ...problem,
-    isBlocked: problem.state === 'blocked',
+
     since: '2026-11-02T22:00:00Z',
     goneAt: '2026-11-02T22:03:09Z',
   };

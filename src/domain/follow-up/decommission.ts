@@ -75,7 +75,7 @@ export function listRemainingResources(
   };
 }
 /** The OBProxies, arbitration services, clusters and hosts that an OCP still manages. */
-export type RemainingResources = ReturnType<typeof listRemainingResources>;
+type RemainingResources = ReturnType<typeof listRemainingResources>;
 
 /**
  * Whether a cluster may have to return to the OCP that it left. Follow-ups about backups do not count, because
@@ -85,27 +85,14 @@ export function mayReturnToOcp({ followUps }: Pick<ClusterFollowUps, 'followUps'
   return followUps.some((followUp) => !('strategy' in followUp));
 }
 
-/**
- * Decides whether an OCP can be decommissioned.
- *
- * `openRequests` counts the requests with this OCP as source or target. `returningClusters` counts those
- * for which {@link mayReturnToOcp} holds, and `openImports` the credential imports of clusters that left it.
- * `hasSkippedRecords` means that a stored file could not be read, so these counts may be too low.
- *
- * @returns `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster.
- */
+/** Decides whether an OCP can be decommissioned. */
 export function assessDecommission(
-  { proxies, arbitration, clusters, hidden }: RemainingResources,
-  {
-    openRequests,
-    returningClusters,
-    openImports,
-    hasSkippedRecords,
-  }: Readonly<
-    Record<'openRequests' | 'returningClusters' | 'openImports', number> & { hasSkippedRecords: boolean }
-  >,
-): 'yes' | 'one-cluster-left' | 'no' {
-  if (hasSkippedRecords || openRequests + returningClusters + openImports > 0) return 'no';
+  facts: Omit<DecommissionAssessment, 'verdict'>,
+): DecommissionAssessment['verdict'] {
+  const { remaining, openRequests, returningClusters, credentialImports, hasSkippedRecords } = facts;
+  const { proxies, arbitration, clusters, hidden } = remaining;
+  if (hasSkippedRecords || openRequests.length + returningClusters.length + credentialImports.length > 0)
+    return 'no';
   if (proxies.length + arbitration.length + hidden.length > 0 || clusters.length > 1) return 'no';
   return clusters.length === 0 ? 'yes' : 'one-cluster-left';
 }
@@ -113,7 +100,8 @@ export function assessDecommission(
 /** What is left in an OCP, and whether it can be decommissioned. */
 export interface DecommissionAssessment {
   readonly ocp: string;
-  readonly verdict: ReturnType<typeof assessDecommission>;
+  /** `one-cluster-left` if only one cluster remains, which may be the OCP's metadata cluster. */
+  readonly verdict: 'yes' | 'one-cluster-left' | 'no';
   readonly remaining: RemainingResources;
   /** The key of the remaining cluster that is known to store the OCP's own data. */
   readonly metadataCluster?: string | undefined;

@@ -42,18 +42,11 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
   const credentialImports = listCredentialImports(engine.trackedClusters.list()).filter(
     ({ source }) => source === ocp.name,
   );
-  const hasSkippedRecords =
-    engine.requestStore.hasSkippedRecords() || engine.trackedClusters.hasSkippedRecords();
+
   const metadataCluster = remaining.clusters.find((cluster) => isMetadataCluster(trackedClusters, cluster));
   const { eligible } = partitionByEligibility(remaining.clusters, openRequests, trackedClusters);
-  return {
+  const facts = {
     ocp: ocp.name,
-    verdict: assessDecommission(remaining, {
-      openRequests: openRequests.length,
-      returningClusters: returningClusters.length,
-      openImports: credentialImports.length,
-      hasSkippedRecords,
-    }),
     remaining,
     metadataCluster: metadataCluster && getClusterKey(metadataCluster),
     isArbitrationUnknown: resources.arbitration === undefined,
@@ -63,7 +56,8 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
       .filter(({ followUps }) => followUps.some((followUp) => 'strategy' in followUp))
       .map(({ cluster }) => getClusterKey(cluster)),
     credentialImports,
-    hasSkippedRecords,
+    hasSkippedRecords: engine.requestStore.hasSkippedRecords() || engine.trackedClusters.hasSkippedRecords(),
     eligibleCount: eligible.flat().length,
   };
+  return { ...facts, verdict: assessDecommission(facts) };
 }

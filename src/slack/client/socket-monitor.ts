@@ -26,10 +26,7 @@ export function createSocketMonitor(client: SocketModeReceiver['client']) {
     isConnected: () => ownSockets.size > 0,
     /** Calls `listener` once, when the next socket opens. */
     onNextConnection: (listener: () => void): void => void client.once('connected', listener),
-    /** @throws {CheckFailedError} If no socket is open. */
-    async assertConnected(): Promise<void> {
-      if (ownSockets.size === 0) throw new CheckFailedError('Moveout is not connected to Slack.');
-    },
+
     /**
      * Reconnects to get a current count, because Slack reports it only to a new connection.
      *

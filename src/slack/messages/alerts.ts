@@ -39,7 +39,7 @@ export interface Recovery {
   readonly migrationIndex: number;
   readonly code: string;
   readonly ocp?: string | undefined;
-  readonly isBlocked: boolean;
+  readonly state: Problem['state'];
   readonly since: string;
   readonly goneAt: string;
 }
@@ -51,7 +51,8 @@ export function formatAllClear({ status }: RequestView, recovery: Recovery, ment
   const isRunning = clusters.some(({ phase }) =>
     ['moving-out', 'taking-over', 'rolling-back'].includes(phase),
   );
-  const change = recovery.isBlocked
+  const wasBlocked = recovery.state === 'blocked';
+  const change = wasBlocked
     ? `The migration of ${names} is no longer blocked.`
     : formatProblemEnd(recovery, names);
   return {
@@ -60,7 +61,7 @@ export function formatAllClear({ status }: RequestView, recovery: Recovery, ment
       mentions,
       `Recovered after ${formatElapsed(recovery.since, recovery.goneAt)}.`,
       change,
-      isRunning && !recovery.isBlocked && `The migration of ${names} continues.`,
+      isRunning && !wasBlocked && `The migration of ${names} continues.`,
     ]).join(' '),
   };
 }

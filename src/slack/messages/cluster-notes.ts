@@ -107,8 +107,7 @@ function describeNotMigrated({ reason }: ClusterStatus, status: RequestStatus): 
 function describeHandOff(cluster: ClusterStatus, status: RequestStatus): Note | undefined {
   // That follow-up already says who is finishing the migration.
   const hasFollowUp = status.followUps.some(
-    ({ followUp, cluster: { name, obClusterId } }) =>
-      followUp.kind === 'handoff-task-failed' && getClusterKey({ name, obClusterId }) === cluster.key,
+    (item) => item.followUp.kind === 'handoff-task-failed' && getClusterKey(item.cluster) === cluster.key,
   );
   if (hasFollowUp) return undefined;
   return {

@@ -202,11 +202,7 @@ export function planAllClears(
   const mentioned = recoveries.find(({ notice }) => notice === 'mention');
   const lines = recoveries.map(
     (recovery) =>
-      formatAllClear(
-        view,
-        { ...recovery, isBlocked: recovery.state === 'blocked' },
-        recovery === mentioned ? formatOperatorMentions(view) : '',
-      ).text,
+      formatAllClear(view, recovery, recovery === mentioned ? formatOperatorMentions(view) : '').text,
   );
   const migrations = [...new Set(recoveries.map(({ migrationIndex }) => migrationIndex))];
   const reply: Reply = { text: lines.join('\n'), topic: { kind: 'all-clear', migrations } };
