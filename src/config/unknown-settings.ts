@@ -1,5 +1,6 @@
 /** Finds misspelled settings, which would otherwise be silently ignored. */
 import leven from 'leven';
+import { sortBy } from '../lib/sorting.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { OCP_SIMULATOR_SETTING_NAMES } from '../simulators/ocp/server/config.ts';
 import { findUnlistedOcps, listOcpSettingNames } from './ocp-config.ts';
@@ -44,7 +45,7 @@ export function findUnknownSettings(
 
 /** Prefers a typo (`CAFILE`) to a shortened or extended name (`USER`, `CHANNEL_ID`). */
 function findSimilarName(name: string, candidates: readonly string[]): string | undefined {
-  const nearestFirst = candidates.toSorted((a, b) => leven(name, a) - leven(name, b));
+  const nearestFirst = sortBy(candidates, (candidate) => leven(name, candidate));
   return nearestFirst.find(
     (candidate) =>
       leven(name, candidate) <= MAX_EDIT_DISTANCE || candidate.startsWith(name) || name.includes(candidate),

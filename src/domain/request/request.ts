@@ -1,5 +1,6 @@
 /** Folds the events of a request into its current state: an approval and an ordered list of migrations. */
 import { formatError } from '../../lib/errors.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { EMPTY_HISTORY } from '../migration/history.ts';
@@ -221,7 +222,7 @@ export function findActiveMigrationIndex({
 }: Pick<MigrationRequest, 'migrations'>): number | undefined {
   const rank = ({ stallReason, history }: Migration) =>
     2 * Number(stallReason === undefined) + Number(history.startedAt === undefined);
-  const [active] = migrations.filter(isInProgress).sort((a, b) => rank(a) - rank(b));
+  const [active] = sortBy(migrations.filter(isInProgress), rank);
   return active && migrations.indexOf(active);
 }
 

@@ -1,5 +1,6 @@
 /** Estimates how long a request will take, from earlier migrations between the same OCPs and the calendar. */
 
+import { sortBy } from '../../lib/sorting.ts';
 import type { Migration } from '../migration/migration.ts';
 import { hasSucceeded, isInProgress } from '../migration/migration.ts';
 import type { RequestSpec } from '../request/events.ts';
@@ -76,7 +77,7 @@ export function estimateSchedule(
   const remaining = migrations.filter(({ outcome }) => outcome === undefined);
   const nights: EstimatedNight[] = [];
   let end = now;
-  for (const migration of remaining.toSorted((a, b) => Number(isInProgress(b)) - Number(isInProgress(a)))) {
+  for (const migration of sortBy(remaining, (other) => Number(!isInProgress(other)))) {
     const since = end.toISOString();
     const start =
       getEffectiveStart(migration, now) ??

@@ -1,3 +1,4 @@
+import { sortBy } from '../../lib/sorting.ts';
 import type { TrackedCluster } from '../follow-up/cluster-record.ts';
 import { hasLeftDuring } from '../follow-up/cluster-record.ts';
 import type { FollowUp } from '../follow-up/follow-up.ts';
@@ -36,9 +37,10 @@ export const FOLLOW_UP_KINDS: readonly string[] = [...Object.keys(URGENCY_RANK),
 
 /** Lists each follow-up of these clusters, the most urgent first. */
 export function listFollowUpsByUrgency(clusters: readonly ClusterFollowUps[]): OpenFollowUp[] {
-  return clusters
-    .flatMap(({ cluster, ocp, followUps }) => followUps.map((followUp) => ({ cluster, ocp, followUp })))
-    .sort((a, b) => URGENCY_RANK[a.followUp.kind] - URGENCY_RANK[b.followUp.kind]);
+  const open = clusters.flatMap(({ cluster, ocp, followUps }) =>
+    followUps.map((followUp) => ({ cluster, ocp, followUp })),
+  );
+  return sortBy(open, ({ followUp }) => URGENCY_RANK[followUp.kind]);
 }
 
 /** Whether a request has follow-ups or can get some: one of its clusters has left its source, or was handed off. */

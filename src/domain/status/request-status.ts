@@ -1,3 +1,4 @@
+import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
 import { listCredentialImports } from '../follow-up/credential-import.ts';
@@ -142,7 +143,13 @@ function deriveFinalPhase(
     : 'incomplete';
 }
 
-const SEVERITY_RANK: Readonly<Record<Severity, number>> = { critical: 0, error: 1, warning: 2, none: 3 };
+/** Orders severities, the most urgent first. */
+export const SEVERITY_RANK: Readonly<Record<Severity, number>> = {
+  critical: 0,
+  error: 1,
+  warning: 2,
+  none: 3,
+};
 
 /** Returns how urgent a problem is, given who manages the clusters of its migration. */
 export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus, 'clusters'>): Severity {
@@ -175,7 +182,7 @@ function listProblems(
   // At the same severity, a stall comes first, because it delays the whole request.
   const rank = (problem: Problem) =>
     2 * SEVERITY_RANK[getProblemSeverity(problem, { clusters })] + Number(problem.state !== 'stalled');
-  return problems.sort((a, b) => rank(a) - rank(b));
+  return sortBy(problems, rank);
 }
 
 /**

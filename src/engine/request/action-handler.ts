@@ -13,6 +13,7 @@ import type { ActionKind } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import { createObservationContext, type EngineContext } from '../context.ts';
@@ -164,8 +165,7 @@ async function fetchCurrentLocations(engine: EngineContext, request: MigrationRe
     const isStandby = (key: string) =>
       clusterSummaries[key]?.type === 'STANDBY' ||
       (key === lastCluster && migration.history.stall?.failure?.kind === 'primary-first');
-    const rank = (key: string) => Number(!isStandby(key));
-    const clusters = migration.clusters.toSorted((a, b) => rank(a) - rank(b));
+    const clusters = sortBy(migration.clusters, (key) => Number(!isStandby(key)));
     const competingRole = findCompetingOcp(migration, kind);
     const receivingOcp = competingRole === 'source' ? request.spec.target : request.spec.source;
     const unreachableOcps =

@@ -5,6 +5,7 @@ import type { ClusterSpec, HostRef } from '../../domain/cluster/cluster-spec.ts'
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
 import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import {
   type OcpClient,
   OcpError,
@@ -20,13 +21,9 @@ const MAX_PRECHECK_HOSTS = 3;
 
 /** Selects the hosts through which to try the precheck, preferring one per zone and those that are online. */
 function selectPrecheckHosts(clusterSpec: ClusterSpec): readonly HostRef[] {
-  const hosts = listSpecHosts(clusterSpec).toSorted(
-    (a, b) => Number(a.isOffline ?? false) - Number(b.isOffline ?? false),
-  );
+  const hosts = sortBy(listSpecHosts(clusterSpec), ({ isOffline = false }) => Number(isOffline));
   const isFirstInZone = (host: HostRef) => hosts.find(({ zone }) => zone === host.zone) === host;
-  return hosts
-    .toSorted((a, b) => Number(isFirstInZone(b)) - Number(isFirstInZone(a)))
-    .slice(0, MAX_PRECHECK_HOSTS);
+  return sortBy(hosts, (host) => Number(!isFirstInZone(host))).slice(0, MAX_PRECHECK_HOSTS);
 }
 
 /**

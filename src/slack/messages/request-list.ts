@@ -1,6 +1,6 @@
 /** Formats requests for lists, such as command responses and App Home. */
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
-import { findMainProblem } from '../../domain/status/request-status.ts';
+import { findMainProblem, SEVERITY_RANK } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
   isManagedTwice,
@@ -8,6 +8,7 @@ import {
   listMigrationClusters,
   type RequestStatus,
 } from '../../domain/status/status.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import { formatLink } from '../blocks/builders.ts';
 import { compact, formatCode, formatMention } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
@@ -123,12 +124,9 @@ function formatProgress({ status }: RequestView): string[] {
   return [parts.join(' · ')];
 }
 
-const SEVERITY_ORDER = ['critical', 'error', 'warning', 'none'] as const;
-
 /** Sorts requests by severity, the most urgent first, and otherwise keeps their order. */
 export function sortByUrgency<T extends RequestView>(requests: readonly T[]): T[] {
-  const rank = ({ status }: T) => SEVERITY_ORDER.indexOf(status.severity);
-  return requests.toSorted((a, b) => rank(a) - rank(b));
+  return sortBy(requests, ({ status }) => SEVERITY_RANK[status.severity]);
 }
 
 /** Whether a request has a problem, or waits for an operator who did not pause it. */

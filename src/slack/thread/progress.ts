@@ -1,5 +1,6 @@
 /** Keeps the thread's progress messages up to date, so that each result is listed once and the newest is last. */
 import { listMigrationClusters, type RequestStatus } from '../../domain/status/status.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import {
   formatProgressMessage,
@@ -71,10 +72,10 @@ async function startMessage(
 
 /** Returns the results that no message lists yet, in the order of their ends, and the migration in progress. */
 function findNews({ clusters, steps }: RequestStatus, record: ProgressRecord): ProgressContent {
-  const ended = clusters
-    .filter(({ endedAt }) => endedAt !== undefined)
-    .toSorted((a, b) => Date.parse(a.endedAt ?? '') - Date.parse(b.endedAt ?? ''))
-    .map(({ migrationIndex }) => migrationIndex);
+  const finished = clusters.filter(({ endedAt }) => endedAt !== undefined);
+  const ended = sortBy(finished, ({ endedAt = '' }) => Date.parse(endedAt)).map(
+    ({ migrationIndex }) => migrationIndex,
+  );
   const listed = [...record.earlierResults, ...record.results];
   // A migration is still in progress after its last step, while its backup strategies are recreated.
   const active = steps.findIndex(

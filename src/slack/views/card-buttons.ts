@@ -2,6 +2,7 @@
 import type { ActionsBlock } from '@slack/types';
 import { PROBLEMS } from '../../domain/status/problem-rules.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import { buildButton, buildOption } from '../blocks/builders.ts';
 import { compact } from '../blocks/mrkdwn.ts';
 import { ACTION_TEXTS, formatCardActionLabel } from '../messages/actions.ts';
@@ -50,7 +51,7 @@ function listCardActions(status: RequestStatus): CardAction[] {
   const order = Object.keys(ACTION_TEXTS);
   return compact<CardAction>([
     status.hasTask && 'task',
-    ...status.actions.map(({ kind }) => kind).sort((a, b) => order.indexOf(a) - order.indexOf(b)),
+    ...sortBy(status.actions, ({ kind }) => order.indexOf(kind)).map(({ kind }) => kind),
     hasEnded && status.requestableClusters.length > 0 && 'request-again',
     hasEnded && status.followUps.some(({ followUp }) => followUp.kind === 'unmanaged') && 'mark-taken-over',
     hasEnded && status.startedAt !== undefined && 'summary',

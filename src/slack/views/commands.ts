@@ -10,6 +10,7 @@ import {
 import type { CredentialImport } from '../../domain/follow-up/credential-import.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { type CheckResult, summarizeChecks } from '../../lib/diagnostics.ts';
+import { sortBy } from '../../lib/sorting.ts';
 import { naturalCollator } from '../../lib/text.ts';
 import {
   buildMessage,
@@ -123,7 +124,7 @@ export function renderHistory(lines: readonly string[]): MessageContent {
 
 /** Renders each OCP's clusters that match `query`, problems first. Empty if there is nothing to show. */
 export function renderClusterListings(listings: readonly OcpListing[], query: string): KnownBlock[] {
-  const unreadableFirst = listings.toSorted((a, b) => Number('clusters' in a) - Number('clusters' in b));
+  const unreadableFirst = sortBy(listings, (listing) => Number('clusters' in listing));
   const lines = unreadableFirst.flatMap((listing) => formatListing(listing, query.toLowerCase()));
   return buildSections(lines, { maxBlocks: 20 });
 }
