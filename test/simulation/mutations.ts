@@ -716,7 +716,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'keeps quiet when a stall gets another cause',
     seed: 250,
     file: 'slack/thread/alerts.ts',
-    search: 'episode.code === problem.code && episode.ocp === ocp &&',
+    search: 'episode.code === problem.code && episode.ocp === getProblemOcp(problem) &&',
     replacement: '',
   },
   {

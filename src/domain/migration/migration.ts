@@ -104,14 +104,19 @@ export function mayHaveLeftSource({
   );
 }
 
+/** Whether the migration has no outcome yet. */
+export function isUnfinished({ outcome }: MigrationState): boolean {
+  return outcome === undefined;
+}
+
 /** Whether the migration has started to move its clusters and has not ended. It may be stalled. */
 export function isInProgress(migration: MigrationState): boolean {
-  return migration.outcome === undefined && mayHaveLeftSource(migration);
+  return isUnfinished(migration) && mayHaveLeftSource(migration);
 }
 
 /** Whether the migration has neither ended nor started to move its clusters. It may be blocked. */
 export function isPending(migration: MigrationState): boolean {
-  return migration.outcome === undefined && !mayHaveLeftSource(migration);
+  return isUnfinished(migration) && !mayHaveLeftSource(migration);
 }
 
 /** Whether the migration is pending and not blocked. */

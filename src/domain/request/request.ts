@@ -11,6 +11,7 @@ import {
   hasSucceeded,
   isInProgress,
   isPending,
+  isUnfinished,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
 import { foldMigration } from '../migration/migration-fold.ts';
@@ -118,8 +119,7 @@ export function applyEvent(before: MigrationRequest, event: RequestEvent): Migra
 
 function endIfComplete(request: MigrationRequest, at: string): MigrationRequest {
   const migrations = endWaitingIfClosed(request.migrations, request.closed !== undefined);
-  const hasJustEnded =
-    request.endedAt === undefined && migrations.every(({ outcome }) => outcome !== undefined);
+  const hasJustEnded = request.endedAt === undefined && !migrations.some(isUnfinished);
   return { ...request, migrations, ...(hasJustEnded ? { endedAt: at } : {}) };
 }
 

@@ -3,6 +3,7 @@ import {
   isInProgress,
   isPending,
   isReadyToStart,
+  isUnfinished,
   type MigrationState,
   mayHaveLeftSource,
 } from '../migration/migration.ts';
@@ -14,8 +15,6 @@ interface MigrationSequence {
   /** Set while the request is paused. */
   readonly paused?: object | undefined;
 }
-
-const isUnfinished = ({ outcome }: MigrationState) => outcome === undefined;
 
 type NextInSequence = number | 'approval' | 'operator' | 'resume' | 'none';
 

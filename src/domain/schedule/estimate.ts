@@ -2,7 +2,7 @@
 
 import { sortBy } from '../../lib/sorting.ts';
 import type { Migration } from '../migration/migration.ts';
-import { hasSucceeded, isInProgress } from '../migration/migration.ts';
+import { hasSucceeded, isInProgress, isUnfinished } from '../migration/migration.ts';
 import type { RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { type Calendar, maxDate } from './calendar.ts';
@@ -21,7 +21,7 @@ export const ROUGH_CLUSTER_DURATION_MS = 15 * 60_000;
 
 /** Returns the time to allow for a request's remaining clusters if there is no history. */
 export function getRoughDurationMs({ migrations }: Pick<MigrationRequest, 'migrations'>): number {
-  const remaining = migrations.filter(({ outcome }) => outcome === undefined);
+  const remaining = migrations.filter(isUnfinished);
   return remaining.flatMap(({ clusterSpecs }) => clusterSpecs).length * ROUGH_CLUSTER_DURATION_MS;
 }
 
@@ -74,7 +74,7 @@ export function estimateSchedule(
   settings: { readonly calendar: Calendar },
 ) {
   const assumedApprovals = isApproved ? approvals : [{ user: '', at: now.toISOString() }];
-  const remaining = migrations.filter(({ outcome }) => outcome === undefined);
+  const remaining = migrations.filter(isUnfinished);
   const nights: EstimatedNight[] = [];
   let end = now;
   for (const migration of sortBy(remaining, (other) => Number(!isInProgress(other)))) {

@@ -184,3 +184,13 @@ export function listMigrationProblems(
   }
   return problems;
 }
+
+/** Finds the first problem that has stalled a migration. */
+export function findStall(problems: readonly Problem[]): Problem | undefined {
+  return problems.find(({ state }) => state === 'stalled');
+}
+
+/** Returns the name of the OCP where a problem occurred, if it concerns one. */
+export function getProblemOcp(problem: Problem): string | undefined {
+  return 'ocp' in problem ? problem.ocp : undefined;
+}

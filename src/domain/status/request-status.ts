@@ -25,7 +25,7 @@ import { listClusterStatuses, listRequestableClusters } from './cluster-status.t
 import { listFollowUpsByUrgency } from './follow-up-status.ts';
 import { listManualSteps } from './manual-steps.ts';
 import type { RequestObservations, StatusContext } from './observations.ts';
-import { listMigrationProblems, type Problem } from './problem.ts';
+import { findStall, listMigrationProblems, type Problem } from './problem.ts';
 import { isBriefOutage, PROBLEMS } from './problem-rules.ts';
 import { listProgressSteps } from './progress-steps.ts';
 import { deriveRecoveryStatus } from './recovery-status.ts';
@@ -248,7 +248,7 @@ function findAttentionStart(
   if (phase === 'paused')
     return pause?.reason === 'downtime' || pause?.reason === 'after-failure' ? pause.since : undefined;
   if (phase !== 'needs-attention') return undefined;
-  const stall = problems.find(({ state }) => state === 'stalled');
+  const stall = findStall(problems);
   return (stall ?? problems.findLast(({ state }) => state === 'blocked'))?.since;
 }
 
@@ -293,7 +293,7 @@ function recommendAction(
   problems: readonly Problem[],
   pause: Pause | undefined,
 ): ActionKind | undefined {
-  const stall = problems.find(({ state }) => state === 'stalled');
+  const stall = findStall(problems);
   // After downtime, only a user can tell whether the request is still wanted.
   if (stall === undefined && pause?.reason === 'downtime') return undefined;
   const candidates =

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
-import { needsPasswords } from '../../domain/migration/migration.ts';
+import { isUnfinished, needsPasswords } from '../../domain/migration/migration.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { mergeSecrets, type RequestSecrets, secretsSchema } from '../../domain/request/secrets.ts';
@@ -60,7 +60,7 @@ export async function deleteUnneededSecrets(
 ): Promise<void> {
   const { id, migrations, spec } = request;
   if (hasEnded(request)) return secretStore.delete(id);
-  const unfinished = migrations.filter(({ outcome }) => outcome === undefined);
+  const unfinished = migrations.filter(isUnfinished);
   const hasUndeliveredCredentials = unfinished.some(({ clusters, history }) =>
     clusters.some((key) => !history.delivered.includes(key)),
   );

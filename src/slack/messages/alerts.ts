@@ -1,5 +1,6 @@
 /** The wording of the thread's alerts and all-clears. */
 import type { Problem } from '../../domain/status/problem.ts';
+import { getProblemOcp } from '../../domain/status/problem.ts';
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
 import { listMigrationClusters } from '../../domain/status/status.ts';
 import { compact } from '../blocks/mrkdwn.ts';
@@ -30,8 +31,8 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
       `*Also blocked:* ${formatClusters(otherBlocked)}`,
   ]);
   const { migrationIndex, state, code } = problem;
-  const ocp = 'ocp' in problem ? problem.ocp : undefined;
-  return { ...reply, topic: { kind: 'alert', migrationIndex, state, code, ocp } };
+
+  return { ...reply, topic: { kind: 'alert', migrationIndex, state, code, ocp: getProblemOcp(problem) } };
 }
 
 /** A problem that was alerted and is over. Times are ISO 8601. */

@@ -7,6 +7,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import type { Problem } from '../../domain/status/problem.ts';
+import { getProblemOcp } from '../../domain/status/problem.ts';
 import { findProblemRule, isBriefOutage } from '../../domain/status/problem-rules.ts';
 import { findCurrentStep } from '../../domain/status/progress-steps.ts';
 import { findMainProblem, getProblemSeverity } from '../../domain/status/request-status.ts';
@@ -54,7 +55,7 @@ function recordAlert(
     migrationIndex,
     code,
     state,
-    ocp: 'ocp' in problem ? problem.ocp : undefined,
+    ocp: getProblemOcp(problem),
     isCritical: getProblemSeverity(problem, status) === 'critical',
     notice,
     since: previous?.since ?? problem.since ?? now.toISOString(),
@@ -88,8 +89,7 @@ export function planStallAlert(
 
 function isSameStall(episode: AlertEpisode, problem: Problem, status: RequestStatus): boolean {
   const hasEscalated = !episode.isCritical && getProblemSeverity(problem, status) === 'critical';
-  const ocp = 'ocp' in problem ? problem.ocp : undefined;
-  return episode.code === problem.code && episode.ocp === ocp && !hasEscalated;
+  return episode.code === problem.code && episode.ocp === getProblemOcp(problem) && !hasEscalated;
 }
 
 /** After users were mentioned for one blocked migration, similar ones get a line, and identical ones nothing. */

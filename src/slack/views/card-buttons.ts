@@ -1,5 +1,6 @@
 /** A card's buttons: which ones appear, where, and under which labels. */
 import type { ActionsBlock } from '@slack/types';
+import { findStall } from '../../domain/status/problem.ts';
 import { PROBLEMS } from '../../domain/status/problem-rules.ts';
 import type { RequestStatus } from '../../domain/status/status.ts';
 import { sortBy } from '../../lib/sorting.ts';
@@ -63,7 +64,7 @@ function listCardActions(status: RequestStatus): CardAction[] {
 function listLikelyActions(status: RequestStatus): readonly CardAction[] {
   const { phase, problems, pause, endedAt, hasTask, activeMigrationIndex } = status;
   if (endedAt !== undefined) return ['request-again', 'mark-taken-over', 'summary'];
-  const stall = problems.find(({ state }) => state === 'stalled');
+  const stall = findStall(problems);
   if (stall !== undefined) return PROBLEMS[stall.code].likely;
   if (phase === 'awaiting-approval') return ['approve', 'reject'];
   if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];

@@ -13,6 +13,7 @@ import type { Failure } from '../../../domain/migration/failure.ts';
 import type { Migration } from '../../../domain/migration/migration.ts';
 import {
   isPending,
+  isUnfinished,
   listClustersForHostCheck,
   type MigrationState,
 } from '../../../domain/migration/migration.ts';
@@ -99,7 +100,7 @@ function runsMovedOutCluster({ services }: InventoryHost, migration: MigrationSt
 export async function listConcurrentMigrations({ engine, request }: StepContext): Promise<Migration[]> {
   return (await engine.requestStore.listActive())
     .filter((other) => other.id !== request.id && other.spec.source === request.spec.source)
-    .flatMap((other) => other.migrations.filter(({ outcome }) => outcome === undefined));
+    .flatMap((other) => other.migrations.filter(isUnfinished));
 }
 
 /** Whether the source may have no hosts left, because this migration and concurrent ones have deleted them all. */
