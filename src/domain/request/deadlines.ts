@@ -3,7 +3,7 @@
 import type { Migration } from '../migration/migration.ts';
 import { isPending } from '../migration/migration.ts';
 import { DAY_MS, HOUR_MS } from '../schedule/calendar.ts';
-import type { LifecycleEvent, StartPolicy } from './events.ts';
+import type { LifecycleEvent, RequestSpec } from './events.ts';
 import type { MigrationRequest } from './request.ts';
 
 /** How late a migration may start. One that stays blocked for this long ends as `not-migrated`. */
@@ -30,9 +30,8 @@ export function findNextDeadline(
     const validUntil = new Date(Date.parse(request.approvals.at(-1)?.at ?? '') + APPROVAL_VALIDITY_MS);
     return request.migrations.some(isPending) ? { at: validUntil, event: expired } : undefined;
   }
-  const requestedAt = new Date(request.requestedAt);
-  const closesAt = getApprovalDeadline(requestedAt, request.spec.start, approvalTtlMs);
-  const remindAt = new Date(requestedAt.getTime() + REMIND_AFTER_MS);
+  const closesAt = getApprovalDeadline(request, approvalTtlMs);
+  const remindAt = new Date(Date.parse(request.requestedAt) + REMIND_AFTER_MS);
   const needsReminder = !request.isReminded && remindAt < closesAt && now < closesAt;
   return needsReminder ? { at: remindAt, event: { type: 'reminded' } } : { at: closesAt, event: expired };
 }
@@ -47,8 +46,14 @@ export function isPastStartDeadline({ stallReason, history }: Migration, now: Da
  * Returns when an unapproved request expires. With a fixed start time, that is the latest possible start;
  * otherwise it is `approvalTtlMs` after the request.
  */
-export function getApprovalDeadline(requestedAt: Date, start: StartPolicy, approvalTtlMs: number): Date {
+export function getApprovalDeadline(
+  {
+    requestedAt,
+    spec: { start },
+  }: { readonly requestedAt: string; readonly spec: Pick<RequestSpec, 'start'> },
+  approvalTtlMs: number,
+): Date {
   return start.kind === 'at'
     ? new Date(Date.parse(start.at) + MAX_START_DELAY_MS)
-    : new Date(requestedAt.getTime() + approvalTtlMs);
+    : new Date(Date.parse(requestedAt) + approvalTtlMs);
 }

@@ -1,6 +1,6 @@
 /** Computes when a migration may start. The same rule applies to every migration and start policy. */
 
-import { APPROVAL_VALIDITY_MS, getApprovalDeadline, MAX_START_DELAY_MS } from '../request/deadlines.ts';
+import { APPROVAL_VALIDITY_MS, MAX_START_DELAY_MS } from '../request/deadlines.ts';
 import type { StartPolicy } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import { type Calendar, excludeFreezes, HOUR_MS, listOffPeakRanges, maxDate } from './calendar.ts';
@@ -74,7 +74,8 @@ export function getNextStartTime(
   const clampToNow = (time: string) => new Date(Math.min(Date.parse(time), now.getTime()));
   const approvedAt = clampToNow(approvals.at(-1)?.at ?? since);
   // An approval after the deadline does not start a migration.
-  const isLate = spec.start.kind === 'at' && approvedAt >= getApprovalDeadline(approvedAt, spec.start, 0);
+  const isLate =
+    spec.start.kind === 'at' && approvedAt.getTime() >= Date.parse(spec.start.at) + MAX_START_DELAY_MS;
   const constraints = { start: spec.start, calendar: { ...calendar, ...spec.hours }, approvedAt };
   return isLate ? 'never' : getStartTime(constraints, clampToNow(since), now);
 }

@@ -215,7 +215,7 @@ function deriveApproval(
   request: MigrationRequest,
   { approvalTtlMs }: StatusContext,
 ): RequestStatus['approval'] {
-  const deadline = getApprovalDeadline(new Date(request.requestedAt), request.spec.start, approvalTtlMs);
+  const deadline = getApprovalDeadline(request, approvalTtlMs);
   return { missing: countMissingApprovals(request), expiresAt: deadline.toISOString() };
 }
 

@@ -104,12 +104,7 @@ async function decideOnFreshData(
   action: ActionInput,
   actor: Actor,
 ): Promise<ActionDecision> {
-  const { requestedAt, spec } = request;
-  const approvalDeadline = getApprovalDeadline(
-    new Date(requestedAt),
-    spec.start,
-    engine.schedulePolicy.approvalTtlMs,
-  );
+  const approvalDeadline = getApprovalDeadline(request, engine.schedulePolicy.approvalTtlMs);
   if (action.kind === 'approve' && engine.clock.now() >= approvalDeadline)
     return { denial: 'action-unavailable' };
   const decision = decideAction(

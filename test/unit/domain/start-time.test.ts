@@ -97,7 +97,9 @@ it.each([
   ['05T02:00', '05T04:00'],
   ['01T12:00', '01T14:00'],
 ])('closes the approval of a request with the start %s at %s', (start, deadline) => {
-  expect(
-    formatStart(getApprovalDeadline(parseTime('01T10:00'), parseStartPolicy(start), 24 * 3_600_000)),
-  ).toBe(deadline);
+  const request = {
+    requestedAt: parseTime('01T10:00').toISOString(),
+    spec: { start: parseStartPolicy(start) },
+  };
+  expect(formatStart(getApprovalDeadline(request, 24 * 3_600_000))).toBe(deadline);
 });
