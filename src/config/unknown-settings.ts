@@ -1,12 +1,12 @@
 /** Finds misspelled settings, which would otherwise be silently ignored. */
 import leven from 'leven';
+import { isLikelyTypo } from '../domain/cluster/cluster.ts';
 import { sortBy } from '../lib/sorting.ts';
 import { getOcpSettingName } from '../ocp/http/connection.ts';
 import { OCP_SIMULATOR_SETTING_NAMES } from '../simulators/ocp/server/config.ts';
 import { findUnlistedOcps, listOcpSettingNames } from './ocp-config.ts';
 
 const INVISIBLE_CHARACTERS = /[\p{C}\u00A0]/gu;
-const MAX_EDIT_DISTANCE = 2;
 
 /**
  * Returns an issue for each unknown `MOVEOUT_*` variable, each unknown `OCP_<NAME>_*` variable of a
@@ -47,7 +47,6 @@ export function findUnknownSettings(
 function findSimilarName(name: string, candidates: readonly string[]): string | undefined {
   const nearestFirst = sortBy(candidates, (candidate) => leven(name, candidate));
   return nearestFirst.find(
-    (candidate) =>
-      leven(name, candidate) <= MAX_EDIT_DISTANCE || candidate.startsWith(name) || name.includes(candidate),
+    (candidate) => isLikelyTypo(name, candidate) || candidate.startsWith(name) || name.includes(candidate),
   );
 }

@@ -1,5 +1,6 @@
 /** Gathers what a list shows about requests. */
-import { getClusterKey, matchesClusterName } from '../domain/cluster/cluster.ts';
+import { getClusterKey } from '../domain/cluster/cluster.ts';
+import { findClusterByName } from '../domain/cluster/cluster-plan.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { SlackContext } from './context.ts';
 import { formatListLine, type ListedRequest } from './messages/request-list.ts';
@@ -25,6 +26,6 @@ export async function formatRequestLine(
   request: MigrationRequest,
   cluster = '',
 ): Promise<string> {
-  const match = request.spec.migrations.flat().find((candidate) => matchesClusterName(cluster, candidate));
+  const match = findClusterByName(request.spec, cluster);
   return formatListLine(await loadListedRequest(slack, request), match && getClusterKey(match));
 }

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { matchesClusterName } from '../domain/cluster/cluster.ts';
+import { findClusterByName } from '../domain/cluster/cluster-plan.ts';
 import { holdsAnyLock, listLockKeys } from '../domain/request/cluster-locks.ts';
 import { eventSchema, REQUEST_ID_PATTERN, type RequestEvent } from '../domain/request/events.ts';
 import { applyEvent, foldRequest, hasEnded, type MigrationRequest } from '../domain/request/request.ts';
@@ -116,8 +116,7 @@ export async function openRequestStore(
       }),
     async listEnded(limit, cluster) {
       const isWanted = (request: MigrationRequest) =>
-        cluster === undefined ||
-        request.spec.migrations.flat().some((spec) => matchesClusterName(cluster, spec));
+        cluster === undefined || findClusterByName(request.spec, cluster) !== undefined;
       const requests = (await listActive()).filter((request) => hasEnded(request) && isWanted(request));
       const maxCandidates = requests.length + limit;
       for await (const { request } of readRecords(backend, 'archive', storedRequestSchema)) {

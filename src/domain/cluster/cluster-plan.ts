@@ -4,7 +4,14 @@ import { coversBackupScope } from '../follow-up/backup-scope.ts';
 import { classifyHost } from '../hosts/classification.ts';
 import type { Failure } from '../migration/failure.ts';
 import type { ExcludedCluster, RequestSpec } from '../request/events.ts';
-import { type Cluster, formatHostName, isOffline, type NamedHost, sortHosts } from './cluster.ts';
+import {
+  type Cluster,
+  formatHostName,
+  isOffline,
+  matchesClusterName,
+  type NamedHost,
+  sortHosts,
+} from './cluster.ts';
 import type { ClusterSpec, HostRef } from './cluster-spec.ts';
 import { type ClusterFacts, type MigrationPlan, runPreflight } from './preflight.ts';
 
@@ -96,4 +103,9 @@ export function listLinkedProxies(clusters: readonly Pick<Cluster, 'type' | 'pro
  */
 export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, current: Cluster) {
   return current.type !== 'STANDBY' && approved.proxyClusters?.length !== 0 && spec.keepClusterInfo;
+}
+
+/** Finds the cluster of a request that user input names; see {@link matchesClusterName}. */
+export function findClusterByName({ migrations }: RequestSpec, input: string): ClusterSpec | undefined {
+  return migrations.flat().find((cluster) => matchesClusterName(input, cluster));
 }

@@ -1,5 +1,6 @@
 import pTimeout from 'p-timeout';
 import { matchesClusterName, type OcpListing } from '../../domain/cluster/cluster.ts';
+import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
@@ -42,9 +43,7 @@ export async function handleStatusCommand(slack: SlackContext, query: string): P
   const requestById = await loadRequestById(slack, query);
   const matches = requestById
     ? [requestById]
-    : openRequests.filter((candidate) =>
-        candidate.spec.migrations.flat().some((clusterSpec) => matchesClusterName(query, clusterSpec)),
-      );
+    : openRequests.filter(({ spec }) => findClusterByName(spec, query));
   if (matches.length > 1) return renderAmbiguousStatus(query, await loadListedRequests(slack, matches));
   const [request] = matches;
   if (request === undefined) return loadClusterStatus(slack, query);

@@ -7,6 +7,7 @@ import {
   matchesClusterName,
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
+import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
@@ -195,8 +196,8 @@ export async function explainUnmatchedName(
   const notFoundText =
     formatUnreadableOcps(listings).join('\n') ||
     (query === '' ? 'No OCP manages any clusters.' : `There is no cluster named ${formatCode(query)}.`);
-  const openRequest = (await slack.engine.loadOpenRequests()).find((request) =>
-    request.spec.migrations.flat().some((clusterSpec) => matchesClusterName(query, clusterSpec)),
+  const openRequest = (await slack.engine.loadOpenRequests()).find(({ spec }) =>
+    findClusterByName(spec, query),
   );
   const request = openRequest ?? (await slack.engine.loadEndedRequests(1, query))[0];
   if (request !== undefined)

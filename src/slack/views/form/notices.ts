@@ -1,5 +1,6 @@
 /** The texts that replace the request form when there is nothing to request. All of them are mrkdwn. */
-import { type ClusterIdentity, getClusterKey, matchesClusterName } from '../../../domain/cluster/cluster.ts';
+import { type ClusterIdentity, getClusterKey } from '../../../domain/cluster/cluster.ts';
+import { findClusterByName } from '../../../domain/cluster/cluster-plan.ts';
 import { type ClusterStatus, isManagedTwice, isUnmanaged } from '../../../domain/status/status.ts';
 import { formatLink } from '../../blocks/builders.ts';
 import { formatCode, formatMention } from '../../blocks/mrkdwn.ts';
@@ -24,13 +25,9 @@ export function formatBlockedCluster(cluster: ClusterIdentity, blockers: readonl
  *
  * @param query A cluster's name or key. Without it, the text describes the whole request.
  */
-export function formatExistingRequest(
-  view: RequestView,
-  cardLink: string | undefined,
-  query?: string,
-): string {
+export function formatExistingRequest(view: RequestView, cardLink: string | undefined, query = ''): string {
   const { spec, status } = view;
-  const match = spec.migrations.flat().find((cluster) => query && matchesClusterName(query, cluster));
+  const match = findClusterByName(spec, query);
   const cluster = match && status.clusters.find(({ key }) => key === getClusterKey(match));
   const footer = `Requested by ${formatMention(spec.requester)} · ${formatLink(cardLink, status.id)}`;
   const departure = cluster && formatDeparture(cluster, view);
