@@ -184,17 +184,22 @@ function checkSharedHosts(cluster: Cluster, { together, others = [] }: Migration
     .map((name) => createWarning({ code: 'shared-host', neighbor: name }));
 }
 
+/** Finds the hosts whose use is unknown, and the OCPs that did not report it. */
+function findUnknownHosts(facts: ClusterFacts) {
+  const unknown = facts.cluster.hosts.flatMap((host) => {
+    const disposition = classifyHost(host, facts);
+    return disposition.kind === 'unknown' ? [{ host, ocps: disposition.unreadableOcps }] : [];
+  });
+  return { unknown, unreadableOcps: [...new Set(unknown.flatMap(({ ocps }) => ocps))] };
+}
+
 /** With a target, every host must be either deleted or retained, so the migration waits for an unknown one. */
 function checkHostsAreKnown(facts: ClusterFacts, { target }: MigrationPlan): Finding[] {
   const { cluster, listings } = facts;
   if (cluster.hosts.length === 0)
     return [createUnreadBlocker({ cause: { code: 'hosts-unreported', ...identify(cluster) } })];
   if (target === undefined) return warnOfUnknownHosts(facts);
-  const unreadableOcps = cluster.hosts.flatMap((host) => {
-    const disposition = classifyHost(host, facts);
-    return disposition.kind === 'unknown' ? disposition.unreadableOcps : [];
-  });
-  return [...new Set(unreadableOcps)].map((ocp) => {
+  return findUnknownHosts(facts).unreadableOcps.map((ocp) => {
     const listing = listings.find((candidate) => candidate.ocp === ocp);
     const subject = { ocp, cluster: getClusterKey(cluster) };
     if (ocp === cluster.ocp || listing === undefined || 'clusters' in listing)
@@ -209,13 +214,10 @@ function checkHostsAreKnown(facts: ClusterFacts, { target }: MigrationPlan): Fin
 /** Without a target, unknown hosts are retained. The warning gives approvers the reason. */
 function warnOfUnknownHosts(facts: ClusterFacts): Finding[] {
   const { ocp: source, hosts } = facts.cluster;
-  const unknown = hosts.flatMap((host) => {
-    const disposition = classifyHost(host, facts);
-    return disposition.kind === 'unknown' ? [{ host, ocps: disposition.unreadableOcps }] : [];
-  });
+  const { unknown, unreadableOcps } = findUnknownHosts(facts);
   if (unknown.length === 0) return [];
   const names = sortNames(unknown.map(({ host }) => formatHostName(host, hosts)));
-  const unreadableOcps = [...new Set(unknown.flatMap(({ ocps }) => ocps))];
+
   return [createWarning({ code: 'unknown-hosts-retained', ocp: source, hosts: names, unreadableOcps })];
 }
 
