@@ -34,13 +34,13 @@ export function formatProgressBar({ done, total }: RequestStatus['progress']): s
 /** Formats a line such as ``13 of 40 migrated · Now: `bank-14` (taking over) · Queued: 26 clusters · ETA 01:20 UTC``. */
 export function formatProgressLine(view: RequestView): string {
   const { status } = view;
-  const { done, total } = status.progress;
+
   const active = listActiveClusters(status);
   // The clusters of a migration all move out before the first is taken over.
   const phase = active.find((cluster) => cluster.phase === 'moving-out')?.phase ?? active[0]?.phase;
   const activity = phase && ACTIVITIES[phase];
   return compact([
-    `${done} of ${total} ${status.target === undefined ? 'moved out' : 'migrated'}`,
+    formatProgressCount(status),
     activity && `Now: ${formatClusters(active)} (${activity})`,
     formatTonight(view, active.length) ?? formatQueue(listClustersInPhase(status, 'queued')),
     formatEta(view),
@@ -66,4 +66,9 @@ function formatEta(view: RequestView): string | undefined {
   const { estimate, phase } = view.status;
   if (estimate === undefined || (phase !== 'running' && phase !== 'scheduled')) return undefined;
   return `ETA ${formatEstimatedTime(estimate.endsAt, view)}${estimate.isLowerBound ? ' at the earliest' : ''}`;
+}
+
+/** Formats a count such as `13 of 40 migrated`. */
+export function formatProgressCount({ progress, target }: RequestStatus): string {
+  return `${progress.done} of ${progress.total} ${target === undefined ? 'moved out' : 'migrated'}`;
 }

@@ -17,6 +17,7 @@ import { formatHeadline } from './headline.ts';
 import { getStatusIcon, PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
 import { formatClusters } from './lists.ts';
 import { formatProblem } from './problems.ts';
+import { formatProgressCount } from './progress-line.ts';
 import type { RequestView } from './view-context.ts';
 
 /** A request in a list. `cardLink` is the permalink of its card, if Slack has provided one. */
@@ -112,12 +113,12 @@ function formatMainProblem(request: ListedRequest): string[] {
 }
 
 function formatProgress({ status }: RequestView): string[] {
-  const { phase, progress, target } = status;
+  const { phase, progress } = status;
   if (phase === 'awaiting-approval' || progress.total === 1) return [];
   const active = listClustersInPhase(status, 'moving-out', 'taking-over', 'rolling-back');
   const blocked = listClustersInPhase(status, 'blocked');
   const parts = compact([
-    `${progress.done} of ${progress.total} ${target === undefined ? 'moved out' : 'migrated'}`,
+    formatProgressCount(status),
     active.length > 0 && `Now: ${formatClusters(active)}`,
     blocked.length > 0 && `Blocked: ${formatClusters(blocked)}`,
   ]);
@@ -132,4 +133,13 @@ export function sortByUrgency<T extends RequestView>(requests: readonly T[]): T[
 /** Whether a request has a problem, or waits for an operator who did not pause it. */
 export function needsAttention({ status }: RequestView): boolean {
   return status.severity !== 'none' || status.attentionSince !== undefined;
+}
+
+/** Splits the requests that need no attention into those that are running and those that wait. */
+export function splitByActivity(requests: readonly ListedRequest[]) {
+  const routine = requests.filter((request) => !needsAttention(request));
+  return {
+    running: routine.filter(({ status }) => status.phase === 'running'),
+    waiting: routine.filter(({ status }) => status.phase !== 'running'),
+  };
 }

@@ -7,7 +7,7 @@ import {
   formatListEntry,
   formatListLine,
   type ListedRequest,
-  needsAttention,
+  splitByActivity,
 } from '../messages/request-list.ts';
 import type { ViewContext } from '../messages/view-context.ts';
 import { renderAttentionList, renderTitledList } from './commands.ts';
@@ -31,15 +31,14 @@ export interface HomeContent extends ViewContext {
 /** Renders App Home, the most urgent content first. */
 export function renderHome(content: HomeContent, newRequestButton: Button): HomeView {
   const { approvable, openRequests, recentRequests, trackedClusters } = content;
-  const others = openRequests.filter((request) => !needsAttention(request));
-  const isRunning = ({ status }: ListedRequest) => status.phase === 'running';
+  const { running, waiting } = splitByActivity(openRequests);
   const toLine = (request: ListedRequest) => formatListLine(request);
   const blocks = [
     ...renderAttentionList(openRequests),
     ...renderFollowUps(trackedClusters, content, content.credentialImports),
     ...renderTitledList('Awaiting your approval', approvable.map(toLine)),
-    ...renderTitledList('Running', others.filter(isRunning).map(formatListEntry)),
-    ...renderTitledList('Waiting', others.filter((request) => !isRunning(request)).map(toLine)),
+    ...renderTitledList('Running', running.map(formatListEntry)),
+    ...renderTitledList('Waiting', waiting.map(toLine)),
     ...renderTitledList('Your recent requests', recentRequests.map(toLine)),
   ];
   if (blocks.length === 0) blocks.push(buildSection('No requests or follow-ups are open.'));

@@ -31,6 +31,7 @@ import {
   type ListedRequest,
   needsAttention,
   sortByUrgency,
+  splitByActivity,
 } from '../messages/request-list.ts';
 import type { ViewContext } from '../messages/view-context.ts';
 import { arrangeFollowUps, renderFollowUps } from './follow-ups.ts';
@@ -72,15 +73,14 @@ export function renderStatusOverview(overview: StatusOverview): MessageContent {
     );
     return { text, blocks: [...blocks, ...followUpBlocks] };
   }
-  const others = openRequests.filter((request) => !needsAttention(request));
-  const isRunning = ({ status }: ListedRequest) => status.phase === 'running';
+  const { running, waiting } = splitByActivity(openRequests);
   return {
     text: `${formatCount(openRequests.length, 'open request')} and ${formatCount(followUpCount, 'open follow-up')}`,
     blocks: [
       ...renderAttentionList(openRequests),
       ...followUpBlocks,
-      ...renderTitledList('Running', others.filter(isRunning).map(formatListEntry)),
-      ...renderTitledList('Waiting', others.filter((request) => !isRunning(request)).map(formatListEntry)),
+      ...renderTitledList('Running', running.map(formatListEntry)),
+      ...renderTitledList('Waiting', waiting.map(formatListEntry)),
     ],
   };
 }
