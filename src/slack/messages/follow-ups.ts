@@ -24,6 +24,7 @@ import {
   formatNameOrCount,
   formatNames,
   formatOcps,
+  formatTarget,
   joinItems,
   MAX_LIST_LENGTH,
   selectPlural,
@@ -212,7 +213,7 @@ function listGroupDetails(group: FollowUpGroup, context: FollowUpContext): strin
 
 function formatManualStep(step: ManualStep, view: RequestView): string {
   const source = `OCP ${view.status.source}`;
-  const target = view.status.target === undefined ? 'the new OCP' : `OCP ${view.status.target}`;
+  const target = formatTarget(view.status);
   switch (step.kind) {
     case 'verify-backup-storage':
       return appendDetails(

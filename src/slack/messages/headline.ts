@@ -7,6 +7,7 @@ import {
   isUnmanaged,
   listClustersInPhase,
   listMigrationClusters,
+  listWaitingClusters,
 } from '../../domain/status/status.ts';
 import { formatCode, formatPlainName } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
@@ -79,13 +80,13 @@ function formatOpenHeadline(view: RequestView, name: ClusterNamer): string {
   const { status } = view;
   const { phase, source, target, startsAt } = status;
   const all = name(status.clusters);
+  const verb = target === undefined ? 'move' : 'migrate';
   const route = target === undefined ? `out of OCP ${source}` : `from OCP ${source} to OCP ${target}`;
-  if (phase === 'awaiting-approval')
-    return `Approval needed: ${target === undefined ? 'move' : 'migrate'} ${all} ${route}`;
+  if (phase === 'awaiting-approval') return `Approval needed: ${verb} ${all} ${route}`;
   if (phase === 'paused') return formatPauseHeadline(view, name);
   if (phase === 'scheduled' && startsAt !== undefined) {
     const queued = name(listClustersInPhase(status, 'queued'));
-    return `Scheduled for ${formatTime(startsAt, view)}: ${target === undefined ? 'move' : 'migrate'} ${queued} ${route}`;
+    return `Scheduled for ${formatTime(startsAt, view)}: ${verb} ${queued} ${route}`;
   }
   const returning = listClustersInPhase(status, 'rolling-back');
   if (returning.length > 0) return `Returning ${name(returning)} to OCP ${source}`;
@@ -98,7 +99,7 @@ function formatOpenHeadline(view: RequestView, name: ClusterNamer): string {
 
 function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): string {
   const { pause } = status;
-  const queued = name(listClustersInPhase(status, 'queued', 'blocked'));
+  const queued = name(listWaitingClusters(status));
   if (pause?.reason === 'canary') return 'Paused after the first cluster';
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
   if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
@@ -133,12 +134,10 @@ function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
       : `${all} ${destination} · ${name(unmanaged)} ${selectPlural(count, 'is', 'are')} waiting for your takeover`;
   }
   if (phase === 'completed') return `${all} ${destination}`;
-  if (phase === 'rejected')
-    return `Rejected: ${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
-  if (phase === 'canceled')
-    return `Canceled: ${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
-  if (phase === 'expired')
-    return `Expired: ${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  const notMigrated = `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  if (phase === 'rejected') return `Rejected: ${notMigrated}`;
+  if (phase === 'canceled') return `Canceled: ${notMigrated}`;
+  if (phase === 'expired') return `Expired: ${notMigrated}`;
   if (phase === 'rolled-back')
     return `Migration of ${name(listClustersInPhase(status, 'rolled-back'))} rolled back to OCP ${source}`;
   const awaitingTakeover = unmanaged.filter((cluster) => cluster.phase === 'handed-off');
@@ -147,5 +146,5 @@ function formatOutcome({ status }: RequestView, name: ClusterNamer): string {
   if (progress.done > 0) return `${progress.done} of ${progress.total} clusters ${destination}`;
   const handedOff = listClustersInPhase(status, 'handed-off');
   if (handedOff.length > 0) return `Moveout stopped migrating ${name(handedOff)}`;
-  return `${all} ${selectPlural(clusters.length, 'was', 'were')} not migrated`;
+  return notMigrated;
 }

@@ -1,7 +1,7 @@
 /** Formats lists and counts. */
 
 import type { FailedSubtask } from '../../domain/migration/failure.ts';
-import type { ClusterStatus } from '../../domain/status/status.ts';
+import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
 import { escapeText, formatCode } from '../blocks/mrkdwn.ts';
 
 /** The most names that a list shows. It counts the rest. */
@@ -56,5 +56,15 @@ export function formatOcps(names: readonly string[]): string {
 }
 
 export function formatSubtaskName({ name, host }: Pick<FailedSubtask, 'name' | 'host'>): string {
-  return `"${escapeText(name, 100)}"${host === undefined ? '' : ` on ${formatCode(host)}`}`;
+  return `"${escapeText(name, 100)}"${formatOnHost(host)}`;
+}
+
+/** Names a request's target, which is unknown if the request only moves its clusters out. */
+export function formatTarget({ target }: Pick<RequestStatus, 'target'>): string {
+  return target === undefined ? 'the new OCP' : `OCP ${target}`;
+}
+
+/** Formats the suffix that names the host of a subtask. Empty if it has none. */
+export function formatOnHost(host: string | undefined): string {
+  return host === undefined ? '' : ` on ${formatCode(host)}`;
 }

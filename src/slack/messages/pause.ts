@@ -12,6 +12,9 @@ import { formatClusters, selectPlural } from './lists.ts';
 import { formatProblem } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
+/** Announces the pause after the canary. */
+export const CANARY_NOTICE = 'The request pauses after the first cluster, so that you can check the result.';
+
 /** Formats the lines of mrkdwn that follow the headline of a paused request. Empty if it is not paused. */
 export function formatPauseText(view: RequestView): string {
   const { pause } = view.status;
@@ -61,10 +64,7 @@ function describePause(pause: Pause, view: RequestView): { cause?: string | unde
 export function formatUpcomingPause({ status }: RequestView): string | undefined {
   const { phase, pause, isCanaryPending } = status;
   if (phase === 'paused' || listClustersInPhase(status, 'queued').length === 0) return undefined;
-  if (pause === undefined)
-    return isCanaryPending
-      ? 'The request pauses after the first cluster, so that you can check the result.'
-      : undefined;
+  if (pause === undefined) return isCanaryPending ? CANARY_NOTICE : undefined;
   const names = formatClusters(listActiveClusters(status));
   if (names === '') return undefined;
   return pause.reason === 'operator'

@@ -6,7 +6,7 @@ import { compact, escapeText, formatCode, formatMention } from '../blocks/mrkdwn
 import { formatElapsed } from './dates.ts';
 import { formatFailure } from './failures.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from './icons.ts';
-import { formatClusters, formatNames } from './lists.ts';
+import { formatClusters, formatNames, formatOnHost } from './lists.ts';
 import type { Reply } from './timeline.ts';
 import type { RequestView } from './view-context.ts';
 
@@ -83,8 +83,8 @@ function formatStep(step: ProgressStep, activeIcon: string, view: RequestView): 
   if (step.state === 'pending') return `◦ ${pending}`;
   if (step.subtask === undefined) return `${activeIcon} ${doing}`;
   const { position, total, name, host } = step.subtask;
-  const location = host === undefined ? '' : ` on ${formatCode(host)}`;
-  return `${activeIcon} ${doing}: step ${position} of ${total}, ${escapeText(name, 100)}${location}`;
+
+  return `${activeIcon} ${doing}: step ${position} of ${total}, ${escapeText(name, 100)}${formatOnHost(host)}`;
 }
 
 function describeStep({ kind, hosts = [] }: ProgressStep, { spec, status }: RequestView) {

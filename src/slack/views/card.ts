@@ -27,7 +27,14 @@ import {
 } from '../messages/follow-ups.ts';
 import { formatHeadline } from '../messages/headline.ts';
 import { getStatusIcon, SEVERITY_ICONS } from '../messages/icons.ts';
-import { formatClusters, formatCount, formatNames, joinItems, selectPlural } from '../messages/lists.ts';
+import {
+  formatClusters,
+  formatCount,
+  formatNames,
+  formatTarget,
+  joinItems,
+  selectPlural,
+} from '../messages/lists.ts';
 import { formatPauseText, formatUpcomingPause } from '../messages/pause.ts';
 import { formatClockCheckRisk, formatProblem, MANAGED_TWICE_ADVICE } from '../messages/problems.ts';
 import { formatProgressBar, formatProgressLine, hasSeveralMigrations } from '../messages/progress-line.ts';
@@ -274,7 +281,7 @@ function formatOnlyFollowUp(group: FollowUpGroup, view: RequestView): string {
   if (kind === 'managed-twice')
     return `*Problem:* Two OCPs can run conflicting tasks on the same cluster.\n*Next step:* ${MANAGED_TWICE_ADVICE}`;
   if (kind !== 'unmanaged') return `☐ ${formatFollowUpGroup(group, view)}`;
-  const ocp = status.target === undefined ? 'the new OCP' : `OCP ${status.target}`;
+  const ocp = formatTarget(status);
   const requester = formatMention(view.spec.requester);
   const whichOcp =
     status.target === undefined ? ` Ask ${requester} if you do not know which OCP that is.` : '';

@@ -22,10 +22,13 @@ import {
   formatCount,
   formatNames,
   formatSubtaskName,
+  formatTarget,
   joinItems,
   selectPlural,
 } from '../messages/lists.ts';
+import { CANARY_NOTICE } from '../messages/pause.ts';
 import { formatClockCheckRisk } from '../messages/problems.ts';
+import { hasSeveralMigrations } from '../messages/progress-line.ts';
 import type { RequestView } from '../messages/view-context.ts';
 
 /** The block ID of the input in which an approver explains a rejection. */
@@ -131,7 +134,7 @@ function describeApproval(view: RequestView): TextParts {
       ? `Move ${names} out of OCP ${source}.\n> ${escapeText(spec.reason, 600)}`
       : `Migrate ${names} from OCP ${source} to OCP ${target}.\n> ${escapeText(spec.reason, 600)}`,
     facts.join('\n'),
-    formatSequence(status, clusters),
+    formatSequence(status),
     ...formatSpecWarnings(spec),
     formatClockCheckRisk(status),
     ...formatSkippedClusters(spec),
@@ -149,11 +152,9 @@ function formatDuration(view: RequestView): string | undefined {
     : `*Duration:* About ${duration}`;
 }
 
-function formatSequence(status: RequestStatus, clusters: readonly ClusterStatus[]): string | undefined {
-  if (new Set(clusters.map(({ migrationIndex }) => migrationIndex)).size < 2) return undefined;
-  return status.isCanaryPending
-    ? 'The request pauses after the first cluster, so that you can check the result.'
-    : 'The clusters are migrated one after another.';
+function formatSequence(status: RequestStatus): string | undefined {
+  if (!hasSeveralMigrations(status)) return undefined;
+  return status.isCanaryPending ? CANARY_NOTICE : 'The clusters are migrated one after another.';
 }
 
 function describeResume(view: RequestView): TextParts {
@@ -269,16 +270,16 @@ function describeRollForward({ status }: RequestView): TextParts {
 }
 
 function listHandOffSteps(status: RequestStatus, awaitingTakeover: readonly ClusterStatus[]): string[] {
-  const { source, target, recovery } = status;
+  const { source, recovery } = status;
   const active = listActiveClusters(status);
   const backupStep = `Check the backup strategies in the OCP that manages ${formatClusters(active)}.`;
   const managedTwice = active.filter(isManagedTwice);
   const inSource = awaitingTakeover.filter(({ management }) => management.kind !== 'unmanaged');
   // A primary and its standbys must end up in the same OCP.
   const elsewhere = active.filter(({ management }) => management.kind === 'elsewhere');
-  const approvedTarget = target === undefined ? 'the new OCP' : `OCP ${target}`;
+
   const destination =
-    elsewhere.length > 0 ? `the OCP that manages ${formatClusters(elsewhere)}` : approvedTarget;
+    elsewhere.length > 0 ? `the OCP that manages ${formatClusters(elsewhere)}` : formatTarget(status);
   const operation = recovery?.operation;
   return compact([
     managedTwice.length > 0 &&
