@@ -32,12 +32,7 @@ export function renderDecommissionReport(
       buildSection(`${icon} *${headline}*\n${detail}`),
       ...steps,
       ...buildSections(
-        [
-          ...formatBackupWarning(report),
-          ...formatStaleRecords(report),
-          ...formatIdleHosts(report),
-          ...formatFinalAdvice(report),
-        ],
+        [...formatWarnings(report), ...formatIdleHosts(report), ...formatFinalAdvice(report)],
         { maxBlocks: 3 },
       ),
     ],
@@ -79,11 +74,7 @@ function describeVerdict({
 
 function renderSteps(report: DecommissionReport, selectAllButton: Button | undefined): KnownBlock[] {
   const { remaining, metadataCluster, returningClusters, credentialImports } = report;
-  const preparations = [
-    ...formatRepairStep(report),
-    ...formatOpenRequestsStep(report),
-    ...formatResourceSteps(report),
-  ];
+  const preparations = formatPreparations(report);
   const blocks: KnownBlock[] = buildSections(
     preparations.map((text, index) => `${index + 1}. ${text}`),
     { maxBlocks: 15 },
@@ -117,22 +108,20 @@ function renderSteps(report: DecommissionReport, selectAllButton: Button | undef
   return blocks;
 }
 
-function formatRepairStep({ ocp, hasSkippedRecords }: DecommissionReport): string[] {
-  if (!hasSkippedRecords) return [];
-  return [
-    `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('moveout verify')} in a terminal, restore them, and restart Moveout.`,
-  ];
-}
-
-function formatOpenRequestsStep({ openRequests }: DecommissionReport): string[] {
-  if (openRequests.length === 0) return [];
-  const entries = sortByUrgency(openRequests).map(formatListEntry);
-  return [[`Finish or cancel ${formatCount(entries.length, 'open request')}:`, ...entries].join('\n')];
-}
-
-function formatResourceSteps({ ocp, remaining }: DecommissionReport): string[] {
+/** Formats the steps that come before any further migration. */
+function formatPreparations({
+  ocp,
+  remaining,
+  hasSkippedRecords,
+  openRequests,
+}: DecommissionReport): string[] {
   const { hidden, proxies, arbitration } = remaining;
+  const entries = sortByUrgency(openRequests).map(formatListEntry);
   return compact([
+    hasSkippedRecords &&
+      `Moveout cannot read some of its own files, which may hold an open request or a follow-up for OCP ${ocp}. Ask whoever runs Moveout to find them with ${formatCode('moveout verify')} in a terminal, restore them, and restart Moveout.`,
+    entries.length > 0 &&
+      [`Finish or cancel ${formatCount(entries.length, 'open request')}:`, ...entries].join('\n'),
     hidden.length > 0 &&
       `In OCP ${ocp}, open Hosts and check ${formatNames(hidden)}. ${selectPlural(hidden.length, 'It runs', 'They run')} on this OCP's hosts, but Moveout's OCP user cannot see ${selectPlural(hidden.length, 'it', 'them')}.`,
     ...proxies.map(({ name, serves }) =>
@@ -149,15 +138,16 @@ function formatResourceSteps({ ocp, remaining }: DecommissionReport): string[] {
   ]);
 }
 
-function formatStaleRecords({ ocp, remaining: { staleRecords } }: DecommissionReport): string[] {
-  return staleRecords.length === 0 ? [] : [formatStaleRecordAdvice(ocp, staleRecords)];
-}
-
-function formatBackupWarning({ clustersWithoutBackups }: DecommissionReport): string[] {
-  if (clustersWithoutBackups.length === 0) return [];
-  return [
-    `${SEVERITY_ICONS.warning} Backups still need attention for ${formatNames(clustersWithoutBackups)}. Run ${formatCode('/moveout status')} for the details.`,
-  ];
+function formatWarnings({
+  ocp,
+  clustersWithoutBackups,
+  remaining: { staleRecords },
+}: DecommissionReport): string[] {
+  return compact([
+    clustersWithoutBackups.length > 0 &&
+      `${SEVERITY_ICONS.warning} Backups still need attention for ${formatNames(clustersWithoutBackups)}. Run ${formatCode('/moveout status')} for the details.`,
+    staleRecords.length > 0 && formatStaleRecordAdvice(ocp, staleRecords),
+  ]);
 }
 
 function formatIdleHosts({ remaining: { idleHosts } }: DecommissionReport): string[] {
