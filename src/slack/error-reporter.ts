@@ -11,7 +11,7 @@ import { OcpError } from '../ports/ocp-client.ts';
 import type { LogFields } from '../ports/runtime.ts';
 import { wrapSlackError } from './client/errors.ts';
 import type { SlackContext } from './context.ts';
-import { formatActionFailure, INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
+import { ACTION_FAILURES, formatNotSaved, INTERNAL_ERROR_MESSAGE } from './messages/errors.ts';
 import { formatPlainFailure } from './messages/failures.ts';
 
 /** Logs an error and returns a message that is safe to show. Internal error details are never included. */
@@ -30,8 +30,7 @@ export function reportError(
 
 /** Returns the message for the error of a failed click or submission. */
 export function formatActionError(error: unknown): string {
-  if (error instanceof StorageError)
-    return formatActionFailure({ kind: 'not-saved', message: error.message });
-  if (error instanceof WriteOutcomeUnknownError) return formatActionFailure({ kind: 'maybe-saved' });
-  return formatActionFailure({ kind: error instanceof OperationalError ? 'operational' : 'internal' });
+  if (error instanceof StorageError) return formatNotSaved(error.message);
+  if (error instanceof WriteOutcomeUnknownError) return ACTION_FAILURES['maybe-saved'];
+  return error instanceof OperationalError ? ACTION_FAILURES.operational : ACTION_FAILURES.internal;
 }

@@ -6,8 +6,9 @@ import type { ActionKind } from '../../src/domain/request/events.ts';
 import { buildModal, buildSections } from '../../src/slack/blocks/builders.ts';
 import { formatSubmitLabel } from '../../src/slack/messages/actions.ts';
 import {
-  formatActionFailure,
+  ACTION_FAILURES,
   formatDenial,
+  formatNotSaved,
   formatOutdatedCard,
   SESSION_EXPIRED_MESSAGE,
   WRONG_USER_MESSAGE,
@@ -144,10 +145,10 @@ export const MODAL_SAMPLES: readonly Sample[] = [
     name: `${denial}: ${kind} when ${name}`,
     content: formatDenial(denial, kind, buildFixture(name).view.status, '#oncall'),
   })),
-  { name: 'not saved', content: formatActionFailure({ kind: 'not-saved', message: 'The disk is full.' }) },
+  { name: 'not saved', content: formatNotSaved('The disk is full.') },
   ...(['maybe-saved', 'operational', 'internal'] as const).map((kind) => ({
     name: `failed action: ${kind}`,
-    content: formatActionFailure({ kind }),
+    content: ACTION_FAILURES[kind],
   })),
   { name: 'expired dialog', content: SESSION_EXPIRED_MESSAGE },
   { name: "another user's dialog", content: WRONG_USER_MESSAGE },

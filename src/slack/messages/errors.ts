@@ -75,25 +75,19 @@ function formatLateClick(
 export const INTERNAL_ERROR_MESSAGE =
   'Moveout hit an internal error. Ask its administrator to check the log.';
 
-/** Why a click or submission failed. `message` is a sentence from the storage layer. */
-export type ActionFailure =
-  | { readonly kind: 'not-saved'; readonly message: string }
-  | { readonly kind: 'maybe-saved' | 'operational' | 'internal' };
-
-/** Formats a failed click or submission, without claiming that an uncertain write failed. */
-export function formatActionFailure(failure: ActionFailure): string {
-  const advice = 'Run `/moveout status` to see what was saved.';
-  switch (failure.kind) {
-    case 'not-saved':
-      return `Nothing was saved. ${failure.message} Try again.`;
-    case 'maybe-saved':
-      return `Moveout lost the connection to its storage, so it is unclear whether your action was saved. ${advice}`;
-    case 'operational':
-      return `Moveout could not complete your action. ${advice}`;
-    case 'internal':
-      return `${INTERNAL_ERROR_MESSAGE} ${advice}`;
-  }
+/** Formats a click or submission that the storage refused. `reason` is a sentence from the storage layer. */
+export function formatNotSaved(reason: string): string {
+  return `Nothing was saved. ${reason} Try again.`;
 }
+
+const STATUS_ADVICE = 'Run `/moveout status` to see what was saved.';
+
+/** The messages for a failed click or submission that may have been saved nevertheless. */
+export const ACTION_FAILURES = {
+  'maybe-saved': `Moveout lost the connection to its storage, so it is unclear whether your action was saved. ${STATUS_ADVICE}`,
+  operational: `Moveout could not complete your action. ${STATUS_ADVICE}`,
+  internal: `${INTERNAL_ERROR_MESSAGE} ${STATUS_ADVICE}`,
+} as const;
 
 /** Shown when a user interacts with a modal whose session no longer exists. */
 export const SESSION_EXPIRED_MESSAGE =
