@@ -59,6 +59,21 @@ export function buildSelectOptions(options: slack.PlainTextOption[]) {
   return { option_groups: groups };
 }
 
+/** Builds a multi-select. `initial_options` is omitted if none is selected, because Slack rejects `[]`. */
+export function buildMultiSelect(
+  actionId: string,
+  options: slack.PlainTextOption[],
+  selectedValues: readonly string[] = [],
+): slack.MultiStaticSelect {
+  const selected = options.filter(({ value = '' }) => selectedValues.includes(value));
+  return {
+    type: 'multi_static_select',
+    action_id: actionId,
+    ...buildSelectOptions(options),
+    ...(selected.length > 0 && { initial_options: selected }),
+  };
+}
+
 /** Builds a checkbox group. `initial_options` is omitted if none is checked, because Slack rejects `[]`. */
 export function buildCheckboxes(
   actionId: string,

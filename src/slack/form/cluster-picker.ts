@@ -1,3 +1,4 @@
+import type { KnownBlock, PlainTextOption } from '@slack/types';
 import { type ClusterSummary, getClusterKey } from '../../domain/cluster/cluster.ts';
 import { looksLikeMetadataCluster } from '../../domain/cluster/metadata.ts';
 import {
@@ -8,9 +9,11 @@ import {
   type Preselection,
 } from '../../domain/cluster/selection.ts';
 import { naturalCollator } from '../../lib/text.ts';
+import type { InputOptions } from '../blocks/builders.ts';
 import {
   buildInput,
   buildModal,
+  buildMultiSelect,
   buildOption,
   buildSection,
   buildSections,
@@ -59,20 +62,12 @@ export function renderClusterPicker(
     );
   const hint = `Select up to ${MAX_CLUSTERS_PER_REQUEST} clusters from the same OCP. They are migrated one at a time, in the order you select them. Standbys move with their primary.`;
   const field = { id: PICKER_ID, label: 'Clusters', hint };
-  const select = {
-    type: 'multi_static_select' as const,
-    max_selected_items: MAX_CLUSTERS_PER_REQUEST,
-    ...buildSelectOptions(options),
-  };
+
   const selectAllRows = [...eligibleCounts].flatMap(([ocp, count]) =>
     count > 1 ? [{ ...buildSection(`*OCP ${ocp}*`), accessory: renderSelectAllButton(ocp) }] : [],
   );
-  const blocks = [
-    buildSection(intro),
-    ...selectAllRows,
-    buildInput(field, { ...select, action_id: PICKER_ID }),
-  ];
-  return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
+  const blocks = [buildSection(intro), ...selectAllRows, renderClusterSelect(field, options)];
+  return renderPickerModal(blocks);
 }
 
 /**
@@ -99,8 +94,7 @@ export function renderFilledPicker(preselection: Preselection): RenderedModal {
     const key = getClusterKey(cluster);
     return buildOption(key, key, formatClusterDescription(cluster, reason));
   });
-  const batchKeys = batch.flat().map(getClusterKey);
-  const selected = options.filter(({ value = '' }) => batchKeys.includes(value));
+
   const selectionField = {
     id: SELECTION_BLOCK_ID,
     label: 'Clusters',
@@ -114,20 +108,14 @@ export function renderFilledPicker(preselection: Preselection): RenderedModal {
   };
   const blocks = [
     ...buildSections(formatPreselection(preselection), { maxBlocks: 5 }),
-    buildInput(selectionField, {
-      type: 'multi_static_select',
-      action_id: SELECTION_BLOCK_ID,
-      max_selected_items: MAX_CLUSTERS_PER_REQUEST,
-      ...buildSelectOptions(options),
-      ...(selected.length > 0 && { initial_options: selected }),
-    }),
+    renderClusterSelect(selectionField, options, batch.flat().map(getClusterKey)),
     buildInput(firstField, {
       type: 'static_select',
       action_id: FIRST_BLOCK_ID,
       ...buildSelectOptions(options),
     }),
   ];
-  return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
+  return renderPickerModal(blocks);
 }
 
 /** Parses the edited list of a filled picker, and puts its clusters in migration order. */
@@ -148,6 +136,15 @@ export function parseFilledPicker(state: ViewState, preselection: Preselection):
     };
   const clusters = orderMigrations(migrations, resources, firstKey).flat().map(getClusterKey);
   return { ocp, clusters, withStandbys: true };
+}
+
+function renderClusterSelect(field: InputOptions, options: PlainTextOption[], selected?: readonly string[]) {
+  const select = buildMultiSelect(field.id, options, selected);
+  return buildInput(field, { ...select, max_selected_items: MAX_CLUSTERS_PER_REQUEST });
+}
+
+function renderPickerModal(blocks: KnownBlock[]): RenderedModal {
+  return { view: buildModal({ callbackId: PICKER_ID, submit: 'Next', close: 'Cancel', blocks }) };
 }
 
 function validateSelection(

@@ -11,16 +11,16 @@ import { findClusterByName } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterFacts } from '../../domain/cluster/preflight.ts';
 import { MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { escapeText, formatChannel, formatCode } from '../blocks/mrkdwn.ts';
+import { escapeText, formatCode } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatTypoHint, listSimilarCommands } from '../messages/commands.ts';
-import { formatAccessDenied } from '../messages/errors.ts';
 import { formatFailure } from '../messages/failures.ts';
 import { SEVERITY_ICONS } from '../messages/icons.ts';
 import { updateModal } from '../modals/lifecycle.ts';
 import type { RenderedModal } from '../modals/modal-sessions.ts';
 import { createRequestView, createViewContext } from '../request-view.ts';
+import { reportAccessDenial } from '../users/view-access.ts';
 import { formatBlockedCluster, formatExistingRequest } from '../views/form/notices.ts';
 import { formatSelectionLimit } from '../views/form/preselection.ts';
 import { renderClusterPicker, renderFilledPicker } from './cluster-picker.ts';
@@ -82,10 +82,7 @@ async function loadForm(
 ): Promise<RenderedModal> {
   const { engine, requiredApprovals, approvers, schedulePolicy, users } = slack;
   const denial = await users.checkRole(userId, 'requester');
-  if (denial !== undefined) {
-    slack.log.warn('denied', { user: userId, action: 'open form', reason: denial });
-    return renderNoticeModal(formatAccessDenied(denial, formatChannel(slack.channel)));
-  }
+  if (denial !== undefined) return renderNoticeModal(reportAccessDenial(slack, userId, 'open form', denial));
   const selection =
     typeof draft.selection === 'string' ? await resolveClusterName(slack, draft.selection) : draft.selection;
   if ('view' in selection) return selection;

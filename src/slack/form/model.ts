@@ -2,6 +2,7 @@
 
 import type { KnownBlock } from '@slack/types';
 import * as z from 'zod';
+import type { Cluster } from '../../domain/cluster/cluster.ts';
 import { getClusterKey, type Host, isOffline, sortHosts } from '../../domain/cluster/cluster.ts';
 import { createClusterSpec, toExcludedClusters } from '../../domain/cluster/cluster-plan.ts';
 import {
@@ -192,8 +193,12 @@ export function listBlockers(migration: readonly ClusterFacts[], target?: string
   );
 }
 
-export function listFormHosts({ migrations }: FormModel): Host[] {
-  return migrations.flat().flatMap(({ cluster }) => sortHosts(cluster));
+export function listFormClusters({ migrations }: LoadedClusters): Cluster[] {
+  return migrations.flat().map(({ cluster }) => cluster);
+}
+
+export function listFormHosts(form: FormModel): Host[] {
+  return listFormClusters(form).flatMap(sortHosts);
 }
 
 /** Whether a host stays in the source OCP. Offline hosts do by default, and with a target OCP only they can. */

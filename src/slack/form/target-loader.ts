@@ -2,7 +2,13 @@
 import type { SlackContext } from '../context.ts';
 import { reportError } from '../error-reporter.ts';
 import { formatPlainFailure } from '../messages/failures.ts';
-import { excludeMigrations, type FormModel, findConflictingRequest, listBlockers } from './model.ts';
+import {
+  excludeMigrations,
+  type FormModel,
+  findConflictingRequest,
+  listBlockers,
+  listFormClusters,
+} from './model.ts';
 
 /**
  * Adds the target OCP's takeover requirements to the form, and excludes the clusters that it cannot take.
@@ -22,7 +28,7 @@ export async function loadTargetRequirements(
       ? listBlockers(migration, target)[0]?.failure
       : { cause: { code: 'name-reserved', ocp: target, requestId: conflict.id } };
   });
-  const clusters = remaining.migrations.flat().map(({ cluster }) => cluster);
+  const clusters = listFormClusters(remaining);
   if (clusters.length === 0)
     return { ...form, targetError: formatPlainFailure(remaining.excluded.at(-1)?.reason) };
   try {

@@ -21,7 +21,13 @@ import {
   SUBMIT_LABEL,
 } from '../views/form/intro.ts';
 import { listVisibleFields } from './fields/fields.ts';
-import { type ClusterSelection, encodeSelection, type FormModel, toRequestPreview } from './model.ts';
+import {
+  type ClusterSelection,
+  encodeSelection,
+  type FormModel,
+  listFormClusters,
+  toRequestPreview,
+} from './model.ts';
 
 /** The callback ID of the request form and of the notices that replace it. */
 export const FORM_CALLBACK_ID = 'form';
@@ -52,12 +58,12 @@ export function renderForm(form: FormModel, submissionError?: string): RenderedM
 }
 
 function formatIntro(form: FormModel, preview: RequestView): string[] {
-  const { migrations, values, targetError, takeoverRequirements: target } = form;
+  const { values, targetError, takeoverRequirements: target } = form;
   if (targetError !== undefined)
     return formatTargetError(preview, values.target ?? '', escapeText(targetError, 1_000));
-  const clusters = migrations.flat().map(({ cluster }) => cluster);
+
   return [
-    ...formatFormIntro(preview, clusters),
+    ...formatFormIntro(preview, listFormClusters(form)),
     ...(target?.isOcpEmpty ? formatEmptyTargetWarnings(target.ocp, target.newHosts.length > 0) : []),
   ];
 }

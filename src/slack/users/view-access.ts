@@ -1,5 +1,6 @@
 /** Access checks for commands and buttons that only read. */
 
+import type { RoleDenial } from '../../domain/actions/permissions.ts';
 import { formatChannel } from '../blocks/mrkdwn.ts';
 import type { SlackContext } from '../context.ts';
 import { formatAccessDenied } from '../messages/errors.ts';
@@ -27,9 +28,18 @@ export async function authorizeViewer(
   role: ViewerRole = 'viewer',
 ) {
   const denial = await findViewDenial(slack, userId, role);
-  if (denial === undefined) return undefined;
-  slack.log.warn('denied', { user: userId, action, reason: denial });
-  return formatAccessDenied(denial, formatChannel(slack.channel));
+  return denial && reportAccessDenial(slack, userId, action, denial);
+}
+
+/** Logs that a user lacks the role for an action, and returns the message for them. */
+export function reportAccessDenial(
+  { log, channel }: SlackContext,
+  user: string,
+  action: string,
+  reason: RoleDenial,
+): string {
+  log.warn('denied', { user, action, reason });
+  return formatAccessDenied(reason, formatChannel(channel));
 }
 
 async function findViewDenial({ engine, users, admins }: SlackContext, userId: string, role: ViewerRole) {

@@ -11,10 +11,10 @@ import { classifyHost, type HostDisposition } from '../../../domain/hosts/classi
 import {
   buildCheckboxes,
   buildInput,
+  buildMultiSelect,
   buildOption,
   buildSection,
   buildSections,
-  buildSelectOptions,
 } from '../../blocks/builders.ts';
 import { escapeText, formatCode, SLACK_LIMITS } from '../../blocks/mrkdwn.ts';
 import { formatCount, formatNames, formatOcps, joinItems, selectPlural } from '../../messages/lists.ts';
@@ -113,8 +113,11 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
       ),
     ];
   }
-  if (isManualTakeover)
-    return [buildSection(countText), renderRetainedHostsSelect(form, hosts.map(toHostOption), retained)];
+  if (isManualTakeover) {
+    const field = { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${source}`, optional: true };
+    const select = buildMultiSelect('retained-hosts', hosts.map(toHostOption), retained);
+    return [buildSection(countText), buildInput(field, select)];
+  }
   const names = hosts
     .filter(({ address }) => !retained.includes(address))
     .map((host) => formatHostName(host, hosts));
@@ -124,25 +127,6 @@ function renderDeletableHosts(form: FormModel): KnownBlock[] {
 /** Builds a host's option, without repeating the address if the OCP uses it as the name. */
 function toHostOption({ name, address }: Host): PlainTextOption {
   return buildOption(name === address ? name : `${name} ${address}`, address);
-}
-
-function renderRetainedHostsSelect(
-  { ocp }: FormModel,
-  options: PlainTextOption[],
-  retained: readonly string[],
-) {
-  const selected = options.filter(({ value = '' }) => retained.includes(value));
-  const initial = selected.length === 0 ? {} : { initial_options: selected };
-  const select = {
-    type: 'multi_static_select' as const,
-    action_id: 'retained-hosts',
-    ...buildSelectOptions(options),
-    ...initial,
-  };
-  return buildInput(
-    { id: HOSTS_BLOCK_ID, label: `Hosts to keep in OCP ${ocp.name}`, optional: true },
-    select,
-  );
 }
 
 /**

@@ -3,6 +3,7 @@ import { buildCheckbox } from '../../blocks/builders.ts';
 import { joinItems } from '../../messages/lists.ts';
 import { getSelectedValues } from '../../modals/view-state.ts';
 import type { FormField, FormModel } from '../model.ts';
+import { listFormClusters } from '../model.ts';
 
 const PROXIES_BLOCK_ID = 'proxies';
 
@@ -10,8 +11,7 @@ const canRetainClusterInfo = ({ migrations }: FormModel) => migrations[0]?.[0]?.
 /**
  * Lists the OBProxies linked to the form's clusters, or returns `undefined` if the OCP does not report them.
  */
-const listFormProxies = ({ migrations }: FormModel) =>
-  listLinkedProxies(migrations.flat().map(({ cluster }) => cluster));
+const listFormProxies = (form: FormModel) => listLinkedProxies(listFormClusters(form));
 
 /**
  * The checkbox for clusters behind an OBProxy. If the source OCP can keep serving their addresses, it turns
