@@ -17,9 +17,8 @@ import type { Scheduler } from '../engine/scheduler.ts';
 import { createScheduler, type SchedulerOptions } from '../engine/scheduler.ts';
 import type { Timeouts } from '../engine/timeouts.ts';
 import { withRequestId } from '../lib/request-context.ts';
-import type { Clock, Logger } from '../ports/runtime.ts';
+import type { CallInterceptor, Clock, Logger } from '../ports/runtime.ts';
 import { createPasswordCommand } from '../secrets/password-command.ts';
-import type { CallInterceptor } from '../slack/client/web-client.ts';
 import { interceptOcpCalls, type OcpClientPool, systemMonotonicClock } from './ocp-factory.ts';
 
 const RECONCILERS = {

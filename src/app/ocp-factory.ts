@@ -6,9 +6,8 @@ import type { OcpConnection } from '../ocp/http/connection.ts';
 import type { OcpCallLogEntry } from '../ocp/http/http-client.ts';
 import type { Transport } from '../ocp/http/transport.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
-import type { Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
+import type { CallInterceptor, Clock, Logger, PasswordProvider } from '../ports/runtime.ts';
 import type { OcpPanelFactory } from '../simulators/ocp/panel-source.ts';
-import type { CallInterceptor } from '../slack/client/web-client.ts';
 
 /** A clock for timeouts and backoff. Changes to the system time do not affect it. */
 export const systemMonotonicClock: Clock = {

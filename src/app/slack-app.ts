@@ -6,14 +6,14 @@ import { createEngine } from '../engine/engine.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
 import { cacheByKey } from '../lib/cache.ts';
 import type { Engine } from '../ports/engine.ts';
-import type { Logger } from '../ports/runtime.ts';
+import type { CallInterceptor, Logger } from '../ports/runtime.ts';
 import type { StorageBackend } from '../ports/storage.ts';
 import type { SocketMonitor } from '../slack/app.ts';
 import { createBoltApp, registerErrorHandler } from '../slack/app.ts';
 import { registerHomeListener } from '../slack/app-home.ts';
 import { registerCardListeners } from '../slack/card/listeners.ts';
 import { createMessageQueue } from '../slack/client/rate-limiter.ts';
-import type { CallInterceptor, SlackClientConfig, SlackClients } from '../slack/client/web-client.ts';
+import type { SlackClientConfig, SlackClients } from '../slack/client/web-client.ts';
 import {
   createBoltLogger,
   fetchBotIdentity,

@@ -42,3 +42,9 @@ export interface SchedulerPort {
   /** Enqueues only the update of the request's Slack messages. */
   enqueuePublish(requestId: string): void;
 }
+
+/**
+ * Wraps an outgoing call, such as `chat.postMessage` to `slack` or `listClusters` to the OCP `hz`.
+ * It may reject without making the call, for example when this process is not the leader.
+ */
+export type CallInterceptor = <T>(service: string, method: string, call: () => Promise<T>) => Promise<T>;

@@ -3,6 +3,7 @@ import { uptime } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ignoreOperationalError, isSystemError, SetupError } from '../ports/errors.ts';
 import { OcpError } from '../ports/ocp-client.ts';
+import type { CallInterceptor } from '../ports/runtime.ts';
 import { StorageUnavailableError } from './backends/backend.ts';
 
 /** The leader stops relying on its lease early by this fraction of the TTL, to allow for clock drift. */
@@ -135,14 +136,11 @@ export function createLease(store: LeaseStore, { mark, ttlSeconds }: LeaseOption
   };
 }
 
-/** Performs one call to an external service, such as `listClusters` on an OCP. */
-type CallRunner = <T>(service: string, method: string, call: () => Promise<T>) => Promise<T>;
-
 /**
  * Wraps `runCall` so that only the leader calls Slack and the OCPs. Without the lease, a call
  * rejects with a retryable {@link OcpError}, and nothing is sent.
  */
-export function guardWithLease(isLeaseHeld: () => boolean, runCall: CallRunner): CallRunner {
+export function guardWithLease(isLeaseHeld: () => boolean, runCall: CallInterceptor): CallInterceptor {
   return async (...args) => {
     if (isLeaseHeld()) return runCall(...args);
     const message = 'Moveout cannot reach its storage, so it is not sending any requests.';

@@ -147,10 +147,14 @@ async function openRecordStore<T extends { readonly id: string }>(
         const current = records.get(id);
         const next = change(current);
         if (next === current) return;
-        if (next === undefined) await backend.remove(`${folder}/${id}.json`);
-        else await writeRecord(backend, `${folder}/${id}.json`, next);
-        if (next === undefined) records.delete(id);
-        else records.set(id, next);
+        const path = `${folder}/${id}.json`;
+        if (next === undefined) {
+          await backend.remove(path);
+          records.delete(id);
+        } else {
+          await writeRecord(backend, path, next);
+          records.set(id, next);
+        }
       }),
   };
 }

@@ -215,3 +215,8 @@ export function isMetadataCluster(
       getClusterKey(tracked) === getClusterKey(cluster),
   );
 }
+
+/** Lists the scope keys of the strategies that no OCP has reported. */
+export function listUnreadScopes(strategies: readonly TrackedStrategy[]): string[] {
+  return strategies.filter(({ summary }) => summary === undefined).map(({ scope }) => scope);
+}

@@ -1,6 +1,7 @@
 /** The facts that an operator needs before choosing a recovery action. */
 import { listSkippableSubtasks } from '../actions/recovery.ts';
 import { getClusterKey } from '../cluster/cluster.ts';
+import { listUnreadScopes } from '../follow-up/cluster-record.ts';
 import type { FailedSubtask } from '../migration/failure.ts';
 import type { Operation } from '../request/events.ts';
 import { findActiveMigration, getOcpName, type MigrationRequest } from '../request/request.ts';
@@ -37,9 +38,7 @@ export function deriveRecoveryStatus(
     .filter(({ cluster }) => cluster.request === request.id && cluster.isMigrating)
     .filter(({ cluster }) => migration.clusters.includes(getClusterKey(cluster)))
     .flatMap(({ cluster: { name, obClusterId, strategies } }) =>
-      strategies
-        .filter(({ summary }) => summary === undefined)
-        .map(({ scope }) => ({ name, obClusterId, scope })),
+      listUnreadScopes(strategies).map((scope) => ({ name, obClusterId, scope })),
     );
   const facts = {
     unsavedBackups,

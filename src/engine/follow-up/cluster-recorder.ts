@@ -9,6 +9,7 @@ import { isSameCluster, listServerAddresses } from '../../domain/cluster/identit
 import { CLUSTER_SCOPE } from '../../domain/follow-up/backup-scope.ts';
 import {
   applyMigrationProgress,
+  listUnreadScopes,
   mergeTrackedCluster,
   type TrackedCluster,
   type TrackedStrategy,
@@ -189,10 +190,6 @@ function needsTracking(
     clusterSpec,
     listUnreadScopes(tracked.strategies.filter(({ isStillInSource }) => isStillInSource)),
   );
-}
-
-function listUnreadScopes(strategies: readonly TrackedStrategy[]): string[] {
-  return strategies.filter(({ summary }) => summary === undefined).map(({ scope }) => scope);
 }
 
 /**

@@ -14,7 +14,8 @@ import {
 } from '../schemas.ts';
 import { usesSharedStorage } from './assumed-fields.ts';
 
-const CLUSTERS_PATH = '/api/v2/ob/clusters';
+/** The endpoint that lists all clusters of an OCP. */
+export const CLUSTERS_PATH = '/api/v2/ob/clusters';
 export const HOSTS_PATH = '/api/v2/compute/hosts';
 
 /** Functions that fetch an OCP's complete lists of clusters, hosts and OBProxy clusters. */

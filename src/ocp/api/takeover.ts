@@ -13,9 +13,8 @@ import { extractSecrets } from '../http/response.ts';
 import { fetchAllPages, parseList } from '../pagination.ts';
 import { apiCredentialSchema, apiNamedItemSchema, normalizedTaskSchema, parseResponse } from '../schemas.ts';
 import type { OcpListFetchers } from './clusters.ts';
+import { CLUSTERS_PATH } from './clusters.ts';
 import { toTask } from './tasks.ts';
-
-const CLUSTERS_PATH = '/api/v2/ob/clusters';
 
 const precheckResultSchema = z.object({ valid: z.boolean(), messages: z.array(z.string()).default([]) });
 const precheckServerSchema = z.object({

@@ -6,7 +6,7 @@ import { type AuthTestResponse, WebAPIRequestError, WebClient, type WebClientOpt
 import { type Dispatcher, EnvHttpProxyAgent } from 'undici';
 import { findRootCause, formatError } from '../../lib/errors.ts';
 import { getErrorCode } from '../../ports/errors.ts';
-import type { Logger } from '../../ports/runtime.ts';
+import type { CallInterceptor, Logger } from '../../ports/runtime.ts';
 import { getPlatformErrorCode, isTokenError } from './errors.ts';
 import { createInvalidTokenError, formatSetupAdvice } from './setup-advice.ts';
 
@@ -30,12 +30,6 @@ export interface SlackConnectionConfig {
 }
 
 export type SlackClientConfig = SlackConnectionConfig & { readonly logger: BoltLogger };
-
-/**
- * Wraps an outgoing call, such as `chat.postMessage` to `slack` or `listClusters` to the OCP `hz`.
- * It may reject without making the call, for example when this process is not the leader.
- */
-export type CallInterceptor = <T>(service: string, method: string, call: () => Promise<T>) => Promise<T>;
 
 /** How long to wait for a result before acknowledging without it. Slack allows three seconds. */
 export const ACK_DEADLINE_MS = 2_300;
