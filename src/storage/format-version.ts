@@ -20,7 +20,7 @@ const EARLIER_VERSIONS = ['1', '2'];
  * @throws {SetupError} If the data is in another format.
  */
 export async function hasData(backend: StorageBackend): Promise<boolean> {
-  const version = (await backend.read(VERSION_FILE).catch(ignoreMissingTable))?.toString();
+  const version = (await backend.read(VERSION_FILE).catch(ignoreMissingTable))?.toString().trim();
   if (version === undefined) return false;
   if (version === String(FORMAT_VERSION)) return true;
   if (EARLIER_VERSIONS.includes(version))

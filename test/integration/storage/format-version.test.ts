@@ -49,8 +49,9 @@ describe('the version file', () => {
   it.each([
     ['1', 'an earlier version'],
     ['2', 'an earlier version'],
+    ['2\n', 'an earlier version'],
     ['4', 'a newer version'],
-  ])('stops both the leader and verifyRequests if it names format %s', async (version, expected) => {
+  ])('stops both the leader and verifyRequests if it names format %j', async (version, expected) => {
     const data = await createData();
     await data.write('version', version);
     const { backend, writtenPaths } = recordWrites(data);
