@@ -79,6 +79,7 @@ it('lets a user record an external takeover, undo it, and dismiss a backup follo
   const finishedCard = await waitForCardAction(ada, 'mark-taken-over', card);
   await clickCardAction(ada, finishedCard, 'mark-taken-over');
   const confirmation = await ada.waitForView((modal) => modal.hasField(FIELDS.otherOcp));
+  await confirmation.type(FIELDS.otherOcp, '  ');
   await confirmation.submit();
   expect(confirmation.errors).not.toEqual({});
   await confirmation.type(FIELDS.otherOcp, 'ocp-bj');

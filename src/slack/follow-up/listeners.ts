@@ -18,6 +18,8 @@ import { getTextValue } from '../modals/view-state.ts';
 import { FOLLOW_UP_CONFIRMATIONS, OCP_BLOCK_ID } from '../views/follow-up-confirmation.ts';
 import { FOLLOW_UP_ACTION_PATTERN, FOLLOW_UP_CALLBACK_ID, parseFollowUpValue } from '../wire-ids.ts';
 
+const OCP_NAME_REQUIRED = 'Enter the name of the OCP.';
+
 export function registerFollowUpListeners(app: App, slack: SlackContext): void {
   app.action<BlockAction<ButtonAction>>(
     { type: 'block_actions', action_id: FOLLOW_UP_ACTION_PATTERN },
@@ -56,6 +58,8 @@ export async function handleFollowUpClick(
   const onSubmit = (state: ViewState) =>
     withRequestId(action.requestId, async () => {
       const detail = getTextValue(state, OCP_BLOCK_ID).trim() || action.detail;
+      if (action.kind === 'mark-taken-over' && detail === '')
+        return { text: OCP_NAME_REQUIRED, errors: { [OCP_BLOCK_ID]: OCP_NAME_REQUIRED } };
       return { text: await submitAction(slack, userId, { ...action, detail }) };
     });
   return openModal(slack, triggerId, header, async () => {
