@@ -15,8 +15,7 @@ export async function checkFollowUpAction(
   userId: string,
   action: FollowUpAction,
 ): Promise<FollowUpActionResult> {
-  const [actor, request] = await Promise.all([fetchActor(engine, userId), loadRequest(engine, action)]);
-  const denial = checkOperatorPermission(request?.spec.requester, actor);
+  const denial = await checkPermission(engine, userId, action);
   return denial === undefined ? selectAffectedClusters(engine.trackedClusters.list(), action) : { denial };
 }
 
@@ -27,13 +26,16 @@ export async function checkFollowUpAction(
  * @throws {StorageError} If the action was not applied.
  * @throws {WriteOutcomeUnknownError} If it is unknown whether it was.
  */
-export function resolveFollowUp(
+export async function resolveFollowUp(
   engine: EngineContext,
   userId: string,
   action: FollowUpAction,
 ): Promise<FollowUpActionResult> {
+  // This asks Slack, which must not hold up the queue.
+  const denial = await checkPermission(engine, userId, action);
+  if (denial !== undefined) return { denial };
   return engine.followUpQueue.add(async () => {
-    const result = await checkFollowUpAction(engine, userId, action);
+    const result = selectAffectedClusters(engine.trackedClusters.list(), action);
     if ('denial' in result) return result;
     const { kind, requestId, detail } = action;
     const clusters = result.clusters.map(getClusterKey);
@@ -73,6 +75,11 @@ export async function enqueueUnpostedDecisions(engine: EngineContext): Promise<v
     if (request !== undefined && (await engine.requestStore.loadCursor(requestId)).postedSeq < request.seq)
       engine.scheduler.enqueuePublish(requestId);
   }
+}
+
+async function checkPermission(engine: EngineContext, userId: string, action: FollowUpAction) {
+  const [actor, request] = await Promise.all([fetchActor(engine, userId), loadRequest(engine, action)]);
+  return checkOperatorPermission(request?.spec.requester, actor);
 }
 
 async function loadRequest(
