@@ -27,7 +27,7 @@ export async function checkCredentials(
   const result = await engine.checkSecrets({ ...check, isLockedOut });
   if (result.hasGuess) {
     passwordAttempts.recordFailure(userId);
-    log.warn('user entered a wrong password for root@sys', { user: userId });
+    log.warn('user entered a wrong database password', { user: userId });
   }
   return result;
 }
