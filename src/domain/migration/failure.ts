@@ -53,7 +53,8 @@ export const failureSchema = z.object({
   message: z.string().optional(),
   /** OCP's own words, with secrets masked. They are shown as a quotation. */
   detail: z.string().optional(),
-  kind: failureKindSchema.optional(),
+  /** Absent if the failure is unclassified, or if a later release has added its kind. */
+  kind: failureKindSchema.optional().catch(undefined),
   /** Absent if Moveout chose the kind itself, as for a missing secret. */
   certainty: certaintySchema.optional(),
   /** The name of the OCP that the failure concerns. */

@@ -1,6 +1,7 @@
 /** A release can read the warnings and failure causes that a later one has added. */
 import { describe, expect, it } from 'vitest';
 import { clusterWarningSchema } from '../../../src/domain/cluster/warning.ts';
+import { failureSchema } from '../../../src/domain/migration/failure.ts';
 import { failureCauseSchema } from '../../../src/domain/migration/failure-cause.ts';
 
 describe.each([
@@ -24,4 +25,8 @@ describe.each([
       expect(schema.safeParse(value).success).toBe(false);
     },
   );
+});
+
+it('reads a failure of an unknown kind as an unclassified one', () => {
+  expect(failureSchema.parse({ kind: 'added-later', detail: 'No.' })).toEqual({ detail: 'No.' });
 });
