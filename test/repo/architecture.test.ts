@@ -104,6 +104,14 @@ describe('layers', () => {
     expect(files.filter((file) => !prefixes.some((prefix) => isWithin(file, prefix)))).toEqual([]);
   });
 
+  it('keeps the stores and the OCP clients out of Slack', () => {
+    const port = /\b(RequestStore|RecordStore|HeartbeatStore|SecretStore|StorageBackend|OcpClient)\b/;
+    const listUsers = (layer: string) =>
+      listSourceFiles(join(SRC, layer)).filter((file) => port.test(readFileSync(file, 'utf8')));
+    expect(listUsers('engine')).not.toEqual([]);
+    expect(listUsers('slack')).toEqual([]);
+  });
+
   it('reads the environment only in config', () => {
     const readers = listSourceFiles(SRC)
       .filter((file) => readFileSync(file, 'utf8').includes('process.env'))
