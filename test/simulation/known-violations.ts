@@ -169,8 +169,16 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     example: {
       setup: { requests: [{ migrations: ['coupons'] }] },
       steps: [
-        { on: 'approved', do: 'fail-task', ocp: 'sh' },
-        { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 1100, rate: 0.9 },
+        { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 110 },
+        {
+          on: 'move-out-accepted',
+          after: 3,
+          do: 'ocp',
+          ocp: 'sh',
+          mode: 'refused',
+          scope: 'precheck',
+          seconds: 400,
+        },
       ],
     },
     matches({ subject, world, since }) {
@@ -543,26 +551,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         world.faults.list('slack', endedAt).some(({ mode }) => mode === 'channel-rejects') &&
         wasKilled(world, endedAt)
       );
-    },
-  },
-  'a cluster that left its source before Moveout could read it there gets no follow-ups': {
-    invariants: [showsMissingManager, keepsSourceWhileNeeded, opensCredentialImport, showsFinalManagers],
-    example: {
-      setup: { requests: [{ migrations: ['coupons'], hasNoTarget: true, approvedAfterMinutes: 1 }] },
-      steps: [{ on: 'requested', after: 5, do: 'console', ocp: 'hz', action: 'move-out' }],
-    },
-    matches({ subject, world }) {
-      const approvedAt = listEvents(subject, world, 'approved').at(-1)?.at ?? 0;
-      const hadLeft = world.journal
-        .list('console')
-        .some(
-          ({ at, action, cluster }) => at <= approvedAt && action === 'move-out' && cluster === subject.key,
-        );
-      const wasUnreadable =
-        subject.request.closed !== undefined &&
-        wasMovedOutInConsole(subject.key, world) &&
-        hadOcpFault(world, listEvents(subject, world, 'closed').at(-1)?.at ?? now(), { ocp: 'hz' });
-      return (hadLeft || wasUnreadable) && !isTracked(subject, world);
     },
   },
   'a cluster counts as unmanaged while it is moved out of an OCP in which Moveout has not confirmed it': {
