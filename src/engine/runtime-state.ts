@@ -47,6 +47,8 @@ export interface RuntimeState {
         readonly isStorageFailure?: boolean | undefined;
       })
     | undefined;
+  /** When the migration was first reconciled, and when it was last seen under control, by the monotonic clock. */
+  watchdog?: { readonly watchedSince: Date; readonly underControlAt?: Date } | undefined;
   /** The current subtask, and since when it has been running. */
   runningSubtask?: TimedCondition | undefined;
   /** Since when hosts in the source have delayed the migration. */

@@ -91,6 +91,7 @@ function collectObservations(
 
 function toObservation(engine: TimerDependencies, runtime: RuntimeState): MigrationObservation {
   const { locations, thirdOcps, clusterSummaries = {}, inconclusiveOcps, unconfirmed, task } = runtime;
+  const { watchedSince, underControlAt } = runtime.watchdog ?? {};
   return {
     locations,
     thirdOcps,
@@ -100,6 +101,9 @@ function toObservation(engine: TimerDependencies, runtime: RuntimeState): Migrat
     inconclusiveOcps,
     isUnconfirmed: unconfirmed !== undefined,
     task,
+    watchedSince: watchedSince && toWallClock(engine, watchedSince),
+    underControlAt: underControlAt && toWallClock(engine, underControlAt),
+    lastFailure: runtime.transientError?.failure,
     error: findLastingError(engine, runtime),
     slowSubtask: findSlowSubtask(engine, runtime),
   };

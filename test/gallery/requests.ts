@@ -244,6 +244,16 @@ export const PROBLEM_SCENARIOS = {
       });
     },
   },
+  'problem-no-progress': {
+    tell: (story) => {
+      const watchedSince = movingOut(story).now;
+      return story.wait(3).observe({
+        watchedSince,
+        lastFailure: { message: 'OCP hz did not respond in time.', ocp: 'hz' },
+        inconclusiveOcps: ['hz'],
+      });
+    },
+  },
   'problem-storage-failed': {
     tell: (story) => {
       const failure = { message: 'The disk is full.', origin: 'moveout' } as const;

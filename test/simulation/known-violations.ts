@@ -23,7 +23,6 @@ import {
   getIdleMs,
   hadOcpFault,
   hadOnly,
-  isRefusal,
   listEvents,
   listPosts,
   listStalls,
@@ -46,8 +45,8 @@ import {
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
 import { alertsAboutUnmanagedCluster, repeatsAlertsSparingly } from './invariants/thread.ts';
-import { type Action, OCP_BY_ROLE, type Scenario } from './scenario.ts';
-import { MINUTE, now, SECOND } from './virtual-time.ts';
+import { OCP_BY_ROLE, type Scenario } from './scenario.ts';
+import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
 import { findRecord, listOcpsWith } from './world/presence.ts';
 import { ADMIN } from './world/slack.ts';
@@ -75,11 +74,6 @@ const INCONCLUSIVE_CAUSES = [
   'hosts-unreachable',
   'claim-unconfirmed',
 ];
-
-function hasHostsInSource({ migration, states }: Subject): boolean {
-  const addresses = migration.clusters.flatMap(listAddresses);
-  return states.get('hz')?.hosts.some(({ innerIpAddress }) => addresses.includes(innerIpAddress)) === true;
-}
 
 function isSourceEmpty({ ocps }: World): boolean {
   return ocps.getStates().get('hz')?.clusters.length === 0;
@@ -110,112 +104,7 @@ function isTracked({ key }: Subject, { bot }: World): boolean {
   );
 }
 
-function isDiskFull({ faults }: World): boolean {
-  return faults.list('storage', now() - 2 * MINUTE).some(({ mode }) => mode === 'full');
-}
-
 export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
-  'the wait for host deletion delays the alert': {
-    invariants: [alertsAboutUnmanagedCluster],
-    example: {
-      setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
-      steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 }],
-    },
-    matches: ({ subject, subject: { migration }, world, since }) =>
-      listClustersForHostCheck(migration).some(
-        (key) => (migration.hostDeletion.cleared[key] ?? 'provisional') === 'provisional',
-      ) &&
-      (hasHostsInSource(subject) || hadOcpFault(world, since)) &&
-      migration.stallReason === undefined &&
-      getStepDelayMs(subject, world, since) < 17 * MINUTE,
-  },
-  'a move-out that cannot be confirmed delays the alert': {
-    invariants: [alertsAboutUnmanagedCluster],
-    example: {
-      setup: { requests: [{ migrations: ['orders'] }], isSourceBare: true },
-      steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
-    },
-    matches: ({
-      subject,
-      subject: {
-        migration: { operation, stallReason },
-        key,
-      },
-      world,
-      since,
-    }) =>
-      ((operation.kind !== 'none' && operation.intent.kind === 'move-out') ||
-        wasMovedOutInConsole(key, world, since - MINUTE)) &&
-      stallReason === undefined &&
-      (hadOcpFault(world, since, { ocp: 'hz' }) || (operation.kind === 'sent' && isSourceEmpty(world))) &&
-      getStepDelayMs(subject, world, since) < 8 * MINUTE,
-  },
-  'a call that waits for its timeout delays the alert': {
-    invariants: [alertsAboutUnmanagedCluster],
-    example: {
-      setup: { requests: [{ migrations: ['payments'] }] },
-      steps: [
-        { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'gateway', scope: 'writes', seconds: 400 },
-        { on: 'approved', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
-      ],
-    },
-    matches: ({ subject, world, since }) =>
-      subject.migration.stallReason === undefined &&
-      (world.network.hadTimeout(since) || hadOcpFault(world, since, { modes: ['slow'] })) &&
-      getStepDelayMs(subject, world, since) < 9 * MINUTE,
-  },
-  'each stored event begins the two minutes until the alert again': {
-    invariants: [alertsAboutUnmanagedCluster],
-    example: {
-      setup: { requests: [{ migrations: ['coupons'] }] },
-      steps: [
-        { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 110 },
-        {
-          on: 'move-out-accepted',
-          after: 3,
-          do: 'ocp',
-          ocp: 'sh',
-          mode: 'refused',
-          scope: 'precheck',
-          seconds: 400,
-        },
-      ],
-    },
-    matches({ subject, world, since }) {
-      const last = listEvents(subject, world, 'hosts-deleted', 'operation-intended', 'operation-deferred').at(
-        -1,
-      );
-      return (
-        last !== undefined &&
-        last.at > since &&
-        now() - last.at < 3 * MINUTE &&
-        !hadOnly(world, (action) => isRefusal(action) && action.scope === 'writes') &&
-        (hadOcpFault(world, since) || world.faults.list('storage', since).length > 0)
-      );
-    },
-  },
-  'an event that cannot be stored delays the alert': {
-    invariants: [alertsAboutUnmanagedCluster],
-    example: {
-      setup: { requests: [{ migrations: ['payments'] }] },
-      steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
-    },
-    // The alert about the storage comes after five minutes, unless something else goes wrong too.
-    matches({ world, since }) {
-      const hasEndedBefore = (action: Action, at: number) =>
-        'seconds' in action && action.do !== 'wait' && at + action.seconds * SECOND < since - MINUTE;
-      return isDiskFull(world) && (now() - since < 6 * MINUTE || !hadOnly(world, 'storage', hasEndedBefore));
-    },
-  },
-  'an event that cannot be stored delays the status': {
-    invariants: [showsEveryManager, showsOnlyTrueManagers],
-    example: {
-      setup: { requests: [{ migrations: ['payments'] }] },
-      steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
-    },
-    matches: ({ subject: { migration, key }, world }) =>
-      isDiskFull(world) && (migration.operation.kind !== 'none' || wasConsoleUsed([key], world)),
-  },
   'a waiting cluster is not observed': {
     invariants: [alertsAboutUnmanagedCluster, showsEveryManager, showsOnlyTrueManagers],
     example: {
@@ -390,12 +279,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
   },
   'an empty host list is believed only if the last move-out was for all hosts': {
-    invariants: [
-      alertsAboutUnmanagedCluster,
-      recoversWithoutOperator,
-      showsOnlyLastingDelays,
-      stallsOnlyForTrueReasons,
-    ],
+    invariants: [recoversWithoutOperator, showsOnlyLastingDelays, stallsOnlyForTrueReasons],
     example: {
       setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
       steps: [
@@ -415,7 +299,7 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
             world.setup.requests.some(({ hasOfflineHost }) => hasOfflineHost)))),
   },
   'an empty host list is not believed if the request that emptied it was not recorded': {
-    invariants: [alertsAboutUnmanagedCluster, recoversWithoutOperator, stallsOnlyForTrueReasons],
+    invariants: [recoversWithoutOperator, stallsOnlyForTrueReasons],
     example: {
       setup: {
         requests: [{ migrations: ['billing'] }],

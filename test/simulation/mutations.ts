@@ -102,6 +102,12 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     search: ' && isWanted',
     replacement: '',
   },
+  {
+    title: 'has no watchdog',
+    file: 'domain/status/problem.ts',
+    search: 'if (idleSince !== undefined) {',
+    replacement: 'if (false) {',
+  },
 ];
 
 export const MUTATIONS: readonly PlantedBug[] = [
@@ -526,8 +532,8 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'alerts about a slow subtask only once',
     seed: 212,
     file: 'slack/thread/alerts.ts',
-    search: 'episode !== undefined && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)',
-    replacement: 'episode !== undefined',
+    search: 'isRepeat && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)',
+    replacement: 'isRepeat',
   },
   {
     title: 'reminds after five minutes',
@@ -716,7 +722,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'keeps quiet when a stall gets another cause',
     seed: 250,
     file: 'slack/thread/alerts.ts',
-    search: 'episode.code === problem.code && episode.ocp === getProblemOcp(problem) &&',
+    search: 'episode.code === problem.code &&\n    episode.ocp === getProblemOcp(problem) &&',
     replacement: '',
   },
   {
@@ -746,5 +752,12 @@ export const MUTATIONS: readonly PlantedBug[] = [
     file: 'engine/migration/start-gate.ts',
     search: 'return canEndUnmigrated(migration, runtime)',
     replacement: 'return false',
+  },
+  {
+    title: 'does not count a running task as progress',
+    seed: 2,
+    file: 'domain/migration/watchdog.ts',
+    search: 'return isTaskRunning ||',
+    replacement: 'return',
   },
 ];

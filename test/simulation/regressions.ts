@@ -173,4 +173,31 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 70, do: 'click', button: 'cancel' },
     ],
   },
+  'alerts after two minutes while a host deletion is dropped': {
+    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 }],
+  },
+  'alerts after two minutes while the outcome of a move-out is unknown': {
+    setup: { requests: [{ migrations: ['orders'] }], isSourceBare: true },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
+  },
+  'alerts after two minutes although one delay has followed another': {
+    setup: { requests: [{ migrations: ['coupons'] }] },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 110 },
+      {
+        on: 'move-out-accepted',
+        after: 3,
+        do: 'ocp',
+        ocp: 'sh',
+        mode: 'refused',
+        scope: 'precheck',
+        seconds: 400,
+      },
+    ],
+  },
+  'shows and alerts that a cluster has moved out although the disk is full': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
+  },
 } satisfies Record<string, Scenario>;

@@ -33,8 +33,13 @@ export function listRemainingHosts(
     const host = inventory.find((listed) => isSameHost(listed, approved));
     if (host === undefined) return [];
     const disposition = classifyHost({ ...host, deleteIfOnline: approved.deleteIfOnline }, facts);
-    return [{ ...identity, id: host.id, status: isOffline(host) ? 'offline' : 'online', disposition }];
+    return [{ ...identity, id: host.id, status: toRemainingStatus(host), disposition }];
   });
+}
+
+function toRemainingStatus(host: InventoryHost): RemainingHost['status'] {
+  if (isOffline(host)) return 'offline';
+  return host.status === 'DELETING' ? 'deleting' : 'online';
 }
 
 /** With VPCs two hosts may share an address. A renamed host keeps its ID, and a re-added one its name. */

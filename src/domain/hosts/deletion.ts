@@ -37,7 +37,7 @@ export interface RemainingHost {
   /** The source's ID for the host. */
   readonly id: number;
   /** `unknown` if the source's inventory could not be read. */
-  readonly status: 'online' | 'offline' | 'unknown';
+  readonly status: 'online' | 'offline' | 'deleting' | 'unknown';
   readonly disposition: HostDisposition;
 }
 

@@ -33,7 +33,18 @@ export function foldHistory(
       before.history.departed.includes(key) ||
       ['none', 'target', 'other'].some((location) => location === after.knownLocations[key]),
   );
-  return { departed, ...foldStallTime(before, after, event), ...foldEventDetails(before, after, event, seq) };
+  return {
+    departed,
+    ...(isProgress(event) && { progressAt: event.at }),
+    ...foldStallTime(before, after, event),
+    ...foldEventDetails(before, after, event, seq),
+  };
+}
+
+/** A takeover counts only once it is accepted, because one that cannot be sent is intended again and again. */
+function isProgress(event: StoredMigrationEvent): boolean {
+  if (event.type === 'operation-intended') return event.intent.kind === 'move-out';
+  return event.type === 'operation-accepted' || event.type === 'recovery-chosen';
 }
 
 function foldStallTime(

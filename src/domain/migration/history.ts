@@ -20,6 +20,8 @@ export interface MigrationHistory {
   readonly startedAt?: string | undefined;
   readonly endedAt?: string;
   readonly stalledAt?: string;
+  /** When a move-out was last sent, OCP last accepted an operation, or an operator last decided. */
+  readonly progressAt?: string;
   /** The total duration of the stalls that have ended since the migration started. */
   readonly stalledMs: number;
   /** Who ended the migration: a Slack user ID, or `moveout`. */

@@ -167,10 +167,15 @@ function locateCluster({ request, migration, key, observation }: ClusterEvidence
   if (stallReason === 'managed-twice') return history.stall?.locations?.[key] ?? 'both';
   if (operation.kind !== 'none' && operation.intent.cluster === key) {
     const { kind, ocp } = operation.intent;
-    const isReleased = operation.kind === 'succeeded' || history.stall?.task?.isGone === true;
+    // The task's success counts even if its event could not be stored.
+    const { task } = observation;
+    const isDone =
+      operation.kind === 'succeeded' ||
+      (operation.kind === 'task' && task?.id === operation.id && task.state === 'succeeded');
+    const isReleased = isDone || history.stall?.task?.isGone === true;
     if (kind === 'move-out' && isReleased) return 'none';
     if (kind === 'move-out' && stallReason === 'outcome-unknown') return 'unknown';
-    if (operation.kind === 'succeeded') return confirmLocation(request.spec, ocp, observation);
+    if (isDone) return confirmLocation(request.spec, ocp, observation);
   }
   return confirmLocation(request.spec, knownLocations[key] ?? 'unknown', observation);
 }

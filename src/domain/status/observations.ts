@@ -2,14 +2,13 @@
 import type { Subtask, Task } from '../cluster/task.ts';
 import type { OcpRecord } from '../follow-up/ocp-record.ts';
 import type { Failure } from '../migration/failure.ts';
-import type { ClusterLocations } from '../request/events.ts';
+import type { WatchdogObservation } from '../migration/watchdog.ts';
 import type { Calendar } from '../schedule/calendar.ts';
 import type { PastMigration } from '../schedule/estimate.ts';
 import type { ClusterFollowUps } from './follow-up-status.ts';
 
 /** What the OCPs last reported about one migration. Empty until it is observed after a restart. */
-export interface MigrationObservation {
-  readonly locations?: ClusterLocations | undefined;
+export interface MigrationObservation extends WatchdogObservation {
   /** The name of the OCP outside the request that manages a cluster, by cluster key. */
   readonly thirdOcps?: Readonly<Record<string, string>> | undefined;
   /** The last stable state of each database, by cluster key. */
@@ -19,6 +18,8 @@ export interface MigrationObservation {
   /** An unexpected observation awaits confirmation. Until then, all actions are denied. */
   readonly isUnconfirmed?: boolean | undefined;
   readonly task?: Task | undefined;
+  /** Why the last attempt at the next step failed, however recently. */
+  readonly lastFailure?: Failure | undefined;
   /** An error that has lasted long enough to be shown, but has not stalled the migration. */
   readonly error?:
     | { readonly failure: Failure; readonly since: string; readonly isStorage: boolean }

@@ -38,6 +38,7 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'managed-by-other-ocp': { recommended: [], likely: ['hand-off'] },
   'moved-externally': NEEDS_JUDGMENT,
   'slow-subtask': WAITING,
+  'no-progress': WAITING,
   'storage-failed': { ...WAITING, fault: 'moveout' },
   'internal-error': { ...WAITING, fault: 'moveout' },
 };

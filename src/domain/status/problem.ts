@@ -1,7 +1,8 @@
 /** Problems: the reasons why a migration is not making progress, as codes with parameters. */
 import { type FailedSubtask, type Failure, isCredentialFailure } from '../migration/failure.ts';
 import type { Migration } from '../migration/migration.ts';
-import { isPending, mayHaveLeftSource } from '../migration/migration.ts';
+import { isPending, listClustersForHostCheck, mayHaveLeftSource } from '../migration/migration.ts';
+import { findIdleSince } from '../migration/watchdog.ts';
 import { MAX_START_DELAY_MS } from '../request/deadlines.ts';
 import type { OcpRole, Operation, RequestSpec } from '../request/events.ts';
 import { getOcpName } from '../request/request.ts';
@@ -38,6 +39,8 @@ type ProblemCause =
       readonly ocp: string;
       readonly subtask: Pick<FailedSubtask, 'name' | 'host'>;
     }
+  /** The watchdog's alert. `ocp` is the OCP that the migration is waiting for. */
+  | { readonly code: 'no-progress'; readonly ocp: string; readonly isAwaitingHosts: boolean }
   | { readonly code: 'storage-failed' | 'internal-error' };
 
 export type ProblemCode = ProblemCause['code'];
@@ -155,7 +158,8 @@ export function listMigrationProblems(
   route: Route,
   migration: Migration,
   migrationIndex: number,
-  { error, slowSubtask }: MigrationObservation,
+  observation: MigrationObservation,
+  now: Date,
 ): Problem[] {
   if (migration.outcome !== undefined) return [];
   if (migration.stallReason !== undefined) {
@@ -164,6 +168,16 @@ export function listMigrationProblems(
   }
   const ocp = getOcpName(route, getAttemptedOperation(migration, undefined).ocp);
   const delayed = { migrationIndex, state: 'delayed' } as const;
+  const { error, lastFailure, slowSubtask } = observation;
+  const idleSince = findIdleSince(migration, observation, now);
+  if (idleSince !== undefined) {
+    const isAwaitingHosts = listClustersForHostCheck(migration).some(
+      (key) => migration.hostDeletion.cleared[key] === undefined,
+    );
+    const awaitedOcp = lastFailure?.ocp ?? (isAwaitingHosts ? route.source : ocp);
+    const cause = { code: 'no-progress', ocp: awaitedOcp, isAwaitingHosts } as const;
+    return [{ ...cause, ...delayed, since: idleSince, failure: lastFailure }];
+  }
   const problems: Problem[] = [];
   if (error !== undefined) {
     const { failure, since, isStorage } = error;

@@ -49,7 +49,7 @@ export function deriveRequestStatus(
 ): RequestStatus {
   const { id, spec, migrations, requestedAt, endedAt, approvals, closed } = request;
   const clusters = listClusterStatuses(request, observations);
-  const problems = listProblems(request, observations, clusters);
+  const problems = listProblems(request, observations, clusters, context.now);
   const startsAt = findFutureStart(request, context);
   const phase = deriveRequestPhase(request, clusters, startsAt);
   const ownClusters = observations.trackedClusters?.filter(({ cluster }) => cluster.request === id) ?? [];
@@ -158,6 +158,7 @@ export function getProblemSeverity(problem: Problem, status: Pick<RequestStatus,
   if (problem.code === 'slow-subtask') return 'warning';
   if (
     problem.code === 'managed-twice' ||
+    problem.code === 'no-progress' ||
     clusters.some((cluster) => isUnmanaged(cluster) || isManagedTwice(cluster))
   )
     return 'critical';
@@ -168,10 +169,17 @@ function listProblems(
   request: MigrationRequest,
   { migrations = [], hasInternalError }: RequestObservations,
   clusters: readonly ClusterStatus[],
+  now: Date,
 ): Problem[] {
   const problems = request.migrations.flatMap((migration, index) =>
     // After an internal error, the timers behind the delays are no longer updated.
-    listMigrationProblems(request.spec, migration, index, (!hasInternalError && migrations[index]) || {}),
+    listMigrationProblems(
+      request.spec,
+      migration,
+      index,
+      (!hasInternalError && migrations[index]) || {},
+      now,
+    ),
   );
   if (hasInternalError)
     problems.push({

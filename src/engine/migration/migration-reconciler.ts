@@ -23,6 +23,7 @@ import {
 } from '../../domain/migration/migration.ts';
 import { foldMigration } from '../../domain/migration/migration-fold.ts';
 import { decideNextStep } from '../../domain/migration/state-machine.ts';
+import { isUnderControl } from '../../domain/migration/watchdog.ts';
 import type { MigrationEvent } from '../../domain/request/events.ts';
 import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
 import { selectNextMigration, shouldReconcile } from '../../domain/request/sequencing.ts';
@@ -200,6 +201,7 @@ function updateRuntimeState({ engine, runtime }: StepContext, observation: Detai
 /** Observes the migration once, and executes the step that the state machine selects. */
 async function runStep(context: StepContext): Promise<StepResult> {
   const { engine, migration, request, runtime } = context;
+  runtime.watchdog ??= { watchedSince: engine.monotonicClock.now() };
   await syncTrackedClusters(engine, request, migration);
   const observation = await observeMigration(context);
   updateRuntimeState(context, observation);
@@ -216,6 +218,8 @@ async function runStep(context: StepContext): Promise<StepResult> {
   if (waitResult !== undefined && 'requeueAt' in waitResult) runtime.transientError = undefined;
   if (waitResult !== undefined) return waitResult;
   const hosts = await observeHosts(context, observation);
+  if (isUnderControl(migration, { ...observation, hosts }))
+    runtime.watchdog = { ...runtime.watchdog, underControlAt: engine.monotonicClock.now() };
   const decision = decideNextStep(migration, { ...observation, hosts });
   // While an OCP is unreachable, the same transition is selected every few seconds. It is logged only once.
   if (decision.kind !== 'wait' && decision.transition !== runtime.lastTransition)

@@ -70,6 +70,7 @@ function formatProblemHeadline(problem: Problem, view: RequestView, name: Cluste
     const since = management.since === undefined ? '' : ` since ${formatTime(management.since, view)}`;
     return `${name(unmanaged)} ${selectPlural(unmanaged.length, 'has', 'have')} had no monitoring or backups${since}`;
   }
+  if (problem.code === 'no-progress') return `${name(clusters)} may have no monitoring or backups`;
   if (problem.code === 'outcome-unknown')
     return `It is unclear whether the ${problem.operation} of ${name(clusters)} has started`;
   if (problem.state === 'blocked') return `Migration of ${name(clusters)} cannot start`;

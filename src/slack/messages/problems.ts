@@ -203,6 +203,7 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     ],
     allClear: ({ ocp }) => `The slow step in OCP ${ocp} has ended.`,
   },
+  'no-progress': { describe: describeIdleMigration },
   'storage-failed': {
     describe: (_, { detail }) => [
       ['Moveout cannot save its own data, so it is sending nothing to OCP.', detail],
@@ -336,6 +337,26 @@ function describeUnreachableOcp(
     [
       `Check OCP ${ocp}. Moveout resumes as soon as it responds.`,
       canReturn && `If it will stay down, click ${canReturn}.`,
+    ],
+  ];
+}
+
+function describeIdleMigration(
+  { ocp, failure, isAwaitingHosts }: ProblemWith<'no-progress'>,
+  { source, names, detail }: Phrases,
+): Explanation {
+  const isOcpAtFault = failure?.origin === undefined;
+  return [
+    [
+      `Moveout has seen no progress in the migration of ${names} for more than two minutes.`,
+      isOcpAtFault &&
+        isAwaitingHosts &&
+        `It is waiting to see the hosts deleted from OCP ${source}'s inventory.`,
+      detail,
+    ],
+    [
+      isOcpAtFault ? `Check OCP ${ocp}.` : "Ask Moveout's administrator to check its log and its storage.",
+      'Moveout keeps trying, and continues as soon as it can.',
     ],
   ];
 }

@@ -35,11 +35,12 @@ function hasElapsed(time: string, durationMs: number, now: Date): boolean {
   return elapsedMs < 0 || elapsedMs >= durationMs;
 }
 
-/** A migration has one episode for its stalls, whatever their codes, and one for each kind of delay. */
-function isEpisodeOf(episode: AlertEpisode, { migrationIndex, state, code }: Problem): boolean {
-  if (code === 'internal-error') return episode.code === code;
-  if (episode.migrationIndex !== migrationIndex) return false;
-  return state === 'delayed' ? episode.state === state && episode.code === code : episode.state !== 'delayed';
+/** A migration has one episode for its stalls and the watchdog, whatever the codes, and one for each other delay. */
+function isEpisodeOf(episode: AlertEpisode, problem: Problem): boolean {
+  if (problem.code === 'internal-error') return episode.code === problem.code;
+  const getKind = ({ state, code }: AlertEpisode | Problem) =>
+    state === 'delayed' && code !== 'no-progress' ? code : 'standstill';
+  return episode.migrationIndex === problem.migrationIndex && getKind(episode) === getKind(problem);
 }
 
 function recordAlert(
@@ -50,6 +51,8 @@ function recordAlert(
 ): AlertEpisode[] {
   const { migrationIndex, code, state } = problem;
   const previous = episodes.find((episode) => isEpisodeOf(episode, problem));
+  // The reminders count from the stall, not from the watchdog's alert before it.
+  const isNewStall = previous?.state === 'delayed' && state !== 'delayed';
   const step = code === 'slow-subtask' ? findCurrentStep(status.steps[migrationIndex]) : undefined;
   const episode: AlertEpisode = {
     migrationIndex,
@@ -58,7 +61,7 @@ function recordAlert(
     ocp: getProblemOcp(problem),
     isCritical: getProblemSeverity(problem, status) === 'critical',
     notice,
-    since: previous?.since ?? problem.since ?? now.toISOString(),
+    since: (isNewStall ? undefined : previous?.since) ?? problem.since ?? now.toISOString(),
     alertedAt: now.toISOString(),
     slowStep: step && { kind: step.kind, position: step.subtask?.position },
   };
@@ -88,8 +91,15 @@ export function planStallAlert(
 }
 
 function isSameStall(episode: AlertEpisode, problem: Problem, status: RequestStatus): boolean {
-  const hasEscalated = !episode.isCritical && getProblemSeverity(problem, status) === 'critical';
-  return episode.code === problem.code && episode.ocp === getProblemOcp(problem) && !hasEscalated;
+  return (
+    episode.code === problem.code &&
+    episode.ocp === getProblemOcp(problem) &&
+    !hasEscalated(episode, problem, status)
+  );
+}
+
+function hasEscalated(episode: AlertEpisode, problem: Problem, status: RequestStatus): boolean {
+  return !episode.isCritical && getProblemSeverity(problem, status) === 'critical';
 }
 
 /** After users were mentioned for one blocked migration, similar ones get a line, and identical ones nothing. */
@@ -123,8 +133,9 @@ export function planDelayAlerts(
   for (const problem of view.status.problems) {
     if (problem.state !== 'delayed' || isBriefOutage(problem)) continue;
     const episode = episodes.find((candidate) => isEpisodeOf(candidate, problem));
-    if (episode !== undefined && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)) continue;
-    replies.push(formatAlert(view, problem, formatOperatorMentions(view, episode ? admins : [])));
+    const isRepeat = episode !== undefined && !hasEscalated(episode, problem, view.status);
+    if (isRepeat && !hasElapsed(episode.alertedAt, HOUR_MS, view.now)) continue;
+    replies.push(formatAlert(view, problem, formatOperatorMentions(view, isRepeat ? admins : [])));
     episodes = recordAlert(episodes, problem, view);
   }
   return { replies, episodes };

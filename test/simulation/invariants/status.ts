@@ -4,7 +4,7 @@ import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import type { ProgressStep } from '../../../src/domain/status/progress-steps.ts';
 import { getStatus } from '../actors/slack-user.ts';
 import { OCP_BY_ROLE } from '../scenario.ts';
-import { MINUTE, now } from '../virtual-time.ts';
+import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { listOcpsWith, listTasks } from '../world/presence.ts';
 import type { World } from '../world/world.ts';
@@ -142,6 +142,13 @@ export function showsOutage({ migration, status, index, shown }: ShownSubject, w
 export function showsOnlyLastingDelays({ status }: ShownSubject, world: World): boolean {
   return status.problems.every(({ state, code }) => {
     if (state !== 'delayed') return true;
+    // A task that runs, or fails and stalls, gives the watchdog no reason. A skipped subtask may leave hosts behind.
+    if (code === 'no-progress')
+      return (
+        (status.decisions.some(({ action }) => action === 'skip') ||
+          !hadOnly(world, 'slow-subtask', 'fail-task', 'click', 'repair')) &&
+        !(hadOnly(world, isRefusal, 'storage') && !hadStepBy(world, now() - 100 * SECOND, 'ocp', 'storage'))
+      );
     if (code === 'internal-error') return hadStep(world, 'bug');
     if (code === 'slow-subtask') {
       const hasMovedOn =

@@ -38,6 +38,21 @@ it('reminds the operators and administrators after 15 minutes, and then hourly',
   expect(await thread.sync(story.wait(1))).toHaveLength(1);
 });
 
+it('mentions the operators once for the watchdog, and ends it and the stall after it with one all-clear', async () => {
+  const { story, thread, syncMentions } = await startThread((story) => story.moveOut());
+  story.observe({ watchedSince: story.now }).wait(3);
+  expect(await syncMentions()).toEqual(['🚨']);
+  story.wait(1);
+  expect(await syncMentions()).toEqual([]);
+  story.stall(OUTAGE);
+  expect(await syncMentions()).toEqual(['🚨']);
+  // The cluster is still unmanaged, so the end of the stall is no recovery yet.
+  expect(await thread.sync(story.record({ type: 'stall-cleared' }).wait(2))).toEqual([]);
+  await thread.sync(story.run('takeover'));
+  const [allClear] = await thread.sync(story.wait(1));
+  expect(allClear?.match(/✅/g)).toHaveLength(1);
+});
+
 it('reminds the operators when the clock was set back', async () => {
   const { story, thread } = await startThread((story) => story.moveOut().stall(OUTAGE));
   expect(await thread.sync(story.wait(-480))).toHaveLength(1);

@@ -1,0 +1,61 @@
+/**
+ * The watchdog notices a cluster that may be unmanaged while nothing is happening, whatever step its migration is in.
+ * It only alerts: the migration continues, and stalls by its own rules.
+ */
+
+import type { ClusterLocations } from '../request/events.ts';
+import type { Observation } from './location.ts';
+import type { Migration, MigrationState } from './migration.ts';
+
+const MAX_IDLE_MS = 2 * 60_000;
+/** Lets a stall that is due at the same time come first, and gives Moveout time to continue after a restart. */
+const GRACE_MS = 15_000;
+
+/** What this process has seen of a migration. Times are ISO 8601. */
+export interface WatchdogObservation {
+  readonly locations?: ClusterLocations | undefined;
+  /** When it first looked at the migration. */
+  readonly watchedSince?: string | undefined;
+  /** When an observation last satisfied {@link isUnderControl}. */
+  readonly underControlAt?: string | undefined;
+}
+
+/** Whether OCP is working on one of a migration's clusters or hosts, or all of its clusters are managed. */
+export function isUnderControl(
+  { clusters }: MigrationState,
+  { task, hosts, locations }: Observation,
+): boolean {
+  const isManaged = (key: string) => !['none', 'unknown'].includes(locations[key] ?? 'unknown');
+  const isTaskRunning = task?.kind === 'running' || task?.kind === 'rolling-back';
+  const isDeletingHost = hosts?.remaining.some(({ status }) => status === 'deleting') === true;
+  return isTaskRunning || isDeletingHost || clusters.every(isManaged);
+}
+
+/**
+ * Returns when a migration last made progress, if a cluster may be unmanaged and that was over two minutes ago.
+ * A stalled migration has an alert already, so the caller leaves it out.
+ */
+export function findIdleSince(
+  migration: Migration,
+  { locations, watchedSince, underControlAt }: WatchdogObservation,
+  now: Date,
+): string | undefined {
+  if (watchedSince === undefined || !mayBeUnmanaged(migration, locations)) return undefined;
+  const getAgeMs = (time: string) => now.getTime() - Date.parse(time);
+  const { progressAt } = migration.history;
+  // A stored time is in the future if the clock has been set back since.
+  const storedAt = progressAt !== undefined && getAgeMs(progressAt) >= 0 ? progressAt : undefined;
+  const times = [storedAt, underControlAt].filter((time) => time !== undefined);
+  const since = times.toSorted().at(-1) ?? watchedSince;
+  return getAgeMs(since) >= MAX_IDLE_MS + GRACE_MS && getAgeMs(watchedSince) >= GRACE_MS ? since : undefined;
+}
+
+/** Whether a cluster that should be taken over was seen gone, or its move-out was sent. */
+function mayBeUnmanaged(
+  { approvedDestination, operation, knownLocations }: MigrationState,
+  observed: ClusterLocations = {},
+): boolean {
+  const isMovingOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
+  const isGone = [knownLocations, observed].some((locations) => Object.values(locations).includes('none'));
+  return approvedDestination === 'target' && (isMovingOut || isGone);
+}
