@@ -1,7 +1,10 @@
 /** The engine's default timeouts and polling intervals, in milliseconds. */
 export const DEFAULT_TIMEOUTS = {
-  /** The polling interval for a running task. */
-  taskPollMs: 1_000,
+  /**
+   * The least pause between polls of a running task. Without one, each of the scheduler's ticks polls it, once a
+   * second. A pause begins after the poll, so one of a second would always miss the next tick.
+   */
+  taskPollMs: 0,
   /** The polling interval for a stalled migration, which someone may continue in an OCP console. */
   stalledPollMs: 15_000,
   /** The delay before a failed step is retried. */

@@ -55,7 +55,7 @@ export function reactsPromptly(entry: Entry<'event'>, subject: Subject, world: W
   return Math.min(now() - possibleAt, startDelayMs) < REACTION_MS;
 }
 
-/** A running task is polled at least every two seconds, and a stalled migration about every 15. */
+/** A running task is polled every second, and a stalled migration about every 15. */
 export function pollsAtSpecifiedRates(subject: ShownSubject, world: World): boolean {
   const { migration, states, key, shown } = subject;
   const isAlone = world.setup.requests.flatMap(({ migrations }) => migrations).length === 1;
@@ -69,7 +69,7 @@ export function pollsAtSpecifiedRates(subject: ShownSubject, world: World): bool
   const since = now() - MINUTE;
   if (task !== undefined && migration.operation.kind === 'task') {
     const count = world.network.countRecentCalls(task.ocp, 'tasks', since);
-    return count >= 28 && count <= 70;
+    return count >= 55 && count <= 70;
   }
   const count = world.network.countRecentCalls('sh', 'clusters', since);
   return (

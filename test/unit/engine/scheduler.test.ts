@@ -1,5 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { createScheduler, type QueueName, type Scheduler } from '../../../src/engine/scheduler.ts';
+import { DEFAULT_TIMEOUTS } from '../../../src/engine/timeouts.ts';
 
 /** The reconciliations that have started, such as `migration A`. */
 let started: string[];
@@ -113,6 +114,19 @@ it.each([
   expect(count('migration A')).toBe(1);
   await wait(1, clockChange);
   expect(count('migration A')).toBe(2);
+});
+
+it('polls a running task once on every tick, although each poll takes time', async () => {
+  reconcilers['migration A'] = async () => {
+    now = { clock: now.clock + 40, monotonicClock: now.monotonicClock + 40 };
+    return new Date(now.clock + DEFAULT_TIMEOUTS.taskPollMs);
+  };
+  scheduler.enqueue('A');
+  await settle();
+  for (const runs of [2, 3, 4]) {
+    await wait(960);
+    expect(count('migration A')).toBe(runs);
+  }
 });
 
 it('keeps ticking every second when the system time is set back', async () => {
