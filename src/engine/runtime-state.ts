@@ -1,7 +1,7 @@
 import type { ClusterSummary } from '../domain/cluster/cluster.ts';
 import type { Task } from '../domain/cluster/task.ts';
 import type { Failure } from '../domain/migration/failure.ts';
-import type { ClusterLocations, StallReason } from '../domain/request/events.ts';
+import type { ClusterLocations, Sighting, StallReason } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { BackupOutcome } from '../ports/ocp-client.ts';
 import type { TimedCondition } from './time.ts';
@@ -35,10 +35,8 @@ export interface RuntimeState {
   inconclusiveOcps?: readonly string[] | undefined;
   /** An unexpected observation that a second one must still confirm. */
   unconfirmed?: TimedCondition | undefined;
-  /** Each OCP and cluster for which the OCP must respond before a takeover; see claims.ts. */
-  claims?: Set<string> | undefined;
-  /** The OCPs without which an operator has decided to continue. */
-  waivedOcps?: readonly string[] | undefined;
+  /** The sightings after the last observation, which may not be stored yet. */
+  sightings?: readonly Sighting[] | undefined;
   /** The error that is being retried. `key` identifies its cause, and `failure` describes it. */
   transientError?:
     | (TimedCondition & {

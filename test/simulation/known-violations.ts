@@ -32,7 +32,6 @@ import {
   wasKilled,
   wasMovedOutInConsole,
 } from './invariants/history.ts';
-import { neverCausesTwoManagers } from './invariants/operations.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
 import { stallsOnlyForTrueReasons } from './invariants/stalls.ts';
 import {
@@ -151,22 +150,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       subject.migration.operation.kind === 'sent' &&
       (world.network.hadTimeout(since) || isSourceEmpty(world)) &&
       now() - since < 8 * MINUTE,
-  },
-  'a restart forgets which OCP was seen with the cluster': {
-    invariants: [neverCausesTwoManagers],
-    example: {
-      setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true },
-      steps: [
-        { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
-        { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
-        { on: 'approved', after: 70, do: 'remove-ocp', ocp: 'bj' },
-      ],
-    },
-    matches: ({ subject: { key, states }, world }) =>
-      listOcpsWith(states, key, 'managed', 'arriving').every((ocp) => {
-        const listedAt = world.network.getListingTime(ocp, findRecord(states.get(ocp), key)?.id) ?? now();
-        return wasKilled(world, listedAt) && hadOcpFault(world, now() - MINUTE, { ocp });
-      }),
   },
   'empty lists are taken for a takeover that was rolled back': {
     invariants: [stallsOnlyForTrueReasons],

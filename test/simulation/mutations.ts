@@ -103,6 +103,12 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     replacement: '',
   },
   {
+    title: 'forgets the sightings in a restart',
+    file: 'engine/observation/observer.ts',
+    search: 'runtime.sightings ?? migration.sightings ?? []',
+    replacement: 'runtime.sightings ?? []',
+  },
+  {
     title: 'has no watchdog',
     file: 'domain/status/problem.ts',
     search: 'if (idleSince !== undefined) {',

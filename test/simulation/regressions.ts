@@ -200,4 +200,12 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['payments'] }] },
     steps: [{ on: 'move-out-accepted', do: 'storage', mode: 'full', seconds: 700 }],
   },
+  'remembers after a restart which OCP was seen with the cluster': {
+    setup: { requests: [{ migrations: ['coupons'] }], hasThirdOcp: true },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+      { on: 'approved', after: 70, do: 'remove-ocp', ocp: 'bj' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -51,6 +51,8 @@ interface ActionContext {
 interface ActionSubmission {
   /** What the user typed, or an empty string. */
   readonly reason: string;
+  /** The unreachable OCPs that the confirmation named. */
+  readonly waivedOcps: readonly string[];
   /** A fresh observation of each migration in {@link ActionRule.listObserved}, by index. */
   readonly observations: ReadonlyMap<number, CurrentLocations>;
 }
@@ -164,10 +166,10 @@ function defineRecovery(
     role: 'operator',
     isAvailable: ({ recoveryActions }) => recoveryActions.includes(action),
     listObserved: listIndexes,
-    toEvents: (request, { observations }) =>
+    toEvents: (request, { observations, waivedOcps }) =>
       request.migrations.flatMap((migration, index) =>
         listIndexes(request).includes(index)
-          ? { migration: index, ...toRecoveryEvent(migration, action, observations.get(index)) }
+          ? { migration: index, ...toRecoveryEvent(migration, action, waivedOcps, observations.get(index)) }
           : [],
       ),
   };
@@ -176,6 +178,7 @@ function defineRecovery(
 function toRecoveryEvent(
   migration: Migration,
   action: RecoveryAction,
+  waivedOcps: readonly string[],
   observation?: CurrentLocations,
 ): MigrationEvent {
   const { locations = {}, clusters = migration.clusters, isOperationOcpUnreachable } = observation ?? {};
@@ -185,6 +188,7 @@ function toRecoveryEvent(
     locations,
     clusters: [...clusters],
     ...(action === 'skip' && { skip: listSkippableSubtasks(migration).map(({ id }) => id) }),
+    ...(waivedOcps.length > 0 && { waivedOcps }),
     ...(isOperationOcpUnreachable && choosesDestination(action) && { isOcpAbandoned: true }),
   };
 }

@@ -74,6 +74,7 @@ export function decideAction(
   if (kind === 'approve' && hasApproved(request, actor.id)) return { events: [] };
   if (!getAvailableActions(request, locations).includes(kind)) return deny('action-unavailable');
   if (kind === 'reject' && reason.trim() === '') return deny('reason-missing');
-  const events = ACTIONS[kind].toEvents(request, { reason: reason.trim(), observations });
+  const waivedOcps = action.unreachableOcps ?? [];
+  const events = ACTIONS[kind].toEvents(request, { reason: reason.trim(), waivedOcps, observations });
   return { events: events.map((event) => ({ action: kind, ...event })) };
 }

@@ -165,6 +165,7 @@ function foldEventDetails(
       return { reason: event.reason, endedAt: at, by };
     case 'backups-recreated':
     case 'hosts-reappeared':
+    case 'sightings-changed':
     case 'host-deletion-requested':
     case 'operation-deferred':
     case 'task-recovery-sent':

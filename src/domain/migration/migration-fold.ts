@@ -100,6 +100,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
       return foldRolledBackOperation(unstalled, event.location);
     case 'hosts-deleted':
       return unstalled;
+    case 'sightings-changed':
+      return { ...migration, sightings: event.sightings };
     case 'backups-recreated':
       return { ...migration, areBackupsRecreated: true };
     case 'operation-confirmed': {
@@ -156,8 +158,9 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
 
 function foldRecoveryDecision(
   { stallReason, ...migration }: MigrationState,
-  { action, locations, clusters, skip, isOcpAbandoned }: Extract<MigrationEvent, { type: 'recovery-chosen' }>,
+  event: Extract<MigrationEvent, { type: 'recovery-chosen' }>,
 ): MigrationState {
+  const { action, locations, clusters, skip, waivedOcps, isOcpAbandoned } = event;
   const { operation } = migration;
   const destination = getRecoveryDestination(migration, action);
   // While an operation is open, only its result decides where its cluster is.
@@ -167,7 +170,8 @@ function foldRecoveryDecision(
     ...migration.knownLocations,
     ...Object.fromEntries(Object.entries(locations).filter(isReliable)),
   };
-  const next = { ...migration, clusters, destination, knownLocations };
+  const sightings = migration.sightings?.filter(({ ocp }) => !waivedOcps?.includes(ocp));
+  const next = { ...migration, clusters, destination, knownLocations, sightings, waivedOcps };
   // With a new destination, the next operation is a different one.
   const isSameDestination = destination === migration.destination;
   if (operation.kind === 'none') return isSameDestination ? next : { ...next, operation: NO_OPERATION };

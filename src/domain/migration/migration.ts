@@ -9,6 +9,7 @@ import type {
   MigrationOutcome,
   OcpRole,
   Operation,
+  Sighting,
   StallReason,
 } from '../request/events.ts';
 import type { MigrationHistory } from './history.ts';
@@ -54,6 +55,10 @@ export interface MigrationState {
   readonly knownLocations: ClusterLocations;
   readonly operation: OperationState;
   readonly hostDeletion: HostDeletion;
+  /** The OCPs that must be seen without a cluster before its takeover; see sightings.ts. */
+  readonly sightings?: readonly Sighting[] | undefined;
+  /** The OCPs without which an operator has last decided to continue. */
+  readonly waivedOcps?: readonly string[] | undefined;
   /** Set once the backup strategies have been recreated in the OCP that took the clusters over. */
   readonly areBackupsRecreated?: true;
   /**

@@ -80,6 +80,10 @@ const deletionRequestSchema = z.object({
 /** A host whose deletion the source was asked for, and whether it was offline at that time. */
 export type DeletionRequest = Readonly<z.infer<typeof deletionRequestSchema>>;
 
+const sightingSchema = z.object({ ocp: z.string(), cluster: clusterKeySchema });
+/** An OCP that was last seen managing or receiving a cluster that another OCP is to take over. */
+export type Sighting = Readonly<z.infer<typeof sightingSchema>>;
+
 const retentionReasonSchema = z.discriminatedUnion('code', [
   z.object({ code: z.literal('in-use') }),
   /** Occurs only in requests without a target. */
@@ -216,6 +220,8 @@ const migrationEventSchemas = [
   }),
   /** The source lists a host of these clusters again, for example after a rollback that failed. */
   defineEvent('hosts-reappeared', { clusters: z.array(clusterKeySchema) }),
+  /** A sighting has begun or ended. The event has all current ones. */
+  defineEvent('sightings-changed', { sightings: z.array(sightingSchema).readonly() }),
   /** The cluster list shows the result of the operation. */
   defineEvent('operation-confirmed', {}),
   /**
@@ -251,6 +257,8 @@ const migrationEventSchemas = [
     locations: locationsSchema,
     clusters: z.array(clusterKeySchema),
     skip: z.array(z.number()).optional(),
+    /** The unreachable OCPs that the confirmation named. The operator continues without them. */
+    waivedOcps: z.array(z.string()).readonly().optional(),
     /** The OCP of the open operation is unreachable, and the operator continues without it. */
     isOcpAbandoned: z.literal(true).optional(),
   }),

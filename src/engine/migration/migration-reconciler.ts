@@ -205,6 +205,11 @@ async function runStep(context: StepContext): Promise<StepResult> {
   await syncTrackedClusters(engine, request, migration);
   const observation = await observeMigration(context);
   updateRuntimeState(context, observation);
+  const { sightings } = runtime;
+  if (sightings !== undefined && !isDeepStrictEqual(sightings, migration.sightings ?? [])) {
+    await context.record({ type: 'sightings-changed', sightings });
+    return { requeueAt: engine.clock.now() };
+  }
   // If someone has already moved a cluster manually, the migration does not wait for its start time.
   const hasNoneMoved = Object.values(observation.locations).every((location) =>
     ['source', 'unknown'].includes(location),

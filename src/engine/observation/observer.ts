@@ -13,13 +13,13 @@ import {
   resolveLocation,
 } from '../../domain/migration/location.ts';
 import { mayHaveLeftSource, type OperationState } from '../../domain/migration/migration.ts';
+import { isSightingUnresolved, updateSightings } from '../../domain/migration/sightings.ts';
 import type { ClusterLocation, ClusterLocations, OcpRole } from '../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { ignoreReportedFailure, OcpError } from '../../ports/ocp-client.ts';
 import type { ObservationContext } from '../context.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { trackCondition } from '../time.ts';
-import { applyClaims } from './claims.ts';
 import { needsSecondObservation } from './debounce.ts';
 import { type OcpObservation, probeOcp, probeThirdOcp } from './ocp-probe.ts';
 import { observeOperationTask } from './task-reader.ts';
@@ -143,7 +143,7 @@ async function probeAllOcps(
   const { operation } = migration;
   const probes = (await Promise.all(OCP_ROLES.map((role) => probeOcp(context, role, timeoutMs))))
     .flat()
-    .map((probe) => applyClaims(context, probe));
+    .map((probe) => applySightings(context, probe));
   const isUnmanaged = (clusterSpec: ClusterSpec) =>
     locateCluster(context, probes, getClusterKey(clusterSpec)) === 'none';
   const specsToProbe =
@@ -157,13 +157,14 @@ async function probeAllOcps(
     await Promise.all(thirdOcps.map((ocp) => probeThirdOcp(context, ocp, specsToProbe)))
   )
     .flat()
-    .map((probe) => applyClaims(context, probe));
-  const claimed = [...probes, ...thirdOcpProbes].filter(({ isClaimed }) => isClaimed);
+    .concat(listRemovedOcps(context))
+    .map((probe) => applySightings(context, probe));
+  const sighted = [...probes, ...thirdOcpProbes].filter(({ isSighted }) => isSighted);
   const managedElsewhere = thirdOcpProbes.filter(({ isManaged }) => isManaged);
   const entries = migration.clusters.map((key) => {
     const isElsewhere = managedElsewhere.some((probe) => probe.key === key);
     const location = locateCluster(context, probes, key, isElsewhere);
-    const isContested = location === 'none' && claimed.some((probe) => probe.key === key);
+    const isContested = location === 'none' && sighted.some((probe) => probe.key === key);
     return [key, isContested ? 'unknown' : location] as const;
   });
   const locations = Object.fromEntries(entries);
@@ -171,7 +172,7 @@ async function probeAllOcps(
   const rank = ({ role }: OcpObservation) => Number(role === undefined || !isOcpRequired(migration, role));
   const requiredFirst = probes.toSorted((a, b) => rank(a) - rank(b));
   const listOcpNames = (predicate: (probe: OcpObservation) => boolean) => [
-    ...new Set([...claimed, ...requiredFirst, ...thirdOcpProbes].filter(predicate).map(({ ocp }) => ocp)),
+    ...new Set([...sighted, ...requiredFirst, ...thirdOcpProbes].filter(predicate).map(({ ocp }) => ocp)),
   ];
   const records = probes.flatMap(({ key, record }) => (record ? [[key, record] as const] : []));
   return {
@@ -198,10 +199,26 @@ async function probeAllOcps(
     thirdOcps: Object.fromEntries(managedElsewhere.map(({ key, ocp }) => [key, ocp])),
     isListEmpty: probes.some((probe) => probe.isListEmpty),
     isSourceEmpty: probes.some(({ role, hasNoClusters }) => role === 'source' && hasNoClusters),
-    explanation: [...managedElsewhere, ...claimed, ...requiredFirst].find(
+    explanation: [...managedElsewhere, ...sighted, ...requiredFirst].find(
       ({ explanation }) => explanation !== undefined,
     )?.explanation,
   };
+}
+
+/** A third OCP that was removed from the settings after a sighting counts as one that does not respond. */
+function listRemovedOcps({ engine, request, migration }: ObservationContext): OcpObservation[] {
+  const probed = [request.spec.source, request.spec.target, ...engine.ocps.map(({ name }) => name)];
+  return (migration.sightings ?? [])
+    .filter(({ ocp }) => !probed.includes(ocp))
+    .map(({ ocp, cluster }) => ({ ocp, key: cluster, isManaged: undefined, isUnreachable: true }));
+}
+
+/** Updates the sightings from one read, and marks its result as unknown while that OCP may still manage the cluster. */
+function applySightings({ migration, runtime }: ObservationContext, probe: OcpObservation): OcpObservation {
+  runtime.sightings = updateSightings(migration, runtime.sightings ?? migration.sightings ?? [], probe);
+  if (!isSightingUnresolved(migration, runtime.sightings, probe)) return probe;
+  const explanation = { cause: { code: 'claim-unconfirmed', ocp: probe.ocp, cluster: probe.key } } as const;
+  return { ...probe, isManaged: undefined, isUnreachable: true, isSighted: true, explanation };
 }
 
 function locateCluster(

@@ -5,6 +5,7 @@ import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { isSameCluster } from '../../domain/cluster/identity.ts';
 import { type Failure, getFailureDescription } from '../../domain/migration/failure.ts';
 import { isOcpRequired, type ObservedTask, shouldListCluster } from '../../domain/migration/location.ts';
+import type { PresenceReport } from '../../domain/migration/sightings.ts';
 import type { OcpRole } from '../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import { toFailure } from '../../ports/failure-mapping.ts';
@@ -21,27 +22,15 @@ import {
 } from './cluster-lookup.ts';
 
 /** What one OCP reports about one cluster. */
-export interface OcpObservation {
-  /** The OCP's name. */
-  readonly ocp: string;
-  /** Absent for a third OCP, which is neither the source nor the target. */
-  readonly role?: OcpRole;
-  /** The cluster key, `name:obClusterId`. */
-  readonly key: string;
+export interface OcpObservation extends PresenceReport {
   readonly record?: ClusterSummary | undefined;
-  /** Whether this OCP manages the cluster; `undefined` if that is unknown. */
-  readonly isManaged: boolean | undefined;
   readonly task?: ObservedTask;
   readonly explanation?: Failure | undefined;
   readonly isUnreachable?: true;
   /** The OCP lists no clusters at all, although it should list this one. */
   readonly isListEmpty?: boolean;
-  /** The OCP lists no clusters at all, whether or not that is expected. */
-  readonly hasNoClusters?: boolean;
-  /** The OCP lists the cluster, but its details are unreadable or inconclusive. */
-  readonly isUnverified?: boolean;
   /** The OCP has listed the cluster, so no other OCP may take it over while `isManaged` is unknown. */
-  readonly isClaimed?: true;
+  readonly isSighted?: true;
 }
 
 /**

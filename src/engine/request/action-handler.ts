@@ -18,7 +18,6 @@ import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
 import { fetchActor } from '../../ports/slack.ts';
 import { createObservationContext, type EngineContext } from '../context.ts';
 import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
-import { waiveClaims } from '../observation/claims.ts';
 import { observeForAction } from '../observation/observer.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { addSecrets, loadRequestSecrets } from '../secrets/request-secrets.ts';
@@ -86,7 +85,7 @@ export async function handleAction(
     },
     async onStored(request) {
       for (const index of observed)
-        waiveClaims(engine.runtimeStates.get(requestId, index), action.unreachableOcps ?? []);
+        engine.runtimeStates.get(requestId, index).sightings = request.migrations[index]?.sightings;
       // After a hand-off, follow-ups are checked right away so that the thread can list them.
       if (action.kind === 'hand-off')
         // The decision is already stored, so an error here must not make the click look failed.

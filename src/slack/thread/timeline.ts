@@ -54,6 +54,7 @@ const ROUTINE_TYPES = [
   'host-deletion-requested',
   'hosts-deleted',
   'hosts-reappeared',
+  'sightings-changed',
   'backups-recreated',
   'task-recovery-sent',
   'stall-cleared',
