@@ -192,5 +192,6 @@ function foldRecoveryDecision(
   // An unreachable OCP may have accepted the operation, so Moveout keeps observing. In every other case the
   // operator has checked that it was not accepted.
   if (stallReason === 'unreachable') return next;
-  return { ...next, operation: isSameDestination ? { kind: 'none', isResend: true } : NO_OPERATION };
+  const isResend = isSameDestination && operation.intent.kind === 'move-out';
+  return { ...next, operation: isResend ? { kind: 'none', isResend } : NO_OPERATION };
 }

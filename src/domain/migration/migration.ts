@@ -17,7 +17,7 @@ import type { MigrationHistory } from './history.ts';
 /** The progress of the move-out or takeover that Moveout has started and not yet confirmed. */
 export type OperationState =
   /**
-   * `isResend`: an operator asked to send the last operation again, even if the request is paused or
+   * `isResend`: an operator asked to send the last move-out again, even if the request is paused or
    * canceled.
    */
   | { readonly kind: 'none'; readonly isResend?: true }
