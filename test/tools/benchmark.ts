@@ -1,6 +1,7 @@
 /**
  * `npm run bench`: compares Moveout, connected to an OCP over HTTP, with a minimal Bolt app. That app runs both
  * from a bundle, as Moveout does, and from node_modules, as Bolt apps usually do. Only the ratios are meaningful.
+ * It also reports the OCP calls and the delay of one simulated migration.
  */
 import { spawn } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -12,6 +13,7 @@ import { spawnBot, type WatchedProcess, watchProcess } from '../support/bot-proc
 import { UserDriver } from '../support/slack/user-driver.ts';
 import { startSlackProcess } from '../support/slack-process.ts';
 import { NODE_BUNDLE, REQUIRE_SHIM } from '../support/source-patch.ts';
+import { reportMigrationCosts } from './migration-benchmark.ts';
 
 const START_COUNT = 9;
 const COMMAND_COUNT = 50;
@@ -19,6 +21,9 @@ const COMMAND_COUNT = 50;
 const IDLE_COPY_COUNT = 3;
 /** V8 shrinks an idle heap by about 10 MB, but may take over 100 seconds to do so. Both states are reported. */
 const IDLE_MINUTES = 2;
+
+// Virtual time replaces the timers of this process, so it must end before any real I/O begins.
+await reportMigrationCosts();
 
 const directory = await mkdtemp(join(tmpdir(), 'moveout-bench-'));
 const PROGRAMS = {

@@ -142,6 +142,9 @@ export function createOcpNetwork(world: { setup: Setup; ocps: Ocps; faults: Faul
     getListingTime: (ocp: OcpName, recordId: number | undefined) => listingTimes.get(`${ocp} ${recordId}`),
     /** Whether a call has been waiting for its timeout at some time after `since`. */
     hadTimeout: (since: number) => waitingUntil > since,
+    /** Lists the calls that any OCP has received from `since` on, as `<method> <path>`. */
+    listCalls: (since: number) =>
+      calls.filter(({ at }) => at >= since).map(({ request: { method, path } }) => `${method} ${path}`),
     countCalls: () => calls.length,
     /** Counts the calls of one scope that an OCP has received after `since`. */
     countRecentCalls: (name: OcpName, scope: keyof typeof OCP_SCOPES, since: number) =>
