@@ -115,7 +115,8 @@ function checkClusterStatus({ cluster, task }: ClusterFacts): Finding[] {
     return [createBlocker({ code: 'move-out-aborted', ...subject })];
   if (task?.state === 'failed')
     return [createBlocker({ code: 'other-task-failed', ...subject, taskId: task.id })];
-  if (status === 'OPERATING') return [createBlocker({ code: 'other-task-running', ...subject })];
+  if (status === 'OPERATING' && task?.state === 'running')
+    return [createBlocker({ code: 'other-task-running', ...subject })];
   return [createBlocker({ code: 'unsupported-status', ...subject, status })];
 }
 

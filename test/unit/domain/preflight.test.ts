@@ -50,6 +50,12 @@ describe('the cluster status', () => {
   ])('%s produces %i blockers', (status, count) => {
     expect(listFindings('blocker', { status }, {}, ALONE)).toHaveLength(count);
   });
+
+  it('is named if the cluster is OPERATING without a task', () => {
+    expect(listFindings('blocker', { status: 'OPERATING' }, { task: undefined }, ALONE)).toMatchObject([
+      { failure: { cause: { code: 'unsupported-status', status: 'OPERATING' } } },
+    ]);
+  });
 });
 
 describe('a cluster with an unfinished task', () => {
