@@ -93,6 +93,12 @@ function foldEventDetails(
   const { at, actor: by } = event;
   const ocp = operation.kind === 'none' ? undefined : operation.intent.ocp;
   const cluster = operation.kind === 'none' ? undefined : operation.intent.cluster;
+  const state = {
+    operation: after.operation,
+    knownLocations: after.knownLocations,
+    destination: after.destination,
+  };
+  const circumstances = { seq, at, ocp, cluster, state };
   switch (event.type) {
     case 'scheduled':
       // Passing the preflight checks proves that a blocker or an outage is over, but not that OCP will accept.
@@ -128,21 +134,14 @@ function foldEventDetails(
         task: { intent: operation.intent, id: event.taskId },
       };
     case 'operation-rejected':
-      return foldFailure(history, after, {
-        seq,
-        at,
-        ocp,
-        cluster,
-        reason: 'rejected',
-        failure: event.failure,
-      });
+      return foldFailure(history, after, { ...circumstances, reason: 'rejected', failure: event.failure });
     case 'stalled':
-      return foldFailure(history, after, { ...event, seq, at, ocp, cluster });
+      return foldFailure(history, after, { ...event, ...circumstances });
     case 'operation-rolled-back':
       // Keep the earlier reason: it is more specific.
       return after.stallReason === undefined && history.stall
         ? {}
-        : { stall: { seq, at, ocp, cluster, reason: 'task-rolled-back' } };
+        : { stall: { ...circumstances, reason: 'task-rolled-back' } };
     case 'operation-confirmed':
       return { movedOutAt: history.movedOutAt ?? at };
     case 'hosts-deleted':

@@ -1,4 +1,4 @@
-import type { MigrationEvent, OcpRole, Operation } from '../request/events.ts';
+import type { ClusterLocation, MigrationEvent, OcpRole, Operation } from '../request/events.ts';
 import type { Failure } from './failure.ts';
 
 /** Why and when a migration stalled. */
@@ -12,6 +12,14 @@ export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'ty
   readonly ocp?: OcpRole | undefined;
   /** The key of the cluster whose operation was open. */
   readonly cluster?: string | undefined;
+  /** The migration as the stall left it. Descriptions use this, so that later events do not change them. */
+  readonly state: {
+    readonly operation:
+      | { readonly kind: 'none' }
+      | { readonly kind: 'sent' | 'task' | 'succeeded'; readonly intent: Operation };
+    readonly knownLocations: Readonly<Record<string, ClusterLocation>>;
+    readonly destination: OcpRole | 'none';
+  };
 };
 
 /** Details that are folded from events but that the state machine does not use. Times are ISO 8601. */

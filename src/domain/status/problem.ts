@@ -1,5 +1,6 @@
 /** Problems: the reasons why a migration is not making progress, as codes with parameters. */
 import { type FailedSubtask, type Failure, isCredentialFailure } from '../migration/failure.ts';
+import type { StallRecord } from '../migration/history.ts';
 import type { Migration } from '../migration/migration.ts';
 import { isPending, listClustersForHostCheck, mayHaveLeftSource } from '../migration/migration.ts';
 import { findIdleSince } from '../migration/watchdog.ts';
@@ -14,6 +15,8 @@ interface OperationProblem {
   readonly operation: Operation['kind'];
   /** The key of the operation's cluster. The other clusters of its migration may be ahead or behind. */
   readonly cluster?: string | undefined;
+  /** Whether the clusters were being returned to the source at the time. */
+  readonly isReturning: boolean;
 }
 
 /** What is wrong. `ocp` is the name of the OCP where it went wrong. */
@@ -73,7 +76,7 @@ export function describeLastStall(
   // If the cluster has moved out since, the retry has worked, and this is a different problem.
   const isRetried = movedOutAt < retriedAt;
   return {
-    ...classifyStall(route, migration, stall),
+    ...classifyStall(route, stall),
     migrationIndex,
     state: isBlocked ? 'blocked' : 'stalled',
     since: stall.at,
@@ -85,20 +88,21 @@ export function describeLastStall(
   };
 }
 
-function classifyStall(
-  route: Route,
-  migration: Migration,
-  stall: NonNullable<Migration['history']['stall']>,
-): ProblemCause {
-  const { reason, failure, task, hosts = [] } = stall;
-  const { kind, ocp: role } = getAttemptedOperation(migration, stall.ocp);
-  const attempt = { ocp: failure?.ocp ?? getOcpName(route, role), operation: kind, cluster: stall.cluster };
+function classifyStall(route: Route, stall: StallRecord): ProblemCause {
+  const { reason, failure, task, state, hosts = [] } = stall;
+  const { kind, ocp: role } = getAttemptedOperation(state, stall.ocp);
+  const attempt = {
+    ocp: failure?.ocp ?? getOcpName(route, role),
+    operation: kind,
+    cluster: stall.cluster,
+    isReturning: state.destination === 'source',
+  };
   switch (reason) {
     case 'managed-twice':
       return { code: reason };
     case 'moved-externally':
       return {
-        code: Object.values(migration.knownLocations).includes('other') ? 'managed-by-other-ocp' : reason,
+        code: Object.values(state.knownLocations).includes('other') ? 'managed-by-other-ocp' : reason,
       };
     case 'hosts-not-deleted':
       return { code: stall.isInventoryUnreadable ? 'hosts-unreadable' : reason, hosts };
@@ -122,7 +126,7 @@ function classifyStall(
 
 /** Returns the operation in progress, or else the one that was attempted in the OCP with this role. */
 function getAttemptedOperation(
-  { operation, knownLocations, destination }: Migration,
+  { operation, knownLocations, destination }: StallRecord['state'],
   role: OcpRole | undefined,
 ): Pick<Operation, 'kind' | 'ocp'> {
   if (operation.kind !== 'none') return operation.intent;

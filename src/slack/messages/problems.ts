@@ -70,13 +70,14 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   },
   'record-exists': { describe: describeOldRecord },
   'host-offline': {
-    describe({ operation, hosts }, { failedAt, retry, nameTask }) {
+    describe(problem, { failedAt, retry }) {
+      const { hosts } = problem;
       const [hostsAre, object] =
         hosts.length === 1
           ? [`Host ${formatNames(hosts)} is`, 'host']
           : [`Hosts ${formatNames(hosts)} are`, 'hosts'];
       return [
-        [`${hostsAre} offline, so the ${nameTask(operation)} failed${failedAt}.`],
+        [`${hostsAre} offline, so the ${nameTask(problem)} failed${failedAt}.`],
         [`Start the ${object}.`, retry],
       ];
     },
@@ -97,10 +98,11 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     ],
   },
   'task-failed': {
-    describe({ subtasks, operation, ocp }, { detail, failedAt, retry, giveUp, nameTask }) {
+    describe(problem, { detail, failedAt, retry, giveUp }) {
+      const { subtasks, ocp } = problem;
       const steps = subtasks.length > 0 && `Failed step: ${joinItems(subtasks.map(formatSubtaskName), 3)}.`;
       return [
-        [`The ${nameTask(operation)} task in OCP ${ocp} failed${failedAt}.`, steps, detail],
+        [`The ${nameTask(problem)} task in OCP ${ocp} failed${failedAt}.`, steps, detail],
         [`Open the task in OCP ${ocp}'s Task Center, and fix the cause.`, retry, giveUp],
       ];
     },
@@ -282,10 +284,14 @@ function createPhrases(problem: Problem, view: RequestView) {
       overrideButton && `${overrideButton} skips this wait, but two OCPs could then manage the same hosts.`,
     autoRetry:
       problem.retryUntil && `Moveout retries automatically until ${formatTime(problem.retryUntil, view)}.`,
-    // A move-out is rolled back within its own task.
-    nameTask: (operation: 'move-out' | 'takeover') =>
-      operation === 'move-out' && status.recovery?.isReturning ? 'rollback' : operation,
+    // The description of an ended migration's problem must not depend on what has happened since.
+    hasEnded: clusters.some(({ endedAt }) => endedAt !== undefined),
   };
+}
+
+/** Names the task that failed. A move-out is rolled back within its own task. */
+function nameTask({ operation, isReturning }: ProblemWith<'task-failed' | 'host-offline'>): string {
+  return operation === 'move-out' && isReturning ? 'rollback' : operation;
 }
 
 function describeOldRecord(
@@ -320,9 +326,10 @@ function describeOldRecord(
 
 function describeUnreachableOcp(
   { ocp, failure }: ProblemWith<'ocp-unreachable'>,
-  { status, source, clusters, names, detail, rollBackButton }: Phrases,
+  { status, source, clusters, names, detail, rollBackButton, hasEnded }: Phrases,
 ): Explanation {
-  const dependentCount = ocp === status.target ? listClustersInPhase(status, 'migrated').length : 0;
+  const dependentCount =
+    ocp === status.target && !hasEnded ? listClustersInPhase(status, 'migrated').length : 0;
   const canReturn = ocp !== source && clusters.some(isUnmanaged) && rollBackButton;
   return [
     [
@@ -361,7 +368,14 @@ function describeIdleMigration(
   ];
 }
 
-function describeOtherOcp(_: Problem, { clusters, button }: Phrases): Explanation {
+function describeOtherOcp(_: Problem, { clusters, names, button, hasEnded }: Phrases): Explanation {
+  if (hasEnded)
+    return [
+      [
+        `Someone took a cluster over in an OCP that is not part of this request, which stopped the migration of ${names}.`,
+      ],
+      [],
+    ];
   const elsewhere = clusters.filter(({ management }) => management.kind === 'elsewhere');
   const unmanaged = clusters.filter(isUnmanaged);
   const taken = formatClusters(elsewhere.length > 0 ? elsewhere : clusters);
