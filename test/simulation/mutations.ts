@@ -163,7 +163,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'starts a migration in a paused request',
     seed: 15,
     file: 'domain/request/request.ts',
-    search: 'return { ...request, paused: { by: actor, at, downSince: event.downSince } };',
+    search: 'return addPause(request, { by: actor, at, downSince: event.downSince });',
     replacement: 'return request;',
   },
   {

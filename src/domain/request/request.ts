@@ -28,6 +28,16 @@ import type {
 } from './events.ts';
 import { endWaitingIfClosed, shouldPauseRequest } from './sequencing.ts';
 
+/** One cause of a pause, by a user or by Moveout. */
+export interface PauseCause {
+  readonly by: string;
+  readonly at: string;
+  /** The index of the migration whose end caused the pause. */
+  readonly migration?: number;
+  /** The start of the downtime that caused the pause. */
+  readonly downSince?: string | undefined;
+}
+
 /** The current state of a request. Times are ISO 8601. */
 export interface MigrationRequest {
   readonly id: string;
@@ -42,13 +52,8 @@ export interface MigrationRequest {
   readonly decisions: readonly Decision[];
   /** Set once the request was rejected, was canceled or has expired. */
   readonly closed?: Readonly<Omit<Extract<LifecycleEvent, { type: 'closed' }>, 'type'> & { by: string }>;
-  /**
-   * Set while the request is paused, by a user or by Moveout. `migration` is the index of the migration whose
-   * end caused the pause, and `downSince` is the start of the downtime that did.
-   */
-  readonly paused?:
-    | Readonly<{ by: string; at: string; migration?: number; downSince?: string | undefined }>
-    | undefined;
+  /** Set while the request is paused: every cause since the last Resume, the oldest first. */
+  readonly paused?: readonly PauseCause[] | undefined;
   /**
    * The earliest start of the next migration, such as the last approval or the end of the previous migration.
    */
@@ -138,7 +143,7 @@ function applyLifecycleEvent(request: MigrationRequest, event: StoredLifecycleEv
     case 'closed':
       return { ...request, closed: { ...event, by: actor } };
     case 'paused':
-      return { ...request, paused: { by: actor, at, downSince: event.downSince } };
+      return addPause(request, { by: actor, at, downSince: event.downSince });
     case 'follow-up-decided':
       return request;
     case 'resumed':
@@ -170,22 +175,22 @@ function applyMigrationEvent(request: MigrationRequest, event: StoredMigrationEv
   // The pause after the canary is attributed to the requester, who asked for it.
   const canaryPausedBy = hasCanarySucceeded ? request.spec.requester : undefined;
   const pausedBy = shouldPauseRequest(before, after) ? 'moveout' : canaryPausedBy;
-  return {
-    ...request,
-    migrations,
-    since: releasesNextMigration(event, before) ? event.at : request.since,
-    ...(pausedBy && request.paused === undefined
-      ? { paused: { by: pausedBy, at: event.at, migration: event.migration } }
-      : {}),
-  };
+  const since = releasesNextMigration(event, before) ? event.at : request.since;
+  const updated = { ...request, migrations, since };
+  if (pausedBy === undefined) return updated;
+  return addPause(updated, { by: pausedBy, at: event.at, migration: event.migration });
+}
+
+function addPause(request: MigrationRequest, cause: PauseCause): MigrationRequest {
+  return { ...request, paused: [...(request.paused ?? []), cause] };
 }
 
 /**
  * Whether Moveout paused the request after downtime. The data may then come from an old backup, and the
  * clusters may have moved or the request may have been canceled since.
  */
-export function isPausedAfterDowntime({ paused }: Pick<MigrationRequest, 'paused'>): boolean {
-  return paused?.by === 'moveout' && paused.migration === undefined;
+export function isPausedAfterDowntime({ paused = [] }: Pick<MigrationRequest, 'paused'>): boolean {
+  return paused.some(({ by, migration }) => by === 'moveout' && migration === undefined);
 }
 
 /** Whether an event resets the next migration's earliest start. The end of one that never started does not. */

@@ -12,6 +12,7 @@ import {
   findActiveMigrationIndex,
   hasEnded,
   type MigrationRequest,
+  type PauseCause,
 } from '../request/request.ts';
 import { selectNextMigration } from '../request/sequencing.ts';
 import {
@@ -54,7 +55,8 @@ export function deriveRequestStatus(
   const phase = deriveRequestPhase(request, clusters, startsAt);
   const ownClusters = observations.trackedClusters?.filter(({ cluster }) => cluster.request === id) ?? [];
   const followUps = listFollowUpsByUrgency(ownClusters);
-  const pause = derivePause(request);
+  const pauses = derivePauses(request);
+  const [pause] = pauses;
   const activeMigrationIndex = findActiveMigrationIndex(request);
   const actions = getAvailableActions(
     request,
@@ -81,6 +83,7 @@ export function deriveRequestStatus(
     endedAt,
     attentionSince: findAttentionStart(phase, pause, problems),
     pause,
+    pauses,
     isCanaryPending: isCanaryPending(request) && migrations.length > 1,
     closed: closed && { outcome: closed.outcome, by: closed.by, reason: closed.reason },
     progress: {
@@ -238,10 +241,21 @@ function findFutureStart(request: MigrationRequest, context: StatusContext): str
   return start !== 'never' && start > now ? start.toISOString() : undefined;
 }
 
-function derivePause(request: MigrationRequest): Pause | undefined {
-  const { paused, migrations } = request;
-  if (paused === undefined || hasEnded(request)) return undefined;
-  const { at: since, by, migration: migrationIndex, downSince } = paused;
+const PAUSE_RANKS: Readonly<Record<Pause['reason'], number>> = {
+  downtime: 0,
+  'after-failure': 1,
+  canary: 2,
+  operator: 3,
+};
+
+function derivePauses(request: MigrationRequest): Pause[] {
+  if (request.paused === undefined || hasEnded(request)) return [];
+  const pauses = request.paused.map((cause) => toPause(cause, request));
+  return sortBy(pauses, ({ reason }) => PAUSE_RANKS[reason]);
+}
+
+function toPause(cause: PauseCause, { migrations }: MigrationRequest): Pause {
+  const { at: since, by, migration: migrationIndex, downSince } = cause;
   if (migrationIndex === undefined)
     return by === 'moveout' ? { reason: 'downtime', since, downSince } : { reason: 'operator', since, by };
   const isCanary = hasSucceeded(migrations[migrationIndex] ?? {});

@@ -111,6 +111,11 @@ export type Pause = { readonly since: string } & (
   | { readonly reason: 'downtime'; readonly downSince?: string | undefined }
 );
 
+/** Finds the index of the migration whose rollback or hand-off has paused the request. */
+export function findSetbackIndex({ pauses }: Pick<RequestStatus, 'pauses'>): number | undefined {
+  return pauses.flatMap((pause) => (pause.reason === 'after-failure' ? [pause.migrationIndex] : []))[0];
+}
+
 /** When the remaining migrations are expected to run, going by earlier ones between the same OCPs. */
 export interface Estimate {
   readonly endsAt: string;
@@ -142,7 +147,10 @@ export interface RequestStatus {
   readonly endedAt?: string | undefined;
   /** Since when the request has been waiting for an operator who did not pause it. Alerts count from here. */
   readonly attentionSince?: string | undefined;
+  /** The first of `pauses`, which decides the headline, the buttons and the alerts. */
   readonly pause?: Pause | undefined;
+  /** Every reason why the request is paused, the most serious first. One Resume ends them all. */
+  readonly pauses: readonly Pause[];
   /** Whether the request will pause after its first migration. */
   readonly isCanaryPending: boolean;
   /** Set once it was rejected or canceled, or has expired. `reason` is what the user typed. */

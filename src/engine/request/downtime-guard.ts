@@ -1,7 +1,7 @@
 /** Pauses pending migrations after downtime, because the data may be a restored backup or the clock may be wrong. */
 
 import { isPending } from '../../domain/migration/migration.ts';
-import type { MigrationRequest } from '../../domain/request/request.ts';
+import { isPausedAfterDowntime, type MigrationRequest } from '../../domain/request/request.ts';
 import type { EngineContext } from '../context.ts';
 import { appendEvents } from './event-writer.ts';
 
@@ -35,7 +35,10 @@ export async function writeHeartbeatAndPauseIfLate(engine: EngineContext): Promi
   return wasDown;
 }
 
-/** A request that awaits approval needs no pause, because it cannot start without a new decision. */
-function needsDowntimePause({ isApproved, paused, migrations }: MigrationRequest): boolean {
-  return isApproved && paused === undefined && migrations.some(isPending);
+/**
+ * A request that awaits approval needs no pause, because it cannot start without a new decision. One that is
+ * paused for another reason does, so that whoever resumes it knows about the downtime.
+ */
+function needsDowntimePause(request: MigrationRequest): boolean {
+  return request.isApproved && !isPausedAfterDowntime(request) && request.migrations.some(isPending);
 }

@@ -2,7 +2,7 @@
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem, isAtDestination } from '../../domain/status/request-status.ts';
-import type { ClusterStatus, RequestStatus } from '../../domain/status/status.ts';
+import { type ClusterStatus, findSetbackIndex, type RequestStatus } from '../../domain/status/status.ts';
 import { groupBy } from '../../lib/grouping.ts';
 import { compact, escapeText, formatMention } from '../blocks/mrkdwn.ts';
 import { formatTime } from './dates.ts';
@@ -71,12 +71,7 @@ function describePhase(cluster: ClusterStatus, view: RequestView): Note | undefi
       : describeBlocked(problem, view);
   }
   if (phase === 'not-migrated') return describeNotMigrated(cluster, status);
-  if (
-    status.phase === 'paused' &&
-    status.pause?.reason === 'after-failure' &&
-    status.pause.migrationIndex === migrationIndex
-  )
-    return undefined;
+  if (status.phase === 'paused' && findSetbackIndex(status) === migrationIndex) return undefined;
   if (phase === 'rolled-back') {
     const detail = lastProblem && formatProblem(lastProblem, view).problem;
     // Then the headline already names the clusters.

@@ -17,20 +17,34 @@ export const CANARY_NOTICE = 'The request pauses after the first cluster, so tha
 
 /** Formats the lines of mrkdwn that follow the headline of a paused request. Empty if it is not paused. */
 export function formatPauseText(view: RequestView): string {
-  const { pause } = view.status;
-  if (pause === undefined) return '';
-  const { cause, nextStep } = describePause(pause, view);
-  return compact([cause, `*Next step:* ${nextStep}`]).join('\n');
+  const { pauses } = view.status;
+  const texts = pauses.map((pause) => describePause(pause, view));
+  const [main] = texts;
+  if (main === undefined) return '';
+  const causes = texts.flatMap((text) => [text !== main && text.summary, text.cause]);
+  const nextStep = compact([...texts.map(({ check }) => check), main.decision]).join(' ');
+  return compact([...causes, `*Next step:* ${nextStep}`]).join('\n');
 }
 
-function describePause(pause: Pause, view: RequestView): { cause?: string | undefined; nextStep: string } {
+/** The wording of one reason for a pause, as whole sentences. */
+interface PauseText {
+  /** Takes the place of the headline if that gives another reason. */
+  readonly summary?: string;
+  readonly cause?: string | undefined;
+  /** What to do before resuming. */
+  readonly check?: string;
+  /** What to click afterward. */
+  readonly decision: string;
+}
+
+function describePause(pause: Pause, view: RequestView): PauseText {
   const { status, spec } = view;
   const resume = formatButtonReference('resume', status);
   const cancel = formatButtonReference('cancel', status);
   if (pause.reason === 'operator')
     return {
       cause: `${formatMention(pause.by)} paused the request at ${formatTime(pause.since, view)}.`,
-      nextStep: `When the migration should continue, click ${resume}.`,
+      decision: `When the migration should continue, click ${resume}.`,
     };
   if (pause.reason === 'downtime') {
     const downtime =
@@ -39,24 +53,30 @@ function describePause(pause: Pause, view: RequestView): { cause?: string | unde
         : `from ${formatTime(pause.downSince, view)} to ${formatTime(pause.since, view)}`;
     return {
       cause: `*Problem:* Moveout was down ${downtime}, or its own data was restored from a backup. It may have missed a cancellation.`,
-      nextStep: `Check the recent replies to this request, or ask ${formatMention(spec.requester)}. Then click ${resume} or ${cancel}.`,
+      check: `Check the recent replies to this request, or ask ${formatMention(spec.requester)}.`,
+      decision: `Then click ${resume} or ${cancel}.`,
     };
   }
   const clusters = listMigrationClusters(status, pause.migrationIndex);
   const names = formatClusters(clusters);
   if (pause.reason === 'canary') {
-    const check = `${names} ${selectPlural(clusters.length, 'has', 'have')} metrics, alerts and a backup strategy, and that applications can connect`;
+    const result = `${names} ${selectPlural(clusters.length, 'has', 'have')} metrics, alerts and a backup strategy, and that applications can connect`;
     return {
-      nextStep:
+      summary: 'The request also paused after the first cluster, so that you can check the result.',
+      check:
         status.target === undefined
-          ? `Take ${names} over in the new OCP. Check that ${check}. Then click ${resume}.`
-          : `In OCP ${status.target}, check that ${check}. Then click ${resume}.`,
+          ? `Take ${names} over in the new OCP. Check that ${result}.`
+          : `In OCP ${status.target}, check that ${result}.`,
+      decision: `Then click ${resume}.`,
     };
   }
   const lastProblem = clusters[0]?.lastProblem;
+  const outcome = clusters.some(({ phase }) => phase === 'handed-off') ? 'handed off' : 'rolled back';
   return {
+    summary: `The request also paused because the migration of ${names} was ${outcome}.`,
     cause: lastProblem && `*Last problem:* ${formatProblem(lastProblem, view).problem}`,
-    nextStep: `Make sure that the queued clusters will not have the same problem as ${names}. Then click ${resume}, or choose ${cancel} from the menu.`,
+    check: `Make sure that the queued clusters will not have the same problem as ${names}.`,
+    decision: `Then click ${resume}, or choose ${cancel} from the menu.`,
   };
 }
 

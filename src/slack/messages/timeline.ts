@@ -2,6 +2,7 @@
 import type { Problem } from '../../domain/status/problem.ts';
 import {
   type ClusterStatus,
+  findSetbackIndex,
   listClustersInPhase,
   listMigrationClusters,
 } from '../../domain/status/status.ts';
@@ -132,11 +133,7 @@ export function formatRetainedHosts(
 
 /** Tells the operators that the request has paused, and what to do next. */
 export function formatPauseNotice(view: RequestView, extraUserIds: readonly string[] = []): Reply {
-  const { pause } = view.status;
-  const clusters = listMigrationClusters(
-    view.status,
-    pause?.reason === 'after-failure' ? pause.migrationIndex : undefined,
-  );
+  const clusters = listMigrationClusters(view.status, findSetbackIndex(view.status));
   return formatHeadlineReply(view, formatOperatorMentions(view, extraUserIds), [
     ...(clusters.length > 0 ? formatFactLines(clusters, view) : []),
     formatPauseText(view),

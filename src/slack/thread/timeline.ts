@@ -169,10 +169,10 @@ function listEventReplies(event: RequestEvent, view: RequestView): Reply[] {
       return [formatRetainedHosts(view, hosts, reason.code === 'in-use' ? [] : reason.unreadableOcps)];
     }
     case 'ended': {
-      const { pause, activeMigrationIndex } = view.status;
+      const { pauses, activeMigrationIndex } = view.status;
       const isSetback = event.outcome === 'rolled-back' || event.outcome === 'handed-off';
       const causesPause =
-        pause !== undefined && 'migrationIndex' in pause && event.outcome !== 'not-migrated';
+        pauses.some((pause) => 'migrationIndex' in pause) && event.outcome !== 'not-migrated';
       // A pause takes effect only once no other migration is in progress.
       const announcesPause = (isSetback || causesPause) && activeMigrationIndex === undefined;
       return announcesPause ? [formatPauseNotice(view)] : [];

@@ -6,6 +6,7 @@ import type { Problem } from '../../domain/status/problem.ts';
 import { findMainProblem } from '../../domain/status/request-status.ts';
 import {
   type ClusterStatus,
+  findSetbackIndex,
   isManagedTwice,
   isUnmanaged,
   listClustersInPhase,
@@ -191,12 +192,13 @@ function describeProgress(view: RequestView): CardBody {
 
 function describePause(view: RequestView): CardBody {
   const { status } = view;
-  const { pause, source, target } = status;
+  const { source, target } = status;
   const queued = listClustersInPhase(status, 'queued');
   const lines = [formatPauseText(view)];
-  if (pause?.reason === 'after-failure')
+  const setbackIndex = findSetbackIndex(status);
+  if (setbackIndex !== undefined)
     return {
-      fields: listFacts(listMigrationClusters(status, pause.migrationIndex), view, NO_MONITORING),
+      fields: listFacts(listMigrationClusters(status, setbackIndex), view, NO_MONITORING),
       lines,
       notes: [formatProgressLine(view), ...formatOpenNotes(view)],
     };

@@ -1,7 +1,8 @@
 /** What Moveout still does while a request is paused after downtime. The simulation checks the pause itself. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { MigrationRequest } from '../../../src/domain/request/request.ts';
+import { isPausedAfterDowntime, type MigrationRequest } from '../../../src/domain/request/request.ts';
 import { writeHeartbeatAndPauseIfLate } from '../../../src/engine/request/downtime-guard.ts';
+import { appendEvents } from '../../../src/engine/request/event-writer.ts';
 import { createTestCalendar } from '../../fixtures/calendars.ts';
 import {
   createEngineHarness,
@@ -46,4 +47,16 @@ it('does not pause a request that is approved after the downtime', async () => {
   await writeHeartbeatAndPauseIfLate(harness.engine());
   await harness.click(id, GRACE, 'approve');
   expect(summarizeState(await harness.run(id))).toBe('moved-out');
+});
+
+it('records the downtime in a request that is already paused for another reason', async () => {
+  const id = await harness.submitApprovedMigration(['payments'], {}, OFF_PEAK_START);
+  await appendEvents(harness.engine(), await harness.loadRequest(id), {
+    actor: GRACE,
+    decide: () => ({ events: [{ type: 'paused' }] }),
+  });
+  expect(isPausedAfterDowntime(await harness.loadRequest(id))).toBe(false);
+  harness.simulateDowntime(HOUR_MS);
+  await writeHeartbeatAndPauseIfLate(harness.engine());
+  expect(isPausedAfterDowntime(await harness.loadRequest(id))).toBe(true);
 });
