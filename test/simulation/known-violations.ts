@@ -197,29 +197,8 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     matches: ({ subject: { migration, managers, key }, world }) =>
       migration.destination === 'none' && !managers.includes('hz') && wasConsoleUsed([key], world),
   },
-  'the decommissioning verdict relies on the last hourly check': {
-    invariants: [keepsSourceWhileNeeded],
-    example: {
-      setup: { requests: [{ migrations: ['logistics'] }] },
-      steps: [
-        { on: 'approved', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'writes', seconds: 3 },
-        { on: 'stalled', after: 5, do: 'click', button: 'hand-off' },
-        { on: 'stalled', after: 320, do: 'console', ocp: 'hz', action: 'move-out' },
-      ],
-    },
-    matches({ subject, world }) {
-      const hasBeenChecked = world.journal.list('phase').some(({ name }) => name === 'morning');
-      const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
-      const hasLeftUnseen =
-        wasConsoleUsed([subject.key], world, endedAt - getMoveOutDelayMs(world)) ||
-        (wasMovedOutInConsole(subject.key, world) && hadOcpFault(world, endedAt - MINUTE, { ocp: 'hz' })) ||
-        (subject.migration.outcome === 'handed-off' &&
-          subject.migration.knownLocations[subject.key] === 'source');
-      return !hasBeenChecked && hasLeftUnseen;
-    },
-  },
-  'a cluster that was moved in the consoles instead gets no credential import or reminder': {
-    invariants: [opensCredentialImport, remindsAboutFollowUps],
+  'a cluster that was moved in the consoles instead gets no reminder': {
+    invariants: [remindsAboutFollowUps],
     example: {
       setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }] },
       steps: [

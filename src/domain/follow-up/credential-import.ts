@@ -69,7 +69,8 @@ export function openImportAtEnd(
     file: history.files[history.delivered.indexOf(key)],
     isExportedInConsole: spec.exportedInConsole === true,
   };
-  const isLeftToUser = outcome === 'moved-out' || outcome === 'handed-off';
+  // Someone may move a cluster that was not migrated in the consoles instead.
+  const isLeftToUser = outcome === 'moved-out' || outcome === 'handed-off' || outcome === 'not-migrated';
   const role = findReceivingRole(migration, key);
   return openImport(
     isLeftToUser ? { ...tracked, awaitedImport: exported } : tracked,

@@ -133,8 +133,16 @@ export async function checkOpenFollowUps(engine: EngineContext): Promise<void> {
   const withFollowUps = listClusterFollowUps(engine).flatMap(({ cluster: tracked, followUps }) =>
     followUps.length > 0 ? tracked : [],
   );
-  await checkClusters(engine, withFollowUps);
-  for (const request of new Set(withFollowUps.map((tracked) => tracked.request)))
+  await recheckClusters(engine, withFollowUps);
+}
+
+/** Checks clusters ahead of the hourly check, and refreshes their cards. */
+export async function recheckClusters(
+  engine: EngineContext,
+  clusters: readonly TrackedCluster[],
+): Promise<void> {
+  await checkClusters(engine, clusters);
+  for (const request of new Set(clusters.map((tracked) => tracked.request)))
     engine.scheduler.enqueuePublish(request);
   scheduleSecondObservations(engine);
 }

@@ -1,10 +1,11 @@
 import { getClusterKey, listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { partitionByEligibility } from '../../domain/cluster/selection.ts';
-import { isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
+import { isMetadataCluster, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import { listCredentialImports } from '../../domain/follow-up/credential-import.ts';
 import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
 import {
   assessDecommission,
+  isLocationOutdated,
   listRemainingResources,
   mayReturnToOcp,
 } from '../../domain/follow-up/decommission.ts';
@@ -14,7 +15,7 @@ import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchListings } from '../observation/cluster-facts.ts';
 import { loadOpenRequests } from '../request/request-lookup.ts';
-import { listClusterFollowUps } from './follow-up-checker.ts';
+import { listClusterFollowUps, recheckClusters } from './follow-up-checker.ts';
 
 /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
 export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<DecommissionAssessment> {
@@ -23,6 +24,13 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
     ocp.fetchResources(),
     fetchListings(engine, COMMAND_TIMEOUT_MS),
   ]);
+  const freshListings = [
+    { ocp: ocp.name, clusters },
+    ...listings.filter((listing) => listing.ocp !== ocp.name),
+  ];
+  const isOutdated = (tracked: TrackedCluster) =>
+    tracked.source === ocp.name && isLocationOutdated(tracked, freshListings);
+  await recheckClusters(engine, engine.trackedClusters.list().filter(isOutdated));
   const managedElsewhere = listManagedClusters(listings).filter((cluster) => cluster.ocp !== ocp.name);
   const trackedClusters = engine.trackedClusters.list();
   const remaining = listRemainingResources(clusters, resources, [...managedElsewhere, ...trackedClusters]);
@@ -35,7 +43,10 @@ export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<
       const { isMigrating, request } = entry.cluster;
       // A record is updated only after its request has ended. Until then, it has no follow-ups of its own.
       const isLagging = isMigrating && !openRequests.some(({ id }) => id === request);
-      return isLagging ? { ...entry, followUps: [{ kind: 'location-unknown' }] } : entry;
+      // A move in a console is recorded only after a second observation.
+      return isLagging || isOutdated(entry.cluster)
+        ? { ...entry, followUps: [{ kind: 'location-unknown' }] }
+        : entry;
     })
     .filter(({ cluster }) => cluster.source === ocp.name);
   const returningClusters = formerClusters.filter(mayReturnToOcp);

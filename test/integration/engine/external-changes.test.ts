@@ -4,6 +4,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { listCredentialImports } from '../../../src/domain/follow-up/credential-import.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
+import { assessOcp } from '../../../src/engine/follow-up/ocp-assessment.ts';
+import { getOcpByName } from '../../../src/engine/ocp-lookup.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import {
@@ -82,6 +84,25 @@ it('reports a cluster that was moved out while its request expired without appro
   expect((await loadStatus(id)).clusters).toMatchObject([
     { management: { kind: 'unmanaged' }, externalChange: { kind: 'moved-in-console' } },
   ]);
+});
+
+it('keeps the source for a canceled cluster that has left it since the last check', async () => {
+  const assessSource = () => assessOcp(harness.engine(), getOcpByName(harness.engine(), 'hz'));
+  const id = await scheduleMigration();
+  await harness.click(id, ADA, 'cancel');
+  await observeTwice(id);
+  await moveInConsoles();
+  // The harness reuses an OCP's responses for a moment.
+  harness.advanceClock(60_000);
+  expect((await assessSource()).returningClusters).toMatchObject([
+    { followUps: [{ kind: 'location-unknown' }] },
+  ]);
+
+  harness.advanceClock(60_000);
+  expect(await assessSource()).toMatchObject({
+    returningClusters: [],
+    credentialImports: [{ ocp: 'sh', clusters: [{ name: 'payments' }] }],
+  });
 });
 
 it('reports on the latest request when an earlier one for the cluster was canceled too', async () => {

@@ -58,8 +58,14 @@ async function loadReport({
   const migrated = inFirstMigration({ type: 'ended', outcome: 'migrated' });
   const withImports =
     importSource === undefined ? [] : buildTrackedClusters(buildRequest(migrated, { source: importSource }));
+  const migratedClusters = withImports.map(({ name, obClusterId }) => ({
+    ...ORDERS_CLUSTER,
+    ocp: 'sh',
+    name,
+    obClusterId,
+  }));
   const engine = {
-    ocps: [{ name: 'sh', listClusters: async () => targetClusters }],
+    ocps: [{ name: 'sh', listClusters: async () => [...targetClusters, ...migratedClusters] }],
     requestStore: {
       listActive: async () => activeRequests,
       hasSkippedRecords: () => damaged === 'requests',
