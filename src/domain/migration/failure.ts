@@ -94,6 +94,14 @@ export function isCredentialFailure(failure?: Failure): boolean {
   return failure?.kind !== undefined && failure.kind in SECRET_FIELD_BY_FAILURE;
 }
 
+/**
+ * Whether OCP has tried a database password and failed, so that repeating the attempt could lock the account.
+ * A password that is missing was not tried.
+ */
+export function isFailedLogin({ kind, certainty }: Failure = {}): boolean {
+  return (kind === 'wrong-password' || kind === 'wrong-proxyro-password') && certainty !== undefined;
+}
+
 export interface FailedCheck {
   readonly failure: Failure;
 }

@@ -1,5 +1,6 @@
 /** Retries a migration that cannot start. After two hours it ends, and its clusters stay in the source. */
 
+import { isFailedLogin } from '../../domain/migration/failure.ts';
 import { canEndUnmigrated } from '../../domain/migration/location.ts';
 import { mayHaveLeftSource } from '../../domain/migration/migration.ts';
 import { isPastStartDeadline } from '../../domain/request/deadlines.ts';
@@ -10,7 +11,8 @@ import { hasElapsed } from '../time.ts';
 import { recheckPreflight } from './steps/preflight.ts';
 
 /**
- * Repeats the preflight checks of a blocked or rejected migration every ten minutes.
+ * Repeats the preflight checks of a blocked or rejected migration every ten minutes. After a failed login, only
+ * an operator repeats them.
  *
  * @returns The event to record if it can start now, or is blocked for another reason.
  */
@@ -18,6 +20,7 @@ export async function recheckBlocker(context: StepContext): Promise<MigrationEve
   const { engine, migration, runtime } = context;
   if (
     mayHaveLeftSource(migration) ||
+    isFailedLogin(migration.history.stall?.failure) ||
     (migration.stallReason !== 'blocked' && migration.stallReason !== 'rejected')
   )
     return undefined;
@@ -32,9 +35,10 @@ export async function recheckBlocker(context: StepContext): Promise<MigrationEve
     if (!(error instanceof PreconditionError)) return ignoreOperationalError(error);
     const { failure } = error;
     const { cause, kind } = migration.history.stall?.failure ?? {};
-    // A password that was rejected and deleted is now reported as missing, with the same kind.
+    // An SSH credential that was rejected and deleted is now reported as missing, with the same kind.
     const isSame = failure.kind === kind && (kind !== undefined || failure.cause?.code === cause?.code);
-    return isSame ? undefined : { type: 'stalled', reason: 'blocked', failure };
+    // A failed login is always recorded, because that ends the retries.
+    return isSame && !isFailedLogin(failure) ? undefined : { type: 'stalled', reason: 'blocked', failure };
   }
 }
 

@@ -117,3 +117,26 @@ it('mentions users once when several clusters are rejected together, and posts e
     '7003',
   ]);
 });
+
+it.each([
+  ['wrong-password', 'probable', 6],
+  ['wrong-password', 'definite', 2],
+  ['wrong-proxyro-password', 'probable', 6],
+] as const)('does not log in again after a %s failure that is %s', async (kind, certainty, maxLogins) => {
+  await harness.close();
+  harness = await createEngineHarness({
+    timeouts: { stalledPollMs: 10 * MINUTE_MS },
+    readPassword: async () => 'out of date',
+  });
+  const id = await harness.submitApprovedMigration(['payments']);
+  let loginCount = 0;
+  const rejectPassword = (result: object) => {
+    loginCount += 1;
+    return { ...result, valid: false, objections: [{ kind, certainty }] };
+  };
+  harness.stubResponse('sh.precheckTakeover', rejectPassword, 999);
+  const request = await harness.run(id, hasEnded);
+  expect(summarizeState(request)).toBe('not-migrated');
+  // The stored password and the command's are each tried once, or through three hosts if the cause is uncertain.
+  expect(loginCount).toBeLessThanOrEqual(maxLogins);
+});
