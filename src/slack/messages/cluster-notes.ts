@@ -73,13 +73,18 @@ function describePhase(cluster: ClusterStatus, view: RequestView): Note | undefi
   if (phase === 'not-migrated') return describeNotMigrated(cluster, status);
   if (status.phase === 'paused' && findSetbackIndex(status) === migrationIndex) return undefined;
   if (phase === 'rolled-back') {
-    const detail = lastProblem && formatProblem(lastProblem, view).problem;
+    const detail = formatAbortedMoveOut(cluster) ?? (lastProblem && formatProblem(lastProblem, view).problem);
     // Then the headline already names the clusters.
     if (status.phase === 'rolled-back')
       return detail === undefined ? undefined : { kind: 'last-problem', detail };
     return { kind: 'rolled-back', party: `OCP ${status.source}`, detail };
   }
   return phase === 'handed-off' ? describeHandOff(cluster, status) : undefined;
+}
+
+/** Says that an aborted move-out has left a cluster stuck in its source; `undefined` if it has not. */
+export function formatAbortedMoveOut({ reason }: ClusterStatus): string | undefined {
+  return reason?.cause?.code === 'move-out-aborted' ? formatFailure(reason) : undefined;
 }
 
 function describeBlocked(problem: Problem, view: RequestView): Note {

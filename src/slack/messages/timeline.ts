@@ -7,6 +7,7 @@ import {
   listMigrationClusters,
 } from '../../domain/status/status.ts';
 import { compact, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
+import { formatAbortedMoveOut } from './cluster-notes.ts';
 import { formatElapsed, formatTime } from './dates.ts';
 import { formatDecision } from './decisions.ts';
 import { formatDatabase, formatManagement, formatPerCluster } from './facts.ts';
@@ -155,6 +156,7 @@ export function formatFinalMessage(view: RequestView): Reply {
     decision && formatDecision(decision, status),
     progress.done > 0 && startedAt && endedAt && `It took ${formatElapsed(startedAt, endedAt)}.`,
     isPartial && `*Not migrated:* ${formatClusters(notMigrated)}`,
+    ...new Set(clusters.map(formatAbortedMoveOut)),
     ...(unsettled.length === 0
       ? []
       : [

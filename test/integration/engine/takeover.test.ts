@@ -3,6 +3,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import type { ActionKind } from '../../../src/domain/request/events.ts';
 import type { PrecheckResult, TakeoverParams } from '../../../src/ports/ocp-client.ts';
+import { formatClusterNotes } from '../../../src/slack/messages/cluster-notes.ts';
+import { formatFinalMessage } from '../../../src/slack/messages/timeline.ts';
+import { createRequestView } from '../../../src/slack/request-view.ts';
 import {
   ADA,
   createEngineHarness,
@@ -21,6 +24,7 @@ import {
   rejectWith,
 } from '../../support/fault-injector.ts';
 import { stallOnRejectedTakeover } from '../../support/scenarios.ts';
+import { createSlackContext } from '../../support/slack-context.ts';
 
 /** A standby and its primary, in move-out order. */
 const PAIR = ['orders:1003', 'orders:1002'];
@@ -200,6 +204,10 @@ describe('manual changes in an OCP console', () => {
       'rolled-back',
       'move-out-aborted',
     ]);
+    const namesAbort = /aborted the move-out .* MOVINGOUT/;
+    const view = createRequestView(createSlackContext(harness.engine()), request);
+    expect(formatClusterNotes(view).join()).toMatch(namesAbort);
+    expect(formatFinalMessage(view).text).toMatch(namesAbort);
   });
 
   it('do not count as a migration if an aborted takeover left a cluster record', async () => {
