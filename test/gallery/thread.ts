@@ -32,9 +32,6 @@ function renderAlerts({ title, size, view }: RequestFixture): Sample[] {
   const alert = formatAlert(view, problem, mentions);
   const recovery = {
     ...problem,
-
-    since: '2026-11-02T22:00:00Z',
-    goneAt: '2026-11-02T22:03:09Z',
   };
   const isLimitsOnly = size !== 'single' && !(size === 'pair' && problem.code === 'managed-by-other-ocp');
   return [

@@ -242,7 +242,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
     title: 'posts no all-clear',
     seed: 36,
     file: 'slack/thread/alerts.ts',
-    search: "if (episode.notice !== 'none') recoveries.push({ ...episode, goneAt });",
+    search: "if (episode.notice !== 'none') recoveries.push(episode);",
     replacement: '',
   },
   {

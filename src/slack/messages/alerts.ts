@@ -4,7 +4,6 @@ import { getProblemOcp } from '../../domain/status/problem.ts';
 import { getProblemSeverity } from '../../domain/status/request-status.ts';
 import { listMigrationClusters } from '../../domain/status/status.ts';
 import { compact } from '../blocks/mrkdwn.ts';
-import { formatElapsed } from './dates.ts';
 import { PHASE_ICONS } from './icons.ts';
 import { formatClusters } from './lists.ts';
 import { formatProblem, formatProblemEnd } from './problems.ts';
@@ -35,17 +34,18 @@ export function formatAlert(view: RequestView, problem: Problem, mentions: strin
   return { ...reply, topic: { kind: 'alert', migrationIndex, state, code, ocp: getProblemOcp(problem) } };
 }
 
-/** A problem that was alerted and is over. Times are ISO 8601. */
+/** A problem that was alerted and is over. */
 export interface Recovery {
   readonly migrationIndex: number;
   readonly code: string;
   readonly ocp?: string | undefined;
   readonly state: Problem['state'];
-  readonly since: string;
-  readonly goneAt: string;
 }
 
-/** Formats the all-clear for a problem: how long it lasted, what has changed, and whether the migration goes on. */
+/**
+ * Formats the all-clear for a problem: what has changed, and whether the migration goes on. It gives no duration,
+ * because a problem begins before its alert, and a restart forgets when.
+ */
 export function formatAllClear({ status }: RequestView, recovery: Recovery, mentions: string): Reply {
   const clusters = listMigrationClusters(status, recovery.migrationIndex);
   const names = formatClusters(clusters);
@@ -60,7 +60,7 @@ export function formatAllClear({ status }: RequestView, recovery: Recovery, ment
     text: compact([
       PHASE_ICONS.completed,
       mentions,
-      `Recovered after ${formatElapsed(recovery.since, recovery.goneAt)}.`,
+      'Recovered.',
       change,
       isRunning && !wasBlocked && `The migration of ${names} continues.`,
     ]).join(' '),

@@ -195,7 +195,7 @@ export function planAllClears(
   time: Date,
 ): AlertPlan {
   const { status } = view;
-  const recoveries: (AlertEpisode & { readonly goneAt: string })[] = [];
+  const recoveries: AlertEpisode[] = [];
   const episodes = openEpisodes.flatMap((episode): AlertEpisode[] => {
     const [cluster] = listMigrationClusters(status, episode.migrationIndex);
     const isMoveoutFault = findProblemRule(episode.code)?.fault === 'moveout';
@@ -207,7 +207,7 @@ export function planAllClears(
     const hasEnded = (isMoveoutFault ? status.endedAt : cluster?.endedAt) !== undefined;
     const isSettled = Math.abs(time.getTime() - Date.parse(goneAt)) >= ALL_CLEAR_DELAY_MS;
     if (!hasEnded && !isSettled) return [{ ...episode, goneAt }];
-    if (episode.notice !== 'none') recoveries.push({ ...episode, goneAt });
+    if (episode.notice !== 'none') recoveries.push(episode);
     return [];
   });
   const mentioned = recoveries.find(({ notice }) => notice === 'mention');
