@@ -29,7 +29,7 @@ Two verbs in the tables have a specific meaning:
 
 Rejections are handled outside the tables. If an OCP rejects an operation, Moveout closes the operation, stalls and asks an
 operator. If no cluster has moved out yet, it also retries every ten minutes for two hours, unless OCP rejected the cluster as its
-metadata cluster.
+metadata cluster, or rejected a database password.
 `;
 
 it('docs/state-machine.md lists every transition', async () => {
