@@ -205,14 +205,14 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'waits five minutes even while a cluster is unmanaged',
-    seed: 156,
+    seed: 186,
     file: 'engine/migration/retry-policy.ts',
     search: '? timeouts.unmanagedStallAfterMs',
     replacement: '? timeouts.stallAfterMs',
   },
   {
     title: 'ignores a third OCP before a takeover',
-    seed: 868,
+    seed: 888,
     file: 'engine/observation/observer.ts',
     search: 'specsToProbe.length === 0 ? []',
     replacement: 'true ? []',
@@ -761,7 +761,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   },
   {
     title: 'does not count a running task as progress',
-    seed: 2,
+    seed: 158,
     file: 'domain/migration/watchdog.ts',
     search: 'return isTaskRunning ||',
     replacement: 'return',

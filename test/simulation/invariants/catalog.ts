@@ -130,6 +130,7 @@ export const LASTING_INVARIANTS: readonly (readonly [StateInvariant, graceMs: nu
   [decisions.expiresOnTime, 2 * MINUTE],
   [timing.pollsAtSpecifiedRates, MINUTE],
   [timing.stallsAfterFiveMinutes, 5.5 * MINUTE],
+  [timing.stallsAfterTwoMinutes, 3 * MINUTE],
   [timing.followsConsoleChanges, 3 * MINUTE],
   [status.showsOnlyLastingDelays, 0],
   [followUps.showsTrueFollowUps, MINUTE],

@@ -249,7 +249,9 @@ export function reportsInternalErrors(subject: ShownSubject, world: World): bool
     .find(({ level, text }) => level === 'error' && text.includes(subject.request.id));
   if (failure === undefined || !hadOnly(world, 'bug', 'slow-subtask')) return true;
   const isAboutIt = ({ topic }: Post) =>
-    topic === undefined || topic.kind === 'alert' || topic.kind === 'all-clear';
+    topic === undefined ||
+    (topic.kind === 'alert' && topic.code === 'internal-error') ||
+    topic.kind === 'all-clear';
   const notices = listPosts(subject, world).filter(
     (post) => post.at > failure.at - SECOND && post.place === 'thread' && isAboutIt(post),
   );

@@ -9,6 +9,7 @@ import {
   hadOnly,
   isEmptyListUnconfirmed,
   isRefusal,
+  listDownOcps,
   listEvents,
   listRequestEntries,
 } from './history.ts';
@@ -107,6 +108,17 @@ export function waitsTenMinutesForHosts(entry: Entry<'event'>, subject: Subject,
     listEvents(subject, world, 'recovery-chosen').length > 0 ||
     (now() >= dueAt && now() < dueAt + REACTION_MS)
   );
+}
+
+/** While the clusters are unmanaged, an unreachable target stalls the migration after two minutes, to offer the rollback. */
+export function stallsAfterTwoMinutes({ migration }: Subject, world: World): boolean {
+  const { outcome, stallReason, destination, knownLocations } = migration;
+  const isAwaitingTarget =
+    outcome === undefined &&
+    stallReason === undefined &&
+    destination === 'target' &&
+    Object.values(knownLocations).every((location) => location === 'none');
+  return !isAwaitingTarget || !listDownOcps(world).includes('sh') || !hadOnly(world, isRefusal);
 }
 
 /** Moveout keeps trying to recreate the backup strategies for five minutes, and no longer. */
