@@ -109,6 +109,12 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
     replacement: 'runtime.sightings ?? []',
   },
   {
+    title: 'does not count a takeover in the source as a sighting',
+    file: 'engine/observation/ocp-probe.ts',
+    search: "isArriving: kind === 'takeover',",
+    replacement: '',
+  },
+  {
     title: 'has no watchdog',
     file: 'domain/status/problem.ts',
     search: 'if (idleSince !== undefined) {',

@@ -181,19 +181,12 @@ export const REGRESSIONS = {
     setup: { requests: [{ migrations: ['orders'] }], isSourceBare: true },
     steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
   },
-  'alerts after two minutes although one delay has followed another': {
-    setup: { requests: [{ migrations: ['coupons'] }] },
+  'waits for a source that was taking the cluster back when it stopped responding': {
+    setup: { requests: [{ migrations: ['coupons'] }], isPermissive: true },
     steps: [
-      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 110 },
-      {
-        on: 'move-out-accepted',
-        after: 3,
-        do: 'ocp',
-        ocp: 'sh',
-        mode: 'refused',
-        scope: 'precheck',
-        seconds: 400,
-      },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
+      { on: 'moved-out', after: 12, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
     ],
   },
   'shows and alerts that a cluster has moved out although the disk is full': {

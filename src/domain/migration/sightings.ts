@@ -18,6 +18,8 @@ export interface PresenceReport {
   readonly key: string;
   /** Whether this OCP manages the cluster; `undefined` if that is unknown. */
   readonly isManaged: boolean | undefined;
+  /** The OCP has a takeover task for the cluster, which is running or has failed. */
+  readonly isArriving?: boolean;
   /** The OCP lists no clusters at all, whether or not that is expected. */
   readonly hasNoClusters?: boolean;
   /** The OCP lists the cluster, but its details are unreadable or inconclusive. */
@@ -31,9 +33,9 @@ export function updateSightings(
   report: PresenceReport,
 ): readonly Sighting[] {
   if (!isCompetitor(migration, report)) return sightings;
-  const { ocp, key, isManaged, isUnverified, hasNoClusters } = report;
+  const { ocp, key, isManaged, isArriving, isUnverified, hasNoClusters } = report;
   const known = findSighting(sightings, report);
-  if (isManaged || (isUnverified && !migration.waivedOcps?.includes(ocp)))
+  if (isManaged || isArriving || (isUnverified && !migration.waivedOcps?.includes(ocp)))
     return known === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
   // An OCP that is restarting also returns an empty list.
   const hasEnded = known !== undefined && isManaged === false && !hasNoClusters;
@@ -47,7 +49,10 @@ export function isSightingUnresolved(
   report: PresenceReport,
 ): boolean {
   return (
-    isCompetitor(migration, report) && !report.isManaged && findSighting(sightings, report) !== undefined
+    isCompetitor(migration, report) &&
+    !report.isManaged &&
+    !report.isArriving &&
+    findSighting(sightings, report) !== undefined
   );
 }
 

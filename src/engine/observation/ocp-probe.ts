@@ -90,7 +90,10 @@ function mayList(clusters: readonly ClusterSummary[], clusterSpec: ClusterSpec):
   return clusters.some((listed) => !isMovedOut(listed) && isSameCluster(clusterSpec, listed) !== false);
 }
 
-type ClusterPresence = Pick<OcpObservation, 'isManaged' | 'task' | 'explanation' | 'isUnreachable'>;
+type ClusterPresence = Pick<
+  OcpObservation,
+  'isManaged' | 'isArriving' | 'task' | 'explanation' | 'isUnreachable'
+>;
 
 /** Checks the OCP's hosts for an unlisted cluster, which may merely be hidden from Moveout's OCP user. */
 async function probeUnlistedCluster(
@@ -146,6 +149,7 @@ async function probeListedCluster(
   const taskKind = task.state === 'failed' ? 'failed' : activeKind;
   return {
     isManaged: isKnownLocation,
+    isArriving: kind === 'takeover',
     task: { id: task.id, clusterId: id, intent: { kind, cluster: key, ocp: role }, kind: taskKind },
   };
 }
