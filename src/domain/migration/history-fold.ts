@@ -44,7 +44,7 @@ export function foldHistory(
 /** A takeover counts only once it is accepted, because one that cannot be sent is intended again and again. */
 function isProgress(event: StoredMigrationEvent): boolean {
   if (event.type === 'operation-intended') return event.intent.kind === 'move-out';
-  return event.type === 'operation-accepted' || event.type === 'recovery-chosen';
+  return ['operation-accepted', 'operation-succeeded', 'recovery-chosen'].includes(event.type);
 }
 
 function foldStallTime(

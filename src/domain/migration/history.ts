@@ -28,7 +28,7 @@ export interface MigrationHistory {
   readonly startedAt?: string | undefined;
   readonly endedAt?: string;
   readonly stalledAt?: string;
-  /** When a move-out was last sent, OCP last accepted an operation, or an operator last decided. */
+  /** When a move-out was last sent, OCP last accepted or finished an operation, or an operator last decided. */
   readonly progressAt?: string;
   /** The total duration of the stalls that have ended since the migration started. */
   readonly stalledMs: number;

@@ -53,6 +53,15 @@ it('mentions the operators once for the watchdog, and ends it and the stall afte
   expect(allClear?.match(/✅/g)).toHaveLength(1);
 });
 
+it('counts the two minutes of the watchdog from the end of a long task after a restart', async () => {
+  const { story, syncMentions } = await startThread((story) => story.start().run('move-out').wait(10));
+  story.record({ type: 'operation-succeeded' }).record({ type: 'operation-confirmed' });
+  story.observe({ watchedSince: story.now }).wait(0.5);
+  expect(await syncMentions()).toEqual([]);
+  story.wait(2);
+  expect(await syncMentions()).toEqual(['🚨']);
+});
+
 it('reminds the operators when the clock was set back', async () => {
   const { story, thread } = await startThread((story) => story.moveOut().stall(OUTAGE));
   expect(await thread.sync(story.wait(-480))).toHaveLength(1);
