@@ -120,7 +120,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
         knownLocations: { ...migration.knownLocations, ...event.locations },
       };
     case 'stall-cleared':
-      return { ...unstalled, operation: dropPendingRetry(operation) };
+      // A pending retry applied to an earlier failure, and a later one needs a new decision.
+      return { ...unstalled, operation: dropPendingAction(operation, 'retry') };
     case 'recovery-chosen':
       return foldRecoveryDecision(migration, event);
     case 'ended':
@@ -134,9 +135,8 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
   }
 }
 
-/** Drops a pending retry. It applied to an earlier failure, and a later one needs a new decision. */
-function dropPendingRetry(operation: OperationState): OperationState {
-  return operation.kind === 'task' && operation.pendingAction === 'retry'
+function dropPendingAction(operation: OperationState, action: 'retry' | 'roll-back'): OperationState {
+  return operation.kind === 'task' && operation.pendingAction === action
     ? { kind: 'task', intent: operation.intent, id: operation.id }
     : operation;
 }
@@ -186,7 +186,8 @@ function foldRecoveryDecision(
     const pendingAction =
       action !== 'roll-back' && leadsToDestination(destination, operation.intent) ? 'retry' : 'roll-back';
     // Only a task that was seen to fail is retried. If its OCP was unreachable, Moveout keeps observing.
-    if (pendingAction === 'retry' && stallReason !== 'task-failed') return next;
+    if (pendingAction === 'retry' && stallReason !== 'task-failed')
+      return { ...next, operation: dropPendingAction(operation, 'roll-back') };
     return { ...next, operation: { ...operation, pendingAction, ...(skip === undefined ? {} : { skip }) } };
   }
   // An unreachable OCP may have accepted the operation, so Moveout keeps observing. In every other case the
