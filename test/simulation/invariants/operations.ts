@@ -427,7 +427,8 @@ export function recoversTasksAsChosen(
   const { operation, destination } = subject.migration;
   const isTakeover = operation.kind !== 'none' && operation.intent.kind === 'takeover';
   const isWanted = isTakeover ? ocp === (destination === 'source' ? 'hz' : 'sh') : destination !== 'source';
-  if (isWanted || task.operation === 'ROLLBACK') return call === 'retry';
+  // A return uses its own inputs, so it does not retry a takeover that someone started in the source's console.
+  if ((isWanted && decision.action !== 'roll-back') || task.operation === 'ROLLBACK') return call === 'retry';
   return call === (isTakeover && task.prohibitRollback ? 'abort' : 'rollback');
 }
 
