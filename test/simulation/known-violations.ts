@@ -303,7 +303,13 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
   },
   'a cluster is no longer checked once its migration has ended without moving it': {
-    invariants: [keepsSourceWhileNeeded, showsFinalManagers, showsMissingManager],
+    invariants: [
+      keepsSourceWhileNeeded,
+      opensCredentialImport,
+      showsFinalManagers,
+      showsLostBackups,
+      showsMissingManager,
+    ],
     example: {
       setup: { requests: [{ migrations: ['payments'] }] },
       steps: [
