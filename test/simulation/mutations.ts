@@ -75,8 +75,8 @@ export const REVERTED_FIXES: readonly PlantedBug[] = [
   {
     title: 'takes a move-out for the resend of a takeover',
     file: 'domain/migration/migration-fold.ts',
-    search: 'const isSameDestination = destination === migration.destination;',
-    replacement: 'const isSameDestination = true;',
+    search: "const isResend = isSameDestination && operation.intent.kind === 'move-out';",
+    replacement: 'const isResend = true;',
   },
   {
     title: 'forgets the hosts of a standby when the migration starts',
