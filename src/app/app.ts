@@ -2,12 +2,13 @@
 import pTimeout from 'p-timeout';
 import moveout from '../../package.json' with { type: 'json' };
 import type { Config } from '../config/config.ts';
+import type { Timeouts } from '../domain/planner/timeouts.ts';
+import { DEFAULT_TIMEOUTS } from '../domain/planner/timeouts.ts';
 import type { EngineContext } from '../engine/context.ts';
 import { enqueueUnpostedDecisions } from '../engine/follow-up/follow-up-resolver.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
 import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
-import { DEFAULT_TIMEOUTS, type Timeouts } from '../engine/timeouts.ts';
 import type { Engine } from '../ports/engine.ts';
 import { describeError } from '../ports/errors.ts';
 import type { Clock, LogFields, Logger } from '../ports/runtime.ts';

@@ -1,6 +1,7 @@
 import PQueue from 'p-queue';
 import type { Config } from '../config/config.ts';
 import { getChildProcessEnv } from '../config/env.ts';
+import type { Timeouts } from '../domain/planner/timeouts.ts';
 import type { EngineContext, EngineServices, EngineStorage } from '../engine/context.ts';
 import { createDurationHistory } from '../engine/duration-history.ts';
 import { createFollowUpCache } from '../engine/follow-up/follow-up-cache.ts';
@@ -15,7 +16,6 @@ import { reconcileRequest } from '../engine/request/request-reconciler.ts';
 import { createRuntimeStateStore } from '../engine/runtime-state.ts';
 import type { Scheduler } from '../engine/scheduler.ts';
 import { createScheduler, type SchedulerOptions } from '../engine/scheduler.ts';
-import type { Timeouts } from '../engine/timeouts.ts';
 import { withRequestId } from '../lib/request-context.ts';
 import type { CallInterceptor, Clock, Logger } from '../ports/runtime.ts';
 import { createPasswordCommand } from '../secrets/password-command.ts';

@@ -4,6 +4,7 @@ import type PQueue from 'p-queue';
 import type { TrackedCluster } from '../domain/follow-up/cluster-record.ts';
 import type { OcpRecord } from '../domain/follow-up/ocp-record.ts';
 import type { Migration } from '../domain/migration/migration.ts';
+import type { Timeouts } from '../domain/planner/timeouts.ts';
 import type { MigrationEvent } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
 import type { SchedulePolicy } from '../domain/status/observations.ts';
@@ -16,7 +17,6 @@ import type { InternalErrors } from './internal-errors.ts';
 import type { OcpClients } from './ocp-lookup.ts';
 import type { RuntimeState, RuntimeStateStore } from './runtime-state.ts';
 import type { Clocks } from './time.ts';
-import type { Timeouts } from './timeouts.ts';
 
 export interface EngineStorage {
   readonly requestStore: RequestStore;

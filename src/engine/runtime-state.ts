@@ -1,9 +1,9 @@
 import type { ClusterSummary } from '../domain/cluster/cluster.ts';
 import type { Task } from '../domain/cluster/task.ts';
+import type { BackupOutcome } from '../domain/follow-up/backup-strategy.ts';
 import type { Failure } from '../domain/migration/failure.ts';
 import type { ClusterLocations, Sighting, StallReason } from '../domain/request/events.ts';
 import type { MigrationRequest } from '../domain/request/request.ts';
-import type { BackupOutcome } from '../ports/ocp-client.ts';
 import type { TimedCondition } from './time.ts';
 
 /** A series of attempts at a write, none of which was sent. Times are from the monotonic clock. */

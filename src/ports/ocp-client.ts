@@ -1,12 +1,12 @@
 /** The port through which Moveout calls an OCP, with its parameters, results and errors. */
 
 import pTimeout from 'p-timeout';
-import * as z from 'zod';
 import type { Cluster, ClusterIdentity, ClusterSummary, InventoryHost } from '../domain/cluster/cluster.ts';
+import type { MoveOutParams } from '../domain/cluster/cluster-plan.ts';
+import type { PrecheckResult, TakeoverParams } from '../domain/cluster/precheck.ts';
 import type { Task } from '../domain/cluster/task.ts';
-import type { BackupObstacle } from '../domain/follow-up/cluster-record.ts';
+import type { BackupOutcome, BackupReport, BackupStrategy } from '../domain/follow-up/backup-strategy.ts';
 import type { OcpResources } from '../domain/follow-up/decommission.ts';
-import type { ObservedBackup } from '../domain/follow-up/follow-up.ts';
 import type { Failure } from '../domain/migration/failure.ts';
 import type { HostOptions } from '../domain/request/takeover-prompts.ts';
 import { OperationalError, toErrorMessage } from './errors.ts';
@@ -104,77 +104,6 @@ export interface CredentialFile {
   readonly name: string;
   readonly bytes: Uint8Array;
 }
-
-/** The options of a move-out. OCPs before V4.3.5 do not support them. */
-export interface MoveOutParams {
-  readonly deleteHostIds: readonly number[];
-  /** The hosts on which OCP must not run anything. */
-  readonly skipHostIds: readonly number[];
-  /** Whether the source's config server keeps serving the cluster. Defaults to `false`. */
-  readonly keepClusterInfo?: boolean | undefined;
-}
-
-/** What an OCP needs to take a cluster over: the address of one of its servers, and the passwords. */
-export interface TakeoverParams {
-  readonly address: string;
-  readonly port: number;
-  readonly rootSysPassword: string;
-  readonly proxyroPassword?: string | undefined;
-  /** The settings with which OCP adds unknown hosts. One set applies to all of them. */
-  readonly newHosts?: Readonly<{ credentialId: number; typeId: number; sshPort: number }> | undefined;
-}
-
-/** The result of a takeover precheck. `valid` is OCP's verdict. */
-export interface PrecheckResult {
-  readonly valid: boolean;
-  readonly objections: readonly Failure[];
-  /** The addresses of the cluster's servers that are not in this OCP's host inventory. */
-  readonly unknownHosts: readonly string[];
-  /** The tenant service names that already exist in this OCP, and become invalid after the takeover. */
-  readonly conflicts?: readonly string[];
-  /** The cluster that responded at the given address. */
-  readonly cluster?: { readonly name: string; readonly obClusterId: number } | undefined;
-}
-
-export const backupStrategySchema = z.object({
-  /** The tenant's name, or `CLUSTER_SCOPE`; see `domain/follow-up/backup-scope.ts`. */
-  scope: z.string(),
-  /** The settings without IDs, ready for another OCP. They may contain storage keys, so they are secret. */
-  settings: z.record(z.string(), z.unknown()),
-  /** OCP masked or omitted the storage keys, so an operator must recreate this strategy manually. */
-  isKeyMissing: z.boolean(),
-  /** Its archived logs have their own storage, which `settings` lacks, so an operator must recreate it manually. */
-  hasSeparateLogStorage: z.literal(true).optional(),
-  /** A description without secrets, such as `full on Tuesday, 02:15 +08:00, logs, NFS /obbackup/pay`. */
-  summary: z.string(),
-});
-/** The backup strategy of a cluster or a tenant, in a form that another OCP can recreate. */
-export type BackupStrategy = Readonly<z.infer<typeof backupStrategySchema>>;
-
-/** What an OCP reports about a cluster's backups. */
-export interface BackupReport {
-  readonly strategies: readonly BackupStrategy[];
-  /** The scopes whose strategy OCP did not report; see `domain/follow-up/backup-scope.ts`. */
-  readonly unreadable: readonly string[];
-  /** Names the call or response field that could not be read. It contains no values. */
-  readonly parseError?: string | undefined;
-  /** Every tenant has a strategy of its own, so none needs the cluster's. */
-  readonly coversAllTenants?: boolean | undefined;
-  /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */
-  readonly waiting?: readonly { readonly scope: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
-  /** The names of all of the cluster's tenants. Absent if they could not be read. */
-  readonly tenantNames?: readonly string[];
-  /** The names of the cluster's standby tenants. */
-  readonly standbyTenants?: readonly string[];
-}
-
-/** The result of creating a backup strategy. Its messages contain no secrets. */
-export type BackupOutcome =
-  /** The strategy exists. `taskId` is the task that sets it up, if OCP needs one. */
-  | { readonly set: { readonly taskId?: number | undefined } }
-  | { readonly rejected: string }
-  /** Nothing was sent. `not-ready`: OCP does not list the tenant yet, or is still operating on it. */
-  | { readonly obstacle: BackupObstacle };
 
 /** What users are told about an OCP. */
 export interface OcpDescription {

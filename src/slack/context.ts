@@ -17,7 +17,7 @@ interface SlackAppConfig {
   readonly approvers?: Allowlist | undefined;
   readonly admins: readonly string[];
   readonly schedulePolicy: SchedulePolicy;
-  /** How often the publisher updates messages; see `engine/timeouts.ts`. */
+  /** How often the publisher updates messages; see `domain/planner/timeouts.ts`. */
   readonly intervals: Readonly<
     Record<'progressIntervalMs' | 'cardRefreshMs' | 'stalledPollMs' | 'debounceMs', number>
   >;

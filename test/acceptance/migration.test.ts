@@ -4,8 +4,8 @@ import { Decrypter } from 'age-encryption';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import type { Cluster, ClusterSummary } from '../../src/domain/cluster/cluster.ts';
 import type { Task } from '../../src/domain/cluster/task.ts';
+import { DEFAULT_TIMEOUTS } from '../../src/domain/planner/timeouts.ts';
 import type { RequestStatus } from '../../src/domain/status/status.ts';
-import { DEFAULT_TIMEOUTS } from '../../src/engine/timeouts.ts';
 import type { FileSnapshot, MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { PHASE_ICONS, SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
 import {

@@ -101,7 +101,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       "If OCP does not allow Moveout's user to move out or take over clusters, users learn that before anyone approves",
-    file: 'engine/takeover/precheck.ts',
+    file: 'domain/cluster/precheck.ts',
     search: "return kind === 'still-managed' ||",
     replacement: "return kind === 'permission-denied' ||",
     failure: /expected \[\] to deeply equal \[ StringContaining/,

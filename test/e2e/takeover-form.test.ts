@@ -4,7 +4,7 @@
  */
 
 import { afterAll, describe, expect, it } from 'vitest';
-import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
+import type { PrecheckResult } from '../../src/domain/cluster/precheck.ts';
 import { ACK_DEADLINE_MS } from '../../src/slack/client/web-client.ts';
 import {
   captureEphemeralReply,

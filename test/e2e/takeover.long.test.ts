@@ -1,7 +1,7 @@
 /** Migrations to another OCP, and the recovery actions when the target rejects the takeover. */
 
 import { afterAll, expect, it } from 'vitest';
-import type { PrecheckResult } from '../../src/ports/ocp-client.ts';
+import type { PrecheckResult } from '../../src/domain/cluster/precheck.ts';
 import type { MessageSnapshot } from '../../src/simulators/slack/shared/protocol.ts';
 import { SEVERITY_ICONS } from '../../src/slack/messages/icons.ts';
 import {

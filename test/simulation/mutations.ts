@@ -346,7 +346,7 @@ export const MUTATIONS: readonly PlantedBug[] = [
   {
     title: 'tries the precheck through one host only',
     seed: 76,
-    file: 'engine/takeover/precheck.ts',
+    file: 'domain/cluster/precheck.ts',
     search: 'MAX_PRECHECK_HOSTS = 3',
     replacement: 'MAX_PRECHECK_HOSTS = 1',
   },

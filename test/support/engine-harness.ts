@@ -7,6 +7,8 @@ import { createVersionToken } from '../../src/domain/actions/decision.ts';
 import type { AccountStatus, RoleDenial, UserRole } from '../../src/domain/actions/permissions.ts';
 import { getClusterKey, isOffline } from '../../src/domain/cluster/cluster.ts';
 import { createClusterSpec } from '../../src/domain/cluster/cluster-plan.ts';
+import type { Timeouts } from '../../src/domain/planner/timeouts.ts';
+import { DEFAULT_TIMEOUTS } from '../../src/domain/planner/timeouts.ts';
 import type { ActionKind, RequestSpec } from '../../src/domain/request/events.ts';
 import {
   findActiveMigrationIndex,
@@ -31,7 +33,6 @@ import { reconcileRequest } from '../../src/engine/request/request-reconciler.ts
 import { submitRequest } from '../../src/engine/request/submission.ts';
 import { createRuntimeStateStore } from '../../src/engine/runtime-state.ts';
 import { addSecrets } from '../../src/engine/secrets/request-secrets.ts';
-import { DEFAULT_TIMEOUTS, type Timeouts } from '../../src/engine/timeouts.ts';
 import { writeAuditLog } from '../../src/observability/audit-log.ts';
 import { createLogger } from '../../src/observability/logger.ts';
 import type { ActionResult } from '../../src/ports/engine.ts';

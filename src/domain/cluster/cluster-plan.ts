@@ -109,3 +109,12 @@ export function shouldKeepClusterInfo(spec: RequestSpec, approved: ClusterSpec, 
 export function findClusterByName({ migrations }: RequestSpec, input: string): ClusterSpec | undefined {
   return migrations.flat().find((cluster) => matchesClusterName(input, cluster));
 }
+
+/** The options of a move-out. OCPs before V4.3.5 do not support them. */
+export interface MoveOutParams {
+  readonly deleteHostIds: readonly number[];
+  /** The hosts on which OCP must not run anything. */
+  readonly skipHostIds: readonly number[];
+  /** Whether the source's config server keeps serving the cluster. Defaults to `false`. */
+  readonly keepClusterInfo?: boolean | undefined;
+}

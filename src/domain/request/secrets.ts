@@ -32,3 +32,10 @@ export function mergeSecrets(stored: RequestSecrets, newer: RequestSecrets): Req
     hosts: { ...stored.hosts, ...newer.hosts },
   };
 }
+
+/** The secrets that were sent to an OCP for the takeover of a cluster (`name:obClusterId`). */
+export interface SentSecrets {
+  readonly cluster: string;
+  readonly ocp: string;
+  readonly secrets: RequestSecrets;
+}

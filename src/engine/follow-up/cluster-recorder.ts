@@ -7,6 +7,8 @@ import { isUnreadBackupApproved } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { isSameCluster, listServerAddresses } from '../../domain/cluster/identity.ts';
 import { CLUSTER_SCOPE } from '../../domain/follow-up/backup-scope.ts';
+import type { BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
+import { backupStrategySchema } from '../../domain/follow-up/backup-strategy.ts';
 import {
   applyMigrationProgress,
   listUnreadScopes,
@@ -19,7 +21,7 @@ import type { Migration } from '../../domain/migration/migration.ts';
 import { isPending } from '../../domain/migration/migration.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import { PreconditionError, StorageError } from '../../ports/errors.ts';
-import { type BackupStrategy, backupStrategySchema, type OcpClient } from '../../ports/ocp-client.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchListing } from '../observation/cluster-facts.ts';

@@ -9,6 +9,7 @@ import {
   type OcpListing,
 } from '../../domain/cluster/cluster.ts';
 import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
+import type { BackupReport } from '../../domain/follow-up/backup-strategy.ts';
 import { applyObservation, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
 import { listCredentialImports, openImportOnArrival } from '../../domain/follow-up/credential-import.ts';
 import {
@@ -20,7 +21,7 @@ import {
 import type { Migration } from '../../domain/migration/migration.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
-import type { BackupReport, OcpClient } from '../../ports/ocp-client.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { fetchListing } from '../observation/cluster-facts.ts';
 import { probeCluster } from '../observation/cluster-lookup.ts';

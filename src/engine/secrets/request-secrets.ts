@@ -6,6 +6,7 @@ import { type Failure, SECRET_FIELD_BY_FAILURE } from '../../domain/migration/fa
 import { isUnfinished, needsPasswords } from '../../domain/migration/migration.ts';
 import { REQUEST_ID_PATTERN } from '../../domain/request/events.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
+import type { SentSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets, type RequestSecrets, secretsSchema } from '../../domain/request/secrets.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
 import type { SecretStore } from '../../ports/storage.ts';
@@ -77,13 +78,6 @@ export async function deleteUnneededSecrets(
 
 function pickClusters(clusters: readonly string[], passwords: Readonly<Record<string, string>> = {}) {
   return Object.fromEntries(Object.entries(passwords).filter(([key]) => clusters.includes(key)));
-}
-
-/** The secrets that were sent to an OCP for the takeover of a cluster (`name:obClusterId`). */
-export interface SentSecrets {
-  readonly cluster: string;
-  readonly ocp: string;
-  readonly secrets: RequestSecrets;
 }
 
 /**

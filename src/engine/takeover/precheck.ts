@@ -1,30 +1,22 @@
 /** Runs an OCP's takeover precheck, and interprets its result. */
 import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
-import { listLinkedProxies, listSpecHosts } from '../../domain/cluster/cluster-plan.ts';
-import type { ClusterSpec, HostRef } from '../../domain/cluster/cluster-spec.ts';
+import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
+import type { PrecheckResult, PrecheckStage, TakeoverParams } from '../../domain/cluster/precheck.ts';
+import {
+  findMissingPassword,
+  findPrecheckFailure,
+  isConclusive,
+  resolveNewHostParams,
+  selectPrecheckHosts,
+} from '../../domain/cluster/precheck.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
 import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
-import { sortBy } from '../../lib/sorting.ts';
-import {
-  type OcpClient,
-  OcpError,
-  type PrecheckResult,
-  type TakeoverParams,
-} from '../../ports/ocp-client.ts';
+import { type OcpClient, OcpError } from '../../ports/ocp-client.ts';
 import type { StepContext } from '../context.ts';
 import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
 import { addSecrets, deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
-
-/** A working cluster has a majority of its zones, so one of three hosts in different zones must respond. */
-const MAX_PRECHECK_HOSTS = 3;
-
-/** Selects the hosts through which to try the precheck, preferring one per zone and those that are online. */
-function selectPrecheckHosts(clusterSpec: ClusterSpec): readonly HostRef[] {
-  const hosts = sortBy(listSpecHosts(clusterSpec), ({ isOffline = false }) => Number(isOffline));
-  const isFirstInZone = (host: HostRef) => hosts.find(({ zone }) => zone === host.zone) === host;
-  return sortBy(hosts, (host) => Number(!isFirstInZone(host))).slice(0, MAX_PRECHECK_HOSTS);
-}
 
 /**
  * Checks whether Moveout's OCP user may take clusters over.
@@ -42,14 +34,6 @@ export async function checkTakeoverPermission(ocp: OcpClient): Promise<string | 
   if (!(result instanceof OcpError)) return undefined;
   return result.failure.kind === 'permission-denied' ? result.message : undefined;
 }
-
-/** When a precheck runs, which decides the objections that may be waived. */
-export type PrecheckStage =
-  /** `clusterCount` is the number of clusters in the migration. */
-  | { readonly kind: 'before-move-out'; readonly clusterCount: number }
-  /** A rollback is about to abort the target's failed takeover. */
-  | { readonly kind: 'before-abort' }
-  | { readonly kind: 'before-takeover' };
 
 /**
  * Runs the OCP's precheck, trying one host after another until the result is conclusive.
@@ -91,11 +75,6 @@ export async function runPrecheck(
   const failure = firstGuess ?? lastFailure;
   if (failure instanceof OcpError) throw failure;
   return explainRejection(ocp, clusterSpec, failure);
-}
-
-/** Whether the other hosts would get the same result. After a guess they might not: this host may be unreachable. */
-function isConclusive({ certainty }: Failure, { cluster }: PrecheckResult): boolean {
-  return certainty === undefined ? cluster !== undefined : certainty === 'definite';
 }
 
 async function explainRejection(
@@ -148,71 +127,6 @@ async function fetchPrecheckResult(
       ? error
       : { valid: false, objections: [error.failure], unknownHosts: [] };
   }
-}
-
-/**
- * Builds the settings for the hosts that OCP must add. It accepts only one SSH credential and port for all of
- * them.
- */
-function resolveNewHostParams(
-  ocp: string,
-  clusterSpec: ClusterSpec,
-  { unknownHosts }: PrecheckResult,
-  { hosts = {} }: RequestSecrets,
-): TakeoverParams['newHosts'] | Failure {
-  if (unknownHosts.length === 0) return undefined;
-  const { credentialId, hostTypeId } = hosts[ocp] ?? {};
-  const newHosts = listSpecHosts(clusterSpec).filter(({ address }) => unknownHosts.includes(address));
-  const [sshPort = 22, ...otherPorts] = new Set(newHosts.map((host) => host.sshPort));
-  const subject = { ocp, hosts: unknownHosts };
-  if (credentialId === undefined)
-    return { cause: { code: 'ssh-credential-missing', ...subject }, kind: 'wrong-ssh-credential' };
-  if (hostTypeId === undefined) return { cause: { code: 'host-type-missing', ...subject } };
-  if (otherPorts.length > 0) return { cause: { code: 'ssh-ports-differ', ...subject } };
-  return { credentialId, typeId: hostTypeId, sshPort };
-}
-
-function findPrecheckFailure(
-  ocp: string,
-  clusterSpec: ClusterSpec,
-  { valid, objections, cluster }: PrecheckResult,
-  stage: PrecheckStage,
-): Failure | undefined {
-  const key = getClusterKey(clusterSpec);
-  const found = cluster && getClusterKey(cluster);
-  if (found === undefined ? valid : found !== key)
-    return { cause: { code: 'identity-unconfirmed', ocp, cluster: key, found } };
-  if (valid) return undefined;
-  const reasons = objections.filter((objection) => !isWaived(objection, clusterSpec, stage));
-  if (reasons.length === 0 && objections.length > 0) return undefined;
-  const isStopped = clusterSpec.status === 'STOPPED';
-  const hasIdcMismatch = reasons.some(({ kind }) => kind === 'idc-mismatch');
-  return {
-    ...reasons[0],
-    cause: { code: 'precheck-failed', ocp, isStopped, hasIdcMismatch },
-    detail: reasons.flatMap(({ detail }) => detail ?? []).join(' ') || undefined,
-  };
-}
-
-/** Whether the next steps resolve this objection. Once the cluster has moved out, a guess is not enough. */
-function isWaived({ kind, certainty }: Failure, clusterSpec: ClusterSpec, stage: PrecheckStage): boolean {
-  if (stage.kind === 'before-takeover') return false;
-  if (stage.kind === 'before-abort') return kind === 'still-managed' && certainty === 'definite';
-  const followsPrimary = clusterSpec.type === 'STANDBY' && stage.clusterCount > 1;
-  return kind === 'still-managed' || (kind === 'primary-first' && followsPrimary);
-}
-
-function findMissingPassword(
-  secrets: RequestSecrets,
-  key: string,
-  isProxied: boolean,
-): FailedCheck | undefined {
-  const missing = { code: 'password-missing', cluster: key } as const;
-  if (secrets['root@sys']?.[key] === undefined)
-    return { failure: { cause: { ...missing, account: 'root@sys' }, kind: 'wrong-password' } };
-  if (isProxied && secrets['proxyro@sys']?.[key] === undefined)
-    return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
-  return undefined;
 }
 
 /**

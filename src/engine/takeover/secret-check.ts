@@ -2,6 +2,7 @@
 import PQueue from 'p-queue';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
+import type { PrecheckResult, TakeoverParams } from '../../domain/cluster/precheck.ts';
 import type { ClusterWarning } from '../../domain/cluster/warning.ts';
 import { findOcpRecord } from '../../domain/follow-up/ocp-record.ts';
 import { SECRET_FIELD_BY_FAILURE } from '../../domain/migration/failure.ts';
@@ -9,7 +10,6 @@ import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { mergeSecrets } from '../../domain/request/secrets.ts';
 import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
 import type { ClusterRejection, SecretCheck, SecretCheckResult } from '../../ports/engine.ts';
-import type { PrecheckResult, TakeoverParams } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 import { fetchProvidedPasswords } from '../secrets/password-provider.ts';

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { toDotPath } from 'zod/v4/core';
 import { CLUSTER_SCOPE, getSecondCopyScope, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
-import type { BackupReport, BackupStrategy } from '../../ports/ocp-client.ts';
+import type { BackupReport, BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
 import { findSeparateLogStorage, type LogStorage } from './assumed-fields.ts';
 
 const backupScheduleSchema = z.looseObject({

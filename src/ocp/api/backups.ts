@@ -4,12 +4,10 @@ import PQueue from 'p-queue';
 import * as z from 'zod';
 import { findPermanentObstacle } from '../../domain/follow-up/backup-obstacle.ts';
 import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
+import type { BackupOutcome, BackupReport, BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { toErrorMessage } from '../../ports/errors.ts';
 import {
-  type BackupOutcome,
-  type BackupReport,
-  type BackupStrategy,
   ignoreReportedFailure,
   OcpError,
   requireRejection,

@@ -3,10 +3,10 @@
  * logged and errors never quote a password.
  */
 import * as z from 'zod';
+import type { PrecheckResult, TakeoverParams } from '../../domain/cluster/precheck.ts';
 import type { NamedResource } from '../../domain/request/takeover-prompts.ts';
 import { createMasker } from '../../lib/redaction.ts';
 import { ignoreOperationalError } from '../../ports/errors.ts';
-import type { PrecheckResult, TakeoverParams } from '../../ports/ocp-client.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { extractSecrets } from '../http/response.ts';

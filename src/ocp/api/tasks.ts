@@ -1,8 +1,8 @@
 /** Starts move-outs, and reads and controls OCP's tasks. */
 import * as z from 'zod';
+import type { MoveOutParams } from '../../domain/cluster/cluster-plan.ts';
 import { mayBelongToCluster, type Subtask, type Task } from '../../domain/cluster/task.ts';
 import { createMasker } from '../../lib/redaction.ts';
-import type { MoveOutParams } from '../../ports/ocp-client.ts';
 import { guessFromText } from '../error-classifier.ts';
 import type { OcpHttpClient } from '../http/http-client.ts';
 import { parseList } from '../pagination.ts';

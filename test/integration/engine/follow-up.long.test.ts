@@ -5,11 +5,11 @@
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import type { BackupOutcome } from '../../../src/domain/follow-up/backup-strategy.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { deleteStaleSecrets } from '../../../src/engine/secrets/request-secrets.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
-import type { BackupOutcome } from '../../../src/ports/ocp-client.ts';
 import {
   createEngineHarness,
   type EngineHarness,

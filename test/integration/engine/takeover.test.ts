@@ -1,8 +1,8 @@
 /** Whatever fails, a cluster is moved out once and taken over once, and is not left unmanaged. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
+import type { PrecheckResult, TakeoverParams } from '../../../src/domain/cluster/precheck.ts';
 import type { ActionKind } from '../../../src/domain/request/events.ts';
-import type { PrecheckResult, TakeoverParams } from '../../../src/ports/ocp-client.ts';
 import { formatClusterNotes } from '../../../src/slack/messages/cluster-notes.ts';
 import { formatFinalMessage } from '../../../src/slack/messages/timeline.ts';
 import { createRequestView } from '../../../src/slack/request-view.ts';

@@ -1,7 +1,7 @@
 /** Reading and creating backup strategies in OCPs that are old, respond unexpectedly or reject the call. */
 import { describe, expect, it } from 'vitest';
+import type { BackupStrategy } from '../../../src/domain/follow-up/backup-strategy.ts';
 import { parseBackupStrategy } from '../../../src/ocp/api/backup-strategy.ts';
-import type { BackupStrategy } from '../../../src/ports/ocp-client.ts';
 import {
   captureOcpError,
   replyWithData,

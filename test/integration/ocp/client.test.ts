@@ -5,8 +5,9 @@
 import { Decrypter } from 'age-encryption';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import type { TakeoverParams } from '../../../src/domain/cluster/precheck.ts';
 import type { Task } from '../../../src/domain/cluster/task.ts';
-import { type OcpClient, OcpError, type TakeoverParams } from '../../../src/ports/ocp-client.ts';
+import { type OcpClient, OcpError } from '../../../src/ports/ocp-client.ts';
 import { openOcpsOverHttp } from '../../support/ocp-harness.ts';
 
 const KEY = 'Correct-Horse-7';

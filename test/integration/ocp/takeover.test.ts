@@ -1,6 +1,6 @@
 /** The takeover and precheck requests, and the parsing of their responses, which can contain passwords. */
 import { expect, it } from 'vitest';
-import type { TakeoverParams } from '../../../src/ports/ocp-client.ts';
+import type { TakeoverParams } from '../../../src/domain/cluster/precheck.ts';
 import {
   captureOcpError,
   replyWithData,

@@ -1,6 +1,6 @@
 /** Parsing of tasks as OCP documents them, and the body of a move-out request. */
 import { describe, expect, it } from 'vitest';
-import type { MoveOutParams } from '../../../src/ports/ocp-client.ts';
+import type { MoveOutParams } from '../../../src/domain/cluster/cluster-plan.ts';
 import {
   captureOcpError,
   replyWithData,

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
+import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createScheduler, type QueueName, type Scheduler } from '../../../src/engine/scheduler.ts';
-import { DEFAULT_TIMEOUTS } from '../../../src/engine/timeouts.ts';
 
 /** The reconciliations that have started, such as `migration A`. */
 let started: string[];

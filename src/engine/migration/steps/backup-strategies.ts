@@ -1,6 +1,7 @@
 /** Recreates a cluster's backup strategies in the OCP that has taken it over, which makes no backups without them. */
 
 import { isClusterScope } from '../../../domain/follow-up/backup-scope.ts';
+import type { BackupOutcome, BackupStrategy } from '../../../domain/follow-up/backup-strategy.ts';
 import type {
   BackupObstacle,
   TrackedCluster,
@@ -8,7 +9,7 @@ import type {
 } from '../../../domain/follow-up/cluster-record.ts';
 import type { OcpRole } from '../../../domain/request/events.ts';
 import { ignoreOperationalError } from '../../../ports/errors.ts';
-import type { BackupOutcome, BackupStrategy, OcpClient } from '../../../ports/ocp-client.ts';
+import type { OcpClient } from '../../../ports/ocp-client.ts';
 import type { EngineContext, StepContext, StepResult } from '../../context.ts';
 import { findTrackedCluster, loadBackupStrategies } from '../../follow-up/cluster-recorder.ts';
 import { requireListedCluster } from '../../observation/cluster-lookup.ts';

@@ -5,13 +5,14 @@ import { isOperationDone } from '../../../domain/migration/location.ts';
 import { foldMigration } from '../../../domain/migration/migration-fold.ts';
 import type { MigrationEvent, Operation } from '../../../domain/request/events.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
+import type { SentSecrets } from '../../../domain/request/secrets.ts';
 import { isRejection, OcpError } from '../../../ports/ocp-client.ts';
 import type { StepContext, StepResult } from '../../context.ts';
 import { findTrackedCluster } from '../../follow-up/cluster-recorder.ts';
 import { fetchVisibleTasks } from '../../observation/cluster-lookup.ts';
 import { observeMigration } from '../../observation/observer.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
-import { deleteRejectedSecret, type SentSecrets } from '../../secrets/request-secrets.ts';
+import { deleteRejectedSecret } from '../../secrets/request-secrets.ts';
 import { explainStaleRecord } from '../../takeover/precheck.ts';
 import { deferUnsentWrite } from '../retry-policy.ts';
 

@@ -1,10 +1,10 @@
 import { getClusterKey } from '../../../domain/cluster/cluster.ts';
+import type { TakeoverParams } from '../../../domain/cluster/precheck.ts';
 import type { Operation } from '../../../domain/request/events.ts';
 import { getClusterSpec } from '../../../domain/request/request.ts';
-import type { TakeoverParams } from '../../../ports/ocp-client.ts';
+import type { SentSecrets } from '../../../domain/request/secrets.ts';
 import type { StepContext, StepResult } from '../../context.ts';
 import { getOcpByRole } from '../../ocp-lookup.ts';
-import type { SentSecrets } from '../../secrets/request-secrets.ts';
 import { precheckWithStoredSecrets } from '../../takeover/precheck.ts';
 import { sendOnce } from './send-once.ts';
 

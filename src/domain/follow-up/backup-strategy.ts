@@ -1,0 +1,46 @@
+/** Backup strategies as an OCP reports and creates them. */
+
+import * as z from 'zod';
+import type { BackupObstacle } from './cluster-record.ts';
+import type { ObservedBackup } from './follow-up.ts';
+
+export const backupStrategySchema = z.object({
+  /** The tenant's name, or `CLUSTER_SCOPE`; see `domain/follow-up/backup-scope.ts`. */
+  scope: z.string(),
+  /** The settings without IDs, ready for another OCP. They may contain storage keys, so they are secret. */
+  settings: z.record(z.string(), z.unknown()),
+  /** OCP masked or omitted the storage keys, so an operator must recreate this strategy manually. */
+  isKeyMissing: z.boolean(),
+  /** Its archived logs have their own storage, which `settings` lacks, so an operator must recreate it manually. */
+  hasSeparateLogStorage: z.literal(true).optional(),
+  /** A description without secrets, such as `full on Tuesday, 02:15 +08:00, logs, NFS /obbackup/pay`. */
+  summary: z.string(),
+});
+
+/** The backup strategy of a cluster or a tenant, in a form that another OCP can recreate. */
+export type BackupStrategy = Readonly<z.infer<typeof backupStrategySchema>>;
+
+/** What an OCP reports about a cluster's backups. */
+export interface BackupReport {
+  readonly strategies: readonly BackupStrategy[];
+  /** The scopes whose strategy OCP did not report; see `domain/follow-up/backup-scope.ts`. */
+  readonly unreadable: readonly string[];
+  /** Names the call or response field that could not be read. It contains no values. */
+  readonly parseError?: string | undefined;
+  /** Every tenant has a strategy of its own, so none needs the cluster's. */
+  readonly coversAllTenants?: boolean | undefined;
+  /** The tenants whose strategy takes effect only after a manual backup, with their latest successful backup. */
+  readonly waiting?: readonly { readonly scope: string; readonly newest: Exclude<ObservedBackup, 'on'> }[];
+  /** The names of all of the cluster's tenants. Absent if they could not be read. */
+  readonly tenantNames?: readonly string[];
+  /** The names of the cluster's standby tenants. */
+  readonly standbyTenants?: readonly string[];
+}
+
+/** The result of creating a backup strategy. Its messages contain no secrets. */
+export type BackupOutcome =
+  /** The strategy exists. `taskId` is the task that sets it up, if OCP needs one. */
+  | { readonly set: { readonly taskId?: number | undefined } }
+  | { readonly rejected: string }
+  /** Nothing was sent. `not-ready`: OCP does not list the tenant yet, or is still operating on it. */
+  | { readonly obstacle: BackupObstacle };
