@@ -24,10 +24,7 @@ import {
   hadOcpFault,
   hadOnly,
   listEvents,
-  listPosts,
-  listStalls,
   listWrites,
-  mayRepeatMessages,
   wasConsoleUsed,
   wasKilled,
   wasMovedOutInConsole,
@@ -43,12 +40,11 @@ import {
   showsOnlyTrueManagers,
 } from './invariants/status.ts';
 import type { Subject } from './invariants/subject.ts';
-import { alertsAboutUnmanagedCluster, repeatsAlertsSparingly } from './invariants/thread.ts';
+import { alertsAboutUnmanagedCluster } from './invariants/thread.ts';
 import { OCP_BY_ROLE, type Scenario } from './scenario.ts';
 import { MINUTE, now } from './virtual-time.ts';
 import { listAddresses } from './world/inventory.ts';
 import { findRecord, listOcpsWith } from './world/presence.ts';
-import { ADMIN } from './world/slack.ts';
 import type { World } from './world/world.ts';
 
 /** The circumstances of a violation. */
@@ -278,27 +274,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         (migration.stallReason !== undefined || getStepDelayMs(subject, world, since) < 17 * MINUTE) &&
         states.get('hz')?.hosts.length === 0 &&
         (deletion?.position ?? -1) > findLastPosition(subject, world, 'host-deletion-requested')
-      );
-    },
-  },
-  'an alert that is posted 15 minutes late is followed by its reminder at once': {
-    invariants: [repeatsAlertsSparingly],
-    example: {
-      setup: { requests: [{ migrations: ['coupons'] }] },
-      steps: [
-        { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 },
-        { on: 'moved-out', after: 1, do: 'restart', seconds: 1000 },
-      ],
-    },
-    matches({ subject, world }) {
-      const stalledAt = listStalls(subject, world)[0]?.at ?? now();
-      const alerts = listPosts(subject, world).filter(({ topic }) => topic?.kind === 'alert');
-      const [previous, reminder] = alerts.slice(-2);
-      return (
-        reminder?.notified.includes(ADMIN) === true &&
-        previous?.notified.includes(ADMIN) === false &&
-        now() - stalledAt >= 15 * MINUTE &&
-        mayRepeatMessages(world, stalledAt)
       );
     },
   },

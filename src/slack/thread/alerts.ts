@@ -51,8 +51,6 @@ function recordAlert(
 ): AlertEpisode[] {
   const { migrationIndex, code, state } = problem;
   const previous = episodes.find((episode) => isEpisodeOf(episode, problem));
-  // The reminders count from the stall, not from the watchdog's alert before it.
-  const isNewStall = previous?.state === 'delayed' && state !== 'delayed';
   const step = code === 'slow-subtask' ? findCurrentStep(status.steps[migrationIndex]) : undefined;
   const episode: AlertEpisode = {
     migrationIndex,
@@ -61,7 +59,7 @@ function recordAlert(
     ocp: getProblemOcp(problem),
     isCritical: getProblemSeverity(problem, status) === 'critical',
     notice,
-    since: (isNewStall ? undefined : previous?.since) ?? problem.since ?? now.toISOString(),
+    since: previous?.since ?? problem.since ?? now.toISOString(),
     alertedAt: now.toISOString(),
     slowStep: step && { kind: step.kind, position: step.subtask?.position },
   };
@@ -141,7 +139,10 @@ export function planDelayAlerts(
   return { replies, episodes };
 }
 
-/** Plans the reminder for a request that waits for an operator: after 15 minutes, and then hourly. */
+/**
+ * Plans the reminder for a request that waits for an operator: after 15 minutes, and then hourly.
+ * It never follows an alert about the same problem by less than 15 minutes, however late that was posted.
+ */
 export function planReminder(
   view: RequestView,
   { episodes = [], lastReminder }: Pick<Cursor, 'episodes' | 'lastReminder'>,
@@ -153,11 +154,10 @@ export function planReminder(
     status.phase === 'paused'
       ? undefined
       : findMainProblem({ ...status, problems: status.problems.filter(({ state }) => state !== 'delayed') });
+  const episode = problem && episodes.find((candidate) => isEpisodeOf(candidate, problem));
+  if (episode !== undefined && !hasElapsed(episode.alertedAt, FIRST_REMINDER_DELAY_MS, now)) return undefined;
   // A stall that keeps clearing and recurring counts from its first time.
-  const episode = episodes.find(
-    (candidate) => problem?.state === 'stalled' && isEpisodeOf(candidate, problem),
-  );
-  const since = episode?.since ?? status.attentionSince;
+  const since = episode?.state === 'stalled' ? episode.since : status.attentionSince;
   const isDue =
     lastReminder?.since === since
       ? hasElapsed(lastReminder.at, HOUR_MS, now)

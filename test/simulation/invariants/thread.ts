@@ -101,6 +101,11 @@ export function remindsAboutStall(subject: ShownSubject, world: World): boolean 
     phase === 'needs-attention' ||
     (phase === 'paused' && ['downtime', 'after-failure'].includes(pause?.reason ?? ''));
   if (!isWaiting || getIdleMs(subject, world) < 15 * MINUTE) return true;
+  // The 15 minutes count from the alert, which may have been posted late.
+  const alert = listPosts(subject, world).findLast(
+    ({ topic }) => topic?.kind === 'alert' && topic.state !== 'delayed',
+  );
+  if (alert !== undefined && now() - alert.at < 15 * MINUTE) return true;
   // A decision ends a wait, so the reminders for it do not count for the next one.
   const decidedAt =
     listRequestEntries(subject, world).findLast(

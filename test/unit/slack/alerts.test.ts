@@ -38,6 +38,25 @@ it('reminds the operators and administrators after 15 minutes, and then hourly',
   expect(await thread.sync(story.wait(1))).toHaveLength(1);
 });
 
+it.each<[string, (story: Story) => Story]>([
+  ['stalled', (story) => story.moveOut().stall(OUTAGE)],
+  ['blocked', (story) => story.stall(BLOCKER)],
+])('counts the 15 minutes from the alert about a %s migration if that is posted late', async (_, fail) => {
+  const { story, thread, syncMentions } = await startThread((story) => story);
+  fail(story).wait(20);
+  expect(await syncMentions()).toHaveLength(1);
+  expect(await thread.sync(story.wait(14))).toEqual([]);
+  expect(await thread.sync(story.wait(1))).toEqual([expect.stringContaining(ADMIN)]);
+});
+
+it("counts the 15 minutes from the alert about a stall, not from the watchdog's before it", async () => {
+  const { story, thread } = await startThread((story) => story.moveOut());
+  await thread.sync(story.observe({ watchedSince: story.now }).wait(3));
+  await thread.sync(story.wait(10).stall(OUTAGE));
+  expect(await thread.sync(story.wait(14))).toEqual([]);
+  expect(await thread.sync(story.wait(1))).toEqual([expect.stringContaining(ADMIN)]);
+});
+
 it('mentions the operators once for the watchdog, and ends it and the stall after it with one all-clear', async () => {
   const { story, thread, syncMentions } = await startThread((story) => story.moveOut());
   story.observe({ watchedSince: story.now }).wait(3);
