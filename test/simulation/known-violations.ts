@@ -35,7 +35,6 @@ import {
   blamesOnlyFailingOcps,
   showsEveryManager,
   showsFinalManagers,
-  showsOnlyFinishedSteps,
   showsOnlyLastingDelays,
   showsOnlyTrueManagers,
 } from './invariants/status.ts';
@@ -320,23 +319,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       managers.length === 0 &&
       listOcpsWith(states, key, 'arriving').length > 0 &&
       wasConsoleUsed([key], world),
-  },
-  'a move-out is shown as done once someone has taken the cluster over without one': {
-    invariants: [showsOnlyFinishedSteps],
-    example: {
-      setup: { requests: [{ migrations: ['billing'] }], isPermissive: true },
-      steps: [
-        { on: 'approved', do: 'change', change: 'password' },
-        { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
-        { on: 'stalled', after: 5, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 100 },
-      ],
-    },
-    matches: ({ subject: { migration }, world }) =>
-      migration.history.movedOutAt === undefined &&
-      (migration.outcome === 'migrated' || Object.values(migration.knownLocations).includes('both')) &&
-      world.journal
-        .list('console')
-        .some(({ action, cluster }) => action === 'second-takeover' && migration.clusters.includes(cluster)),
   },
   'Retry forgets a takeover that OCP has executed, and then takes its result for a move in a console': {
     invariants: [stallsOnlyForTrueReasons],

@@ -88,8 +88,12 @@ function listPreparationResults(
 
 /** Lists the steps in the source OCP: the move-out, and then the deletion of hosts, if there are any. */
 function listSourceResults(migration: Migration): ProgressStepState[] {
-  const { clusters, knownLocations, operation, clusterSpecs, hostDeletion } = migration;
-  const hasMovedOut = hasSucceeded(migration) || clusters.every((key) => knownLocations[key] !== 'source');
+  const { clusters, knownLocations, operation, clusterSpecs, hostDeletion, history } = migration;
+  const hasMovedOut = clusters.every(
+    (key) => history.departed.includes(key) && knownLocations[key] !== 'source',
+  );
+  // Someone has taken a cluster over in a console, and no event shows that it has left the source.
+  if (hasSucceeded(migration) && !hasMovedOut) return [];
   const isCleared = (key: string) => key in hostDeletion.cleared || knownLocations[key] === 'target';
   const isTakingOver = operation.kind !== 'none' && operation.intent.kind === 'takeover';
   const isDone =

@@ -17,6 +17,11 @@ const started: MigrationEvent = { type: 'started', clusters: [PAYMENTS] };
 const acceptedEvents = MOVE_OUT_EVENTS.slice(0, 2);
 const succeededEvents = MOVE_OUT_EVENTS.slice(0, 3);
 const hostStall: MigrationEvent = { type: 'stalled', reason: 'hosts-not-deleted', hosts: ['payments-a1'] };
+const managedTwice: MigrationEvent = {
+  type: 'stalled',
+  reason: 'managed-twice',
+  locations: { [PAYMENTS]: 'both' },
+};
 const abandonSource: MigrationEvent = {
   type: 'recovery-chosen',
   action: 'roll-forward',
@@ -49,6 +54,9 @@ it.each<[string, readonly MigrationEvent[], string]>([
     [...acceptedEvents, { type: 'stalled', reason: 'unreachable' }, abandonSource],
     '',
   ],
+  ['someone has taken the cluster over without a move-out', [managedTwice], 'stalled pending'],
+  ['the migration has ended without a move-out', [{ type: 'ended', outcome: 'migrated' }], ''],
+  ['both OCPs manage the cluster after its move-out', [...MOVE_OUT_EVENTS, managedTwice], 'done stalled'],
 ])('marks the steps in the source when %s', (_, events, expected) => {
   expect(getSourceStepStates([started, ...events])).toBe(expected);
 });
