@@ -137,6 +137,7 @@ export const MODAL_SAMPLES: readonly Sample[] = [
   toDetails(buildFixture('running', 'pair')),
   toSummary(buildFixture('completed-with-follow-ups', 'batch')),
   toSummary(buildFixture('rolled-back', 'batch')),
+  toSummary(buildFixture('move-out-aborted')),
   toSummary(buildFixture('incomplete')),
   toSummary(buildFixture('handed-off')),
   toSummary(buildFixture('migrated-again-later')),

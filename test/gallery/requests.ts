@@ -86,6 +86,14 @@ const returning = (story: Story) =>
   failedTakeover(story).choose('roll-back').record({ type: 'operation-rolled-back', location: 'none' });
 const rolledBack = (story: Story) =>
   returning(story).takeOver('source').record({ type: 'ended', outcome: 'rolled-back' });
+const abortMoveOut = (story: Story) =>
+  failedMoveOut(story)
+    .record({ type: 'operation-rolled-back', location: 'source' })
+    .record({
+      type: 'ended',
+      outcome: 'rolled-back',
+      reason: { cause: { code: 'move-out-aborted', ocp: 'hz', cluster: story.keys[0] ?? '' } },
+    });
 const handOff = (story: Story) => story.record({ type: 'ended', outcome: 'handed-off' }, GRACE);
 const cancel = (story: Story) =>
   story.request.endedAt === undefined ? story.add({ type: 'closed', outcome: 'canceled' }, ADA) : story;
@@ -328,6 +336,7 @@ const OTHER_SCENARIOS = {
         { isOffline: true },
       ).track(() => [{ kind: 'backups-off', strategy: STRATEGY }]),
   },
+  'move-out-aborted': { tell: abortMoveOut },
   'handed-off': {
     tell: (story) =>
       cancel(handOff(failedTakeover(story))).track(({ locations }) =>

@@ -46,6 +46,8 @@ const THREADS: readonly (readonly [FixtureName, Size])[] = [
   ['completed', 'single'],
   ['incomplete', 'batch'],
   ['rolled-back', 'single'],
+  ['move-out-aborted', 'single'],
+  ['move-out-aborted', 'batch'],
   ['rejected', 'single'],
   ['expired', 'single'],
   ['pause-canary', 'batch'],

@@ -129,6 +129,11 @@ export function isReadyToStart(migration: MigrationState): boolean {
   return isPending(migration) && migration.stallReason === undefined;
 }
 
+/** Whether the migration has ended in the source because someone aborted a move-out, which rolls nothing back. */
+export function hasEndedByAbort({ outcome, history }: Migration): boolean {
+  return outcome === 'rolled-back' && history.reason?.cause?.code === 'move-out-aborted';
+}
+
 /** Whether the migration reached its approved destination. */
 export function hasSucceeded({ outcome }: Pick<MigrationState, 'outcome'>): boolean {
   return outcome === 'migrated' || outcome === 'moved-out';

@@ -5,7 +5,7 @@ import { isSameCluster } from '../cluster/identity.ts';
 import { hasLeftDuring, isMetadataCluster } from '../follow-up/cluster-record.ts';
 import { LOCATION_BY_OUTCOME } from '../migration/location.ts';
 import type { Migration } from '../migration/migration.ts';
-import { hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
+import { hasEndedByAbort, hasSucceeded, mayHaveLeftSource } from '../migration/migration.ts';
 import type { ClusterLocation, RequestSpec } from '../request/events.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { ClusterFollowUps } from './follow-up-status.ts';
@@ -116,7 +116,8 @@ function findTracked(
 }
 
 function deriveClusterPhase(migration: Migration, key: string): ClusterPhase {
-  const { outcome, stallReason, destination, knownLocations } = migration;
+  const { outcome, stallReason, destination, knownLocations, history } = migration;
+  if (hasEndedByAbort(migration) && !history.departed.includes(key)) return 'not-migrated';
   if (outcome !== undefined) return outcome;
   if (!mayHaveLeftSource(migration)) return stallReason === undefined ? 'queued' : 'blocked';
   if (stallReason !== undefined) return 'stalled';

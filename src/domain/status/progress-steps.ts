@@ -6,6 +6,7 @@ import type { Task } from '../cluster/task.ts';
 import { listApprovedHosts } from '../hosts/approved-hosts.ts';
 import type { Migration } from '../migration/migration.ts';
 import {
+  hasEndedByAbort,
   hasSucceeded,
   listSpecsInSource,
   mayHaveLeftSource,
@@ -63,6 +64,7 @@ export function listProgressSteps(
 function listStepResults(spec: RequestSpec, migration: Migration): ProgressStepState[] {
   const { destination, knownLocations, outcome, history } = migration;
   const results = listPreparationResults(spec, migration);
+  if (hasEndedByAbort(migration)) return results;
   if (destination === 'source' || outcome === 'rolled-back')
     return [...results, { kind: 'rollback', isDone: outcome === 'rolled-back' }];
   if (!history.isMoveOutUnconfirmed) results.push(...listSourceResults(migration));

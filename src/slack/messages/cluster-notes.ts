@@ -63,17 +63,17 @@ export function formatClusterNotes(view: RequestView): string[] {
 
 function describePhase(cluster: ClusterStatus, view: RequestView): Note | undefined {
   const { status } = view;
-  const { phase, migrationIndex, lastProblem } = cluster;
+  const { phase, migrationIndex } = cluster;
   if (phase === 'blocked') {
     const problem = status.problems.find((candidate) => candidate.migrationIndex === migrationIndex);
     return problem === undefined || problem === findMainProblem(status)
       ? undefined
       : describeBlocked(problem, view);
   }
-  if (phase === 'not-migrated') return describeNotMigrated(cluster, status);
   if (status.phase === 'paused' && findSetbackIndex(status) === migrationIndex) return undefined;
+  if (phase === 'not-migrated') return describeNotMigrated(cluster, status);
   if (phase === 'rolled-back') {
-    const detail = formatAbortedMoveOut(cluster) ?? (lastProblem && formatProblem(lastProblem, view).problem);
+    const detail = formatLastProblem(cluster, view);
     // Then the headline already names the clusters.
     if (status.phase === 'rolled-back')
       return detail === undefined ? undefined : { kind: 'last-problem', detail };
@@ -85,6 +85,18 @@ function describePhase(cluster: ClusterStatus, view: RequestView): Note | undefi
 /** Says that an aborted move-out has left a cluster stuck in its source; `undefined` if it has not. */
 export function formatAbortedMoveOut({ reason }: ClusterStatus): string | undefined {
   return reason?.cause?.code === 'move-out-aborted' ? formatFailure(reason) : undefined;
+}
+
+/** Says what went wrong last in a migration that has ended; `undefined` if nothing did. */
+export function formatLastProblem(cluster: ClusterStatus, view: RequestView): string | undefined {
+  const { lastProblem } = cluster;
+  return formatAbortedMoveOut(cluster) ?? (lastProblem && formatProblem(lastProblem, view).problem);
+}
+
+/** Says how the migration that has paused its request ended, to follow "was". */
+export function formatSetback(clusters: readonly ClusterStatus[]): string {
+  if (clusters.some(({ phase }) => phase === 'handed-off')) return 'handed off';
+  return clusters.some(({ phase }) => phase === 'not-migrated') ? 'aborted' : 'rolled back';
 }
 
 function describeBlocked(problem: Problem, view: RequestView): Note {

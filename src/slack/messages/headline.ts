@@ -10,6 +10,7 @@ import {
   listWaitingClusters,
 } from '../../domain/status/status.ts';
 import { formatCode, formatPlainName } from '../blocks/mrkdwn.ts';
+import { formatSetback } from './cluster-notes.ts';
 import { formatTime } from './dates.ts';
 import { groupFollowUps } from './follow-ups.ts';
 import { formatCount, formatOcps, joinItems, selectPlural } from './lists.ts';
@@ -105,9 +106,7 @@ function formatPauseHeadline({ status }: RequestView, name: ClusterNamer): strin
   if (pause?.reason === 'downtime') return `Paused: confirm that ${queued} should still be migrated`;
   if (pause?.reason === 'operator') return `Paused with ${queued} still queued`;
   const clusters = listMigrationClusters(status, pause?.migrationIndex);
-  return clusters[0]?.phase === 'handed-off'
-    ? `Paused after the migration of ${name(clusters)} was handed off`
-    : `Paused after the migration of ${name(clusters)} was rolled back`;
+  return `Paused after the migration of ${name(clusters)} was ${formatSetback(clusters)}`;
 }
 
 function formatFinalHeadline(view: RequestView, name: ClusterNamer): string {

@@ -7,9 +7,9 @@ import {
 } from '../../domain/status/status.ts';
 import { compact, formatMention } from '../blocks/mrkdwn.ts';
 import { formatButtonReference } from './actions.ts';
+import { formatLastProblem, formatSetback } from './cluster-notes.ts';
 import { formatTime } from './dates.ts';
 import { formatClusters, selectPlural } from './lists.ts';
-import { formatProblem } from './problems.ts';
 import type { RequestView } from './view-context.ts';
 
 /** Announces the pause after the canary. */
@@ -70,11 +70,10 @@ function describePause(pause: Pause, view: RequestView): PauseText {
       decision: `Then click ${resume}.`,
     };
   }
-  const lastProblem = clusters[0]?.lastProblem;
-  const outcome = clusters.some(({ phase }) => phase === 'handed-off') ? 'handed off' : 'rolled back';
+  const lastProblem = clusters[0] && formatLastProblem(clusters[0], view);
   return {
-    summary: `The request also paused because the migration of ${names} was ${outcome}.`,
-    cause: lastProblem && `*Last problem:* ${formatProblem(lastProblem, view).problem}`,
+    summary: `The request also paused because the migration of ${names} was ${formatSetback(clusters)}.`,
+    cause: lastProblem && `*Last problem:* ${lastProblem}`,
     check: `Make sure that the queued clusters will not have the same problem as ${names}.`,
     decision: `Then click ${resume}, or choose ${cancel} from the menu.`,
   };

@@ -109,8 +109,8 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   },
   'task-rolled-back': {
     describe: ({ operation, ocp }, { retry }) => [
-      [`The ${operation} task was rolled back in OCP ${ocp}, but not by Moveout.`],
-      ['Find out who rolled the task back, and whether the migration is still wanted.', retry],
+      [`The ${operation} task was rolled back or aborted in OCP ${ocp}, but not by Moveout.`],
+      ['Find out who did that, and whether the migration is still wanted.', retry],
     ],
   },
   'outcome-unknown': {

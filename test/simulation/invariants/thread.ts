@@ -1,7 +1,7 @@
 /** Guarantees 5 and 6: what is stored reaches Slack, and whoever is needed is mentioned. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { hasSucceeded, isInProgress } from '../../../src/domain/migration/migration.ts';
+import { hasEndedByAbort, hasSucceeded, isInProgress } from '../../../src/domain/migration/migration.ts';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
 import { OCP_BY_ROLE, START_TIME } from '../scenario.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
@@ -357,8 +357,8 @@ export function clearsOnlyEndedAlerts(post: Post, subject: Subject, world: World
 /** Every alert is followed by an all-clear or a decision, unless the migration ended without recovering. */
 export function answersEveryAlert(subject: ShownSubject, world: World): boolean {
   const { migration, status, index } = subject;
-  if (migration.outcome === 'not-migrated' || migration.outcome === 'handed-off' || wasRedirected(world))
-    return true;
+  const isGivenUp = migration.outcome === 'not-migrated' || migration.outcome === 'handed-off';
+  if (isGivenUp || hasEndedByAbort(migration) || wasRedirected(world)) return true;
   if (
     status.problems.some(({ migrationIndex }) => migrationIndex === index) ||
     subject.shown.phase === 'queued'
