@@ -22,6 +22,7 @@ const SHOWN: Readonly<Record<Exclude<Size, 'single'>, readonly FixtureName[]>> =
     'problem-host-offline',
     'pause-canary',
     'pause-after-failure',
+    'two-stalled',
     'move-out-aborted',
     'handed-off',
     'incomplete',

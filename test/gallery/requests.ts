@@ -336,6 +336,14 @@ const OTHER_SCENARIOS = {
         { isOffline: true },
       ).track(() => [{ kind: 'backups-off', strategy: STRATEGY }]),
   },
+  // The second stall is more urgent, but the buttons act on the migration that Moveout has started.
+  'two-stalled': {
+    needsQueue: true,
+    tell: (story) =>
+      failedMoveOut(story)
+        .next()
+        .stall({ reason: 'moved-externally', locations: story.locate('none') }),
+  },
   'move-out-aborted': { tell: abortMoveOut },
   'handed-off': {
     tell: (story) =>

@@ -48,6 +48,7 @@ const THREADS: readonly (readonly [FixtureName, Size])[] = [
   ['rolled-back', 'single'],
   ['move-out-aborted', 'single'],
   ['move-out-aborted', 'batch'],
+  ['two-stalled', 'batch'],
   ['rejected', 'single'],
   ['expired', 'single'],
   ['pause-canary', 'batch'],

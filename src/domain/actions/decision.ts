@@ -31,8 +31,8 @@ export type Denial =
 export type ActionDecision = { readonly events: readonly EventBody[] } | { readonly denial: Denial };
 
 /**
- * Creates the token that a button carries. It encodes which migrations are stalled or pending, and the latest
- * failure. A click is denied if the token has changed since.
+ * Creates the token that a button carries. It encodes which migrations are stalled or pending, which one the buttons
+ * act on, and the latest failure. A click is denied if the token has changed since.
  */
 export function createVersionToken({ migrations }: MigrationRequest, kind: ActionKind): string {
   // Approvers may decide at the same time without invalidating each other's cards.
@@ -45,7 +45,7 @@ export function createVersionToken({ migrations }: MigrationRequest, kind: Actio
   const failureSeqs = migrations.flatMap(({ stallReason, history }) =>
     stallReason === undefined ? [] : (history.stall?.seq ?? []),
   );
-  return [...states, Math.max(0, ...failureSeqs)].join('');
+  return [findActiveMigrationIndex({ migrations }), ...states, Math.max(0, ...failureSeqs)].join('');
 }
 
 /**

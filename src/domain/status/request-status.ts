@@ -33,6 +33,7 @@ import { deriveRecoveryStatus } from './recovery-status.ts';
 import {
   type ClusterStatus,
   type Estimate,
+  findActiveStall,
   isManagedTwice,
   isUnmanaged,
   listMigrationClusters,
@@ -108,7 +109,9 @@ export function deriveRequestStatus(
     ).filter(({ requestId }) => requestId === id),
     manualSteps: listManualSteps(request, ownClusters),
     actions: actions.map((kind) => ({ kind, versionToken: createVersionToken(request, kind) })),
-    recommendedAction: isUnconfirmed ? undefined : recommendAction(actions, problems, pause),
+    recommendedAction: isUnconfirmed
+      ? undefined
+      : recommendAction(actions, findActiveStall({ problems, activeMigrationIndex }), pause),
   };
 }
 
@@ -312,10 +315,9 @@ function findClockCheckRisk(
 
 function recommendAction(
   available: readonly ActionKind[],
-  problems: readonly Problem[],
+  stall: Problem | undefined,
   pause: Pause | undefined,
 ): ActionKind | undefined {
-  const stall = findStall(problems);
   // After downtime, only a user can tell whether the request is still wanted.
   if (stall === undefined && pause?.reason === 'downtime') return undefined;
   const candidates =

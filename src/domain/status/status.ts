@@ -166,7 +166,7 @@ export interface RequestStatus {
   readonly estimate?: Estimate | undefined;
   /** The time to allow for the remaining clusters. Set only until a migration between these OCPs has been timed. */
   readonly roughDurationMs?: number | undefined;
-  /** The migration that has left the source and has not ended. */
+  /** The migration that the buttons act on. It has left the source and has not ended. */
   readonly activeMigrationIndex?: number | undefined;
   /** Whether the active migration is sending a move-out or takeover that OCP has not yet accepted. */
   readonly isAwaitingAcceptance: boolean;
@@ -211,6 +211,16 @@ export function listClustersInPhase(
 /** Lists the clusters of the active migration, the primary first. Empty if there is none. */
 export function listActiveClusters(status: RequestStatus): readonly ClusterStatus[] {
   return listMigrationClusters(status, status.activeMigrationIndex);
+}
+
+/** Finds the stall that the recovery buttons act on. Another migration's stall may be more urgent. */
+export function findActiveStall({
+  problems,
+  activeMigrationIndex,
+}: Pick<RequestStatus, 'problems' | 'activeMigrationIndex'>): Problem | undefined {
+  return problems.find(
+    ({ state, migrationIndex }) => state === 'stalled' && migrationIndex === activeMigrationIndex,
+  );
 }
 
 /** Lists the clusters whose migration has not started. */

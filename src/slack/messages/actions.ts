@@ -22,10 +22,13 @@ import {
 import type { CardAction } from '../wire-ids.ts';
 import { FOLLOW_UP_ACTION_TEXTS } from './follow-up-actions.ts';
 import { formatSubtaskName, joinItems, selectPlural } from './lists.ts';
+import { hasSeveralMigrations } from './progress-line.ts';
 
 interface ActionText {
   /** In plain text. It names the action and its scope. */
   readonly label: string | ((status: RequestStatus) => string);
+  /** Replaces a label that does not name the active migration, if the request has several. */
+  namedLabel?(name: string, status: RequestStatus): string;
   /** Replaces a label that is too long for a modal. */
   shortLabel?(status: RequestStatus): string;
   /** Completes a sentence that begins with the user, in mrkdwn. `names` are the clusters that it concerns. */
@@ -42,14 +45,15 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
     report: ({ detail }) =>
       detail ? `rejected the request: ${escapeText(detail, 500)}` : 'rejected the request.',
   },
-  retry: { label: 'Retry', report: reportRetry },
+  retry: { label: 'Retry', namedLabel: (name) => `Retry ${name}`, report: reportRetry },
   resend: {
-    label: ({ recovery }) =>
-      recovery?.operation?.kind === 'move-out' ? 'Resend Move-Out' : 'Resend Takeover',
+    label: formatResendLabel,
+    namedLabel: (name, status) => `${formatResendLabel(status)} of ${name}`,
     report: ({ names }) => `resent the unanswered OCP request for ${names}.`,
   },
   'take-over-anyway': {
     label: 'Take Over Anyway',
+    namedLabel: (name) => `Take Over ${name} Anyway`,
     report: ({ names }, { source }) =>
       `chose to take over ${names} although OCP ${source}'s inventory may still list the hosts.`,
   },
@@ -63,6 +67,7 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   },
   skip: {
     label: 'Skip Failed Step',
+    namedLabel: (name) => `Skip Failed Step for ${name}`,
     report: ({ names, skipped = [] }) =>
       `skipped ${joinItems(skipped.map(formatSubtaskName), 3) || 'the failed step'} for ${names}.`,
   },
@@ -78,6 +83,8 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   },
   'roll-forward': {
     label: ({ target }) => (target === undefined ? 'Move Out Anyway' : `Continue to OCP ${target}`),
+    namedLabel: (name, { target }) =>
+      target === undefined ? `Move Out ${name} Anyway` : `Continue Migrating ${name} to OCP ${target}`,
     shortLabel: () => 'Continue to Target OCP',
     report: ({ names }, { source, target }) =>
       target === undefined
@@ -112,6 +119,7 @@ export const ACTION_TEXTS: Readonly<Record<ActionKind, ActionText>> = {
   },
   'hand-off': {
     label: 'Finish Manually',
+    namedLabel: (name) => `Finish ${name} Manually`,
     report: ({ names }) => `chose to finish the migration of ${names} manually.`,
   },
 };
@@ -134,6 +142,13 @@ export function formatCardActionLabel(action: CardAction, status: RequestStatus)
 
 /** Formats the label of an action's button, in plain text. */
 export function formatActionLabel(kind: ActionKind, status: RequestStatus): string {
+  const { namedLabel } = ACTION_TEXTS[kind];
+  return namedLabel !== undefined && hasSeveralMigrations(status)
+    ? formatMigrationLabel(status, (name) => namedLabel(name, status))
+    : formatBaseLabel(kind, status);
+}
+
+function formatBaseLabel(kind: ActionKind, status: RequestStatus): string {
   const { label } = ACTION_TEXTS[kind];
   return typeof label === 'string' ? label : label(status);
 }
@@ -141,8 +156,14 @@ export function formatActionLabel(kind: ActionKind, status: RequestStatus): stri
 /** Formats a confirmation's title and submit label: the button's label, without names if those do not fit. */
 export function formatSubmitLabel(kind: ActionKind, status: RequestStatus): string {
   const label = formatActionLabel(kind, status);
-  if (getTextLength(label) <= SLACK_LIMITS.viewButton) return label;
-  return ACTION_TEXTS[kind].shortLabel?.(status) ?? label;
+  const fitting = [label, formatBaseLabel(kind, status)].find(
+    (candidate) => getTextLength(candidate) <= SLACK_LIMITS.viewButton,
+  );
+  return fitting ?? ACTION_TEXTS[kind].shortLabel?.(status) ?? label;
+}
+
+function formatResendLabel({ recovery }: RequestStatus): string {
+  return recovery?.operation?.kind === 'move-out' ? 'Resend Move-Out' : 'Resend Takeover';
 }
 
 function isActiveUnmanaged(status: RequestStatus): boolean {

@@ -4,6 +4,7 @@ import type { ActionKind } from '../../domain/request/events.ts';
 import type { Problem, ProblemCode } from '../../domain/status/problem.ts';
 import {
   isUnmanaged,
+  listActiveClusters,
   listClustersInPhase,
   listMigrationClusters,
   type RequestStatus,
@@ -222,15 +223,22 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   },
 };
 
-/** Formats a problem and its next step. The text refers only to buttons that the request offers. */
+/** Formats a problem and its next step. The text refers only to buttons that the request offers for its migration. */
 export function formatProblem(problem: Problem, view: RequestView): ProblemText {
   const wording: ProblemWording = PROBLEM_TEXTS[problem.code];
   const [description, nextStep] = wording.describe(problem, createPhrases(problem, view));
   const retried = problem.retriedAt && `Retried at ${formatTime(problem.retriedAt, view)} without success.`;
   return {
     problem: compact([...description, retried]).join(' '),
-    nextStep: compact(nextStep).join(' '),
+    nextStep: compact([...nextStep, formatButtonWait(problem, view.status)]).join(' '),
   };
+}
+
+/** Says when a stalled migration gets its buttons; `undefined` unless they now act on another one. */
+function formatButtonWait({ state, migrationIndex }: Problem, status: RequestStatus): string | undefined {
+  if (state !== 'stalled' || migrationIndex === status.activeMigrationIndex) return undefined;
+  const names = formatClusters(listMigrationClusters(status, migrationIndex));
+  return `The buttons for ${names} appear once the problem with ${formatClusters(listActiveClusters(status))} has been dealt with.`;
 }
 
 /** Formats the sentence of an all-clear that says what has changed. The code was stored, so it may be unknown. */
@@ -258,13 +266,17 @@ export function formatClockCheckRisk({
   return `${SEVERITY_ICONS.warning} OCP ${target}'s clock check failed for ${formatCode(failedFor)}, and will probably fail for ${formatCode(next)} too. ${formatClockCheckAdvice(target)}`;
 }
 
-/** Creates the parts that the wordings share. One that refers to a button is `false` if the request does not offer it. */
+/** Creates the parts that the wordings share. One that refers to a button is `false` if the migration does not have it. */
 function createPhrases(problem: Problem, view: RequestView) {
   const { status } = view;
   const clusters = listMigrationClusters(status, problem.migrationIndex);
   const subject = clusters.find(({ key }) => 'cluster' in problem && key === problem.cluster);
+  // All other recovery buttons act on the active migration.
+  const actions = status.actions.filter(
+    ({ kind }) => kind === 'retry-blocked' || problem.migrationIndex === status.activeMigrationIndex,
+  );
   const button = (kind: ActionKind) =>
-    status.actions.some((action) => action.kind === kind) && formatButtonReference(kind, status);
+    actions.some((action) => action.kind === kind) && formatButtonReference(kind, status);
   const retryButton = button(problem.state === 'blocked' ? 'retry-blocked' : 'retry');
   const rollBackButton = problem.state === 'stalled' && button('roll-back');
   const overrideButton = button('take-over-anyway');

@@ -1,8 +1,7 @@
 /** A card's buttons: which ones appear, where, and under which labels. */
 import type { ActionsBlock } from '@slack/types';
-import { findStall } from '../../domain/status/problem.ts';
 import { PROBLEMS } from '../../domain/status/problem-rules.ts';
-import type { RequestStatus } from '../../domain/status/status.ts';
+import { findActiveStall, type RequestStatus } from '../../domain/status/status.ts';
 import { sortBy } from '../../lib/sorting.ts';
 import { buildButton, buildOption } from '../blocks/builders.ts';
 import { compact } from '../blocks/mrkdwn.ts';
@@ -62,9 +61,9 @@ function listCardActions(status: RequestStatus): CardAction[] {
 
 /** Lists the actions that get a button of their own, if the request offers them. */
 function listLikelyActions(status: RequestStatus): readonly CardAction[] {
-  const { phase, problems, pause, endedAt, hasTask, activeMigrationIndex } = status;
+  const { phase, pause, endedAt, hasTask, activeMigrationIndex } = status;
   if (endedAt !== undefined) return ['request-again', 'mark-taken-over', 'summary'];
-  const stall = findStall(problems);
+  const stall = findActiveStall(status);
   if (stall !== undefined) return PROBLEMS[stall.code].likely;
   if (phase === 'awaiting-approval') return ['approve', 'reject'];
   if (phase === 'paused') return pause?.reason === 'downtime' ? ['resume', 'cancel'] : ['resume'];

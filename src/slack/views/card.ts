@@ -221,10 +221,10 @@ function describePause(view: RequestView): CardBody {
 function formatOpenNotes(view: RequestView): TextParts {
   const { status } = view;
   const mainProblem = findMainProblem(status);
-  const delays = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
+  const others = status.problems.filter((problem) => problem !== mainProblem && problem.state !== 'blocked');
   const [group, ...hiddenGroups] = groupFollowUps(status.followUps);
   return [
-    ...delays.map((problem) => `${SEVERITY_ICONS.warning} ${formatProblem(problem, view).problem}`),
+    ...others.map((problem) => `${SEVERITY_ICONS.warning} ${formatOtherProblem(problem, view)}`),
     formatUpcomingPause(view),
     ...formatClusterNotes(view),
     formatClosure(view),
@@ -232,6 +232,14 @@ function formatOpenNotes(view: RequestView): TextParts {
     group && `${getFollowUpIcon(group[0])} ${formatFollowUpGroup(group, view)}`,
     formatHiddenFollowUps(hiddenGroups.length),
   ];
+}
+
+/** A stall needs an operator, so it also gets its clusters and its next step. */
+function formatOtherProblem(problem: Problem, view: RequestView): string {
+  const text = formatProblem(problem, view);
+  if (problem.state !== 'stalled') return text.problem;
+  const names = formatClusters(listMigrationClusters(view.status, problem.migrationIndex));
+  return `The migration of ${names} also needs attention. ${text.problem} ${text.nextStep}`;
 }
 
 function formatHiddenFollowUps(count: number): string | false {

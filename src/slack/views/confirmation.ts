@@ -13,6 +13,7 @@ import {
 } from '../../domain/status/status.ts';
 import { buildSections, buildTextInput } from '../blocks/builders.ts';
 import { compact, escapeText, formatMention, type TextParts } from '../blocks/mrkdwn.ts';
+import { formatButtonReference } from '../messages/actions.ts';
 import { formatEstimatedDuration, formatEstimatedTime, formatTime } from '../messages/dates.ts';
 import { formatImpact, formatRoughDuration } from '../messages/facts.ts';
 import { formatSkippedClusters, formatSpecWarnings } from '../messages/findings.ts';
@@ -226,7 +227,7 @@ function describeSkip({ status }: RequestView): TextParts {
       ? '*Skip this step only if its host is permanently lost.*'
       : `*Skip this step only if ${formatNames(hosts)} ${selectPlural(hosts.length, 'is', 'are')} permanently lost.*`;
   return [
-    `${condition} Otherwise, fix the cause and click *Retry*.`,
+    `${condition} Otherwise, fix the cause and click ${formatButtonReference('retry', status)}.`,
     `OCP ${operation?.ocp ?? status.source} skips ${joinItems(subtasks.map(formatSubtaskName))}, and the migration of ${formatClusters(listActiveClusters(status))} continues.`,
     formatQueueOutlook(status),
   ];

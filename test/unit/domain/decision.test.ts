@@ -302,3 +302,14 @@ it('records the skippable subtasks and the current locations when a user skips',
     ],
   });
 });
+
+it('denies Finish Manually once its migration has ended, although another is in progress', () => {
+  const bothRunning = [
+    ...inFirstMigration(...movingOut),
+    ...movingOut.map((event) => ({ ...event, migration: 1 })),
+  ];
+  const click = buildAction(withTwo(...bothRunning), 'hand-off');
+  const firstEnded = inFirstMigration({ type: 'ended', outcome: 'handed-off' });
+  expect(getDenial(withTwo(...bothRunning), click)).toBeUndefined();
+  expect(getDenial(withTwo(...bothRunning, ...firstEnded), click)).toBe('stale-card');
+});
