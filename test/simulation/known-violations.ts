@@ -276,32 +276,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
       );
     },
   },
-  'a cluster is no longer checked once its migration has ended without moving it': {
-    invariants: [
-      keepsSourceWhileNeeded,
-      opensCredentialImport,
-      showsFinalManagers,
-      showsLostBackups,
-      showsMissingManager,
-    ],
-    example: {
-      setup: { requests: [{ migrations: ['payments'] }] },
-      steps: [
-        { on: 'approved', do: 'change', change: 'password' },
-        { on: 'stalled', do: 'wait', seconds: 7_800 },
-        { on: 'ended', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
-      ],
-    },
-    matches({ subject, world }) {
-      const end = listEvents(subject, world, 'ended', 'closed').at(-1);
-      const { outcome, history } = subject.migration;
-      return (
-        (outcome === 'not-migrated' || (outcome === 'rolled-back' && history.departed.length === 0)) &&
-        !isTracked(subject, world) &&
-        wasConsoleUsed([subject.key], world, end?.at)
-      );
-    },
-  },
   'an ended migration keeps showing the last OCP while a takeover elsewhere has failed': {
     invariants: [keepsSourceWhileNeeded, showsFinalManagers, showsMissingManager],
     example: {

@@ -68,6 +68,8 @@ export const trackedClusterSchema = z.object({
   source: z.string(),
   /** When the cluster moved out, or when its migration was handed off. */
   leftAt: z.iso.datetime().optional(),
+  /** When its migration ended without moving it. Cleared if it leaves the source after all. */
+  stayedAt: z.iso.datetime().optional(),
   /**
    * Set if the migration was handed off while the source still managed the cluster. `task` is its failed
    * task.
@@ -122,7 +124,7 @@ export function mergeTrackedCluster(
 }
 
 /** Records when a cluster left. From then on, a later read no longer drops the strategies that it had. */
-function markLeft(tracked: TrackedCluster, leftAt: string): TrackedCluster {
+function markLeft({ stayedAt: _stayedAt, ...tracked }: TrackedCluster, leftAt: string): TrackedCluster {
   const strategies = tracked.strategies.map(({ isStillInSource: _, ...strategy }) => strategy);
   return { ...tracked, leftAt, strategies };
 }
@@ -174,7 +176,7 @@ export function applyMigrationProgress(
     location !== 'source' && (tracked.leftAt === undefined || tracked.leftAt < (history.startedAt ?? ''));
   const next = hasJustLeft ? markMovedOut(tracked, now) : tracked;
   if (outcome === undefined) return next;
-  const { isMigrating: _, ...settled } = next;
+  const { isMigrating: _, stayedAt: _stayedAt, ...settled } = next;
   // The first follow-up check compares its observation with these locations.
   const locations = {
     ...next.locations,
@@ -183,7 +185,8 @@ export function applyMigrationProgress(
   };
   // A cluster that has left and returned has lost its backup strategies like any other.
   const hasStayed = location === 'source' && !history.departed.includes(getClusterKey(tracked));
-  if (outcome !== 'handed-off' || !hasStayed) return { ...settled, locations };
+  if (!hasStayed) return { ...settled, locations };
+  if (outcome !== 'handed-off') return { ...settled, locations, stayedAt: now };
   const task =
     operation.kind === 'task' && history.stall?.reason === 'task-failed' ? operation.id : undefined;
   return { ...markLeft(settled, now), locations, handoff: { by: history.by ?? '', task } };

@@ -69,8 +69,8 @@ export function openImportAtEnd(
     file: history.files[history.delivered.indexOf(key)],
     isExportedInConsole: spec.exportedInConsole === true,
   };
-  // Someone may move a cluster that was not migrated in the consoles instead.
-  const isLeftToUser = outcome === 'moved-out' || outcome === 'handed-off' || outcome === 'not-migrated';
+  // Someone may move a cluster that stayed in its source in the consoles instead.
+  const isLeftToUser = outcome === 'moved-out' || outcome === 'handed-off' || tracked.stayedAt !== undefined;
   const role = findReceivingRole(migration, key);
   return openImport(
     isLeftToUser ? { ...tracked, awaitedImport: exported } : tracked,

@@ -67,7 +67,7 @@ export function deriveFollowUps(
 
 /**
  * How long after a move-out Moveout watches for a second managing OCP, such as a source restored from a
- * backup.
+ * backup. A cluster that stayed in its source is watched as long, because someone may move it in the consoles instead.
  */
 const TRACKING_PERIOD_MS = 30 * DAY_MS;
 
@@ -82,15 +82,17 @@ export function pruneTrackedCluster(
   observed: ObservedCluster,
   now: Date,
 ): TrackedCluster | undefined {
-  const { isMigrating, leftAt, handoff, source } = tracked;
+  const { isMigrating, leftAt, stayedAt, handoff, source } = tracked;
   if (isMigrating || tracked.isMetadataCluster || !observed.isCertain || !observed.ocps?.length)
     return tracked;
-  const isExpired = leftAt === undefined || now.getTime() - Date.parse(leftAt) > TRACKING_PERIOD_MS;
+  const since = stayedAt ?? leftAt;
+  const isExpired = since === undefined || now.getTime() - Date.parse(since) > TRACKING_PERIOD_MS;
   if (isExpired && listCredentialImports([tracked]).length === 0)
     return deriveFollowUps(tracked, observed).some(({ kind }) => kind !== 'handoff-task-failed')
       ? tracked
       : undefined;
-  const isStillInSource = handoff !== undefined && observed.ocps.includes(source);
+  // Its strategies are kept, because it can still lose them.
+  const isStillInSource = (handoff !== undefined || stayedAt !== undefined) && observed.ocps.includes(source);
   if (tracked.isResolved || isStillInSource || deriveFollowUps(tracked, observed).length > 0) return tracked;
   return { ...tracked, strategies: [], isResolved: true };
 }

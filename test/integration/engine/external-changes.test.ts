@@ -124,6 +124,20 @@ it('creates no follow-up for a canceled cluster that is still in its source', as
   expect(await loadStatus(id)).toMatchObject({ phase: 'canceled', severity: 'none' });
 });
 
+it('opens the follow-ups of a canceled cluster that is moved in the consoles days later', async () => {
+  const id = await scheduleMigration();
+  await harness.click(id, ADA, 'cancel');
+  await observeTwice(id);
+  await harness.engine().requestStore.archive(id);
+  await checkAllClusters(harness.engine());
+  harness.advanceClock(2 * DAY_MS);
+  await moveInConsoles();
+  await checkAllClusters(harness.engine());
+  await observeTwice(id);
+  expect(listFollowUps()).toContain('backups-off');
+  expect(listImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
+});
+
 it('repeats an unconfirmed observation after a minute when the request is archived', async () => {
   const id = await harness.submitApprovedMigration(['payments']);
   const { seq } = await harness.run(id);

@@ -193,3 +193,20 @@ it('reports the lost backups of a cluster that returned to its source before the
     .map(({ kind }) => kind);
   expect(kinds).toEqual(['backups-off']);
 });
+
+it.each<[string, 'not-migrated' | 'rolled-back', string | undefined]>([
+  ['was not migrated', 'not-migrated', undefined],
+  ['was rolled back before it left', 'rolled-back', undefined],
+  ['was not migrated, long after an earlier migration', 'not-migrated', afterDays(-40).toISOString()],
+])('keeps the record and the strategies of a cluster that %s for 30 days', (_, outcome, leftAt) => {
+  const { migrations, spec } = buildRequest(inFirstMigration({ type: 'ended', outcome }));
+  const before = { ...TRACKED_CLUSTER, strategies: [WEEKLY], leftAt };
+  const records = migrations.map((migration) =>
+    applyMigrationProgress(before, migration, spec, afterDays(0).toISOString()),
+  );
+  const observed: ObservedCluster = { ...observeIn(['hz']), backups: new Map([['pay', 'on']]) };
+  const prune = (days: number) =>
+    records.map((tracked) => pruneTrackedCluster(tracked, observed, afterDays(days)));
+  expect(prune(29)).toEqual(records);
+  expect(prune(31)).toEqual([undefined]);
+});
