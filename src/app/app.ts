@@ -5,7 +5,6 @@ import type { Config } from '../config/config.ts';
 import type { Timeouts } from '../domain/planner/timeouts.ts';
 import { DEFAULT_TIMEOUTS } from '../domain/planner/timeouts.ts';
 import type { EngineContext } from '../engine/context.ts';
-import { enqueueUnpostedDecisions } from '../engine/follow-up/follow-up-resolver.ts';
 import { createInternalErrors } from '../engine/internal-errors.ts';
 import { runEveryHour, type SchedulerOptions } from '../engine/scheduler.ts';
 import { deleteStaleSecrets } from '../engine/secrets/request-secrets.ts';
@@ -146,7 +145,6 @@ export async function startMoveout(options: AppOptions): Promise<RunningApp> {
   );
   const active = await engine.requestStore.listActive();
   for (const request of active) scheduler.enqueue(request.id);
-  enqueueUnpostedDecisions(engine).catch((error: unknown) => internalErrors.report('startup', error));
   monitor.serveStatus(engine);
   monitor.checks.push(...createHealthChecks(engine, api.clients, damagedFiles, slackApp.socketMonitor));
   const summary = { version: moveout.version, requests: active.length, data: backend.location };

@@ -12,7 +12,7 @@ import {
   reconcileNextMigration,
 } from '../engine/migration/migration-reconciler.ts';
 import { HEARTBEAT_INTERVAL_MS, writeHeartbeatAndPauseIfLate } from '../engine/request/downtime-guard.ts';
-import { reconcileRequest } from '../engine/request/request-reconciler.ts';
+import { enqueueUnfinishedThreads, reconcileRequest } from '../engine/request/request-reconciler.ts';
 import { createRuntimeStateStore } from '../engine/runtime-state.ts';
 import type { Scheduler } from '../engine/scheduler.ts';
 import { createScheduler, type SchedulerOptions } from '../engine/scheduler.ts';
@@ -98,11 +98,11 @@ export async function startHeartbeat(engine: EngineContext): Promise<() => void>
   return () => clearInterval(timer);
 }
 
-/** Checks the follow-ups of all tracked clusters. Errors are reported, not thrown. */
+/** Checks the follow-ups of all tracked clusters, and publishes them. Errors are reported, not thrown. */
 export function refreshFollowUps(engine: EngineContext): Promise<void> {
-  return checkAllClusters(engine).catch((error: unknown) =>
-    engine.internalErrors.report('follow-up check', error),
-  );
+  return checkAllClusters(engine)
+    .then(() => enqueueUnfinishedThreads(engine))
+    .catch((error: unknown) => engine.internalErrors.report('follow-up check', error));
 }
 
 /** Fills the caches, so that the first cards show follow-ups and estimates. Errors are reported, not thrown. */

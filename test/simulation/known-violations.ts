@@ -17,7 +17,6 @@ import {
 } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
 import { showsCurrentCard } from './invariants/edits.ts';
-import { remindsAboutFollowUps } from './invariants/follow-ups.ts';
 import {
   findLastPosition,
   getIdleMs,
@@ -71,11 +70,6 @@ const INCONCLUSIVE_CAUSES = [
 
 function isSourceEmpty({ ocps }: World): boolean {
   return ocps.getStates().get('hz')?.clusters.length === 0;
-}
-
-/** A move-out takes less than a minute, but an empty list is believed only after five. */
-function getMoveOutDelayMs({ setup }: World): number {
-  return setup.isSourceBare ? 6 * MINUTE : MINUTE;
 }
 
 /** Returns how long a breach has lasted within the migration's current step, because each step has its own timer. */
@@ -191,26 +185,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
     },
     matches: ({ subject: { migration, managers, key }, world }) =>
       migration.destination === 'none' && !managers.includes('hz') && wasConsoleUsed([key], world),
-  },
-  'a cluster that was moved in the consoles instead gets no reminder': {
-    invariants: [remindsAboutFollowUps],
-    example: {
-      setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }] },
-      steps: [
-        { on: 'approved', after: 5, do: 'click', button: 'cancel' },
-        { on: 'approved', after: 20, do: 'console', ocp: 'hz', action: 'move-out' },
-        { on: 'approved', after: 60, do: 'console', ocp: 'sh', action: 'takeover' },
-      ],
-    },
-    // A request has one reminder, so its other clusters miss it too.
-    matches({ subject, world }) {
-      const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
-      const keys = subject.request.migrations.flatMap(({ clusters }) => clusters);
-      return (
-        subject.migration.outcome === 'not-migrated' &&
-        wasConsoleUsed(keys, world, endedAt - getMoveOutDelayMs(world))
-      );
-    },
   },
   'a cluster that has left and returned unseen gets neither its backups nor a credential import': {
     invariants: [opensCredentialImport, restoresBackups, showsLostBackups],

@@ -65,18 +65,6 @@ export async function resolveFollowUp(
   });
 }
 
-/** Enqueues the archived requests whose thread lacks a decision, because Moveout stopped before it could post it. */
-export async function enqueueUnpostedDecisions(engine: EngineContext): Promise<void> {
-  const requestIds = engine.trackedClusters
-    .list()
-    .flatMap(({ request, imports = [] }) => [request, ...imports.map(({ requestId }) => requestId)]);
-  for (const requestId of new Set(requestIds)) {
-    const request = await loadRequest(engine, { requestId });
-    if (request !== undefined && (await engine.requestStore.loadCursor(requestId)).postedSeq < request.seq)
-      engine.scheduler.enqueuePublish(requestId);
-  }
-}
-
 async function checkPermission(engine: EngineContext, userId: string, action: FollowUpAction) {
   const [actor, request] = await Promise.all([fetchActor(engine, userId), loadRequest(engine, action)]);
   return checkOperatorPermission(request?.spec.requester, actor);

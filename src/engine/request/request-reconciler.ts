@@ -4,6 +4,8 @@ import { findNextDeadline } from '../../domain/request/deadlines.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
 import { canHaveFollowUps } from '../../domain/status/follow-up-status.ts';
+import { ignoreDamagedRecord } from '../../ports/errors.ts';
+import type { Cursor } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
 import { trackApprovedClusters, trackMissingClusters } from '../follow-up/cluster-recorder.ts';
 import { checkFollowUps, listClusterFollowUps } from '../follow-up/follow-up-checker.ts';
@@ -41,13 +43,39 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
 
 /** Archives an ended request once all its events are posted to Slack and its daily reminders have ended. */
 async function archiveWhenDone(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
-  const { id, seq } = request;
+  const { id } = request;
   engine.runtimeStates.delete(id);
   engine.durationHistory.record(request);
-  const { postedSeq, areRemindersDone } = await engine.requestStore.loadCursor(id);
-  if (postedSeq < seq) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
-  if (canHaveFollowUps(request, listClusterFollowUps(engine)) && !areRemindersDone)
-    return getTimeAfter(engine, HOUR_MS);
+  const cursor = await engine.requestStore.loadCursor(id);
+  if (!isPublished(request, cursor)) return getTimeAfter(engine, engine.timeouts.stalledPollMs);
+  if (awaitsReminder(engine, request, cursor)) return getTimeAfter(engine, HOUR_MS);
   await engine.requestStore.archive(id);
   return undefined;
+}
+
+/**
+ * Publishes the requests of tracked clusters whose thread has more to say, even if they are archived: someone may
+ * decide about a follow-up, or move a cluster in the consoles, long after the end.
+ */
+export async function enqueueUnfinishedThreads(engine: EngineContext): Promise<void> {
+  const { trackedClusters, requestStore, scheduler } = engine;
+  const requestIds = trackedClusters
+    .list()
+    .flatMap(({ request, imports = [] }) => [request, ...imports.map(({ requestId }) => requestId)]);
+  for (const id of new Set(requestIds)) {
+    const stored = await requestStore.read(id).catch(ignoreDamagedRecord);
+    if (stored === undefined) continue;
+    const { request } = stored;
+    const cursor = await requestStore.loadCursor(id);
+    if (!isPublished(request, cursor) || awaitsReminder(engine, request, cursor))
+      scheduler.enqueuePublish(id);
+  }
+}
+
+function isPublished({ seq }: MigrationRequest, { postedSeq }: Cursor): boolean {
+  return postedSeq >= seq;
+}
+
+function awaitsReminder(engine: EngineContext, request: MigrationRequest, cursor: Cursor): boolean {
+  return !cursor.areRemindersDone && canHaveFollowUps(request, listClusterFollowUps(engine));
 }

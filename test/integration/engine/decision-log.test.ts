@@ -3,10 +3,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { listCredentialImports } from '../../../src/domain/follow-up/credential-import.ts';
 import type { FollowUpActionKind } from '../../../src/domain/request/events.ts';
-import {
-  enqueueUnpostedDecisions,
-  resolveFollowUp,
-} from '../../../src/engine/follow-up/follow-up-resolver.ts';
+import { resolveFollowUp } from '../../../src/engine/follow-up/follow-up-resolver.ts';
+import { enqueueUnfinishedThreads } from '../../../src/engine/request/request-reconciler.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import type { StorageBackend } from '../../../src/ports/storage.ts';
 import { formatSummary } from '../../../src/slack/views/summary.ts';
@@ -154,12 +152,15 @@ it.each([
 it('enqueues an archived request at startup only if its thread lacks a decision', async () => {
   const id = await migrateLoyalty();
   const { requestStore } = harness.engine();
-  await requestStore.saveCursor(id, { postedSeq: (await harness.loadRequest(id)).seq });
+  await requestStore.saveCursor(id, {
+    postedSeq: (await harness.loadRequest(id)).seq,
+    areRemindersDone: true,
+  });
   await requestStore.archive(id);
   const listEnqueuedAtStartup = async () => {
     await harness.restart();
     const enqueuePublish = vi.spyOn(harness.engine().scheduler, 'enqueuePublish');
-    await enqueueUnpostedDecisions(harness.engine());
+    await enqueueUnfinishedThreads(harness.engine());
     return enqueuePublish.mock.calls.flat();
   };
   expect(await listEnqueuedAtStartup()).toEqual([]);

@@ -6,7 +6,10 @@ import { DAY_MS, HOUR_MS } from '../../../src/domain/schedule/calendar.ts';
 import { checkAllClusters, listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
 import { assessOcp } from '../../../src/engine/follow-up/ocp-assessment.ts';
 import { getOcpByName } from '../../../src/engine/ocp-lookup.ts';
-import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
+import {
+  enqueueUnfinishedThreads,
+  reconcileRequest,
+} from '../../../src/engine/request/request-reconciler.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import {
   ADA,
@@ -136,6 +139,25 @@ it('opens the follow-ups of a canceled cluster that is moved in the consoles day
   await observeTwice(id);
   expect(listFollowUps()).toContain('backups-off');
   expect(listImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
+});
+
+it('publishes an archived request every hour once its cluster was moved in the consoles', async () => {
+  const id = await scheduleMigration();
+  await harness.click(id, ADA, 'cancel');
+  const { requestStore, scheduler } = harness.engine();
+  await requestStore.saveCursor(id, { postedSeq: (await requestStore.read(id))?.request.seq ?? 0 });
+  await observeTwice(id);
+  expect(await requestStore.listActive()).toEqual([]);
+  const enqueuePublish = vi.spyOn(scheduler, 'enqueuePublish');
+  await enqueueUnfinishedThreads(harness.engine());
+  expect(enqueuePublish).not.toHaveBeenCalled();
+
+  await moveInConsoles();
+  await checkAllClusters(harness.engine());
+  await observeTwice(id);
+  enqueuePublish.mockClear();
+  await enqueueUnfinishedThreads(harness.engine());
+  expect(enqueuePublish).toHaveBeenCalledWith(id);
 });
 
 it('repeats an unconfirmed observation after a minute when the request is archived', async () => {
