@@ -53,6 +53,8 @@ export const cursorSchema = z.object({
   lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
   /** When the thread last said that the request cannot be rendered. Cleared by the all-clear. */
   publishAlertedAt: z.string().optional(),
+  /** Set while the channel rejects messages. They go out as direct messages, and the card may be out of date. */
+  isRedirected: z.literal(true).optional(),
   /** The timestamp of the message that lists the manual steps. */
   checklistTs: z.string().optional(),
   /** When Moveout last checked whether the daily follow-up reminder was due. */

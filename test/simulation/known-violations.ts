@@ -16,7 +16,6 @@ import {
   showsMissingManager,
 } from './invariants/backups.ts';
 import type { Invariant } from './invariants/catalog.ts';
-import { showsCurrentCard } from './invariants/edits.ts';
 import {
   findLastPosition,
   getIdleMs,
@@ -25,7 +24,6 @@ import {
   listEvents,
   listWrites,
   wasConsoleUsed,
-  wasKilled,
   wasMovedOutInConsole,
 } from './invariants/history.ts';
 import { recoversWithoutOperator } from './invariants/progress.ts';
@@ -287,26 +285,6 @@ export const KNOWN_DEFECTS: Readonly<Record<string, KnownDefect>> = {
         stallReason === 'moved-externally' &&
         next?.event.type === 'recovery-chosen' &&
         next.event.action === 'retry'
-      );
-    },
-  },
-  'a request that is archived while the channel rejects its card keeps the old one after a restart': {
-    invariants: [showsCurrentCard],
-    example: {
-      setup: { requests: [{ migrations: ['payments'] }] },
-      steps: [
-        { on: 'approved', do: 'fail-task', ocp: 'hz' },
-        { on: 'stalled', after: 5, do: 'slack', mode: 'channel-rejects', seconds: 200 },
-        { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
-        { on: 'ended', after: 45, do: 'restart', seconds: 1 },
-      ],
-    },
-    matches({ subject, world }) {
-      const endedAt = listEvents(subject, world, 'ended', 'closed').at(-1)?.at ?? now();
-      return (
-        !world.storage.files.has(`active/${subject.request.id}.json`) &&
-        world.faults.list('slack', endedAt).some(({ mode }) => mode === 'channel-rejects') &&
-        wasKilled(world, endedAt)
       );
     },
   },

@@ -41,7 +41,7 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
   return recheckAt ?? findNextDeadline(request, now, approvalTtlMs)?.at;
 }
 
-/** Archives an ended request once all its events are posted to Slack and its daily reminders have ended. */
+/** Archives an ended request once its card and thread are up to date and its daily reminders have ended. */
 async function archiveWhenDone(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   const { id } = request;
   engine.runtimeStates.delete(id);
@@ -72,8 +72,8 @@ export async function enqueueUnfinishedThreads(engine: EngineContext): Promise<v
   }
 }
 
-function isPublished({ seq }: MigrationRequest, { postedSeq }: Cursor): boolean {
-  return postedSeq >= seq;
+function isPublished({ seq }: MigrationRequest, { postedSeq, isRedirected }: Cursor): boolean {
+  return postedSeq >= seq && !isRedirected;
 }
 
 function awaitsReminder(engine: EngineContext, request: MigrationRequest, cursor: Cursor): boolean {

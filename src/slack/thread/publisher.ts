@@ -55,8 +55,6 @@ export function createPublisher(
    */
   const lastEdits = new Map<string, { readonly text: string; readonly until: number }>();
   const { loadCursor, saveCursor } = createCursorStore(slack.cursors);
-  /** The requests whose users were told that the channel rejects posts. */
-  const redirectedIds = new Set<string>();
   /** When publishing a request last ended with an internal error, by request ID. */
   const failureTimes = new Map<string, Date>();
 
@@ -84,7 +82,6 @@ export function createPublisher(
     try {
       if (await isLocationUnconfirmed(stored)) return getTimeAfter(intervals.debounceMs);
       await syncThread(stored);
-      redirectedIds.delete(id);
     } catch (error) {
       if (isPermanentSlackError(error)) await fallBackToDirectMessages(stored, error);
       if (!(wrapSlackError(error) instanceof OperationalError)) await alertInternalError(request);
@@ -166,8 +163,9 @@ export function createPublisher(
     const thread = openThread(request, card, cursor);
     await syncReplies(thread, planReplies(stored, cursor), () => createView(request));
     await clearInternalError(request, thread);
+    if (hasEnded(request)) await postDailyReminder(request, thread);
+    await thread.save({ isRedirected: undefined });
     if (!hasEnded(request)) return;
-    await postDailyReminder(request, thread);
     const { progressTs = '', checklistTs = '' } = thread.getCursor();
     for (const ts of [card.ts, progressTs, checklistTs]) lastEdits.delete(ts);
   }
@@ -266,7 +264,7 @@ export function createPublisher(
     const entries = planReplies(stored, cursor);
     const texts = entries.flatMap(({ replies }) => replies.map(({ text }) => text));
     // Users are notified once even if nothing is pending, because they cannot use the card in the channel.
-    const isFirstNotice = !redirectedIds.has(request.id) && !hasEnded(request);
+    const isFirstNotice = !cursor.isRedirected && !hasEnded(request);
     if (texts.length > 0 || isFirstNotice) {
       const view = createView(request);
       // The final message relies on the checklist, which cannot be posted either.
@@ -277,9 +275,11 @@ export function createPublisher(
         hasChecklist ? [...texts, formatChecklist(view).text] : texts,
         channelError,
       );
-      redirectedIds.add(request.id);
     }
-    const next: Cursor = Object.assign({}, cursor, ...entries.map((entry) => entry.cursor));
+    const next: Cursor = Object.assign(
+      { ...cursor, isRedirected: true },
+      ...entries.map((entry) => entry.cursor),
+    );
     if (!isSameCursor(cursor, next)) await saveCursor(request.id, next);
   }
 }

@@ -1,6 +1,8 @@
 /** The messages that the publisher posts in a request's thread. */
-import { afterEach, expect, it } from 'vitest';
+import { WebAPIPlatformError } from '@slack/web-api';
+import { afterEach, expect, it, vi } from 'vitest';
 import type { EngineContext } from '../../../src/engine/context.ts';
+import { reconcileRequest } from '../../../src/engine/request/request-reconciler.ts';
 import { StorageError } from '../../../src/ports/errors.ts';
 import { createPublisher } from '../../../src/slack/thread/publisher.ts';
 import { ADA, createEngineHarness, type EngineHarness, GRACE } from '../../support/engine-harness.ts';
@@ -26,8 +28,12 @@ function createTestPublisher(engineOverrides: Partial<EngineContext> = {}) {
     edit: async () => ({ ok: true }),
     stop: () => undefined,
   };
-  const slack = createSlackContext({ ...harness.engine(), ...engineOverrides }, { channel: 'C0ONCALL' });
-  return { publish: createPublisher(slack, queue), posted, urgent };
+  const interactive = { conversations: { open: async () => ({}) }, chat: { postMessage: async () => ({}) } };
+  const slack = createSlackContext(
+    { ...harness.engine(), ...engineOverrides },
+    { channel: 'C0ONCALL', clients: { interactive } },
+  );
+  return { publish: createPublisher(slack, queue), posted, urgent, queue };
 }
 
 it('saves the cursor after a storage failure has ended, so that the request can be archived', async () => {
@@ -109,4 +115,23 @@ it('confirms where a canceled cluster is before it posts the closing message', a
   await publish(id);
   // An unmanaged cluster turns the final message into a warning, and gets a checklist.
   expect(posted).toEqual([expect.stringMatching(/^⚠️.*payments/), expect.stringContaining(id)]);
+});
+
+it('keeps an ended request active until the channel has accepted its card', async () => {
+  harness = await createEngineHarness();
+  const id = await harness.submitMoveOut('payments');
+  const { publish, queue } = createTestPublisher();
+  await publish(id);
+  await harness.click(id, ADA, 'cancel');
+  const rejection = new WebAPIPlatformError({ ok: false, error: 'is_archived' });
+  vi.spyOn(queue, 'edit').mockRejectedValue(rejection);
+  await expect(publish(id)).rejects.toThrow();
+  const { requestStore } = harness.engine();
+  expect(await requestStore.loadCursor(id)).toMatchObject({ postedSeq: 2 });
+  await reconcileRequest(harness.engine(), id);
+  expect(await requestStore.listActive()).toHaveLength(1);
+
+  await createTestPublisher().publish(id);
+  await reconcileRequest(harness.engine(), id);
+  expect(await requestStore.listActive()).toEqual([]);
 });
