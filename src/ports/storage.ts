@@ -49,6 +49,8 @@ export const cursorSchema = z.object({
     })
     .optional(),
   episodes: z.array(alertEpisodeSchema).readonly().optional(),
+  /** The IDs of the tracked clusters that the thread has reported as managed twice, until one OCP has released them. */
+  managedTwice: z.array(z.string()).readonly().optional(),
   /** When the operators were last reminded (`at`) that the request has been waiting for them `since`. */
   lastReminder: z.object({ since: z.string(), at: z.string() }).optional(),
   /** When the thread last said that the request cannot be rendered. Cleared by the all-clear. */

@@ -55,6 +55,7 @@ const THREADS: readonly (readonly [FixtureName, Size])[] = [
   ['pause-after-failure', 'batch'],
   ['pause-downtime', 'single'],
   ['follow-up-unmanaged', 'pair'],
+  ['follow-up-managed-twice', 'single'],
   ['follow-up-handoff-task-failed', 'single'],
   ['follow-up-backups-off', 'large'],
 ];

@@ -21,6 +21,7 @@ export async function replayThread(harness: EngineHarness, id: string) {
       { postedSeq: seq - 1, episodes },
       {
         createView: (state) => createRequestView(createSlackContext({ ...engine, clock }), state),
+        trackedClusters: [],
         admins: [],
       },
     ).find(({ cursor }) => cursor.postedSeq === seq);

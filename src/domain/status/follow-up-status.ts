@@ -56,3 +56,9 @@ export function canHaveFollowUps(
     )
   );
 }
+
+/** Whether two OCPs manage a cluster, or did so when one of them last responded. */
+export function mayBeManagedTwice({ cluster, followUps }: ClusterFollowUps): boolean {
+  const managerCount = Object.values(cluster.locations).filter((isManaged) => isManaged).length;
+  return managerCount > 1 || followUps.some(({ kind }) => kind === 'managed-twice');
+}

@@ -3,7 +3,7 @@
 import { findNextDeadline } from '../../domain/request/deadlines.ts';
 import { hasEnded, type MigrationRequest } from '../../domain/request/request.ts';
 import { HOUR_MS } from '../../domain/schedule/calendar.ts';
-import { canHaveFollowUps } from '../../domain/status/follow-up-status.ts';
+import { canHaveFollowUps, mayBeManagedTwice } from '../../domain/status/follow-up-status.ts';
 import { ignoreDamagedRecord } from '../../ports/errors.ts';
 import type { Cursor } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
@@ -62,12 +62,15 @@ export async function enqueueUnfinishedThreads(engine: EngineContext): Promise<v
   const requestIds = trackedClusters
     .list()
     .flatMap(({ request, imports = [] }) => [request, ...imports.map(({ requestId }) => requestId)]);
+  const managedTwice = listClusterFollowUps(engine).filter(mayBeManagedTwice);
   for (const id of new Set(requestIds)) {
     const stored = await requestStore.read(id).catch(ignoreDamagedRecord);
     if (stored === undefined) continue;
     const { request } = stored;
     const cursor = await requestStore.loadCursor(id);
-    if (!isPublished(request, cursor) || awaitsReminder(engine, request, cursor))
+    const mayNeedAlertOrAllClear =
+      cursor.managedTwice !== undefined || managedTwice.some(({ cluster }) => cluster.request === id);
+    if (!isPublished(request, cursor) || awaitsReminder(engine, request, cursor) || mayNeedAlertOrAllClear)
       scheduler.enqueuePublish(id);
   }
 }

@@ -29,7 +29,7 @@ import {
   MAX_LIST_LENGTH,
   selectPlural,
 } from './lists.ts';
-import { MANAGED_TWICE_ADVICE } from './problems.ts';
+import { formatProblemEnd, MANAGED_TWICE_ADVICE } from './problems.ts';
 import type { RequestView, ViewContext } from './view-context.ts';
 
 /** With a `spec`, clusters are named as on that request's card. Without one, they are named by their keys. */
@@ -240,6 +240,21 @@ export function formatStaleRecordAdvice(ocp: string, clusters: readonly string[]
 
 const formatHosts = (hosts: readonly string[]) =>
   `${selectPlural(hosts.length, 'host', 'hosts')} ${formatNames(hosts, hosts.length)}`;
+
+/** Formats the alert about `managed-twice` follow-ups, addressed to the formatted `mentions`. */
+export function formatManagedTwiceAlert(
+  followUps: readonly OpenFollowUp[],
+  view: RequestView,
+  mentions: string,
+): string {
+  return `${SEVERITY_ICONS.critical} ${mentions} ${formatFollowUpLines(followUps, view).join('\n')}`;
+}
+
+/** Formats the all-clear for {@link formatManagedTwiceAlert}. */
+export function formatManagedTwiceEnd(clusters: readonly NamedCluster[], view: RequestView): string {
+  const names = formatNames(clusters.map((cluster) => getLabel(cluster, view)));
+  return `${PHASE_ICONS.completed} ${formatProblemEnd({ code: 'managed-twice' }, names)}`;
+}
 
 /** The most lines that a reminder repeats. The checklist in the same thread has all of them. */
 const MAX_REMINDER_LINES = 3;

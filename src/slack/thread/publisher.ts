@@ -60,13 +60,20 @@ export function createPublisher(
 
   /** The check also asks the engine again, because a migration may have stalled since the request was loaded. */
   const createUrgencyCheck = (request: MigrationRequest) => {
-    const { attentionSince, problems } = engine.getStatus(request);
-    const isUrgent = attentionSince !== undefined || problems.some(({ state }) => state === 'delayed');
+    const { attentionSince, problems, severity } = engine.getStatus(request);
+    const isUrgent =
+      attentionSince !== undefined ||
+      severity === 'critical' ||
+      problems.some(({ state }) => state === 'delayed');
     return () => isUrgent || engine.getActivity(request).hasStall;
   };
   const createView = (request: MigrationRequest) => createRequestView(slack, request);
   const planReplies = (stored: StoredRequest, cursor: Cursor) =>
-    planTimeline(stored, cursor, { createView, admins });
+    planTimeline(stored, cursor, {
+      createView,
+      trackedClusters: engine.listFollowUps().trackedClusters,
+      admins,
+    });
   const mentionEveryone = ({ spec, approvals }: MigrationRequest) =>
     formatMentions([spec.requester, ...approvals.map(({ user }) => user), ...admins]);
 

@@ -1,6 +1,7 @@
 /** Plans the replies that a request's thread is still missing, in order. It does no I/O. */
 import type { RequestEvent } from '../../domain/request/events.ts';
 import { applyEvent, foldRequest, type MigrationRequest } from '../../domain/request/request.ts';
+import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import type { AlertEpisode, Cursor, StoredRequest } from '../../ports/storage.ts';
 import { compact } from '../blocks/mrkdwn.ts';
 import {
@@ -21,19 +22,21 @@ import {
   planReminder,
   planStallAlert,
 } from './alerts.ts';
+import { planManagedTwiceReplies } from './managed-twice.ts';
 
 /** One step of a thread: replies to post, and what to record in the cursor afterward. */
 export interface TimelineEntry {
   /** If set, the progress message must show this state before the replies are posted. */
   readonly progress?: RequestView | undefined;
   readonly replies: readonly Reply[];
-  readonly cursor: Partial<Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder'>>;
+  readonly cursor: Partial<Pick<Cursor, 'postedSeq' | 'episodes' | 'lastReminder' | 'managedTwice'>>;
 }
 
 /** What planning needs besides the request. */
 export interface TimelineContext {
   /** Returns the view of a request, which may be in an earlier state. */
   readonly createView: (request: MigrationRequest) => RequestView;
+  readonly trackedClusters: readonly ClusterFollowUps[];
   readonly admins: readonly string[];
 }
 
@@ -70,7 +73,7 @@ function isRoutine(
 export function planTimeline(
   { request, events }: StoredRequest,
   cursor: Cursor,
-  { createView, admins }: TimelineContext,
+  { createView, trackedClusters, admins }: TimelineContext,
 ): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   let { episodes = [] } = cursor;
@@ -120,6 +123,7 @@ export function planTimeline(
   add(planDelayAlerts(view, episodes, admins));
   const reminder = planReminder(view, { ...cursor, episodes }, admins);
   if (reminder !== undefined) add(reminder, { lastReminder: reminder.lastReminder });
+  entries.push(planManagedTwiceReplies(view, trackedClusters, { alertedIds: cursor.managedTwice, admins }));
   return entries;
 }
 

@@ -14,7 +14,14 @@ import { ADMIN, REQUESTER } from '../world/slack.ts';
 import type { World } from '../world/world.ts';
 import { listFollowUps, showsLostBackups } from './backups.ts';
 import { toView } from './edits.ts';
-import { hadOnly, listOperators, listPosts, wasClockSet } from './history.ts';
+import {
+  hadOnly,
+  listOperators,
+  listPosts,
+  mayRepeatMessages,
+  wasClockSet,
+  wasRedirected,
+} from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
 const DAY = 24 * HOUR;
@@ -63,6 +70,23 @@ export function showsHandedOffTasks(subject: ShownSubject, world: World): boolea
     return true;
   const hasFailedTask = listTasks(states, key).some(({ ocp, status }) => ocp === 'hz' && status === 'FAILED');
   return !hasFailedTask || listFollowUps(subject).some(({ kind }) => kind === 'handoff-task-failed');
+}
+
+/** Once two OCPs are known to manage a cluster whose migration has ended, everyone has been mentioned. */
+export function alertsAboutTwoManagers(subject: ShownSubject, world: World): boolean {
+  if (!listFollowUps(subject).some(({ kind }) => kind === 'managed-twice') || wasRedirected(world))
+    return true;
+  const alert = listPosts(subject, world).findLast(({ topic }) => topic?.kind === 'managed-twice');
+  return [...listOperators(subject), ADMIN].every((user) => alert?.notified.includes(user));
+}
+
+/** That mention is not repeated before its all-clear. */
+export function alertsOnceAboutTwoManagers(post: Entry<'post'>, subject: Subject, world: World): boolean {
+  if (post.topic?.kind !== 'managed-twice') return true;
+  const previous = listPosts(subject, world).findLast(
+    (other) => other !== post && (other.text === post.text || other.topic?.kind === 'managed-once'),
+  );
+  return previous?.text !== post.text || mayRepeatMessages(world, previous.at);
 }
 
 /** Lists the daily reminders since the clock was last set to 09:00. */

@@ -147,11 +147,11 @@ function mentionsOperators({ notified }: Post, subject: Subject): boolean {
   );
 }
 
-/** The administrators are mentioned only in a reminder: after 15 minutes of waiting, or an hour of a delay. */
+/** Apart from follow-ups, the administrators are mentioned only after 15 minutes of waiting, or an hour of a delay. */
 export function sparesAdministrators(post: Post, subject: Subject, world: World): boolean {
   const { topic, notified, place } = post;
-  if (place !== 'thread' || topic?.kind === 'daily-reminder' || wasClockSet(world) || hadStep(world, 'bug'))
-    return true;
+  const isAboutFollowUp = topic?.kind === 'daily-reminder' || topic?.kind === 'managed-twice';
+  if (place !== 'thread' || isAboutFollowUp || wasClockSet(world) || hadStep(world, 'bug')) return true;
   if (topic?.kind === 'alert' && topic.state === 'delayed') {
     const isRepeat = listPosts(subject, world).some(
       (other) => isDeepStrictEqual(other.topic, topic) && other.at < now() - 59 * MINUTE,

@@ -1,6 +1,8 @@
 /** Alerts, reminders and all-clears. Only the stored cursor survives between two syncs, as in a restart. */
 import { expect, it } from 'vitest';
 import type { Task } from '../../../src/domain/cluster/task.ts';
+import type { TrackedCluster } from '../../../src/domain/follow-up/cluster-record.ts';
+import { deriveFollowUps } from '../../../src/domain/follow-up/follow-up.ts';
 import { getClusterLabel } from '../../../src/domain/status/cluster-status.ts';
 import { ADA, GRACE } from '../../fixtures/requests.ts';
 import { buildFixture, type Size } from '../../gallery/requests.ts';
@@ -177,4 +179,31 @@ it.each([
   const problem = texts.join('\n').split('*Problem:*')[1]?.split('*Return')[0];
   expect(problem).toContain(`\`${primary}\``);
   expect(problem).not.toContain(`\`${standby}\``);
+});
+
+it('mentions everyone once each time that two OCPs manage a cluster whose request has ended', async () => {
+  const { events, observations, view } = buildFixture('follow-up-managed-twice');
+  const thread = new MemoryThread();
+  const sync = (ocps: readonly string[], locations: TrackedCluster['locations']) => {
+    const trackedClusters = observations.trackedClusters?.map(({ cluster }) => ({
+      cluster: { ...cluster, locations },
+      followUps: deriveFollowUps(cluster, { ocps, isCertain: true }),
+      ocp: ocps[0],
+    }));
+    return thread.sync({
+      events,
+      observations: { trackedClusters: trackedClusters ?? [] },
+      now: view.now.toISOString(),
+    });
+  };
+  const alert = expect.stringMatching(`^🚨 ${MENTIONS} <@${ADMIN}> .*Never use Delete`);
+  await sync(['sh'], { hz: false, sh: true });
+  expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toContainEqual(alert);
+  // An OCP that does not respond has not released the cluster.
+  expect(await sync(['sh'], { hz: true, sh: true })).toEqual([]);
+  expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toEqual([]);
+  expect(await sync(['sh'], { hz: false, sh: true })).toEqual([
+    expect.stringMatching(/^✅ Two OCPs no longer/),
+  ]);
+  expect(await sync(['hz', 'sh'], { hz: true, sh: true })).toEqual([alert]);
 });
