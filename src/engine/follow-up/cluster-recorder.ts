@@ -24,8 +24,7 @@ import { PreconditionError, StorageError } from '../../ports/errors.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { SecretStore } from '../../ports/storage.ts';
 import type { EngineContext } from '../context.ts';
-import { fetchListing } from '../observation/cluster-facts.ts';
-import { probeCluster, requireListedCluster } from '../observation/cluster-lookup.ts';
+import { requireListedCluster } from '../observation/cluster-lookup.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
 
 /**
@@ -195,24 +194,14 @@ function needsTracking(
 }
 
 /**
- * Starts tracking the untracked clusters of a closed request that their source no longer lists.
- * Their backup strategies were never read, so they are recorded as unknown.
+ * Tracks the clusters whose migration ended before they were tracked, because someone may move them in the consoles
+ * instead. Their backup strategies were never read, so they are recorded as unknown.
  */
 export async function trackMissingClusters(engine: EngineContext, request: MigrationRequest): Promise<void> {
-  const untracked = request.migrations
-    .filter(({ outcome }) => outcome === 'not-migrated')
-    .flatMap(({ clusterSpecs }) => clusterSpecs)
-    .filter((clusterSpec) => findTrackedCluster(engine, clusterSpec) === undefined);
-  const source = engine.ocps.find(({ name }) => name === request.spec.source);
-  if (request.closed === undefined || untracked.length === 0 || source === undefined) return;
-  const listing = await fetchListing(source, engine.timeouts.ocpResponseMs);
-  if (!('clusters' in listing)) return;
-  for (const clusterSpec of untracked) {
-    const isGone = (await probeCluster(source, listing.clusters, clusterSpec))?.isManaged === false;
-    // Another queue may have tracked it in the meantime.
-    if (isGone && findTrackedCluster(engine, clusterSpec) === undefined)
+  const notMigrated = request.migrations.filter(({ outcome }) => outcome === 'not-migrated');
+  for (const clusterSpec of notMigrated.flatMap(({ clusterSpecs }) => clusterSpecs))
+    if (findTrackedCluster(engine, clusterSpec) === undefined)
       await claimCluster(engine, request, clusterSpec);
-  }
 }
 
 function getTrackedClusterId(engine: EngineContext, clusterSpec: ClusterSpec): string {

@@ -160,6 +160,16 @@ it('publishes an archived request every hour once its cluster was moved in the c
   expect(enqueuePublish).toHaveBeenCalledWith(id);
 });
 
+it('notices the move-out of a cluster whose request was canceled before it was tracked', async () => {
+  const id = await harness.submitMoveOut('payments');
+  await harness.click(id, ADA, 'cancel');
+  await observeTwice(id);
+  await moveInConsoles();
+  await checkAllClusters(harness.engine());
+  await observeTwice(id);
+  expect(listImports()).toMatchObject([{ requestId: id, ocp: 'sh' }]);
+});
+
 it('repeats an unconfirmed observation after a minute when the request is archived', async () => {
   const id = await harness.submitApprovedMigration(['payments']);
   const { seq } = await harness.run(id);
