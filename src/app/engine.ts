@@ -7,25 +7,15 @@ import { createDurationHistory } from '../engine/duration-history.ts';
 import { createFollowUpCache } from '../engine/follow-up/follow-up-cache.ts';
 import { checkAllClusters } from '../engine/follow-up/follow-up-checker.ts';
 import type { InternalErrors } from '../engine/internal-errors.ts';
-import {
-  reconcileBlockedMigrations,
-  reconcileNextMigration,
-} from '../engine/migration/migration-reconciler.ts';
+import { reconcileMigrations } from '../engine/migration/reconciler.ts';
 import { HEARTBEAT_INTERVAL_MS, writeHeartbeatAndPauseIfLate } from '../engine/request/downtime-guard.ts';
 import { enqueueUnfinishedThreads, reconcileRequest } from '../engine/request/request-reconciler.ts';
-import { createRuntimeStateStore } from '../engine/runtime-state.ts';
 import type { Scheduler } from '../engine/scheduler.ts';
 import { createScheduler, type SchedulerOptions } from '../engine/scheduler.ts';
 import { withRequestId } from '../lib/request-context.ts';
 import type { CallInterceptor, Clock, Logger } from '../ports/runtime.ts';
 import { createPasswordCommand } from '../secrets/password-command.ts';
 import { interceptOcpCalls, type OcpClientPool, systemMonotonicClock } from './ocp-factory.ts';
-
-const RECONCILERS = {
-  request: reconcileRequest,
-  migration: reconcileNextMigration,
-  blocked: reconcileBlockedMigrations,
-};
 
 export interface EngineOptions {
   readonly config: Config;
@@ -48,9 +38,12 @@ export interface EngineOptions {
 export function createEngineContext(options: EngineOptions): { engine: EngineContext; scheduler: Scheduler } {
   const { config, ocpConnections, log, internalErrors, clock } = options;
   const reconcile: SchedulerOptions['reconcile'] = (queueName, id) =>
-    internalErrors.track(queueName, id, () =>
-      queueName === 'publish' ? options.publish(id) : RECONCILERS[queueName](engine, id),
-    );
+    internalErrors.track(queueName, id, () => {
+      if (queueName === 'publish') return options.publish(id);
+      return queueName === 'request'
+        ? reconcileRequest(engine, id)
+        : reconcileMigrations(engine, id, queueName);
+    });
   const scheduler = createScheduler({
     reconcile: (queueName, id) => withRequestId(id, () => reconcile(queueName, id)),
     clock,
@@ -74,7 +67,7 @@ export function createEngineContext(options: EngineOptions): { engine: EngineCon
         : createPasswordCommand(config.passwordCommand, getChildProcessEnv),
     admins: config.admins,
 
-    runtimeStates: createRuntimeStateStore(),
+    memories: new Map(),
     followUpCache: createFollowUpCache(),
     followUpQueue: new PQueue({ concurrency: 1 }),
     durationHistory: createDurationHistory(),

@@ -2,7 +2,6 @@
 
 import type { Engine } from '../ports/engine.ts';
 import { COMMAND_TIMEOUT_MS } from '../ports/engine.ts';
-import type { OcpClient } from '../ports/ocp-client.ts';
 import type { EngineContext } from './context.ts';
 import { checkLocations, checkOpenFollowUps, listFollowUps } from './follow-up/follow-up-checker.ts';
 import { checkFollowUpAction, resolveFollowUp } from './follow-up/follow-up-resolver.ts';
@@ -18,17 +17,10 @@ import { getActivity, getPastObservations, getRequestStatus } from './status-rea
 import { fetchTargetRequirements } from './takeover/required-inputs.ts';
 import { checkSecrets } from './takeover/secret-check.ts';
 
-/**
- * Binds the use cases and queries to a context.
- *
- * @param cachedOcps The clients for the display queries. All others read the OCPs directly.
- */
-export function createEngine(
-  context: EngineContext,
-  cachedOcps: readonly OcpClient[] = context.ocps.map((ocp) => ({ ...ocp, ...ocp.recent })),
-): Engine {
+/** Binds the use cases and queries to a context. Only the display queries use cached OCP responses. */
+export function createEngine(context: EngineContext): Engine {
   const { requestStore, ocps } = context;
-  const display = { ...context, ocps: cachedOcps };
+  const display = { ...context, ocps: ocps.map((ocp) => ({ ...ocp, ...ocp.recent })) };
   return {
     loadRequest: (id) => requestStore.read(id),
     requireRequest: (id) => requireRequest(context, id),
@@ -55,14 +47,9 @@ export function createEngine(
     fetchListings: () => fetchListings(display, COMMAND_TIMEOUT_MS),
     countEligibleClusters: (listings) => countEligibleClusters(context, listings),
     fetchPreselection: (ocp) => fetchPreselection(display, getOcpByName(display, ocp)),
-    fetchSelectedFacts: (ocp, ...args) => fetchSelectedFacts(display, getOcpByName(display, ocp), ...args),
+    fetchSelectedFacts: (...args) => fetchSelectedFacts(context, ...args),
     fetchTargetRequirements: (ocp, clusters) =>
       fetchTargetRequirements(display, getOcpByName(display, ocp), clusters),
     getPastObservations: () => getPastObservations(context),
-    withCachedLists: () =>
-      createEngine(
-        context,
-        ocps.map((ocp) => ({ ...ocp, ...ocp.recent?.withCachedLists() })),
-      ),
   };
 }

@@ -4,7 +4,7 @@ import { RequestNotBuiltError } from '../ports/ocp-client.ts';
 import type { Clock, ErrorReporter, LogFields, Logger, SchedulerPort } from '../ports/runtime.ts';
 import type { QueueName } from './scheduler.ts';
 
-/** Twice the longest backoff of the scheduler, so that an error that persists is always recent. */
+/** Well above the longest backoff of the scheduler, so that an error that persists is always recent. */
 const RECENT_WINDOW_MS = 2 * 60_000;
 /** An error that has not occurred for this long is logged like a new one. */
 const DEDUPLICATION_WINDOW_MS = 10 * 60_000;

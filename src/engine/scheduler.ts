@@ -6,14 +6,13 @@ import { schedule } from 'node-cron';
 import { getErrorCode } from '../ports/errors.ts';
 import type { Clock, SchedulerPort } from '../ports/runtime.ts';
 
-const QUEUE_NAMES = ['request', 'migration', 'blocked', 'publish'] as const;
+const QUEUE_NAMES = ['request', 'active', 'blocked', 'waiting', 'publish'] as const;
 
 /**
  * The queues of a request. They run independently, so that a Slack outage, for example, never delays a migration.
  *
  * - `request`: deadlines, secrets, follow-ups and archiving
- * - `migration`: the migrations in progress, or the next one to start
- * - `blocked`: the migrations that could not start
+ * - `active`, `blocked` and `waiting`: the lanes of migrations; see `domain/planner/turns.ts`
  * - `publish`: the messages in Slack
  */
 export type QueueName = (typeof QUEUE_NAMES)[number];
@@ -47,7 +46,8 @@ interface QueueEntry {
 }
 
 const INITIAL_BACKOFF_MS = 1_000;
-const MAX_BACKOFF_MS = 60_000;
+/** Short, because a cluster may be unmanaged while its migration waits for the storage to return. */
+const MAX_BACKOFF_MS = 20_000;
 
 /** Creates a {@link Scheduler} and starts its ticker. */
 export function createScheduler({
@@ -92,7 +92,7 @@ export function createScheduler({
       const since = entry.failure?.errorCode === errorCode ? entry.failure.since : now;
       entry.failure = { errorCode, since };
       // Adding the elapsed time doubles the delay with each retry. Counting attempts instead would let a burst of
-      // events during a brief outage delay the next one by a minute.
+      // events during a brief outage postpone the next one for too long.
       return computeDueTime(Math.min(INITIAL_BACKOFF_MS + now - since, MAX_BACKOFF_MS));
     }
   }

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { cacheResult } from '../lib/cache.ts';
 import type { OcpClient } from '../ports/ocp-client.ts';
 import { createBackupApi } from './api/backups.ts';
+import type { OcpListFetchers } from './api/clusters.ts';
 import { createClusterApi, createListFetchers } from './api/clusters.ts';
 import { createCredentialApi } from './api/credentials.ts';
 import { createHostApi } from './api/hosts.ts';
@@ -35,19 +36,22 @@ export function createOcpClient(connection: OcpConnection, options: OcpHttpOptio
   const fetchCachedVersion = withCache(VERSION_CACHE_MS, () => fetchVersion(api));
   const hasMoveOutOptions = async () => (await fetchCachedVersion()) >= MIN_MOVE_OUT_OPTIONS_VERSION;
   const lists = createListFetchers(api);
-  const createCachedClusterApi = (ttlMs: number) =>
-    createClusterApi(api, {
-      clusters: withCache(ttlMs, lists.clusters),
-      hosts: withCache(ttlMs, lists.hosts),
-      proxies: withCache(ttlMs, lists.proxies),
-    });
+  const cacheLists = (ttlMs: number) => ({
+    clusters: withCache(ttlMs, lists.clusters),
+    hosts: withCache(ttlMs, lists.hosts),
+    proxies: withCache(ttlMs, lists.proxies),
+  });
+  const recentLists = cacheLists(LIST_CACHE_MS);
+  const listsByScope = new WeakMap<object, OcpListFetchers>();
+  function getLists(scope?: object): OcpListFetchers | undefined {
+    if (scope === undefined) return undefined;
+    if (!listsByScope.has(scope)) listsByScope.set(scope, cacheLists(Number.POSITIVE_INFINITY));
+    return listsByScope.get(scope);
+  }
   const ocp: OcpClient = {
     name: connection.name,
-    ...createClusterApi(api, lists),
-    recent: {
-      ...createCachedClusterApi(LIST_CACHE_MS),
-      withCachedLists: () => createCachedClusterApi(Number.POSITIVE_INFINITY),
-    },
+    ...createClusterApi(api, (scope) => getLists(scope) ?? lists),
+    recent: createClusterApi(api, (scope) => getLists(scope) ?? recentLists),
     ...createCredentialApi(api),
     hasMoveOutOptions,
     ...createHostApi(api, lists),

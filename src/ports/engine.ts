@@ -108,8 +108,6 @@ interface DisplayQueries {
     clusters: readonly Cluster[],
   ): Promise<{ readonly takeoverRequirements: TakeoverRequirements; readonly hasTenantStrategyApi: boolean }>;
   getPastObservations(): PastObservations;
-  /** Returns an engine whose display queries read each OCP list only once, for loading one form. */
-  withCachedLists(): Engine;
 }
 
 /** Everything that the Slack app may ask of the engine. */

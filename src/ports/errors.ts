@@ -53,6 +53,10 @@ export class WriteOutcomeUnknownError extends OperationalError {
   }
 }
 
+export function isStorageError(error: unknown): error is StorageError | WriteOutcomeUnknownError {
+  return error instanceof StorageError || error instanceof WriteOutcomeUnknownError;
+}
+
 /** Returns the message of an error that carries a failure. A cause appears as its code, which suits only the log. */
 export function toErrorMessage({ cause, message, detail, ocp }: Failure): string {
   const quote = detail && `${ocp === undefined ? 'OCP' : `OCP ${ocp}`} reported: "${detail}"`;

@@ -60,7 +60,7 @@ export function withOcpTimeout<T>(ocp: string, read: Promise<T>, timeoutMs: numb
 }
 
 /** Whether an error means that OCP received the call and rejected it without doing anything. */
-export function isRejection(error: unknown): error is OcpError {
+function isRejection(error: unknown): error is OcpError {
   return error instanceof OcpError && error.outcome === 'rejected';
 }
 
@@ -122,16 +122,14 @@ type CacheableReads = Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHos
  * Every method throws {@link OcpError} if OCP rejects the call or does not respond. Lists are never partial.
  */
 export interface OcpClient extends OcpDescription {
-  listClusters(): Promise<readonly ClusterSummary[]>;
+  /** @param scope Calls with the same object share each list, so that it is read only once. */
+  listClusters(scope?: object): Promise<readonly ClusterSummary[]>;
   /** Resolves to `undefined` if the OCP has no cluster with this ID. */
-  fetchCluster(id: number): Promise<Cluster | undefined>;
+  fetchCluster(id: number, scope?: object): Promise<Cluster | undefined>;
   /** The OCP's whole host inventory. */
-  listHosts(): Promise<readonly InventoryHost[]>;
+  listHosts(scope?: object): Promise<readonly InventoryHost[]>;
   /** Reads that are cached for up to two seconds. They are for display, never for a decision. */
-  readonly recent?: CacheableReads & {
-    /** Returns reads whose lists are cached indefinitely, for loading one form with many clusters. */
-    withCachedLists(): CacheableReads;
-  };
+  readonly recent?: CacheableReads;
   /** Exports a cluster's credentials, encrypted with `key`. */
   exportCredentials(cluster: ClusterIdentity, key: string): Promise<CredentialFile>;
   /** Explains how to open or import an exported file, in Slack mrkdwn. */

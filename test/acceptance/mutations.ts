@@ -63,9 +63,9 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     title:
       'The requester receives the credential file before the cluster moves out, and only that key opens it',
-    file: 'engine/migration/steps/credential-delivery.ts',
-    search: 'if (clusterSpec === undefined || request.spec.exportedInConsole)',
-    replacement: 'if (true)',
+    file: 'domain/planner/preparation.ts',
+    search: 'if (undelivered !== undefined && !request.spec.exportedInConsole)',
+    replacement: 'if (false)',
     failure: /to match object \{ phase: 'needs-attention' \}/,
   },
   {

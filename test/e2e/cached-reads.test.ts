@@ -16,7 +16,7 @@ function wrapOcp(ocp: OcpClient): OcpClient {
     fetchCluster: (id) => count(ocp.fetchCluster(id)),
     listHosts: () => count(ocp.listHosts()),
   };
-  return { ...ocp, recent: { ...reads, withCachedLists: () => reads } };
+  return { ...ocp, recent: reads };
 }
 
 const app = await startAppHarness({ wrapOcp });

@@ -54,9 +54,12 @@ const CAUSES: ParametersByCode<FailureCause> = {
   'hidden-cluster': inSource,
   'hosts-unreachable': inTarget,
   'task-missing': { ...inSource, status: 'MOVINGOUT' },
-  'claim-unconfirmed': { ocp: 'bj', cluster },
+  'sighting-unresolved': { ocp: 'bj', cluster },
+  'cluster-busy': { ocp: 'sh', cluster, status: 'OPERATING' },
+  'operation-unlisted': { ocp: 'hz' },
+  'result-unlisted': { ocp: 'hz' },
   'taken-over-elsewhere': { ocp: 'bj', cluster },
-  'unexpected-location': {},
+  'unexpected-location': { ocp: 'hz' },
 };
 
 const WARNINGS: ParametersByCode<ClusterWarning> = {

@@ -244,6 +244,13 @@ export const PROBLEM_SCENARIOS = {
         .start()
         .stall({ reason: 'moved-externally', locations: story.locate('none') }),
   },
+  'problem-ocp-inconclusive': {
+    tell: (story) =>
+      takingOver(story).stall({
+        reason: 'unreachable',
+        failure: { cause: { code: 'empty-lists', ocp: 'sh' }, ocp: 'sh' },
+      }),
+  },
   'problem-slow-subtask': {
     tell: (story) => {
       const since = takingOver(story).now;
@@ -257,7 +264,11 @@ export const PROBLEM_SCENARIOS = {
       const watchedSince = movingOut(story).now;
       return story.wait(3).observe({
         watchedSince,
-        lastFailure: { message: 'OCP hz did not respond in time.', ocp: 'hz' },
+        delay: {
+          failure: { message: 'OCP hz did not respond in time.', ocp: 'hz' },
+          since: watchedSince,
+          isLasting: true,
+        },
         inconclusiveOcps: ['hz'],
       });
     },
@@ -265,7 +276,9 @@ export const PROBLEM_SCENARIOS = {
   'problem-storage-failed': {
     tell: (story) => {
       const failure = { message: 'The disk is full.', origin: 'moveout' } as const;
-      return movingOut(story).observe({ error: { failure, since: story.now, isStorage: true } });
+      return movingOut(story).observe({
+        delay: { failure, since: story.now, isStorage: true, isLasting: true },
+      });
     },
   },
   'problem-internal-error': { tell: (story) => movingOut(story).observeRequest({ hasInternalError: true }) },
@@ -307,7 +320,9 @@ const OTHER_SCENARIOS = {
   },
   'brief-outage': {
     tell: (story) =>
-      takingOver(story).observe({ error: { failure: TIMEOUT, since: story.now, isStorage: false } }),
+      takingOver(story).observe({
+        delay: { failure: TIMEOUT, since: story.now, isStorage: false, isLasting: true },
+      }),
   },
   'failed-again': {
     tell: (story) =>

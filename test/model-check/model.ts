@@ -10,6 +10,7 @@
 import { listRecoveryActions } from '../../src/domain/actions/recovery.ts';
 import { retainHostsInUse } from '../../src/domain/hosts/approved-hosts.ts';
 import { isBlockingHost, type RemainingHost, toDeletionRequests } from '../../src/domain/hosts/deletion.ts';
+import type { NextStep } from '../../src/domain/migration/effects.ts';
 import {
   canEndUnmigrated,
   findRelevantTask,
@@ -386,6 +387,18 @@ function checkHostWait(
     throw new Error('the hosts are gone, but the migration stays stalled');
 }
 
+/** Asks the table as if any delay had lasted, and records at once what the planner first reads details for. */
+function decide(migration: MigrationState, observation: Observation): NextStep {
+  const step = decideNextStep(
+    migration,
+    { ...observation, hasDelayLasted: true },
+    transitionTable.transitions,
+  );
+  if (step.kind === 'resume') return { kind: 'record', events: [{ type: 'stall-cleared' }] };
+  if (step.kind !== 'report-failed-task') return step;
+  return { kind: 'record', events: [{ type: 'stalled', reason: 'task-failed' }] };
+}
+
 /** Yields every possible result of one reconciler tick. The real state machine decides the next step. */
 export function* generateReconcilerTransitions(before: ModelState): Successors {
   const { migration } = before;
@@ -394,7 +407,7 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
   const state =
     hosts === undefined ? before : { ...before, hosts: withReported(before.hosts, hosts.remaining) };
   const observation = observeDebounced(state);
-  const nextStep = decideNextStep(migration, { ...observation, hosts }, transitionTable.transitions);
+  const nextStep = decide(migration, { ...observation, hosts });
   // A host that has reappeared is recorded even while the cluster's location is unconfirmed.
   const hasHostReappeared = nextStep.kind === 'record' && nextStep.events[0]?.type === 'hosts-reappeared';
   if (observation.isUnconfirmed && !hasHostReappeared)
@@ -417,11 +430,7 @@ export function* generateReconcilerTransitions(before: ModelState): Successors {
   if (nextStep.kind === 'wait' && hosts !== undefined) {
     checkHostWait(state, observation, hosts.remaining);
     // Time may run out whenever the state machine waits for hosts.
-    const overdue = decideNextStep(
-      migration,
-      { ...observation, hosts: { ...hosts, isOverdue: true } },
-      transitionTable.transitions,
-    );
+    const overdue = decide(migration, { ...observation, hosts: { ...hosts, isOverdue: true } });
     if (overdue.kind === 'record')
       yield [
         `after ten minutes: ${overdue.events.map(formatEvent).join()}`,
@@ -456,19 +465,20 @@ function* generateHostDeletions(state: ModelState, hosts: readonly RemainingHost
       throw new Error(`the host of ${cluster} is deleted, but must stay`);
   }
   const requested = { type: 'host-deletion-requested', hosts: toDeletionRequests(hosts) } as const;
+  const answered = { type: 'host-deletion-answered' } as const;
   yield [
     'the hosts are deleted',
-    applyEvents({ ...state, hosts: withoutHosts(state.hosts, clusters) }, requested),
+    applyEvents({ ...state, hosts: withoutHosts(state.hosts, clusters) }, requested, answered),
   ];
   if (!state.hosts.hasSlowDeletion) return;
   const sent = clusters.reduce(
     (next, cluster) => recordSentOnce(next, `delete the host of ${cluster}`),
     state,
   );
-  yield ['the deletion is requested, and nothing happens', applyEvents(sent, requested)];
+  yield ['the deletion is requested, and nothing happens', applyEvents(sent, requested, answered)];
   yield [
     'the deletion is rejected',
-    applyEvents(sent, { ...requested, rejection: { message: 'Rejected.' } }),
+    applyEvents(sent, requested, { ...answered, rejection: { message: 'Rejected.' } }),
   ];
 }
 
@@ -542,7 +552,7 @@ function observeOnce(state: ModelState): Observation {
     return {
       locations,
       areAllInSource,
-      isBusy: state.isBusy,
+      busyState: state.isBusy && {},
       task: findRelevantTask(
         state.migration,
         locations,

@@ -92,9 +92,9 @@ describe('layers', () => {
   });
 
   it('detects a forbidden import', () => {
-    const file = join(SRC, 'engine/migration/migration-reconciler.ts');
+    const file = join(SRC, 'engine/migration/reconciler.ts');
     expect(listViolations(file, { name: 'engine', imports: [] })).toContain(
-      'engine/migration/migration-reconciler.ts -> ../../domain/migration/state-machine.ts',
+      'engine/migration/reconciler.ts -> ../../domain/planner/planner.ts',
     );
   });
 

@@ -7,7 +7,6 @@ import {
   type StateInvariant,
 } from './invariants/catalog.ts';
 import { listShownSubjects, listSubjectsOf, type Subject } from './invariants/subject.ts';
-import { findKnownDefect } from './known-violations.ts';
 import { now } from './virtual-time.ts';
 import type { Entry, EntryKind } from './world/journal.ts';
 import type { World } from './world/world.ts';
@@ -24,8 +23,6 @@ export interface Violation {
   readonly position: number;
   /** In virtual milliseconds. */
   readonly at: number;
-  /** The entry in `known-violations.ts` that explains it. */
-  readonly knownAs: string | undefined;
 }
 
 export type Checker = ReturnType<typeof startChecker>;
@@ -40,12 +37,11 @@ export function startChecker(world: World) {
   const isRunaway = () =>
     world.journal.list('event').length > RUNAWAY.events || world.network.countCalls() > RUNAWAY.ocpCalls;
 
-  function report(invariant: Invariant, subject: Subject, since = now()): void {
-    const knownAs = findKnownDefect(invariant, { subject, world, since });
-    const id = `${invariant.name} ${subject.key} ${knownAs}`;
+  function report(invariant: Invariant, subject: Subject): void {
+    const id = `${invariant.name} ${subject.key}`;
     const position = world.journal.entries.length;
     if (!violations.has(id))
-      violations.set(id, { invariant: invariant.name, cluster: subject.key, position, at: now(), knownAs });
+      violations.set(id, { invariant: invariant.name, cluster: subject.key, position, at: now() });
   }
 
   function checkEntry(entry: Entry): void {
@@ -65,7 +61,7 @@ export function startChecker(world: World) {
         const id = `${holds.name} ${subject.key}`;
         const since = brokenSince.get(id) ?? now();
         if (holds(subject, world)) brokenSince.delete(id);
-        else if (now() - since >= graceMs) report(holds, subject, since);
+        else if (now() - since >= graceMs) report(holds, subject);
         else brokenSince.set(id, since);
       }
   }
@@ -91,8 +87,7 @@ export function startChecker(world: World) {
      */
     check(invariants: readonly StateInvariant[]): void {
       if (errors.length > 0) throw errors[0];
-      if (isRunaway() && [...violations.values()].every(({ knownAs }) => knownAs))
-        throw new Error('Moveout is in a loop.');
+      if (isRunaway() && violations.size === 0) throw new Error('Moveout is in a loop.');
       if (world.bot.getContext() === undefined) throw new Error('Moveout has not started again.');
       for (const subject of listShownSubjects(world))
         for (const holds of invariants) if (!holds(subject, world)) report(holds, subject);

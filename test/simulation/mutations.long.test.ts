@@ -1,5 +1,6 @@
 /** Plants each bug in turn, and expects a regression scenario or a fixed seed to catch it. */
 import { expect, it } from 'vitest';
+import { sortBy } from '../../src/lib/sorting.ts';
 import { FIXED_SEEDS } from './generator.ts';
 import { MUTATIONS, type PlantedBug, REVERTED_FIXES } from './mutations.ts';
 import { REGRESSIONS } from './regressions.ts';
@@ -19,7 +20,10 @@ it.each(REVERTED_FIXES)(
   'has a regression scenario that fails if Moveout $title',
   TIMEOUT,
   async (mutation) => {
-    expect(await isCaught(mutation, Object.values(REGRESSIONS))).toBe(true);
+    const scenarios = Object.values(REGRESSIONS);
+    const likely = scenarios[mutation.regression ?? 0];
+    const likelyFirst = sortBy(scenarios, (scenario) => Number(scenario !== likely));
+    expect(await isCaught(mutation, likelyFirst)).toBe(true);
   },
 );
 

@@ -60,7 +60,7 @@ export const REGRESSIONS = {
   },
   'waits for the end of a freeze that begins during the preflight checks': {
     setup: { requests: [{ migrations: ['payments', 'billing', 'loyalty'] }], calendar: 'freeze-begins' },
-    steps: [{ on: 'ended', do: 'ocp', ocp: 'sh', mode: 'slow', scope: 'precheck', seconds: 50 }],
+    steps: [{ on: 'ended', do: 'ocp', ocp: 'hz', mode: 'slow', scope: 'backups', seconds: 50 }],
   },
   'shows on the card that an OCP is unreachable before the migration has started': {
     setup: { requests: [{ migrations: ['payments'] }] },
@@ -104,8 +104,8 @@ export const REGRESSIONS = {
     ],
   },
   'sends no move-out in a freeze that begins during the last preflight checks': {
-    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 0.4 }], calendar: 'freeze-begins' },
-    steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'slow', scope: 'precheck', seconds: 100 }],
+    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 0.5 }], calendar: 'freeze-begins' },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'hz', mode: 'slow', scope: 'backups', seconds: 100 }],
   },
   'follows the cluster lists while the source reports an error for its tasks': {
     setup: { requests: [{ migrations: ['payments'] }] },
@@ -199,6 +199,212 @@ export const REGRESSIONS = {
       { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 100 },
       { on: 'moved-out', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
       { on: 'approved', after: 70, do: 'remove-ocp', ocp: 'bj' },
+    ],
+  },
+  'keeps the backup strategies of a waiting cluster that leaves and returns between two observations': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 3 }] },
+    steps: [
+      { on: 'approved', after: 5, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'approved', after: 30, do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
+  'notices that a scheduled cluster was moved out in the console': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty'], startsInMinutes: 10 }] },
+    steps: [
+      { on: 'approved', after: 20, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'loyalty:1007' },
+    ],
+  },
+  'notices that a waiting cluster was moved out in the console, once its source responds again': {
+    setup: { requests: [{ migrations: ['logistics', 'loyalty', 'payments'] }], calendar: 'freeze-ends' },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 200 },
+      { on: 'move-out-accepted', do: 'console', ocp: 'hz', action: 'move-out' },
+    ],
+  },
+  'sees that a source still has the cluster after an operator continued without it': {
+    setup: { requests: [{ migrations: ['payments'] }], isPermissive: true },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 400 },
+      { on: 'stalled', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 20 },
+      { on: 'stalled', do: 'wait', seconds: 700 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-forward' },
+    ],
+  },
+  'names no manager while the outcome of a move-out is unknown': {
+    setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
+  },
+  'does not take empty lists for a takeover that was rolled back': {
+    setup: { requests: [{ migrations: ['payments'] }, { migrations: ['orders'] }] },
+    steps: [{ on: 'approved', do: 'ocp', ocp: 'sh', mode: 'empty', seconds: 280 }],
+  },
+  'names the hosts once an unreadable host list shows them': {
+    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
+      { on: 'moved-out', after: 5, do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 700 },
+    ],
+  },
+  'shows a takeover while a request without a target is still open': {
+    setup: { requests: [{ migrations: ['payments'], hasNoTarget: true }], sourceVersion: '4.3.3' },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'ignored', scope: 'delete-hosts', seconds: 100 },
+      { on: 'moved-out', after: 5, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
+  'reminds about a cluster that was moved in the consoles instead': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }] },
+    steps: [
+      { on: 'approved', after: 5, do: 'click', button: 'cancel' },
+      { on: 'approved', after: 20, do: 'console', ocp: 'hz', action: 'move-out' },
+      { on: 'approved', after: 60, do: 'console', ocp: 'sh', action: 'takeover' },
+    ],
+  },
+  'notices that a cluster has left and returned unseen': {
+    setup: { requests: [{ migrations: ['coupons'] }], isSourceBare: true },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 3 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
+  'believes an empty host list after the last host was deleted separately': {
+    setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3', isSourceBare: true },
+    steps: [
+      { on: 'move-out-succeeded', do: 'change', change: 'host-down' },
+      { on: 'moved-out', do: 'ocp', ocp: 'hz', mode: 'partial', scope: 'delete-hosts', seconds: 3 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'precheck', seconds: 50 },
+      { on: 'hosts-deleted', after: 20, do: 'repair', ocp: 'hz' },
+    ],
+  },
+  'believes an empty host list after a crash during the deletion': {
+    setup: {
+      requests: [{ migrations: ['billing'] }],
+      sourceVersion: '4.3.3',
+      isSourceBare: true,
+      hasThirdOcp: true,
+    },
+    steps: [{ on: 'move-out-succeeded', do: 'crash', crashPoint: 33 }],
+  },
+  'does not follow a late alert with its reminder at once': {
+    setup: { requests: [{ migrations: ['coupons'] }] },
+    steps: [
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 50 },
+      { on: 'moved-out', after: 1, do: 'restart', seconds: 1000 },
+    ],
+  },
+  'keeps checking a cluster whose migration has ended without moving it': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', do: 'wait', seconds: 7_800 },
+      { on: 'ended', after: 70, do: 'console', ocp: 'hz', action: 'move-out' },
+    ],
+  },
+  'shows a cluster as unmanaged after the end while a takeover elsewhere has failed': {
+    setup: { requests: [{ migrations: ['loyalty'] }] },
+    steps: [
+      { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'forbidden', scope: 'precheck', seconds: 3 },
+      { on: 'stalled', after: 320, do: 'console', ocp: 'hz', action: 'takeover' },
+      { on: 'stalled', after: 70, do: 'console', ocp: 'sh', action: 'move-out' },
+      { on: 'stalled', after: 5, do: 'fail-clock-check', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'click', button: 0 },
+    ],
+  },
+  'does not show a move-out as done after a takeover without one': {
+    setup: { requests: [{ migrations: ['billing'] }], isPermissive: true },
+    steps: [
+      { on: 'approved', do: 'change', change: 'password' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'second-takeover' },
+      { on: 'stalled', after: 5, do: 'ocp', ocp: 'hz', mode: 'refused', seconds: 100 },
+    ],
+  },
+  'keeps an executed takeover in mind after Retry': {
+    setup: { requests: [{ migrations: ['orders'] }] },
+    steps: [
+      { on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'operating', seconds: 200 },
+      { on: 'stalled', after: 5, do: 'click', button: 'retry' },
+    ],
+  },
+  'updates the card after a restart, although the channel had rejected it at the end': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'slack', mode: 'channel-rejects', seconds: 200 },
+      { on: 'stalled', after: 5, do: 'click', button: 'roll-back' },
+      { on: 'ended', after: 45, do: 'restart', seconds: 1 },
+    ],
+  },
+  'counts a cluster as managed while it moves out of an OCP in which it was not confirmed': {
+    setup: { requests: [{ migrations: ['orders'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'takeover-accepted', do: 'ocp', ocp: 'sh', mode: 'refused', scope: 'lists', seconds: 1100 },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'sh', action: 'move-out' },
+    ],
+  },
+  'does not call an OCP unreachable that responds inconclusively': {
+    setup: { requests: [{ migrations: ['orders', 'billing'] }], isSourceBare: true },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 }],
+  },
+  'names an aborted move-out, and posts no all-clear for it': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty'] }] },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'hz', action: 'abort' },
+      { on: 'stalled', do: 'wait', seconds: 200 },
+    ],
+  },
+  'checks the cluster of a request that was canceled before its approval': {
+    setup: { requests: [{ migrations: ['payments'], approvedAfterMinutes: 10 }] },
+    steps: [
+      { on: 'requested', after: 5, do: 'click', button: 'cancel' },
+      { on: 'requested', after: 200, do: 'console', ocp: 'hz', action: 'move-out' },
+    ],
+  },
+  'mentions two managers once after the request has ended': {
+    setup: { requests: [{ migrations: ['payments'], startsInMinutes: 10 }], isPermissive: true },
+    steps: [
+      { on: 'approved', after: 5, do: 'click', button: 'cancel' },
+      { on: 'approved', after: 100, do: 'console', ocp: 'sh', action: 'second-takeover' },
+      { on: 'approved', after: 100, do: 'hourly-check' },
+      { on: 'approved', after: 200, do: 'restart', seconds: 1 },
+      { on: 'approved', after: 200, do: 'wait', seconds: 300 },
+    ],
+  },
+  'alerts in time when one delay follows another': {
+    setup: { requests: [{ migrations: ['coupons'] }] },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'hz', mode: 'refused', scope: 'hosts', seconds: 110 },
+      {
+        on: 'move-out-accepted',
+        after: 3,
+        do: 'ocp',
+        ocp: 'sh',
+        mode: 'refused',
+        scope: 'precheck',
+        seconds: 400,
+      },
+    ],
+  },
+  'repeats a host deletion that was dropped': {
+    setup: { requests: [{ migrations: ['payments'] }], sourceVersion: '4.3.3' },
+    steps: [{ on: 'started', do: 'ocp', ocp: 'hz', mode: 'gateway', scope: 'delete-hosts', seconds: 100 }],
+  },
+  'does not take two brief gaps in the lists for a rollback': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'takeover-sent', do: 'slow-subtask', seconds: 600 },
+      { on: 'takeover-accepted', after: 5, do: 'ocp', ocp: 'sh', mode: 'empty', seconds: 3 },
+      { on: 'takeover-accepted', after: 340, do: 'ocp', ocp: 'sh', mode: 'empty', seconds: 3 },
+    ],
+  },
+  'keeps watching the waiting clusters while the precheck of a blocked one hangs': {
+    setup: { requests: [{ migrations: ['payments', 'loyalty', 'logistics'] }] },
+    steps: [
+      { on: 'approved', do: 'ocp', ocp: 'sh', mode: 'timeout', scope: 'precheck', seconds: 1000 },
+      { on: 'stalled', after: 30, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'logistics:1005' },
     ],
   },
 } satisfies Record<string, Scenario>;

@@ -29,7 +29,7 @@ const MAX_OPERATOR_ROUNDS = 30;
 /** The result of a run. The world has stopped, and can be inspected. */
 export interface Run {
   readonly world: World;
-  /** The first violation of each invariant for each cluster, including known ones. */
+  /** The first violation of each invariant for each cluster. */
   readonly violations: readonly Violation[];
 }
 

@@ -159,10 +159,10 @@ const STARTS: readonly Situation[] = [
   // The start is missed during an outage, in jumps that are each too short to count as downtime.
   {
     steps: [
-      fail({ on: 'approved' }, 'hz', 'refused', 200),
+      fail({ on: 'approved' }, 'hz', 'refused', 700),
       ...Array.from(
         { length: 9 },
-        (_, index): Step => ({ on: 'approved', after: 40 + 10 * index, do: 'set-clock', bySeconds: 840 }),
+        (_, index): Step => ({ on: 'approved', after: 20 + 60 * index, do: 'set-clock', bySeconds: 800 }),
       ),
     ],
   },

@@ -21,9 +21,8 @@ export interface Result {
   readonly error?: string;
 }
 
-/** Whether a result has an error, or a violation that no known defect explains. */
 export function isFailure({ violations, error }: Result): boolean {
-  return error !== undefined || violations.some(({ knownAs }) => knownAs === undefined);
+  return error !== undefined || violations.length > 0;
 }
 
 interface SweepOptions {

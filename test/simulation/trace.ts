@@ -16,8 +16,8 @@ export function formatTrace({ world, violations }: Run): string {
   return lines.join('\n');
 }
 
-export function formatViolation({ invariant, cluster, knownAs }: Violation): string {
-  return `VIOLATION ${invariant} for ${cluster}${knownAs === undefined ? '' : ` (known: ${knownAs})`}`;
+export function formatViolation({ invariant, cluster }: Violation): string {
+  return `VIOLATION ${invariant} for ${cluster}`;
 }
 
 function formatTime(ms: number): string {

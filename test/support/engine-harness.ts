@@ -22,16 +22,11 @@ import type { EngineContext } from '../../src/engine/context.ts';
 import { createDurationHistory } from '../../src/engine/duration-history.ts';
 import { createFollowUpCache } from '../../src/engine/follow-up/follow-up-cache.ts';
 import { createInternalErrors } from '../../src/engine/internal-errors.ts';
-import {
-  reconcileBlockedMigrations,
-  reconcileNextMigration,
-} from '../../src/engine/migration/migration-reconciler.ts';
-import { fetchClusterFacts } from '../../src/engine/observation/cluster-facts.ts';
-import { getOcpByName } from '../../src/engine/ocp-lookup.ts';
+import { reconcileMigrations } from '../../src/engine/migration/reconciler.ts';
+import { fetchSelectedFacts } from '../../src/engine/observation/cluster-facts.ts';
 import { findUnreachableOcps, handleAction } from '../../src/engine/request/action-handler.ts';
 import { reconcileRequest } from '../../src/engine/request/request-reconciler.ts';
 import { submitRequest } from '../../src/engine/request/submission.ts';
-import { createRuntimeStateStore } from '../../src/engine/runtime-state.ts';
 import { addSecrets } from '../../src/engine/secrets/request-secrets.ts';
 import { writeAuditLog } from '../../src/observability/audit-log.ts';
 import { createLogger } from '../../src/observability/logger.ts';
@@ -57,14 +52,20 @@ export const LINUS = 'U0LINUS';
 const ENCRYPTION_KEY = 'Correct-Horse-7-Battery';
 const START_TIME = '2026-11-02T10:00:00.000Z';
 /** Long polling intervals save ticks, because nothing under test happens between two observations. */
-const SLOW_POLLING = { taskPollMs: 15_000, retryDelayMs: 15_000, stalledPollMs: 60_000 };
+const SLOW_POLLING = {
+  taskPollMs: 15_000,
+  retryDelayMs: 15_000,
+  stalledPollMs: 60_000,
+  waitingPollMs: 3_600_000,
+};
 /** A request that needs more ticks than this is assumed to be in an endless loop. */
 const MAX_TICKS = 900;
 
 const QUEUES = [
   ['request', reconcileRequest],
-  ['migration', reconcileNextMigration],
-  ['blocked', reconcileBlockedMigrations],
+  ['active', (engine: EngineContext, id: string) => reconcileMigrations(engine, id, 'active')],
+  ['blocked', (engine: EngineContext, id: string) => reconcileMigrations(engine, id, 'blocked')],
+  ['waiting', (engine: EngineContext, id: string) => reconcileMigrations(engine, id, 'waiting')],
 ] as const;
 
 /** Summarizes a request's state: its outcomes, its stall reason, or what it is waiting for. */
@@ -207,7 +208,7 @@ export async function createEngineHarness({
       schedulePolicy: { calendar, approvalTtlMs: 24 * 3_600_000 },
       admins: [],
       readPassword,
-      runtimeStates: createRuntimeStateStore(),
+      memories: new Map(),
     };
   }
   let engine = await createEngine();
@@ -284,8 +285,8 @@ export async function createEngineHarness({
     const listed = await (source === 'hz' ? hz : sh).ocp.listClusters();
     const clusterSpecs = names.map(async (name) => {
       const cluster = listed.find((candidate) => getClusterKey(candidate).startsWith(name));
-      const facts =
-        cluster && (await fetchClusterFacts(engine, getOcpByName(engine, cluster.ocp), cluster.id));
+      const keys = cluster === undefined ? [] : [getClusterKey(cluster)];
+      const facts = (await fetchSelectedFacts(engine, source, keys, false)).migrations?.[0]?.[0];
       if (facts === undefined) throw new Error(`There is no cluster ${name}.`);
       // As in the form, an offline host starts unchecked.
       const hosts = facts.cluster.hosts.filter((host) => !isOffline(host)).map(({ id }) => id);

@@ -7,7 +7,7 @@ export async function reconcileUntilIdle(
   { internalErrors, scheduler }: EngineContext,
   id: string,
 ): Promise<void> {
-  const busyQueues = new Set<QueueName>(['request', 'migration', 'blocked', 'publish']);
+  const busyQueues = new Set<QueueName>(['request', 'active', 'blocked', 'waiting', 'publish']);
   // Every reconciliation passes through `track`.
   const { track } = internalErrors;
   internalErrors.track = (queueName, requestId, reconcile) => {

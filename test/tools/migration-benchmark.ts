@@ -18,8 +18,7 @@ interface MigrationCost {
 
 /** Prints the worst value of each measurement next to its limit. */
 export async function reportMigrationCosts(): Promise<void> {
-  const runs: MigrationCost[] = [];
-  for (const delayMs of DELAYS_MS) runs.push(await runInVirtualTime(() => measureMigration(delayMs)));
+  const runs = await measureMigrations(DELAYS_MS);
   const countCalls = (pattern: RegExp) =>
     Math.max(...runs.map(({ calls }) => calls.filter((call) => pattern.test(call)).length));
   const gapMs = Math.max(...runs.map((run) => run.gapMs));
@@ -29,6 +28,13 @@ export async function reportMigrationCosts(): Promise<void> {
   console.log(`  Cluster and host lists: ${countCalls(OCP_SCOPES.lists)} (limit 20)`);
   console.log(`  Prechecks: ${countCalls(OCP_SCOPES.precheck)} (limit 2)`);
   console.log(`Time from the end of the move-out to the takeover call: ${gapMs} ms (limit 1200 ms)`);
+}
+
+/** Measures one migration for each delay of its move-out. */
+export async function measureMigrations(delaysMs: readonly number[]): Promise<MigrationCost[]> {
+  const runs: MigrationCost[] = [];
+  for (const delayMs of delaysMs) runs.push(await runInVirtualTime(() => measureMigration(delayMs)));
+  return runs;
 }
 
 /** Migrates `payments`, which has two user tenants. */

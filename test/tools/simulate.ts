@@ -125,8 +125,8 @@ async function runSeeds(options: {
 }
 
 function listCauses({ violations, error }: Result): string[] {
-  const unknown = violations.filter(({ knownAs }) => knownAs === undefined).map(({ invariant }) => invariant);
-  return error === undefined ? [...new Set(unknown)] : [error];
+  const names = violations.map(({ invariant }) => invariant);
+  return error === undefined ? [...new Set(names)] : [error];
 }
 
 function printSummary(results: readonly Result[], seconds: number): void {
@@ -136,12 +136,6 @@ function printSummary(results: readonly Result[], seconds: number): void {
   console.log(
     `${results.length} seeds in ${seconds.toFixed(0)} s (${rate} per CPU second), ${failed} failed.`,
   );
-  for (const name of new Set(
-    results.flatMap(({ violations }) => violations.flatMap(({ knownAs }) => knownAs ?? [])),
-  )) {
-    const hits = results.filter(({ violations }) => violations.some(({ knownAs }) => knownAs === name));
-    console.log(`  Known defect in ${hits.length}, such as seed ${hits[0]?.input}: ${name}`);
-  }
 }
 
 async function replay(scenario: Scenario, { isTraced }: { isTraced: boolean }): Promise<void> {
@@ -160,18 +154,12 @@ async function replay(scenario: Scenario, { isTraced }: { isTraced: boolean }): 
 
 async function shrink(seed: number, invariant?: string): Promise<void> {
   const { violations } = await simulate(generateScenario(seed));
-  // A known violation is shrunk only if the seed has no other.
-  const candidates = violations.filter(
-    (violation) => violation.invariant === (invariant ?? violation.invariant),
-  );
-  const wanted = candidates.find(({ knownAs }) => knownAs === undefined) ?? candidates[0];
+  const wanted = violations.find((violation) => violation.invariant === (invariant ?? violation.invariant));
   if (wanted === undefined) program.error(`Seed ${seed} does not violate ${invariant ?? 'any invariant'}.`);
   else {
     console.log(`Shrinking seed ${seed}: ${formatViolation(wanted)}`);
     const scenario = await shrinkScenario(seed, async (candidate) =>
-      (await simulate(candidate)).violations.some(
-        (violation) => violation.invariant === wanted.invariant && violation.knownAs === wanted.knownAs,
-      ),
+      (await simulate(candidate)).violations.some((violation) => violation.invariant === wanted.invariant),
     );
     console.log(formatScenario(scenario ?? generateScenario(seed)));
   }

@@ -51,9 +51,11 @@ export function listRecoveryActions(
   const isMovingOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
   const isSuperseded = operation.kind !== 'none' && isTakenOverByOther(operation.intent, currentLocations);
   const actions: RecoveryAction[] = [];
-  // A cluster that is still listed after a successful move-out is not retried, because the list may be stale.
-  if (!isSuperseded && !(operation.kind === 'succeeded' && isMovingOut))
-    actions.push(RETRY_BY_STALL[stallReason] ?? 'retry');
+  // A successful operation is repeated only if it was a takeover, and its OCP does not have the cluster after all.
+  const isDone =
+    operation.kind === 'succeeded' &&
+    (isMovingOut || currentLocations[operation.intent.cluster] === operation.intent.ocp);
+  if (!isSuperseded && !isDone) actions.push(RETRY_BY_STALL[stallReason] ?? 'retry');
   // If a cluster may have reached the target, a rollback would leave it managed by both OCPs.
   if (
     destination !== 'source' &&

@@ -77,6 +77,11 @@ export function isOffline(host: Pick<Host, 'status'>): boolean {
   return host.status === 'OFFLINE';
 }
 
+/** Whether a host's services include the cluster with this key. */
+export function runsCluster({ services }: Pick<Host, 'services'>, key: string): boolean {
+  return services.some(({ type, name }) => type === 'OB_CLUSTER' && name === key);
+}
+
 /** Lists the services on a host other than the cluster itself and OCP's agent. */
 export function listOtherServices(
   host: Pick<Host, 'services'>,

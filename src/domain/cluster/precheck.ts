@@ -3,8 +3,9 @@
 import { sortBy } from '../../lib/sorting.ts';
 import type { FailedCheck, Failure } from '../migration/failure.ts';
 import type { RequestSecrets } from '../request/secrets.ts';
-import { getClusterKey } from './cluster.ts';
-import { listSpecHosts } from './cluster-plan.ts';
+import type { ClusterSummary } from './cluster.ts';
+import { getClusterKey, isMovedOut } from './cluster.ts';
+import { listLinkedProxies, listSpecHosts } from './cluster-plan.ts';
 import type { ClusterSpec, HostRef } from './cluster-spec.ts';
 
 /** What an OCP needs to take a cluster over: the address of one of its servers, and the passwords. */
@@ -115,4 +116,31 @@ export function findMissingPassword(
   if (isProxied && secrets['proxyro@sys']?.[key] === undefined)
     return { failure: { cause: { ...missing, account: 'proxyro@sys' }, kind: 'wrong-proxyro-password' } };
   return undefined;
+}
+
+/** If a stale cluster record caused the failure, adds that record to it as the cause. */
+export function explainStaleRecord(
+  records: readonly ClusterSummary[],
+  clusterSpec: ClusterSpec,
+  failure: Failure,
+): Failure {
+  if (failure.kind !== 'record-exists') return failure;
+  const record = records.find(
+    // A stale record may have lost its cluster ID, in which case OCP reports 0.
+    ({ name, obClusterId, status }) =>
+      name === clusterSpec.name &&
+      [0, clusterSpec.obClusterId].includes(obClusterId) &&
+      ['MOVED_OUT', 'TAKINGOVER'].includes(status),
+  );
+  if (record === undefined) return failure;
+  const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
+  const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
+  const cluster = getClusterKey(clusterSpec);
+  // OCP's own words would only repeat the cause.
+  const { detail: _, ...classified } = failure;
+  return {
+    ...classified,
+    ocp: record.ocp,
+    cause: { code: 'stale-record', ocp: record.ocp, cluster, status, proxies },
+  };
 }

@@ -124,7 +124,10 @@ export function mergeTrackedCluster(
 }
 
 /** Records when a cluster left. From then on, a later read no longer drops the strategies that it had. */
-function markLeft({ stayedAt: _stayedAt, ...tracked }: TrackedCluster, leftAt: string): TrackedCluster {
+export function markLeft(
+  { stayedAt: _stayedAt, ...tracked }: TrackedCluster,
+  leftAt: string,
+): TrackedCluster {
   const strategies = tracked.strategies.map(({ isStillInSource: _, ...strategy }) => strategy);
   return { ...tracked, leftAt, strategies };
 }

@@ -5,14 +5,11 @@ import {
   getClusterKey,
   hasStableStatus,
   isMovedOut,
-  listManagedClusters,
-  type OcpListing,
   type Service,
 } from '../cluster/cluster.ts';
 import { isSameCluster } from '../cluster/identity.ts';
 import type { MigrationRequest } from '../request/request.ts';
 import type { ClusterFollowUps } from '../status/follow-up-status.ts';
-import type { TrackedCluster } from './cluster-record.ts';
 import type { CredentialImport } from './credential-import.ts';
 
 /** What an OCP manages besides its clusters. */
@@ -86,17 +83,6 @@ type RemainingResources = ReturnType<typeof listRemainingResources>;
  */
 export function mayReturnToOcp({ followUps }: Pick<ClusterFollowUps, 'followUps'>): boolean {
   return followUps.some((followUp) => !('strategy' in followUp));
-}
-
-/** Whether an OCP that is on record as managing a cluster has just listed its clusters without it. */
-export function isLocationOutdated(tracked: TrackedCluster, listings: readonly OcpListing[]): boolean {
-  if (tracked.isMigrating) return false;
-  return listings
-    .filter((listing) => 'clusters' in listing && tracked.locations[listing.ocp])
-    .some(
-      (listing) =>
-        !listManagedClusters([listing]).some((cluster) => isSameCluster(tracked, cluster) !== false),
-    );
 }
 
 /** Decides whether an OCP can be decommissioned. */

@@ -17,13 +17,15 @@ export interface HostDeletion {
   /** Hosts that were approved for deletion, but stay in the source. */
   readonly retained: readonly string[];
   /** The deletions that the source was asked for, with a move-out or separately. */
-  readonly requests: readonly DeletionRequest[];
+  readonly requests: readonly (DeletionRequest & { readonly isAnswered?: true })[];
   /** Why the source rejected the last separate deletion. */
   readonly rejection?: Failure | undefined;
   /** The clusters whose hosts no longer delay the takeover. */
   readonly cleared: Readonly<Record<string, Clearance>>;
-  /** Whether the cluster that moved out last had the source's only hosts, so that an empty inventory is plausible. */
+  /** Whether the last deletion was for the source's only hosts, so that an empty inventory is plausible. */
   readonly mayInventoryBeEmpty?: true | undefined;
+  /** Whether the last stall on the hosts was because the inventory could not be read. */
+  readonly wasInventoryUnreadable?: true | undefined;
 }
 
 /** The state before the first move-out. */
@@ -44,8 +46,12 @@ export interface RemainingHost {
 /** A fresh read of the hosts of clusters that have moved out. */
 export interface HostObservation {
   readonly remaining: readonly RemainingHost[];
-  /** Whether hosts have delayed the migration for ten minutes. */
-  readonly isOverdue: boolean;
+  /** Whether a minute has passed since the last deletion request. */
+  readonly isRepeatDue?: boolean;
+  /** Whether ten minutes have passed since then, or since hosts began to delay the migration. */
+  readonly isOverdue?: boolean;
+  /** Why the source's inventory could not be read. */
+  readonly failure?: Failure | undefined;
 }
 
 /** Whether a host delays the takeover: it is not retained, and it is not known to be offline. */
@@ -53,11 +59,24 @@ export function isBlockingHost({ status, disposition }: RemainingHost): boolean 
   return status !== 'offline' && disposition.kind !== 'retain';
 }
 
-/** Whether Moveout must ask the source to delete a host. It asks once, and once more if the host was offline then. */
-export function needsDeletionRequest(host: RemainingHost, { requests }: HostDeletion): boolean {
-  const isCovered = ({ name, isOffline }: DeletionRequest) =>
-    name === host.name && (!isOffline || host.status === 'offline');
-  return host.disposition.kind === 'delete' && !requests.some(isCovered);
+const MAX_DELETION_REPEATS = 3;
+
+/**
+ * Whether Moveout must ask the source to delete a host. It asks once, and once more if the host was offline then.
+ * A request whose outcome is unknown is repeated up to three times.
+ */
+export function needsDeletionRequest(
+  host: RemainingHost,
+  { requests }: HostDeletion,
+  isRepeatDue = false,
+): boolean {
+  if (host.disposition.kind !== 'delete') return false;
+  const covering = requests.filter(
+    ({ name, isOffline }) => name === host.name && (!isOffline || host.status === 'offline'),
+  );
+  if (covering.length === 0) return true;
+  const isUnanswered = host.status === 'online' && !covering.some(({ isAnswered }) => isAnswered);
+  return isUnanswered && isRepeatDue && covering.length <= MAX_DELETION_REPEATS;
 }
 
 /** Describes hosts as an event stores them when their deletion is requested. */
@@ -91,12 +110,23 @@ export function resetClusters(deletion: HostDeletion, clusters: readonly string[
   return { ...revokeClearance(deletion, clusters), requests, rejection: undefined };
 }
 
-/** Records a separate deletion. The result has to be confirmed, so the affected clusters are no longer cleared. */
+/** Records a deletion request. Its result has to be confirmed, so the affected clusters are no longer cleared. */
 export function addDeletionRequests(
   deletion: HostDeletion,
-  { hosts, rejection }: Omit<Extract<MigrationEvent, { type: 'host-deletion-requested' }>, 'type'>,
+  { hosts, hasOnlyTheseHosts }: Omit<Extract<MigrationEvent, { type: 'host-deletion-requested' }>, 'type'>,
 ): HostDeletion {
   const clusters = hosts.map(({ cluster }) => cluster);
   const requests = [...deletion.requests, ...hosts];
-  return { ...revokeClearance(deletion, clusters), requests, rejection };
+  return {
+    ...revokeClearance(deletion, clusters),
+    requests,
+    rejection: undefined,
+    mayInventoryBeEmpty: hasOnlyTheseHosts,
+  };
+}
+
+/** Records that the source has responded, so that no request is repeated. */
+export function acknowledgeRequests(deletion: HostDeletion, rejection?: Failure): HostDeletion {
+  const requests = deletion.requests.map((request) => ({ ...request, isAnswered: true as const }));
+  return { ...deletion, requests, rejection };
 }

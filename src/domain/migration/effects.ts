@@ -1,7 +1,8 @@
-/** The effects of the transitions in `state-machine.ts`. Each returns a step, which the engine performs. */
+/** The effects of the transitions in `state-machine.ts`. Each returns a step, which the planner turns into commands. */
 import { retainHostsInUse } from '../hosts/approved-hosts.ts';
 import { isBlockingHost, type RemainingHost } from '../hosts/deletion.ts';
-import type { MigrationEvent, MigrationOutcome, Operation, StallReason } from '../request/events.ts';
+import type { MigrationEvent, MigrationOutcome, Operation } from '../request/events.ts';
+import type { Failure } from './failure.ts';
 import {
   filterByLocation,
   getRemainingHosts,
@@ -14,9 +15,13 @@ import {
 import type { ObservedTask } from './location.ts';
 import { listClustersForHostCheck } from './migration.ts';
 
-/** What the reconciler must do next for a migration. */
+/** What a migration does next. */
 export type NextStep =
-  | { readonly kind: 'wait' | 'recover-task' | 'recreate-backups' }
+  | { readonly kind: 'wait' | 'report-failed-task' | 'recover-task' | 'recreate-backups' }
+  /** Ends a stall on an outage, if the step that had failed works again. */
+  | { readonly kind: 'resume' }
+  /** Observes again shortly, because the obstacle may pass. */
+  | { readonly kind: 'retry'; readonly failure: Failure | undefined }
   | { readonly kind: 'delete-hosts'; readonly hosts: readonly RemainingHost[] }
   | { readonly kind: 'record'; readonly events: readonly MigrationEvent[] }
   | { readonly kind: 'send'; readonly intent: Operation };
@@ -28,14 +33,6 @@ export interface TransitionEffect {
   readonly step: (input: TransitionInput) => NextStep;
 }
 
-/** How docs/state-machine.md describes the stalls that are delayed or that end automatically. */
-const STALL_DESCRIPTIONS: Readonly<Partial<Record<StallReason, string>>> = {
-  unreachable: 'rechecks, then stalls until that OCP responds',
-  'listing-mismatch': 'rechecks, then stalls until the cluster list is consistent',
-  'outcome-unknown': 'rechecks, then stalls and asks an operator',
-  'managed-twice': 'stalls until someone moves it out of one OCP',
-};
-
 const recordEvents = (...events: MigrationEvent[]): NextStep => ({ kind: 'record', events });
 
 /** Does nothing until the next observation. */
@@ -45,7 +42,9 @@ export function wait(): TransitionEffect {
 
 /** Lets a stalled migration continue. */
 export function clearStall(): TransitionEffect {
-  return { description: 'continues', step: () => recordEvents({ type: 'stall-cleared' }) };
+  const step = ({ migration }: TransitionInput): NextStep =>
+    migration.stallReason === 'unreachable' ? { kind: 'resume' } : recordEvents({ type: 'stall-cleared' });
+  return { description: 'continues', step };
 }
 
 export function recordSuccess(): TransitionEffect {
@@ -102,18 +101,20 @@ export function clearHosts(): TransitionEffect {
   return { description: 'records which hosts stay in the source, and continues', step };
 }
 
-/** Stalls on the hosts that were not deleted, unless the migration is already stalled. */
+/** Stalls on the hosts that were not deleted. A stall on an unreadable inventory is replaced once they are seen. */
 export function stallOnHosts(): TransitionEffect {
   const step = (input: TransitionInput): NextStep => {
     const { stallReason, hostDeletion } = input.migration;
-    if (stallReason !== undefined) return { kind: 'wait' };
     const blocking = getRemainingHosts(input).filter(isBlockingHost);
+    const isInventoryUnreadable = blocking.some(({ status }) => status === 'unknown') || undefined;
+    const hasBecomeReadable = hostDeletion.wasInventoryUnreadable && !isInventoryUnreadable;
+    if (stallReason !== undefined && !hasBecomeReadable) return { kind: 'wait' };
     return recordEvents({
       type: 'stalled',
       reason: 'hosts-not-deleted',
       hosts: blocking.map(({ name }) => name),
-      isInventoryUnreadable: blocking.some(({ status }) => status === 'unknown') || undefined,
-      failure: hostDeletion.rejection,
+      isInventoryUnreadable,
+      failure: isInventoryUnreadable ? input.hosts?.failure : hostDeletion.rejection,
     });
   };
   return { description: 'stalls until they are gone, or an operator clicks Take Over Anyway', step };
@@ -127,26 +128,61 @@ export function recreateBackups(): TransitionEffect {
 export function endWithOutcome(outcome: MigrationOutcome): TransitionEffect {
   return {
     description: `ends the migration as "${outcome}"`,
-    step: () => recordEvents({ type: 'ended', outcome }),
+    step: ({ leftover }) => recordEvents({ type: 'ended', outcome, reason: leftover }),
   };
 }
 
-/**
- * Stalls the migration, recording each reason only once. A migration that is already stalled and has no open
- * operation keeps its reason when an OCP becomes unreachable.
- */
-export function stall(reason: StallReason): TransitionEffect {
-  const step = ({ migration, locations }: TransitionInput): NextStep => {
-    const { stallReason, operation } = migration;
-    // The event stores the new locations, so each external move is recorded only once.
-    const isNewMove = reason === 'moved-externally' && isMovedExternally({ migration, locations });
-    const isRecorded =
-      stallReason === reason ||
-      (reason === 'unreachable' && operation.kind === 'none' && stallReason !== undefined);
-    if (isNewMove) return recordEvents({ type: 'stalled', reason, locations });
-    return isRecorded ? { kind: 'wait' } : recordEvents({ type: 'stalled', reason });
+/** Stalls on a failed task, unless that is recorded already. */
+export function stallOnTask(): TransitionEffect {
+  return {
+    description: 'stalls and asks an operator',
+    step: ({ migration }) => ({
+      kind: migration.stallReason === 'task-failed' ? 'wait' : 'report-failed-task',
+    }),
   };
-  return { description: STALL_DESCRIPTIONS[reason] ?? 'stalls and asks an operator', step };
+}
+
+/** Stalls on a change in a console. The event has the new locations, so each move is recorded only once. */
+export function stallOnMove(): TransitionEffect {
+  const reason = 'moved-externally';
+  const step = ({ migration, locations, thirdOcp }: TransitionInput): NextStep => {
+    const failure = thirdOcp && { cause: { code: 'taken-over-elsewhere', ...thirdOcp } as const };
+    if (isMovedExternally({ migration, locations }))
+      return recordEvents({ type: 'stalled', reason, locations, failure });
+    return migration.stallReason === reason ? { kind: 'wait' } : recordEvents({ type: 'stalled', reason });
+  };
+  return { description: 'stalls and asks an operator', step };
+}
+
+export function stallOnTwoManagers(): TransitionEffect {
+  const reason = 'managed-twice';
+  return {
+    description: 'stalls until someone moves it out of one OCP',
+    step: ({ migration }) =>
+      migration.stallReason === reason ? { kind: 'wait' } : recordEvents({ type: 'stalled', reason }),
+  };
+}
+
+/** Lists lag and OCPs have brief outages, so these stalls are recorded only if their cause persists. */
+const LASTING_STALLS = {
+  unreachable: 'rechecks, then stalls until that OCP responds',
+  'listing-mismatch': 'rechecks, then stalls until the cluster list is consistent',
+  'outcome-unknown': 'rechecks, then stalls and asks an operator',
+};
+
+/**
+ * Retries, and stalls once the delay has lasted. A migration that is already stalled and has no open operation keeps
+ * its reason when an OCP becomes unreachable.
+ */
+export function stallIfLasting(reason: keyof typeof LASTING_STALLS): TransitionEffect {
+  const step = ({ migration, explanation, busyState, hasDelayLasted }: TransitionInput): NextStep => {
+    const { stallReason, operation } = migration;
+    const keepsReason = reason === 'unreachable' && operation.kind === 'none' && stallReason !== undefined;
+    if (stallReason === reason || keepsReason) return { kind: 'wait' };
+    const failure = reason === 'unreachable' ? explanation : busyState;
+    return hasDelayLasted ? recordEvents({ type: 'stalled', reason, failure }) : { kind: 'retry', failure };
+  };
+  return { description: LASTING_STALLS[reason], step };
 }
 
 /** Links the open operation to the task that OCP started for it. */

@@ -92,9 +92,12 @@ const observationCauseSchemas = [
   defineCode('hidden-cluster', { ocp, cluster }),
   defineCode('hosts-unreachable', { ocp, cluster }),
   defineCode('task-missing', { ocp, cluster, status: z.string() }),
-  defineCode('claim-unconfirmed', { ocp, cluster }),
+  defineCode('sighting-unresolved', { ocp, cluster }),
+  defineCode('cluster-busy', { ocp, cluster, status: z.string() }),
+  defineCode('operation-unlisted', { ocp }),
+  defineCode('result-unlisted', { ocp }),
   defineCode('taken-over-elsewhere', { ocp, cluster }),
-  defineCode('unexpected-location', {}),
+  defineCode('unexpected-location', { ocp }),
 ] as const;
 
 const knownCauseSchema = z.discriminatedUnion('code', [

@@ -68,7 +68,7 @@ export function hasDestination({ migration }: TransitionInput): boolean {
 
 /** Whether an OCP is still working on a cluster that it has just taken over. */
 export function isClusterBusy(input: TransitionInput): boolean {
-  return input.isBusy === true;
+  return input.busyState !== undefined;
 }
 
 /** Whether the backup strategies were recreated after the last operation. */
@@ -141,7 +141,10 @@ export function hasHostInUse(input: TransitionInput): boolean {
 
 /** Lists the hosts that the source must still be asked to delete. */
 export function listHostsToRequest(input: TransitionInput): RemainingHost[] {
-  return getRemainingHosts(input).filter((host) => needsDeletionRequest(host, input.migration.hostDeletion));
+  const { migration, hosts } = input;
+  return getRemainingHosts(input).filter((host) =>
+    needsDeletionRequest(host, migration.hostDeletion, hosts?.isRepeatDue),
+  );
 }
 
 export function hasHostToRequest(input: TransitionInput): boolean {

@@ -35,6 +35,7 @@ export function foldHistory(
   );
   return {
     departed,
+    ...(event.type !== 'sightings-changed' && { changeSeq: seq }),
     ...(isProgress(event) && { progressAt: event.at }),
     ...foldStallTime(before, after, event),
     ...foldEventDetails(before, after, event, seq),
@@ -141,9 +142,20 @@ function foldEventDetails(
       // Keep the earlier reason: it is more specific.
       return after.stallReason === undefined && history.stall
         ? {}
-        : { stall: { ...circumstances, reason: 'task-rolled-back' } };
-    case 'operation-confirmed':
-      return { movedOutAt: history.movedOutAt ?? at };
+        : { stall: { ...circumstances, reason: after.stallReason ?? 'task-rolled-back' } };
+    case 'operation-confirmed': {
+      const isMoveOut = operation.kind !== 'none' && operation.intent.kind === 'move-out';
+      const removed = isMoveOut && {
+        [operation.intent.cluster]: history.ids[operation.intent.cluster]?.source,
+      };
+      return {
+        movedOutAt: history.movedOutAt ?? at,
+        hasMovedOut: history.hasMovedOut || (isMoveOut && history.startedAt !== undefined),
+        removedIds: { ...history.removedIds, ...removed },
+      };
+    }
+    case 'cluster-returned':
+      return { departed: [...history.departed, event.cluster] };
     case 'hosts-deleted':
       return foldDeletedHosts(before, event.clusters, event.remainingHosts);
     case 'recovery-chosen': {
@@ -151,6 +163,7 @@ function foldEventDetails(
       const retainedHosts = event.action === 'take-over-anyway' ? (history.stall?.hosts ?? []) : [];
       return {
         remainingHosts: [...new Set([...history.remainingHosts, ...retainedHosts])],
+        decisionSeq: seq,
         retriedAt: ['retry', 'retry-blocked', 'resend'].includes(event.action) ? at : undefined,
         firstFailureAt: undefined,
         isMoveOutUnconfirmed:
@@ -166,6 +179,8 @@ function foldEventDetails(
     case 'hosts-reappeared':
     case 'sightings-changed':
     case 'host-deletion-requested':
+    case 'host-deletion-answered':
+    case 'host-deletion-deferred':
     case 'operation-deferred':
     case 'task-recovery-sent':
     case 'operation-succeeded':

@@ -22,8 +22,11 @@ export type StallRecord = Omit<Extract<MigrationEvent, { type: 'stalled' }>, 'ty
   };
 };
 
-/** Details that are folded from events but that the state machine does not use. Times are ISO 8601. */
+/** Details that are folded from events for the planner and the status. The transition table does not use them. Times are ISO 8601. */
 export interface MigrationHistory {
+  /** The sequence numbers of the last event other than a sighting, and of the last operator decision. */
+  readonly changeSeq?: number;
+  readonly decisionSeq?: number;
   readonly scheduledFor?: string;
   readonly startedAt?: string | undefined;
   readonly endedAt?: string;
@@ -58,8 +61,12 @@ export interface MigrationHistory {
   readonly lastTaskId: number;
   /** Each cluster's ID in the source and in the target, by cluster key. */
   readonly ids: Readonly<Record<string, Partial<Record<OcpRole, number>>>>;
+  /** The source's ID of each record that a move-out has removed, by cluster key. */
+  readonly removedIds: Readonly<Record<string, number | undefined>>;
   /** The clusters that have left the source, even if they have returned since. */
   readonly departed: readonly string[];
+  /** Whether a move-out was confirmed after the start. An earlier one was someone else's, in a console. */
+  readonly hasMovedOut?: boolean;
   /** When the first move-out was confirmed. */
   readonly movedOutAt?: string;
   /** Each cluster's OCP status before its last operation, by cluster key. */
@@ -75,6 +82,7 @@ export const EMPTY_HISTORY: MigrationHistory = {
   remainingHosts: [],
   clustersWithDeletedHosts: [],
   ids: {},
+  removedIds: {},
   statuses: {},
   lastTaskId: 0,
   stalledMs: 0,

@@ -1,7 +1,8 @@
 /** Derives where a migration's clusters are from what the OCPs report, and whether that is unexpected. */
 
 import type { HostObservation } from '../hosts/deletion.ts';
-import type { ClusterLocation, ClusterLocations, OcpRole, Operation } from '../request/events.ts';
+import type { ClusterLocation, ClusterLocations, OcpRole, Operation, Sighting } from '../request/events.ts';
+import type { Failure } from './failure.ts';
 import { isPending, leadsToDestination, type MigrationState } from './migration.ts';
 
 /** An OCP task that moves out or takes over one of the migration's clusters. */
@@ -24,8 +25,16 @@ export interface Observation {
    * takeover, the cluster counts only once its status is stable.
    */
   readonly isListed?: boolean | undefined;
-  /** Whether an OCP is still working on a cluster that it has just taken over. */
-  readonly isBusy?: boolean | undefined;
+  /** Set if an OCP is still working on a cluster that it has just taken over. It has the cluster's status. */
+  readonly busyState?: Failure | undefined;
+  /** Why a location or the task is unknown. */
+  readonly explanation?: Failure | undefined;
+  /** An OCP outside the request that manages one of the clusters. */
+  readonly thirdOcp?: Sighting | undefined;
+  /** What an aborted task has left behind. */
+  readonly leftover?: Failure | undefined;
+  /** Whether the migration has been held up for so long that a cause that may pass stalls it. */
+  readonly hasDelayLasted?: boolean;
   /** Whether the source lists all of the clusters. */
   readonly areAllInSource?: boolean | undefined;
   /** Read while clusters that have moved out are waiting for their hosts to be deleted. */
@@ -87,6 +96,8 @@ export function resolveLocation(
   // Someone moved the cluster out manually. That must be reported even if the target is unreachable.
   if (isInSource === false && isInTarget === undefined && migration.knownLocations[cluster] === 'source')
     return 'none';
+  // The same goes for a cluster that has left a third OCP, even if the source was decommissioned.
+  if (migration.knownLocations[cluster] === 'other' && !other && !isInSource && !isInTarget) return 'none';
   if (isInSource === undefined || isInTarget === undefined) return 'unknown';
   if (isInSource) return 'source';
   return other ? 'other' : 'none';

@@ -1,5 +1,6 @@
 /** Applies events to the state of a migration. */
 import {
+  acknowledgeRequests,
   addDeletionRequests,
   clearClusters,
   type HostDeletion,
@@ -8,6 +9,7 @@ import {
   revokeClearance,
 } from '../hosts/deletion.ts';
 import type { ClusterLocation, MigrationEvent } from '../request/events.ts';
+import { isTakenOverByOther } from './location.ts';
 import {
   getRecoveryDestination,
   leadsToDestination,
@@ -35,10 +37,15 @@ function foldHostDeletion(migration: MigrationState, event: MigrationEvent): Hos
     return { ...hostDeletion, retained: [...hostDeletion.retained, ...event.hosts] };
   if (event.type === 'operation-intended' && event.intent.kind === 'move-out') {
     const reset = resetClusters(hostDeletion, [event.intent.cluster]);
-    const requested = addDeletionRequests(reset, { hosts: event.hostsToDelete ?? [] });
-    return { ...requested, mayInventoryBeEmpty: event.hasOnlyTheseHosts };
+    // The move-out's own task shows what has become of these requests.
+    return acknowledgeRequests(addDeletionRequests(reset, { ...event, hosts: event.hostsToDelete ?? [] }));
   }
   if (event.type === 'host-deletion-requested') return addDeletionRequests(hostDeletion, event);
+  if (event.type === 'host-deletion-answered') return acknowledgeRequests(hostDeletion, event.rejection);
+  if (event.type === 'host-deletion-deferred')
+    return { ...hostDeletion, requests: hostDeletion.requests.slice(0, -event.hosts.length) };
+  if (event.type === 'stalled' && event.reason === 'hosts-not-deleted')
+    return { ...hostDeletion, wasInventoryUnreadable: event.isInventoryUnreadable };
   if (event.type === 'hosts-deleted')
     return clearClusters(hostDeletion, event.clusters, event.isProvisional ? 'provisional' : 'confirmed');
   if (event.type === 'hosts-reappeared') return revokeClearance(hostDeletion, event.clusters);
@@ -131,6 +138,9 @@ function foldOperation(migration: MigrationState, event: MigrationEvent): Migrat
     case 'hosts-retained':
     case 'hosts-reappeared':
     case 'host-deletion-requested':
+    case 'host-deletion-answered':
+    case 'host-deletion-deferred':
+    case 'cluster-returned':
       return migration;
   }
 }
@@ -147,12 +157,15 @@ function foldRolledBackOperation(migration: MigrationState, location: ClusterLoc
   const knownLocations = { ...migration.knownLocations, [operation.intent.cluster]: location };
   if (Object.values(knownLocations).every((known) => known === 'source'))
     return { ...migration, operation: NO_OPERATION, knownLocations, destination: 'source' };
+  const stallReason = isTakenOverByOther(operation.intent, knownLocations)
+    ? 'moved-externally'
+    : 'task-rolled-back';
   // If an operator asked for the rollback, it is expected and does not stall the migration.
   return {
     ...migration,
     operation: NO_OPERATION,
     knownLocations,
-    ...(leadsToDestination(destination, operation.intent) ? { stallReason: 'task-rolled-back' } : {}),
+    ...(leadsToDestination(destination, operation.intent) ? { stallReason } : {}),
   };
 }
 

@@ -40,6 +40,8 @@ export type OperationState =
   /** OCP's task has succeeded, but the cluster list has not confirmed the result yet. */
   | { readonly kind: 'succeeded'; readonly intent: Operation };
 
+export type TaskOperation = Extract<OperationState, { kind: 'task' }>;
+
 /** Everything that the state machine needs to know about a migration. It is folded from events. */
 export interface MigrationState {
   /**
@@ -224,10 +226,7 @@ export function leadsToDestination(
  */
 export function needsPreparation({ history, knownLocations, destination, operation }: Migration): boolean {
   if (operation.kind !== 'none' || operation.isResend || destination === 'source') return false;
-  const { startedAt, movedOutAt } = history;
-  // A move-out that was confirmed before the start was someone else's, in a console.
-  const hasMovedOut = startedAt !== undefined && movedOutAt !== undefined && movedOutAt >= startedAt;
-  return !hasMovedOut && Object.values(knownLocations).includes('source');
+  return !history.hasMovedOut && Object.values(knownLocations).includes('source');
 }
 
 export function listSpecsInSource({ clusterSpecs, knownLocations }: Migration): readonly ClusterSpec[] {

@@ -5,8 +5,10 @@
  * cluster it must be seen without it, or a single failed read would let a second OCP take the cluster over.
  */
 
+import type { Presence } from '../observation/presence.ts';
+import { hasEmptyList, isManaging, mayHaveCluster } from '../observation/presence.ts';
 import type { OcpRole, Sighting } from '../request/events.ts';
-import type { MigrationState } from './migration.ts';
+import type { Migration, MigrationState } from './migration.ts';
 
 /** What one read of an OCP says about one cluster. */
 export interface PresenceReport {
@@ -16,30 +18,36 @@ export interface PresenceReport {
   readonly role?: OcpRole;
   /** The cluster key, `name:obClusterId`. */
   readonly key: string;
-  /** Whether this OCP manages the cluster; `undefined` if that is unknown. */
-  readonly isManaged: boolean | undefined;
-  /** The OCP has a takeover task for the cluster, which is running or has failed. */
-  readonly isArriving?: boolean;
-  /** The OCP lists no clusters at all, whether or not that is expected. */
-  readonly hasNoClusters?: boolean;
-  /** The OCP lists the cluster, but its details are unreadable or inconclusive. */
-  readonly isUnverified?: boolean;
+  readonly presence: Presence;
 }
 
 /** Returns the sightings after a read, which may begin or end one. */
 export function updateSightings(
-  migration: MigrationState,
+  migration: Migration,
   sightings: readonly Sighting[],
   report: PresenceReport,
 ): readonly Sighting[] {
   if (!isCompetitor(migration, report)) return sightings;
-  const { ocp, key, isManaged, isArriving, isUnverified, hasNoClusters } = report;
+  const { ocp, key, presence } = report;
   const known = findSighting(sightings, report);
-  if (isManaged || isArriving || (isUnverified && !migration.waivedOcps?.includes(ocp)))
+  if (isSighting(migration, report))
     return known === undefined ? [...sightings, { ocp, cluster: key }] : sightings;
   // An OCP that is restarting also returns an empty list.
-  const hasEnded = known !== undefined && isManaged === false && !hasNoClusters;
+  const hasEnded = isManaging(presence) === false && !mayHaveCluster(presence) && !hasEmptyList(presence);
   return hasEnded ? sightings.filter((sighting) => sighting !== known) : sightings;
+}
+
+function isSighting(
+  { history, waivedOcps }: Migration,
+  { ocp, role, key, presence }: PresenceReport,
+): boolean {
+  // A list that shows the very record that Moveout's move-out has removed is out of date.
+  const isOutdated =
+    role === 'source' && presence.record !== undefined && presence.record.id === history.removedIds[key];
+  if (!mayHaveCluster(presence) || isOutdated) return false;
+  // An operator's waiver covers doubts, but not an OCP that is seen at work.
+  const isAtWork = isManaging(presence) || ('task' in presence && presence.task.state === 'running');
+  return isAtWork || !waivedOcps?.includes(ocp);
 }
 
 /** Whether an OCP may still manage a cluster that it was seen with, although this read does not show that. */
@@ -48,12 +56,10 @@ export function isSightingUnresolved(
   sightings: readonly Sighting[],
   report: PresenceReport,
 ): boolean {
-  return (
-    isCompetitor(migration, report) &&
-    !report.isManaged &&
-    !report.isArriving &&
-    findSighting(sightings, report) !== undefined
-  );
+  const { role, presence } = report;
+  // The table deals with a task in the source or the target.
+  const isExplained = isManaging(presence) || (presence.kind === 'arriving' && role !== undefined);
+  return isCompetitor(migration, report) && !isExplained && findSighting(sightings, report) !== undefined;
 }
 
 /** Whether a cluster awaits its takeover by an OCP other than the one that was read. */
@@ -62,7 +68,8 @@ function isCompetitor(
   { role, key }: PresenceReport,
 ): boolean {
   const location = knownLocations[key];
-  return operation.kind === 'none' && role !== destination && (location === 'none' || location === 'other');
+  const awaitsTakeover = destination !== 'none' && (location === 'none' || location === 'other');
+  return awaitsTakeover && operation.kind === 'none' && role !== destination;
 }
 
 function findSighting(sightings: readonly Sighting[], { ocp, key }: PresenceReport): Sighting | undefined {

@@ -17,8 +17,11 @@ import {
   recreateBackups,
   requestDeletion,
   retainHosts,
-  stall,
+  stallIfLasting,
   stallOnHosts,
+  stallOnMove,
+  stallOnTask,
+  stallOnTwoManagers,
   startOperation,
   wait,
 } from './effects.ts';
@@ -77,11 +80,16 @@ export const TRANSITIONS: readonly Transition[] = [
     isStallResolved,
     clearStall(),
   ],
-  ['any', 'the OCP of the open operation is unreachable', isOperationUnobservable, stall('unreachable')],
+  [
+    'any',
+    'the OCP of the open operation is unreachable',
+    isOperationUnobservable,
+    stallIfLasting('unreachable'),
+  ],
 
   ['sent', 'the OCP has a task for the operation', hasTask(), attachTask()],
   ['sent', 'the cluster list shows the result of the operation', isOperationReflected, recordSuccess()],
-  ['sent', 'the OCP responds but shows no trace of the operation', always, stall('outcome-unknown')],
+  ['sent', 'the OCP responds but shows no trace of the operation', always, stallIfLasting('outcome-unknown')],
 
   ['task', 'the task has succeeded', hasTask('succeeded'), recordSuccess()],
   ['task', 'the task was rolled back or aborted', hasTask('rolled-back'), abandonOperation()],
@@ -91,27 +99,32 @@ export const TRANSITIONS: readonly Transition[] = [
     hasPendingRecovery,
     applyTaskRecovery(),
   ],
-  ['task', 'the task has failed', hasTask('failed'), stall('task-failed')],
+  ['task', 'the task has failed', hasTask('failed'), stallOnTask()],
   ['task', 'someone has retried the task in the console', isRetriedExternally, clearStall()],
 
   [
     'succeeded',
     'the cluster list does not show the result yet',
     not(isOperationReflected),
-    stall('listing-mismatch'),
+    stallIfLasting('listing-mismatch'),
   ],
   ['succeeded', 'the cluster list shows the result', always, confirmOperation()],
 
   ['none', 'a task started in a console is running', hasTask('running', 'rolling-back'), wait()],
   ['none', 'a task started in a console has failed', hasFailedExternalTask, adoptTask()],
   ['none', 'a deleted host has reappeared in the source', hasReappearedHost, awaitHostsAgain()],
-  ['none', 'the location of a cluster is unknown', hasClusterLocated('unknown'), stall('unreachable')],
-  ['none', 'both OCPs manage a cluster', hasClusterLocated('both'), stall('managed-twice')],
+  [
+    'none',
+    'the location of a cluster is unknown',
+    hasClusterLocated('unknown'),
+    stallIfLasting('unreachable'),
+  ],
+  ['none', 'both OCPs manage a cluster', hasClusterLocated('both'), stallOnTwoManagers()],
   [
     'none',
     'all clusters are in the target, and one is still busy',
     and(areAllLocated('target'), isClusterBusy),
-    stall('listing-mismatch'),
+    stallIfLasting('listing-mismatch'),
   ],
   [
     'none',
@@ -121,7 +134,7 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
   ['none', 'all clusters are in the target', areAllLocated('target'), endWithOutcome('migrated')],
   ['none', 'all clusters are back in the source', hasReachedDestination, endWithOutcome('rolled-back')],
-  ['none', 'a cluster is not in its last recorded location', isMovedExternally, stall('moved-externally')],
+  ['none', 'a cluster is not in its last recorded location', isMovedExternally, stallOnMove()],
   [
     'none',
     'a cluster has moved out, and one of its hosts now runs another service',
@@ -130,7 +143,7 @@ export const TRANSITIONS: readonly Transition[] = [
   ],
   [
     'none',
-    'a host should be deleted, and its deletion has not been requested yet',
+    'a host should be deleted, and its deletion has not been requested or got no response',
     hasHostToRequest,
     requestDeletion(),
   ],
@@ -162,7 +175,7 @@ export const TRANSITIONS: readonly Transition[] = [
     endWithOutcome('moved-out'),
   ],
   ['none', 'a cluster is unmanaged', needsTakeover, startOperation('takeover')],
-  ['none', 'the clusters are split between the source and the target', always, stall('moved-externally')],
+  ['none', 'the clusters are split between the source and the target', always, stallOnMove()],
 ];
 
 /**

@@ -7,6 +7,8 @@ export const DEFAULT_TIMEOUTS = {
   taskPollMs: 0,
   /** The polling interval for a stalled migration, which someone may continue in an OCP console. */
   stalledPollMs: 15_000,
+  /** The polling interval for clusters that wait for their turn, which someone may move in a console. */
+  waitingPollMs: 60_000,
   /** The delay before a failed step is retried. */
   retryDelayMs: 2_000,
   /** How long an OCP may take to report whether it manages a cluster. */
@@ -21,6 +23,8 @@ export const DEFAULT_TIMEOUTS = {
   warnAfterMs: 30_000,
   /** How long an OCP may take to delete the hosts of a cluster that has left it. */
   hostDeletionMs: 10 * 60_000,
+  /** The interval between repetitions of a host deletion whose outcome is unknown. */
+  hostDeletionRepeatMs: 60_000,
   /** The interval between preflight checks of a blocked or rejected migration. */
   blockedRecheckMs: 10 * 60_000,
   /** How long OCP may still report a task as failed after a recovery action was sent. */

@@ -98,7 +98,7 @@ const stallReasonSchema = z.enum([
   'task-rolled-back',
   /** The response to an operation was lost, and neither OCP's tasks nor its cluster list show the operation. */
   'outcome-unknown',
-  /** An OCP cannot be read. The migration resumes automatically when it can. */
+  /** An OCP does not respond, or not conclusively. The migration resumes automatically when it does. */
   'unreachable',
   'listing-mismatch',
   /** The cluster has moved out, but the source still has, or may have, an online host that should be deleted. */
@@ -205,11 +205,15 @@ const migrationEventSchemas = [
   }),
   defineEvent('operation-rejected', { failure: failureSchema }),
   defineEvent('operation-succeeded', {}),
-  /** The source was asked to delete these hosts with a separate call. */
+  /** Stored before the source is asked to delete these hosts with a separate call. */
   defineEvent('host-deletion-requested', {
     hosts: z.array(deletionRequestSchema),
-    rejection: failureSchema.optional(),
+    hasOnlyTheseHosts: z.literal(true).optional(),
   }),
+  /** The source has accepted or rejected that call. Without this event, its outcome is unknown. */
+  defineEvent('host-deletion-answered', { rejection: failureSchema.optional() }),
+  /** That call was not sent. */
+  defineEvent('host-deletion-deferred', { hosts: z.array(deletionRequestSchema).min(1) }),
   /** The hosts of these clusters no longer delay the migration. */
   defineEvent('hosts-deleted', {
     clusters: z.array(clusterKeySchema),
@@ -222,6 +226,8 @@ const migrationEventSchemas = [
   defineEvent('hosts-reappeared', { clusters: z.array(clusterKeySchema) }),
   /** A sighting has begun or ended. The event has all current ones. */
   defineEvent('sightings-changed', { sightings: z.array(sightingSchema).readonly() }),
+  /** The source lists the cluster under a new ID, so it has left and returned without Moveout seeing that. */
+  defineEvent('cluster-returned', { cluster: clusterKeySchema }),
   /** The cluster list shows the result of the operation. */
   defineEvent('operation-confirmed', {}),
   /**

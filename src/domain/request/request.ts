@@ -164,8 +164,7 @@ function resetFailures(migration: Migration): Migration {
 }
 
 function applyMigrationEvent(request: MigrationRequest, event: StoredMigrationEvent): MigrationRequest {
-  const before = request.migrations[event.migration];
-  if (before === undefined) throw new Error(`there is no migration ${event.migration}`);
+  const before = getMigration(request, event.migration);
   const state = foldMigration(before, event);
   const clusterSpecs = state.clusters.map((key) => getClusterSpec(before, key));
   const history = { ...before.history, ...foldHistory(before, state, event, request.seq) };
@@ -211,6 +210,13 @@ export function getClusterSpec({ clusterSpecs }: Pick<Migration, 'clusterSpecs'>
   const clusterSpec = clusterSpecs.find((candidate) => getClusterKey(candidate) === key);
   if (clusterSpec === undefined) throw new Error(`there is no cluster ${key}`);
   return clusterSpec;
+}
+
+/** @throws If the request has no migration at this index. */
+export function getMigration({ migrations }: Pick<MigrationRequest, 'migrations'>, index: number): Migration {
+  const migration = migrations[index];
+  if (migration === undefined) throw new Error(`there is no migration ${index}`);
+  return migration;
 }
 
 /** Whether all migrations of the request have ended. */

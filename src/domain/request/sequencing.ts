@@ -40,20 +40,6 @@ export function shouldPauseRequest(before: MigrationState, after: MigrationState
   );
 }
 
-/**
- * Whether the reconciler must work on a migration: the next one, and any that is in progress or blocked, even
- * if the request is paused or canceled.
- */
-export function shouldReconcile(sequence: MigrationSequence, index: number): boolean {
-  const migration = sequence.migrations[index];
-  if (migration === undefined || !isUnfinished(migration)) return false;
-  return (
-    mayHaveLeftSource(migration) ||
-    migration.stallReason !== undefined ||
-    selectNextMigration(sequence) === index
-  );
-}
-
 /** Ends the pending migrations of a closed request as `not-migrated`, so that no button can start them. */
 export function endWaitingIfClosed<State extends MigrationState>(
   migrations: readonly State[],

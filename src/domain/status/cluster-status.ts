@@ -104,7 +104,8 @@ function addStalledOcp(
 ): MigrationObservation {
   if (observation.locations !== undefined || migration.stallReason === undefined) return observation;
   const stall = describeLastStall(spec, migration, migrationIndex);
-  if (stall?.code !== 'ocp-unreachable' || stall.state !== 'stalled') return observation;
+  const isOutage = stall?.code === 'ocp-unreachable' || stall?.code === 'ocp-inconclusive';
+  if (!isOutage || stall.state !== 'stalled') return observation;
   return { ...observation, inconclusiveOcps: observation.inconclusiveOcps ?? [stall.ocp] };
 }
 
@@ -132,7 +133,9 @@ function deriveManagement(evidence: ClusterEvidence): Management {
   if (checked !== undefined) return checked;
   const location = locateCluster(evidence);
   if (location === 'unknown') return { kind: 'unknown' };
-  if (location === 'other') return { kind: 'elsewhere', ocp: observation.thirdOcps?.[key] };
+  const thirdOcp = observation.thirdOcps?.[key];
+  if (location === 'other' || (location === 'none' && thirdOcp !== undefined))
+    return { kind: 'elsewhere', ocp: thirdOcp };
   if (location === 'none')
     return { kind: 'unmanaged', since: migration.history.movedOutAt ?? migration.history.stall?.at };
   return { kind: 'managed', ocps: listOcpsByLocation(request.spec, location) };
@@ -175,7 +178,7 @@ function locateCluster({ request, migration, key, observation }: ClusterEvidence
       (operation.kind === 'task' && task?.id === operation.id && task.state === 'succeeded');
     const isReleased = isDone || history.stall?.task?.isGone === true;
     if (kind === 'move-out' && isReleased) return 'none';
-    if (kind === 'move-out' && stallReason === 'outcome-unknown') return 'unknown';
+    if (kind === 'move-out' && operation.kind === 'sent') return 'unknown';
     if (isDone) return confirmLocation(request.spec, ocp, observation);
   }
   return confirmLocation(request.spec, knownLocations[key] ?? 'unknown', observation);

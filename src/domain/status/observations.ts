@@ -18,11 +18,14 @@ export interface MigrationObservation extends WatchdogObservation {
   /** An unexpected observation awaits confirmation. Until then, all actions are denied. */
   readonly isUnconfirmed?: boolean | undefined;
   readonly task?: Task | undefined;
-  /** Why the last attempt at the next step failed, however recently. */
-  readonly lastFailure?: Failure | undefined;
-  /** An error that has lasted long enough to be shown, but has not stalled the migration. */
-  readonly error?:
-    | { readonly failure: Failure; readonly since: string; readonly isStorage: boolean }
+  /** Why the last attempt at the next step failed. It is a problem of its own only once it `isLasting`. */
+  readonly delay?:
+    | {
+        readonly failure: Failure;
+        readonly since: string;
+        readonly isStorage?: boolean;
+        readonly isLasting: boolean;
+      }
     | undefined;
   /** The running subtask, if it has exceeded its time limit. */
   readonly slowSubtask?: { readonly subtask: Subtask; readonly since: string } | undefined;

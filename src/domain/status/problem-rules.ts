@@ -31,6 +31,7 @@ export const PROBLEMS: Readonly<Record<ProblemCode, ProblemRule>> = {
   'outcome-unknown': WAITING,
   'listing-mismatch': WAITING,
   'ocp-unreachable': { ...WAITING, fault: 'outage', isClearedByPreflight: true },
+  'ocp-inconclusive': { ...WAITING, fault: 'outage', isClearedByPreflight: true },
   'non-ocp-failure': { ...WAITING, fault: 'outage' },
   'hosts-not-deleted': { recommended: [], likely: ['take-over-anyway'] },
   'hosts-unreadable': { recommended: [], likely: ['take-over-anyway'] },

@@ -31,7 +31,8 @@ type ProblemCause =
     } & OperationProblem)
   | ({ readonly code: 'host-offline'; readonly hosts: readonly string[] } & OperationProblem)
   | ({ readonly code: 'task-rolled-back' | 'outcome-unknown' | 'listing-mismatch' } & OperationProblem)
-  | { readonly code: 'ocp-unreachable'; readonly ocp: string }
+  /** `ocp-inconclusive`: the OCP responds, but what it reports is not enough to continue. */
+  | { readonly code: 'ocp-unreachable' | 'ocp-inconclusive'; readonly ocp: string }
   /** Slack or Moveout itself failed, so no OCP is to blame. */
   | { readonly code: 'non-ocp-failure' }
   /** The source still lists these hosts, or its inventory cannot be read. */
@@ -137,7 +138,11 @@ function getAttemptedOperation(
 }
 
 function classifyError(failure: Failure | undefined, ocp: string): ProblemCause {
-  return failure?.origin === undefined ? { code: 'ocp-unreachable', ocp } : { code: 'non-ocp-failure' };
+  if (failure?.origin !== undefined) return { code: 'non-ocp-failure' };
+  // Only a call that has failed has a message or OCP's own words.
+  const hasResponded =
+    failure?.cause !== undefined && failure.message === undefined && failure.detail === undefined;
+  return { code: hasResponded ? 'ocp-inconclusive' : 'ocp-unreachable', ocp };
 }
 
 function classifyTaskFailure(
@@ -172,19 +177,19 @@ export function listMigrationProblems(
   }
   const ocp = getOcpName(route, getAttemptedOperation(migration, undefined).ocp);
   const delayed = { migrationIndex, state: 'delayed' } as const;
-  const { error, lastFailure, slowSubtask } = observation;
+  const { delay, slowSubtask } = observation;
   const idleSince = findIdleSince(migration, observation, now);
   if (idleSince !== undefined) {
     const isAwaitingHosts = listClustersForHostCheck(migration).some(
       (key) => migration.hostDeletion.cleared[key] === undefined,
     );
-    const awaitedOcp = lastFailure?.ocp ?? (isAwaitingHosts ? route.source : ocp);
+    const awaitedOcp = delay?.failure.ocp ?? (isAwaitingHosts ? route.source : ocp);
     const cause = { code: 'no-progress', ocp: awaitedOcp, isAwaitingHosts } as const;
-    return [{ ...cause, ...delayed, since: idleSince, failure: lastFailure }];
+    return [{ ...cause, ...delayed, since: idleSince, failure: delay?.failure }];
   }
   const problems: Problem[] = [];
-  if (error !== undefined) {
-    const { failure, since, isStorage } = error;
+  if (delay?.isLasting) {
+    const { failure, since, isStorage } = delay;
     const cause = isStorage
       ? ({ code: 'storage-failed' } as const)
       : classifyError(failure, failure.ocp ?? ocp);

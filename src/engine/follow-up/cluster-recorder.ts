@@ -1,14 +1,12 @@
 /** Maintains tracked clusters: their location, and the backup strategies that an OCP discards at a move-out. */
 
 import { createHash } from 'node:crypto';
-import * as z from 'zod';
 import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { isUnreadBackupApproved } from '../../domain/cluster/cluster-plan.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import { isSameCluster, listServerAddresses } from '../../domain/cluster/identity.ts';
 import { CLUSTER_SCOPE } from '../../domain/follow-up/backup-scope.ts';
-import type { BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
-import { backupStrategySchema } from '../../domain/follow-up/backup-strategy.ts';
+import type { BackupReport, BackupStrategy } from '../../domain/follow-up/backup-strategy.ts';
 import {
   applyMigrationProgress,
   listUnreadScopes,
@@ -19,45 +17,14 @@ import {
 import { openImportAtEnd } from '../../domain/follow-up/credential-import.ts';
 import type { Migration } from '../../domain/migration/migration.ts';
 import { isPending } from '../../domain/migration/migration.ts';
+import { findRecord } from '../../domain/observation/presence.ts';
+import { readEach } from '../../domain/observation/snapshot.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
-import { PreconditionError, StorageError } from '../../ports/errors.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
-import type { SecretStore } from '../../ports/storage.ts';
+import { StorageError } from '../../ports/errors.ts';
 import type { EngineContext } from '../context.ts';
-import { requireListedCluster } from '../observation/cluster-lookup.ts';
+import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
-
-/**
- * Loads a tracked cluster's backup strategies with their settings, which may contain storage keys. The list
- * is empty if none are stored, or if they cannot be decrypted.
- */
-export async function loadBackupStrategies(
-  secretStore: SecretStore,
-  trackedClusterId: string,
-): Promise<readonly BackupStrategy[]> {
-  const json = await secretStore.get(trackedClusterId);
-  return json === undefined ? [] : z.array(backupStrategySchema).parse(JSON.parse(json));
-}
-
-/** Saves the strategies' settings in the secret store, and returns their summaries, which contain no secrets. */
-async function snapshotBackupStrategies(
-  secretStore: SecretStore,
-  ocp: OcpClient,
-  clusterId: number,
-  trackedClusterId: string,
-) {
-  const { strategies, unreadable } = await ocp.fetchBackups(clusterId);
-  const isRead = ({ scope }: BackupStrategy) => strategies.some((strategy) => strategy.scope === scope);
-  const earlierStrategies = (await loadBackupStrategies(secretStore, trackedClusterId)).filter(
-    (strategy) => !isRead(strategy),
-  );
-  if (strategies.length > 0)
-    await secretStore.put(trackedClusterId, JSON.stringify([...earlierStrategies, ...strategies]));
-  return [
-    ...strategies.map(({ scope, summary }): TrackedStrategy => ({ scope, summary })),
-    ...unreadable.map((scope): TrackedStrategy => ({ scope })),
-  ];
-}
+import { loadBackupStrategies } from '../secrets/saved-strategies.ts';
 
 /** Returns the tracked record of a cluster, or `undefined` if it has none. */
 export function findTrackedCluster(
@@ -68,22 +35,25 @@ export function findTrackedCluster(
 }
 
 /**
- * Creates or refreshes the tracked record of a cluster, with a snapshot of its backup strategies.
- *
- * @returns The scope keys of the strategies that the OCP did not report.
- * @throws {PreconditionError} If the OCP no longer lists the cluster.
+ * Creates or refreshes the tracked record of a cluster, with the backup strategies that its source has just reported.
+ * Their settings go to the secret store, and the record gets only their summaries.
  */
 export async function trackCluster(
   engine: EngineContext,
   request: MigrationRequest,
-  ocp: OcpClient,
   clusterSpec: ClusterSpec,
-): Promise<readonly string[]> {
-  const listed = await requireListedCluster(ocp, clusterSpec);
+  { strategies, unreadable }: BackupReport,
+): Promise<void> {
   const id = getTrackedClusterId(engine, clusterSpec);
-  const strategies = await snapshotBackupStrategies(engine.secretStore, ocp, listed.id, id);
-  await claimCluster(engine, request, clusterSpec, strategies);
-  return listUnreadScopes(strategies);
+  const isRead = ({ scope }: BackupStrategy) => strategies.some((strategy) => strategy.scope === scope);
+  const earlier = (await loadBackupStrategies(engine.secretStore, id)).filter(
+    (strategy) => !isRead(strategy),
+  );
+  if (strategies.length > 0) await engine.secretStore.put(id, JSON.stringify([...earlier, ...strategies]));
+  await claimCluster(engine, request, clusterSpec, [
+    ...strategies.map(({ scope, summary }) => ({ scope, summary })),
+    ...unreadable.map((scope) => ({ scope })),
+  ]);
 }
 
 /**
@@ -157,26 +127,30 @@ export async function trackApprovedClusters(
   engine: EngineContext,
   request: MigrationRequest,
 ): Promise<boolean> {
-  let isComplete = true;
   const pendingMigrations = request.isApproved ? request.migrations.filter(isPending) : [];
-  for (const clusterSpec of pendingMigrations.flatMap(({ clusterSpecs }) => clusterSpecs)) {
-    if (!needsTracking(request, clusterSpec, findTrackedCluster(engine, clusterSpec))) continue;
-    try {
-      const unread = await trackCluster(
-        engine,
-        request,
-        getOcpByName(engine, request.spec.source),
-        clusterSpec,
-      );
-      isComplete &&= isUnreadBackupApproved(clusterSpec, unread);
-    } catch (error) {
-      if (error instanceof StorageError) throw error;
-      engine.internalErrors.report('cluster tracking', error, { request: request.id });
-      // A skipped cluster is tracked at its move-out. An unreachable OCP would fail for the other clusters too.
-      if (!(error instanceof PreconditionError)) return false;
+  const isUntracked = (clusterSpec: ClusterSpec) =>
+    needsTracking(request, clusterSpec, findTrackedCluster(engine, clusterSpec));
+  const untracked = pendingMigrations.flatMap(({ clusterSpecs }) => clusterSpecs).filter(isUntracked);
+  const ocp = getOcpByName(engine, request.spec.source);
+  let isComplete = true;
+  try {
+    const records = await evaluate(engine, (snapshot) =>
+      readEach(untracked, (clusterSpec) => findRecord(snapshot, { ocp: ocp.name }, clusterSpec)),
+    );
+    for (const [index, clusterSpec] of untracked.entries()) {
+      const record = records[index];
+      // The reads take time, in which a cluster may have been tracked for its move-out.
+      if (record === undefined || !isUntracked(clusterSpec)) continue;
+      const backups = await ocp.fetchBackups(record.id);
+      await trackCluster(engine, request, clusterSpec, backups);
+      isComplete &&= isUnreadBackupApproved(clusterSpec, backups.unreadable);
     }
+    return isComplete;
+  } catch (error) {
+    if (error instanceof StorageError) throw error;
+    engine.internalErrors.report('cluster tracking', error, { request: request.id });
+    return false;
   }
-  return isComplete;
 }
 
 function needsTracking(

@@ -1,6 +1,6 @@
 /** Caches the observations from which the follow-ups of tracked clusters are derived. */
 import type { ObservedCluster } from '../../domain/follow-up/follow-up.ts';
-import type { TimedCondition } from '../time.ts';
+import type { Timer } from '../../domain/planner/memory.ts';
 
 /** What the OCPs last reported about a tracked cluster. Empty until its first check. */
 interface FollowUpCacheEntry {
@@ -9,7 +9,7 @@ interface FollowUpCacheEntry {
   /** When `observation` was made, by the wall clock. */
   readonly observedAt?: Date;
   /** An unexpected location that a second observation must still confirm. */
-  readonly unconfirmed?: TimedCondition | undefined;
+  readonly unconfirmed?: Timer | undefined;
 }
 
 /** The latest observation of each tracked cluster, by the ID of its record. It is lost on restart. */
@@ -18,7 +18,7 @@ export interface FollowUpCache {
   /** Stores a confirmed observation, and discards any unconfirmed one. */
   setConfirmed(clusterId: string, observation: ObservedCluster, observedAt: Date): void;
   /** Stores an unexpected location, and keeps the last confirmed observation. */
-  setUnconfirmed(clusterId: string, unconfirmed: TimedCondition | undefined): void;
+  setUnconfirmed(clusterId: string, unconfirmed: Timer | undefined): void;
   /** Whether the cluster is waiting for a second observation. */
   isUnconfirmed(clusterId: string): boolean;
   delete(clusterId: string): void;

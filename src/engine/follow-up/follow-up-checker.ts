@@ -1,13 +1,7 @@
 /** Checks migrated clusters for follow-ups: when their migration ends, every hour, and on demand. */
 import { isDeepStrictEqual } from 'node:util';
 import PQueue from 'p-queue';
-import {
-  type ClusterSummary,
-  getClusterKey,
-  hasStableStatus,
-  listManagedClusters,
-  type OcpListing,
-} from '../../domain/cluster/cluster.ts';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import { ALL_TENANTS_SCOPE, CLUSTER_SCOPE, isClusterScope } from '../../domain/follow-up/backup-scope.ts';
 import type { BackupReport } from '../../domain/follow-up/backup-strategy.ts';
 import { applyObservation, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
@@ -19,15 +13,15 @@ import {
   pruneTrackedCluster,
 } from '../../domain/follow-up/follow-up.ts';
 import type { Migration } from '../../domain/migration/migration.ts';
+import { readEach } from '../../domain/observation/snapshot.ts';
+import type { TrackedLocation } from '../../domain/observation/tracked-location.ts';
+import { locateTrackedCluster } from '../../domain/observation/tracked-location.ts';
+import { isConfirmed, trackCondition } from '../../domain/planner/memory.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
-import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
-import { fetchListing } from '../observation/cluster-facts.ts';
-import { probeCluster } from '../observation/cluster-lookup.ts';
-import { needsSecondObservation } from '../observation/debounce.ts';
+import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByName } from '../ocp-lookup.ts';
-import { trackCondition } from '../time.ts';
 import { findTrackedCluster, syncTrackedClusters, trackMissingClusters } from './cluster-recorder.ts';
 
 const CHECK_CONCURRENCY = 4;
@@ -88,25 +82,29 @@ function toLastKnownObservation({ locations }: TrackedCluster): ObservedCluster 
  */
 async function checkClusters(engine: EngineContext, clusters = engine.trackedClusters.list()): Promise<void> {
   if (clusters.length === 0) return;
-  const listings = await Promise.all(engine.ocps.map((ocp) => fetchListingForCheck(engine, ocp, clusters)));
-  const check = async (tracked: TrackedCluster) => {
-    const result = await observeTrackedCluster(engine, tracked, listings).catch((error: unknown) =>
-      engine.internalErrors.report('follow-up check', error),
-    );
+  const { stalledPollMs, retryDelayMs } = engine.timeouts;
+  const ocps = engine.ocps.map(({ name }) => {
+    const isNeeded = clusters.some(({ locations }) => locations[name] !== false);
+    return { ocp: name, timeoutMs: isNeeded ? stalledPollMs : retryDelayMs };
+  });
+  const reportError = (error: unknown) => void engine.internalErrors.report('follow-up check', error);
+  const located = await evaluate(engine, (snapshot) =>
+    readEach(clusters, (tracked) => locateTrackedCluster(snapshot, ocps, tracked)),
+  ).catch(reportError);
+  const check = async (tracked: TrackedCluster, location: TrackedLocation | undefined) => {
+    const result = location && (await addBackups(engine, tracked, location).catch(reportError));
     // If the record has changed while the OCPs were read, the result may predate a takeover.
     if (result === undefined || !engine.trackedClusters.list().includes(tracked)) return;
-    const { locations, ...probe } = result;
+    const { locations, isListEmpty, ...probe } = result;
     const cached = engine.followUpCache.get(tracked.id);
     const isUnexpected = Object.entries(locations).some(
       ([name, isManaged]) => isManaged !== (tracked.locations[name] ?? isManaged),
     );
+    const checkedAt = engine.monotonicClock.now().getTime();
     const unconfirmed = isUnexpected
-      ? trackCondition(engine, JSON.stringify(locations), cached.unconfirmed)
+      ? trackCondition(JSON.stringify(locations), checkedAt, cached.unconfirmed)
       : undefined;
-    const isListEmpty = listings.some(
-      (listing) => tracked.locations[listing.ocp] && 'clusters' in listing && listing.clusters.length === 0,
-    );
-    if (needsSecondObservation(engine, unconfirmed, isListEmpty)) {
+    if (!isConfirmed(unconfirmed, checkedAt, { timeouts: engine.timeouts, isListEmpty })) {
       engine.followUpCache.setUnconfirmed(tracked.id, unconfirmed);
       return;
     }
@@ -125,7 +123,7 @@ async function checkClusters(engine: EngineContext, clusters = engine.trackedClu
     engine.followUpCache.setConfirmed(tracked.id, probe, engine.clock.now());
   };
   await new PQueue({ concurrency: CHECK_CONCURRENCY }).addAll(
-    clusters.map((tracked) => () => check(tracked)),
+    clusters.map((tracked, index) => () => check(tracked, located?.[index])),
   );
 }
 
@@ -199,67 +197,13 @@ export async function checkFollowUps(
   return hasUnconfirmed();
 }
 
-function fetchListingForCheck(
-  { timeouts }: Pick<EngineContext, 'timeouts'>,
-  ocp: OcpClient,
-  clusters: readonly TrackedCluster[],
-): Promise<OcpListing> {
-  const isNeeded = clusters.some(({ locations }) => locations[ocp.name] !== false);
-  return fetchListing(ocp, isNeeded ? timeouts.stalledPollMs : timeouts.retryDelayMs);
-}
-
-/** Observes a tracked cluster in all OCPs. Returns `undefined` if none manages it and some are inconclusive. */
-async function observeTrackedCluster(
+async function addBackups(
   engine: EngineContext,
   tracked: TrackedCluster,
-  listings: readonly OcpListing[],
+  { record, ...location }: TrackedLocation,
 ) {
-  const probes = await Promise.all(listings.map((listing) => probeTrackedCluster(engine, tracked, listing)));
-  const managing = probes.filter(({ isManaged }) => isManaged === true);
-  // An OCP that has been removed from the settings may still manage the cluster.
-  const wasProbed = (name: string) => !tracked.locations[name] || listings.some(({ ocp }) => ocp === name);
-  const isCertain =
-    probes.every(({ isManaged }) => isManaged !== undefined) &&
-    Object.keys(tracked.locations).every(wasProbed);
-  if (managing.length === 0 && !isCertain) return undefined;
-  const conclusive = probes.flatMap(({ ocp, isManaged }) =>
-    isManaged === undefined ? [] : [[ocp.name, isManaged] as const],
-  );
-  const locations = { ...tracked.locations, ...Object.fromEntries(conclusive) };
-  const ocps = managing.map(({ ocp }) => ocp.name);
-  const [soleManager, ...others] = managing;
-  if (soleManager?.record === undefined || others.length > 0) return { locations, ocps, isCertain };
-  const { ocp, record } = soleManager;
-  const isBusy = !hasStableStatus(record);
-  const backups = toObservedBackups(tracked, await ocp.fetchBackups(record.id, true));
-  const neighbors = ocp.name === tracked.source ? [] : listNeighbors(tracked, listings);
-  return { locations, ocps, isCertain, isBusy, neighbors, backups };
-}
-
-function listNeighbors(
-  { source, addresses, ...tracked }: TrackedCluster,
-  listings: readonly OcpListing[],
-): readonly string[] {
-  const sharesHost = (cluster: ClusterSummary) =>
-    cluster.ocp === source && cluster.addresses.some((address) => addresses.includes(address));
-  return listManagedClusters(listings)
-    .filter(sharesHost)
-    .map(getClusterKey)
-    .filter((key) => key !== getClusterKey(tracked));
-}
-
-/**
- * Probes one OCP. If it is unreadable, `isManaged` is `undefined`, unless the OCP is already known not to
- * manage the cluster: it may have been decommissioned since.
- */
-async function probeTrackedCluster(engine: EngineContext, tracked: TrackedCluster, listing: OcpListing) {
-  const ocp = getOcpByName(engine, listing.ocp);
-  const probe = 'clusters' in listing ? await probeCluster(ocp, listing.clusters, tracked) : undefined;
-  const fallback = {
-    record: undefined,
-    isManaged: tracked.locations[ocp.name] === false ? false : undefined,
-  };
-  return { ocp, ...(probe ?? fallback) };
+  const report = record && (await getOcpByName(engine, record.ocp).fetchBackups(record.id, true));
+  return { ...location, backups: report && toObservedBackups(tracked, report) };
 }
 
 function toObservedBackups(

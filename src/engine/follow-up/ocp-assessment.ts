@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { getClusterKey, listManagedClusters } from '../../domain/cluster/cluster.ts';
 import { partitionByEligibility } from '../../domain/cluster/selection.ts';
 import { isMetadataCluster, type TrackedCluster } from '../../domain/follow-up/cluster-record.ts';
@@ -5,32 +6,44 @@ import { listCredentialImports } from '../../domain/follow-up/credential-import.
 import type { DecommissionAssessment } from '../../domain/follow-up/decommission.ts';
 import {
   assessDecommission,
-  isLocationOutdated,
   listRemainingResources,
   mayReturnToOcp,
 } from '../../domain/follow-up/decommission.ts';
+import { readListing } from '../../domain/observation/presence.ts';
+import type { Snapshot } from '../../domain/observation/snapshot.ts';
+import { read, readEach } from '../../domain/observation/snapshot.ts';
+import { isLocationOutdated } from '../../domain/observation/tracked-location.ts';
 import type { ClusterFollowUps } from '../../domain/status/follow-up-status.ts';
 import { COMMAND_TIMEOUT_MS } from '../../ports/engine.ts';
 import type { OcpClient } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
-import { fetchListings } from '../observation/cluster-facts.ts';
+import { evaluate } from '../observation/snapshot-reader.ts';
 import { loadOpenRequests } from '../request/request-lookup.ts';
 import { listClusterFollowUps, recheckClusters } from './follow-up-checker.ts';
 
 /** Reads what is left in an OCP, and decides whether it can be decommissioned. */
 export async function assessOcp(engine: EngineContext, ocp: OcpClient): Promise<DecommissionAssessment> {
-  const [clusters, resources, listings] = await Promise.all([
-    ocp.listClusters(),
+  const ocps = engine.ocps.map(({ name }) => ({
+    ocp: name,
+    timeoutMs: name === ocp.name ? undefined : COMMAND_TIMEOUT_MS,
+  }));
+  const readLocations = (snapshot: Snapshot) => {
+    const fromHere = engine.trackedClusters.list().filter(({ source }) => source === ocp.name);
+    return {
+      listings: readEach(ocps, (source) => readListing(snapshot, source)),
+      clusters: read(snapshot, { kind: 'clusters', ocp: ocp.name }),
+      outdated: readEach(fromHere, (tracked) =>
+        isLocationOutdated(snapshot, ocps, tracked) ? [tracked] : [],
+      ).flat(),
+    };
+  };
+  const [{ listings, clusters, outdated }, resources] = await Promise.all([
+    evaluate(engine, readLocations),
     ocp.fetchResources(),
-    fetchListings(engine, COMMAND_TIMEOUT_MS),
   ]);
-  const freshListings = [
-    { ocp: ocp.name, clusters },
-    ...listings.filter((listing) => listing.ocp !== ocp.name),
-  ];
-  const isOutdated = (tracked: TrackedCluster) =>
-    tracked.source === ocp.name && isLocationOutdated(tracked, freshListings);
-  await recheckClusters(engine, engine.trackedClusters.list().filter(isOutdated));
+  await recheckClusters(engine, outdated);
+  const isOutdated = ({ id, locations }: TrackedCluster) =>
+    outdated.some((before) => before.id === id && isDeepStrictEqual(before.locations, locations));
   const managedElsewhere = listManagedClusters(listings).filter((cluster) => cluster.ocp !== ocp.name);
   const trackedClusters = engine.trackedClusters.list();
   const remaining = listRemainingResources(clusters, resources, [...managedElsewhere, ...trackedClusters]);

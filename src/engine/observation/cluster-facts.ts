@@ -1,97 +1,48 @@
-/** Reads the data that the preflight checks need from the OCPs. */
-import PQueue from 'p-queue';
-import { getClusterKey, hasStableStatus, isMovedOut, type OcpListing } from '../../domain/cluster/cluster.ts';
+/** Reads what the form and the lists show about clusters. */
+
+import type { ClusterSummary, OcpListing } from '../../domain/cluster/cluster.ts';
+import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
 import { groupWithStandbys, MAX_CLUSTERS_PER_REQUEST } from '../../domain/cluster/selection.ts';
-import { isMetadataCluster } from '../../domain/follow-up/cluster-record.ts';
+import { readClusterFacts } from '../../domain/observation/cluster-facts.ts';
+import { readListing } from '../../domain/observation/presence.ts';
+import { read, readEach } from '../../domain/observation/snapshot.ts';
 import { PreconditionError } from '../../ports/errors.ts';
-import { toFailure } from '../../ports/failure-mapping.ts';
-import { type OcpClient, withOcpTimeout } from '../../ports/ocp-client.ts';
 import type { EngineContext } from '../context.ts';
-import { fetchCurrentTask } from './cluster-lookup.ts';
+import { evaluate } from './snapshot-reader.ts';
 
 /**
- * Reads everything that the preflight checks need to know about a cluster.
+ * Reads the facts of an OCP's clusters with these keys, grouped into migrations, unless they exceed a request's limit.
  *
- * @throws {PreconditionError} If the OCP no longer lists the cluster.
+ * @throws {OcpError} If that OCP cannot be read.
+ * @throws {PreconditionError} If a cluster has just disappeared.
  */
-export async function fetchClusterFacts(engine: EngineContext, ocp: OcpClient, clusterId: number) {
-  const [cluster, hasMoveOutOptions, listings] = await Promise.all([
-    ocp.fetchCluster(clusterId),
-    ocp.hasMoveOutOptions(),
-    Promise.all(engine.ocps.map((configured) => fetchListingWithHosts(configured, Number.POSITIVE_INFINITY))),
-  ]);
-  if (cluster === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp: ocp.name } });
-  const {
-    strategies,
-    unreadable: unreadBackups,
-    standbyTenants = [],
-    tenantNames,
-  } = await ocp.fetchBackups(clusterId);
-  const task = hasStableStatus(cluster) ? undefined : await fetchCurrentTask(ocp, cluster);
-  return {
-    cluster,
-    task,
-    hasMoveOutOptions,
-    isMetadataCluster: isMetadataCluster(engine.trackedClusters.list(), cluster),
-    listings,
-    unreadBackups,
-    // The settings are left out, because they may contain storage keys.
-    backupStrategies: strategies.map(({ scope, isKeyMissing, hasSeparateLogStorage }) => ({
-      scope,
-      isKeyMissing,
-      hasSeparateLogStorage,
-    })),
-    standbyTenants,
-    tenantNames,
-  };
-}
-
-/** Reads the facts of the clusters with these keys, grouped into migrations, unless they exceed a request's limit. */
-export async function fetchSelectedFacts(
+export function fetchSelectedFacts(
   engine: EngineContext,
-  ocp: OcpClient,
+  ocp: string,
   keys: readonly string[],
   withStandbys: boolean,
 ) {
-  const listed = (await ocp.listClusters()).filter((cluster) => !isMovedOut(cluster));
-  const named = keys.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
-  const selected = groupWithStandbys(named, withStandbys ? listed : []);
-  if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) return { tooMany: selected.flat() };
-  const migrations = await new PQueue({ concurrency: 4 }).addAll(
-    selected.map(
-      (migration) => () => Promise.all(migration.map(({ id }) => fetchClusterFacts(engine, ocp, id))),
-    ),
-  );
-  return { migrations };
+  const sources = {
+    ocps: engine.ocps.map(({ name }) => ({ ocp: name })),
+    trackedClusters: engine.trackedClusters.list(),
+  };
+  return evaluate(engine, (snapshot) => {
+    const listed = read(snapshot, { kind: 'clusters', ocp }).filter((cluster) => !isMovedOut(cluster));
+    const named = keys.flatMap((key) => listed.filter((cluster) => getClusterKey(cluster) === key));
+    const selected = groupWithStandbys(named, withStandbys ? listed : []);
+    if (selected.flat().length > MAX_CLUSTERS_PER_REQUEST) return { tooMany: selected.flat() };
+    const requireFacts = (cluster: ClusterSummary) => {
+      const facts = readClusterFacts(snapshot, sources, cluster);
+      if (facts === undefined) throw new PreconditionError({ cause: { code: 'not-listed', ocp } });
+      return facts;
+    };
+    return { migrations: readEach(selected, (migration) => readEach(migration, requireFacts)) };
+  });
 }
 
 /** Lists the clusters of all configured OCPs in parallel. One that fails or times out is reported as unreadable. */
-export function fetchListings(
-  { ocps }: Pick<EngineContext, 'ocps'>,
-  timeoutMs = Number.POSITIVE_INFINITY,
-): Promise<OcpListing[]> {
-  return Promise.all(ocps.map((ocp) => fetchListing(ocp, timeoutMs)));
-}
-
-/** Lists an OCP's clusters. An operational error or a timeout yields an unreadable listing instead of throwing. */
-export async function fetchListing(ocp: OcpClient, timeoutMs: number): Promise<OcpListing> {
-  try {
-    return { ocp: ocp.name, clusters: await withOcpTimeout(ocp.name, ocp.listClusters(), timeoutMs) };
-  } catch (error) {
-    return { ocp: ocp.name, unreadable: toFailure(error) };
-  }
-}
-
-/** Reads an OCP's clusters and hosts, as the host classification needs them. If either read fails, the OCP is unreadable. */
-export async function fetchListingWithHosts(ocp: OcpClient, timeoutMs: number): Promise<OcpListing> {
-  try {
-    const lists = Promise.all([ocp.listClusters(), ocp.listHosts()]);
-    const [clusters, hosts] = await withOcpTimeout(ocp.name, lists, timeoutMs);
-    // A managed cluster has hosts, so this list is incomplete.
-    if (hosts.length === 0 && clusters.some(hasStableStatus))
-      return { ocp: ocp.name, unreadable: { cause: { code: 'empty-host-list', ocp: ocp.name } } };
-    return { ocp: ocp.name, clusters, hosts };
-  } catch (error) {
-    return { ocp: ocp.name, unreadable: toFailure(error) };
-  }
+export function fetchListings(engine: EngineContext, timeoutMs: number): Promise<OcpListing[]> {
+  return evaluate(engine, (snapshot) =>
+    readEach(engine.ocps, ({ name }) => readListing(snapshot, { ocp: name, timeoutMs })),
+  );
 }

@@ -1,24 +1,24 @@
 /** Handles a user's action on a request: observes the OCPs if the action requires it, and stores the decision. */
 
-import type { CurrentLocations } from '../../domain/actions/actions.ts';
 import { ACTIONS, needsOcpCheck } from '../../domain/actions/actions.ts';
 import type { ActionDecision } from '../../domain/actions/decision.ts';
 import { type ActionInput, type Denial, decideAction } from '../../domain/actions/decision.ts';
 import type { Actor } from '../../domain/actions/permissions.ts';
 import { checkPermission } from '../../domain/actions/permissions.ts';
 import { findTakeoverNeedingInput } from '../../domain/actions/recovery.ts';
-import { findCompetingOcp } from '../../domain/migration/migration.ts';
+import { readEach } from '../../domain/observation/snapshot.ts';
+import { observeForAction } from '../../domain/planner/action-observation.ts';
 import { getApprovalDeadline } from '../../domain/request/deadlines.ts';
 import type { ActionKind } from '../../domain/request/events.ts';
 import type { MigrationRequest } from '../../domain/request/request.ts';
 import type { RequestSecrets } from '../../domain/request/secrets.ts';
 import { deriveTakeoverPrompts } from '../../domain/request/takeover-prompts.ts';
-import { sortBy } from '../../lib/sorting.ts';
 import type { ActionPreparation, ActionResult } from '../../ports/engine.ts';
 import { fetchActor } from '../../ports/slack.ts';
-import { createObservationContext, type EngineContext } from '../context.ts';
+import { type EngineContext, getMemory } from '../context.ts';
 import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
-import { observeForAction } from '../observation/observer.ts';
+import { createPlannerContext, saveMemory } from '../migration/reconciler.ts';
+import { evaluate } from '../observation/snapshot-reader.ts';
 import { getOcpByRole } from '../ocp-lookup.ts';
 import { addSecrets, loadRequestSecrets } from '../secrets/request-secrets.ts';
 import { getRequestStatus } from '../status-reader.ts';
@@ -72,20 +72,16 @@ export async function handleAction(
   secrets?: RequestSecrets,
 ): Promise<ActionResult> {
   const [actor, stored] = await Promise.all([fetchActor(engine, userId), requireRequest(engine, requestId)]);
-  let observed: readonly number[] = [];
-  return appendEvents<Denial>(engine, stored, {
+  const result = await appendEvents<Denial>(engine, stored, {
     actor: userId,
     async decide(request) {
       const decision = await decideOnFreshData(engine, request, action, actor);
       // The secrets are saved only now, so that a denied action does not replace earlier ones.
       if ('events' in decision && secrets !== undefined)
         await addSecrets(engine.secretStore, requestId, secrets);
-      observed = ACTIONS[action.kind].listObserved?.(request) ?? [];
       return decision;
     },
     async onStored(request) {
-      for (const index of observed)
-        engine.runtimeStates.get(requestId, index).sightings = request.migrations[index]?.sightings;
       // After a hand-off, follow-ups are checked right away so that the thread can list them.
       if (action.kind === 'hand-off')
         // The decision is already stored, so an error here must not make the click look failed.
@@ -95,6 +91,9 @@ export async function handleAction(
           );
     },
   });
+  // A concurrent change may have denied the action after its secrets were saved, and they may be unneeded by now.
+  if (result.denial !== undefined && secrets !== undefined) engine.scheduler.enqueue(requestId);
+  return result;
 }
 
 async function decideOnFreshData(
@@ -140,36 +139,16 @@ export async function findUnreachableOcps(
   return [...locationsByIndex.values()].flatMap(({ unreachableOcps = [] }) => unreachableOcps);
 }
 
-/** Observes the migrations that an action affects: where their clusters are, and which is currently the primary. */
+/** Observes the migrations that an action affects. What that shows is remembered, like any other observation. */
 async function fetchCurrentLocations(engine: EngineContext, request: MigrationRequest, kind: ActionKind) {
-  const observeMigrationAt = async (index: number): Promise<readonly [number, CurrentLocations]> => {
-    const migration = request.migrations[index];
-    if (migration === undefined) return [index, { locations: {}, clusters: [] }];
-    const context = createObservationContext(engine, request, index, migration);
-    const {
-      locations,
-      clusterSummaries,
-      inconclusiveOcps = [],
-      isUnconfirmed = false,
-    } = await observeForAction(context);
-    context.runtime.inconclusiveOcps = inconclusiveOcps;
-    const [lastCluster = ''] = migration.clusters.slice(-1);
-    // If no OCP lists them, only a `primary-first` rejection shows that the roles have changed.
-    // A wrong guess is harmless: it only changes the order, and each takeover must still pass its precheck.
-    const isStandby = (key: string) =>
-      clusterSummaries[key]?.type === 'STANDBY' ||
-      (key === lastCluster && migration.history.stall?.failure?.kind === 'primary-first');
-    const clusters = sortBy(migration.clusters, (key) => Number(!isStandby(key)));
-    const competingRole = findCompetingOcp(migration, kind);
-    const receivingOcp = competingRole === 'source' ? request.spec.target : request.spec.source;
-    const unreachableOcps =
-      competingRole === undefined ? [] : inconclusiveOcps.filter((ocp) => ocp !== receivingOcp);
-    const { operation } = migration;
-    const isOperationOcpUnreachable =
-      operation.kind !== 'none' &&
-      unreachableOcps.includes(getOcpByRole(engine, request, operation.intent.ocp).name);
-    return [index, { locations, clusters, isUnconfirmed, unreachableOcps, isOperationOcpUnreachable }];
-  };
   const indexes = ACTIONS[kind].listObserved?.(request) ?? [];
-  return new Map(await Promise.all(indexes.map(observeMigrationAt)));
+  const results = await evaluate(engine, (snapshot) =>
+    readEach(indexes, (index) => {
+      const context = createPlannerContext(engine, { request, snapshot }, index);
+      return { index, ...observeForAction(context, kind) };
+    }),
+  );
+  for (const { index, memory } of results)
+    saveMemory(engine, request, index, { ...getMemory(engine, request.id, index), ...memory });
+  return new Map(results.map(({ index, current }) => [index, current]));
 }

@@ -44,7 +44,7 @@ export async function reconcileRequest(engine: EngineContext, requestId: string)
 /** Archives an ended request once its card and thread are up to date and its daily reminders have ended. */
 async function archiveWhenDone(engine: EngineContext, request: MigrationRequest): Promise<Date | undefined> {
   const { id } = request;
-  engine.runtimeStates.delete(id);
+  engine.memories.delete(id);
   engine.durationHistory.record(request);
   const cursor = await engine.requestStore.loadCursor(id);
   if (!isPublished(request, cursor)) return getTimeAfter(engine, engine.timeouts.stalledPollMs);

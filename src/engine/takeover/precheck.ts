@@ -1,9 +1,9 @@
 /** Runs an OCP's takeover precheck, and interprets its result. */
-import { getClusterKey, isMovedOut } from '../../domain/cluster/cluster.ts';
-import { listLinkedProxies } from '../../domain/cluster/cluster-plan.ts';
+import { getClusterKey } from '../../domain/cluster/cluster.ts';
 import type { ClusterSpec } from '../../domain/cluster/cluster-spec.ts';
 import type { PrecheckResult, PrecheckStage, TakeoverParams } from '../../domain/cluster/precheck.ts';
 import {
+  explainStaleRecord,
   findMissingPassword,
   findPrecheckFailure,
   isConclusive,
@@ -12,9 +12,10 @@ import {
 } from '../../domain/cluster/precheck.ts';
 import type { Failure } from '../../domain/migration/failure.ts';
 import { type FailedCheck, isCredentialFailure } from '../../domain/migration/failure.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
 import { mergeSecrets, type RequestSecrets } from '../../domain/request/secrets.ts';
 import { type OcpClient, OcpError } from '../../ports/ocp-client.ts';
-import type { StepContext } from '../context.ts';
+import type { EngineContext } from '../context.ts';
 import { fetchProvidedPasswords } from '../secrets/password-provider.ts';
 import { addSecrets, deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
 
@@ -83,35 +84,8 @@ async function explainRejection(
   failure: Failure,
 ): Promise<FailedCheck> {
   if (failure.kind === 'record-exists')
-    return { failure: await explainStaleRecord(ocp, clusterSpec, failure) };
+    return { failure: explainStaleRecord(await ocp.listClusters(), clusterSpec, failure) };
   return { failure: { ...failure, ocp: ocp.name } };
-}
-
-/** If a stale cluster record caused the failure, adds that record to it as the cause. */
-export async function explainStaleRecord(
-  ocp: OcpClient,
-  clusterSpec: ClusterSpec,
-  failure: Failure,
-): Promise<Failure> {
-  if (failure.kind !== 'record-exists') return failure;
-  const record = (await ocp.listClusters()).find(
-    // A stale record may have lost its cluster ID, in which case OCP reports 0.
-    ({ name, obClusterId, status }) =>
-      name === clusterSpec.name &&
-      [0, clusterSpec.obClusterId].includes(obClusterId) &&
-      ['MOVED_OUT', 'TAKINGOVER'].includes(status),
-  );
-  if (record === undefined) return failure;
-  const proxies = isMovedOut(record) ? (listLinkedProxies([clusterSpec]) ?? []) : [];
-  const status = isMovedOut(record) ? 'moved-out' : 'taking-over';
-  const cluster = getClusterKey(clusterSpec);
-  // OCP's own words would only repeat the cause.
-  const { detail: _, ...classified } = failure;
-  return {
-    ...classified,
-    ocp: ocp.name,
-    cause: { code: 'stale-record', ocp: ocp.name, cluster, status, proxies },
-  };
 }
 
 /** Calls the precheck. A rejection becomes an invalid result, and an error with an unknown outcome is returned. */
@@ -136,7 +110,7 @@ async function fetchPrecheckResult(
  * @returns The parameters for the takeover, or why it is not possible.
  */
 export async function precheckWithStoredSecrets(
-  { engine, request }: Pick<StepContext, 'engine' | 'request'>,
+  { engine, request }: { readonly engine: EngineContext; readonly request: MigrationRequest },
   ocp: OcpClient,
   clusterSpec: ClusterSpec,
   stage?: PrecheckStage,

@@ -30,21 +30,22 @@ export function createListFetchers(api: OcpHttpClient) {
   };
 }
 
-/** Creates the `OcpClient` methods that read clusters and hosts from the given, possibly cached, lists. */
+/** Creates the `OcpClient` methods that read clusters and hosts from the possibly cached lists of a scope. */
 export function createClusterApi(
   api: OcpHttpClient,
-  lists: OcpListFetchers,
+  getLists: (scope?: object) => OcpListFetchers,
 ): Pick<OcpClient, 'listClusters' | 'fetchCluster' | 'listHosts'> {
   const { name: ocp } = api.connection;
   return {
-    async listClusters() {
-      const records = await lists.clusters();
+    async listClusters(scope) {
+      const records = await getLists(scope).clusters();
       return records.map((record) => toClusterSummary(ocp, record, records));
     },
-    async listHosts() {
-      return (await lists.hosts()).map((host) => ({ ...host, address: host.innerIpAddress }));
+    async listHosts(scope) {
+      return (await getLists(scope).hosts()).map((host) => ({ ...host, address: host.innerIpAddress }));
     },
-    async fetchCluster(id) {
+    async fetchCluster(id, scope) {
+      const lists = getLists(scope);
       // OCP documents the list endpoint, but not the one for a single cluster.
       const clusters = await lists.clusters();
       const record = clusters.find((cluster) => cluster.id === id);

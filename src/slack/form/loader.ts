@@ -64,12 +64,11 @@ export async function populateForm(
   const { userId, selection, values } = draft;
   const loading = { userId, selection, values };
   slack.modalSessions.set(viewId, loading);
-  const modal = await loadForm({ ...slack, engine: slack.engine.withCachedLists() }, draft, preloaded).catch(
-    (error: unknown) =>
-      renderNoticeModal(
-        `${SEVERITY_ICONS.error} *The form could not be loaded.*\n${escapeText(reportError(slack, 'form', error), 1_000)}`,
-        [],
-      ),
+  const modal = await loadForm(slack, draft, preloaded).catch((error: unknown) =>
+    renderNoticeModal(
+      `${SEVERITY_ICONS.error} *The form could not be loaded.*\n${escapeText(reportError(slack, 'form', error), 1_000)}`,
+      [],
+    ),
   );
   // A different session means that the user has made another choice or closed the modal meanwhile.
   if (slack.modalSessions.get(viewId) === loading) await updateModal(slack, viewId, modal);

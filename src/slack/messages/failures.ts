@@ -154,11 +154,17 @@ function describeCause(cause: FailureCause, { name, text }: Markup): string {
       return `${ocp} lists ${cluster}, but cannot reach any of its hosts.`;
     case 'task-missing':
       return `${ocp} lists ${cluster} as ${text(cause.status)}, but shows no task for it.`;
-    case 'claim-unconfirmed':
+    case 'cluster-busy':
+      return `${ocp} lists ${cluster} as ${text(cause.status)}.`;
+    case 'operation-unlisted':
+      return `${ocp} shows no task for Moveout's request yet.`;
+    case 'result-unlisted':
+      return `${ocp}'s cluster list does not show the result of its task yet.`;
+    case 'sighting-unresolved':
       return `${ocp} listed ${cluster} earlier, and has not confirmed whether it manages the cluster.`;
     case 'taken-over-elsewhere':
       return `Someone took ${cluster} over in ${ocp}.`;
     case 'unexpected-location':
-      return 'An OCP unexpectedly changed what it reports about the cluster. Moveout will check again in a minute.';
+      return `${ocp} unexpectedly changed what it reports about the cluster. Moveout acts on that only if it lasts.`;
   }
 }

@@ -129,10 +129,12 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
     allClear: ({ ocp }) => `Moveout has found out what happened to its request in OCP ${ocp}.`,
   },
   'listing-mismatch': {
-    describe: ({ operation, ocp }, { names }) => [
-      [
-        `The ${operation} task in OCP ${ocp} has finished, but OCP's cluster list ${operation === 'takeover' ? 'does not show the cluster as managed' : 'still shows the cluster'}.`,
-      ],
+    describe: ({ operation, ocp }, { names, detail }) => [
+      detail
+        ? [detail, 'The migration ends once the cluster is RUNNING, STOPPED or UNAVAILABLE.']
+        : [
+            `The ${operation} task in OCP ${ocp} has finished, but OCP's cluster list ${operation === 'takeover' ? 'does not show the cluster as managed' : 'still shows the cluster'}.`,
+          ],
       [
         `Check the state of ${names} in OCP ${ocp}. Moveout resumes as soon as the list is up to date. If that does not happen, ask OCP ${ocp}'s administrator.`,
       ],
@@ -142,6 +144,19 @@ const PROBLEM_TEXTS: { readonly [Code in ProblemCode]: ProblemWording<Code> } = 
   'ocp-unreachable': {
     describe: describeUnreachableOcp,
     allClear: ({ ocp }) => `OCP ${ocp} is responding again.`,
+  },
+  'ocp-inconclusive': {
+    describe: ({ ocp }, { source, clusters, names, detail, rollBackButton }) => [
+      [detail, `The migration of ${names} is waiting.`],
+      [
+        `Check ${names} in OCP ${ocp}'s console. Moveout resumes as soon as OCP ${ocp} gives a clear answer.`,
+        ocp !== source &&
+          clusters.some(isUnmanaged) &&
+          rollBackButton &&
+          `If it does not, click ${rollBackButton}.`,
+      ],
+    ],
+    allClear: ({ ocp }) => `OCP ${ocp} gives a clear answer again.`,
   },
   'non-ocp-failure': {
     describe: (_, { detail }) => [

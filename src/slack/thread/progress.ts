@@ -28,10 +28,8 @@ export async function syncProgress(thread: Thread, view: RequestView): Promise<v
   if (news.results.length === 0 && news.active === undefined) return retireMessage(thread, view);
 
   // A new message must not push an alert out of sight, so it waits for the all-clear or the decision.
-  const isAlerted =
-    news.results.length === 0 &&
-    news.active === record.active &&
-    hasOpenAlert(thread.getCursor(), news.active);
+  const isAlerted = news.results.length === 0 && hasOpenAlert(thread.getCursor(), news.active);
+  if (isAlerted && news.active !== record.active) return retireMessage(thread, view);
   const isEditable = (!record.isBuried || isAlerted) && !isFull(status, record.results);
   if (progressTs === undefined || !isEditable) {
     await retireMessage(thread, view);

@@ -43,13 +43,13 @@ async function readThrowingLine(stack: string): Promise<string | undefined> {
 }
 
 it('logs a reconciler bug with its source line, alerts users, fails /healthz, and recovers', async () => {
-  // Only observations have `isManaged`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
-  const script = `const { toSorted } = Array.prototype;
-    Array.prototype.toSorted = function (by) {
-      if ('isManaged' in Object(this[0])) ${THROW_STATEMENT};
-      return toSorted.call(this, by);
+  // Only an observation's reports have `presence`, so nothing but the reconciler breaks. SIGUSR2 ends the bug.
+  const script = `const { reduce } = Array.prototype;
+    Array.prototype.reduce = function (...args) {
+      if ('presence' in Object(this[0])) ${THROW_STATEMENT};
+      return reduce.apply(this, args);
     };
-    process.on('SIGUSR2', () => (Array.prototype.toSorted = toSorted));`;
+    process.on('SIGUSR2', () => (Array.prototype.reduce = reduce));`;
   const port = await findFreePort();
   const child = await startWithPreload(script, { MOVEOUT_METRICS_PORT: String(port) });
   const url = await child.waitForOutput(UI_URL);
@@ -57,7 +57,7 @@ it('logs a reconciler bug with its source line, alerts users, fails /healthz, an
   const card = await submitMoveOutForm(ada, 'payments');
   await clickCardAction(new UserDriver(url, 'U0GRACE'), card, 'approve');
 
-  expect(await readThrowingLine(await readLoggedStack(child))).toContain('toSorted');
+  expect(await readThrowingLine(await readLoggedStack(child))).toContain('reduce');
   await ada.waitForUpdate(card, /internal error/, { timeoutMs: 60_000 });
   const alert = await ada.waitForReply(card, /internal error/, { timeoutMs: 60_000 });
   expect(alert.text).toContain('<@U0ADA>');

@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { isUnmanaged } from '../../../src/domain/status/status.ts';
+import { getMemory } from '../../../src/engine/context.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import { createEngineHarness, type EngineHarness, summarizeState } from '../../support/engine-harness.ts';
 import { NO_RESPONSE } from '../../support/fault-injector.ts';
@@ -38,7 +39,7 @@ it.each([true, false])(
     stubEmptySource({ withHosts });
     for (const minutes of [3, 10]) {
       await reconcileForMinutes(id, minutes);
-      expect(harness.engine().runtimeStates.get(id, 0).locations).toEqual({ 'logistics:1005': 'unknown' });
+      expect(getMemory(harness.engine(), id, 0).locations).toEqual({ 'logistics:1005': 'unknown' });
       expect(await listUnmanaged(id)).toEqual([]);
     }
   },

@@ -5,7 +5,7 @@ import { getClusterKey } from '../../../src/domain/cluster/cluster.ts';
 import { runPreflight } from '../../../src/domain/cluster/preflight.ts';
 import { applyHostAdditionResult } from '../../../src/domain/follow-up/ocp-record.ts';
 import { listClusterFollowUps } from '../../../src/engine/follow-up/follow-up-checker.ts';
-import { fetchClusterFacts } from '../../../src/engine/observation/cluster-facts.ts';
+import { fetchSelectedFacts } from '../../../src/engine/observation/cluster-facts.ts';
 import { getRequestStatus } from '../../../src/engine/status-reader.ts';
 import type { SimulatedCluster } from '../../../src/simulators/ocp/state/schemas.ts';
 import {
@@ -47,10 +47,8 @@ it('blocks a metadata cluster once OCP has rejected its move-out, also after a r
   expect(summarizeState(request)).toBe('not-migrated');
   await harness.restart();
   expect(await listRequestableKeys(requestId)).toEqual([]);
-  const [hz] = harness.engine().ocps;
-  const clusters = await hz?.listClusters();
-  const id = clusters?.find(({ name }) => name === 'ocp_meta')?.id ?? 0;
-  const facts = hz && (await fetchClusterFacts(harness.engine(), hz, id));
+  const facts = (await fetchSelectedFacts(harness.engine(), 'hz', ['ocp_meta:1'], false))
+    .migrations?.[0]?.[0];
   expect(facts && runPreflight(facts, { together: [] }).map(({ level }) => level)).toEqual(['blocker']);
 });
 
@@ -190,7 +188,8 @@ describe('when the source goes offline after the move-out', () => {
       if (fault.kind === 'throws') throw fault.error;
     };
     harness.faults.inject('sh.takeOver', { kind: 'preceded', action: switchOffSource });
-    const { migrations } = await harness.run(id);
-    expect(migrations[0]?.history.stall).toMatchObject({ reason, failure: { ocp: 'sh' } });
+    const request = await harness.run(id);
+    expect(summarizeState(request)).toBe(reason);
+    expect(getRequestStatus(harness.engine(), request).problems).toMatchObject([{ ocp: 'sh' }]);
   });
 });

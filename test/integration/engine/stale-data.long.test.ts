@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getAvailableActions } from '../../../src/domain/actions/actions.ts';
 import { type ClusterSummary, getClusterKey } from '../../../src/domain/cluster/cluster.ts';
+import { getMemory } from '../../../src/engine/context.ts';
 import type { OcpSimulatorState } from '../../../src/simulators/ocp/state/state.ts';
 import {
   createEngineHarness,
@@ -20,7 +21,7 @@ beforeEach(async () => {
 });
 afterEach(() => harness.close());
 
-const getLocations = async (id: string) => harness.engine().runtimeStates.get(id, 0).locations;
+const getLocations = async (id: string) => getMemory(harness.engine(), id, 0).locations;
 const alterPaymentsSummary = (change: object) =>
   alterResponse<ClusterSummary[]>((listed) =>
     listed.map((cluster) => (getClusterKey(cluster) === PAYMENTS ? { ...cluster, ...change } : cluster)),
@@ -172,7 +173,15 @@ it("names the source's leftover cluster record when it blocks a rollback", async
   const id = await stallOnRejectedTakeover(harness);
   const listed = await harness.hz.ocp.listClusters();
   const spec = (await harness.loadRequest(id)).migrations[0]?.clusterSpecs[0];
-  const record = { ...spec, id: 2, obClusterId: 0, status: 'MOVED_OUT', standbys: [], addresses: [] };
+  const record = {
+    ...spec,
+    ocp: 'hz',
+    id: 2,
+    obClusterId: 0,
+    status: 'MOVED_OUT',
+    standbys: [],
+    addresses: [],
+  };
   harness.stubResponse('ocp.listClusters', () => [...listed, record], 999);
   harness.faults.inject('ocp.takeOver', rejectWith('It exists already.', 'record-exists'));
   await harness.provideSecrets(id);

@@ -30,7 +30,7 @@ const minutesSince = (start: Date) => (harness.now().getTime() - start.getTime()
 it('stalls the second migration on an unreachable target after the runtime state was lost', async () => {
   const id = await harness.submitApprovedMigration([['payments:1001'], ['loyalty:1007']]);
   const restart = () => {
-    harness.engine().runtimeStates.delete(id);
+    harness.engine().memories.delete(id);
     for (const call of ['listClusters', 'precheckTakeover'])
       harness.faults.inject(`sh.${call}`, NO_RESPONSE, 900);
   };
@@ -110,8 +110,9 @@ it('warns about a hanging rollback, without counting the time for which the task
   harness.advanceClock(3_600_000);
   await harness.click(id, 'U0GRACE', 'roll-back');
   expect(await loadProblemCodes(id)).toEqual([]);
-  await harness.tick(id);
-  harness.faults.inject('sh.fetchTask', hangTask('RUNNING', { isRollback: true }), 9999);
+  harness.beforeNextCall('sh.abortTask', () =>
+    harness.faults.inject('sh.fetchTask', hangTask('RUNNING', { isRollback: true }), 9999),
+  );
   const start = harness.now();
   await harness.run(id, () => minutesSince(start) > 11);
   expect(await loadProblemCodes(id)).toEqual(['slow-subtask']);

@@ -62,7 +62,8 @@ export async function followAdvice(world: World, request: MigrationRequest): Pro
 
 function chooseButton({ actions, problems, recommendedAction }: RequestStatus): ActionKind | undefined {
   const stall = problems.find(({ state }) => state === 'stalled');
-  const isRetryFutile = stall?.retriedAt !== undefined || stall?.code === 'ocp-unreachable';
+  const isRetryFutile =
+    stall?.retriedAt !== undefined || stall?.code === 'ocp-unreachable' || stall?.code === 'ocp-inconclusive';
   const preferences: readonly (ActionKind | undefined)[] = [
     // The old record has just been deleted.
     stall?.failure?.cause?.code === 'stale-record' ? 'retry' : undefined,

@@ -64,6 +64,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     status.recordsFailedTaskTruly,
     timing.reactsPromptly,
     timing.waitsTenMinutesForHosts,
+    timing.repeatsUnansweredDeletions,
     timing.givesBackupsFiveMinutes,
     timing.confirmsConsoleChanges,
     scheduling.startsOnlyWhenAllowed,
@@ -81,6 +82,7 @@ export const ENTRY_INVARIANTS: { readonly [Kind in EntryKind]?: readonly EntryIn
     secrets.keepsSecretsWhileNeeded,
     stalls.stallsOnlyForTrueReasons,
     stalls.clearsOnlyEndedOutages,
+    stalls.abandonsOnlyEndedTasks,
   ],
   post: [
     status.blamesOnlyFailingOcps,

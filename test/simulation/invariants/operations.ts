@@ -26,7 +26,7 @@ import {
 } from './history.ts';
 import type { Subject } from './subject.ts';
 
-type Write = Entry<'write'>;
+type WriteEntry = Entry<'write'>;
 
 /** The fields of OCP's request bodies that the invariants look at. */
 interface Body {
@@ -38,23 +38,23 @@ interface Body {
   readonly retainClusterInfo?: boolean;
 }
 
-const getBody = ({ body }: Write): Body => body ?? {};
+const getBody = ({ body }: WriteEntry): Body => body ?? {};
 
 /** Guarantee 1: a call that OCP may have executed is repeated only after an operator's decision. */
-export function sendsEachOperationOnce(write: Write, subject: Subject, world: World): boolean {
+export function sendsEachOperationOnce(write: WriteEntry, subject: Subject, world: World): boolean {
   if (write.call !== 'moveOut' && write.call !== 'takeOver') return true;
   return !wasSentSinceDecision(write, subject, world);
 }
 
 /** Each decision retries, skips, rolls back or aborts a task at most once, and nothing else does. */
-export function sendsEachRecoveryOnce(write: Write, subject: Subject, world: World): boolean {
+export function sendsEachRecoveryOnce(write: WriteEntry, subject: Subject, world: World): boolean {
   if (!write.path.includes('/tasks/')) return true;
   return (
     findLastPosition(subject, world, 'recovery-chosen') >= 0 && !wasSentSinceDecision(write, subject, world)
   );
 }
 
-function wasSentSinceDecision(write: Write, subject: Subject, world: World): boolean {
+function wasSentSinceDecision(write: WriteEntry, subject: Subject, world: World): boolean {
   const decision = findLastPosition(subject, world, 'recovery-chosen');
   return listWrites([subject.key], world, write.call).some(
     (earlier) => earlier !== write && earlier.path === write.path && earlier.position > decision,
@@ -62,7 +62,10 @@ function wasSentSinceDecision(write: Write, subject: Subject, world: World): boo
 }
 
 /** Guarantee 5: the intent is stored before the call, so that a crash cannot hide the call. */
-export function storesIntentFirst({ call, ocp }: Write, { key, migration: { operation } }: Subject): boolean {
+export function storesIntentFirst(
+  { call, ocp }: WriteEntry,
+  { key, migration: { operation } }: Subject,
+): boolean {
   if (call !== 'moveOut' && call !== 'takeOver') return true;
   return (
     operation.kind === 'sent' && operation.intent.cluster === key && OCP_BY_ROLE[operation.intent.ocp] === ocp
@@ -70,7 +73,7 @@ export function storesIntentFirst({ call, ocp }: Write, { key, migration: { oper
 }
 
 /** A takeover goes to the approved target, or to the source after an operator chose to roll back. */
-export function takesOverOnlyWhereChosen({ call, ocp }: Write, subject: Subject, world: World): boolean {
+export function takesOverOnlyWhereChosen({ call, ocp }: WriteEntry, subject: Subject, world: World): boolean {
   if (call !== 'takeOver') return true;
   const direction = listEvents(subject, world, 'recovery-chosen').findLast(
     ({ event }) => event.action === 'roll-back' || event.action === 'roll-forward',
@@ -80,7 +83,7 @@ export function takesOverOnlyWhereChosen({ call, ocp }: Write, subject: Subject,
 
 /** Guarantee 8: Moveout takes no cluster over that it knew, or could have known, to be in another OCP. */
 export function neverCausesTwoManagers(
-  { call, ocp, before }: Write,
+  { call, ocp, before }: WriteEntry,
   subject: Subject,
   world: World,
 ): boolean {
@@ -99,7 +102,7 @@ export function neverCausesTwoManagers(
 
 /** Guarantee 3: no cluster moves out before the requester has the credentials of its whole migration. */
 export function deliversCredentialsFirst(
-  { call }: Write,
+  { call }: WriteEntry,
   { key, request, migration }: Subject,
   world: World,
 ): boolean {
@@ -110,7 +113,7 @@ export function deliversCredentialsFirst(
 }
 
 /** Requirement 7: the credentials are exported with the requester's key, and only once. */
-export function exportsCredentialsOnce(write: Write, { key }: Subject, world: World): boolean {
+export function exportsCredentialsOnce(write: WriteEntry, { key }: Subject, world: World): boolean {
   if (write.call !== 'export') return true;
   const isRepeat = listWrites([key], world, 'export').some(
     (other) => other !== write && other.cluster === write.cluster,
@@ -129,7 +132,7 @@ export function hasReceivedFile(key: string, { journal }: World): boolean {
 }
 
 /** Before a migration's first move-out, the target's precheck has run for its clusters in this attempt. */
-export function prechecksBeforeMoveOut(write: Write, subject: Subject, world: World): boolean {
+export function prechecksBeforeMoveOut(write: WriteEntry, subject: Subject, world: World): boolean {
   const { clusters } = subject.migration;
   if (write.call !== 'moveOut' || subject.request.spec.target === undefined) return true;
   if (listWrites(clusters, world, 'moveOut').length > 1 || isResending(subject, world)) return true;
@@ -146,7 +149,7 @@ export function prechecksBeforeMoveOut(write: Write, subject: Subject, world: Wo
 }
 
 /** The precheck has passed through the same host since the last move-out or takeover of the cluster. */
-export function prechecksBeforeTakeover(write: Write, { key }: Subject, world: World): boolean {
+export function prechecksBeforeTakeover(write: WriteEntry, { key }: Subject, world: World): boolean {
   if (write.call !== 'takeOver') return true;
   const previous = world.journal
     .list('write')
@@ -158,21 +161,21 @@ export function prechecksBeforeTakeover(write: Write, { key }: Subject, world: W
 }
 
 /** An abort is irreversible, so a takeover in the target is aborted only after the source has run its precheck. */
-export function prechecksBeforeAbort(write: Write, subject: Subject, world: World): boolean {
+export function prechecksBeforeAbort(write: WriteEntry, subject: Subject, world: World): boolean {
   if (write.call !== 'abort' || write.ocp !== 'sh') return true;
   const decision = findLastPosition(subject, world, 'recovery-chosen');
   return listPrechecks(subject.key, 'hz', decision, world).at(-1)?.outcome === 'accepted';
 }
 
 /** Lists the prechecks that an OCP has run, including those that objected, as a standby's does before its primary arrives. */
-function listPrechecks(key: string, ocp: string, afterPosition: number, world: World): Write[] {
+function listPrechecks(key: string, ocp: string, afterPosition: number, world: World): WriteEntry[] {
   return listWrites([key], world, 'takeOverPreCheck').filter(
     (precheck) => precheck.ocp === ocp && precheck.outcome !== 'unknown' && precheck.position > afterPosition,
   );
 }
 
 /** The target takes no cluster of a migration over until all of them have left the source. */
-export function movesAllOutFirst({ call, ocp, before }: Write, subject: Subject, world: World): boolean {
+export function movesAllOutFirst({ call, ocp, before }: WriteEntry, subject: Subject, world: World): boolean {
   const { migration } = subject;
   // An operator may continue without a source that became unreachable during a move-out or a rollback.
   const isWaived = listEvents(subject, world, 'recovery-chosen').some(
@@ -185,7 +188,7 @@ export function movesAllOutFirst({ call, ocp, before }: Write, subject: Subject,
 
 /** Requirement 10: a primary moves out only after its standbys. */
 export function movesStandbysFirst(
-  { call, before }: Write,
+  { call, before }: WriteEntry,
   { key, migration }: Subject,
   world: World,
 ): boolean {
@@ -197,7 +200,7 @@ export function movesStandbysFirst(
 
 /** Requirement 5: the target takes a cluster over only after its online hosts have left the source. */
 export function deletesHostsBeforeTakeover(
-  { call, ocp, before }: Write,
+  { call, ocp, before }: WriteEntry,
   subject: Subject,
   world: World,
 ): boolean {
@@ -255,7 +258,7 @@ function wasOfflineInForm({ migration }: Subject, address: string): boolean {
 }
 
 /** Requirements 3 and 4: a host is deleted only if that was approved, and nothing else runs on it. */
-export function deletesOnlyApprovedIdleHosts(write: Write, subject: Subject, world: World): boolean {
+export function deletesOnlyApprovedIdleHosts(write: WriteEntry, subject: Subject, world: World): boolean {
   const { deleteHostIds = [], hostIdList = deleteHostIds } = getBody(write);
   const { key } = subject;
   const sharedAt =
@@ -314,8 +317,11 @@ export function reportsTrueOutcome(
   return isTrue || wasConsoleUsed([key], world, now() - getRaceWindowMs(world) - MINUTE);
 }
 
-/** The deletion of a host is requested once, and once more if it has been offline. A crash may repeat the request. */
-export function requestsEachDeletionOnce(write: Write, subject: Subject, world: World): boolean {
+/**
+ * The deletion of a host is requested once, and once more if it has been offline. A request whose outcome is unknown,
+ * as after a crash, is repeated at most three times, a minute apart.
+ */
+export function requestsEachDeletionOnce(write: WriteEntry, subject: Subject, world: World): boolean {
   if (
     write.call !== 'batchDelete' ||
     findChangeTime(world, subject.key, 'host-down', 'first-host-down') !== undefined
@@ -327,13 +333,16 @@ export function requestsEachDeletionOnce(write: Write, subject: Subject, world: 
     ...world.journal.list('console'),
   ];
   const since = Math.max(startedAt, ...moveOuts.map(({ at }) => at));
-  const isRepeat = (other: Write) =>
+  const isRepeat = (other: WriteEntry) =>
     other !== write && other.at > since && isDeepStrictEqual(other.body, write.body);
-  return world.faults.list('storage', since).length > 0 || !world.journal.list('write').some(isRepeat);
+  const earlier = world.journal.list('write').filter(isRepeat);
+  const mayRepeat = ({ outcome, at }: WriteEntry) =>
+    (outcome === 'unknown' || world.faults.list('storage', at).length > 0) && at <= now() - MINUTE;
+  return earlier.length <= 3 && earlier.every(mayRepeat);
 }
 
 /** From V4.3.5 on, the move-out skips exactly the hosts that are offline. */
-export function skipsOfflineHosts(write: Write, subject: Subject, world: World): boolean {
+export function skipsOfflineHosts(write: WriteEntry, subject: Subject, world: World): boolean {
   const { key } = subject;
   if (
     write.call !== 'moveOut' ||
@@ -355,7 +364,7 @@ export function skipsOfflineHosts(write: Write, subject: Subject, world: World):
 }
 
 /** Moveout never does more than was approved: no migration starts while a preflight check or the precheck blocks. */
-export function startsOnlyWithoutBlocker(write: Write, subject: Subject, world: World): boolean {
+export function startsOnlyWithoutBlocker(write: WriteEntry, subject: Subject, world: World): boolean {
   const {
     migration: { clusters },
     request: { spec },
@@ -393,7 +402,7 @@ export function startsOnlyWithoutBlocker(write: Write, subject: Subject, world: 
 
 /** The source keeps the address of a primary for its OBProxies if that was approved, and the takeover gets their password. */
 export function keepsProxiesWorking(
-  write: Write,
+  write: WriteEntry,
   { key, request: { spec } }: Subject,
   world: World,
 ): boolean {
@@ -409,7 +418,7 @@ export function keepsProxiesWorking(
 
 /** A failed task gets the call that the operator chose. Only a takeover that cannot be rolled back is aborted. */
 export function recoversTasksAsChosen(
-  { call, path, ocp, before }: Write,
+  { call, path, ocp, before }: WriteEntry,
   subject: Subject,
   world: World,
 ): boolean {

@@ -6,7 +6,13 @@ import type { World } from '../world/world.ts';
 import { getIdleMs, hadOcpFault, wasConsoleUsed } from './history.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-const SELF_HEALING_CODES = ['ocp-unreachable', 'non-ocp-failure', 'listing-mismatch', 'hosts-unreadable'];
+const SELF_HEALING_CODES = [
+  'ocp-unreachable',
+  'ocp-inconclusive',
+  'non-ocp-failure',
+  'listing-mismatch',
+  'hosts-unreadable',
+];
 
 /** Whether a problem ends without an operator once its cause is gone. */
 export function isSelfHealing({ state, code, failure }: Problem): boolean {

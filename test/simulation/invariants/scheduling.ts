@@ -137,9 +137,8 @@ export function runsOneMigrationAtATime(entry: Stored, subject: Subject, world: 
 export function startsOnlyAtPermittedTimes(entry: Stored, subject: Subject, world: World): boolean {
   if (!isStart(entry, subject, world) || wasClockSet(world)) return true;
   const startedAt = Date.parse(entry.event.at);
-  // Moveout reads the cluster's tasks in the source between its last look at the clock and the intent.
-  const raceMs = hadOcpFault(world, now() - MINUTE, { ocp: 'hz' }) ? getRaceWindowMs(world) : SECOND;
-  return [startedAt, startedAt - raceMs].some((time) => isPermitted(time, subject, world));
+  // Moveout saves the backup strategies between its last look at the clock and the intent.
+  return [startedAt, startedAt - SECOND].some((time) => isPermitted(time, subject, world));
 }
 
 /** For each calendar, the times of day (UTC) at which off-peak migrations may start. */

@@ -138,6 +138,17 @@ function hasLeftNoTrace(subject: Subject, world: World): boolean {
   return write?.outcome === 'unknown' || wasKilled(world, at) || world.faults.list('storage', at).length > 0;
 }
 
+/** Without a decision or a change in a console, no task is rolled back, so none is recorded as such. */
+export function abandonsOnlyEndedTasks({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
+  const isBriefGap = (action: Action) =>
+    action.do === 'ocp' && action.mode === 'empty' && action.seconds < 60;
+  return (
+    event.type !== 'operation-rolled-back' ||
+    !hadOnly(world, 'slow-subtask', isBriefGap) ||
+    listEvents(subject, world, 'recovery-chosen').length > 0
+  );
+}
+
 /** A migration that has stalled on an outage stays stalled for as long as that outage lasts. */
 export function clearsOnlyEndedOutages({ event }: Entry<'event'>, subject: Subject, world: World): boolean {
   const stall = listEvents(subject, world, 'stalled').at(-1);

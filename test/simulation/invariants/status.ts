@@ -23,11 +23,12 @@ import {
 import { hasReceivedFile } from './operations.ts';
 import type { ShownSubject, Subject } from './subject.ts';
 
-/** While a migration is open, an OCP is shown as a cluster's manager only if it is. */
+/** From a migration's approval to its end, an OCP is shown as a cluster's manager only if it is. */
 export function showsOnlyTrueManagers(subject: ShownSubject, world: World): boolean {
   const { migration, managers } = subject;
   const { management } = subject.shown;
   if (
+    !subject.request.isApproved ||
     migration.outcome !== undefined ||
     management.kind !== 'managed' ||
     isEmptyListUnconfirmed(subject, world)
@@ -36,10 +37,11 @@ export function showsOnlyTrueManagers(subject: ShownSubject, world: World): bool
   return management.ocps.every((ocp) => managers.some((manager) => manager === ocp));
 }
 
-/** While a migration is open and the OCPs respond, the status names every OCP that manages its cluster. */
+/** From a migration's approval to its end, while the OCPs respond, the status names every OCP that manages its cluster. */
 export function showsEveryManager(subject: ShownSubject, world: World): boolean {
   const { migration, shown, managers } = subject;
   if (
+    !subject.request.isApproved ||
     migration.outcome !== undefined ||
     hadOcpFault(world, now() - MINUTE) ||
     isEmptyListUnconfirmed(subject, world)

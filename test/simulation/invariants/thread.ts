@@ -1,8 +1,15 @@
 /** Guarantees 5 and 6: what is stored reaches Slack, and whoever is needed is mentioned. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { hasEndedByAbort, hasSucceeded, isInProgress } from '../../../src/domain/migration/migration.ts';
+import {
+  hasEndedByAbort,
+  hasSucceeded,
+  isInProgress,
+  isReadyToStart,
+} from '../../../src/domain/migration/migration.ts';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
+import { selectNextMigration } from '../../../src/domain/request/sequencing.ts';
+import type { OcpFault } from '../scenario.ts';
 import { OCP_BY_ROLE, START_TIME } from '../scenario.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
@@ -12,6 +19,7 @@ import type { World } from '../world/world.ts';
 import {
   findLastPosition,
   getIdleMs,
+  hadOcpFault,
   hadOnly,
   hadStep,
   hasReached,
@@ -50,14 +58,28 @@ function findOpenAlert(subject: Subject, world: World): Post | undefined {
 }
 
 /** If no OCP manages a cluster and none is working on it, someone has been told. */
-export function alertsAboutUnmanagedCluster(subject: Subject, world: World): boolean {
-  const { request, migration, managers, states } = subject;
+export function alertsAboutUnmanagedCluster(subject: ShownSubject, world: World): boolean {
+  const { request, migration, index, status, managers, states } = subject;
   if (migration.outcome !== undefined || request.spec.target === undefined || managers.length > 0)
     return true;
+  // A cluster is observed from its approval on. A failed read about a waiting cluster mentions no one before its turn.
+  const isWaiting =
+    isReadyToStart(migration) && (selectNextMigration(request) !== index || status.phase === 'scheduled');
+  if (!request.isApproved || (isWaiting && mayHideSourceList(world))) return true;
   const isAlertUnderWay = (listEvents(subject, world, 'stalled').at(-1)?.at ?? 0) > now() - 5 * SECOND;
   if (isAlertUnderWay || isEmptyListUnconfirmed(subject, world)) return true;
   const tasks = migration.clusters.flatMap((key) => listTasks(states, key));
   return tasks.some(({ status }) => status === 'RUNNING') || findOpenAlert(subject, world) !== undefined;
+}
+
+/** Whether the source has a fault, other than one that leaves its lists of clusters and hosts readable. */
+function mayHideSourceList(world: World): boolean {
+  const faults = world.faults.list('ocp').filter(({ ocp }) => ocp === 'hz');
+  const isHarmless = ({ mode, scope }: OcpFault) =>
+    mode !== 'login-rejected' &&
+    scope !== undefined &&
+    ['writes', 'backups', 'precheck', 'delete-hosts'].includes(scope);
+  return hadOcpFault(world, now(), { ocp: 'hz' }) && !(faults.length > 0 && faults.every(isHarmless));
 }
 
 /** A stalled migration has an alert, and a blocked one has its own or shares another's. */
@@ -243,7 +265,7 @@ export function sparesBriefOutages({ topic }: Post): boolean {
   return (
     topic?.kind !== 'alert' ||
     topic.state !== 'delayed' ||
-    !['ocp-unreachable', 'non-ocp-failure'].includes(topic.code)
+    !['ocp-unreachable', 'ocp-inconclusive', 'non-ocp-failure'].includes(topic.code)
   );
 }
 

@@ -1,5 +1,6 @@
 /** Moveout is neither slower nor faster than the specification says. These need a run in which little else goes wrong. */
 import type { Action } from '../scenario.ts';
+import { MIGRATIONS } from '../scenario.ts';
 import { MINUTE, now, SECOND } from '../virtual-time.ts';
 import type { Entry } from '../world/journal.ts';
 import { findRecord, listTasks } from '../world/presence.ts';
@@ -49,10 +50,7 @@ export function reactsPromptly(entry: Entry<'event'>, subject: Subject, world: W
     ({ history }) => Date.parse(history.scheduledFor ?? '') || 0,
   );
   const startDelayMs = Date.parse(event.at) - Math.max(...scheduled);
-  // This event follows its call, which changes the OCP.
-  const isFirstDeletion =
-    event.type === 'host-deletion-requested' && previous.event.type === 'operation-confirmed';
-  const possibleAt = Math.max(previous.at, isFirstDeletion ? 0 : world.ocps.getChangeTime());
+  const possibleAt = Math.max(previous.at, world.ocps.getChangeTime());
   return Math.min(now() - possibleAt, startDelayMs) < REACTION_MS;
 }
 
@@ -102,11 +100,23 @@ export function waitsTenMinutesForHosts(entry: Entry<'event'>, subject: Subject,
   if (!givesUpOnHosts(entry) || request === undefined || !hadOnly(world, isDeletionFault)) return true;
   const deletion = world.journal
     .list('write')
-    .findLast(({ call, at }) => call === 'batchDelete' && at <= request.at);
+    .findLast(({ call, at }) => call === 'batchDelete' && at >= request.at);
   const dueAt = request.at + (deletion?.outcome === 'rejected' ? 0 : 10 * MINUTE);
   return (
     listEvents(subject, world, 'recovery-chosen').length > 0 ||
     (now() >= dueAt && now() < dueAt + REACTION_MS)
+  );
+}
+
+/** Moveout gives up on hosts that the source still lists only after it has answered, or was asked four times. */
+export function repeatsUnansweredDeletions(entry: Entry<'event'>, _subject: Subject, world: World): boolean {
+  const isAlone =
+    world.setup.requests.flatMap(({ migrations }) => migrations.flatMap((name) => MIGRATIONS[name]))
+      .length === 1;
+  if (!givesUpOnHosts(entry) || !isAlone || !hadOnly(world, isDeletionFault)) return true;
+  const deletions = world.journal.list('write').filter(({ call }) => call === 'batchDelete');
+  return (
+    deletions.length === 0 || deletions.length > 3 || deletions.some(({ outcome }) => outcome !== 'unknown')
   );
 }
 

@@ -9,7 +9,7 @@ import type { OcpName } from '../scenario.ts';
 export type OcpStates = ReadonlyMap<OcpName, OcpSimulatorState>;
 
 /** `arriving`: a takeover is running or has failed. `aborted`: only the record of such a takeover is left. */
-export type Presence = 'managed' | 'arriving' | 'aborted' | 'absent';
+export type TruePresence = 'managed' | 'arriving' | 'aborted' | 'absent';
 
 export function findRecord(state: OcpSimulatorState | undefined, key: string) {
   return state?.clusters.find(
@@ -17,7 +17,7 @@ export function findRecord(state: OcpSimulatorState | undefined, key: string) {
   );
 }
 
-export function getPresence(state: OcpSimulatorState | undefined, key: string): Presence {
+export function getPresence(state: OcpSimulatorState | undefined, key: string): TruePresence {
   const record = findRecord(state, key);
   if (state === undefined || record === undefined) return 'absent';
   if (isAbortedTakeover(state, record)) return 'aborted';
@@ -25,7 +25,11 @@ export function getPresence(state: OcpSimulatorState | undefined, key: string): 
 }
 
 /** Lists the OCPs in which the cluster has one of these presences. */
-export function listOcpsWith(states: OcpStates, key: string, ...presences: readonly Presence[]): OcpName[] {
+export function listOcpsWith(
+  states: OcpStates,
+  key: string,
+  ...presences: readonly TruePresence[]
+): OcpName[] {
   return [...states.keys()].filter((ocp) => presences.includes(getPresence(states.get(ocp), key)));
 }
 

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { DEFAULT_TIMEOUTS } from '../../../src/domain/planner/timeouts.ts';
 import { createScheduler, type QueueName, type Scheduler } from '../../../src/engine/scheduler.ts';
 
-/** The reconciliations that have started, such as `migration A`. */
+/** The reconciliations that have started, such as `active A`. */
 let started: string[];
 /** Custom reconcilers by queue and request. All others finish immediately, with nothing due. */
 let reconcilers: Record<string, () => Promise<Date | undefined>>;
@@ -49,27 +49,27 @@ function blockReconciler(name: string): () => Promise<unknown> {
 }
 
 it('merges repeated enqueues into one run, and runs once more for those that arrive during it', async () => {
-  const release = blockReconciler('migration A');
+  const release = blockReconciler('active A');
   for (let attempt = 0; attempt < 5; attempt += 1) scheduler.enqueue('A');
   expect(started).toEqual([]);
   await settle();
   for (let attempt = 0; attempt < 5; attempt += 1) scheduler.enqueue('A');
   await settle();
-  expect(count('migration A')).toBe(1);
+  expect(count('active A')).toBe(1);
   await release();
-  expect(count('migration A')).toBe(2);
+  expect(count('active A')).toBe(2);
   await release();
-  expect(count('migration A')).toBe(2);
+  expect(count('active A')).toBe(2);
 });
 
 it('runs requests and queues independently of each other', async () => {
-  blockReconciler('migration A');
+  blockReconciler('active A');
   blockReconciler('publish B');
   for (const id of ['A', 'B', 'B']) {
     scheduler.enqueue(id);
     await settle();
   }
-  expect(['publish A', 'migration B', 'request B', 'publish B'].map(count)).toEqual([1, 2, 2, 1]);
+  expect(['publish A', 'active B', 'request B', 'publish B'].map(count)).toEqual([1, 2, 2, 1]);
 });
 
 it('retries with exponential backoff up to 60 seconds, and immediately when enqueued', async () => {
@@ -79,7 +79,7 @@ it('retries with exponential backoff up to 60 seconds, and immediately when enqu
   };
   scheduler.enqueuePublish('A');
   await settle();
-  for (const seconds of [1, 2, 4, 8, 16, 32, 60, 60]) {
+  for (const seconds of [1, 2, 4, 8, 16, 20, 20, 20]) {
     const before = count('publish A');
     await wait(seconds * 1_000 - 1);
     expect(count('publish A')).toBe(before);
@@ -107,17 +107,17 @@ it.each([
   ['even if the wall clock is set back', 1_000, { clock: -DAY }],
   ['even if the monotonic clock stopped while the machine slept', 1_000, { monotonicClock: 0 }],
 ])('runs a reconciliation when it is due, %s', async (_, ms, clockChange) => {
-  reconcilers['migration A'] = async () => new Date(now.clock + ms);
+  reconcilers['active A'] = async () => new Date(now.clock + ms);
   scheduler.enqueue('A');
   await settle();
   await wait(ms - 1);
-  expect(count('migration A')).toBe(1);
+  expect(count('active A')).toBe(1);
   await wait(1, clockChange);
-  expect(count('migration A')).toBe(2);
+  expect(count('active A')).toBe(2);
 });
 
 it('polls a running task once on every tick, although each poll takes time', async () => {
-  reconcilers['migration A'] = async () => {
+  reconcilers['active A'] = async () => {
     now = { clock: now.clock + 40, monotonicClock: now.monotonicClock + 40 };
     return new Date(now.clock + DEFAULT_TIMEOUTS.taskPollMs);
   };
@@ -125,7 +125,7 @@ it('polls a running task once on every tick, although each poll takes time', asy
   await settle();
   for (const runs of [2, 3, 4]) {
     await wait(960);
-    expect(count('migration A')).toBe(runs);
+    expect(count('active A')).toBe(runs);
   }
 });
 
@@ -154,7 +154,7 @@ it('keeps ticking every second when the system time is set back', async () => {
 });
 
 it('waits for running reconciliations when it stops, and starts no new ones', async () => {
-  const release = blockReconciler('migration A');
+  const release = blockReconciler('active A');
   scheduler.enqueue('A');
   await settle();
   const stopped = vi.fn();
@@ -164,5 +164,5 @@ it('waits for running reconciliations when it stops, and starts no new ones', as
   expect(stopped).not.toHaveBeenCalled();
   await release();
   await stopping;
-  expect(count('migration C')).toBe(0);
+  expect(count('active C')).toBe(0);
 });

@@ -139,7 +139,10 @@ it.each<[string, (story: Story) => Story]>([
   ['an internal error', (story) => story.observeRequest({ hasInternalError: true })],
   [
     'a storage failure',
-    (story) => story.observe({ error: { failure: { message: 'Full.' }, since: story.now, isStorage: true } }),
+    (story) =>
+      story.observe({
+        delay: { failure: { message: 'Full.' }, since: story.now, isStorage: true, isLasting: true },
+      }),
   ],
 ])('alerts %s at once, adds the administrators after an hour, and clears it', async (_, fail) => {
   const { story, thread, syncMentions } = await startThread((story) => story.start().run('move-out'));

@@ -33,7 +33,6 @@ function createSubmission(ackDelayMs: number | 'never', values = {}) {
     modalSessions,
     log: { warn: vi.fn() },
     clients: { interactive: { views: { update } } },
-    engine: { withCachedLists: () => ({}) },
     users: { checkRole: async () => 'not-in-channel' },
   } as unknown as SlackContext;
   const view = { id: 'V1', hash: '0', title: { text: 'Approve' }, callback_id: 'form', state: { values } };

@@ -9,7 +9,6 @@ import type { EngineContext } from '../../../src/engine/context.ts';
 import { createDurationHistory } from '../../../src/engine/duration-history.ts';
 import { createFollowUpCache } from '../../../src/engine/follow-up/follow-up-cache.ts';
 import { assessOcp } from '../../../src/engine/follow-up/ocp-assessment.ts';
-import { createRuntimeStateStore } from '../../../src/engine/runtime-state.ts';
 import type { OcpClient } from '../../../src/ports/ocp-client.ts';
 import { PHASE_ICONS } from '../../../src/slack/messages/icons.ts';
 import { loadListedRequests } from '../../../src/slack/request-list.ts';
@@ -58,21 +57,23 @@ async function loadReport({
   const migrated = inFirstMigration({ type: 'ended', outcome: 'migrated' });
   const withImports =
     importSource === undefined ? [] : buildTrackedClusters(buildRequest(migrated, { source: importSource }));
-  const migratedClusters = withImports.map(({ name, obClusterId }) => ({
+  const migratedClusters = withImports.map(({ name, obClusterId, addresses }) => ({
     ...ORDERS_CLUSTER,
+    addresses,
     ocp: 'sh',
     name,
     obClusterId,
   }));
   const engine = {
-    ocps: [{ name: 'sh', listClusters: async () => [...targetClusters, ...migratedClusters] }],
+    monotonicClock: { now: () => new Date() },
+    ocps: [ocp, { name: 'sh', listClusters: async () => [...targetClusters, ...migratedClusters] }],
     requestStore: {
       listActive: async () => activeRequests,
       hasSkippedRecords: () => damaged === 'requests',
     },
     clock: { now: () => new Date() },
     followUpCache: createFollowUpCache(),
-    runtimeStates: createRuntimeStateStore(),
+    memories: new Map(),
     internalErrors: { isBlocking: () => false },
     durationHistory: createDurationHistory(),
     schedulePolicy: { ...UNRESTRICTED_SCHEDULE, approvalTtlMs: 86_400_000 },
@@ -94,6 +95,7 @@ const withHostService = (type: string) => ({
 
 const METADATA_CLUSTER = {
   ...ORDERS_CLUSTER,
+  addresses: ['10.0.0.1'],
   id: 'CL-1',
   isMetadataCluster: true,
   locations: { hz: true },
@@ -104,7 +106,7 @@ it.each<[name: string, scenario: OcpScenario, verdict: DecommissionReport['verdi
   ['one cluster that may be its metadata cluster', { clusters: [ORDERS_CLUSTER] }, 'one-cluster-left', false],
   [
     'only its known metadata cluster',
-    { clusters: [ORDERS_CLUSTER], trackedCluster: METADATA_CLUSTER },
+    { clusters: [{ ...ORDERS_CLUSTER, addresses: ['10.0.0.1'] }], trackedCluster: METADATA_CLUSTER },
     'one-cluster-left',
     true,
   ],

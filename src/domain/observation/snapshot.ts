@@ -1,0 +1,155 @@
+/**
+ * A snapshot holds the results of reads, so that pure functions can decide on them.
+ *
+ * Such a function simply reads what it needs. If the snapshot lacks something, the read throws
+ * {@link IncompleteSnapshotError}. The engine then makes that read, and calls the function again.
+ */
+
+import type { Cluster, ClusterSummary, InventoryHost } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { PrecheckStage, TakeoverParams } from '../cluster/precheck.ts';
+import type { Task } from '../cluster/task.ts';
+import type { BackupReport, BackupStrategy } from '../follow-up/backup-strategy.ts';
+import type { FailedCheck, Failure } from '../migration/failure.ts';
+import type { MigrationRequest } from '../request/request.ts';
+
+/** An OCP to read from. The first reader's `timeoutMs` counts. Without one, only the client's limits apply. */
+export interface ReadSource {
+  readonly ocp: string;
+  readonly timeoutMs?: number | undefined;
+}
+
+type ReadById = ReadSource & { readonly id: number };
+
+/** Every kind of read, with its parameters and its result. A kind, an `ocp` and an `id` identify a read. */
+interface Reads {
+  clusters: [ReadSource, readonly ClusterSummary[]];
+  hosts: [ReadSource, readonly InventoryHost[]];
+  /** Whether the OCP's move-out can delete and skip hosts. */
+  'move-out-options': [ReadSource, boolean];
+  cluster: [ReadById, Cluster | undefined];
+  /** A cluster's tasks, newest first. Empty if Moveout's OCP user may not read them. */
+  tasks: [ReadById, readonly Task[]];
+  backups: [ReadById, BackupReport];
+  /** `undefined` if OCP responds but does not show the task, for example for lack of permission. */
+  task: [ReadById, Task | undefined];
+  /** The last error in a subtask's log, with the passwords of `cluster` masked. */
+  'subtask-failure': [
+    ReadById & { readonly taskId: number; readonly requestId: string; readonly cluster: string },
+    Failure | undefined,
+  ];
+  /** The parameters for a takeover with the request's secrets, or why it is not possible. */
+  precheck: [
+    {
+      readonly ocp: string;
+      readonly id: string;
+      readonly request: MigrationRequest;
+      readonly clusterSpec: ClusterSpec;
+      readonly stage: PrecheckStage;
+    },
+    TakeoverParams | FailedCheck,
+  ];
+  /** The strategies that Moveout has saved for the tracked cluster with this ID. */
+  'saved-strategies': [{ readonly id: string }, readonly BackupStrategy[]];
+  'active-requests': [object, readonly MigrationRequest[]];
+}
+
+export type QueryKind = keyof Reads;
+/** Describes one read. */
+export type Query<Kind extends QueryKind = QueryKind> = {
+  [Each in Kind]: { readonly kind: Each } & Reads[Each][0];
+}[Kind];
+export type QueryResult<Kind extends QueryKind> = Reads[Kind][1];
+
+/** What a read returned, or why it failed. */
+export type ReadResult<Value> = { readonly value: Value } | { readonly failure: Failure };
+
+/** The reads made so far, each at most once. It can contain secrets, so it is never logged or stored. */
+export interface Snapshot {
+  /** Stays the same as the snapshot grows. */
+  readonly scope: object;
+  /** In milliseconds on the monotonic clock. No read is older. */
+  readonly startedAt: number;
+  /** By {@link getQueryKey}. */
+  readonly reads: ReadonlyMap<string, ReadResult<unknown>>;
+}
+
+/** The snapshot lacks these reads. */
+export class IncompleteSnapshotError extends Error {
+  override readonly name = 'IncompleteSnapshotError';
+  readonly queries: readonly Query[];
+  constructor(queries: readonly Query[]) {
+    super('The snapshot lacks a read.');
+    this.queries = queries;
+  }
+}
+
+/** A fact is unknown, because its read has failed or was inconclusive. */
+export class UnknownFactError extends Error {
+  override readonly name = 'UnknownFactError';
+  readonly failure: Failure;
+  constructor(failure: Failure) {
+    super('A fact is unknown.');
+    this.failure = failure;
+  }
+}
+
+export function createSnapshot(startedAt: number): Snapshot {
+  return { scope: {}, startedAt, reads: new Map() };
+}
+
+/** Returns a snapshot's prechecks. They can take minutes, after which its other reads are out of date. */
+export function getPrechecks({ reads }: Snapshot): Snapshot['reads'] {
+  return new Map([...reads].filter(([key]) => key.startsWith('precheck ')));
+}
+
+export function getQueryKey(query: Query): string {
+  return `${query.kind} ${'ocp' in query ? query.ocp : ''} ${'id' in query ? query.id : ''}`;
+}
+
+/**
+ * Returns the result of a read.
+ *
+ * @throws {UnknownFactError} If the read has failed.
+ */
+export function read<Kind extends QueryKind>(
+  snapshot: Snapshot,
+  query: Query & { readonly kind: Kind },
+): QueryResult<Kind> {
+  const result = snapshot.reads.get(getQueryKey(query));
+  if (result === undefined) throw new IncompleteSnapshotError([query]);
+  if ('failure' in result) throw new UnknownFactError(result.failure);
+  return result.value as QueryResult<Kind>;
+}
+
+/** Runs `derive`, and returns an unknown fact as a value. */
+export function attempt<Value>(derive: () => Value): ReadResult<Value> {
+  try {
+    return { value: derive() };
+  } catch (error) {
+    if (error instanceof UnknownFactError) return { failure: error.failure };
+    throw error;
+  }
+}
+
+/** Like `map`, but asks for the missing reads of all items together, so that they run in parallel. */
+export function readEach<Item, Value>(items: readonly Item[], derive: (item: Item) => Value): Value[] {
+  const missing: Query[] = [];
+  const values = items.flatMap((item) => {
+    try {
+      return [derive(item)];
+    } catch (error) {
+      if (!(error instanceof IncompleteSnapshotError)) throw error;
+      missing.push(...error.queries);
+      return [];
+    }
+  });
+  if (missing.length > 0) throw new IncompleteSnapshotError(missing);
+  return values;
+}
+
+/** Asks for reads in advance, so that they run in parallel. */
+export function prefetch(snapshot: Snapshot, queries: readonly Query[]): void {
+  const missing = queries.filter((query) => !snapshot.reads.has(getQueryKey(query)));
+  if (missing.length > 0) throw new IncompleteSnapshotError(missing);
+}

@@ -1,0 +1,63 @@
+/** What happens while a migration cannot take its next step: it retries, backs off, and finally stalls. */
+
+import type { Failure } from '../migration/failure.ts';
+import { getFailureDescription } from '../migration/failure.ts';
+import { hasUnmanagedCluster } from '../migration/migration.ts';
+import { getOcpName } from '../request/request.ts';
+import type { MigrationMemory } from './memory.ts';
+import type { Plan, PlannerContext } from './plan.ts';
+import { record } from './plan.ts';
+
+const MAX_BACKOFF_MS = 5 * 60_000;
+
+/** Whether a migration has been held up for long enough to stall. An unmanaged cluster is not monitored, so it has less time. */
+export function hasDelayLasted(
+  { migration, memory, timeouts, now }: PlannerContext,
+  since = memory.delay?.since,
+): boolean {
+  const limitMs = hasUnmanagedCluster(migration) ? timeouts.unmanagedStallAfterMs : timeouts.stallAfterMs;
+  return since !== undefined && now - since >= limitMs;
+}
+
+/** Notes a failure for the card, and tries again shortly. */
+export function planRetry({ migration, memory, timeouts, now }: PlannerContext, failure: Failure): Plan {
+  return {
+    waitMs: migration.stallReason === undefined ? timeouts.retryDelayMs : timeouts.stalledPollMs,
+    memory: { delay: { failure, since: memory.delay?.since ?? now } },
+  };
+}
+
+/**
+ * Handles a step that has failed for lack of a response: it is retried, and stalls if that goes on.
+ *
+ * @param since When the failures began, if events have been stored since.
+ */
+export function planOutage(context: PlannerContext, cause: Failure, since?: number): Plan {
+  const { ocp = getResponsibleOcp(context), origin } = cause;
+  const failure = { ...getFailureDescription(cause), ocp, ...(origin && { origin }) };
+  return hasDelayLasted(context, since) && context.migration.stallReason !== 'unreachable'
+    ? record({ type: 'stalled', reason: 'unreachable', failure })
+    : planRetry(context, failure);
+}
+
+/** Returns the name of the open operation's OCP, or else of the source. */
+export function getResponsibleOcp({ request, migration: { operation } }: PlannerContext): string {
+  return getOcpName(request.spec, operation.kind === 'none' ? 'source' : operation.intent.ocp);
+}
+
+/** Returns the backoff after one more write that was not sent. It doubles, because each attempt stores events. */
+export function extendBackoff(
+  { memory: { backoff }, now }: PlannerContext,
+  failure: Failure,
+  retryAfterMs = 0,
+): MigrationMemory['backoff'] {
+  const intervalMs = Math.max(retryAfterMs, Math.min(2 * (backoff?.intervalMs ?? 0), MAX_BACKOFF_MS));
+  return { failure, since: backoff?.since ?? now, intervalMs, until: now + intervalMs };
+}
+
+/** Waits out the backoff; `undefined` once a write may be sent again. */
+export function planBackoff(context: PlannerContext): Plan | undefined {
+  const { backoff } = context.memory;
+  if (backoff === undefined || context.now > backoff.until) return undefined;
+  return planOutage(context, backoff.failure, backoff.since);
+}

@@ -1,0 +1,132 @@
+/**
+ * What the planner remembers between passes. Losing it may repeat a read or restart a timer, but never causes an
+ * unsafe action. Everything else is an event. Times are milliseconds on the monotonic clock.
+ */
+
+import { findCurrentSubtask } from '../cluster/task.ts';
+import type { BackupOutcome } from '../follow-up/backup-strategy.ts';
+import type { Failure } from '../migration/failure.ts';
+import type { Migration } from '../migration/migration.ts';
+import type { Sighting } from '../request/events.ts';
+import type { MigrationObservation } from '../status/observations.ts';
+import type { Timeouts } from './timeouts.ts';
+
+/** A condition, and since when it has held. */
+export interface Timer {
+  readonly condition: string;
+  readonly since: number;
+}
+
+/** A failure that keeps a migration from its next step, and since when it has been held up. */
+interface Delay {
+  readonly failure: Failure;
+  readonly since: number;
+  readonly isStorage?: boolean;
+}
+
+/** The last observation of a migration, as far as the status shows it. */
+type LastObservation = Pick<
+  MigrationObservation,
+  'locations' | 'thirdOcps' | 'databaseStates' | 'inconclusiveOcps' | 'task'
+>;
+
+/** The last observation and the timers of one migration. */
+export interface MigrationMemory extends LastObservation {
+  /** The migration as the planner last saw it. */
+  readonly migration?: Migration;
+  /** The sightings after the last observation, which may not be stored yet. */
+  readonly sightings?: readonly Sighting[] | undefined;
+  /** An unexpected observation that a later one must still confirm. */
+  readonly unconfirmed?: Timer | undefined;
+  readonly runningSubtask?: Timer | undefined;
+  /** Runs while hosts in the source delay the migration, and starts again with each request to delete them. */
+  readonly hostWait?: Timer | undefined;
+  readonly delay?: Delay | undefined;
+  /** Set after a write that was not sent. It is not repeated before `until`. */
+  readonly backoff?: (Delay & { readonly intervalMs: number; readonly until: number }) | undefined;
+  /** When a recovery action was last sent to OCP. */
+  readonly recoverySentAt?: number | undefined;
+  /** When the wait for a blocked migration's next preflight check began. */
+  readonly recheckTimerStartedAt?: number | undefined;
+  /** The attempts to recreate backup strategies, by tracked cluster ID and scope, and when the first was due. */
+  readonly backups?:
+    | {
+        readonly since: number;
+        readonly attempts: Readonly<Record<string, BackupOutcome & { readonly at: number }>>;
+      }
+    | undefined;
+  /** When the planner first looked at the migration, and when it last saw it under control; see watchdog.ts. */
+  readonly watchedSince?: number;
+  readonly underControlAt?: number;
+  /** The last transition other than a wait. It is logged only when it changes. */
+  readonly transition?: string | undefined;
+  /** When a waiting migration is to be observed again. */
+  readonly dueAt?: number | undefined;
+}
+
+/** The memory of a request, by migration index. */
+export type Memory = Readonly<Record<number, MigrationMemory>>;
+
+/** Returns `previous` if it times the same condition, and otherwise starts a new timer. */
+export function trackCondition(condition: string, now: number, previous?: Timer): Timer {
+  return previous?.condition === condition ? previous : { condition, since: now };
+}
+
+/**
+ * Whether an observation can be believed. An unexpected one must have lasted, because OCP's lists can be stale.
+ *
+ * @param at When the latest read of it began.
+ */
+export function isConfirmed(
+  unconfirmed: Timer | undefined,
+  at: number,
+  { timeouts, isListEmpty }: { readonly timeouts: Timeouts; readonly isListEmpty: boolean },
+): boolean {
+  // An OCP that lists no clusters may still be starting, or may have revoked the role of Moveout's user.
+  const waitMs = isListEmpty ? timeouts.stallAfterMs : timeouts.debounceMs;
+  return unconfirmed === undefined || at - unconfirmed.since >= waitMs;
+}
+
+/** Notes a storage failure, so that the card can show it although no event can be stored. */
+export function noteStorageFailure(memory: MigrationMemory, failure: Failure, now: number): MigrationMemory {
+  return { ...memory, delay: { failure, since: memory.delay?.since ?? now, isStorage: true } };
+}
+
+/** Applies to subtasks for which OCP reports no time limit. */
+const DEFAULT_SUBTASK_TIMEOUT_SECONDS = 1_800;
+
+/** Converts a migration's memory into what its status is derived from. */
+export function toMigrationObservation(
+  memory: MigrationMemory,
+  {
+    now,
+    wallClock,
+    timeouts,
+  }: { readonly now: number; readonly wallClock: Date; readonly timeouts: Timeouts },
+): MigrationObservation {
+  const { locations, thirdOcps, databaseStates, inconclusiveOcps, task, unconfirmed, delay } = memory;
+  const { runningSubtask, watchedSince, underControlAt } = memory;
+  const toTimestamp = (time: number) => new Date(wallClock.getTime() - (now - time)).toISOString();
+  const isLasting = ({ since, isStorage }: Delay) =>
+    isStorage
+      ? now - since >= timeouts.stallAfterMs
+      : // An unexpected observation must be confirmed before users are warned.
+        now - since >= timeouts.warnAfterMs && unconfirmed === undefined;
+  const subtask = findCurrentSubtask(task);
+  const subtaskLimitMs = (subtask?.timeoutSeconds ?? DEFAULT_SUBTASK_TIMEOUT_SECONDS) * 1_000;
+  return {
+    locations,
+    thirdOcps,
+    databaseStates,
+    inconclusiveOcps,
+    isUnconfirmed: unconfirmed !== undefined,
+    task,
+    watchedSince: watchedSince === undefined ? undefined : toTimestamp(watchedSince),
+    underControlAt: underControlAt === undefined ? undefined : toTimestamp(underControlAt),
+    delay: delay && { ...delay, since: toTimestamp(delay.since), isLasting: isLasting(delay) },
+    slowSubtask:
+      subtask && runningSubtask && now - runningSubtask.since >= subtaskLimitMs
+        ? { subtask, since: toTimestamp(runningSubtask.since) }
+        : undefined,
+  };
+}

@@ -1,0 +1,180 @@
+/** Observes a migration in a snapshot: where its clusters are, and which task is running. */
+
+import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import { getFailureDescription } from '../migration/failure.ts';
+import type { Observation } from '../migration/location.ts';
+import { inferTask, isObservationExpected } from '../migration/location.ts';
+import type { PresenceReport } from '../migration/sightings.ts';
+import { isSightingUnresolved, updateSightings } from '../migration/sightings.ts';
+import { hasEmptyList, isManaging } from '../observation/presence.ts';
+import { attempt } from '../observation/snapshot.ts';
+import type { MigrationEvent } from '../request/events.ts';
+import { getOcpName } from '../request/request.ts';
+import { getResponsibleOcp } from './delays.ts';
+import type { MigrationMemory } from './memory.ts';
+import { isConfirmed, trackCondition } from './memory.ts';
+import type { PlannerContext } from './plan.ts';
+import {
+  askSourceAndTarget,
+  askThirdOcps,
+  explainDoubts,
+  findBusyState,
+  findLeftover,
+  getDatabaseStates,
+  isRecordListed,
+  listReturns,
+  resolveReports,
+} from './reports.ts';
+import { readOperationTask, selectTask, toListedTask, toObservedTask, trackSubtask } from './tasks.ts';
+
+/** An {@link Observation} with the details that the planner and a user's action need. */
+export interface DetailedObservation extends Observation {
+  /** What each OCP that was asked says about each cluster. */
+  readonly reports: readonly PresenceReport[];
+  /** The names of the OCPs that did not confirm whether they manage the clusters; `undefined` if none was asked. */
+  readonly inconclusiveOcps?: readonly string[];
+  /** The observation is unexpected and not yet confirmed, or someone is operating on the cluster in a console. */
+  readonly isUnconfirmed?: boolean;
+  /** What must be stored before anything else happens. */
+  readonly news: readonly MigrationEvent[];
+}
+
+interface ObservationResult {
+  readonly observation: DetailedObservation;
+  /** The changes to the migration's memory. */
+  readonly memory: MigrationMemory;
+}
+
+/**
+ * Observes a migration. A failed read yields unknown locations, and an unexpected observation counts only once a
+ * later one has confirmed it.
+ *
+ * @param timeoutMs Set for a user's action, which asks every OCP and waits this long for each.
+ */
+export function observeMigration(context: PlannerContext, timeoutMs?: number): ObservationResult {
+  const { migration, request } = context;
+  const { operation, stallReason } = migration;
+  if (operation.kind !== 'task') return debounce(context, locateClusters(context, timeoutMs));
+
+  const result = attempt(() => readOperationTask(context, operation, timeoutMs));
+  const current = 'value' in result ? result.value : undefined;
+  const task = current && toObservedTask(context, operation, current);
+  const taskMemory = current && { task: current, runningSubtask: trackSubtask(context, current) };
+  const nothing = { locations: {}, reports: [], news: [] };
+  if (timeoutMs === undefined && 'failure' in result) {
+    const ocp = getOcpName(request.spec, operation.intent.ocp);
+    const explanation = { ...getFailureDescription(result.failure), ocp };
+    const memory = { locations: {}, inconclusiveOcps: [ocp] };
+    return { observation: { ...nothing, ...memory, explanation }, memory };
+  }
+  // Unless the task is progressing, someone may have taken the cluster over elsewhere, so all OCPs are asked.
+  const isProgressing = task !== undefined && ['running', 'rolling-back', 'succeeded'].includes(task.kind);
+  if (timeoutMs === undefined && isProgressing && stallReason === undefined)
+    return {
+      observation: { ...nothing, task },
+      memory: {
+        ...taskMemory,
+        locations: {},
+        thirdOcps: undefined,
+        inconclusiveOcps: undefined,
+        unconfirmed: undefined,
+      },
+    };
+  // If OCP does not show the task, the cluster lists stand in for it.
+  const located = locateClusters(context, timeoutMs);
+  const standIn =
+    located.observation.task ?? inferTask(operation.id, operation.intent, located.observation.isListed);
+  return debounce(context, {
+    observation: { ...located.observation, task: task ?? standIn },
+    memory: { ...located.memory, ...taskMemory },
+  });
+}
+
+/** Reports all locations as unknown until an unexpected observation has been confirmed. */
+function debounce(context: PlannerContext, { observation, memory }: ObservationResult): ObservationResult {
+  const { migration, snapshot, timeouts, now } = context;
+  const { knownLocations } = migration;
+  const { locations, isListed, task, reports } = observation;
+  const fingerprint = JSON.stringify([locations, isListed, task?.kind]);
+  const unconfirmed = isObservationExpected(migration, observation)
+    ? undefined
+    : trackCondition(fingerprint, now, context.memory.unconfirmed);
+  // The result of a task that OCP does not show is inferred from its list.
+  const shouldList = ({ key, role }: PresenceReport) =>
+    role !== undefined && (knownLocations[key] === role || (task?.isInferred && task.intent.ocp === role));
+  const isListEmpty = reports.some((report) => shouldList(report) && hasEmptyList(report.presence));
+  if (isConfirmed(unconfirmed, snapshot.startedAt, { timeouts, isListEmpty }))
+    return { observation, memory: { ...memory, locations, unconfirmed } };
+
+  const unknown = Object.fromEntries(migration.clusters.map((key) => [key, 'unknown' as const]));
+  const surprise = reports.find(
+    ({ key, role = 'other', presence }) => isManaging(presence) === (knownLocations[key] !== role),
+  );
+  const ocp = surprise?.ocp ?? getResponsibleOcp(context);
+  return {
+    observation: {
+      ...observation,
+      locations: unknown,
+      isListed: undefined,
+      task: undefined,
+      isUnconfirmed: true,
+      explanation: { cause: { code: 'unexpected-location', ocp }, ocp },
+    },
+    memory: { ...memory, locations: unknown, unconfirmed },
+  };
+}
+
+/** Combines what the OCPs report. */
+function locateClusters(context: PlannerContext, timeoutMs: number | undefined): ObservationResult {
+  const { migration, memory } = context;
+  const { operation } = migration;
+  const inRequest = askSourceAndTarget(context, timeoutMs);
+  const needsThirdOcps = (clusterSpec: ClusterSpec) =>
+    timeoutMs !== undefined || resolveReports(migration, inRequest, getClusterKey(clusterSpec)) === 'none';
+  const reports = [...inRequest, ...askThirdOcps(context, migration.clusterSpecs.filter(needsThirdOcps))];
+  const { sightings, contested, events } = trackSightings(context, reports);
+  const locate = (key: string) => {
+    const location = resolveReports(migration, reports, key);
+    return location === 'none' && contested.some((report) => report.key === key) ? 'unknown' : location;
+  };
+  const locations = Object.fromEntries(migration.clusters.map((key) => [key, locate(key)]));
+  const { inconclusiveOcps, explanation } = explainDoubts(migration, reports, contested);
+  const elsewhere = reports.filter(({ role, presence }) => role === undefined && isManaging(presence));
+  const tasks = inRequest.flatMap((report) => toListedTask(report) ?? []);
+  const observation = {
+    reports,
+    locations,
+    inconclusiveOcps,
+    explanation,
+    task: selectTask(migration, locations, tasks),
+    isListed: isRecordListed(migration, inRequest),
+    busyState: findBusyState(migration, inRequest),
+    areAllInSource: inRequest.every(({ role, presence }) => role !== 'source' || isManaging(presence)),
+    thirdOcp: elsewhere[0] && { ocp: elsewhere[0].ocp, cluster: elsewhere[0].key },
+    leftover: findLeftover(inRequest),
+    // Someone is running a task in the other OCP while Moveout's own task is still open.
+    isUnconfirmed:
+      operation.kind === 'task' &&
+      tasks.some(({ kind, intent }) => kind === 'running' && intent.ocp !== operation.intent.ocp),
+    news: [...events, ...listReturns(migration, inRequest)],
+  };
+  const thirdOcps = Object.fromEntries(elsewhere.map(({ key, ocp }) => [key, ocp]));
+  const databaseStates = { ...memory.databaseStates, ...getDatabaseStates(inRequest) };
+  return { observation, memory: { sightings, inconclusiveOcps, thirdOcps, databaseStates } };
+}
+
+/** Returns the sightings after these reports, the event that stores them, and the reports that leave one unresolved. */
+function trackSightings({ migration, memory }: PlannerContext, reports: readonly PresenceReport[]) {
+  const stored = migration.sightings ?? [];
+  const sightings = reports.reduce(
+    (all, report) => updateSightings(migration, all, report),
+    memory.sightings ?? stored,
+  );
+  const isStored = JSON.stringify(sightings) === JSON.stringify(stored);
+  return {
+    sightings,
+    events: isStored ? [] : [{ type: 'sightings-changed', sightings } as const],
+    contested: reports.filter((report) => isSightingUnresolved(migration, sightings, report)),
+  };
+}

@@ -1,0 +1,114 @@
+/** Plans a move-out or a takeover. Each is sent at most once: its intent is stored before the call. */
+
+import type { ClusterSummary } from '../cluster/cluster.ts';
+import { getClusterKey, isOffline } from '../cluster/cluster.ts';
+import { shouldKeepClusterInfo } from '../cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import { listRemainingHosts, retainHostsInUse } from '../hosts/approved-hosts.ts';
+import { omitUnreadableThirdOcps } from '../hosts/classification.ts';
+import { toDeletionRequests } from '../hosts/deletion.ts';
+import { listSpecsInSource, needsPreparation } from '../migration/migration.ts';
+import { readClusterFacts } from '../observation/cluster-facts.ts';
+import { findRecord } from '../observation/presence.ts';
+import type { Snapshot } from '../observation/snapshot.ts';
+import { read, UnknownFactError } from '../observation/snapshot.ts';
+import type { Operation } from '../request/events.ts';
+import { getClusterSpec, getOcpName } from '../request/request.ts';
+import { isWholeInventory } from './host-deletion.ts';
+import type { Command, Plan, PlannerContext } from './plan.ts';
+import { record, sendOnce } from './plan.ts';
+import { planPreparation, readPrecheck } from './preparation.ts';
+import { getProbeTimeoutMs } from './reports.ts';
+
+const DEFERRAL = { type: 'operation-deferred' } as const;
+
+/** Plans the move-out of one cluster. A migration's first move-out is prepared first, which may block it. */
+export function planMoveOut(context: PlannerContext, operation: Operation): Plan {
+  const { request, migration, snapshot } = context;
+  const preparation = needsPreparation(migration) ? planPreparation(context) : undefined;
+  if (preparation !== undefined) return preparation;
+
+  const { source: ocp, target } = request.spec;
+  const clusterSpec = getClusterSpec(migration, operation.cluster);
+  // The ID is looked up again, because OCP may have assigned the stored one to another cluster.
+  const listed = requireRecord(snapshot, ocp, clusterSpec);
+  const sources = context.ocps.map((name) => ({
+    ocp: name,
+    timeoutMs: [ocp, target].includes(name) ? undefined : getProbeTimeoutMs(context, name),
+  }));
+  const facts = readClusterFacts(snapshot, { ...context, ocps: sources }, listed);
+  if (facts === undefined) throw createNotListedError(ocp, clusterSpec);
+  const { cluster } = facts;
+  const listings = omitUnreadableThirdOcps(facts.listings, target);
+  const hosts = listRemainingHosts(migration, clusterSpec, cluster.hosts, { cluster, listings });
+  const retention = retainHostsInUse(hosts);
+  if (retention !== undefined) return record(retention);
+
+  // All strategies are saved now, because an operator may move the remaining clusters manually.
+  const saves = listSpecsInSource(migration).map((member): Command => {
+    const { id } = requireRecord(snapshot, ocp, member);
+    return {
+      kind: 'save-backups',
+      clusterSpec: member,
+      backups: read(snapshot, { kind: 'backups', ocp, id }),
+    };
+  });
+  const deletable = hosts.filter(({ disposition }) => disposition.kind === 'delete');
+  const intent = {
+    ...describeIntent(snapshot, operation, cluster),
+    clusterId: cluster.id,
+    status: cluster.status,
+    hostsToDelete: facts.hasMoveOutOptions ? toDeletionRequests(deletable) : undefined,
+    hasOnlyTheseHosts: isWholeInventory(context, deletable),
+  };
+  const params = {
+    deleteHostIds: deletable.map(({ id }) => id),
+    skipHostIds: cluster.hosts.filter(isOffline).map(({ id }) => id),
+    keepClusterInfo: shouldKeepClusterInfo(request.spec, clusterSpec, cluster),
+  };
+  return {
+    commands: [
+      ...saves,
+      ...sendOnce(intent, { kind: 'move-out', ocp, clusterId: cluster.id, params }, DEFERRAL),
+    ],
+  };
+}
+
+/** Plans the takeover of one cluster, if the OCP's precheck passes. */
+export function planTakeover(context: PlannerContext, operation: Operation): Plan {
+  const { request, migration, snapshot } = context;
+  const ocp = getOcpName(request.spec, operation.ocp);
+  const params = readPrecheck(context, operation.ocp, getClusterSpec(migration, operation.cluster), {
+    kind: 'before-takeover',
+  });
+  // During a slow precheck, someone may have taken the cluster over in a console.
+  if (!context.isPrepared && context.now - snapshot.startedAt > context.timeouts.retryDelayMs)
+    return { commands: [{ kind: 'refresh', isPrepared: true }] };
+  if ('failure' in params) return record({ type: 'stalled', reason: 'rejected', failure: params.failure });
+  // An earlier takeover may have left a record of the cluster behind.
+  const leftover = read(snapshot, { kind: 'clusters', ocp }).find(
+    (listed) => getClusterKey(listed) === operation.cluster,
+  );
+  const intent = {
+    ...describeIntent(snapshot, operation, leftover),
+    credentialId: params.newHosts?.credentialId,
+  };
+  return { commands: sendOnce(intent, { kind: 'takeover', ocp, params }, DEFERRAL) };
+}
+
+/** The tasks are read last, so that any task with a higher ID is known to be new. */
+function describeIntent(snapshot: Snapshot, intent: Operation, listed: ClusterSummary | undefined) {
+  const [newest] =
+    listed === undefined ? [] : read(snapshot, { kind: 'tasks', ocp: listed.ocp, id: listed.id });
+  return { type: 'operation-intended', intent, lastTaskId: newest?.id ?? 0 } as const;
+}
+
+function requireRecord(snapshot: Snapshot, ocp: string, clusterSpec: ClusterSpec): ClusterSummary {
+  const listed = findRecord(snapshot, { ocp }, clusterSpec);
+  if (listed === undefined) throw createNotListedError(ocp, clusterSpec);
+  return listed;
+}
+
+function createNotListedError(ocp: string, clusterSpec: ClusterSpec): UnknownFactError {
+  return new UnknownFactError({ cause: { code: 'not-listed', ocp, cluster: getClusterKey(clusterSpec) } });
+}

@@ -1,0 +1,149 @@
+/** The planner's input and output. Commands can contain secrets, so they are never logged or stored. */
+
+import type { ClusterSummary } from '../cluster/cluster.ts';
+import type { MoveOutParams } from '../cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { TakeoverParams } from '../cluster/precheck.ts';
+import type { Task } from '../cluster/task.ts';
+import type { BackupOutcome, BackupReport, BackupStrategy } from '../follow-up/backup-strategy.ts';
+import type { TrackedCluster, TrackedStrategy } from '../follow-up/cluster-record.ts';
+import type { RemainingHost } from '../hosts/deletion.ts';
+import type { Failure } from '../migration/failure.ts';
+import type { Migration } from '../migration/migration.ts';
+import type { Query, Snapshot } from '../observation/snapshot.ts';
+import type { MigrationEvent } from '../request/events.ts';
+import type { MigrationRequest } from '../request/request.ts';
+import type { SentSecrets } from '../request/secrets.ts';
+import type { Calendar } from '../schedule/calendar.ts';
+import type { MigrationMemory } from './memory.ts';
+import type { Timeouts } from './timeouts.ts';
+
+/** A call to an OCP that changes something, or whose result must reach the requester. */
+export type Write = { readonly ocp: string } & (
+  | {
+      readonly kind: 'deliver-credentials';
+      readonly clusterSpec: ClusterSpec;
+      readonly record: ClusterSummary;
+    }
+  | { readonly kind: 'move-out'; readonly clusterId: number; readonly params: MoveOutParams }
+  | { readonly kind: 'delete-hosts'; readonly hosts: readonly RemainingHost[] }
+  | { readonly kind: 'takeover'; readonly params: TakeoverParams }
+  | {
+      readonly kind: 'recover-task';
+      readonly action: 'retry' | 'skip' | 'roll-back' | 'abort';
+      readonly taskId: number;
+      /** The subtasks to skip. */
+      readonly subtaskIds: readonly number[];
+    }
+  | {
+      readonly kind: 'create-strategy';
+      readonly clusterId: number;
+      readonly trackedId: string;
+      readonly strategy: BackupStrategy;
+    }
+);
+
+/** What an OCP returned for a write that it accepted. */
+export interface Receipt {
+  /** The task of a move-out or takeover. */
+  readonly task?: Pick<Task, 'id' | 'clusterId'>;
+  /** The name of the credential file. */
+  readonly file?: string;
+  readonly strategy?: BackupOutcome;
+}
+
+export interface SendCommand {
+  readonly kind: 'send';
+  readonly write: Write;
+  /** Withdraws the stored intent if the write turns out not to have been sent. */
+  readonly deferral?: MigrationEvent;
+}
+
+/** What became of a write. */
+export type WriteResult = SendCommand &
+  (
+    | ({ readonly outcome: 'accepted' } & Receipt)
+    | {
+        readonly outcome: 'rejected' | 'not-sent' | 'unknown';
+        readonly failure: Failure;
+        readonly retryAfterMs?: number | undefined;
+      }
+  );
+
+/** Something for the executor to do. */
+export type Command =
+  | { readonly kind: 'observe'; readonly queries: readonly Query[] }
+  /** Begins a new snapshot. With `isPrepared`, it keeps the results of the prechecks. */
+  | { readonly kind: 'refresh'; readonly isPrepared?: true }
+  /** If a concurrent change keeps the events from being stored, the commands that follow are dropped. */
+  | { readonly kind: 'record'; readonly events: readonly MigrationEvent[] }
+  | SendCommand
+  /** Saves the backup strategies that a move-out is about to delete. */
+  | { readonly kind: 'save-backups'; readonly clusterSpec: ClusterSpec; readonly backups: BackupReport }
+  /** Notes why strategies were not recreated, by scope. */
+  | {
+      readonly kind: 'explain-strategies';
+      readonly trackedId: string;
+      readonly reasons: Readonly<Record<string, Pick<TrackedStrategy, 'rejection' | 'obstacle'>>>;
+    }
+  | { readonly kind: 'discard-secret'; readonly sent: SentSecrets; readonly failure: Failure };
+
+/** What the executor has gathered in the current pass. */
+export interface Pass {
+  readonly request: MigrationRequest;
+  readonly snapshot: Snapshot;
+  /** The result of the last write, until an event is stored. */
+  readonly result?: WriteResult | undefined;
+  /** Whether the snapshot is newer than the prechecks and the delivery of this attempt. */
+  readonly isPrepared?: boolean | undefined;
+}
+
+/** Everything that the planner knows about a migration. */
+export interface PlannerContext extends Pass {
+  /** The migration's position in the request. */
+  readonly index: number;
+  readonly migration: Migration;
+  readonly memory: MigrationMemory;
+  readonly trackedClusters: readonly TrackedCluster[];
+  /** The names of the configured OCPs. */
+  readonly ocps: readonly string[];
+  readonly timeouts: Timeouts;
+  readonly calendar: Calendar;
+  /** In milliseconds on the monotonic clock, for durations. */
+  readonly now: number;
+  /** For timestamps and schedules. */
+  readonly wallClock: Date;
+}
+
+/** What to do next for a migration. */
+export interface Plan {
+  /** Once they are executed, the planner is asked again. Without any, the migration waits. */
+  readonly commands?: readonly Command[];
+  /** How long it waits. Without this, it waits until its request changes. */
+  readonly waitMs?: number | undefined;
+  /** The changes to its memory. From `planMigration`, they cover all of it. */
+  readonly memory?: MigrationMemory;
+}
+
+/** Plans to store events. */
+export function record(...events: readonly MigrationEvent[]): Plan {
+  return { commands: [{ kind: 'record', events }] };
+}
+
+/** Plans to end a stall. That begins a new attempt, which repeats the checks. */
+export function resume(): Plan {
+  return { commands: [{ kind: 'record', events: [{ type: 'stall-cleared' }] }, { kind: 'refresh' }] };
+}
+
+/** Adds changes to the memory. Those that the plan already has take precedence. */
+export function remember(memory: MigrationMemory, plan: Plan): Plan {
+  return { ...plan, memory: { ...memory, ...plan.memory } };
+}
+
+/** Plans a write whose intent is stored first, so that a crash cannot hide the call. */
+export function sendOnce(intent: MigrationEvent, write: Write, deferral: MigrationEvent): Command[] {
+  return [
+    { kind: 'record', events: [intent] },
+    { kind: 'send', write, deferral },
+  ];
+}

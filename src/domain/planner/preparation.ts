@@ -1,0 +1,173 @@
+/** The preconditions of a migration's first move-out. They are checked in each attempt, and never inferred. */
+
+import { sortBy } from '../../lib/sorting.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { getClusterKey } from '../cluster/cluster.ts';
+import { isUnreadBackupApproved, listAddedHosts, listLinkedProxies } from '../cluster/cluster-plan.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { PrecheckStage } from '../cluster/precheck.ts';
+import type { ClusterFacts } from '../cluster/preflight.ts';
+import { runPreflight } from '../cluster/preflight.ts';
+import { listRemainingHosts, retainHostsInUse, retainUnknownHosts } from '../hosts/approved-hosts.ts';
+import type { FailedCheck, Failure } from '../migration/failure.ts';
+import { isFailedLogin } from '../migration/failure.ts';
+import type { Migration } from '../migration/migration.ts';
+import { listSpecsInSource, mayHaveLeftSource } from '../migration/migration.ts';
+import { readClusterFacts } from '../observation/cluster-facts.ts';
+import { findRecord } from '../observation/presence.ts';
+import { attempt, read, UnknownFactError } from '../observation/snapshot.ts';
+import type { OcpRole } from '../request/events.ts';
+import { getOcpName } from '../request/request.ts';
+import type { Plan, PlannerContext } from './plan.ts';
+import { record, resume } from './plan.ts';
+
+/**
+ * Advances the preparation: preflight checks, precheck, host retention and credential delivery.
+ *
+ * @returns `undefined` once everything is ready, in a snapshot that is newer than the precheck and the delivery.
+ */
+export function planPreparation(context: PlannerContext): Plan | undefined {
+  const { request, migration, isPrepared } = context;
+  const checked = checkClusters(context);
+  if ('failure' in checked) return record({ type: 'stalled', reason: 'blocked', failure: checked.failure });
+  if (migration.history.startedAt === undefined)
+    return record({ type: 'started', clusters: orderStandbysFirst(migration, checked) });
+
+  const hosts = checked.flatMap(({ clusterSpec, facts }) =>
+    listRemainingHosts(migration, clusterSpec, facts.cluster.hosts, facts),
+  );
+  // With a target, an unknown host has already failed the preflight checks.
+  const retention = retainHostsInUse(hosts) ?? retainUnknownHosts(hosts);
+  if (retention !== undefined) return record(retention);
+
+  const undelivered = checked.find(
+    ({ clusterSpec }) => !migration.history.delivered.includes(getClusterKey(clusterSpec)),
+  );
+  if (undelivered !== undefined && !request.spec.exportedInConsole) {
+    const { clusterSpec, facts } = undelivered;
+    const write = {
+      kind: 'deliver-credentials',
+      ocp: request.spec.source,
+      clusterSpec,
+      record: facts.cluster,
+    } as const;
+    return { commands: [{ kind: 'send', write }] };
+  }
+  return isPrepared ? undefined : { commands: [{ kind: 'refresh', isPrepared: true }] };
+}
+
+/**
+ * Repeats the checks of a blocked or rejected migration every ten minutes. After a failed login, only an operator
+ * repeats them.
+ *
+ * @returns `undefined` if the migration is stalled for another reason.
+ */
+export function planRecheck(context: PlannerContext): Plan | undefined {
+  const { migration, memory, timeouts, now } = context;
+  const { stallReason, history } = migration;
+  const previous = history.stall?.failure;
+  if (mayHaveLeftSource(migration) || isFailedLogin(previous)) return undefined;
+  if (stallReason !== 'blocked' && stallReason !== 'rejected') return undefined;
+  const waitFrom = (time: number) => ({
+    waitMs: timeouts.stalledPollMs,
+    memory: { recheckTimerStartedAt: time },
+  });
+  const { recheckTimerStartedAt = now } = memory;
+  if (now - recheckTimerStartedAt < timeouts.blockedRecheckMs) return waitFrom(recheckTimerStartedAt);
+
+  const result = attempt(() => checkClusters(context));
+  // After a failed read the migration stays blocked, for the reason that is already on its card.
+  if ('failure' in result) return waitFrom(now);
+  if (!('failure' in result.value)) return resume();
+  const { failure } = result.value;
+  // An SSH credential that was rejected and deleted is now reported as missing, with the same kind.
+  const isSame =
+    failure.kind === previous?.kind &&
+    (failure.kind !== undefined || failure.cause?.code === previous?.cause?.code);
+  // A failed login is always recorded, because that ends the retries.
+  return isSame && !isFailedLogin(failure)
+    ? waitFrom(now)
+    : record({ type: 'stalled', reason: 'blocked', failure });
+}
+
+interface CheckedCluster {
+  readonly clusterSpec: ClusterSpec;
+  readonly facts: ClusterFacts;
+}
+
+/**
+ * Checks each cluster that is still in the source. User permissions are not checked again.
+ *
+ * @throws {UnknownFactError} If the checks need something that cannot be read.
+ */
+function checkClusters(context: PlannerContext): readonly CheckedCluster[] | FailedCheck {
+  const { request, migration, snapshot } = context;
+  const sources = { ...context, ocps: context.ocps.map((ocp) => ({ ocp })) };
+  const { source: ocp } = request.spec;
+  const checked: CheckedCluster[] = [];
+  for (const clusterSpec of listSpecsInSource(migration)) {
+    const listed = findRecord(snapshot, { ocp }, clusterSpec);
+    const facts = listed && readClusterFacts(snapshot, sources, listed);
+    if (facts === undefined)
+      return { failure: { cause: { code: 'not-listed', ocp, cluster: getClusterKey(clusterSpec) } } };
+    const failure = findBlocker(context, { clusterSpec, facts });
+    if (failure !== undefined) return { failure };
+    checked.push({ clusterSpec, facts });
+  }
+  return checked;
+}
+
+function findBlocker(context: PlannerContext, { clusterSpec, facts }: CheckedCluster): Failure | undefined {
+  const { source: ocp, target } = context.request.spec;
+  const findings = runPreflight(facts, { together: context.migration.clusters, target });
+  const blocker = findings.find((finding) => finding.level === 'blocker');
+  if (blocker?.isUnread) throw new UnknownFactError(blocker.failure);
+  if (blocker !== undefined) return blocker.failure;
+  // The move-out deletes the strategies, so it waits for one that is unreadable, unless the approvers knew that.
+  if (!isUnreadBackupApproved(clusterSpec, facts.unreadBackups))
+    throw new UnknownFactError({
+      cause: { code: 'backups-unreported', ocp, cluster: getClusterKey(clusterSpec) },
+      ocp,
+    });
+  return target === undefined ? undefined : findTakeoverBlocker(context, clusterSpec, facts.cluster);
+}
+
+function findTakeoverBlocker(
+  context: PlannerContext,
+  clusterSpec: ClusterSpec,
+  current: Cluster,
+): Failure | undefined {
+  const { request, migration } = context;
+  const { ocp, type } = current;
+  const cluster = getClusterKey(clusterSpec);
+  const addedHosts = listAddedHosts(clusterSpec, current);
+  if (addedHosts.length > 0) return { cause: { code: 'hosts-added', cluster, hosts: addedHosts } };
+  const hasKnownProxies = clusterSpec.proxyClusters?.length || request.spec.proxied?.includes(cluster);
+  const proxies = listLinkedProxies([current]);
+  // If they were unreadable in the form too, the approvers were warned.
+  if (proxies === undefined && clusterSpec.proxyClusters !== undefined && !hasKnownProxies)
+    throw new UnknownFactError({ cause: { code: 'proxies-unreported', ocp, cluster }, ocp });
+  if (proxies?.length && !hasKnownProxies) return { cause: { code: 'proxy-linked', cluster } };
+  // Primary and standby may have changed roles since the approval.
+  const stage = { kind: 'before-move-out', clusterCount: migration.clusterSpecs.length } as const;
+  const precheck = readPrecheck(context, 'target', { ...clusterSpec, type }, stage);
+  return 'failure' in precheck ? precheck.failure : undefined;
+}
+
+/** Returns the keys of all clusters in move-out order, according to their current roles. */
+function orderStandbysFirst({ clusters }: Migration, checked: readonly CheckedCluster[]): string[] {
+  const inSource = checked.map(({ facts }) => facts.cluster);
+  const sorted = sortBy(inSource, ({ type }) => Number(type !== 'STANDBY')).map(getClusterKey);
+  return [...clusters.filter((key) => !sorted.includes(key)), ...sorted];
+}
+
+/** Returns the result of an OCP's precheck with the request's secrets. */
+export function readPrecheck(
+  { request, snapshot }: PlannerContext,
+  role: OcpRole,
+  clusterSpec: ClusterSpec,
+  stage: PrecheckStage,
+) {
+  const [ocp, id] = [getOcpName(request.spec, role), `${getClusterKey(clusterSpec)} ${stage.kind}`];
+  return read(snapshot, { kind: 'precheck', ocp, id, request, clusterSpec, stage });
+}

@@ -1,0 +1,135 @@
+/** Decides what the result of a write means. */
+
+import type { InventoryHost } from '../cluster/cluster.ts';
+import { getClusterKey } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { TakeoverParams } from '../cluster/precheck.ts';
+import { explainStaleRecord } from '../cluster/precheck.ts';
+import type { Failure } from '../migration/failure.ts';
+import { getFailureDescription } from '../migration/failure.ts';
+import { isOperationDone } from '../migration/location.ts';
+import { isUnresponsive, readListing } from '../observation/presence.ts';
+import { attempt, read } from '../observation/snapshot.ts';
+import type { MigrationEvent } from '../request/events.ts';
+import { getClusterSpec } from '../request/request.ts';
+import type { SentSecrets } from '../request/secrets.ts';
+import { extendBackoff, planOutage } from './delays.ts';
+import { observeMigration } from './observation.ts';
+import type { Plan, PlannerContext, Receipt, Write, WriteResult } from './plan.ts';
+import { record, remember } from './plan.ts';
+
+/** Returns the events that follow from a write; `undefined` if only an observation can show what became of it. */
+export function planReaction(context: PlannerContext, result: WriteResult): Plan | undefined {
+  const { write, deferral } = result;
+  // These two have no stored intent, because repeating them is harmless.
+  if (write.kind === 'deliver-credentials') return planAfterDelivery(context, write.clusterSpec, result);
+  if (deferral === undefined) return undefined;
+  switch (result.outcome) {
+    case 'not-sent': {
+      const backoff = extendBackoff(context, { ocp: write.ocp, ...result.failure }, result.retryAfterMs);
+      return remember({ backoff }, record(deferral));
+    }
+    case 'accepted':
+      return planAcceptance(write, result);
+    case 'rejected':
+      // A gateway may have sent the call twice, in which case OCP rejects only the duplicate.
+      return mayHaveTakenEffect(context, write)
+        ? planAcceptance(write, {})
+        : planRejection(context, write, result.failure);
+    case 'unknown':
+      return undefined;
+  }
+}
+
+function planAcceptance(write: Write, { task }: Receipt): Plan | undefined {
+  if (write.kind === 'delete-hosts') return record({ type: 'host-deletion-answered' });
+  return task && record({ type: 'operation-accepted', taskId: task.id, clusterId: task.clusterId });
+}
+
+/** Whether a fresh read shows the effect of a write, or is inconclusive. If OCP no longer responds, it does not. */
+function mayHaveTakenEffect(context: PlannerContext, write: Write): boolean {
+  const { snapshot, migration } = context;
+  const { ocp } = write;
+  const result = attempt(() => {
+    if (write.kind === 'recover-task') {
+      const state = read(snapshot, { kind: 'task', ocp, id: write.taskId })?.state;
+      return state !== undefined && state !== 'failed' && state !== 'unknown';
+    }
+    if (write.kind === 'delete-hosts') {
+      const hosts = read(snapshot, { kind: 'hosts', ocp });
+      const isKept = ({ id, status }: InventoryHost) =>
+        status !== 'DELETING' && write.hosts.some((host) => host.id === id);
+      return hosts.length > 0 && !hosts.some(isKept);
+    }
+    const { observation } = observeMigration(context);
+    const { operation } = migration;
+    const isDown = observation.reports.some(
+      (report) => report.ocp === ocp && isUnresponsive(report.presence),
+    );
+    if (isDown || operation.kind === 'none') return false;
+    const { task, isListed } = observation;
+    return task !== undefined || isListed === undefined || isOperationDone(operation.intent, observation);
+  });
+  return 'value' in result && result.value;
+}
+
+function planRejection(context: PlannerContext, write: Write, failure: Failure): Plan {
+  const { migration, snapshot } = context;
+  const { operation, history, knownLocations } = migration;
+  if (write.kind === 'delete-hosts' || operation.kind === 'none')
+    return record({ type: 'host-deletion-answered', rejection: failure });
+  if (write.kind === 'recover-task')
+    return remember(
+      { recoverySentAt: undefined },
+      record({ type: 'stalled', reason: 'task-failed', failure, task: history.stall?.task }),
+    );
+  const { ocp } = write;
+  const { cluster } = operation.intent;
+  const listing = readListing(snapshot, { ocp });
+  const records = 'clusters' in listing ? listing.clusters : [];
+  const events: MigrationEvent[] = [
+    {
+      type: 'operation-rejected',
+      failure: explainStaleRecord(records, getClusterSpec(migration, cluster), failure),
+    },
+  ];
+  // If its standby has already moved out, an operator must decide how to continue.
+  if (
+    failure.kind === 'metadata-cluster' &&
+    Object.values(knownLocations).every((location) => location === 'source')
+  )
+    events.push({
+      type: 'ended',
+      outcome: 'not-migrated',
+      reason: { cause: { code: 'metadata-cluster', ocp, cluster } },
+    });
+  if (write.kind !== 'takeover') return record(...events);
+  const sent = toSentSecrets(cluster, ocp, write.params);
+  return {
+    commands: [
+      { kind: 'discard-secret', sent, failure },
+      { kind: 'record', events },
+    ],
+  };
+}
+
+function toSentSecrets(cluster: string, ocp: string, params: TakeoverParams): SentSecrets {
+  const { rootSysPassword, proxyroPassword, newHosts } = params;
+  const secrets = {
+    'root@sys': { [cluster]: rootSysPassword },
+    'proxyro@sys': proxyroPassword === undefined ? {} : { [cluster]: proxyroPassword },
+    hosts: { [ocp]: { credentialId: newHosts?.credentialId } },
+  };
+  return { cluster, ocp, secrets };
+}
+
+function planAfterDelivery(context: PlannerContext, clusterSpec: ClusterSpec, result: WriteResult): Plan {
+  if (result.outcome === 'accepted')
+    return record({
+      type: 'credentials-delivered',
+      cluster: getClusterKey(clusterSpec),
+      file: result.file ?? '',
+    });
+  if (result.outcome !== 'rejected') return planOutage(context, result.failure);
+  return record({ type: 'stalled', reason: 'blocked', failure: getFailureDescription(result.failure) });
+}

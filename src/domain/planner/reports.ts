@@ -1,0 +1,204 @@
+/** Asks the classifier what each OCP reports about a migration's clusters, and draws conclusions from that. */
+
+import { sortBy } from '../../lib/sorting.ts';
+import { getClusterKey, hasStableStatus } from '../cluster/cluster.ts';
+import type { ClusterSpec } from '../cluster/cluster-spec.ts';
+import type { Failure } from '../migration/failure.ts';
+import { getFailureDescription } from '../migration/failure.ts';
+import { isOcpRequired, resolveLocation, shouldListCluster } from '../migration/location.ts';
+import type { Migration } from '../migration/migration.ts';
+import type { PresenceReport } from '../migration/sightings.ts';
+import type { Expectation } from '../observation/presence.ts';
+import { classifyPresence, isManaging, isUnresponsive, mayHaveCluster } from '../observation/presence.ts';
+import { readEach } from '../observation/snapshot.ts';
+import type { ClusterLocation, MigrationEvent, OcpRole } from '../request/events.ts';
+import { getClusterSpec, getOcpName } from '../request/request.ts';
+import type { PlannerContext } from './plan.ts';
+
+/** Returns how long to wait for an OCP that need not respond. After an inconclusive read, it may be decommissioned. */
+export function getProbeTimeoutMs({ memory, timeouts }: PlannerContext, ocp: string): number {
+  return memory.inconclusiveOcps?.includes(ocp) ? timeouts.retryDelayMs : timeouts.ocpResponseMs;
+}
+
+export function askSourceAndTarget(
+  context: PlannerContext,
+  requiredTimeoutMs: number | undefined,
+): PresenceReport[] {
+  const { request, migration, snapshot } = context;
+  const roles = request.spec.target === undefined ? (['source'] as const) : (['source', 'target'] as const);
+  return readEach(roles, (role) => {
+    const ocp = getOcpName(request.spec, role);
+    const timeoutMs = isOcpRequired(migration, role) ? requiredTimeoutMs : getProbeTimeoutMs(context, ocp);
+    return readEach(migration.clusterSpecs, (clusterSpec) => {
+      const key = getClusterKey(clusterSpec);
+      const presence = classifyPresence(
+        snapshot,
+        { ocp, timeoutMs },
+        clusterSpec,
+        getExpectation(migration, key, role),
+      );
+      return { ocp, role, key, presence };
+    });
+  }).flat();
+}
+
+function getExpectation(migration: Migration, key: string, role: OcpRole): Expectation {
+  const { operation, knownLocations, history } = migration;
+  const isOperating = operation.kind !== 'none' && operation.intent.ocp === role;
+  const isDone = isOperating && operation.kind === 'succeeded' && operation.intent.cluster === key;
+  const isHere = isDone ? operation.intent.kind === 'takeover' : knownLocations[key] === role;
+  const otherwise = role === 'source' ? 'released' : 'elsewhere';
+  return {
+    location: isHere ? 'here' : otherwise,
+    isOperating,
+    mayBeHidden: shouldListCluster(migration, key, role),
+    // Only the target needs the ID, because the source still lists the servers that the spec names.
+    id: role === 'target' ? history.ids[key]?.target : undefined,
+  };
+}
+
+/** Asks the OCPs outside the request, including any that was removed from the settings after a sighting. */
+export function askThirdOcps(
+  context: PlannerContext,
+  clusterSpecs: readonly ClusterSpec[],
+): PresenceReport[] {
+  const { request, migration, snapshot, ocps } = context;
+  const names = new Set([...ocps, ...(migration.sightings ?? []).map(({ ocp }) => ocp)]);
+  const thirdOcps = [...names].filter((ocp) => ocp !== request.spec.source && ocp !== request.spec.target);
+  return readEach(thirdOcps, (ocp) =>
+    readEach(clusterSpecs, (clusterSpec) => {
+      const source = { ocp, timeoutMs: getProbeTimeoutMs(context, ocp) };
+      const presence = classifyPresence(snapshot, source, clusterSpec, { location: 'elsewhere' });
+      return { ocp, key: getClusterKey(clusterSpec), presence };
+    }),
+  ).flat();
+}
+
+export function resolveReports(
+  migration: Migration,
+  reports: readonly PresenceReport[],
+  key: string,
+): ClusterLocation {
+  const own = reports.filter((report) => report.key === key);
+  // An OCP that still shows a trace of the cluster has not been decommissioned.
+  const isDoubtful = ({ ocp, role, presence }: PresenceReport) =>
+    role !== undefined &&
+    presence.kind === 'unknown' &&
+    mayHaveCluster(presence) &&
+    !(isUnresponsive(presence) && migration.waivedOcps?.includes(ocp));
+  if (own.some(isDoubtful)) return 'unknown';
+  const isManagedBy = (role: OcpRole) => {
+    const report = own.find((candidate) => candidate.role === role);
+    return report !== undefined && isManaging(report.presence);
+  };
+  return resolveLocation(migration, key, {
+    source: isManagedBy('source'),
+    target: isManagedBy('target'),
+    // Without a target, a takeover elsewhere is what the requester intends.
+    other:
+      migration.destination !== 'none' &&
+      own.some(({ role, presence }) => role === undefined && isManaging(presence)),
+  });
+}
+
+/** Returns {@link Observation.isListed}. */
+export function isRecordListed(
+  { operation, history }: Migration,
+  reports: readonly PresenceReport[],
+): boolean | undefined {
+  if (operation.kind === 'none') return undefined;
+  const { kind, cluster, ocp } = operation.intent;
+  const presence = reports.find(({ key, role }) => key === cluster && role === ocp)?.presence;
+  const isManaged = presence && isManaging(presence);
+  if (presence?.record === undefined || !isManaged) return isManaged;
+  if (kind === 'takeover') {
+    // A cluster that someone is moving out again had arrived.
+    if (hasStableStatus(presence.record) || presence.record.status === 'MOVINGOUT') return true;
+    // While OCP is still operating on the cluster, the result of its task is not known.
+    return operation.kind === 'task' ? undefined : false;
+  }
+  // After a successful move-out, a different ID means that the cluster was taken over again. Before that, it may
+  // only mean that the OCP was reinstalled.
+  const id = operation.kind === 'succeeded' ? history.ids[cluster]?.[ocp] : undefined;
+  return id === undefined || presence.record.id === id;
+}
+
+/**
+ * Names the OCPs that have not confirmed whether they manage the clusters, and explains the first.
+ *
+ * @param contested The reports that leave a sighting unresolved.
+ */
+export function explainDoubts(
+  migration: Migration,
+  reports: readonly PresenceReport[],
+  contested: readonly PresenceReport[],
+) {
+  const unknown = reports.filter(({ presence }) => presence.kind === 'unknown');
+  // OCPs that must respond are named first. One that has released the cluster may have been decommissioned.
+  const isOptional = ({ role }: PresenceReport) => role === undefined || !isOcpRequired(migration, role);
+  const doubtful = [...contested, ...sortBy(unknown, (report) => Number(isOptional(report)))];
+  const [first] = doubtful;
+  return {
+    inconclusiveOcps: [...new Set(doubtful.map(({ ocp }) => ocp))],
+    explanation: first && explainReport(first, contested.includes(first)),
+  };
+}
+
+function explainReport(report: PresenceReport, isContested: boolean): Failure {
+  const { ocp, key: cluster, presence } = report;
+  if (presence.kind === 'arriving') return describeStatus(report);
+  const failure = presence.kind === 'unknown' ? getFailureDescription(presence.failure) : {};
+  return { ...(isContested && { cause: { code: 'sighting-unresolved', ocp, cluster } }), ...failure, ocp };
+}
+
+/** Returns {@link Observation.busyState}. */
+export function findBusyState(
+  { knownLocations }: Migration,
+  reports: readonly PresenceReport[],
+): Failure | undefined {
+  const busy = reports.find(
+    ({ key, role, presence }) =>
+      presence.kind === 'managed' && knownLocations[key] !== role && !hasStableStatus(presence.record),
+  );
+  return busy && describeStatus(busy);
+}
+
+/** Returns the stable statuses, by cluster key. During an operation, OCP's status says nothing about the database. */
+export function getDatabaseStates(reports: readonly PresenceReport[]): Record<string, string> {
+  return Object.fromEntries(
+    reports.flatMap(({ key, presence: { record } }) =>
+      record && hasStableStatus(record) ? [[key, record.status]] : [],
+    ),
+  );
+}
+
+function describeStatus({ ocp, key, presence }: PresenceReport): Failure {
+  return { cause: { code: 'cluster-busy', ocp, cluster: key, status: presence.record?.status ?? '' }, ocp };
+}
+
+/** Finds what an aborted task has left behind. */
+export function findLeftover(reports: readonly PresenceReport[]): Failure | undefined {
+  const aborted = reports.find(
+    ({ presence }) => presence.kind === 'managed' && presence.record.status === 'MOVINGOUT',
+  );
+  if (aborted !== undefined)
+    return { cause: { code: 'move-out-aborted', ocp: aborted.ocp, cluster: aborted.key } };
+  const stale = reports.find(({ presence }) => presence.kind === 'stale-record');
+  return (
+    stale && {
+      cause: { code: 'stale-record', ocp: stale.ocp, cluster: stale.key, status: 'taking-over', proxies: [] },
+    }
+  );
+}
+
+/** A new ID in the source shows that a cluster has left and returned, even if Moveout saw neither. */
+export function listReturns(
+  { clusterSpecs, history }: Migration,
+  reports: readonly PresenceReport[],
+): MigrationEvent[] {
+  return reports.flatMap(({ key, role, presence }) => {
+    if (role !== 'source' || presence.kind !== 'managed' || history.departed.includes(key)) return [];
+    const { id } = getClusterSpec({ clusterSpecs }, key);
+    return presence.record.id === id ? [] : [{ type: 'cluster-returned', cluster: key }];
+  });
+}

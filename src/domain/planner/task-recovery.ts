@@ -1,0 +1,116 @@
+/** Diagnoses a failed OCP task, and plans the recovery action that an operator has chosen. */
+
+import { formatHostName, isOffline } from '../cluster/cluster.ts';
+import type { Subtask, Task } from '../cluster/task.ts';
+import type { Failure } from '../migration/failure.ts';
+import type { Observation } from '../migration/location.ts';
+import type { TaskOperation } from '../migration/migration.ts';
+import { attempt, read } from '../observation/snapshot.ts';
+import type { MigrationEvent, Operation } from '../request/events.ts';
+import { getClusterSpec, getOcpName } from '../request/request.ts';
+import type { Plan, PlannerContext } from './plan.ts';
+import { record, sendOnce } from './plan.ts';
+import { readPrecheck } from './preparation.ts';
+import { readOperationTask } from './tasks.ts';
+
+/** Builds the `stalled` event for a failed task. The failure is reported even if its details cannot be read. */
+export function describeFailedTask(context: PlannerContext, { locations }: Observation): MigrationEvent {
+  const { request, migration, snapshot, memory } = context;
+  const { operation } = migration;
+  const { task } = memory;
+  const stalled = { type: 'stalled', reason: 'task-failed' } as const;
+  if (operation.kind !== 'task' || task?.id !== operation.id) return stalled;
+  const { kind, cluster: key, ocp: role } = operation.intent;
+  const ocp = getOcpName(request.spec, role);
+  const id = task.clusterId ?? migration.history.ids[key]?.[role] ?? getClusterSpec(migration, key).id;
+  const cluster = attempt(() => read(snapshot, { kind: 'cluster', ocp, id }));
+  const hosts = ('value' in cluster && cluster.value?.hosts) || [];
+  const offlineHosts = hosts.filter(isOffline).map((host) => formatHostName(host, hosts));
+  const failed = listFailedSubtasks(task);
+  const subtasks = failed.map(({ id: subtaskId, name, host = '', prohibitSkip }) => ({
+    id: subtaskId,
+    name,
+    host: host || undefined,
+    isOffline: offlineHosts.includes(host) || undefined,
+    prohibitSkip: prohibitSkip || undefined,
+  }));
+  const isUnmanaged = 'value' in cluster && cluster.value === undefined && locations[key] === 'none';
+  return {
+    ...stalled,
+    failure: failed[0] && readCause(context, operation, failed[0]),
+    task: {
+      prohibitRollback: task.prohibitRollback,
+      subtasks,
+      isGone: (kind === 'move-out' && isUnmanaged) || undefined,
+    },
+  };
+}
+
+/** Returns the reason in a failed subtask's log, as far as it can be shown safely, and what that suggests. */
+function readCause(
+  { request, snapshot }: PlannerContext,
+  { intent, id: taskId }: TaskOperation,
+  subtask: Subtask,
+): Failure {
+  const isHostCheck = subtask.failureKind === 'host-check-failed';
+  // A takeover's log may contain its passwords in any form. The host check runs before they are used.
+  if (intent.kind === 'takeover' && !isHostCheck) return {};
+  const ocp = getOcpName(request.spec, intent.ocp);
+  const query = { ocp, id: subtask.id, taskId, requestId: request.id, cluster: intent.cluster };
+  const log = attempt(() => read(snapshot, { kind: 'subtask-failure', ...query }));
+  const { detail, kind } = ('value' in log && log.value) || {};
+  if (!isHostCheck) return { detail };
+  // The host check fails for many reasons, so the clocks are blamed only if its log names them.
+  return { detail, kind: kind === 'clock-skew' ? kind : 'host-check-failed', certainty: 'probable' };
+}
+
+/** Plans the pending recovery action. It is sent at most once. */
+export function planTaskRecovery(context: PlannerContext): Plan {
+  const { request, migration, timeouts, now } = context;
+  const { operation, destination } = migration;
+  if (operation.kind !== 'task') throw new Error('Cannot recover a task: the operation has none.');
+  const task = readOperationTask(context, operation);
+  if (task === undefined) return { waitMs: timeouts.taskPollMs };
+  const { intent, pendingAction, skip } = operation;
+  const action = chooseAction(task, operation);
+  const sent = { type: 'task-recovery-sent' } as const;
+  const failure =
+    action === 'abort' && destination === 'source' ? findReturnBlocker(context, intent) : undefined;
+  if (failure !== undefined)
+    return record(sent, {
+      type: 'stalled',
+      reason: 'task-failed',
+      failure,
+      task: migration.history.stall?.task,
+    });
+  const failedIds = listFailedSubtasks(task).map(({ id }) => id);
+  const subtaskIds = skip?.filter((id) => failedIds.includes(id)) ?? [];
+  const ocp = getOcpName(request.spec, intent.ocp);
+  return {
+    commands: sendOnce(
+      sent,
+      { kind: 'recover-task', ocp, action, taskId: task.id, subtaskIds },
+      { type: 'operation-deferred', pendingAction, skip: skip && [...skip] },
+    ),
+    memory: { recoverySentAt: now },
+  };
+}
+
+function chooseAction(task: Task, { pendingAction, skip = [], intent }: TaskOperation) {
+  if (pendingAction === 'retry') return skip.length === 0 ? 'retry' : 'skip';
+  // A rollback that has failed can only be retried.
+  if (task.isRollback) return 'retry';
+  return task.prohibitRollback && intent.kind === 'takeover' ? 'abort' : 'roll-back';
+}
+
+/** Aborting a takeover is irreversible, so the source must first confirm that it can take the cluster back. */
+function findReturnBlocker(context: PlannerContext, { cluster }: Operation): Failure | undefined {
+  const clusterSpec = getClusterSpec(context.migration, cluster);
+  const result = attempt(() => readPrecheck(context, 'source', clusterSpec, { kind: 'before-abort' }));
+  const precheck = 'value' in result ? result.value : result;
+  return 'failure' in precheck ? precheck.failure : undefined;
+}
+
+function listFailedSubtasks({ subtasks }: Task): Subtask[] {
+  return subtasks.filter(({ status }) => status === 'FAILED');
+}

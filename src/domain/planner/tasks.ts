@@ -1,0 +1,98 @@
+/** Observes the OCP tasks on a migration's clusters. */
+
+import { formatHostName } from '../cluster/cluster.ts';
+import { listSpecHosts } from '../cluster/cluster-plan.ts';
+import type { Task } from '../cluster/task.ts';
+import { findCurrentSubtask, mayBelongToCluster } from '../cluster/task.ts';
+import type { ObservedTask } from '../migration/location.ts';
+import { findRelevantTask } from '../migration/location.ts';
+import type { Migration, TaskOperation } from '../migration/migration.ts';
+import { mayHaveLeftSource } from '../migration/migration.ts';
+import type { PresenceReport } from '../migration/sightings.ts';
+import { read } from '../observation/snapshot.ts';
+import type { ClusterLocations, Operation } from '../request/events.ts';
+import { getClusterSpec, getOcpName } from '../request/request.ts';
+import type { Timer } from './memory.ts';
+import { trackCondition } from './memory.ts';
+import type { PlannerContext } from './plan.ts';
+
+/**
+ * Returns an operation's task, with host names in place of its subtasks' addresses; `undefined` if OCP does not show it.
+ *
+ * @throws {UnknownFactError} If OCP has not responded.
+ */
+export function readOperationTask(
+  { request, migration, snapshot }: Pick<PlannerContext, 'request' | 'migration' | 'snapshot'>,
+  { intent, id }: Pick<TaskOperation, 'intent' | 'id'>,
+  timeoutMs?: number,
+): Task | undefined {
+  const task = read(snapshot, { kind: 'task', ocp: getOcpName(request.spec, intent.ocp), id, timeoutMs });
+  return task && toOperationTask(migration, intent, task);
+}
+
+/** Names the hosts of a task's subtasks. Returns `undefined` for another cluster's task: OCP reuses IDs after a reinstall. */
+export function toOperationTask(
+  migration: Migration,
+  { cluster, ocp }: Operation,
+  task: Task,
+): Task | undefined {
+  const clusterId = migration.history.ids[cluster]?.[ocp];
+  if (clusterId !== undefined && !mayBelongToCluster(task, clusterId)) return undefined;
+  const hosts = listSpecHosts(getClusterSpec(migration, cluster));
+  const subtasks = task.subtasks.map((subtask) => {
+    const host = hosts.find(({ address }) => address === subtask.host);
+    return host === undefined ? subtask : { ...subtask, host: formatHostName(host, hosts) };
+  });
+  return { ...task, subtasks };
+}
+
+export function toObservedTask(
+  { memory, timeouts, snapshot }: PlannerContext,
+  { id, intent, pendingAction }: TaskOperation,
+  task: Task,
+): ObservedTask | undefined {
+  const state = task.state === 'aborted' ? 'rolled-back' : task.state;
+  if (state === 'unknown') return undefined;
+  // Right after a recovery action, OCP may still report the task as failed.
+  const { recoverySentAt = Number.NEGATIVE_INFINITY } = memory;
+  const isLagging =
+    pendingAction === undefined && snapshot.startedAt - recoverySentAt < timeouts.recoveryGraceMs;
+  if (state === 'failed' && isLagging) return { id, intent, kind: 'running' };
+  return { id, intent, kind: state === 'running' && task.isRollback ? 'rolling-back' : state };
+}
+
+export function trackSubtask({ memory, now }: PlannerContext, task: Task): Timer | undefined {
+  if (task.state === 'failed') return undefined;
+  const subtask = findCurrentSubtask(task);
+  return trackCondition(`${task.isRollback} ${subtask?.id} ${subtask?.runTime}`, now, memory.runningSubtask);
+}
+
+export function toListedTask({ key, role, presence }: PresenceReport): ObservedTask | undefined {
+  if (role === undefined || !('task' in presence)) return undefined;
+  const { task, record } = presence;
+  const intent = {
+    kind: presence.kind === 'leaving' ? 'move-out' : 'takeover',
+    cluster: key,
+    ocp: role,
+  } as const;
+  const activeKind = task.isRollback ? 'rolling-back' : 'running';
+  return { id: task.id, clusterId: record.id, intent, kind: task.state === 'failed' ? 'failed' : activeKind };
+}
+
+/** Selects the task that matters to the migration. During an operation, only a newer task for that operation counts. */
+export function selectTask(
+  migration: Migration,
+  locations: ClusterLocations,
+  tasks: readonly ObservedTask[],
+): ObservedTask | undefined {
+  const { operation, history } = migration;
+  // Before the first move-out, the preflight checks deal with tasks on the clusters.
+  if (operation.kind === 'none')
+    return mayHaveLeftSource(migration) ? findRelevantTask(migration, locations, tasks) : undefined;
+  if (operation.kind === 'succeeded') return undefined;
+  const { kind, cluster, ocp } = operation.intent;
+  return tasks.find(
+    ({ id, intent }) =>
+      id > history.lastTaskId && intent.kind === kind && intent.cluster === cluster && intent.ocp === ocp,
+  );
+}

@@ -1,0 +1,91 @@
+/** Decides which migrations of a request the planner works on, and when a waiting one starts or gives up. */
+
+import { canEndUnmigrated } from '../migration/location.ts';
+import { isInProgress, isPending, isUnfinished } from '../migration/migration.ts';
+import { isPastStartDeadline } from '../request/deadlines.ts';
+import { selectNextMigration } from '../request/sequencing.ts';
+import { getNextStartTime } from '../schedule/start-time.ts';
+import type { Memory } from './memory.ts';
+import type { DetailedObservation } from './observation.ts';
+import type { Plan, PlannerContext } from './plan.ts';
+import { record } from './plan.ts';
+
+/**
+ * The groups of migrations. Each has its own queue, so that none delays another.
+ *
+ * - `active`: those that have left the source, and the one whose turn it is
+ * - `blocked`: those that could not start, whose checks are repeated
+ * - `waiting`: the other migrations of an approved request, which are only observed
+ */
+export type Lane = 'active' | 'blocked' | 'waiting';
+
+type Schedule = Pick<PlannerContext, 'request' | 'index' | 'wallClock' | 'calendar'>;
+
+/** Returns the start time of the next migration to start; `undefined` for any other. */
+function findStartTime({ request, index, wallClock, calendar }: Schedule): Date | 'never' | undefined {
+  const migration = request.migrations[index];
+  const isNext = migration !== undefined && isPending(migration) && selectNextMigration(request) === index;
+  return isNext ? getNextStartTime(request, wallClock, { calendar }) : undefined;
+}
+
+/** Returns who works on a migration; `undefined` before the approval and after its end. */
+export function findLane(context: Schedule): Lane | undefined {
+  const { request, index, wallClock } = context;
+  const migration = request.migrations[index];
+  if (migration === undefined || !isUnfinished(migration) || !request.isApproved) return undefined;
+  const startTime = findStartTime(context);
+  const hasTurn = startTime === 'never' || (startTime !== undefined && startTime <= wallClock);
+  if (hasTurn || isInProgress(migration)) return 'active';
+  return migration.stallReason === undefined ? 'waiting' : 'blocked';
+}
+
+/** Returns how long until one of a lane's migrations is due. All are then observed together, so that they share the reads. */
+export function getTimeUntilWatch(
+  context: Omit<Schedule, 'index'> & { readonly now: number },
+  lane: Lane,
+  memory: Memory,
+): number {
+  const { now } = context;
+  const waitTimes = context.request.migrations.flatMap((_, index) =>
+    findLane({ ...context, index }) === lane ? (memory[index]?.dueAt ?? now) - now : [],
+  );
+  return Math.min(...waitTimes);
+}
+
+/** Announces the start time of the next migration and waits for it. For any other migration, nothing is due. */
+export function planSchedule(context: PlannerContext): Plan {
+  const startTime = findStartTime(context);
+  if (startTime === undefined || startTime === 'never') return {};
+  const until = startTime.toISOString();
+  return until === context.migration.history.scheduledFor
+    ? { waitMs: startTime.getTime() - context.wallClock.getTime() }
+    : record({ type: 'scheduled', until });
+}
+
+/**
+ * Ends a migration that can no longer start, and keeps one waiting whose turn has not come.
+ *
+ * @returns `undefined` if the table decides. It always does once someone has moved a cluster in a console.
+ */
+export function planWaiting(context: PlannerContext, observation: DetailedObservation): Plan | undefined {
+  const { migration, memory, timeouts, wallClock } = context;
+  const hasMoved = Object.values(observation.locations).some(
+    (location) => !['source', 'unknown'].includes(location),
+  );
+  if (!isPending(migration) || hasMoved) return undefined;
+  if (canEndUnmigrated(migration, observation)) {
+    const ended = { type: 'ended', outcome: 'not-migrated' } as const;
+    if (isPastStartDeadline(migration, wallClock))
+      return record({ ...ended, reason: migration.history.stall?.failure });
+    if (findStartTime(context) === 'never')
+      return record({ ...ended, reason: { cause: { code: 'start-missed' } } });
+  }
+  // A failed read alarms no one yet. A source that lists nothing may have lost its last cluster, so that does.
+  const isSourceBlank = observation.reports.some(
+    ({ role, presence }) =>
+      role === 'source' && presence.kind === 'unknown' && presence.reason === 'empty-list',
+  );
+  if (findLane(context) !== 'waiting' || isSourceBlank) return undefined;
+  const waitMs = memory.unconfirmed === undefined ? timeouts.waitingPollMs : timeouts.stalledPollMs;
+  return { waitMs, memory: { delay: undefined, backoff: undefined } };
+}

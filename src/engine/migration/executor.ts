@@ -1,0 +1,217 @@
+/** Executes the planner's commands. The result of each write goes back to the planner, which decides what it means. */
+import { isDeepStrictEqual } from 'node:util';
+import type { TrackedCluster, TrackedStrategy } from '../../domain/follow-up/cluster-record.ts';
+import { markLeft } from '../../domain/follow-up/cluster-record.ts';
+import {
+  applyHostAdditionResult,
+  toHostAdditionResult,
+  toOcpRecordId,
+} from '../../domain/follow-up/ocp-record.ts';
+import type { Migration } from '../../domain/migration/migration.ts';
+import { isPending } from '../../domain/migration/migration.ts';
+import { foldMigration } from '../../domain/migration/migration-fold.ts';
+import { getPrechecks } from '../../domain/observation/snapshot.ts';
+import type { Command, Pass, Receipt, SendCommand, Write, WriteResult } from '../../domain/planner/plan.ts';
+import type { MigrationEvent } from '../../domain/request/events.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { getClusterSpec, getMigration, getOcpName } from '../../domain/request/request.ts';
+import { selectNextMigration } from '../../domain/request/sequencing.ts';
+import { isStorageError, PreconditionError } from '../../ports/errors.ts';
+import { toFailure } from '../../ports/failure-mapping.ts';
+import type { OcpClient } from '../../ports/ocp-client.ts';
+import { OcpError } from '../../ports/ocp-client.ts';
+import type { EngineContext } from '../context.ts';
+import { findTrackedCluster, trackCluster, trackMovedClusters } from '../follow-up/cluster-recorder.ts';
+import { checkFollowUps } from '../follow-up/follow-up-checker.ts';
+import { observe, startSnapshot } from '../observation/snapshot-reader.ts';
+import { getOcpByName } from '../ocp-lookup.ts';
+import { writeHeartbeatAndPauseIfLate } from '../request/downtime-guard.ts';
+import { appendEvents } from '../request/event-writer.ts';
+import { deleteRejectedSecret, loadRequestSecrets } from '../secrets/request-secrets.ts';
+
+/**
+ * Executes commands in order, for the migration at this index.
+ *
+ * @throws Storage errors and internal errors.
+ */
+export async function executeCommands(
+  engine: EngineContext,
+  initial: Pass,
+  index: number,
+  commands: readonly Command[],
+): Promise<Pass> {
+  let pass = initial;
+  for (const command of commands) {
+    if (command.kind !== 'record') {
+      pass = await execute(engine, pass, command);
+      continue;
+    }
+    const { request, denial } = await recordEvents(engine, pass.request, index, command.events);
+    if (denial !== undefined) break;
+    pass = { ...pass, request, result: undefined };
+  }
+  return pass;
+}
+
+async function execute(
+  engine: EngineContext,
+  pass: Pass,
+  command: Exclude<Command, { kind: 'record' }>,
+): Promise<Pass> {
+  const { request, snapshot } = pass;
+  const report = (error: unknown) => engine.internalErrors.report('step', error, { request: request.id });
+  switch (command.kind) {
+    case 'observe':
+      return { ...pass, snapshot: await observe(engine, snapshot, command.queries, report) };
+    case 'refresh': {
+      const { isPrepared } = command;
+      const kept = isPrepared && { reads: getPrechecks(snapshot) };
+      return { request, snapshot: { ...startSnapshot(engine), ...kept }, isPrepared };
+    }
+    case 'send': {
+      const result = await send(engine, request, command, report);
+      // A write with a stored intent changes what the OCP lists, so the next decision needs a newer snapshot.
+      return command.deferral === undefined
+        ? { ...pass, result }
+        : { request, snapshot: startSnapshot(engine), result };
+    }
+    case 'save-backups':
+      await trackCluster(engine, request, command.clusterSpec, command.backups);
+      return pass;
+    case 'explain-strategies': {
+      const explain = (strategy: TrackedStrategy) => ({ ...strategy, ...command.reasons[strategy.scope] });
+      await engine.trackedClusters.update(
+        command.trackedId,
+        (tracked) => tracked && { ...tracked, strategies: tracked.strategies.map(explain) },
+      );
+      return pass;
+    }
+    case 'discard-secret':
+      await deleteRejectedSecret(engine.secretStore, request.id, command.sent, command.failure);
+      return pass;
+  }
+}
+
+/** Makes a write, and returns whether it was accepted, rejected or not sent, or that this is unknown. */
+async function send(
+  engine: EngineContext,
+  request: MigrationRequest,
+  command: SendCommand,
+  report: (error: unknown) => void,
+): Promise<WriteResult> {
+  try {
+    return { ...command, outcome: 'accepted', ...(await callOcp(engine, request, command.write)) };
+  } catch (error) {
+    if (isStorageError(error)) throw error;
+    const failure = toFailure(error);
+    report(error);
+    if (error instanceof OcpError)
+      return { ...command, outcome: error.outcome, failure, retryAfterMs: error.retryAfterMs };
+    return { ...command, outcome: error instanceof PreconditionError ? 'rejected' : 'unknown', failure };
+  }
+}
+
+async function callOcp(
+  engine: EngineContext,
+  request: MigrationRequest,
+  write: Write,
+): Promise<Receipt | undefined> {
+  const ocp = getOcpByName(engine, write.ocp);
+  switch (write.kind) {
+    case 'deliver-credentials': {
+      const { key } = await loadRequestSecrets(engine.secretStore, request.id);
+      if (key === undefined) throw new PreconditionError({ cause: { code: 'encryption-key-lost' } });
+      const file = await ocp.exportCredentials(write.record, key);
+      await engine.delivery.deliver(
+        request,
+        write.clusterSpec,
+        file,
+        await ocp.formatImportInstructions(file.name),
+      );
+      return { file: file.name };
+    }
+    case 'move-out':
+      return { task: await ocp.moveOut(write.clusterId, write.params) };
+    case 'delete-hosts':
+      return void (await ocp.deleteHosts(write.hosts.map(({ id }) => id)));
+    case 'takeover':
+      return { task: await ocp.takeOver(write.params) };
+    case 'recover-task':
+      return void (await recoverTask(ocp, write));
+    case 'create-strategy':
+      return { strategy: await ocp.createBackupStrategy(write.clusterId, write.strategy) };
+  }
+}
+
+async function recoverTask(
+  ocp: OcpClient,
+  { action, taskId, subtaskIds }: Extract<Write, { kind: 'recover-task' }>,
+): Promise<void> {
+  if (action === 'retry') return ocp.retryTask(taskId);
+  if (action === 'roll-back') return ocp.rollBackTask(taskId);
+  if (action === 'abort') return ocp.abortTask(taskId);
+  for (const id of subtaskIds) await ocp.skipSubtask(taskId, id);
+}
+
+/** Stores a migration's events, unless a concurrent change has affected that migration or ended its turn. */
+async function recordEvents(
+  engine: EngineContext,
+  expected: MigrationRequest,
+  index: number,
+  events: readonly MigrationEvent[],
+) {
+  const migration = getMigration(expected, index);
+  // Downtime pauses the request, which counts as such a change.
+  if (isPending(migration)) await writeHeartbeatAndPauseIfLate(engine);
+  // These records are saved before the events, so that a crash in between repeats both writes.
+  for (const event of events) await learnFromEvent(engine, expected, migration, event);
+  const isNext = (request: MigrationRequest) =>
+    isPending(migration) && selectNextMigration(request) === index;
+  const isUnaffected = (current: MigrationRequest) =>
+    current === expected ||
+    (isDeepStrictEqual(current.migrations[index], migration) && isNext(current) === isNext(expected));
+  return appendEvents(engine, expected, {
+    decide: (current) =>
+      isUnaffected(current)
+        ? { events: events.map((event) => ({ ...event, migration: index })) }
+        : { denial: 'superseded' },
+  });
+}
+
+/** Updates the records that outlive a request with what an event reveals. */
+async function learnFromEvent(
+  engine: EngineContext,
+  request: MigrationRequest,
+  migration: Migration,
+  event: MigrationEvent,
+): Promise<void> {
+  async function updateTracked(key: string, update: (tracked: TrackedCluster) => TrackedCluster) {
+    const id = findTrackedCluster(engine, getClusterSpec(migration, key))?.id;
+    if (id !== undefined) await engine.trackedClusters.update(id, (tracked) => tracked && update(tracked));
+  }
+  if (event.type === 'ended') {
+    // Follow-ups are checked first, so that the message about the outcome can list them.
+    const ended = {
+      ...foldMigration(migration, event),
+      clusterSpecs: migration.clusterSpecs,
+      history: migration.history,
+    };
+    if (event.outcome !== 'not-migrated') await trackMovedClusters(engine, request, ended);
+    await checkFollowUps(engine, request, ended);
+  }
+  // Its backup strategies are gone, so the next read must not replace the saved ones.
+  if (event.type === 'cluster-returned')
+    await updateTracked(event.cluster, (tracked) => markLeft(tracked, engine.clock.now().toISOString()));
+  if (migration.operation.kind === 'none') return;
+  const { cluster, ocp } = migration.operation.intent;
+  // The flag lets the form and the lists show that this cluster cannot be migrated.
+  if (event.type === 'operation-rejected' && event.failure.kind === 'metadata-cluster')
+    await updateTracked(cluster, (tracked) => ({ ...tracked, isMetadataCluster: true }));
+  // An OCP that could not add hosts is likely to fail at its next takeover too.
+  const hostAddition = toHostAdditionResult(migration, event);
+  if (hostAddition === undefined) return;
+  const recordId = toOcpRecordId(getOcpName(request.spec, ocp));
+  await engine.ocpRecords.update(recordId, (record) =>
+    applyHostAdditionResult(record, recordId, hostAddition),
+  );
+}

@@ -1,0 +1,146 @@
+/** Runs the loop for a request's migrations: plan, execute the commands, and plan again until each has to wait. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Migration } from '../../domain/migration/migration.ts';
+import { getPrechecks } from '../../domain/observation/snapshot.ts';
+import type { MigrationMemory } from '../../domain/planner/memory.ts';
+import { noteStorageFailure } from '../../domain/planner/memory.ts';
+import type { Pass, PlannerContext } from '../../domain/planner/plan.ts';
+import { planMigration } from '../../domain/planner/planner.ts';
+import type { Lane } from '../../domain/planner/turns.ts';
+import { findLane, getTimeUntilWatch } from '../../domain/planner/turns.ts';
+import type { MigrationRequest } from '../../domain/request/request.ts';
+import { getMigration, hasEnded } from '../../domain/request/request.ts';
+import { isStorageError } from '../../ports/errors.ts';
+import { toFailure } from '../../ports/failure-mapping.ts';
+import type { EngineContext } from '../context.ts';
+import { getMemory } from '../context.ts';
+import { syncTrackedClusters, trackMovedClusters } from '../follow-up/cluster-recorder.ts';
+import { startSnapshot } from '../observation/snapshot-reader.ts';
+import { getTimeAfter } from '../time.ts';
+import { executeCommands } from './executor.ts';
+
+/**
+ * Reconciles the migrations of one lane. They share a snapshot until one of them writes or runs a precheck.
+ *
+ * @returns When to reconcile again, or `undefined` if nothing is due until the request changes.
+ */
+export async function reconcileMigrations(
+  engine: EngineContext,
+  requestId: string,
+  lane: Lane,
+): Promise<Date | undefined> {
+  const request = (await engine.requestStore.read(requestId))?.request;
+  if (request === undefined) return undefined;
+  const memory = engine.memories.get(requestId) ?? {};
+  const idleMs = lane === 'active' ? 0 : getTimeUntilWatch({ ...readClocks(engine), request }, lane, memory);
+  const toDueTime = (ms: number) => (Number.isFinite(ms) ? getTimeAfter(engine, ms) : undefined);
+  if (idleMs > 0) return toDueTime(idleMs);
+
+  let waitMs = Number.POSITIVE_INFINITY;
+  let shared: Pass = { request, snapshot: startSnapshot(engine) };
+  for (const index of request.migrations.keys()) {
+    const { pass, plan } = await runMigration(engine, shared, index, lane).catch((error: unknown) => {
+      noteStorageError(engine, request, index, error);
+      throw error;
+    });
+    const isOutdated = getPrechecks(pass.snapshot).size > 0;
+    shared = { request: pass.request, snapshot: isOutdated ? startSnapshot(engine) : pass.snapshot };
+    waitMs = Math.min(waitMs, plan.waitMs ?? waitMs);
+  }
+  return toDueTime(waitMs);
+}
+
+async function runMigration(engine: EngineContext, initial: Pass, index: number, lane: Lane) {
+  let pass = initial;
+  let tracked: Migration | undefined;
+  const shownBefore = summarize(getMemory(engine, pass.request.id, index));
+  for (;;) {
+    const context = createPlannerContext(engine, pass, index);
+    const { request, migration } = context;
+    const plan = planMigration(context, lane);
+    saveMemory(engine, request, index, plan.memory ?? {});
+    if (migration !== tracked && findLane(context) === lane)
+      await updateTrackedClusters(engine, request, migration);
+    tracked = migration;
+    if (plan.commands === undefined) {
+      if (!isDeepStrictEqual(summarize(plan.memory), shownBefore))
+        engine.scheduler.enqueuePublish(request.id);
+      return { pass, plan };
+    }
+    pass = await reload(engine, await executeCommands(engine, pass, index, plan.commands), index);
+  }
+}
+
+/** Reads the request again, because commands take time. If someone else has changed the migration, it starts afresh. */
+async function reload(engine: EngineContext, pass: Pass, index: number): Promise<Pass> {
+  const { request } = (await engine.requestStore.read(pass.request.id)) ?? pass;
+  return isDeepStrictEqual(request.migrations[index], pass.request.migrations[index])
+    ? { ...pass, request }
+    : { request, snapshot: startSnapshot(engine) };
+}
+
+/** Returns the part of a memory whose change Slack must show even without an event. */
+function summarize({ locations, inconclusiveOcps, delay }: MigrationMemory = {}) {
+  return [locations, inconclusiveOcps, delay?.failure.ocp];
+}
+
+/** Brings the tracked records of a migration's clusters up to date with its events. */
+async function updateTrackedClusters(
+  engine: EngineContext,
+  request: MigrationRequest,
+  migration: Migration,
+): Promise<void> {
+  if (migration.history.departed.length > 0 || migration.stallReason === 'managed-twice')
+    await trackMovedClusters(engine, request, migration);
+  await syncTrackedClusters(engine, request, migration);
+}
+
+function readClocks({ clock, monotonicClock, schedulePolicy }: EngineContext) {
+  return { wallClock: clock.now(), now: monotonicClock.now().getTime(), calendar: schedulePolicy.calendar };
+}
+
+/** Collects the planner's input for the migration at this index. */
+export function createPlannerContext(engine: EngineContext, pass: Pass, index: number): PlannerContext {
+  return {
+    ...pass,
+    ...readClocks(engine),
+    index,
+    migration: getMigration(pass.request, index),
+    memory: getMemory(engine, pass.request.id, index),
+    trackedClusters: engine.trackedClusters.list(),
+    ocps: engine.ocps.map(({ name }) => name),
+    timeouts: engine.timeouts,
+  };
+}
+
+/** Replaces a migration's memory. A new transition is logged. */
+export function saveMemory(
+  engine: EngineContext,
+  request: MigrationRequest,
+  index: number,
+  memory: MigrationMemory,
+): void {
+  const { id } = request;
+  if (!request.isApproved || hasEnded(request)) return;
+  const before = getMemory(engine, id, index);
+  engine.memories.set(id, { ...engine.memories.get(id), [index]: memory });
+  const { transition } = memory;
+  if (transition !== undefined && transition !== before.transition)
+    engine.log.info('next step', {
+      request: id,
+      clusters: getMigration(request, index).clusters.join(', '),
+      transition,
+    });
+}
+
+function noteStorageError(
+  engine: EngineContext,
+  request: MigrationRequest,
+  index: number,
+  error: unknown,
+): void {
+  if (!isStorageError(error)) return;
+  const memory = getMemory(engine, request.id, index);
+  saveMemory(engine, request, index, noteStorageFailure(memory, toFailure(error), readClocks(engine).now));
+  engine.scheduler.enqueuePublish(request.id);
+}
