@@ -222,10 +222,10 @@ export function leadsToDestination(
 
 /**
  * Whether the preflight checks, the precheck and the credential delivery must pass before the next move-out. They
- * must until Moveout has moved a cluster out, even if someone else already has. A resend repeats only the call.
+ * must until Moveout has moved a cluster out, even if someone else already has.
  */
 export function needsPreparation({ history, knownLocations, destination, operation }: Migration): boolean {
-  if (operation.kind !== 'none' || operation.isResend || destination === 'source') return false;
+  if (operation.kind !== 'none' || destination === 'source') return false;
   return !history.hasMovedOut && Object.values(knownLocations).includes('source');
 }
 

@@ -18,7 +18,6 @@ import {
   hadOcpFault,
   hadOnly,
   hasListFault,
-  isResending,
   listDownOcps,
   listEvents,
   listWrites,
@@ -135,7 +134,9 @@ export function hasReceivedFile(key: string, { journal }: World): boolean {
 export function prechecksBeforeMoveOut(write: WriteEntry, subject: Subject, world: World): boolean {
   const { clusters } = subject.migration;
   if (write.call !== 'moveOut' || subject.request.spec.target === undefined) return true;
-  if (listWrites(clusters, world, 'moveOut').length > 1 || isResending(subject, world)) return true;
+  // A move-out counts as accepted once Moveout has seen the task or the result that matches its stored intent.
+  const startedAt = findLastPosition(subject, world, 'started');
+  if (startedAt >= 0 && findLastPosition(subject, world, 'operation-confirmed') > startedAt) return true;
   const attemptStart = findLastPosition(
     subject,
     world,
@@ -371,7 +372,7 @@ export function startsOnlyWithoutBlocker(write: WriteEntry, subject: Subject, wo
   } = subject;
   const isFirst =
     write.call === 'moveOut' && clusters.every((key) => listTasks(write.before, key).length === 0);
-  if (!isFirst || isResending(subject, world)) return true;
+  if (!isFirst) return true;
   const checkedAt = now() - getRaceWindowMs(world);
   const blockers: readonly string[] =
     spec.target === undefined
