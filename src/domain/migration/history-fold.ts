@@ -5,7 +5,7 @@ import { getUniqueHostName, listSpecHosts } from '../cluster/cluster-plan.ts';
 import type { Operation, StoredMigrationEvent } from '../request/events.ts';
 import type { MigrationHistory, StallRecord } from './history.ts';
 import type { Migration, MigrationState } from './migration.ts';
-import { mayHaveLeftSource } from './migration.ts';
+import { hasUnmanagedCluster, mayHaveLeftSource } from './migration.ts';
 
 function addClusterId(
   { ids }: MigrationHistory,
@@ -36,16 +36,16 @@ export function foldHistory(
   return {
     departed,
     ...(event.type !== 'sightings-changed' && { changeSeq: seq }),
-    ...(isProgress(event) && { progressAt: event.at }),
+    ...(isProgress(before, event) && { progressAt: event.at }),
     ...foldStallTime(before, after, event),
     ...foldEventDetails(before, after, event, seq),
   };
 }
 
-/** A takeover counts only once it is accepted, because one that cannot be sent is intended again and again. */
-function isProgress(event: StoredMigrationEvent): boolean {
-  if (event.type === 'operation-intended') return event.intent.kind === 'move-out';
-  return ['operation-accepted', 'operation-succeeded', 'recovery-chosen'].includes(event.type);
+/** While a cluster is unmanaged, an intent does not count, because one that cannot be sent is stored again and again. */
+function isProgress(before: Migration, { type }: StoredMigrationEvent): boolean {
+  if (type === 'operation-intended') return !hasUnmanagedCluster(before);
+  return type === 'operation-accepted' || type === 'operation-succeeded';
 }
 
 function foldStallTime(
@@ -164,6 +164,7 @@ function foldEventDetails(
       return {
         remainingHosts: [...new Set([...history.remainingHosts, ...retainedHosts])],
         decisionSeq: seq,
+        decidedAt: at,
         retriedAt: ['retry', 'retry-blocked', 'resend'].includes(event.action) ? at : undefined,
         firstFailureAt: undefined,
         isMoveOutUnconfirmed:

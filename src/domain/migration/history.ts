@@ -31,8 +31,10 @@ export interface MigrationHistory {
   readonly startedAt?: string | undefined;
   readonly endedAt?: string;
   readonly stalledAt?: string;
-  /** When a move-out was last sent, OCP last accepted or finished an operation, or an operator last decided. */
+  /** When the first move-out was sent, or OCP last accepted or finished an operation. */
   readonly progressAt?: string;
+  /** When an operator last chose a recovery action. */
+  readonly decidedAt?: string;
   /** The total duration of the stalls that have ended since the migration started. */
   readonly stalledMs: number;
   /** Who ended the migration: a Slack user ID, or `moveout`. */

@@ -16,7 +16,7 @@ export interface WatchdogObservation {
   readonly locations?: ClusterLocations | undefined;
   /** When it first looked at the migration. */
   readonly watchedSince?: string | undefined;
-  /** When an observation last satisfied {@link isUnderControl}. */
+  /** When it last saw progress; see {@link isUnderControl}. OCP's acceptance and a task's success count too. */
   readonly underControlAt?: string | undefined;
 }
 
@@ -42,11 +42,15 @@ export function findIdleSince(
 ): string | undefined {
   if (watchedSince === undefined || !mayBeUnmanaged(migration, locations)) return undefined;
   const getAgeMs = (time: string) => now.getTime() - Date.parse(time);
-  const { progressAt } = migration.history;
+  const { progressAt, decidedAt } = migration.history;
+  // An event may be stored long after its cause, so it counts only if this process has seen no progress itself.
+  const times = [underControlAt ?? progressAt, decidedAt];
   // A stored time is in the future if the clock has been set back since.
-  const storedAt = progressAt !== undefined && getAgeMs(progressAt) >= 0 ? progressAt : undefined;
-  const times = [storedAt, underControlAt].filter((time) => time !== undefined);
-  const since = times.toSorted().at(-1) ?? watchedSince;
+  const since =
+    times
+      .filter((time) => time !== undefined && getAgeMs(time) >= 0)
+      .toSorted()
+      .at(-1) ?? watchedSince;
   return getAgeMs(since) >= MAX_IDLE_MS + GRACE_MS && getAgeMs(watchedSince) >= GRACE_MS ? since : undefined;
 }
 

@@ -66,8 +66,11 @@ function planNextStep(context: PlannerContext, observation: DetailedObservation)
   const { hosts, hostWait } = observeHosts(context, observation);
   const input = { ...observation, hosts, hasDelayLasted: hasDelayLasted(context) };
   const step = decideNextStep(migration, input);
-  const progress = isUnderControl(migration, input) && { underControlAt: snapshot.startedAt };
   const transition = step.kind === 'wait' ? undefined : step.transition;
+  const hasJustSucceeded = input.task?.kind === 'succeeded' && transition !== context.memory.transition;
+  const progress = (hasJustSucceeded || isUnderControl(migration, input)) && {
+    underControlAt: snapshot.startedAt,
+  };
   return planWith(context, { hostWait, transition, ...progress }, (informed) =>
     planStep(informed, step, input),
   );

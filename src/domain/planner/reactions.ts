@@ -30,20 +30,26 @@ export function planReaction(context: PlannerContext, result: WriteResult): Plan
       return remember({ backoff }, record(deferral));
     }
     case 'accepted':
-      return planAcceptance(write, result);
+      return planAcceptance(context, write, result);
     case 'rejected':
       // A gateway may have sent the call twice, in which case OCP rejects only the duplicate.
       return mayHaveTakenEffect(context, write)
-        ? planAcceptance(write, {})
+        ? planAcceptance(context, write, {})
         : planRejection(context, write, result.failure);
     case 'unknown':
       return undefined;
   }
 }
 
-function planAcceptance(write: Write, { task }: Receipt): Plan | undefined {
+function planAcceptance({ now }: PlannerContext, write: Write, { task }: Receipt): Plan | undefined {
   if (write.kind === 'delete-hosts') return record({ type: 'host-deletion-answered' });
-  return task && record({ type: 'operation-accepted', taskId: task.id, clusterId: task.clusterId });
+  return (
+    task &&
+    remember(
+      { underControlAt: now },
+      record({ type: 'operation-accepted', taskId: task.id, clusterId: task.clusterId }),
+    )
+  );
 }
 
 /** Whether a fresh read shows the effect of a write, or is inconclusive. If OCP no longer responds, it does not. */

@@ -8,7 +8,6 @@ import {
   isReadyToStart,
 } from '../../../src/domain/migration/migration.ts';
 import type { RequestEvent } from '../../../src/domain/request/events.ts';
-import { selectNextMigration } from '../../../src/domain/request/sequencing.ts';
 import type { OcpFault } from '../scenario.ts';
 import { OCP_BY_ROLE, START_TIME } from '../scenario.ts';
 import { HOUR, MINUTE, now, SECOND } from '../virtual-time.ts';
@@ -59,13 +58,12 @@ function findOpenAlert(subject: Subject, world: World): Post | undefined {
 
 /** If no OCP manages a cluster and none is working on it, someone has been told. */
 export function alertsAboutUnmanagedCluster(subject: ShownSubject, world: World): boolean {
-  const { request, migration, index, status, managers, states } = subject;
+  const { request, migration, managers, states } = subject;
   if (migration.outcome !== undefined || request.spec.target === undefined || managers.length > 0)
     return true;
-  // A cluster is observed from its approval on. A failed read about a waiting cluster mentions no one before its turn.
-  const isWaiting =
-    isReadyToStart(migration) && (selectNextMigration(request) !== index || status.phase === 'scheduled');
-  if (!request.isApproved || (isWaiting && mayHideSourceList(world))) return true;
+  // A cluster is observed from its approval on. Until Moveout has sent its move-out or can see it gone, the watchdog
+  // does not cover it, and `stallsAfterFiveMinutes` applies once it is its turn.
+  if (!request.isApproved || (isReadyToStart(migration) && mayHideSourceList(world))) return true;
   const isAlertUnderWay = (listEvents(subject, world, 'stalled').at(-1)?.at ?? 0) > now() - 5 * SECOND;
   if (isAlertUnderWay || isEmptyListUnconfirmed(subject, world)) return true;
   const tasks = migration.clusters.flatMap((key) => listTasks(states, key));

@@ -47,15 +47,21 @@ describe('findIdleSince', () => {
   it.each<[string, Partial<Migration>, WatchdogObservation, string | undefined]>([
     ['counts from the last progress that was seen', {}, { underControlAt: ago(140) }, ago(140)],
     ['waits for two minutes', {}, { underControlAt: ago(119) }, undefined],
-    ['counts from a later decision', storedAt(10), { underControlAt: ago(500) }, undefined],
-    ['counts from the stored progress after a restart', {}, { watchedSince: ago(20) }, ago(600)],
-    ['lets a migration continue first after a restart', {}, { watchedSince: ago(2) }, undefined],
     [
-      'is not postponed by a clock that was set back',
-      storedAt(-3_600),
+      'counts from a later decision',
+      { history: { ...EMPTY_HISTORY, decidedAt: ago(10) } },
+      { underControlAt: ago(500) },
+      undefined,
+    ],
+    [
+      'is not postponed by an event that was stored late',
+      storedAt(10),
       { underControlAt: ago(140) },
       ago(140),
     ],
+    ['counts from the stored progress after a restart', {}, { watchedSince: ago(20) }, ago(600)],
+    ['lets a migration continue first after a restart', {}, { watchedSince: ago(2) }, undefined],
+    ['is not postponed by a clock that was set back', storedAt(-3_600), { watchedSince: ago(140) }, ago(140)],
     ['ignores a request without a target', { approvedDestination: 'none' }, {}, undefined],
     ['ignores a cluster that has not moved', { knownLocations: IN_SOURCE }, {}, undefined],
     [
