@@ -15,7 +15,7 @@ import {
   canEndUnmigrated,
   findRelevantTask,
   inferTask,
-  isObservationExpected,
+  listSurprises,
   type Observation,
   resolveLocation,
   shouldListCluster,
@@ -522,7 +522,7 @@ function dropExpiredCall(state: ModelState, events: readonly MigrationEvent[]): 
 export function observeDebounced(state: ModelState): Observation & { readonly isUnconfirmed?: true } {
   const observation = observeOnce(state);
   if (
-    isObservationExpected(state.migration, observation) ||
+    listSurprises(state.migration, observation).length === 0 ||
     state.confirmedObservation === toObservationKey(observation)
   )
     return observation;

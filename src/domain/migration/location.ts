@@ -60,8 +60,8 @@ export function canEndUnmigrated(
 /**
  * Whether the migration needs a response from an OCP.
  *
- * An OCP that has released the clusters may already be decommissioned. During a stall both are required,
- * because an operator may roll back.
+ * An OCP that has released the clusters may already be decommissioned. If it is seen with one again, `sightings.ts`
+ * makes the takeover wait for it.
  */
 export function isOcpRequired(
   { destination, knownLocations, operation, stallReason }: MigrationState,
@@ -69,7 +69,7 @@ export function isOcpRequired(
 ): boolean {
   const hasOperation = operation.kind !== 'none' && operation.intent.ocp === ocp;
   return (
-    stallReason !== undefined ||
+    stallReason === 'managed-twice' ||
     destination === ocp ||
     hasOperation ||
     Object.values(knownLocations).includes(ocp)
@@ -93,41 +93,39 @@ export function resolveLocation(
   if (isInSource && isInTarget) return 'both';
   // The source need not respond: someone may have migrated the cluster manually and decommissioned it.
   if (isInTarget && (isInSource === false || migration.stallReason !== 'managed-twice')) return 'target';
-  // Someone moved the cluster out manually. That must be reported even if the target is unreachable.
-  if (isInSource === false && isInTarget === undefined && migration.knownLocations[cluster] === 'source')
-    return 'none';
-  // The same goes for a cluster that has left a third OCP, even if the source was decommissioned.
-  if (migration.knownLocations[cluster] === 'other' && !other && !isInSource && !isInTarget) return 'none';
-  if (isInSource === undefined || isInTarget === undefined) return 'unknown';
+  // A cluster that someone has moved out of the source or a third OCP is reported even if the target is unreachable.
+  const known = migration.knownLocations[cluster];
+  const hasLeft = (known === 'source' && source === false) || (known === 'other' && !other && !source);
+  if (!hasLeft && (isInSource === undefined || isInTarget === undefined)) return 'unknown';
   if (isInSource) return 'source';
   return other ? 'other' : 'none';
 }
 
 /**
- * Whether an observation agrees with the recorded operations. An unexpected one may come from a stale cluster
- * list, so it must be debounced.
+ * Lists what an observation shows that the recorded operations do not explain, as opaque keys. Any of it may come from
+ * a stale cluster list, so it must be debounced.
  */
-export function isObservationExpected(
+export function listSurprises(
   { knownLocations, operation, clusters }: MigrationState,
   observation: Observation,
-): boolean {
+): string[] {
   const { locations, task } = observation;
-  if (
-    task?.isInferred ||
-    (operation.kind === 'sent' && task === undefined && isOperationDone(operation.intent, observation))
-  )
-    return false;
   const isUnderWay =
     operation.kind === 'succeeded' || (operation.kind === 'task' && task && task.kind !== 'rolled-back');
   const activeOperation = isUnderWay ? operation.intent : undefined;
-  return clusters.every((cluster) => {
+  const moves = clusters.flatMap((cluster) => {
     const location = locations[cluster] ?? 'unknown';
-    if (location === 'unknown' || location === knownLocations[cluster]) return true;
-    return (
+    const isResult =
       activeOperation?.cluster === cluster &&
-      location === (activeOperation.kind === 'move-out' ? 'none' : activeOperation.ocp)
-    );
+      location === (activeOperation.kind === 'move-out' ? 'none' : activeOperation.ocp);
+    return location === 'unknown' || location === knownLocations[cluster] || isResult
+      ? []
+      : `${cluster} ${location}`;
   });
+  if (task?.isInferred) return [...moves, task.kind];
+  const isDoneWithoutTask =
+    operation.kind === 'sent' && task === undefined && isOperationDone(operation.intent, observation);
+  return isDoneWithoutTask ? [...moves, 'succeeded'] : moves;
 }
 
 /**

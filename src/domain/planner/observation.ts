@@ -4,7 +4,7 @@ import { getClusterKey } from '../cluster/cluster.ts';
 import type { ClusterSpec } from '../cluster/cluster-spec.ts';
 import { getFailureDescription } from '../migration/failure.ts';
 import type { Observation } from '../migration/location.ts';
-import { inferTask, isObservationExpected } from '../migration/location.ts';
+import { inferTask, listSurprises } from '../migration/location.ts';
 import type { PresenceReport } from '../migration/sightings.ts';
 import { isSightingUnresolved, updateSightings } from '../migration/sightings.ts';
 import { hasEmptyList, isManaging } from '../observation/presence.ts';
@@ -95,11 +95,10 @@ export function observeMigration(context: PlannerContext, timeoutMs?: number): O
 function debounce(context: PlannerContext, { observation, memory }: ObservationResult): ObservationResult {
   const { migration, snapshot, timeouts, now } = context;
   const { knownLocations } = migration;
-  const { locations, isListed, task, reports } = observation;
-  const fingerprint = JSON.stringify([locations, isListed, task?.kind]);
-  const unconfirmed = isObservationExpected(migration, observation)
-    ? undefined
-    : trackCondition(fingerprint, now, context.memory.unconfirmed);
+  const { locations, task, reports } = observation;
+  const surprises = listSurprises(migration, observation);
+  const unconfirmed =
+    surprises.length === 0 ? undefined : trackCondition(surprises.join(), now, context.memory.unconfirmed);
   // The result of a task that OCP does not show is inferred from its list.
   const shouldList = ({ key, role }: PresenceReport) =>
     role !== undefined && (knownLocations[key] === role || (task?.isInferred && task.intent.ocp === role));
