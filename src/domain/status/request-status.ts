@@ -1,9 +1,10 @@
 import { sortBy } from '../../lib/sorting.ts';
 import { getAvailableActions } from '../actions/actions.ts';
 import { createVersionToken } from '../actions/decision.ts';
+import { getClusterKey } from '../cluster/cluster.ts';
 import { listCredentialImports } from '../follow-up/credential-import.ts';
 import { findOcpRecord } from '../follow-up/ocp-record.ts';
-import { hasSucceeded, isPending } from '../migration/migration.ts';
+import { hasSucceeded, isPending, isUnfinished } from '../migration/migration.ts';
 import { isCanaryPending } from '../request/canary.ts';
 import { getApprovalDeadline } from '../request/deadlines.ts';
 import type { ActionKind } from '../request/events.ts';
@@ -55,7 +56,11 @@ export function deriveRequestStatus(
   const startsAt = findFutureStart(request, context);
   const phase = deriveRequestPhase(request, clusters, startsAt);
   const ownClusters = observations.trackedClusters?.filter(({ cluster }) => cluster.request === id) ?? [];
-  const followUps = listFollowUpsByUrgency(ownClusters);
+  // A cluster's first check precedes the event that ends its migration, and nothing is known until it has finished.
+  const migrating = request.migrations.filter(isUnfinished).flatMap((migration) => migration.clusters);
+  const followUps = listFollowUpsByUrgency(
+    ownClusters.filter(({ cluster }) => !migrating.includes(getClusterKey(cluster))),
+  );
   const pauses = derivePauses(request);
   const [pause] = pauses;
   const activeMigrationIndex = findActiveMigrationIndex(request);
