@@ -407,4 +407,67 @@ export const REGRESSIONS = {
       { on: 'stalled', after: 30, do: 'console', ocp: 'hz', action: 'move-out', cluster: 'logistics:1005' },
     ],
   },
+  'does not count a success that is stored late as new progress': {
+    setup: { requests: [{ migrations: ['loyalty'] }] },
+    steps: [
+      { on: 'approved', after: 1, do: 'storage', mode: 'full', seconds: 100 },
+      { on: 'moved-out', do: 'ocp', ocp: 'sh', mode: 'refused', seconds: 250 },
+    ],
+  },
+  'does not count the intent to move a primary out as progress for its unmanaged standby': {
+    setup: { requests: [{ migrations: ['orders'] }], sourceVersion: '4.3.3' },
+    steps: [
+      {
+        on: 'approved',
+        after: 5,
+        do: 'ocp',
+        ocp: 'hz',
+        mode: 'lost-response',
+        scope: 'writes',
+        seconds: 700,
+      },
+    ],
+  },
+  'shows a takeover in a third OCP after the source was removed': {
+    setup: { requests: [{ migrations: ['loyalty'] }], hasThirdOcp: true },
+    steps: [
+      { on: 'moved-out', do: 'remove-ocp', ocp: 'hz' },
+      { on: 'stalled', after: 5, do: 'console', ocp: 'bj', action: 'takeover' },
+    ],
+  },
+  'does not begin to confirm a second manager again when its own takeover ends': {
+    setup: {
+      requests: [{ migrations: ['orders'] }],
+      sourceVersion: '4.3.3',
+      isSourceBare: true,
+      isPermissive: true,
+    },
+    steps: [
+      { on: 'started', do: 'ocp', ocp: 'hz', mode: 'lost-response', scope: 'writes', seconds: 400 },
+      { on: 'takeover-sent', do: 'console', ocp: 'hz', action: 'takeover' },
+      { on: 'stalled', after: 320, do: 'console', ocp: 'hz', action: 'takeover' },
+    ],
+  },
+  'shows no follow-up while the check at the end of a migration is running': {
+    setup: { requests: [{ migrations: ['payments', 'billing'] }], targetVersion: '4.2.2' },
+    steps: [
+      { on: 'approved', do: 'fail-task', ocp: 'sh' },
+      { on: 'stalled', after: 20, do: 'click', button: 'skip' },
+    ],
+  },
+  'asks the other OCPs again after a slow precheck': {
+    setup: { requests: [{ migrations: ['payments'] }], hasThirdOcp: true, isPermissive: true },
+    steps: [
+      { on: 'move-out-accepted', do: 'ocp', ocp: 'sh', mode: 'timeout', scope: 'precheck', seconds: 40 },
+      { on: 'moved-out', after: 3, do: 'console', ocp: 'bj', action: 'takeover' },
+    ],
+  },
+  'checks a cluster again before it resends its move-out': {
+    setup: { requests: [{ migrations: ['payments'] }] },
+    steps: [
+      { on: 'move-out-sent', do: 'restart', seconds: 1 },
+      { on: 'stalled', do: 'ocp', ocp: 'hz', mode: 'host-added', seconds: 100 },
+      { on: 'stalled', after: 20, do: 'click', button: 'resend' },
+    ],
+  },
 } satisfies Record<string, Scenario>;

@@ -47,7 +47,10 @@ export function recoversWithoutOperator(subject: ShownSubject, world: World): bo
   // The specification leaves a source that shows nothing, and what someone left behind in a console, to an operator.
   const isSourceGone =
     problem.failure?.cause?.code === 'empty-lists' || world.bot.settings.removedOcps.size > 0;
-  return isSourceGone || wasConsoleUsed(migration.clusters, world);
+  // An empty host list is believed only if Moveout has deleted the last hosts, and this one went away by itself.
+  const hasLostHost =
+    problem.failure?.cause?.code === 'empty-host-list' && hadOcpFault(world, 0, { modes: ['host-added'] });
+  return isSourceGone || hasLostHost || wasConsoleUsed(migration.clusters, world);
 }
 
 /** With the faults over and an operator who follows the card, every migration ends. */
